@@ -1,15 +1,20 @@
-//! copartition for Python, `copartition._native`: converts Python's values, and calls the core.
+//! The Python binding of copartition: the native extension module `copartition._native`.
 //!
-//! Start with `partition` in [`exports::partitioner`]. It reads its key with [`convert::key`], and the
-//! core does the rest.
+//! The binding converts Python values and calls the core crate, [`copartition`], which computes
+//! Kafka partitions. A good place to start is `partition` in [`exports::partitioner`], which
+//! converts its key with [`convert::key`].
 //!
-//! [`exports`] has what users call, and [`raw`] a faster entry to the two calls that are made for every
-//! record. They read single values with [`convert`], and many keys with [`columns`]. The functions about
-//! topics are in `analysis`, a cargo feature. The wrapper for Node.js has the same folders.
+//! - [`exports`] has the classes and functions that users call.
+//! - [`raw`] has fast paths for the two calls that are made for every record.
+//! - [`convert`] converts single values and errors.
+//! - [`columns`] processes batches of keys: lists, NumPy arrays and Arrow columns.
+//! - `analysis`, behind the cargo feature of that name, has the topic analysis functions.
+//!
+//! The Node.js binding has the same directory layout.
 
 #![cfg_attr(
     not(feature = "analysis"),
-    allow(dead_code, reason = "only the analysis calls some of the readers of values")
+    allow(dead_code, reason = "some conversions are only used by the analysis module")
 )]
 
 #[cfg(feature = "analysis")]
@@ -46,16 +51,16 @@ mod _native {
     };
 
     #[pymodule_export]
-    #[expect(non_upper_case_globals, reason = "Python's own spelling")]
+    #[expect(non_upper_case_globals, reason = "Python's conventional name")]
     const __version__: &str = env!("CARGO_PKG_VERSION");
 
-    /// Key bytes: what each client's serializer writes for a value, and the possible values of
-    /// given bytes.
+    /// Key serialization: the bytes that each client's serializer writes for a value, and the
+    /// values that given bytes could represent.
     ///
     /// Two producers with the same partitioner still disagree if their key bytes differ: 42 is text
-    /// in one language, four bytes in another and eight in a third. Every function returns the
-    /// bytes of a key. Every serializer turns `None` into a null key, so that these functions do
-    /// not accept it.
+    /// in one language, four bytes in another and eight in a third. Each serializer function here
+    /// returns the bytes of a key. None of them accepts `None`, because every serializer turns that
+    /// into a null key.
     ///
     /// >>> [copartition.partition(key, 12) for key in
     /// ...     ('42', copartition.key.int(42), copartition.key.long(42))]
@@ -72,11 +77,12 @@ mod _native {
         };
     }
 
-    /// Assigners: how clients spread records whose key does not decide the partition.
+    /// Assigners: how clients spread records whose key does not determine the partition.
     ///
-    /// Each is the state of one topic of one producer. `partitions` is the topic's partition count,
-    /// 1 to 2147483647. `available` lists the partitions that have a leader, distinct and in the
-    /// client's own order; `None` means all of them, ascending, and an empty list means none.
+    /// An assigner holds one producer's state for one topic. In its methods, `partitions` is the
+    /// topic's partition count, 1 to 2147483647. `available` lists the partitions that have a
+    /// leader, without duplicates and in the client's own order. `None` means all partitions in
+    /// ascending order, and an empty list means that no partition has a leader.
     ///
     /// >>> assigner = copartition.assign.RoundRobin()
     /// >>> [assigner.partition(3) for _ in range(4)]
@@ -93,8 +99,9 @@ mod _native {
 
     #[pymodule_init]
     fn init(module: &Bound<'_, PyModule>) -> PyResult<()> {
-        crate::exports::deprecated::add_members(module)?;
-        // SAFETY: the module is being initialized, and only pyo3 has added functions to it.
+        crate::exports::deprecated::add_attributes(module)?;
+        // SAFETY: `install` needs this module's `partition` functions to be those that pyo3
+        // generated. This is the module's initializer, and nothing has replaced them yet.
         unsafe { crate::raw::fast_path::install(module) }
     }
 }

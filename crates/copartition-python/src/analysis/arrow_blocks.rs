@@ -1,4 +1,7 @@
-//! Reads an Arrow column for the analysis, which takes Python's own objects.
+//! Converts an Arrow column to Python lists, one block of rows at a time.
+//!
+//! [`super::records`] reads every column as an iterator of Python objects. This adapter lets it
+//! read Arrow data the same way, without converting the whole column at once.
 
 use std::ops::Range;
 
@@ -11,139 +14,159 @@ use crate::columns::arrow::c_data::ArrowArray;
 use crate::columns::arrow::{ALL_ROWS, ArrayReader, ColumnType};
 use crate::convert::error::{self, to_py_err};
 
-/// The values of an Arrow column as Python's own objects, a block of them at a time.
-pub(crate) struct ArrowBlocks {
-    arrays: ArrayReader,
-    column_type: ColumnType,
-    kind: ValueKind,
-    name: String,
-    /// The array that is read, and the row that is next.
-    current: Option<ArrowArray>,
-    next_row: usize,
-}
+/// The maximum number of rows in a block. It is large because a column's dictionary is validated
+/// again for each block.
+const ROWS_PER_BLOCK: usize = 65_536;
 
-/// The type of the values.
+/// What a column is expected to hold, which decides the Python type of its values.
 #[derive(Clone, Copy)]
 pub(crate) enum ValueKind {
+    /// Keys, which become `bytes`, or `int` if the column has an integer type.
     Keys,
-    Numbers,
+    /// Integers, which become `int`.
+    Integers,
+    /// Text, which becomes `str`.
     Text,
 }
 
-/// How many rows are checked at a time: the dictionary is checked again for each block.
-const ROWS_PER_BLOCK: usize = 65_536;
+/// Yields the values of an Arrow column as Python lists. Nulls become `None`.
+pub(crate) struct ArrowBlocks {
+    reader: ArrayReader,
+    /// The column's type, read from the schema of `reader`.
+    column_type: ColumnType,
+    kind: ValueKind,
+    /// The column's name in error messages.
+    name: String,
+    /// The array from `reader` that is being converted.
+    current_array: Option<ArrowArray>,
+    /// The first row of `current_array` that has not been returned yet.
+    next_row: usize,
+}
 
 impl ArrowBlocks {
-    /// Reads an object's Arrow column; `None` if it has none, and if its own method fails: it may
-    /// still be iterable, like a pandas Series without pyarrow.
+    /// Opens an object's Arrow column.
+    ///
+    /// Returns `None` if the object exports no Arrow data, or if its export method raises. It may
+    /// still be iterable in that case, like a pandas `Series` when pyarrow is not installed.
     ///
     /// # Errors
     ///
-    /// `KeyTypeError` if the column has another type, `Error` if it is invalid.
+    /// `KeyTypeError` if the column's type is unsupported, and `Error` if the data is invalid.
     pub(crate) fn from_py(
         object: &Bound<'_, PyAny>,
         kind: ValueKind,
         name: &str,
     ) -> PyResult<Option<Self>> {
         let py = object.py();
-        let arrays = match ArrayReader::from_py(object) {
-            Ok(Some(arrays)) => arrays,
+        let reader = match ArrayReader::from_py(object) {
+            Ok(Some(reader)) => reader,
             Ok(None) => return Ok(None),
-            Err(why) if why.is_instance_of::<PyException>(py) && !is_ours(py, &why) => {
-                return Ok(None);
-            }
-            Err(why) => return Err(why),
+            Err(error) if is_export_failure(py, &error) => return Ok(None),
+            Err(error) => return Err(error),
         };
-        let column_type = arrays.column_type(None, name).map_err(|why| to_py_err(py, &why))?;
-        Ok(Some(Self { arrays, column_type, kind, name: name.into(), current: None, next_row: 0 }))
+        let column_type = reader.column_type(None, name).map_err(|error| to_py_err(py, &error))?;
+
+        // Integer keys stay integers here. The key format encodes them later.
+        let kind = match kind {
+            ValueKind::Keys if column_type.has_integer_values() => ValueKind::Integers,
+            kind => kind,
+        };
+        let name = name.into();
+        Ok(Some(Self { reader, column_type, kind, name, current_array: None, next_row: 0 }))
     }
 
-    /// Returns the next values; `None` after the last ones.
-    pub(crate) fn next<'py>(&mut self, py: Python<'py>) -> PyResult<Option<Bound<'py, PyList>>> {
+    /// Returns the next block of values, or `None` at the end of the column.
+    pub(crate) fn next_block<'py>(
+        &mut self,
+        py: Python<'py>,
+    ) -> PyResult<Option<Bound<'py, PyList>>> {
+        let convert_error = |error: Error| to_py_err(py, &error);
         loop {
-            if let Some(array) = &self.current {
-                let len = self.column_type.row_count(array).map_err(|why| to_py_err(py, &why))?;
-                let rows = self.next_row..len.min(self.next_row + ROWS_PER_BLOCK);
+            if let Some(array) = &self.current_array {
+                let row_count = self.column_type.row_count(array).map_err(convert_error)?;
+                let rows = self.next_row..row_count.min(self.next_row + ROWS_PER_BLOCK);
                 if !rows.is_empty() {
                     self.next_row = rows.end;
-                    // SAFETY: `current` only holds arrays from `self.arrays`.
-                    return unsafe { self.values(py, array, rows) }.map(Some);
+                    // SAFETY: the array must come from `self.reader`, as `current_array` does.
+                    return unsafe { self.to_list(py, array, rows) }.map(Some);
                 }
             }
-            let next = py.detach(|| self.arrays.next_array()).map_err(|why| to_py_err(py, &why))?;
-            match next {
-                Some(array) => {
-                    // SAFETY: the array has just come from `self.arrays`.
-                    unsafe { self.check(&array) }.map_err(|why| to_py_err(py, &why))?;
-                    (self.current, self.next_row) = (Some(array), 0);
-                }
-                None => return Ok(None),
-            }
+
+            let Some(array) = py.detach(|| self.reader.next_array()).map_err(convert_error)? else {
+                return Ok(None);
+            };
+            // SAFETY: the array must come from `self.reader`, which has just returned it.
+            unsafe { self.validate(&array) }.map_err(convert_error)?;
+            self.current_array = Some(array);
+            self.next_row = 0;
         }
     }
 
-    /// Keys can be whole numbers, which a format converts later.
-    fn kind(&self) -> ValueKind {
-        match self.kind {
-            ValueKind::Keys if self.column_type.has_integer_values() => ValueKind::Numbers,
-            kind => kind,
-        }
-    }
-
-    /// Checks the whole array, since blocks could end before an error.
+    /// Checks a whole array in advance, because the caller could stop reading before the block that
+    /// has a defect.
     ///
     /// # Safety
     ///
-    /// `array` must come from `self.arrays`.
-    unsafe fn check(&self, array: &ArrowArray) -> Result<(), Error> {
-        // SAFETY: `column_type` was read from the schema of `self.arrays`, and so fits the array.
+    /// `array` must come from `self.reader`.
+    unsafe fn validate(&self, array: &ArrowArray) -> Result<(), Error> {
+        // SAFETY: `array` must have the schema that `column_type` was read from. That is the schema
+        // of `self.reader`, from which the caller guarantees that the array comes.
         unsafe {
-            match self.kind() {
-                ValueKind::Numbers => {
+            match self.kind {
+                ValueKind::Integers => {
                     self.column_type.with_integers(array, ALL_ROWS, &self.name, |_, _| Ok(()))
                 }
-                _ => self.column_type.with_keys(array, ALL_ROWS, None, &self.name, |_| Ok(())),
+                ValueKind::Keys | ValueKind::Text => {
+                    self.column_type.with_keys(array, ALL_ROWS, None, &self.name, |_| Ok(()))
+                }
             }
         }
     }
 
-    /// Converts some rows of an array to Python objects.
+    /// Converts some rows of an array to a Python list.
     ///
     /// # Safety
     ///
-    /// `array` must come from `self.arrays`.
-    unsafe fn values<'py>(
+    /// `array` must come from `self.reader`.
+    unsafe fn to_list<'py>(
         &self,
         py: Python<'py>,
         array: &ArrowArray,
         rows: Range<usize>,
     ) -> PyResult<Bound<'py, PyList>> {
-        let (column_type, name) = (&self.column_type, &*self.name);
-        // SAFETY: `column_type` was read from the schema of `self.arrays`, and so fits the array.
-        let listed: Result<PyResult<_>, Error> = unsafe {
-            match self.kind() {
+        let Self { column_type, name, .. } = self;
+        // The outer error is about the Arrow data, and the inner error comes from Python.
+        // SAFETY: `array` must have the schema that `column_type` was read from. That is the schema
+        // of `self.reader`, from which the caller guarantees that the array comes.
+        let result: Result<PyResult<_>, Error> = unsafe {
+            match self.kind {
                 ValueKind::Keys => column_type.with_keys(array, rows, None, name, |keys| {
-                    let key = |row| keys.get(row).map(|key| PyBytes::new(py, &key));
-                    Ok(PyList::new(py, (0..keys.len()).map(key)))
+                    let to_bytes = |row| keys.get(row).map(|key| PyBytes::new(py, &key));
+                    Ok(PyList::new(py, (0..keys.len()).map(to_bytes)))
                 }),
                 ValueKind::Text => column_type.with_keys(array, rows, None, name, |texts| {
-                    let text = |row| texts.get(row).map(|text| PyString::from_bytes(py, &text));
-                    let text = |row| text(row).transpose();
-                    let all: PyResult<Vec<_>> = (0..texts.len()).map(text).collect();
-                    Ok(all.and_then(|all| PyList::new(py, all)))
+                    let to_str = |row| {
+                        texts.get(row).map(|text| PyString::from_bytes(py, &text)).transpose()
+                    };
+                    let strings: PyResult<Vec<_>> = (0..texts.len()).map(to_str).collect();
+                    Ok(strings.and_then(|strings| PyList::new(py, strings)))
                 }),
-                ValueKind::Numbers => {
-                    column_type.with_integers(array, rows, name, |numbers, is_missing| {
-                        let number = |row| if is_missing(row) { None } else { numbers.get(row) };
-                        Ok(PyList::new(py, (0..numbers.len()).map(number)))
+                ValueKind::Integers => {
+                    column_type.with_integers(array, rows, name, |integers, is_null| {
+                        let to_int = |row| if is_null(row) { None } else { integers.get(row) };
+                        Ok(PyList::new(py, (0..integers.len()).map(to_int)))
                     })
                 }
             }
         };
-        listed.map_err(|why| to_py_err(py, &why))?
+        result.map_err(|error| to_py_err(py, &error))?
     }
 }
 
-fn is_ours(py: Python<'_>, why: &PyErr) -> bool {
-    why.is_instance_of::<error::Error>(py)
+/// Returns whether an exception only means that an object could not export Arrow data.
+///
+/// That is true of an `ImportError`, but not of `KeyboardInterrupt` or of our own `Error`, which
+/// reports invalid data.
+fn is_export_failure(py: Python<'_>, exception: &PyErr) -> bool {
+    exception.is_instance_of::<PyException>(py) && !exception.is_instance_of::<error::Error>(py)
 }

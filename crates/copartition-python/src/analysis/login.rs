@@ -1,4 +1,7 @@
-//! The login of `python -m copartition.copy`, which is read like that of the command.
+//! Kafka authentication for the topic copier, `python -m copartition.copy`.
+//!
+//! [`Login`] exposes the crate `copartition_login` to Python, so that the copier reads
+//! configuration files, properties and `--token-command` exactly as the CLI does.
 
 use std::collections::HashMap;
 use std::ffi::OsString;
@@ -11,18 +14,21 @@ use pyo3::prelude::*;
 
 use crate::convert::error::input_error;
 
-/// The user's properties, translated for librdkafka.
+/// The user's Kafka client properties, translated for librdkafka, and their OAuth token command.
 #[pyclass(frozen, module = "copartition._native")]
 pub(crate) struct Login {
     config: ClientConfig,
-    /// The names of the properties before the translation.
+    /// The names of the properties as the user wrote them, before the translation.
     #[pyo3(get)]
     given_names: Vec<String>,
+    /// Set by `close`, to cancel a `token` call that is waiting on another thread.
     is_closed: AtomicBool,
 }
 
 #[pymethods]
 impl Login {
+    /// Reads the property `files`, and then the `name=value` `pairs`. `timeout` is the token
+    /// command's time limit in seconds.
     #[new]
     fn new(
         py: Python<'_>,
@@ -31,75 +37,102 @@ impl Login {
         token_command: Option<&str>,
         timeout: u64,
     ) -> PyResult<Self> {
-        let read = || {
+        let load = || {
             let mut properties = Properties::default();
-            files.iter().try_for_each(|file| properties.read_file(file))?;
-            pairs.iter().try_for_each(|pair| properties.add_pair(pair))?;
-            if let Some(text) = token_command {
-                let command = TokenCommand::new(text, Duration::from_secs(timeout))?;
+            for file in &files {
+                properties.read_file(file)?;
+            }
+            for pair in &pairs {
+                properties.add_pair(pair)?;
+            }
+            if let Some(command_line) = token_command {
+                let command = TokenCommand::new(command_line, Duration::from_secs(timeout))?;
                 properties.set_token_command(Arc::new(command))?;
             }
-            let given_names = properties.entries().iter().map(|it| it.name.clone()).collect();
-            let config = properties.to_librdkafka_config();
-            config.map(|config| Self { config, given_names, is_closed: false.into() })
+
+            let given_names =
+                properties.entries().iter().map(|property| property.name.clone()).collect();
+            properties.to_librdkafka_config().map(|config| Self {
+                config,
+                given_names,
+                is_closed: AtomicBool::new(false),
+            })
         };
-        read().map_err(|why| input_error(py, &why))
+        load().map_err(|error| input_error(py, &error))
     }
 
-    /// Returns each name and value, whether it is from a file, and whether it is essential.
+    /// Returns `(name, value, is_from_file, is_essential)` for each librdkafka setting.
+    ///
+    /// An essential setting decides where to connect, as whom, or what is read.
     fn settings(&self) -> Vec<(&str, &str, bool, bool)> {
-        let settings = self.config.settings.iter();
-        settings.map(|it| (&*it.name, &*it.value, it.is_from_file, it.is_essential())).collect()
+        self.config
+            .settings
+            .iter()
+            .map(|setting| {
+                (&*setting.name, &*setting.value, setting.is_from_file, setting.is_essential())
+            })
+            .collect()
     }
 
-    /// Returns a valid token. This is the `oauth_cb` of confluent-kafka.
+    /// Returns `(token, expiry, principal, extensions)`, as confluent-kafka's `oauth_cb` must.
+    ///
+    /// The expiry, in seconds since 1970, decides when librdkafka asks again. The principal is "".
     fn token(
         &self,
         py: Python<'_>,
         _config: Option<&str>,
     ) -> PyResult<(String, f64, &str, HashMap<&str, &str>)> {
-        let command = self.config.token_command.as_ref();
-        let command = command.ok_or_else(|| input_error(py, &"there is no --token-command"))?;
-        // This runs on a thread that sees no Ctrl-C, and a client that closes waits for it.
-        let token = py.detach(|| command.try_get_token(|| self.is_closed.load(Ordering::Relaxed)));
-        let token = token.map_err(|why| input_error(py, &why))?;
-        Ok((
-            token.value,
-            token.lifetime_end_ms as f64 / 1000.0,
-            "",
-            self.config.sasl_extensions().collect(),
-        ))
+        let Some(command) = &self.config.token_command else {
+            return Err(input_error(py, &"there is no --token-command"));
+        };
+
+        // This runs on a thread that never sees Ctrl-C, and a closing client waits for that thread.
+        // So the wait must end when `close` is called.
+        let is_closed = || self.is_closed.load(Ordering::Relaxed);
+        let token = py
+            .detach(|| command.try_get_token(is_closed))
+            .map_err(|error| input_error(py, &error))?;
+
+        let expiry_seconds = token.lifetime_end_ms as f64 / 1000.0;
+        Ok((token.value, expiry_seconds, "", self.config.sasl_extensions().collect()))
     }
 
-    /// Runs the token's program if it is due, and waits for a valid token or a signal.
+    /// Runs the token command if a renewal is due, and waits for a valid token or for a signal.
     fn renew_token(&self, py: Python<'_>) -> PyResult<()> {
         let Some(command) = &self.config.token_command else { return Ok(()) };
-        let mut signals = Ok(());
+
+        // If a signal handler raises, as on Ctrl-C, stop waiting and raise its exception.
+        let mut signal_result = Ok(());
         let is_cancelled = || {
-            signals = Python::attach(|py| py.check_signals());
-            signals.is_err()
+            signal_result = Python::attach(|py| py.check_signals());
+            signal_result.is_err()
         };
-        let token = py.detach(|| command.wait_for_valid_token(is_cancelled));
-        signals?;
-        token.map(drop).map_err(|why| input_error(py, &why))
+        let token_result = py.detach(|| command.wait_for_valid_token(is_cancelled));
+
+        signal_result?;
+        token_result.map_err(|error| input_error(py, &error))?;
+        Ok(())
     }
 
-    /// Returns why the token's program has left no valid token.
+    /// Returns the token command's error, if that is the reason why there is no valid token.
     fn token_failure(&self) -> Option<String> {
         self.config.token_command.as_ref()?.failure()
     }
 
-    /// Returns whether the token expires so soon, and its renewal has failed so far.
+    /// Returns whether the token expires within `within_ms`, and its renewal has failed so far.
     fn is_running_out(&self, within_ms: i64) -> bool {
-        self.config.token_command.as_ref().is_some_and(|it| it.is_about_to_expire(within_ms))
+        self.config
+            .token_command
+            .as_ref()
+            .is_some_and(|command| command.is_about_to_expire(within_ms))
     }
 
-    /// Returns a message of librdkafka with the way out, and without the token.
+    /// Returns a librdkafka error message with a hint added, and with secrets removed.
     fn explained(&self, why: &str) -> String {
         self.config.explain_error(why)
     }
 
-    /// Stops the token's program, for which a client would wait when it is destroyed.
+    /// Stops the token command, so that a client does not wait for it when it is destroyed.
     fn close(&self) {
         self.is_closed.store(true, Ordering::Relaxed);
         if let Some(command) = &self.config.token_command {

@@ -1,169 +1,217 @@
-//! The functions of the analysis: each reads its columns and returns the document's JSON.
+//! The native side of the topic analysis functions, such as `copartition.identify` and `verify`.
 //!
-//! `copartition._analysis` has the public functions, with their docstrings.
+//! The public functions and their docstrings are in the Python module `copartition._analysis`. It
+//! calls the functions in this file with two dicts: `columns` holds the records (see [`records`]),
+//! and `asked` holds the options (see [`options`]). Each function runs an analysis of the crate
+//! `copartition_analysis`, and returns an [`AnalysisOutput`], from which Python builds the result
+//! object.
+//!
+//! [`login`], [`place_records`] and [`input_note`] serve the topic copier, `copartition.copy`.
 
 mod arrow_blocks;
 pub(crate) mod login;
+mod options;
 mod records;
 
-use std::collections::HashSet;
-
-use copartition::key::KeyFormat;
-use copartition::{ErrorId, PartitionCount, Placement, Resolved};
+use copartition::{ErrorId, Placement};
 use copartition_analysis::records::JsonEventSource;
 use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{
     self as analysis, Analysis, AnalysisResult, CheckConfigOptions, ChooseKeyOptions,
-    CompareOptions, ExplainOptions, IdentifyOptions, KeysForOptions, MismatchLimit, PlanOptions,
-    SimulatedAssigner, SplitKeysOptions, SpreadOptions, VerifyOptions, defaults,
+    CompareOptions, ExplainOptions, IdentifyOptions, KeysForOptions, PlanOptions, SplitKeysOptions,
+    SpreadOptions, VerifyOptions, defaults,
 };
 use pyo3::exceptions::PyValueError;
 use pyo3::prelude::*;
 use pyo3::pybacked::PyBackedBytes;
-use pyo3::types::{PyDict, PyString};
+use pyo3::types::PyTuple;
 
+use self::options::{
+    OptionDict, extract_assigner, extract_count, extract_key_set, extract_mismatch_limit,
+    extract_partition_ids, extract_partitioner, extract_string, extract_timestamp,
+};
 use self::records::RecordColumns;
 use crate::columns::objects::iterate_argument;
+use crate::convert::argument::Argument;
 use crate::convert::error::{input_error, to_py_err};
-use crate::convert::hint::Argument;
-use crate::convert::integer::{self, Integer};
-use crate::convert::text::extract_str;
-use crate::convert::{key, partition_count};
-use crate::exports::settings::text;
+use crate::convert::key::extract_optional_key;
+use crate::convert::text::extract_name;
+use crate::convert::{integer, key_format, partition_count};
 
-/// A document's JSON; its report as a sentence, text, a part of a page, and a page; and whether the
-/// command would exit with 0.
-type AnalysisOutput = (String, (String, String, String, String), bool);
+/// The result of an analysis. Python receives the tuple `(json, report, passed)`.
+pub(crate) struct AnalysisOutput {
+    /// The result as a JSON document.
+    json: String,
+    report: RenderedReport,
+    /// Whether the CLI would exit with 0 for this result.
+    passed: bool,
+}
 
-/// The text of a report has this many columns.
-const SCREEN: TerminalOptions =
+/// A result's human-readable report in each format. Python receives a tuple of the fields.
+struct RenderedReport {
+    headline: String,
+    text: String,
+    html_fragment: String,
+    html_page: String,
+}
+
+impl<'py> IntoPyObject<'py> for AnalysisOutput {
+    type Target = PyTuple;
+    type Output = Bound<'py, Self::Target>;
+    type Error = PyErr;
+
+    fn into_pyobject(self, py: Python<'py>) -> PyResult<Self::Output> {
+        let RenderedReport { headline, text, html_fragment, html_page } = self.report;
+        (self.json, (headline, text, html_fragment, html_page), self.passed).into_pyobject(py)
+    }
+}
+
+/// How the plain-text report is formatted.
+const TEXT_OPTIONS: TerminalOptions =
     TerminalOptions { width: 100, has_color: false, show_details: false };
 
-/// The name of the given records in reports.
-const NAME: &str = "the topic";
+/// What reports call the records that the user passed.
+const TOPIC_INPUT_NAME: &str = "the topic";
 
-/// Which partitioners wrote a topic.
+/// The input name for an analysis that reads no records.
+const NO_INPUT_NAME: &str = "";
+
+/// Finds the partitioners that wrote a topic's records.
 #[pyfunction]
 pub(crate) fn identify(
     columns: RecordColumns,
     partitions: &Bound<'_, PyAny>,
 ) -> PyResult<AnalysisOutput> {
-    let n = partition_count::extract(partitions)?;
-    analyze(partitions.py(), &columns, IdentifyOptions::default().start(n))
+    let count = partition_count::extract(partitions)?;
+    analyze_records(partitions.py(), &columns, IdentifyOptions::default().start(count))
 }
 
-/// The partition of each record, by what the partitioner hashes of its key.
+/// Returns the partition of each record key, or `None` if the key is unassigned or refused.
+///
+/// Unlike `partition`, this first extracts the part of the key that the partitioner hashes.
 #[pyfunction]
 pub(crate) fn place_records(
     keys: Vec<Option<PyBackedBytes>>,
     partitions: &Bound<'_, PyAny>,
     partitioner: &Bound<'_, PyAny>,
 ) -> PyResult<Vec<Option<u32>>> {
-    let (n, by) = (partition_count::extract(partitions)?, resolved(partitioner, "")?.partitioner);
-    let place = |key: &Option<PyBackedBytes>| match analysis::place_record(by, key.as_deref(), n) {
-        Ok(Placement::Partition(partition)) => Ok(Some(partition)),
-        Ok(Placement::Unassigned | Placement::Refused) => Ok(None),
-        Err(why) => Err(input_error(partitions.py(), &why)),
-    };
-    keys.iter().map(place).collect()
+    let py = partitions.py();
+    let count = partition_count::extract(partitions)?;
+    let partitioner = extract_partitioner(partitioner, "partitioner")?.partitioner;
+
+    keys.iter()
+        .map(|key| match analysis::place_record(partitioner, key.as_deref(), count) {
+            Ok(Placement::Partition(partition)) => Ok(Some(partition)),
+            Ok(Placement::Unassigned | Placement::Refused) => Ok(None),
+            Err(error) => Err(input_error(py, &error)),
+        })
+        .collect()
 }
 
-/// How keys are read for a partitioner that does not hash the key itself.
+/// Explains how record keys are read for a partitioner that does not hash the key itself.
+///
+/// Returns `None` for a partitioner that does.
 #[pyfunction]
 pub(crate) fn input_note(partitioner: &Bound<'_, PyAny>) -> PyResult<Option<String>> {
-    Ok(analysis::hashed_input_note(resolved(partitioner, "")?.partitioner))
+    let partitioner = extract_partitioner(partitioner, "partitioner")?.partitioner;
+    Ok(analysis::hashed_input_note(partitioner))
 }
 
-/// The keys that are on more than one partition.
+/// Finds the keys that are on more than one partition.
 #[pyfunction]
 pub(crate) fn split_keys(
     columns: RecordColumns,
     partitions: &Bound<'_, PyAny>,
 ) -> PyResult<AnalysisOutput> {
-    let n = partition_count::extract(partitions)?;
-    analyze(partitions.py(), &columns, SplitKeysOptions::default().start(n))
+    let count = partition_count::extract(partitions)?;
+    analyze_records(partitions.py(), &columns, SplitKeysOptions::default().start(count))
 }
 
-/// Whether records are where a partitioner puts them.
+/// Checks that each record is on the partition where a partitioner puts its key.
 #[pyfunction]
 pub(crate) fn verify(
     py: Python<'_>,
     columns: RecordColumns,
-    asked: Arguments<'_>,
+    asked: OptionDict<'_>,
 ) -> PyResult<AnalysisOutput> {
-    let n = asked.partitions()?;
+    let count = asked.partition_count()?;
     let options = VerifyOptions {
-        partitioner: asked.get("partitioner", resolved)?,
-        history: asked.nullable("history", string)?,
-        max_mismatch: asked.get("max_mismatch", allowed)?,
-        min_keys: asked.nullable("min_keys", count)?,
-        top: asked.get("top", count)?,
-        since: asked.nullable("since", time)?,
-        only_keys: asked.nullable("only", |keys, _| only_keys(keys, columns.key_format(py)?))?,
+        partitioner: asked.get("partitioner", extract_partitioner)?,
+        history: asked.get_nullable("history", extract_string)?,
+        max_mismatch: asked.get("max_mismatch", extract_mismatch_limit)?,
+        min_keys: asked.get_nullable("min_keys", extract_count)?,
+        top: asked.get("top", extract_count)?,
+        since: asked.get_nullable("since", extract_timestamp)?,
+        only_keys: asked.get_nullable("only", |keys, name| {
+            extract_key_set(keys, name, columns.key_format(py)?)
+        })?,
         ..Default::default()
     };
-    analyze(py, &columns, options.start(n))
+    analyze_records(py, &columns, options.start(count))
 }
 
-/// Whether topics are co-partitioned; each is its name, its columns and its count.
+/// Checks whether topics are co-partitioned. Each topic is `(name, columns, partitions)`.
 #[pyfunction]
 pub(crate) fn compare(
     py: Python<'_>,
     topics: Vec<(String, RecordColumns, Bound<'_, PyAny>)>,
     top: &Bound<'_, PyAny>,
 ) -> PyResult<AnalysisOutput> {
-    let options = CompareOptions { top: Some(count(top, "top")?), ..Default::default() };
-    let mut read = Vec::new();
+    let options = CompareOptions { top: Some(extract_count(top, "top")?), ..Default::default() };
+
+    let mut loaded_topics = Vec::new();
     for (name, columns, partitions) in topics {
-        let keys = format!("{name}.keys");
+        let keys_name = format!("{name}.keys");
         let mut topic = options.new_topic(name, partition_count::extract(&partitions)?);
-        columns.read(py, &keys, |source| topic.read_source(source))?;
-        read.push(topic);
+        columns.with_source(py, &keys_name, |source| topic.read_source(source))?;
+        loaded_topics.push(topic);
     }
-    report(py, NAME, || options.run(&read))
+
+    compute_output(py, TOPIC_INPUT_NAME, || options.run(&loaded_topics))
 }
 
-/// What moves when the count or the partitioner changes.
+/// Computes which keys move when the partition count or the partitioner changes.
 #[pyfunction]
 #[pyo3(signature = (columns, asked))]
 pub(crate) fn plan(
     py: Python<'_>,
     columns: Option<RecordColumns>,
-    asked: Arguments<'_>,
+    asked: OptionDict<'_>,
 ) -> PyResult<AnalysisOutput> {
-    let n = asked.partitions()?;
+    let count = asked.partition_count()?;
     let options = PlanOptions {
-        partitioner: asked.nullable("partitioner", resolved)?,
-        to_partitions: asked.nullable("to", |to, _| partition_count::extract(to))?,
-        to_partitioner: asked.nullable("to_partitioner", resolved)?,
+        partitioner: asked.get_nullable("partitioner", extract_partitioner)?,
+        to_partitions: asked.get_nullable("to", |value, _| partition_count::extract(value))?,
+        to_partitioner: asked.get_nullable("to_partitioner", extract_partitioner)?,
         ..Default::default()
     };
     match columns {
-        Some(columns) => analyze(py, &columns, options.start(n)),
-        None => report(py, "", || options.run_without_records(n)),
+        Some(columns) => analyze_records(py, &columns, options.start(count)),
+        None => compute_output(py, NO_INPUT_NAME, || options.run_without_records(count)),
     }
 }
 
-/// How records spread over partitions.
+/// Computes how evenly records are spread over the partitions.
 #[pyfunction]
 pub(crate) fn spread(
     py: Python<'_>,
     columns: RecordColumns,
-    asked: Arguments<'_>,
+    asked: OptionDict<'_>,
 ) -> PyResult<AnalysisOutput> {
-    let n = asked.partitions()?;
+    let count = asked.partition_count()?;
     let options = SpreadOptions {
-        partitioner: asked.get("partitioner", resolved)?,
-        unassigned: asked.get("unassigned", assigner)?,
-        seed: asked
-            .get("seed", |seed, name| integer::extract_in_range(seed, name, 0..=i64::MAX as u64))?,
-        top: asked.get("top", count)?,
+        partitioner: asked.get("partitioner", extract_partitioner)?,
+        unassigned: asked.get("unassigned", extract_assigner)?,
+        seed: asked.get("seed", |value, name| {
+            integer::extract_in_range(value, name, 0..=i64::MAX as u64)
+        })?,
+        top: asked.get("top", extract_count)?,
         ..Default::default()
     };
-    analyze(py, &columns, options.start(n))
+    analyze_records(py, &columns, options.start(count))
 }
 
-/// What every client does with a key.
+/// Shows where each client sends a key.
 #[pyfunction]
 pub(crate) fn explain(
     key: &Bound<'_, PyAny>,
@@ -171,55 +219,57 @@ pub(crate) fn explain(
     key_format: Option<&Bound<'_, PyAny>>,
     all: bool,
 ) -> PyResult<AnalysisOutput> {
-    let n = partition_count::extract(partitions)?;
-    let bytes = key::read_formatted(key, key_format)?;
+    let count = partition_count::extract(partitions)?;
+    let bytes = extract_optional_key(key, key_format::extract(key_format)?, Argument::Key)?;
     let options = ExplainOptions { all, ..Default::default() };
-    report(key.py(), "", || Ok(options.run(bytes.as_deref(), n)))
+    compute_output(key.py(), NO_INPUT_NAME, || Ok(options.run(bytes.as_deref(), count)))
 }
 
-/// Which field, or which fields together, make a good key; the columns' keys are events in JSON.
+/// Finds which fields of some events make a good key. The column `keys` holds the events as JSON.
 #[pyfunction]
 pub(crate) fn choose_key(
     py: Python<'_>,
     columns: RecordColumns,
-    asked: Arguments<'_>,
+    asked: OptionDict<'_>,
 ) -> PyResult<AnalysisOutput> {
     let options = ChooseKeyOptions {
-        partitions: asked.get("partitions", |n, _| partition_count::extract(n))?,
-        keys: asked.get("keys", |keys, _| keys.extract())?.unwrap_or_default(),
-        entity: asked.nullable("entity", string)?,
+        partitions: asked.get("partitions", |value, _| partition_count::extract(value))?,
+        keys: asked.get("keys", |value, _| value.extract())?.unwrap_or_default(),
+        entity: asked.get_nullable("entity", extract_string)?,
         ..Default::default()
     };
-    let weight = asked.nullable("weight", string)?;
-    let mut analysis = options.start().map_err(|why| input_error(py, &why))?;
-    columns.read(py, "events", |texts| {
-        analysis.read_source(&mut JsonEventSource::new(texts, weight))
+    let weight_field = asked.get_nullable("weight", extract_string)?;
+
+    let mut analysis = options.start().map_err(|error| input_error(py, &error))?;
+    columns.with_source(py, "events", |json_source| {
+        analysis.read_source(&mut JsonEventSource::new(json_source, weight_field))
     })?;
-    report(py, "the events", || analysis.finish())
+    compute_output(py, "the events", || analysis.finish())
 }
 
-/// Keys for the wanted partitions.
+/// Generates keys that land on the requested partitions.
 #[pyfunction]
-pub(crate) fn keys_for(py: Python<'_>, asked: Arguments<'_>) -> PyResult<AnalysisOutput> {
-    let n = asked.partitions()?;
+pub(crate) fn keys_for(py: Python<'_>, asked: OptionDict<'_>) -> PyResult<AnalysisOutput> {
+    let count = asked.partition_count()?;
     let options = KeysForOptions {
-        partitioner: asked.get("partitioner", resolved)?,
-        partitions: asked.get("partition", partition_list)?.unwrap_or_default(),
-        keys_per_partition: asked
-            .get("each", |it, name| integer::extract_in_range(it, name, 1..=u32::MAX as usize))?,
-        prefix: asked.get("prefix", string)?,
+        partitioner: asked.get("partitioner", extract_partitioner)?,
+        partitions: asked.get("partition", extract_partition_ids)?.unwrap_or_default(),
+        keys_per_partition: asked.get("each", |value, name| {
+            integer::extract_in_range(value, name, 1..=u32::MAX as usize)
+        })?,
+        prefix: asked.get("prefix", extract_string)?,
     };
-    report(py, "", || options.run(n))
+    compute_output(py, NO_INPUT_NAME, || options.run(count))
 }
 
-/// Keys that show which partitioner a service uses.
+/// Generates keys whose partitions reveal which partitioner a service uses.
 #[pyfunction]
 pub(crate) fn probe_keys(partitions: &Bound<'_, PyAny>) -> PyResult<AnalysisOutput> {
-    let n = partition_count::extract(partitions)?;
-    report(partitions.py(), "", || Ok(analysis::make_probe_keys(n)))
+    let count = partition_count::extract(partitions)?;
+    compute_output(partitions.py(), NO_INPUT_NAME, || Ok(analysis::make_probe_keys(count)))
 }
 
-/// What a client's configuration does; each setting is `name=value`.
+/// Checks how a client's configuration partitions records. Each setting is `name=value`.
 #[pyfunction]
 pub(crate) fn check_config(
     client: &Bound<'_, PyAny>,
@@ -227,143 +277,55 @@ pub(crate) fn check_config(
     like: &Bound<'_, PyAny>,
 ) -> PyResult<AnalysisOutput> {
     let py = client.py();
-    let name = text(client, ErrorId::UnknownClient)?;
-    let setting = |(index, setting): (usize, PyResult<Bound<'_, PyAny>>)| {
-        string(&setting?, &format!("settings[{index}]"))
-    };
-    let options = CheckConfigOptions {
-        target_partitioner: Some(text(like, ErrorId::UnknownPartitioner)?.into()),
-        settings: iterate_argument("settings", settings)?
-            .enumerate()
-            .map(setting)
-            .collect::<PyResult<_>>()?,
-    };
-    let checked = options.run(name).map_err(|error| to_py_err(py, &error))?;
-    report(py, "", || Ok(checked))
+    let client_name = extract_name(client, ErrorId::UnknownClient)?;
+    let target_partitioner = Some(extract_name(like, ErrorId::UnknownPartitioner)?.into());
+    let settings = iterate_argument("settings", settings)?
+        .enumerate()
+        .map(|(index, setting)| extract_string(&setting?, &format!("settings[{index}]")))
+        .collect::<PyResult<_>>()?;
+
+    let options = CheckConfigOptions { target_partitioner, settings };
+    let result = options.run(client_name).map_err(|error| to_py_err(py, &error))?;
+    compute_output(py, NO_INPUT_NAME, || Ok(result))
 }
 
-/// The arguments of a question, by their names.
-#[derive(FromPyObject)]
-pub(crate) struct Arguments<'py>(Bound<'py, PyDict>);
-
-impl<'py> Arguments<'py> {
-    fn partitions(&self) -> PyResult<PartitionCount> {
-        partition_count::extract(&self.0.as_any().get_item("partitions")?)
-    }
-
-    /// Converts an argument if it is there; `convert` gets the value and its name.
-    fn get<T>(
-        &self,
-        name: &str,
-        convert: impl FnOnce(&Bound<'py, PyAny>, &str) -> PyResult<T>,
-    ) -> PyResult<Option<T>> {
-        self.0.get_item(name)?.map(|value| convert(&value, name)).transpose()
-    }
-
-    /// Converts an argument for which `None` means that it is not given.
-    fn nullable<T>(
-        &self,
-        name: &str,
-        convert: impl FnOnce(&Bound<'py, PyAny>, &str) -> PyResult<T>,
-    ) -> PyResult<Option<T>> {
-        let value = self.0.get_item(name)?.filter(|value| !value.is_none());
-        value.map(|value| convert(&value, name)).transpose()
-    }
-}
-
-/// Gives the columns to a question about a topic, and returns its answer.
-fn analyze(
+/// Feeds all records to an analysis, and returns its output. `started` is the result of starting
+/// the analysis, which fails for invalid options.
+fn analyze_records(
     py: Python<'_>,
     columns: &RecordColumns,
     started: Result<impl Analysis + Send, analysis::Error>,
 ) -> PyResult<AnalysisOutput> {
-    let mut analysis = started.map_err(|why| input_error(py, &why))?;
-    columns.read(py, "keys", |source| analysis.read_source(source))?;
-    report(py, NAME, || analysis.finish())
+    let mut analysis = started.map_err(|error| input_error(py, &error))?;
+    columns.with_source(py, "keys", |source| analysis.read_source(source))?;
+    compute_output(py, TOPIC_INPUT_NAME, || analysis.finish())
 }
 
-/// Computes without Python's lock, and returns the answer as JSON, and its report; `name` is that of
-/// the records.
-fn report<A: AnalysisResult>(
+/// Runs `compute` and renders its result, both with the GIL released. `input_name` is what the
+/// report calls the records.
+fn compute_output<R: AnalysisResult>(
     py: Python<'_>,
-    name: &str,
-    ask: impl FnOnce() -> Result<A, analysis::Error> + Send,
+    input_name: &str,
+    compute: impl FnOnce() -> Result<R, analysis::Error> + Send,
 ) -> PyResult<AnalysisOutput> {
-    let reported: Result<_, analysis::Error> = py.detach(|| {
-        let answer = ask()?;
-        let [short, long] = [defaults::TOP, usize::MAX]
-            .map(|most| answer.to_report(name, most).without_next_steps());
-        let report = (
-            long.headline().to_string(),
-            short.to_text(SCREEN),
-            long.to_html_fragment(),
-            long.to_html_page(),
-        );
-        Ok((serde_json::to_string(&answer), report, answer.status() == analysis::Status::Passed))
-    });
-    let (json, report, passed) = reported.map_err(|why| input_error(py, &why))?;
-    Ok((json.map_err(|why| PyValueError::new_err(why.to_string()))?, report, passed))
+    py.detach(|| {
+        let result = compute().map_err(|error| Python::attach(|py| input_error(py, &error)))?;
+        let report = render_report(&result, input_name);
+        let json = serde_json::to_string(&result)
+            .map_err(|error| PyValueError::new_err(error.to_string()))?;
+        Ok(AnalysisOutput { json, report, passed: result.status() == analysis::Status::Passed })
+    })
 }
 
-fn resolved(name: &Bound<'_, PyAny>, _what: &str) -> PyResult<Resolved> {
-    let text = text(name, ErrorId::UnknownPartitioner)?;
-    copartition::resolve(text).map_err(|error| to_py_err(name.py(), &error))
-}
-
-fn string(text: &Bound<'_, PyAny>, what: &str) -> PyResult<String> {
-    extract_str(text, what).map(Into::into)
-}
-
-fn partition_list(partitions: &Bound<'_, PyAny>, what: &str) -> PyResult<Vec<u32>> {
-    integer::extract_all_in_range(partitions, what, 0..=i32::MAX as u32)
-}
-
-fn count(number: &Bound<'_, PyAny>, what: &str) -> PyResult<usize> {
-    let number: u32 = integer::extract_in_range(number, what, 0..=u32::MAX)?;
-    Ok(number as usize)
-}
-
-/// Milliseconds since 1970, text, or Python's own `datetime`.
-fn time(time: &Bound<'_, PyAny>, what: &str) -> PyResult<i64> {
-    let refused = |why: String| input_error(time.py(), &analysis::Error::new(why));
-    if let Ok(text) = time.cast::<PyString>() {
-        return analysis::parse_timestamp_or_age(text.to_str()?)
-            .map_err(|why| input_error(time.py(), &why));
+/// Renders a result's report. The text shows only the top rows of each list, and the HTML all rows.
+fn render_report(result: &impl AnalysisResult, input_name: &str) -> RenderedReport {
+    // The next steps are CLI commands, which cannot read records from a program's memory.
+    let short_report = result.to_report(input_name, defaults::TOP).without_next_steps();
+    let full_report = result.to_report(input_name, usize::MAX).without_next_steps();
+    RenderedReport {
+        headline: full_report.headline().to_string(),
+        text: short_report.to_text(TEXT_OPTIONS),
+        html_fragment: full_report.to_html_fragment(),
+        html_page: full_report.to_html_page(),
     }
-    let Some(seconds) = time.getattr_opt("timestamp")? else {
-        return integer::extract_in_range(time, what, i64::MIN..=i64::MAX);
-    };
-    if time.getattr("tzinfo")?.is_none() {
-        let got = time.str()?;
-        return Err(refused(format!("{what} must have a time zone, such as UTC, got {got}")));
-    }
-    let seconds: f64 = seconds.call0()?.extract()?;
-    Ok((seconds * 1000.0).floor() as i64)
-}
-
-fn allowed(allowed: &Bound<'_, PyAny>, what: &str) -> PyResult<MismatchLimit> {
-    let given = match (Integer::from_py(allowed)?, allowed.cast::<PyString>()) {
-        (_, Ok(text)) => text.to_str()?.to_string(),
-        (Integer::I64(number), _) => number.to_string(),
-        (Integer::TooLarge(got) | Integer::WrongType(got), _) => got,
-    };
-    MismatchLimit::parse_option(what, &given).map_err(|why| input_error(allowed.py(), &why))
-}
-
-fn assigner(text: &Bound<'_, PyAny>, what: &str) -> PyResult<SimulatedAssigner> {
-    let assigner = SimulatedAssigner::parse_option(what, extract_str(text, what)?);
-    assigner.map_err(|why| input_error(text.py(), &why))
-}
-
-fn only_keys(keys: &Bound<'_, PyAny>, format: Option<KeyFormat>) -> PyResult<HashSet<Vec<u8>>> {
-    let read = |(index, key): (usize, PyResult<Bound<'_, PyAny>>)| {
-        let (key, argument) = (key?, Argument::Row { column: "only", index: index as u64 });
-        match format {
-            Some(_) if !key.is_none() => {
-                Ok(key::read_with(&key, format, argument)?.unwrap_or_default().into_owned())
-            }
-            _ => Ok(key::read_part(&key, argument)?.into_owned()),
-        }
-    };
-    iterate_argument("only", keys)?.enumerate().map(read).collect()
 }

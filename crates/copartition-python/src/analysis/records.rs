@@ -1,4 +1,11 @@
-//! Records from Python: one iterable or Arrow column per column, read in batches.
+//! Feeds Kafka records from Python to the topic analysis functions.
+//!
+//! Python passes records as parallel columns: `keys`, `observed` (the partition of each record),
+//! `offsets`, and so on. Each column is an iterable, a NumPy array or Arrow data. [`RecordColumns`]
+//! reads them row by row, and presents them to the analysis crate as a [`RecordSource`].
+
+use std::fmt::Display;
+use std::ops::RangeInclusive;
 
 use copartition::Error;
 use copartition::key::KeyFormat;
@@ -8,15 +15,17 @@ use pyo3::prelude::*;
 use pyo3::types::{PyIterator, PyList, PyString};
 
 use super::arrow_blocks::{ArrowBlocks, ValueKind};
-use crate::columns::key_batch::{self, unwrap_pandas};
+use crate::columns::key_batch::{import_columns_module, unwrap_pandas};
 use crate::columns::numpy::NumpyArray;
 use crate::columns::objects::iterate_argument;
+use crate::convert::argument::Argument;
 use crate::convert::error::{input_error, to_py_err, type_name};
-use crate::convert::hint::Argument;
 use crate::convert::integer::{self, Integer};
-use crate::convert::{key, key_format};
+use crate::convert::key::extract_optional_key;
+use crate::convert::key_format;
 
-/// The iterables, by their names; missing ones are `None`.
+/// The columns of a topic's records and the format of its keys, extracted from a Python dict with
+/// these field names. A column that the user did not pass is `None`.
 #[derive(FromPyObject)]
 #[pyo3(from_item_all)]
 pub(crate) struct RecordColumns {
@@ -31,52 +40,57 @@ pub(crate) struct RecordColumns {
 }
 
 impl RecordColumns {
-    /// Returns how the keys become bytes.
+    /// Returns the format that encodes the keys.
     pub(crate) fn key_format(&self, py: Python<'_>) -> PyResult<Option<KeyFormat>> {
-        self.key_format.as_ref().map(|name| key_format::extract(name.bind(py))).transpose()
+        key_format::extract(self.key_format.as_ref().map(|name| name.bind(py)))
     }
 
-    /// Returns the timestamps, in milliseconds where a library has them as points in time.
-    fn times(&self, py: Python<'_>) -> PyResult<Option<Py<PyAny>>> {
-        let convert = |column: &Py<PyAny>| {
-            key_batch::import_columns_module(py)?.call_method1("times", (column,))
+    /// Returns the timestamp column. A datetime column of a dataframe library or of NumPy is
+    /// converted to milliseconds since 1970.
+    fn timestamps_in_millis(&self, py: Python<'_>) -> PyResult<Option<Py<PyAny>>> {
+        let Some(timestamps) = &self.timestamps else {
+            return Ok(None);
         };
-        let times = self.timestamps.as_ref().map(convert).transpose()?;
-        Ok(times.map(Bound::unbind))
+        let converted = import_columns_module(py)?.call_method1("times", (timestamps,))?;
+        Ok(Some(converted.unbind()))
     }
 
-    /// Calls `add` with all records. Python's lock is only held while a batch is read. `name` is
-    /// the keys' name in messages.
+    /// Calls `consume` with a source of all records. The GIL is released, except while the source
+    /// reads a batch. `keys_name` is the name of the key column in error messages.
     ///
     /// # Errors
     ///
-    /// Exceptions of an iterable, unchanged; `KeyTypeError` for a value of the wrong type, `Error`
-    /// with the code `key_range` or `input`.
-    pub(crate) fn read(
+    /// Any exception that an iterable raises, `KeyTypeError` for a value of the wrong type, and
+    /// `Error` with the code `key_range` or `input`.
+    pub(crate) fn with_source(
         &self,
         py: Python<'_>,
-        name: &str,
-        add: impl FnOnce(&mut dyn RecordSource) -> Result<(), analysis::Error> + Send,
+        keys_name: &str,
+        consume: impl FnOnce(&mut dyn RecordSource) -> Result<(), analysis::Error> + Send,
     ) -> PyResult<()> {
-        let mut open = RecordReader::new(self, py, name)?;
-        let mut raised = None;
-        let added = py.detach(|| {
-            let mut given = InMemorySource::new(name, |rows| {
-                Python::attach(|py| open.fill(py, rows)).map_err(|why| {
-                    raised = Some(why);
-                    rows.record_error("the iterable has raised")
+        let mut reader = RecordReader::open(self, py, keys_name)?;
+
+        // The analysis crate cannot carry a Python exception. So it is stored here, and the source
+        // fails with a placeholder error.
+        let mut exception = None;
+        let result = py.detach(|| {
+            let mut source = InMemorySource::new(keys_name, |writer| {
+                Python::attach(|py| reader.fill_batch(py, writer)).map_err(|error| {
+                    exception = Some(error);
+                    writer.record_error("the iterable has raised")
                 })
             });
-            add(&mut given)
+            consume(&mut source)
         });
-        match (raised, added) {
-            (Some(why), _) => Err(why),
-            (None, added) => added.map_err(|why| input_error(py, &why)),
+
+        if let Some(exception) = exception {
+            return Err(exception);
         }
+        result.map_err(|error| input_error(py, &error))
     }
 }
 
-/// The columns while they are iterated.
+/// Iterates over all columns of a [`RecordColumns`] in lockstep.
 struct RecordReader {
     keys: ColumnReader,
     key_format: Option<KeyFormat>,
@@ -89,57 +103,79 @@ struct RecordReader {
 }
 
 impl RecordReader {
-    fn new(columns: &RecordColumns, py: Python<'_>, keys: &str) -> PyResult<Self> {
-        let open = |name: &str, values: &Option<Py<PyAny>>, kind: Option<ValueKind>| {
-            let values = values.as_ref().map(|values| values.bind(py));
-            values.map(|values| ColumnReader::open(name, values, kind)).transpose()
+    fn open(columns: &RecordColumns, py: Python<'_>, keys_name: &str) -> PyResult<Self> {
+        let open_optional = |name: &str, column: &Option<Py<PyAny>>, kind: Option<ValueKind>| {
+            column
+                .as_ref()
+                .map(|column| ColumnReader::open(name, column.bind(py), kind))
+                .transpose()
         };
-        let numbers = Some(ValueKind::Numbers);
+        let integers = Some(ValueKind::Integers);
+
         Ok(Self {
             key_format: columns.key_format(py)?,
-            keys: ColumnReader::open(keys, columns.keys.bind(py), Some(ValueKind::Keys))?,
-            observed: open("observed", &columns.observed, numbers)?,
-            weights: open("weights", &columns.weights, numbers)?,
-            labels: open("labels", &columns.labels, Some(ValueKind::Text))?,
-            offsets: open("offsets", &columns.offsets, numbers)?,
-            timestamps: open("timestamps", &columns.times(py)?, numbers)?,
-            tombstones: open("tombstones", &columns.tombstones, None)?,
+            keys: ColumnReader::open(keys_name, columns.keys.bind(py), Some(ValueKind::Keys))?,
+            observed: open_optional("observed", &columns.observed, integers)?,
+            weights: open_optional("weights", &columns.weights, integers)?,
+            labels: open_optional("labels", &columns.labels, Some(ValueKind::Text))?,
+            offsets: open_optional("offsets", &columns.offsets, integers)?,
+            timestamps: open_optional("timestamps", &columns.timestamps_in_millis(py)?, integers)?,
+            tombstones: open_optional("tombstones", &columns.tombstones, None)?,
         })
     }
 
-    fn fill(&mut self, py: Python<'_>, rows: &mut RecordWriter<'_>) -> PyResult<()> {
+    /// Writes records until the batch is full or the keys are exhausted.
+    fn fill_batch(&mut self, py: Python<'_>, writer: &mut RecordWriter<'_>) -> PyResult<()> {
         py.check_signals()?;
-        while !rows.is_full() {
-            let Some(key) = self.keys.next(py)? else {
-                return self.at_end(py, rows.next_index());
+        while !writer.is_full() {
+            let Some(key) = self.keys.next_value(py)? else {
+                return self.check_all_exhausted(py, writer.next_index());
             };
-            let row = Row { index: rows.next_index(), keys: &self.keys };
-            let observed = row.of(py, &mut self.observed)?;
-            let weight = row.of(py, &mut self.weights)?;
-            let label = row.of(py, &mut self.labels)?;
-            let offset = row.of(py, &mut self.offsets)?;
-            let timestamp = row.of(py, &mut self.timestamps)?;
-            let tombstone = row.of(py, &mut self.tombstones)?;
-
-            let partition = row.number(observed.as_ref(), "observed", 0..=i32::MAX as u32)?;
-            let weight = row.number(weight.as_ref(), "weights", 0..=i64::MAX)?;
-            let log = RecordMetadata {
-                offset: row.number(offset.as_ref(), "offsets", 0..=i64::MAX)?,
-                timestamp: row.number(timestamp.as_ref(), "timestamps", i64::MIN..=i64::MAX)?,
-                tombstone: tombstone.map(|it| row.flag(&it, "tombstones")).transpose()?,
-                ..RecordMetadata::default()
-            };
-            let label = label.as_ref().map(|label| row.text(label, "labels")).transpose()?;
-            let argument = Argument::Row { column: &self.keys.name, index: row.index };
-            let key = key::read_with(&key, self.key_format, argument)?;
-            rows.push(key.as_deref(), partition, weight.unwrap_or(1).unsigned_abs(), label, log);
+            self.write_record(&key, writer)?;
         }
         Ok(())
     }
 
-    /// After the last key the other columns must end too.
-    fn at_end(&mut self, py: Python<'_>, keys: u64) -> PyResult<()> {
-        let others = [
+    /// Reads the values that belong to `key` from the other columns, and writes the record.
+    fn write_record(
+        &mut self,
+        key: &Bound<'_, PyAny>,
+        writer: &mut RecordWriter<'_>,
+    ) -> PyResult<()> {
+        let py = key.py();
+        let row = CurrentRow { index: writer.next_index(), keys: &self.keys };
+
+        let observed = row.take_value(py, &mut self.observed)?;
+        let weight = row.take_value(py, &mut self.weights)?;
+        let label = row.take_value(py, &mut self.labels)?;
+        let offset = row.take_value(py, &mut self.offsets)?;
+        let timestamp = row.take_value(py, &mut self.timestamps)?;
+        let tombstone = row.take_value(py, &mut self.tombstones)?;
+
+        let partition = row.extract_integer(observed.as_ref(), "observed", 0..=i32::MAX as u32)?;
+        let weight = row.extract_integer(weight.as_ref(), "weights", 0..=i64::MAX)?;
+        let metadata = RecordMetadata {
+            offset: row.extract_integer(offset.as_ref(), "offsets", 0..=i64::MAX)?,
+            timestamp: row.extract_integer(
+                timestamp.as_ref(),
+                "timestamps",
+                i64::MIN..=i64::MAX,
+            )?,
+            tombstone: tombstone.map(|flag| row.extract_bool(&flag, "tombstones")).transpose()?,
+            ..RecordMetadata::default()
+        };
+        let label = label.as_ref().map(|label| row.extract_str(label, "labels")).transpose()?;
+        let argument = Argument::Row { column: &self.keys.name, index: row.index };
+        let key = extract_optional_key(key, self.key_format, argument)?;
+
+        let weight = weight.unwrap_or(1).unsigned_abs();
+        writer.push(key.as_deref(), partition, weight, label, metadata);
+        Ok(())
+    }
+
+    /// Checks, after the last key, that no other column has more values than there were keys.
+    fn check_all_exhausted(&mut self, py: Python<'_>, key_count: u64) -> PyResult<()> {
+        let other_columns = [
             &mut self.observed,
             &mut self.weights,
             &mut self.labels,
@@ -147,71 +183,93 @@ impl RecordReader {
             &mut self.timestamps,
             &mut self.tombstones,
         ];
-        for column in others.into_iter().flatten() {
-            if column.next(py)?.is_some() {
-                let got = column.length_or_more_than(keys);
-                return Err(input_error(
-                    py,
-                    &analysis::Error::length_mismatch(&column.name, keys, got),
-                ));
+        for column in other_columns.into_iter().flatten() {
+            if column.next_value(py)?.is_some() {
+                let column_len = column.describe_len(key_count);
+                let error = analysis::Error::length_mismatch(&column.name, key_count, column_len);
+                return Err(input_error(py, &error));
             }
         }
         Ok(())
     }
 }
 
-/// One iterable.
+/// Iterates over the values of one column as Python objects.
 struct ColumnReader {
+    /// The column's name in error messages.
     name: String,
-    /// Where it has one.
-    length: Option<usize>,
+    /// The column's `len()`, if it has one.
+    len: Option<usize>,
+    /// The iterator over the whole column or, for Arrow data, over its current block.
     values: Py<PyIterator>,
-    /// The next blocks, if the values are from an Arrow column.
-    blocks: Option<ArrowBlocks>,
+    /// The remaining blocks, if the column is Arrow data.
+    arrow_blocks: Option<ArrowBlocks>,
 }
 
 impl ColumnReader {
-    /// `kind` is the type for reading an Arrow column; `None` only iterates.
-    fn open(name: &str, values: &Bound<'_, PyAny>, kind: Option<ValueKind>) -> PyResult<Self> {
-        let py = values.py();
-        let length = values.len().ok();
-        let values = &unwrap_pandas(values, name)?;
-        let blocks = kind.map_or(Ok(None), |kind| ArrowBlocks::from_py(values, kind, name))?;
-        let values = match (&blocks, kind, NumpyArray::from_py(values)?) {
-            (Some(_), _, _) => PyList::empty(py).try_iter()?,
-            (None, Some(ValueKind::Keys), Some(array)) => array.to_list(name)?.try_iter()?,
-            (None, Some(ValueKind::Numbers), Some(array)) => array.numbers(name)?.try_iter()?,
-            _ => iterate_argument(name, values)?,
+    /// Opens a column. `kind` says how to convert Arrow data and NumPy arrays. Without a `kind`,
+    /// they are iterated over like any other object.
+    fn open(name: &str, column: &Bound<'_, PyAny>, kind: Option<ValueKind>) -> PyResult<Self> {
+        let py = column.py();
+        let len = column.len().ok();
+        let column = unwrap_pandas(column, name)?;
+
+        let arrow_blocks = match kind {
+            Some(kind) => ArrowBlocks::from_py(&column, kind, name)?,
+            None => None,
         };
-        Ok(Self { name: name.into(), length, values: values.unbind(), blocks })
+        let values = match (NumpyArray::from_py(&column)?, kind) {
+            // Start with an empty block, so that `next_value` fetches the first real block.
+            _ if arrow_blocks.is_some() => PyList::empty(py).try_iter()?,
+            (Some(array), Some(ValueKind::Keys)) => array.to_key_list(name)?.try_iter()?,
+            (Some(array), Some(ValueKind::Integers)) => {
+                array.to_integer_iterable(name)?.try_iter()?
+            }
+            _ => iterate_argument(name, &column)?,
+        };
+        Ok(Self { name: name.into(), len, values: values.unbind(), arrow_blocks })
     }
 
-    fn next<'py>(&mut self, py: Python<'py>) -> PyResult<Option<Bound<'py, PyAny>>> {
+    /// Returns the next value, or `None` at the end of the column.
+    fn next_value<'py>(&mut self, py: Python<'py>) -> PyResult<Option<Bound<'py, PyAny>>> {
         loop {
             if let Some(value) = self.values.bind(py).clone().next() {
                 return value.map(Some);
             }
-            match self.blocks.as_mut().map(|blocks| blocks.next(py)).transpose()?.flatten() {
-                Some(block) => self.values = block.try_iter()?.unbind(),
-                None => return Ok(None),
-            }
+            let Some(arrow_blocks) = &mut self.arrow_blocks else {
+                return Ok(None);
+            };
+            let Some(block) = arrow_blocks.next_block(py)? else {
+                return Ok(None);
+            };
+            self.values = block.try_iter()?.unbind();
         }
     }
 
-    fn length_or_more_than(&self, read: u64) -> String {
-        self.length.map_or_else(|| format!("more than {read}"), |length| length.to_string())
+    /// Describes the length of a column that is known to be longer than `exceeded_len`.
+    fn describe_len(&self, exceeded_len: u64) -> String {
+        match self.len {
+            Some(len) => len.to_string(),
+            None => format!("more than {exceeded_len}"),
+        }
     }
 }
 
-/// The other values of one record.
-struct Row<'a> {
+/// The record that is being read. Its methods fetch and convert the values other than the key, and
+/// name the row in their errors, as in `offsets[3]`.
+struct CurrentRow<'a> {
     index: u64,
     keys: &'a ColumnReader,
 }
 
-impl Row<'_> {
-    /// The column's next value; `None` for Python's `None`, and without the column.
-    fn of<'py>(
+impl CurrentRow<'_> {
+    /// Takes this row's value from a column. Returns `None` if there is no such column, or if the
+    /// value is Python's `None`.
+    ///
+    /// # Errors
+    ///
+    /// `Error` with the code `input` if the column is shorter than the keys.
+    fn take_value<'py>(
         &self,
         py: Python<'py>,
         column: &mut Option<ColumnReader>,
@@ -219,62 +277,70 @@ impl Row<'_> {
         let Some(column) = column else {
             return Ok(None);
         };
-        match column.next(py)? {
-            Some(value) => Ok(Some(value).filter(|value| !value.is_none())),
+        match column.next_value(py)? {
+            Some(value) if value.is_none() => Ok(None),
+            Some(value) => Ok(Some(value)),
             None => {
-                let keys = self.keys.length_or_more_than(self.index);
+                let key_count = self.keys.describe_len(self.index);
                 Err(input_error(
                     py,
-                    &analysis::Error::length_mismatch(&column.name, keys, self.index),
+                    &analysis::Error::length_mismatch(&column.name, key_count, self.index),
                 ))
             }
         }
     }
 
-    fn name(&self, column: &str) -> String {
-        format!("{column}[{}]", self.index)
+    /// Returns the name of this row's value in a column, such as `offsets[3]`.
+    fn value_name(&self, column_name: &str) -> String {
+        format!("{column_name}[{}]", self.index)
     }
 
-    fn number<N>(
+    fn extract_integer<N>(
         &self,
         value: Option<&Bound<'_, PyAny>>,
-        column: &str,
-        range: std::ops::RangeInclusive<N>,
+        column_name: &str,
+        range: RangeInclusive<N>,
     ) -> PyResult<Option<N>>
     where
-        N: Copy + std::fmt::Display + PartialOrd + TryFrom<i64>,
+        N: Copy + Display + PartialOrd + TryFrom<i64>,
     {
         let Some(value) = value else {
             return Ok(None);
         };
-        // The name is only made for errors.
-        if let Integer::I64(given) = Integer::from_py(value)?
-            && let Ok(number) = N::try_from(given)
+        // Handle a valid value here, so that the value's name is only formatted for an error.
+        if let Integer::I64(integer) = Integer::from_py(value)?
+            && let Ok(number) = N::try_from(integer)
             && range.contains(&number)
         {
             return Ok(Some(number));
         }
-        integer::extract_in_range(value, &self.name(column), range).map(Some)
+        integer::extract_in_range(value, &self.value_name(column_name), range).map(Some)
     }
 
-    fn text<'v>(&self, value: &'v Bound<'_, PyAny>, column: &str) -> PyResult<&'v str> {
+    fn extract_str<'v>(&self, value: &'v Bound<'_, PyAny>, column_name: &str) -> PyResult<&'v str> {
         match value.cast::<PyString>() {
             Ok(text) => text.to_str(),
-            Err(_) => Err(self.not(value, column, "str or None")),
+            Err(_) => Err(self.wrong_type_error(value, column_name, "str or None")),
         }
     }
 
-    fn flag(&self, value: &Bound<'_, PyAny>, column: &str) -> PyResult<bool> {
-        // NumPy's type is accepted too.
-        value.extract().map_err(|_| self.not(value, column, "bool or None"))
+    /// Extracts a `bool` or a `numpy.bool`.
+    fn extract_bool(&self, value: &Bound<'_, PyAny>, column_name: &str) -> PyResult<bool> {
+        value.extract().map_err(|_| self.wrong_type_error(value, column_name, "bool or None"))
     }
 
-    fn not(&self, value: &Bound<'_, PyAny>, column: &str, wanted: &str) -> PyErr {
+    fn wrong_type_error(
+        &self,
+        value: &Bound<'_, PyAny>,
+        column_name: &str,
+        expected: &str,
+    ) -> PyErr {
         match type_name(value) {
-            Ok(got) => {
-                to_py_err(value.py(), &Error::argument_type(&self.name(column), wanted, got))
+            Ok(actual) => {
+                let error = Error::argument_type(&self.value_name(column_name), expected, actual);
+                to_py_err(value.py(), &error)
             }
-            Err(failed) => failed,
+            Err(error) => error,
         }
     }
 }

@@ -1,6 +1,10 @@
-//! The results of a partitioner for a batch of keys, as an object of the same kind as the keys.
+//! Implements `Partitioner.partition_batch`, `hash_batch` and `count_batch`.
+//!
+//! Each function runs the core's batch operation on every chunk of a [`KeyBatch`]. Partitions and
+//! hashes are returned in the same kind of container as the keys: a list for a list, a NumPy array
+//! for a NumPy array, and so on.
 
-use copartition::{Error, PartitionCount, Partitioner};
+use copartition::{PartitionCount, Partitioner};
 use pyo3::exceptions::PyMemoryError;
 use pyo3::prelude::*;
 use pyo3::types::PyList;
@@ -8,23 +12,28 @@ use pyo3::types::PyList;
 use crate::columns::arrow::ResultArray;
 use crate::columns::column::{Column, to_numpy};
 use crate::columns::key_batch::{KeyBatch, OutputKind, import_columns_module};
-use crate::convert::error::to_py_err;
+use crate::convert::error::attach_and_convert_error;
 
 /// Returns the partition of each key.
 pub(crate) fn partition<'py>(
     py: Python<'py>,
     partitioner: &Partitioner,
-    n: PartitionCount,
+    partition_count: PartitionCount,
     keys: KeyBatch<'py>,
 ) -> PyResult<Bound<'py, PyAny>> {
-    let host = keys.host();
-    let mut placed = Vec::new();
-    keys.for_each_chunk(py, |keys| {
-        let first = placed.len();
-        let out = more(&mut placed, keys.len())?;
-        partitioner.place_batch(keys, n, out).map_err(|why| raised(why.behind(first)))
+    let output_kind = keys.output_kind();
+    let mut partitions = Vec::new();
+
+    keys.for_each_chunk(py, |chunk| {
+        let first_row = partitions.len();
+        let chunk_partitions = extend_zeroed(&mut partitions, chunk.len())?;
+        // `behind` makes an error's row number relative to the whole batch.
+        partitioner
+            .place_batch(chunk, partition_count, chunk_partitions)
+            .map_err(|error| attach_and_convert_error(error.behind(first_row)))
     })?;
-    answer(py, host, ResultArray::from_partitions(placed))
+
+    build_output(py, output_kind, ResultArray::from_partitions(partitions))
 }
 
 /// Returns the hash of each key.
@@ -33,76 +42,82 @@ pub(crate) fn hash<'py>(
     partitioner: &Partitioner,
     keys: KeyBatch<'py>,
 ) -> PyResult<Bound<'py, PyAny>> {
-    let host = keys.host();
+    let output_kind = keys.output_kind();
     let mut hashes = Vec::new();
-    let mut are_there = Vec::new();
-    keys.for_each_chunk(py, |keys| {
-        let out = more(&mut hashes, keys.len())?;
-        partitioner.hash_batch(keys, out).map_err(raised)?;
-        let is_there = more(&mut are_there, keys.len())?;
-        is_there.fill(true);
-        if keys.may_be_missing() {
-            for (row, is_there) in is_there.iter_mut().enumerate() {
-                *is_there = keys.get(row).is_some();
+    let mut validity = Vec::new();
+
+    keys.for_each_chunk(py, |chunk| {
+        let chunk_hashes = extend_zeroed(&mut hashes, chunk.len())?;
+        partitioner.hash_batch(chunk, chunk_hashes).map_err(attach_and_convert_error)?;
+
+        // A null key has no hash.
+        let chunk_validity = extend_zeroed(&mut validity, chunk.len())?;
+        chunk_validity.fill(true);
+        if chunk.may_be_missing() {
+            for (row, is_valid) in chunk_validity.iter_mut().enumerate() {
+                *is_valid = chunk.get(row).is_some();
             }
         }
         Ok(())
     })?;
-    let hashes = hashes.into_iter().map(u32::cast_signed).collect();
-    answer(py, host, ResultArray::from_hashes(hashes, &are_there))
+
+    let hash_bits = hashes.into_iter().map(u32::cast_signed).collect();
+    build_output(py, output_kind, ResultArray::from_hashes(hash_bits, &validity))
 }
 
-/// Returns the number of keys on each partition, and of the unassigned ones.
+/// Returns the number of keys on each partition, and the number of keys that get no partition.
 pub(crate) fn count<'py>(
     py: Python<'py>,
     partitioner: &Partitioner,
-    n: PartitionCount,
+    partition_count: PartitionCount,
     keys: KeyBatch<'py>,
 ) -> PyResult<(Vec<u64>, u64)> {
     let mut counts = Vec::new();
-    more(&mut counts, n.get() as usize)?;
-    let (mut first, mut unassigned) = (0, 0);
-    keys.for_each_chunk(py, |keys| {
-        let counted = partitioner.count_batch(keys, n, &mut counts);
-        unassigned += counted.map_err(|why| raised(why.behind(first)))?;
-        first += keys.len();
+    extend_zeroed(&mut counts, partition_count.get() as usize)?;
+    let mut unassigned = 0;
+    let mut first_row = 0;
+
+    keys.for_each_chunk(py, |chunk| {
+        unassigned += partitioner
+            .count_batch(chunk, partition_count, &mut counts)
+            .map_err(|error| attach_and_convert_error(error.behind(first_row)))?;
+        first_row += chunk.len();
         Ok(())
     })?;
+
     Ok((counts, unassigned))
 }
 
-fn answer<'py>(
+/// Wraps the results in the kind of Python object that the caller expects.
+fn build_output<'py>(
     py: Python<'py>,
-    host: OutputKind<'py>,
-    numbers: ResultArray,
+    kind: OutputKind<'py>,
+    results: ResultArray,
 ) -> PyResult<Bound<'py, PyAny>> {
-    match host {
-        OutputKind::Library(keys, column) => {
-            import_columns_module(py)?.call_method1("like", (keys, column, Column::new(numbers)))
+    match kind {
+        OutputKind::LibraryColumn { keys, column_name } => {
+            let arguments = (keys, column_name, Column::new(results));
+            import_columns_module(py)?.call_method1("like", arguments)
         }
-        OutputKind::Arrow => Ok(Bound::new(py, Column::new(numbers))?.into_any()),
-        OutputKind::NumPy => to_numpy(py, &numbers),
-        // Most lists have no null, and a test of each number would slow them down.
-        OutputKind::Python if numbers.is_signed() && numbers.null_count() == 0 => {
-            Ok(PyList::new(py, &*numbers.values)?.into_any())
+        OutputKind::ArrowColumn => Ok(Bound::new(py, Column::new(results))?.into_any()),
+        OutputKind::NumpyArray => to_numpy(py, &results),
+        // Most results have no nulls, and checking each value for null would slow them down.
+        OutputKind::List if results.is_signed() && results.null_count() == 0 => {
+            Ok(PyList::new(py, &*results.values)?.into_any())
         }
-        OutputKind::Python => Ok(PyList::new(py, numbers.iter())?.into_any()),
+        OutputKind::List => Ok(PyList::new(py, results.iter())?.into_any()),
     }
 }
 
-/// Makes room for more, all zero.
+/// Appends `count` zeros to a vector, and returns the new elements.
 ///
 /// # Errors
 ///
-/// `MemoryError`, since a column may claim any length.
-fn more<T: Copy + Default>(values: &mut Vec<T>, count: usize) -> PyResult<&mut [T]> {
-    let first = values.len();
-    values.try_reserve(count).map_err(|why| PyMemoryError::new_err(why.to_string()))?;
-    values.resize(first + count, T::default());
-    Ok(values.get_mut(first..).unwrap_or_default())
-}
-
-#[cold]
-fn raised(why: Error) -> PyErr {
-    Python::attach(|py| to_py_err(py, &why))
+/// `MemoryError` if the allocation fails. It must not abort the process, because an Arrow column
+/// can claim any length.
+fn extend_zeroed<T: Copy + Default>(values: &mut Vec<T>, count: usize) -> PyResult<&mut [T]> {
+    let old_len = values.len();
+    values.try_reserve(count).map_err(|error| PyMemoryError::new_err(error.to_string()))?;
+    values.resize(old_len + count, T::default());
+    Ok(values.get_mut(old_len..).unwrap_or_default())
 }

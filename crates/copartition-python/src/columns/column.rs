@@ -1,4 +1,6 @@
-//! `Column`, the result for a batch of Arrow keys.
+//! The Python class `copartition.Column`, which holds the results for a batch of Arrow keys.
+//!
+//! It wraps a [`ResultArray`], and lets Python read it as a sequence, a NumPy array or Arrow data.
 
 use copartition::Error;
 use pyo3::exceptions::{PyIndexError, PyValueError};
@@ -9,14 +11,14 @@ use crate::columns::arrow::{ResultArray, into_capsule};
 use crate::columns::numpy;
 use crate::convert::error::to_py_err;
 
-/// A sequence with a number or `None` for each key of an Arrow column.
+/// A sequence with an integer or `None` for each key of an Arrow column.
 ///
 /// Every library that reads Arrow can use it without a copy, such as `pyarrow.array(column)` or
 /// `polars.Series(column)`.
 ///
-/// `Partitioner.partition_batch` and `Partitioner.hash_batch` return it for Arrow keys of libraries
-/// other than pandas, Polars and pyarrow, such as DuckDB. Immutable, and any number of threads may
-/// share one.
+/// `Partitioner.partition_batch` and `Partitioner.hash_batch` return it for Arrow keys from
+/// libraries other than pandas, Polars and pyarrow, such as DuckDB. It is immutable and
+/// thread-safe.
 ///
 /// >>> import duckdb
 /// >>> keys = duckdb.sql("SELECT unnest(['user-1', NULL, 'user-3']) AS key")
@@ -27,19 +29,18 @@ use crate::convert::error::to_py_err;
 /// ([2, None, 5], 2, [None, 5])
 #[pyclass(frozen, sequence, module = "copartition")]
 pub(crate) struct Column {
-    numbers: ResultArray,
+    results: ResultArray,
 }
 
 impl Column {
-    /// Takes the numbers.
-    pub(crate) fn new(numbers: ResultArray) -> Self {
-        Self { numbers }
+    pub(crate) fn new(results: ResultArray) -> Self {
+        Self { results }
     }
 }
 
 #[pymethods]
 impl Column {
-    /// Returns the numbers as a list, with `None` for nulls.
+    /// Returns the values as a list, with `None` for nulls.
     ///
     /// >>> import duckdb
     /// >>> java = copartition.Partitioner('java', 6)
@@ -47,13 +48,13 @@ impl Column {
     /// >>> java.partition_batch(keys, column='key').to_list()
     /// [2, None, 5]
     fn to_list<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyList>> {
-        PyList::new(py, self.numbers.iter())
+        PyList::new(py, self.results.iter())
     }
 
-    /// Returns the numbers as a new NumPy array: partitions as int32, with -1 if the key does not
-    /// decide it, and hashes as uint32.
+    /// Returns the values as a new NumPy array. Partitions are int32, with -1 where the key does
+    /// not determine the partition. Hashes are uint32.
     ///
-    /// Raises `KeyTypeError` if a hash is null, since no number can stand for that.
+    /// Raises `KeyTypeError` if a hash is null, since no uint32 value is free to represent null.
     ///
     /// >>> import duckdb
     /// >>> java = copartition.Partitioner('java', 6)
@@ -61,7 +62,7 @@ impl Column {
     /// >>> java.partition_batch(keys, column='key').to_numpy()
     /// array([ 2, -1,  5], dtype=int32)
     fn to_numpy<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        to_numpy(py, &self.numbers)
+        to_numpy(py, &self.results)
     }
 
     /// The number of nulls.
@@ -73,28 +74,28 @@ impl Column {
     /// 1
     #[getter]
     fn null_count(&self) -> usize {
-        self.numbers.null_count()
+        self.results.null_count()
     }
 
-    /// Returns Arrow's capsules of the type and of the numbers.
+    /// Exports the schema and the values through the Arrow PyCapsule interface.
     #[pyo3(signature = (requested_schema = None))]
     fn __arrow_c_array__<'py>(
         &self,
         py: Python<'py>,
         requested_schema: Option<&Bound<'py, PyAny>>,
     ) -> PyResult<(Bound<'py, PyAny>, Bound<'py, PyAny>)> {
-        // `requested_schema` is ignored: consumers must accept this type.
+        // The interface lets a producer ignore the request, and return its own type.
         let _ = requested_schema;
-        let array = self.numbers.to_ffi_array().map_err(|why| to_py_err(py, &why))?;
+        let array = self.results.to_ffi_array().map_err(|error| to_py_err(py, &error))?;
         Ok((self.__arrow_c_schema__(py)?, into_capsule(py, array)?))
     }
 
-    /// Returns Arrow's capsule of the type.
+    /// Exports the schema through the Arrow PyCapsule interface.
     fn __arrow_c_schema__<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        into_capsule(py, self.numbers.to_ffi_schema("").map_err(|why| to_py_err(py, &why))?)
+        into_capsule(py, self.results.to_ffi_schema("").map_err(|error| to_py_err(py, &error))?)
     }
 
-    /// Returns a new NumPy array, like `to_numpy`, or one of another type.
+    /// Returns a new NumPy array, like `to_numpy`, converted to `dtype` if that is given.
     #[pyo3(signature = (dtype = None, copy = None))]
     fn __array__<'py>(
         &self,
@@ -106,17 +107,21 @@ impl Column {
             return Err(PyValueError::new_err("a copartition.Column must be copied to an array"));
         }
         let array = self.to_numpy(py)?;
-        dtype.map_or(Ok(array.clone()), |dtype| array.call_method1("astype", (dtype,)))
+        match dtype {
+            Some(dtype) => array.call_method1("astype", (dtype,)),
+            None => Ok(array),
+        }
     }
 
-    /// The numbers and where they are null, as two NumPy arrays: for pandas.
+    /// Returns the values and a mask that is 1 for each null, as two NumPy arrays.
+    /// `copartition._columns` builds a nullable pandas array from them.
     fn _masked<'py>(&self, py: Python<'py>) -> PyResult<(Bound<'py, PyAny>, Bound<'py, PyAny>)> {
-        let missing: Vec<u8> = self.numbers.iter().map(|it| u8::from(it.is_none())).collect();
-        Ok((values(py, &self.numbers)?, numpy::new_array(py, "uint8", &missing)?))
+        let mask: Vec<u8> = self.results.iter().map(|value| u8::from(value.is_none())).collect();
+        Ok((to_numpy_ignoring_nulls(py, &self.results)?, numpy::new_array(py, "uint8", &mask)?))
     }
 
     fn __len__(&self) -> usize {
-        self.numbers.values.len()
+        self.results.values.len()
     }
 
     fn __iter__<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyIterator>> {
@@ -128,36 +133,49 @@ impl Column {
         if index.is_instance_of::<PySlice>() {
             return self.to_list(py)?.as_any().get_item(index);
         }
-        let given: isize = index.extract()?;
-        let from_end = if given < 0 { self.__len__() } else { 0 };
-        let row = from_end.checked_add_signed(given);
-        let number = row.and_then(|row| self.numbers.get(row));
-        let number = number.ok_or_else(|| PyIndexError::new_err("Column index out of range"))?;
-        Ok(number.into_pyobject(py)?.into_any())
+
+        // A negative index counts from the end.
+        let index: isize = index.extract()?;
+        let base = if index < 0 { self.__len__() } else { 0 };
+        let value = base
+            .checked_add_signed(index)
+            .and_then(|row| self.results.get(row))
+            .ok_or_else(|| PyIndexError::new_err("Column index out of range"))?;
+        Ok(value.into_pyobject(py)?.into_any())
     }
 
     fn __repr__(&self) -> String {
-        let kind = if self.numbers.is_signed() { "int32" } else { "uint32" };
-        format!("<copartition.Column of {} {kind}>", self.numbers.values.len())
+        let dtype = if self.results.is_signed() { "int32" } else { "uint32" };
+        format!("<copartition.Column of {} {dtype}>", self.results.values.len())
     }
 }
 
-/// Makes a NumPy array of the numbers.
-pub(crate) fn to_numpy<'py>(py: Python<'py>, numbers: &ResultArray) -> PyResult<Bound<'py, PyAny>> {
-    if !numbers.is_signed() && numbers.null_count() > 0 {
-        let row = numbers.iter().position(|number| number.is_none()).unwrap_or_default();
-        let wanted =
+/// Copies partitions or hashes into a new NumPy array. A null partition becomes -1.
+///
+/// # Errors
+///
+/// `KeyTypeError` if a hash is null.
+pub(crate) fn to_numpy<'py>(py: Python<'py>, results: &ResultArray) -> PyResult<Bound<'py, PyAny>> {
+    if !results.is_signed() && results.null_count() > 0 {
+        let row = results.iter().position(|value| value.is_none()).unwrap_or_default();
+        let expected =
             "str or a bytes-like object, since a null key has no hash and NumPy has no null";
-        return Err(to_py_err(py, &Error::argument_type(&format!("keys[{row}]"), wanted, "None")));
+        return Err(to_py_err(
+            py,
+            &Error::argument_type(&format!("keys[{row}]"), expected, "None"),
+        ));
     }
-    values(py, numbers)
+    to_numpy_ignoring_nulls(py, results)
 }
 
-/// The same, with any number for null.
-fn values<'py>(py: Python<'py>, numbers: &ResultArray) -> PyResult<Bound<'py, PyAny>> {
-    if numbers.is_signed() {
-        return numpy::new_array(py, "int32", &numbers.values);
+/// Copies the stored values into a new NumPy array. Null rows hold arbitrary values.
+fn to_numpy_ignoring_nulls<'py>(
+    py: Python<'py>,
+    results: &ResultArray,
+) -> PyResult<Bound<'py, PyAny>> {
+    if results.is_signed() {
+        return numpy::new_array(py, "int32", &results.values);
     }
-    let hashes: Vec<u32> = numbers.values.iter().map(|hash| hash.cast_unsigned()).collect();
+    let hashes: Vec<u32> = results.values.iter().map(|hash| hash.cast_unsigned()).collect();
     numpy::new_array(py, "uint32", &hashes)
 }

@@ -1,4 +1,7 @@
-//! A batch of keys from Python: an Arrow column, a NumPy array or any iterable.
+//! Reads the `keys` argument of the batch methods: an Arrow column, a NumPy array or any iterable.
+//!
+//! [`KeyBatch`] detects the kind of container, and yields its contents as chunks of
+//! [`copartition::Keys`], the input of the core's batch operations.
 
 use copartition::column::KeyStore;
 use copartition::key::KeyFormat;
@@ -8,224 +11,279 @@ use pyo3::types::{PyBytes, PyString};
 use pyo3::{IntoPyObjectExt, intern};
 
 use crate::columns::arrow::{ALL_ROWS, ArrayReader, ColumnType, expected_single_column};
-use crate::columns::numpy::{ArrayKeys, NumpyArray};
+use crate::columns::numpy::{NumpyArray, NumpyKeys};
 use crate::columns::objects::{BLOCK_LEN, ObjectSource};
-use crate::convert::error::to_py_err;
-use crate::convert::hint::Argument;
-use crate::convert::key::{ExactKey, borrow_exact_key, read_given};
+use crate::convert::argument::Argument;
+use crate::convert::error::{attach_and_convert_error, to_py_err};
+use crate::convert::key::{ExactKey, borrow_exact_key, extract_unencoded_key};
 use crate::convert::key_format;
 use crate::convert::text::extract_str;
 
-/// Keys that are not read yet, and their format.
+/// The name of the batch argument in error messages.
+const ARGUMENT_NAME: &str = "keys";
+
+/// A container of keys whose elements have not been read yet.
 pub(crate) struct KeyBatch<'py> {
-    source: Source<'py>,
-    host: OutputKind<'py>,
+    source: KeySource<'py>,
+    output_kind: OutputKind<'py>,
     format: Option<KeyFormat>,
 }
 
-enum Source<'py> {
+enum KeySource<'py> {
     Arrow(ArrayReader, ColumnType),
-    NumPy(ArrayKeys<'py>),
+    Numpy(NumpyKeys<'py>),
     Objects(ObjectSource<'py>),
 }
 
-/// The kind of the result: the same as that of the keys.
+/// The kind of object in which a batch's results are returned. It matches the keys' container.
 #[derive(Clone)]
 pub(crate) enum OutputKind<'py> {
-    /// pandas, Polars or pyarrow: the keys, and the name of their column if they are a table.
-    Library(Bound<'py, PyAny>, Option<String>),
-    Arrow,
-    NumPy,
-    Python,
+    /// A column of pandas, Polars or pyarrow, whichever library `keys` comes from.
+    LibraryColumn {
+        keys: Bound<'py, PyAny>,
+        /// The name of the key column, if `keys` is a table.
+        column_name: Option<String>,
+    },
+    /// A `copartition.Column`, for Arrow data from any other library.
+    ArrowColumn,
+    NumpyArray,
+    List,
 }
 
-/// What messages call them.
-const NAME: &str = "keys";
-
 impl<'py> KeyBatch<'py> {
-    /// Reads the argument. `column` is the name of a table's column, and `format` is how numbers or
-    /// texts become bytes.
+    /// Extracts the arguments of a batch method. `column` selects a column if `keys` is a table,
+    /// and `key_format` names the encoding of numbers or text.
     ///
     /// # Errors
     ///
-    /// `KeyTypeError` for other objects, `Error` with the code `offsets` or `input`, and the
-    /// object's own exceptions.
+    /// `KeyTypeError` for an unsupported container, `Error` with the code `offsets` or `input`, and
+    /// any exception that the container raises.
     pub(crate) fn extract(
         keys: &Bound<'py, PyAny>,
         column: Option<&Bound<'py, PyAny>>,
-        format: Option<&Bound<'py, PyAny>>,
+        key_format: Option<&Bound<'py, PyAny>>,
     ) -> PyResult<Self> {
-        let py = keys.py();
         let column = column.map(|column| extract_str(column, "column")).transpose()?;
-        let format = format.map(key_format::extract).transpose()?;
-        let Some(library) = Library::of(keys)? else {
-            return Self::of(keys, column, format);
-        };
-        if library == Library::Pandas {
-            let series =
-                import_columns_module(py)?.call_method1(intern!(py, "series"), (keys, column))?;
-            let is_column = series.is(keys);
-            let read =
-                Self::of(&unwrap_pandas(&series, NAME)?, column.filter(|_| is_column), format)?;
-            return Ok(Self { host: OutputKind::Library(series, None), ..read });
+        let format = key_format::extract(key_format)?;
+
+        match Library::detect(keys)? {
+            None => Self::from_container(keys, column, format),
+            Some(Library::Pandas) => Self::from_pandas(keys, column, format),
+            Some(Library::PolarsOrPyarrow) => {
+                let output_kind = OutputKind::LibraryColumn {
+                    keys: keys.clone(),
+                    column_name: column.map(Into::into),
+                };
+                Ok(Self { output_kind, ..Self::from_container(keys, column, format)? })
+            }
         }
-        let host = OutputKind::Library(keys.clone(), column.map(Into::into));
-        Ok(Self { host, ..Self::of(keys, column, format)? })
     }
 
-    fn of(
+    /// Opens a pandas object. If it is a `DataFrame`, the column is selected in Python first.
+    fn from_pandas(
         keys: &Bound<'py, PyAny>,
         column: Option<&str>,
         format: Option<KeyFormat>,
     ) -> PyResult<Self> {
         let py = keys.py();
-        let of = |source, host| Ok(Self { source, host, format });
-        if let Some(arrays) = ArrayReader::from_py(keys)? {
+        let series =
+            import_columns_module(py)?.call_method1(intern!(py, "series"), (keys, column))?;
+        // If nothing was selected, pass `column` on, so that it is reported as an error.
+        let unused_column = if series.is(keys) { column } else { None };
+
+        let container = unwrap_pandas(&series, ARGUMENT_NAME)?;
+        let batch = Self::from_container(&container, unused_column, format)?;
+        let output_kind = OutputKind::LibraryColumn { keys: series, column_name: None };
+        Ok(Self { output_kind, ..batch })
+    }
+
+    /// Opens a container as Arrow data, or else as a NumPy array, or else as an iterable.
+    fn from_container(
+        keys: &Bound<'py, PyAny>,
+        column: Option<&str>,
+        format: Option<KeyFormat>,
+    ) -> PyResult<Self> {
+        let py = keys.py();
+        if let Some(reader) = ArrayReader::from_py(keys)? {
             let column_type =
-                arrays.column_type(column, NAME).map_err(|why| to_py_err(py, &why))?;
-            return of(Source::Arrow(arrays, column_type), OutputKind::Arrow);
+                reader.column_type(column, ARGUMENT_NAME).map_err(|error| to_py_err(py, &error))?;
+            let source = KeySource::Arrow(reader, column_type);
+            return Ok(Self { source, output_kind: OutputKind::ArrowColumn, format });
         }
+
         if let Some(column) = column {
-            let got = format!("column {column:?} of {}", keys.get_type().name()?);
-            let why = Error::argument_type(NAME, "an Arrow table where column is given", got);
-            return Err(to_py_err(py, &why));
+            let expected = "an Arrow table where column is given";
+            let actual = format!("column {column:?} of {}", keys.get_type().name()?);
+            return Err(to_py_err(py, &Error::argument_type(ARGUMENT_NAME, expected, actual)));
         }
+
         if let Some(array) = NumpyArray::from_py(keys)? {
-            return of(Source::NumPy(array.keys(NAME)?), OutputKind::NumPy);
+            let source = KeySource::Numpy(array.to_keys(ARGUMENT_NAME)?);
+            return Ok(Self { source, output_kind: OutputKind::NumpyArray, format });
         }
-        of(Source::Objects(ObjectSource::new(NAME, keys)?), OutputKind::Python)
+
+        let source = KeySource::Objects(ObjectSource::new(ARGUMENT_NAME, keys)?);
+        Ok(Self { source, output_kind: OutputKind::List, format })
     }
 
-    /// Returns the kind of the result.
-    pub(crate) fn host(&self) -> OutputKind<'py> {
-        self.host.clone()
+    /// Returns the kind of object in which the results should be returned.
+    pub(crate) fn output_kind(&self) -> OutputKind<'py> {
+        self.output_kind.clone()
     }
 
-    /// Calls `add` with the keys, in parts. Columns are read without Python's lock.
+    /// Calls `consume` with consecutive chunks of the keys, already encoded with the key format.
+    /// The GIL is released for Arrow data and NumPy buffers.
     ///
     /// # Errors
     ///
-    /// `KeyTypeError`, or `Error` with the code `offsets`, and errors of `add`.
+    /// `KeyTypeError` for an invalid key, `Error` with the code `offsets` for invalid Arrow data,
+    /// and the errors of `consume`.
     pub(crate) fn for_each_chunk(
         self,
         py: Python<'py>,
-        mut add: impl FnMut(&Keys<'_>) -> PyResult<()> + Send,
+        mut consume: impl FnMut(&Keys<'_>) -> PyResult<()> + Send,
     ) -> PyResult<()> {
         let format = self.format;
+        // `with_keys` returns a nested result: its own error outside, that of `consume` inside.
         match self.source {
-            Source::Arrow(mut arrays, column_type) => py.detach(|| {
-                let raised = |why: Error| Python::attach(|py| to_py_err(py, &why));
-                while let Some(array) = arrays.next_array().map_err(raised)? {
-                    // SAFETY: `column_type` was read from the schema of `arrays`.
-                    let added = unsafe {
-                        column_type.with_keys(&array, ALL_ROWS, format, NAME, |keys| Ok(add(keys)))
+            KeySource::Arrow(mut reader, column_type) => py.detach(|| {
+                while let Some(array) = reader.next_array().map_err(attach_and_convert_error)? {
+                    // SAFETY: `array` must have the schema that `column_type` was read from. Both
+                    // come from `reader`.
+                    let result = unsafe {
+                        column_type.with_keys(&array, ALL_ROWS, format, ARGUMENT_NAME, |keys| {
+                            Ok(consume(keys))
+                        })
                     };
-                    added.map_err(raised)??;
+                    result.map_err(attach_and_convert_error)??;
                 }
                 Ok(())
             }),
-            Source::NumPy(ArrayKeys::Objects(keys, missing)) => {
-                each_object(py, &keys, format, Some(&missing), add)
+            KeySource::Numpy(NumpyKeys::Buffer(buffer)) => {
+                let result =
+                    py.detach(|| buffer.with_keys(format, ARGUMENT_NAME, |keys| Ok(consume(keys))));
+                result.map_err(|error| to_py_err(py, &error))?
             }
-            Source::NumPy(ArrayKeys::Buffer(buffer)) => {
-                let added = py.detach(|| buffer.with_keys(format, NAME, |keys| Ok(add(keys))));
-                added.map_err(|why| to_py_err(py, &why))?
+            KeySource::Numpy(NumpyKeys::Objects { objects, null_marker }) => {
+                for_each_object_block(py, &objects, format, Some(&null_marker), consume)
             }
-            Source::Objects(keys) => each_object(py, &keys, format, None, add),
+            KeySource::Objects(objects) => {
+                for_each_object_block(py, &objects, format, None, consume)
+            }
         }
     }
 }
 
-/// A library whose columns `copartition._columns` knows.
+/// A dataframe library for which `copartition._columns` can build a result column.
 #[derive(PartialEq, Eq)]
 enum Library {
     Pandas,
-    Other,
+    PolarsOrPyarrow,
 }
 
 impl Library {
-    fn of(keys: &Bound<'_, PyAny>) -> PyResult<Option<Self>> {
-        let module = keys.get_type().module()?;
-        Ok(match module.to_str()?.split('.').next() {
+    /// Identifies an object's library by the module of its type, without importing the library.
+    fn detect(object: &Bound<'_, PyAny>) -> PyResult<Option<Self>> {
+        let module = object.get_type().module()?;
+        let top_level_package = module.to_str()?.split('.').next();
+        Ok(match top_level_package {
             Some("pandas") => Some(Self::Pandas),
-            Some("polars" | "pyarrow") => Some(Self::Other),
+            Some("polars" | "pyarrow") => Some(Self::PolarsOrPyarrow),
             _ => None,
         })
     }
 }
 
-/// The Python module that reads and makes columns of other libraries.
+/// Imports `copartition._columns`, the Python helpers for pandas, Polars and pyarrow columns.
 pub(crate) fn import_columns_module(py: Python<'_>) -> PyResult<Bound<'_, PyModule>> {
     py.import(intern!(py, "copartition._columns"))
 }
 
-/// Returns what can be read of a pandas Series, and other columns as they are.
+/// Converts a pandas column to an object that exports Arrow data, or to a NumPy array. Objects of
+/// other libraries are returned unchanged. `name` is the argument's name in error messages.
 ///
 /// # Errors
 ///
-/// `KeyTypeError` for a data frame: to iterate over one gives the names of its columns.
+/// `KeyTypeError` for a `DataFrame`, because iterating over it would yield its column names.
 pub(crate) fn unwrap_pandas<'py>(
     column: &Bound<'py, PyAny>,
     name: &str,
 ) -> PyResult<Bound<'py, PyAny>> {
     let py = column.py();
-    if Library::of(column)? != Some(Library::Pandas) {
+    if Library::detect(column)? != Some(Library::Pandas) {
         return Ok(column.clone());
     }
-    let read = import_columns_module(py)?.call_method1(intern!(py, "readable"), (column,))?;
-    if read.is_none() {
-        let names = column.getattr("columns")?.call_method0("tolist")?;
-        let got = format!("a table of {}", names.str()?);
-        return Err(to_py_err(py, &Error::argument_type(name, &expected_single_column(name), got)));
+
+    let unwrapped = import_columns_module(py)?.call_method1(intern!(py, "readable"), (column,))?;
+    let is_data_frame = unwrapped.is_none();
+    if is_data_frame {
+        let column_names = column.getattr("columns")?.call_method0("tolist")?;
+        let actual = format!("a table of {}", column_names.str()?);
+        let error = Error::argument_type(name, &expected_single_column(name), actual);
+        return Err(to_py_err(py, &error));
     }
-    Ok(read)
+    Ok(unwrapped)
 }
 
-/// Calls `add` with each block of objects. `missing` is a library's own object for a null key.
-fn each_object<'py>(
+/// Converts Python objects to keys, and calls `consume` with each block of them.
+///
+/// `null_marker` is an object that stands for a null key in addition to `None`, such as the
+/// `na_object` of a NumPy dtype.
+fn for_each_object_block<'py>(
     py: Python<'py>,
-    keys: &ObjectSource<'py>,
+    source: &ObjectSource<'py>,
     format: Option<KeyFormat>,
-    missing: Option<&Bound<'_, PyAny>>,
-    mut add: impl FnMut(&Keys<'_>) -> PyResult<()>,
+    null_marker: Option<&Bound<'_, PyAny>>,
+    mut consume: impl FnMut(&Keys<'_>) -> PyResult<()>,
 ) -> PyResult<()> {
-    let argument = |row: usize| Argument::Row { column: NAME, index: row as u64 };
-    let mut first = 0;
+    let argument = |row: usize| Argument::Row { column: ARGUMENT_NAME, index: row as u64 };
+    let is_null = |object: Borrowed<'_, 'py, PyAny>| {
+        object.is_none() || null_marker.is_some_and(|marker| marker.is(object))
+    };
+    let freeze = |row: usize, key: Bound<'py, PyAny>| {
+        if key.is_exact_instance_of::<PyString>() || key.is_exact_instance_of::<PyBytes>() {
+            return Ok(key);
+        }
+        extract_unencoded_key(&key, format, argument(row))?.into_bound_py_any(py)
+    };
+
+    let mut first_row = 0;
     loop {
-        let objects = keys.block(py, first, |row, key| {
-            if key.is_exact_instance_of::<PyString>() || key.is_exact_instance_of::<PyBytes>() {
-                return Ok(key);
-            }
-            read_given(&key, format, argument(row))?.into_bound_py_any(py)
-        })?;
-        let is_last = objects.len() < BLOCK_LEN;
-        let mut block = vec![None; objects.len()];
-        // The block can borrow these copies only when no more are added.
+        let block = source.read_block(py, first_row, freeze)?;
+
+        // Borrow the bytes of each `bytes` and `str`, and copy those of any other key.
+        let mut keys = vec![None; block.len()];
         let mut copies = Vec::new();
-        for (row, (key, object)) in block.iter_mut().zip(objects.iter()).enumerate() {
+        for (row, (key, object)) in keys.iter_mut().zip(block.iter()).enumerate() {
             *key = match borrow_exact_key(object) {
                 ExactKey::Bytes(bytes) => Some(bytes),
-                ExactKey::Raised => return Err(PyErr::fetch(py)),
-                ExactKey::Other if object.is_none() || missing.is_some_and(|it| it.is(object)) => {
-                    None
-                }
-                ExactKey::Other => {
-                    let copy = read_given(&object, format, argument(first + row))?;
-                    copies.extend(copy.map(|copy| (row, copy.into_owned())));
+                ExactKey::ExceptionSet => return Err(PyErr::fetch(py)),
+                ExactKey::OtherType if is_null(object) => None,
+                ExactKey::OtherType => {
+                    let argument = argument(first_row + row);
+                    if let Some(bytes) = extract_unencoded_key(&object, format, argument)? {
+                        copies.push((row, bytes.into_owned()));
+                    }
                     None
                 }
             };
         }
-        first += objects.len();
+
+        // `keys` can borrow from `copies` only now that `copies` has stopped growing.
         for (row, copy) in &copies {
-            if let Some(key) = block.get_mut(*row) {
+            if let Some(key) = keys.get_mut(*row) {
                 *key = Some(copy);
             }
         }
+
         let mut store = KeyStore::default();
-        add(&store.of_texts(Keys::slices(&block), format).map_err(|why| to_py_err(py, &why))?)?;
-        if is_last {
+        let encoded =
+            store.of_texts(Keys::slices(&keys), format).map_err(|error| to_py_err(py, &error))?;
+        consume(&encoded)?;
+
+        if block.len() < BLOCK_LEN {
             return Ok(());
         }
+        first_row += block.len();
     }
 }

@@ -1,6 +1,11 @@
-//! Many keys at once: lists, Arrow, NumPy, and the plugin that Polars calls.
+//! Processes batches of keys: Python iterables, NumPy arrays and Arrow columns.
 //!
-//! pyo3-arrow is not used: it adds many crates, and would not replace the mapping of values to keys.
+//! [`key_batch`] accepts the `keys` argument of the `Partitioner.*_batch` methods, and reads it
+//! with [`arrow`], [`numpy`] or [`objects`]. [`batch`] runs the partitioner and builds the result,
+//! which may be a [`column::Column`]. [`polars`] is a separate entry point, which Polars calls as
+//! an expression plugin.
+//!
+//! pyo3-arrow is not used: it adds many crates, and we would still have to map values to keys.
 
 pub(crate) mod arrow;
 pub(crate) mod batch;

@@ -1,4 +1,7 @@
-//! Python's own objects from an iterable, read in blocks.
+//! Reads the elements of a Python list, tuple or other iterable, one block at a time.
+//!
+//! An [`ObjectBlock`] keeps its elements alive, so that [`super::key_batch`] can borrow their bytes
+//! instead of copying them.
 
 use pyo3::ffi;
 use pyo3::prelude::*;
@@ -6,96 +9,124 @@ use pyo3::types::{PyBytes, PyIterator, PyList, PyString, PyTuple};
 
 use crate::convert::error::{key_type_error, type_name};
 
-/// How many Python keys are read before they are placed: they are then still in the cache.
+/// The number of objects in a full block. It is small enough that the keys are still in the CPU
+/// cache when they are hashed.
 pub(crate) const BLOCK_LEN: usize = 1024;
 
-/// Python's own objects.
+/// An iterable of Python objects. Lists and tuples are indexed, which is faster than iterating.
 pub(crate) enum ObjectSource<'py> {
     List(Bound<'py, PyList>),
     Tuple(Bound<'py, PyTuple>),
-    Others(Bound<'py, PyIterator>),
+    Iterator(Bound<'py, PyIterator>),
 }
 
 impl<'py> ObjectSource<'py> {
-    /// Uses a list or a tuple directly, and iterates over everything else.
-    pub(crate) fn new(name: &str, objects: &Bound<'py, PyAny>) -> PyResult<Self> {
-        if let Ok(list) = objects.cast_exact::<PyList>() {
+    /// Opens the argument `name`.
+    ///
+    /// # Errors
+    ///
+    /// The errors of [`iterate_argument`].
+    pub(crate) fn new(name: &str, iterable: &Bound<'py, PyAny>) -> PyResult<Self> {
+        if let Ok(list) = iterable.cast_exact::<PyList>() {
             return Ok(Self::List(list.clone()));
         }
-        if let Ok(tuple) = objects.cast_exact::<PyTuple>() {
+        if let Ok(tuple) = iterable.cast_exact::<PyTuple>() {
             return Ok(Self::Tuple(tuple.clone()));
         }
-        Ok(Self::Others(iterate_argument(name, objects)?))
+        Ok(Self::Iterator(iterate_argument(name, iterable)?))
     }
 
-    /// Returns up to one block of objects from `first` on.
+    /// Returns the next block, whose first object has the index `first_row`. A block with fewer
+    /// than [`BLOCK_LEN`] objects is the last.
     ///
-    /// A generator may change an object to make the next one. So `copy` gets each object of an iterator
-    /// at once, with its row, and returns one that cannot change.
-    pub(crate) fn block(
+    /// A generator may yield the same mutable object repeatedly, with different contents. So each
+    /// object from an iterator is immediately passed to `freeze`, along with its row, and is
+    /// replaced with the immutable object that `freeze` returns.
+    pub(crate) fn read_block(
         &self,
         py: Python<'py>,
-        first: usize,
-        copy: impl Fn(usize, Bound<'py, PyAny>) -> PyResult<Bound<'py, PyAny>>,
+        first_row: usize,
+        freeze: impl Fn(usize, Bound<'py, PyAny>) -> PyResult<Bound<'py, PyAny>>,
     ) -> PyResult<ObjectBlock<'py>> {
-        let objects = match self {
-            Self::List(list) => list.get_slice(first, first + BLOCK_LEN),
-            Self::Tuple(tuple) => {
-                let len = tuple.len().saturating_sub(first).min(BLOCK_LEN);
-                let objects = tuple.clone().into_any();
-                return Ok(ObjectBlock { objects, first, len, item: ffi::PyTuple_GetItem });
+        match self {
+            Self::List(list) => {
+                Ok(ObjectBlock::from_private_list(list.get_slice(first_row, first_row + BLOCK_LEN)))
             }
-            Self::Others(iterator) => {
-                let rows = (first..first + BLOCK_LEN).zip(iterator.clone());
-                let taken: PyResult<Vec<_>> =
-                    rows.map(|(row, object)| copy(row, object?)).collect();
-                PyList::new(py, taken?)?
+            Self::Tuple(tuple) => Ok(ObjectBlock {
+                container: tuple.clone().into_any(),
+                start: first_row,
+                len: tuple.len().saturating_sub(first_row).min(BLOCK_LEN),
+                get_item: ffi::PyTuple_GetItem,
+            }),
+            Self::Iterator(iterator) => {
+                let objects = (first_row..first_row + BLOCK_LEN)
+                    .zip(iterator.clone())
+                    .map(|(row, object)| freeze(row, object?))
+                    .collect::<PyResult<Vec<_>>>()?;
+                Ok(ObjectBlock::from_private_list(PyList::new(py, objects)?))
             }
-        };
-        let len = objects.len();
-        Ok(ObjectBlock { objects: objects.into_any(), first: 0, len, item: ffi::PyList_GetItem })
+        }
     }
 }
 
-type Item = unsafe extern "C" fn(*mut ffi::PyObject, isize) -> *mut ffi::PyObject;
+/// The signature of `PyList_GetItem` and `PyTuple_GetItem`, which return a borrowed reference.
+type GetItemFn = unsafe extern "C" fn(*mut ffi::PyObject, isize) -> *mut ffi::PyObject;
 
-/// Some objects of a tuple, or of a copied part of a list: they stay the same and alive even if the
-/// original list changes.
+/// A range of elements of a tuple, or of a list that no Python code has a reference to.
+///
+/// The elements therefore stay alive and in place even if the caller's list changes meanwhile.
 pub(crate) struct ObjectBlock<'py> {
-    objects: Bound<'py, PyAny>,
-    first: usize,
+    container: Bound<'py, PyAny>,
+    /// The index in `container` of the block's first element.
+    start: usize,
     len: usize,
-    item: Item,
+    /// The C function for the type of `container`.
+    get_item: GetItemFn,
 }
 
 impl<'py> ObjectBlock<'py> {
+    /// Wraps all elements of a newly created list.
+    fn from_private_list(list: Bound<'py, PyList>) -> Self {
+        let len = list.len();
+        Self { container: list.into_any(), start: 0, len, get_item: ffi::PyList_GetItem }
+    }
+
     pub(crate) fn len(&self) -> usize {
         self.len
     }
 
+    /// Iterates over borrowed references to the elements.
+    ///
+    /// This calls the C API, because pyo3's list iterator would update the reference count of every
+    /// key. The benchmark is `benches/batches.py` (`cargo xtask bench columns`): see "a list of
+    /// keys in Python" in `docs/benchmarks.md`.
     pub(crate) fn iter(&self) -> impl Iterator<Item = Borrowed<'_, 'py, PyAny>> {
-        (self.first..self.first + self.len).map(|row| {
-            // SAFETY: the function is for this type, the row exists and fits in an isize, and the
-            // borrowed object stays in the tuple or list.
+        (self.start..self.start + self.len).map(|index| {
+            // SAFETY: `get_item` must match the container's type, and the index must exist (so it
+            // fits in an `isize`); `read_block` ensures both. The element must outlive the borrow,
+            // which holds because the block owns the container and nothing changes it.
             unsafe {
-                let object = (self.item)(self.objects.as_ptr(), row as isize);
-                Borrowed::from_ptr(self.objects.py(), object)
+                let object = (self.get_item)(self.container.as_ptr(), index as isize);
+                Borrowed::from_ptr(self.container.py(), object)
             }
         })
     }
 }
 
-/// Iterates over the argument `name`. Text and bytes are refused: their characters would be read as
-/// elements.
+/// Returns an iterator over the argument `name`.
+///
+/// # Errors
+///
+/// `KeyTypeError` if the argument is not iterable. A `str` or `bytes` is rejected too, because each
+/// of its characters would be taken for an element.
 pub(crate) fn iterate_argument<'py>(
     name: &str,
-    values: &Bound<'py, PyAny>,
+    iterable: &Bound<'py, PyAny>,
 ) -> PyResult<Bound<'py, PyIterator>> {
-    let is_text = values.is_instance_of::<PyString>() || values.is_instance_of::<PyBytes>();
-    if is_text || !values.hasattr("__iter__")? {
-        let got = type_name(values)?;
-        let wanted = copartition::Error::argument_type(name, "an iterable", got);
-        return Err(key_type_error(values.py(), &wanted));
+    let is_string = iterable.is_instance_of::<PyString>() || iterable.is_instance_of::<PyBytes>();
+    if is_string || !iterable.hasattr("__iter__")? {
+        let error = copartition::Error::argument_type(name, "an iterable", type_name(iterable)?);
+        return Err(key_type_error(iterable.py(), &error));
     }
-    values.try_iter()
+    iterable.try_iter()
 }

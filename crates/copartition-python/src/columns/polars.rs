@@ -1,13 +1,16 @@
-//! The expressions of the Polars plugin. Polars finds them in this shared object by their names.
+//! A Polars expression plugin with two expressions, `partition` and `murmur2`.
 //!
-//! Its interface 0.1 (`src/version_0.rs` of polars-ffi 0.55.2, and what calls it in
-//! `src/plans/aexpr/function_expr/plugin.rs` of polars-plan) is plain C with Arrow's structs, so
-//! that it works with many releases of Polars. An expression is two functions: one for the field of
-//! its result, and one for its series. Its arguments are the keys, and then its settings as texts
-//! of one row, since other arguments are pickled. No Python code runs here: Polars calls from its
+//! `copartition.polars` registers this shared library with Polars, which then finds the
+//! `_polars_plugin_*` functions by name. Each expression has two of them: one returns the *field*
+//! (the name and type) of the result, and the other computes the result's series. An expression's
+//! inputs are the key column followed by its settings. Each setting is a string series of one row,
+//! because Polars would pickle keyword arguments. No Python code runs here: Polars calls from its
 //! own threads, without the GIL.
 //!
-//! The interface is written here because pyo3-polars adds many crates, and needs an older pyo3.
+//! This implements version 0.1 of the plugin interface, as defined in `src/version_0.rs` of
+//! polars-ffi 0.55.2 and called from `src/plans/aexpr/function_expr/plugin.rs` of polars-plan. The
+//! interface is plain C with Arrow's structs, so it works with many releases of Polars. It is
+//! written by hand because pyo3-polars adds many crates and needs an older pyo3.
 
 use std::cell::RefCell;
 use std::ffi::{CString, c_char, c_void};
@@ -21,330 +24,392 @@ use copartition::{Error, Keys, PartitionCount, Partitioner};
 use crate::columns::arrow::c_data::{ArrowArray, ArrowSchema, CData, SchemaView};
 use crate::columns::arrow::{ALL_ROWS, ColumnType, ResultArray};
 
-/// A series from Polars: its field, and an array for each of its chunks.
+/// The name of the key column in error messages.
+const KEYS_NAME: &str = "keys";
+
+thread_local! {
+    /// The message of the last failed call on this thread.
+    static LAST_ERROR: RefCell<CString> = RefCell::default();
+}
+
+/// The C struct in which a series crosses the plugin interface, in either direction.
 ///
-/// The receiver moves the arrays out of their boxes, and then releases this, which frees the boxes.
+/// The receiver moves the arrays out of their boxes, and then calls `release`, which frees the
+/// boxes and the field.
 #[repr(C)]
 struct SeriesExport {
     field: *mut ArrowSchema,
+    /// One boxed array for each chunk of the series.
     arrays: *mut *mut ArrowArray,
+    /// The number of arrays.
     len: usize,
     release: Option<unsafe extern "C" fn(*mut SeriesExport)>,
-    /// For Polars, NULL means a failure.
+    /// The exporter's own data. Polars takes NULL in a result to mean that the call failed.
     private_data: *mut c_void,
 }
 
-/// Returns the version of the interface: the major number in the upper 16 bits, the minor one in
-/// the lower.
+/// Returns the interface version, 0.1: the major number is in the upper 16 bits, and the minor
+/// number in the lower 16 bits.
 #[unsafe(no_mangle)]
 extern "C" fn _polars_plugin_get_version() -> u32 {
     1
 }
 
-/// Returns why the last call on this thread failed; the text is valid until the next failure.
+/// Returns the message of the last failed call on this thread. It is valid until the next failure.
 #[unsafe(no_mangle)]
 extern "C" fn _polars_plugin_get_last_error_message() -> *const c_char {
-    LAST_ERROR.with_borrow(|text| text.as_ptr())
+    LAST_ERROR.with_borrow(|message| message.as_ptr())
 }
 
-thread_local! {
-    static LAST_ERROR: RefCell<CString> = RefCell::default();
-}
-
-/// `partition(keys, partitions, partitioner[, key_format])`.
+/// Evaluates `partition(keys, partitions, partitioner[, key_format])`.
 ///
 /// # Safety
 ///
-/// Polars' own call.
+/// The requirements of [`Expression::write_series`] apply, which Polars meets.
 #[unsafe(no_mangle)]
 unsafe extern "C" fn _polars_plugin_copartition_partition(
     inputs: *const SeriesExport,
-    count: usize,
+    input_count: usize,
     _kwargs: *const u8,
     _kwargs_len: usize,
     out: *mut SeriesExport,
     _context: *const c_void,
 ) {
-    // SAFETY: the caller guarantees it.
-    unsafe { PARTITION.call(inputs, count, out) }
+    // SAFETY: the caller hands over `input_count` series, and guarantees that `out` is writable.
+    unsafe { PARTITION.write_series(inputs, input_count, out) }
 }
 
-/// The field of `partition`.
+/// Writes the result field of `partition`.
 ///
 /// # Safety
 ///
-/// Polars' own call.
+/// The requirements of [`Expression::write_field`] apply, which Polars meets.
 #[unsafe(no_mangle)]
 unsafe extern "C" fn _polars_plugin_field_copartition_partition(
     fields: *const ArrowSchema,
-    count: usize,
+    field_count: usize,
     out: *mut ArrowSchema,
     _kwargs: *const u8,
     _kwargs_len: usize,
 ) {
-    // SAFETY: the caller guarantees it.
-    unsafe { PARTITION.describe(fields, count, out) }
+    // SAFETY: the caller guarantees `field_count` valid schemas, and that `out` is writable.
+    unsafe { PARTITION.write_field(fields, field_count, out) }
 }
 
-/// `murmur2(keys[, key_format])`.
+/// Evaluates `murmur2(keys[, key_format])`.
 ///
 /// # Safety
 ///
-/// Polars' own call.
+/// The requirements of [`Expression::write_series`] apply, which Polars meets.
 #[unsafe(no_mangle)]
 unsafe extern "C" fn _polars_plugin_copartition_murmur2(
     inputs: *const SeriesExport,
-    count: usize,
+    input_count: usize,
     _kwargs: *const u8,
     _kwargs_len: usize,
     out: *mut SeriesExport,
     _context: *const c_void,
 ) {
-    // SAFETY: the caller guarantees it.
-    unsafe { MURMUR2.call(inputs, count, out) }
+    // SAFETY: the caller hands over `input_count` series, and guarantees that `out` is writable.
+    unsafe { MURMUR2.write_series(inputs, input_count, out) }
 }
 
-/// The field of `murmur2`.
+/// Writes the result field of `murmur2`.
 ///
 /// # Safety
 ///
-/// Polars' own call.
+/// The requirements of [`Expression::write_field`] apply, which Polars meets.
 #[unsafe(no_mangle)]
 unsafe extern "C" fn _polars_plugin_field_copartition_murmur2(
     fields: *const ArrowSchema,
-    count: usize,
+    field_count: usize,
     out: *mut ArrowSchema,
     _kwargs: *const u8,
     _kwargs_len: usize,
 ) {
-    // SAFETY: the caller guarantees it.
-    unsafe { MURMUR2.describe(fields, count, out) }
+    // SAFETY: the caller guarantees `field_count` valid schemas, and that `out` is writable.
+    unsafe { MURMUR2.write_field(fields, field_count, out) }
 }
 
-/// An expression: the result for a chunk of keys.
-struct Function {
-    /// How many settings it has. The key format may follow them.
-    settings: usize,
-    of: fn(&Keys<'_>, &[String]) -> Result<ResultArray, Error>,
-    of_none: fn() -> ResultArray,
+/// The definition of one of the plugin's expressions.
+struct Expression {
+    /// The number of required settings. An optional key format may follow them.
+    required_settings: usize,
+    /// Computes the results for one chunk of keys, given the settings.
+    compute: fn(&Keys<'_>, &[String]) -> Result<ResultArray, Error>,
+    /// Returns a result without rows, which has the expression's result type.
+    empty_result: fn() -> ResultArray,
 }
 
-const PARTITION: Function =
-    Function { settings: 2, of: place, of_none: || ResultArray::from_partitions(Vec::new()) };
+const PARTITION: Expression = Expression {
+    required_settings: 2,
+    compute: compute_partitions,
+    empty_result: || ResultArray::from_partitions(Vec::new()),
+};
 
-const MURMUR2: Function =
-    Function { settings: 0, of: hash, of_none: || ResultArray::from_hashes(Vec::new(), &[]) };
+const MURMUR2: Expression = Expression {
+    required_settings: 0,
+    compute: compute_murmur2,
+    empty_result: || ResultArray::from_hashes(Vec::new(), &[]),
+};
 
-fn place(keys: &Keys<'_>, settings: &[String]) -> Result<ResultArray, Error> {
-    let [count, name, ..] = settings else {
+fn compute_partitions(keys: &Keys<'_>, settings: &[String]) -> Result<ResultArray, Error> {
+    let [count_text, partitioner_name, ..] = settings else {
         return Err(Error::column("a partition count and a partitioner are needed"));
     };
-    let n: i64 = count.parse().map_err(|_| Error::partition_count(count))?;
+    let count: i64 = count_text.parse().map_err(|_| Error::partition_count(count_text))?;
+    let count = PartitionCount::try_from(count)?;
+
     let mut partitions = vec![0; keys.len()];
-    let n = PartitionCount::try_from(n)?;
-    Partitioner::named(name)?.place_batch(keys, n, &mut partitions)?;
+    Partitioner::named(partitioner_name)?.place_batch(keys, count, &mut partitions)?;
     Ok(ResultArray::from_partitions(partitions))
 }
 
-fn hash(keys: &Keys<'_>, _settings: &[String]) -> Result<ResultArray, Error> {
+fn compute_murmur2(keys: &Keys<'_>, _settings: &[String]) -> Result<ResultArray, Error> {
     let mut hashes = vec![0; keys.len()];
     Partitioner::named("murmur2")?.hash_batch(keys, &mut hashes)?;
-    let is_there = |row| !keys.may_be_missing() || keys.get(row).is_some();
-    let are_there: Vec<bool> = (0..keys.len()).map(is_there).collect();
-    let bits = hashes.into_iter().map(u32::cast_signed).collect();
-    Ok(ResultArray::from_hashes(bits, &are_there))
+
+    // A null key has no hash.
+    let is_valid = |row| !keys.may_be_missing() || keys.get(row).is_some();
+    let validity: Vec<bool> = (0..keys.len()).map(is_valid).collect();
+    let hash_bits = hashes.into_iter().map(u32::cast_signed).collect();
+    Ok(ResultArray::from_hashes(hash_bits, &validity))
 }
 
-impl Function {
-    /// Writes the series of the result. If it fails, it does not write to `out`, and keeps the
-    /// error.
+impl Expression {
+    /// Evaluates the expression and writes the result to `out`. On failure, `out` is left
+    /// unchanged, and the error is stored in [`LAST_ERROR`].
     ///
     /// # Safety
     ///
-    /// `inputs` has this many series, which this call now owns; `out` is valid for a write.
-    unsafe fn call(&self, inputs: *const SeriesExport, count: usize, out: *mut SeriesExport) {
-        let answer = || {
-            // SAFETY: the caller guarantees it: each is read once, and Polars forgets its own.
-            let series = (0..count).map(|index| unsafe { Series::take(inputs.add(index)) });
-            // Reads all of them before it returns an error; otherwise the others would never be
-            // released.
-            let series: Vec<_> = series.collect();
-            let series = series.into_iter().collect::<Result<Vec<_>, _>>()?;
-            self.evaluate(&series)
-        };
-        if let Some(series) = kept(answer) {
-            // SAFETY: the caller guarantees it. Polars has put an empty one there, with nothing to
-            // release.
+    /// `inputs` must point to `input_count` series, whose ownership passes to this call. `out` must
+    /// be valid for writes.
+    unsafe fn write_series(
+        &self,
+        inputs: *const SeriesExport,
+        input_count: usize,
+        out: *mut SeriesExport,
+    ) {
+        let result = catch_and_store_error(|| {
+            // Take all inputs before returning an error, or the rest would never be released.
+            let inputs: Vec<_> = (0..input_count)
+                // SAFETY: each series must be valid and have no other owner. The caller hands over
+                // `input_count` of them, and each is taken once.
+                .map(|index| unsafe { InputSeries::take(inputs.add(index)) })
+                .collect();
+            let inputs = inputs.into_iter().collect::<Result<Vec<_>, _>>()?;
+            self.evaluate(&inputs)
+        });
+
+        if let Some(series) = result {
+            // SAFETY: `out` must be writable, which the caller guarantees. Nothing leaks, because
+            // Polars has initialized it with an empty series.
             unsafe { ptr::write(out, series) };
         }
     }
 
-    /// Writes the field of the result, which has the name of the keys' column.
+    /// Checks the key column's type, and writes the result's field to `out`. The result has the
+    /// name of the key column. Failures are handled as in [`write_series`](Self::write_series).
     ///
     /// # Safety
     ///
-    /// `fields` has this many schemas, which Polars still owns; `out` is valid for a write.
-    unsafe fn describe(&self, fields: *const ArrowSchema, count: usize, out: *mut ArrowSchema) {
-        let answer = || {
-            // SAFETY: the caller guarantees it.
-            let field = unsafe { fields.as_ref() }.filter(|_| count > 0).ok_or_else(no_keys)?;
-            ColumnType::from_field(field, NAME)?.reject_polars_objects(NAME)?;
-            (self.of_none)().to_ffi_schema(&name_of(field))
-        };
-        if let Some(field) = kept(answer) {
-            // SAFETY: the caller guarantees it. Polars has put an empty one there, with nothing to
-            // release.
+    /// `fields` must point to `field_count` schemas, which Polars continues to own. `out` must be
+    /// valid for writes.
+    unsafe fn write_field(
+        &self,
+        fields: *const ArrowSchema,
+        field_count: usize,
+        out: *mut ArrowSchema,
+    ) {
+        let result = catch_and_store_error(|| {
+            if field_count == 0 {
+                return Err(no_keys_error());
+            }
+            // SAFETY: `fields` must be NULL or point to a schema. The caller guarantees
+            // `field_count` schemas, and there is at least one.
+            let key_field = unsafe { fields.as_ref() }.ok_or_else(no_keys_error)?;
+            key_column_type(key_field)?;
+            self.result_field(key_field)
+        });
+
+        if let Some(field) = result {
+            // SAFETY: `out` must be writable, which the caller guarantees. Nothing leaks, because
+            // Polars has initialized it with an empty schema.
             unsafe { ptr::write(out, field) };
         }
     }
 
-    fn evaluate(&self, series: &[Series]) -> Result<SeriesExport, Error> {
-        let (keys, settings) = series.split_first().ok_or_else(no_keys)?;
-        let column = ColumnType::from_field(keys.field()?, NAME)?.reject_polars_objects(NAME)?;
-        let mut chunks = Vec::with_capacity(keys.chunks.len());
+    /// Computes one result chunk for each non-empty chunk of the keys, which are the first input.
+    fn evaluate(&self, inputs: &[InputSeries]) -> Result<SeriesExport, Error> {
+        let (keys, settings) = inputs.split_first().ok_or_else(no_keys_error)?;
+        let column_type = key_column_type(keys.field()?)?;
+
+        let mut key_chunks = Vec::with_capacity(keys.chunks.len());
         for chunk in &keys.chunks {
-            if column.row_count(chunk)? > 0 {
-                chunks.push(chunk);
+            if column_type.row_count(chunk)? > 0 {
+                key_chunks.push(chunk);
             }
         }
-        let answers = if chunks.is_empty() {
-            // If the keys are empty, Polars may pass empty settings too.
-            vec![(self.of_none)().to_ffi_array()?]
+
+        let mut result_chunks = Vec::new();
+        if key_chunks.is_empty() {
+            // Do not read the settings: if there are no keys, Polars may pass empty settings too.
+            result_chunks.push((self.empty_result)().to_ffi_array()?);
         } else {
-            let settings = settings.iter().map(Series::text).collect::<Result<Vec<_>, _>>()?;
-            let format = settings.get(self.settings).map(|name| key_format(name)).transpose()?;
-            let answer = |keys: &Keys<'_>| (self.of)(keys, &settings)?.to_ffi_array();
-            let answers = chunks.iter().map(|chunk| {
-                // SAFETY: `column` was read from the field of this chunk's series.
-                unsafe { column.with_keys(chunk, ALL_ROWS, format, NAME, answer) }
-            });
-            answers.collect::<Result<_, _>>()?
-        };
-        let field = (self.of_none)().to_ffi_schema(&name_of(keys.field()?))?;
-        Ok(SeriesExport::new(field, answers))
+            let settings: Vec<String> =
+                settings.iter().map(InputSeries::to_setting).collect::<Result<_, _>>()?;
+            let format_name = settings.get(self.required_settings);
+            let format = format_name.map(|name| parse_key_format(name)).transpose()?;
+
+            let compute = |keys: &Keys<'_>| (self.compute)(keys, &settings)?.to_ffi_array();
+            for chunk in key_chunks {
+                // SAFETY: `chunk` must have the schema that `column_type` was read from. Both
+                // belong to the series `keys`.
+                let result =
+                    unsafe { column_type.with_keys(chunk, ALL_ROWS, format, KEYS_NAME, compute) }?;
+                result_chunks.push(result);
+            }
+        }
+
+        Ok(SeriesExport::new(self.result_field(keys.field()?)?, result_chunks))
+    }
+
+    /// Returns a field with the expression's result type and the key column's name.
+    fn result_field(&self, key_field: &ArrowSchema) -> Result<ArrowSchema, Error> {
+        let name = String::from_utf8_lossy(SchemaView::new(key_field).name());
+        (self.empty_result)().to_ffi_schema(&name)
     }
 }
 
-/// The keys' name in messages.
-const NAME: &str = "keys";
+/// Returns the type of the key column, or an error if a column of this type cannot hold keys.
+fn key_column_type(field: &ArrowSchema) -> Result<ColumnType, Error> {
+    ColumnType::from_field(field, KEYS_NAME)?.reject_polars_objects(KEYS_NAME)
+}
 
-fn key_format(name: &str) -> Result<KeyFormat, Error> {
+fn parse_key_format(name: &str) -> Result<KeyFormat, Error> {
     KeyFormat::named(name)
         .ok_or_else(|| Error::argument_type("key_format", "a key format's name", name))
 }
 
 #[cold]
-fn no_keys() -> Error {
+fn no_keys_error() -> Error {
     Error::column("a column of keys is needed")
 }
 
-fn name_of(field: &ArrowSchema) -> String {
-    String::from_utf8_lossy(SchemaView::new(field).name()).into_owned()
-}
-
-/// A series from Polars.
-struct Series {
-    // They are dropped in this order: the chunks' data is only valid as long as the export.
+/// A series that Polars has passed to the plugin, and that the plugin now owns.
+struct InputSeries {
+    // `chunks` must be dropped first, because their data is only valid as long as the export.
     chunks: Vec<ArrowArray>,
-    export: Released,
+    export: ExportGuard,
 }
 
-/// Releases the boxes of an export. The arrays have another owner now.
-struct Released(SeriesExport);
+/// Releases a [`SeriesExport`] when dropped. Its arrays must have been moved out by then.
+struct ExportGuard(SeriesExport);
 
-impl Drop for Released {
+impl Drop for ExportGuard {
     fn drop(&mut self) {
         if let Some(release) = self.0.release {
-            // SAFETY: Polars' own callback, called once.
+            // SAFETY: the callback must be called at most once, with its own export. This guard is
+            // the export's only owner, and is dropped once.
             unsafe { release(&raw mut self.0) };
         }
     }
 }
 
-impl Series {
+impl InputSeries {
+    /// Takes ownership of a series that Polars has exported.
+    ///
     /// # Safety
     ///
-    /// `given` is a series that Polars has filled and no longer uses.
-    unsafe fn take(given: *const SeriesExport) -> Result<Self, Error> {
-        // SAFETY: the caller guarantees it.
-        let export = Released(unsafe { ptr::read(given) });
-        // SAFETY: Polars' own export has this many arrays, each in its own box.
-        let chunk = |index| unsafe { ArrowArray::take(*export.0.arrays.add(index)) };
-        let chunks = (0..export.0.len).map(chunk).collect::<Vec<_>>();
+    /// `export` must point to a series that Polars has filled in and no longer uses.
+    unsafe fn take(export: *const SeriesExport) -> Result<Self, Error> {
+        // SAFETY: the export must be valid and not be used again, which the caller guarantees.
+        let export = ExportGuard(unsafe { ptr::read(export) });
+
+        // Take all arrays before returning an error, or the rest would never be released.
+        let chunks: Vec<_> = (0..export.0.len)
+            // SAFETY: each pointer must lead to an array that nothing else uses. An export from
+            // Polars has `len` arrays, each in its own box.
+            .map(|index| unsafe { ArrowArray::take(*export.0.arrays.add(index)) })
+            .collect();
         let chunks = chunks.into_iter().collect::<Result<_, _>>()?;
         Ok(Self { chunks, export })
     }
 
     fn field(&self) -> Result<&ArrowSchema, Error> {
-        // SAFETY: Polars' own export has a field, which lives until the export is released.
+        // SAFETY: the pointer must be NULL or valid during the borrow. Polars keeps the field alive
+        // until the export is released, which happens when `self` is dropped.
         let field = unsafe { self.export.0.field.as_ref() };
         field.ok_or_else(|| Error::column("the Polars series has no field"))
     }
 
-    /// Returns the text of the first row, which a literal has.
-    fn text(&self) -> Result<String, Error> {
-        let column = ColumnType::from_field(self.field()?, "setting")?;
-        for chunk in self.chunks.iter() {
-            // SAFETY: `column` was read from the field of this chunk's series.
-            let text = unsafe {
-                column.with_keys(chunk, ALL_ROWS, None, "setting", |texts| {
-                    Ok(texts.get(0).map(|text| String::from_utf8_lossy(&text).into_owned()))
+    /// Returns the value of a setting, which Polars passes as a string literal of one row.
+    fn to_setting(&self) -> Result<String, Error> {
+        let column_type = ColumnType::from_field(self.field()?, "setting")?;
+        for chunk in &self.chunks {
+            // SAFETY: `chunk` must have the schema that `column_type` was read from. Both belong to
+            // this series.
+            let first_value = unsafe {
+                column_type.with_keys(chunk, ALL_ROWS, None, "setting", |values| {
+                    Ok(values.get(0).map(|text| String::from_utf8_lossy(&text).into_owned()))
                 })
             }?;
-            if let Some(text) = text {
-                return Ok(text);
+            if let Some(value) = first_value {
+                return Ok(value);
             }
         }
         Err(Error::argument_type("setting", "text", "none"))
     }
 }
 
-/// What an exported series points to.
-struct Lent {
+/// The `private_data` of a series that the plugin exports. It owns what the export points to.
+struct ExportStorage {
     field: ArrowSchema,
     arrays: Vec<*mut ArrowArray>,
 }
 
 impl SeriesExport {
-    /// Lends the chunks to Polars. There is at least one.
+    /// Exports a series to Polars. There must be at least one chunk.
     fn new(field: ArrowSchema, chunks: Vec<ArrowArray>) -> Self {
         let len = chunks.len();
         let arrays = chunks.into_iter().map(Box::new).map(Box::into_raw).collect();
-        let lent = Box::into_raw(Box::new(Lent { field, arrays }));
-        // SAFETY: it was made above, and is valid until it is released.
-        let (field, arrays) = unsafe { (&raw mut (*lent).field, (*lent).arrays.as_mut_ptr()) };
-        Self { field, arrays, len, release: Some(release_series), private_data: lent.cast() }
+        let storage = Box::into_raw(Box::new(ExportStorage { field, arrays }));
+
+        // SAFETY: `storage` must be valid. It was allocated above, and only `release_series` frees
+        // it.
+        let (field, arrays) =
+            unsafe { (&raw mut (*storage).field, (*storage).arrays.as_mut_ptr()) };
+        Self { field, arrays, len, release: Some(release_series), private_data: storage.cast() }
     }
 }
 
+/// The `release` callback of a series that the plugin exports.
+///
 /// # Safety
 ///
-/// Polars calls it once, with a series that [`SeriesExport::new`] made and whose arrays it took.
+/// It must be called once, with a series from [`SeriesExport::new`] whose arrays were moved out.
 unsafe extern "C" fn release_series(series: *mut SeriesExport) {
-    // SAFETY: the caller guarantees it; the boxes were passed on there.
+    // SAFETY: each pointer must come from `Box::into_raw` and be freed once. `SeriesExport::new`
+    // created them that way, and the caller guarantees a single call.
     unsafe {
-        let lent = Box::<Lent>::from_raw((*series).private_data.cast());
-        for array in &lent.arrays {
+        let storage = Box::<ExportStorage>::from_raw((*series).private_data.cast());
+        for array in &storage.arrays {
+            // Free only the box. Polars now owns the array that was in it.
             drop(Box::<ManuallyDrop<ArrowArray>>::from_raw(array.cast()));
         }
         (*series).release = None;
     }
 }
 
-/// Returns the result. An error is kept until Polars asks for it.
-fn kept<T>(answer: impl FnOnce() -> Result<T, Error>) -> Option<T> {
-    // Polars adds its own words to this text.
-    let panicked = |_| Err(c"PANIC".into());
-    let answered = catch_unwind(AssertUnwindSafe(answer)).map(|it| it.map_err(|why| text_of(&why)));
-    match answered.unwrap_or_else(panicked) {
-        Ok(answer) => Some(answer),
-        Err(text) => {
-            LAST_ERROR.set(text);
-            None
-        }
-    }
-}
-
-fn text_of(error: &Error) -> CString {
-    CString::new(error.to_string().replace('\0', "\\0")).unwrap_or_default()
+/// Runs `operation` and returns its result. If it fails or panics, stores a message in
+/// [`LAST_ERROR`] for Polars to fetch, and returns `None`.
+fn catch_and_store_error<T>(operation: impl FnOnce() -> Result<T, Error>) -> Option<T> {
+    let message = match catch_unwind(AssertUnwindSafe(operation)) {
+        Ok(Ok(value)) => return Some(value),
+        Ok(Err(error)) => CString::new(error.to_string().replace('\0', "\\0")).unwrap_or_default(),
+        // Polars adds its own explanation to this text.
+        Err(_panic) => c"PANIC".into(),
+    };
+    LAST_ERROR.set(message);
+    None
 }

@@ -1,33 +1,64 @@
-//! Keys that are neither `str` nor `bytes`. A bytes-like object is copied, and any other value gets an
-//! error that says what to pass instead.
+//! Copies bytes-like objects, such as `bytearray` and `memoryview`, through the buffer protocol.
+//!
+//! This is the last attempt to convert a key that is neither `str` nor `bytes`. So this module also
+//! builds the error for a key of an unsupported type, with a [hint] about what to pass instead.
+
+use std::borrow::Cow;
 
 use copartition::Error;
 use copartition::key::KeyFormat;
 use pyo3::buffer::{ElementType, PyUntypedBuffer};
 use pyo3::exceptions::{PyBufferError, PyTypeError};
 use pyo3::prelude::*;
-use pyo3::types::{PyByteArray, PyMemoryView};
+use pyo3::types::{PyByteArray, PyBytes, PyMemoryView, PyString};
 
+use crate::convert::argument::Argument;
 use crate::convert::error::{to_py_err, type_name};
-use crate::convert::hint::{self, Argument, COLLECTION_HINT, GENERIC_HINT, is_collection};
+use crate::convert::hint::{self, COLLECTION_HINT, GENERIC_HINT, is_collection};
 
-/// Copies the bytes of a buffer: its owner may change them while they are hashed.
+/// Extracts the argument `name`, which must be `bytes` or another bytes-like object, but not `str`.
 ///
-/// The other parameters are only for the error: `format` is the requested key format, and `wanted`
-/// lists the valid types.
+/// # Errors
+///
+/// `KeyTypeError` for any other type. `expected` lists the accepted types in its message.
+pub(crate) fn extract_bytes_like<'a>(
+    object: &'a Bound<'_, PyAny>,
+    name: &str,
+    expected: &str,
+) -> PyResult<Cow<'a, [u8]>> {
+    if object.is_instance_of::<PyString>() {
+        let error = Error::argument_type(name, expected, type_name(object)?);
+        return Err(to_py_err(object.py(), &error));
+    }
+    if let Ok(bytes) = object.cast::<PyBytes>() {
+        return Ok(Cow::Borrowed(bytes.as_bytes()));
+    }
+    copy_buffer(object, Argument::Other(name), None, expected).map(Cow::Owned)
+}
+
+/// Returns a copy of a bytes-like object's bytes. They cannot be borrowed, because their owner
+/// could change them while they are hashed.
+///
+/// # Errors
+///
+/// `KeyTypeError` if `key` is not a contiguous byte buffer. The other parameters only affect that
+/// error: `format` is the requested key format, and `expected` lists the accepted types.
 #[inline(never)]
 pub(crate) fn copy_buffer(
     key: &Bound<'_, PyAny>,
     argument: Argument<'_>,
     format: Option<KeyFormat>,
-    wanted: &str,
+    expected: &str,
 ) -> PyResult<Vec<u8>> {
     let py = key.py();
-    // A memoryview adds what some objects leave out, such as the strides for ctypes.
-    let view = PyMemoryView::from(key);
-    let got = match view.and_then(|view| Ok((PyUntypedBuffer::get(&view)?, view))) {
-        Ok((buffer, view)) if is_row_of_bytes(&buffer) => {
-            if stands_for_bytes(key, &buffer)? {
+    // A memoryview fills in details that some objects omit, such as the strides of a ctypes array.
+    let exported =
+        PyMemoryView::from(key).and_then(|view| Ok((PyUntypedBuffer::get(&view)?, view)));
+
+    // Either return the bytes, or describe what the caller passed instead.
+    let actual = match exported {
+        Ok((buffer, view)) if is_contiguous_bytes(&buffer) => {
+            if is_buffer_the_value(key, &buffer)? {
                 return Ok(PyByteArray::from(&view)?.to_vec());
             }
             type_name(key)? + &format.map_or_else(|| GENERIC_HINT.into(), hint::for_format)
@@ -41,37 +72,48 @@ pub(crate) fn copy_buffer(
             }
         }
         Err(_) if is_null_scalar(key)? => format!("a null {}", type_name(key)?),
-        // NumPy raises `ValueError` for an array whose dtype has no buffer format.
-        Err(error) if is_no_buffer(py, &error) || is_collection(key)? => {
+        // Any error counts for a collection, because NumPy raises `ValueError` for an array whose
+        // dtype has no buffer format.
+        Err(error) if is_no_buffer_error(py, &error) || is_collection(key)? => {
             type_name(key)? + &hint::for_value(key, argument, format)?
         }
         Err(error) => return Err(error),
     };
-    Err(to_py_err(py, &Error::argument_type(&argument.to_string(), wanted, got)))
+    Err(to_py_err(py, &Error::argument_type(&argument.to_string(), expected, actual)))
 }
 
-/// Returns whether an object's buffer is its value. Other objects, such as `numpy.datetime64`, only
-/// show their memory in it.
-fn stands_for_bytes(object: &Bound<'_, PyAny>, buffer: &PyUntypedBuffer) -> PyResult<bool> {
+/// Returns whether an object's buffer holds its value, and not merely its memory representation.
+///
+/// This accepts a `bytearray`, and rejects a `numpy.datetime64`.
+fn is_buffer_the_value(object: &Bound<'_, PyAny>, buffer: &PyUntypedBuffer) -> PyResult<bool> {
     // A sequence of bytes, such as a `bytearray`, an `mmap` or an array, has one item per byte.
-    if object.len().is_ok_and(|items| items == buffer.len_bytes()) {
+    if object.len().is_ok_and(|item_count| item_count == buffer.len_bytes()) {
         return Ok(true);
     }
-    // pyarrow's scalars of text and bytes have no length, and neither has a `PickleBuffer`.
+
+    // pyarrow's string and binary scalars, and `pickle.PickleBuffer`, hold bytes but have no `len`.
     let class = object.get_type();
     if matches!(class.module()?.to_str()?, "pyarrow.lib" | "pickle") {
         return Ok(true);
     }
-    // The author of a class in Python has chosen its bytes.
-    class.getattr_opt("__buffer__")?.map_or(Ok(false), |method| method.hasattr("__code__"))
+
+    // If `__buffer__` is written in Python, the class's author chose those bytes deliberately.
+    match class.getattr_opt("__buffer__")? {
+        Some(method) => method.hasattr("__code__"),
+        None => Ok(false),
+    }
 }
 
-/// NumPy's scalars export a buffer without dimensions, which comes as `BufferError`.
-fn is_no_buffer(py: Python<'_>, why: &PyErr) -> bool {
-    why.is_instance_of::<PyTypeError>(py) || why.is_instance_of::<PyBufferError>(py)
+/// Returns whether an exception means that the object has no usable buffer.
+///
+/// That is usually a `TypeError`. NumPy's scalars export a buffer without dimensions, which causes
+/// a `BufferError`.
+fn is_no_buffer_error(py: Python<'_>, error: &PyErr) -> bool {
+    error.is_instance_of::<PyTypeError>(py) || error.is_instance_of::<PyBufferError>(py)
 }
 
-fn is_row_of_bytes(buffer: &PyUntypedBuffer) -> bool {
+/// Returns whether a buffer is one-dimensional, contiguous and made of single bytes.
+fn is_contiguous_bytes(buffer: &PyUntypedBuffer) -> bool {
     let element = ElementType::from_format(buffer.format());
     buffer.dimensions() == 1
         && buffer.is_c_contiguous()
@@ -81,8 +123,11 @@ fn is_row_of_bytes(buffer: &PyUntypedBuffer) -> bool {
         )
 }
 
+/// Returns whether a value is a null pyarrow scalar, such as `pyarrow.scalar(None, "string")`.
 pub(crate) fn is_null_scalar(value: &Bound<'_, PyAny>) -> PyResult<bool> {
-    let is_false = |flag: Bound<'_, PyAny>| matches!(flag.extract(), Ok(false));
-    Ok(type_name(value)?.ends_with("Scalar")
-        && value.getattr_opt("is_valid")?.is_some_and(is_false))
+    if !type_name(value)?.ends_with("Scalar") {
+        return Ok(false);
+    }
+    let is_valid = value.getattr_opt("is_valid")?;
+    Ok(is_valid.is_some_and(|flag| matches!(flag.extract(), Ok(false))))
 }

@@ -1,4 +1,7 @@
-//! Calls Python while an assigner chooses.
+//! Supplies random numbers from Python to the assigners, which place records that have no key.
+//!
+//! The core's assigners take callbacks that cannot fail, but a Python callable can raise.
+//! [`RandomDraws`] stores the exception, lets the assigner finish, and returns the exception then.
 
 use std::cell::{Cell, RefCell};
 
@@ -7,55 +10,71 @@ use pyo3::sync::PyOnceLock;
 
 use crate::convert::integer;
 
-/// The draws of one choice. If a draw raises, the exception is kept, and the choice must be
-/// discarded.
+/// The source of random numbers for one call of an assigner.
+///
+/// Pass the assigner's result through [`finish`](Self::finish), because the result is meaningless
+/// if a callback raised.
 pub(crate) struct RandomDraws<'a, 'py> {
     py: Python<'py>,
+    /// The user's `draw` callable, or `None` to use `random.getrandbits`.
     draw: Option<&'a Bound<'py, PyAny>>,
-    raised: RefCell<Option<PyErr>>,
-    ignored: Cell<i32>,
+    /// The first exception that a callback raised.
+    error: RefCell<Option<PyErr>>,
+    /// The last placeholder that was returned instead of a random number after an exception.
+    placeholder: Cell<i32>,
 }
 
 impl<'a, 'py> RandomDraws<'a, 'py> {
-    /// Draws from a callable, by default `random.getrandbits`.
+    /// Creates a source that calls `draw`, or `random.getrandbits` if `draw` is `None`.
     pub(crate) fn new(py: Python<'py>, draw: Option<&'a Bound<'py, PyAny>>) -> Self {
-        Self { py, draw, raised: RefCell::new(None), ignored: Cell::new(0) }
+        Self { py, draw, error: RefCell::new(None), placeholder: Cell::new(0) }
     }
 
-    /// Returns the next draw.
+    /// Returns the next random number, or a placeholder once a callback has raised.
     pub(crate) fn next(&self) -> i32 {
-        self.try_call(|| {
-            // Checks for signals here: a callable in C does not, and draws may never end.
-            self.py.check_signals()?;
-            match self.draw {
-                Some(draw) => {
-                    integer::extract_in_range(&draw.call0()?, "draw", i32::MIN..=i32::MAX)
-                }
-                None => drawn(self.py),
-            }
-        })
-        .unwrap_or_else(|| {
-            // Never the same twice: an assigner may wait for another one.
-            self.ignored.set(self.ignored.get().wrapping_add(1));
-            self.ignored.get()
-        })
+        if let Some(number) = self.try_call(|| self.draw_from_python()) {
+            return number;
+        }
+        // Each placeholder is different, because an assigner may draw until it gets a new number.
+        self.placeholder.set(self.placeholder.get().wrapping_add(1));
+        self.placeholder.get()
     }
 
-    /// Returns the result of `question`; `None` if it or an earlier one has raised.
-    pub(crate) fn try_call<T>(&self, question: impl FnOnce() -> PyResult<T>) -> Option<T> {
-        if self.raised.borrow().is_some() {
+    /// Runs a callback and stores its exception. Returns `None` if the callback raises, or if it
+    /// was skipped because an earlier callback raised.
+    pub(crate) fn try_call<T>(&self, callback: impl FnOnce() -> PyResult<T>) -> Option<T> {
+        if self.error.borrow().is_some() {
             return None;
         }
-        question().map_err(|why| self.raised.replace(Some(why))).ok()
+        match callback() {
+            Ok(value) => Some(value),
+            Err(error) => {
+                self.error.replace(Some(error));
+                None
+            }
+        }
     }
 
-    /// Returns the choice, unless something has raised.
-    pub(crate) fn finish<T>(self, choice: T) -> PyResult<T> {
-        self.raised.into_inner().map_or(Ok(choice), Err)
+    /// Returns the assigner's result, or the stored exception if a callback raised.
+    pub(crate) fn finish<T>(self, result: T) -> PyResult<T> {
+        match self.error.into_inner() {
+            Some(error) => Err(error),
+            None => Ok(result),
+        }
+    }
+
+    fn draw_from_python(&self) -> PyResult<i32> {
+        // An assigner may draw forever, and a callable written in C does not check for Ctrl-C.
+        self.py.check_signals()?;
+        match self.draw {
+            Some(draw) => integer::extract_in_range(&draw.call0()?, "draw", i32::MIN..=i32::MAX),
+            None => draw_from_random_module(self.py),
+        }
     }
 }
 
-fn drawn(py: Python<'_>) -> PyResult<i32> {
+/// Returns `random.getrandbits(32)` as a signed integer.
+fn draw_from_random_module(py: Python<'_>) -> PyResult<i32> {
     static GETRANDBITS: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
     let bits: u32 = GETRANDBITS.import(py, "random", "getrandbits")?.call1((32,))?.extract()?;
     Ok(bits.cast_signed())

@@ -1,4 +1,6 @@
-//! The two exceptions, and the core's errors as exceptions.
+//! Defines `copartition.Error` and `copartition.KeyTypeError`, and converts Rust errors to them.
+//!
+//! Every exception that is created here has a `code` attribute, a stable identifier of the error.
 
 use copartition::ErrorId;
 use pyo3::exceptions::{PyTypeError, PyValueError};
@@ -8,12 +10,12 @@ pyo3::create_exception!(
     copartition,
     Error,
     PyValueError,
-    "The error of copartition; `code` is its stable id.
+    "An error from copartition. Its `code` attribute is a stable identifier.
 
-The ids are `partition_count`, `unknown_partitioner`, `unknown_client`, `unknown_unassigned`,
+The codes are `partition_count`, `unknown_partitioner`, `unknown_client`, `unknown_unassigned`,
 `refused`, `unassigned`, `no_hash`, `key_range`, `offsets` for an invalid column,
-`input` for records or questions about them that the analysis refuses, and `no_analysis` if the
-package was built without it.
+`input` for records or options that a topic analysis function rejects, and `no_analysis` if the
+package was built without those functions.
 
 >>> try:
 ...     copartition.partition('user-3', 0)
@@ -27,9 +29,9 @@ pyo3::create_exception!(
     copartition,
     KeyTypeError,
     PyTypeError,
-    "A key has a type without a single form as bytes; `code` is `key_type`.
+    "Raised for a key whose type has no single encoding as bytes. Its `code` is `key_type`.
 
-The same for another argument that must be a whole number.
+It is also raised for some other arguments of the wrong type, such as one that must be an integer.
 
 >>> try:
 ...     copartition.partition(42, 6)
@@ -39,7 +41,7 @@ key_type
 "
 );
 
-/// Makes the exception for the core's error.
+/// Converts an error of the core to `KeyTypeError` if its code is `key_type`, or else to `Error`.
 #[cold]
 pub(crate) fn to_py_err(py: Python<'_>, error: &copartition::Error) -> PyErr {
     match error.id() {
@@ -48,41 +50,43 @@ pub(crate) fn to_py_err(py: Python<'_>, error: &copartition::Error) -> PyErr {
     }
 }
 
-/// Makes the exception for an invalid option or record, such as the analysis' error.
+/// Like [`to_py_err`], for code that runs without the GIL and so has no `Python` token.
 #[cold]
-pub(crate) fn input_error(py: Python<'_>, why: &impl ToString) -> PyErr {
-    with_code(py, Error::new_err(why.to_string()), "input")
+pub(crate) fn attach_and_convert_error(error: copartition::Error) -> PyErr {
+    Python::attach(|py| to_py_err(py, &error))
 }
 
-/// Makes the `KeyTypeError` for a value of the wrong type.
+/// Creates an `Error` with the code `input`, for an invalid option or record.
+#[cold]
+pub(crate) fn input_error(py: Python<'_>, message: &impl ToString) -> PyErr {
+    with_code(py, Error::new_err(message.to_string()), "input")
+}
+
+/// Creates a `KeyTypeError` with the message of `error`. Its code is always `key_type`.
 #[cold]
 pub(crate) fn key_type_error(py: Python<'_>, error: &copartition::Error) -> PyErr {
     with_code(py, KeyTypeError::new_err(error.to_string()), ErrorId::KeyType.as_str())
 }
 
-/// Makes the `TypeError` for an argument of the wrong type that is not a key.
+/// Creates a plain `TypeError` with the message and code of `error`, for an argument that has the
+/// wrong type and is not a key.
 #[cold]
 pub(crate) fn type_error(py: Python<'_>, error: &copartition::Error) -> PyErr {
     with_code(py, PyTypeError::new_err(error.to_string()), error.id().as_str())
 }
 
-/// Makes the `TypeError` for a name that is not text; `id` is the error for an unknown name.
-#[cold]
-pub(crate) fn raise_not_text(name: &Bound<'_, PyAny>, id: ErrorId) -> PyErr {
-    match type_name(name) {
-        Ok(got) => type_error(name.py(), &copartition::Error::not_text(id, "str", got)),
-        Err(failed) => failed,
-    }
-}
-
-/// The given value for messages: the name of its type, or `None`.
+/// Returns the name of an object's type for an error message, with `None` instead of `NoneType`.
 pub(crate) fn type_name(object: &Bound<'_, PyAny>) -> PyResult<String> {
-    Ok(if object.is_none() { "None".into() } else { object.get_type().name()?.to_string() })
+    if object.is_none() {
+        return Ok("None".into());
+    }
+    Ok(object.get_type().name()?.to_string())
 }
 
-fn with_code(py: Python<'_>, raised: PyErr, id: &str) -> PyErr {
-    match raised.value(py).setattr("code", id) {
-        Ok(()) => raised,
-        Err(failed) => failed,
+/// Sets an exception's `code` attribute. If that fails, returns the failure instead.
+fn with_code(py: Python<'_>, exception: PyErr, code: &str) -> PyErr {
+    match exception.value(py).setattr("code", code) {
+        Ok(()) => exception,
+        Err(error) => error,
     }
 }

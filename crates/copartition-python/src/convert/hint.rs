@@ -1,35 +1,15 @@
-//! Hints that say what to pass instead of a value that is not a key. Each one follows the name of the
-//! value's type in the error, and so starts with a colon.
-
-use std::fmt::{self, Display, Formatter};
+//! Hints that tell the user what to pass instead of a value that is not a valid key.
+//!
+//! A hint follows the value's type in the error message, as in
+//! `got dict: pass the serialized JSON ...`. That is why each hint starts with a colon.
 
 use copartition::key::KeyFormat;
 use pyo3::prelude::*;
 use pyo3::types::{PyDict, PyFloat, PyList, PyTuple};
 
+use crate::convert::argument::Argument;
 use crate::convert::error::type_name;
 use crate::convert::integer::Integer;
-
-/// Where a value was passed. This gives it its name in an error, and decides which hints apply.
-#[derive(Clone, Copy)]
-pub(crate) enum Argument<'a> {
-    /// The argument `key` of a function for one key.
-    Key,
-    /// One of many keys.
-    Row { column: &'a str, index: u64 },
-    /// An argument of a serializer, such as `payload`. It gets no hints.
-    Other(&'a str),
-}
-
-impl Display for Argument<'_> {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Key => f.write_str("key"),
-            Self::Row { column, index } => write!(f, "{column}[{index}]"),
-            Self::Other(name) => f.write_str(name),
-        }
-    }
-}
 
 const INTEGER_HINT: &str = ": use copartition.key.long(42) for a Java Long, or str(42) for text";
 
@@ -37,9 +17,11 @@ const INTEGER_HINT: &str = ": use copartition.key.long(42) for a Java Long, or s
 pub(crate) const INTEGER_COLUMN_HINT: &str =
     ": use key_format=\"long\" for Java Longs, or key_format=\"utf8\" for text";
 
-/// The hint for a column of floats. Converting it back would not restore the digits.
-pub(crate) const FLOAT_COLUMN_HINT: &str = ": a float loses the last digits of a large id, so read the data again \
-    as whole numbers, in pandas with dtype={\"id\": \"Int64\"}. For Java Doubles, pass a list, with None for gaps";
+/// The hint for a column of floats. It says to read the data again, because casting the column back
+/// to integers would not restore the lost digits.
+pub(crate) const FLOAT_COLUMN_HINT: &str = ": a float loses the last digits of a large id, so read \
+    the data again as whole numbers, in pandas with dtype={\"id\": \"Int64\"}. For Java Doubles, \
+    pass a list, with None for gaps";
 
 /// The hint for a collection that was passed as one key.
 pub(crate) const COLLECTION_HINT: &str =
@@ -51,7 +33,7 @@ pub(crate) const GENERIC_HINT: &str =
 
 const FLOAT_HINT: &str = ": use key_format=\"double\" for a Java Double";
 
-/// Ends the hint for a float: pandas converts a column of integers to floats if one is missing.
+/// Appended to the hint for a float. pandas turns an integer column with missing values into floats.
 const PANDAS_FLOAT_SUFFIX: &str =
     ". If pandas made this float of an id, read the data again with dtype={\"id\": \"Int64\"}";
 
@@ -82,14 +64,14 @@ pub(crate) fn for_format(format: KeyFormat) -> String {
     }
 }
 
-/// Returns the hint for a value that has no buffer; empty if there is none.
+/// Returns the hint for a value that is not bytes-like, or an empty string if no hint applies.
 #[cold]
 pub(crate) fn for_value(
     value: &Bound<'_, PyAny>,
     argument: Argument<'_>,
     format: Option<KeyFormat>,
 ) -> PyResult<String> {
-    let is_single = match argument {
+    let is_single_key = match argument {
         Argument::Key => true,
         Argument::Row { .. } => false,
         Argument::Other(_) => return Ok(String::new()),
@@ -98,7 +80,7 @@ pub(crate) fn for_value(
     if is_pandas_missing_value(value)? {
         return Ok(MISSING_VALUE_HINT.into());
     }
-    // JSON can hold a value of any type, so that even a list may be meant as one key.
+    // JSON can hold a value of any type, so even a list may be meant as one key.
     if format == Some(KeyFormat::Json) {
         return Ok(for_format(KeyFormat::Json));
     }
@@ -109,18 +91,19 @@ pub(crate) fn for_value(
         return Ok(UUID_HINT.into());
     }
     if value.is_instance_of::<PyFloat>() {
-        return Ok(format.map_or_else(|| FLOAT_HINT.into(), for_format) + PANDAS_FLOAT_SUFFIX);
+        let hint = format.map_or_else(|| FLOAT_HINT.into(), for_format);
+        return Ok(hint + PANDAS_FLOAT_SUFFIX);
     }
 
     let is_bool = value.extract::<bool>().is_ok();
     let is_integer = !is_bool && !matches!(Integer::from_py(value)?, Integer::WrongType(_));
-    let hint = if is_single && !is_integer && is_collection(value)? {
+    let hint = if is_single_key && !is_integer && is_collection(value)? {
         COLLECTION_HINT.into()
     } else if let Some(format) = format {
         for_format(format)
     } else if is_bool {
         BOOL_HINT.into()
-    } else if is_integer && is_single {
+    } else if is_integer && is_single_key {
         INTEGER_HINT.into()
     } else if is_integer {
         INTEGER_COLUMN_HINT.into()
@@ -138,16 +121,19 @@ pub(crate) fn for_value(
 
 /// Returns whether a value is a list, a tuple or an array.
 pub(crate) fn is_collection(value: &Bound<'_, PyAny>) -> PyResult<bool> {
-    let is_list = value.is_instance_of::<PyList>() || value.is_instance_of::<PyTuple>();
-    Ok(is_list || value.hasattr("__array__")? && value.hasattr("__len__")?)
+    if value.is_instance_of::<PyList>() || value.is_instance_of::<PyTuple>() {
+        return Ok(true);
+    }
+    Ok(value.hasattr("__array__")? && value.hasattr("__len__")?)
 }
 
-/// Returns whether a value is one with which pandas marks a missing one.
+/// Returns whether a value is one of pandas' markers for missing data: NaN, `NA` or `NaT`.
 fn is_pandas_missing_value(value: &Bound<'_, PyAny>) -> PyResult<bool> {
     let is_nan = value.cast::<PyFloat>().is_ok_and(|float| float.value().is_nan());
     Ok(is_nan || matches!(type_name(value)?.as_str(), "NAType" | "NaTType"))
 }
 
+/// Returns `isinstance(value, module.class)`, importing the module if necessary.
 fn is_instance(value: &Bound<'_, PyAny>, module: &str, class: &str) -> PyResult<bool> {
     value.is_instance(&value.py().import(module)?.getattr(class)?)
 }

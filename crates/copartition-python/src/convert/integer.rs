@@ -1,4 +1,4 @@
-//! A whole number from Python: anything with `__index__`, except `bool`.
+//! Converts integer arguments. Any object with `__index__` counts as an integer, except a `bool`.
 
 use std::fmt::Display;
 use std::ops::RangeInclusive;
@@ -6,81 +6,85 @@ use std::ops::RangeInclusive;
 use copartition::Error;
 use pyo3::exceptions::{PyOverflowError, PyTypeError};
 use pyo3::prelude::*;
-use pyo3::types::{PyBool, PyString};
+use pyo3::types::PyBool;
 
 use crate::convert::error::{key_type_error, to_py_err};
+use crate::convert::repr::text_or_type_name;
 
-/// An object, read as a whole number.
+/// The outcome of converting a Python object to an integer.
 pub(crate) enum Integer {
-    /// One of 64 bits.
+    /// The object is an integer that fits in an `i64`.
     I64(i64),
-    /// A larger one, as text.
+    /// The object is an integer outside the range of `i64`. Holds its `str()`.
     TooLarge(String),
-    /// Not a whole number: the name of its type.
+    /// The object is not an integer. Holds its `repr()`, for an error message.
     WrongType(String),
 }
 
 impl Integer {
-    /// Reads an object. Exceptions of its own `__index__` are returned.
+    /// Converts an object. Fails only if its `__index__` raises an exception other than
+    /// `TypeError` or `OverflowError`.
     pub(crate) fn from_py(object: &Bound<'_, PyAny>) -> PyResult<Self> {
         let py = object.py();
-        let not = || Ok(Self::WrongType(shown(object, object.repr())));
+        let wrong_type = || Self::WrongType(text_or_type_name(object, object.repr()));
         if object.is_instance_of::<PyBool>() {
-            return not();
+            return Ok(wrong_type());
         }
+
         match object.extract() {
             Ok(number) => Ok(Self::I64(number)),
-            Err(why) if why.is_instance_of::<PyOverflowError>(py) => {
-                Ok(Self::TooLarge(shown(object, object.str())))
+            Err(error) if error.is_instance_of::<PyOverflowError>(py) => {
+                Ok(Self::TooLarge(text_or_type_name(object, object.str())))
             }
-            Err(why) if why.is_instance_of::<PyTypeError>(py) => not(),
-            Err(why) => Err(why),
+            Err(error) if error.is_instance_of::<PyTypeError>(py) => Ok(wrong_type()),
+            Err(error) => Err(error),
         }
     }
 }
 
-/// Reads an argument of a serializer or an assigner; `what` is its name.
+/// Extracts the integer argument `name`, which must be in `range`.
 ///
 /// # Errors
 ///
-/// `Error` with the code `key_range` when it is out of range, `KeyTypeError` if it is not a whole
-/// number.
+/// `Error` with the code `key_range` if the integer is out of range, and `KeyTypeError` if the
+/// object is not an integer.
 pub(crate) fn extract_in_range<N>(
     object: &Bound<'_, PyAny>,
-    what: &str,
+    name: &str,
     range: RangeInclusive<N>,
 ) -> PyResult<N>
 where
     N: Copy + Display + PartialOrd + TryFrom<i64>,
 {
-    let error = |got: &dyn Display| Error::key_range(what, range.start(), range.end(), got);
+    let py = object.py();
+    let range_error =
+        |actual: &dyn Display| Error::key_range(name, range.start(), range.end(), actual);
+
     match Integer::from_py(object)? {
-        Integer::I64(given) => match N::try_from(given) {
+        Integer::I64(value) => match N::try_from(value) {
             Ok(number) if range.contains(&number) => Ok(number),
-            _ => Err(to_py_err(object.py(), &error(&given))),
+            _ => Err(to_py_err(py, &range_error(&value))),
         },
-        Integer::TooLarge(got) => Err(to_py_err(object.py(), &error(&got))),
-        Integer::WrongType(got) => Err(key_type_error(object.py(), &error(&got))),
+        Integer::TooLarge(digits) => Err(to_py_err(py, &range_error(&digits))),
+        Integer::WrongType(repr) => Err(key_type_error(py, &range_error(&repr))),
     }
 }
 
-/// Reads any number of them.
+/// Extracts an iterable of integers, each of which must be in `range`.
 ///
 /// # Errors
 ///
-/// As [`extract_in_range`], and what iterating raises.
+/// The errors of [`extract_in_range`], and any exception that the iteration raises.
 pub(crate) fn extract_all_in_range<N>(
-    objects: &Bound<'_, PyAny>,
-    what: &str,
+    iterable: &Bound<'_, PyAny>,
+    element_name: &str,
     range: RangeInclusive<N>,
 ) -> PyResult<Vec<N>>
 where
     N: Copy + Display + PartialOrd + TryFrom<i64>,
 {
-    objects.try_iter()?.map(|object| extract_in_range(&object?, what, range.clone())).collect()
-}
-
-/// The text, or else the type: Python does not print an int with more than 4,300 digits.
-pub(crate) fn shown(object: &Bound<'_, PyAny>, text: PyResult<Bound<'_, PyString>>) -> String {
-    text.or_else(|_| object.get_type().name()).map_or_else(|_| "?".into(), |text| text.to_string())
+    iterable
+        .try_iter()?
+        .map(|element| extract_in_range(&element?, element_name, range.clone()))
+        .collect()
 }

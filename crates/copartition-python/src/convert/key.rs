@@ -1,7 +1,19 @@
-//! A key from Python: `str` becomes its UTF-8, `bytes` stay as they are, and `None` is a null key.
+//! Converts one Python key to the bytes that a partitioner hashes.
 //!
-//! The readers raise `KeyTypeError` for a value that is no key or does not fit its key format, and
-//! Python's own `UnicodeEncodeError` for a lone surrogate.
+//! A `str` becomes its UTF-8, a bytes-like object is used unchanged, and `None` is a null key.
+//! Numbers, `bool` and `uuid.UUID` need a [`KeyFormat`], which is applied in two steps: the value
+//! is written as text (`42` becomes `"42"`), and the format encodes that text (`long` gives eight
+//! big-endian bytes).
+//!
+//! | function | null key | key format |
+//! |---|---|---|
+//! | [`extract_optional_key`] | accepted | applied |
+//! | [`extract_required_key`] | rejected | applied |
+//! | [`extract_unencoded_key`] | accepted | first step only, for batches |
+//! | [`borrow_exact_key`] | left to the caller | none: the fast path for `bytes` and `str` |
+//!
+//! The `extract_` functions raise `KeyTypeError` for a value that has an unsupported type or does
+//! not fit its format, and Python's `UnicodeEncodeError` for a `str` with a lone surrogate.
 
 use std::borrow::Cow;
 use std::ptr;
@@ -11,110 +23,95 @@ use pyo3::ffi;
 use pyo3::prelude::*;
 use pyo3::types::{PyBytes, PyString};
 
+use crate::convert::argument::Argument;
 use crate::convert::buffer::{copy_buffer, is_null_scalar};
-use crate::convert::error::{to_py_err, type_name};
-use crate::convert::hint::Argument;
-use crate::convert::key_format::{self, value_to_text};
+use crate::convert::error::to_py_err;
+use crate::convert::key_format::{accepted_types, value_to_text};
 
-/// Reads a key; `None` is no key.
+/// Returns a key's bytes, encoded with `format` if there is one, or `None` for a null key.
 #[inline]
-pub(crate) fn read<'a>(key: &'a Bound<'_, PyAny>) -> PyResult<Option<Cow<'a, [u8]>>> {
-    read_as(key, None, Argument::Key)
-}
-
-/// Reads the arguments `key` and `key_format` of a function for one key.
-#[inline]
-pub(crate) fn read_formatted<'a>(
-    key: &'a Bound<'_, PyAny>,
-    key_format: Option<&Bound<'_, PyAny>>,
-) -> PyResult<Option<Cow<'a, [u8]>>> {
-    read_with(key, key_format.map(key_format::extract).transpose()?, Argument::Key)
-}
-
-/// The same for a hash function, whose key must not be null.
-#[inline]
-pub(crate) fn read_hashed<'a>(
-    key: &'a Bound<'_, PyAny>,
-    key_format: Option<&Bound<'_, PyAny>>,
-) -> PyResult<Cow<'a, [u8]>> {
-    match key_format {
-        Some(_) => read_formatted(key, key_format)?.map_or_else(|| read_data(key), Ok),
-        None => read_data(key),
-    }
-}
-
-/// Reads a key that is text, bytes or null. `format` and `argument` are only for errors.
-#[inline]
-fn read_as<'a>(
+pub(crate) fn extract_optional_key<'a>(
     key: &'a Bound<'_, PyAny>,
     format: Option<KeyFormat>,
     argument: Argument<'_>,
 ) -> PyResult<Option<Cow<'a, [u8]>>> {
-    if key.is_none() {
+    let Some(format) = format else {
+        return borrow_or_copy_bytes(key, None, argument);
+    };
+    let Some(text) = extract_unencoded_key(key, Some(format), argument)? else {
         return Ok(None);
+    };
+
+    let mut encoded = Vec::new();
+    format.encode(&text, &mut encoded).map_err(|error| to_py_err(key.py(), &error))?;
+    Ok(Some(encoded.into()))
+}
+
+/// Returns a key's bytes, encoded with `format` if there is one. A null key is a `KeyTypeError`.
+///
+/// This is for hash functions and serializers, which have no result for a null key.
+#[inline]
+pub(crate) fn extract_required_key<'a>(
+    key: &'a Bound<'_, PyAny>,
+    format: Option<KeyFormat>,
+    argument: Argument<'_>,
+) -> PyResult<Cow<'a, [u8]>> {
+    if format.is_some()
+        && let Some(encoded) = extract_optional_key(key, format, argument)?
+    {
+        return Ok(encoded);
     }
-    match plain_bytes(key) {
-        Some(bytes) => bytes.map(Some),
-        None => {
-            let copy = copy_buffer(key, argument, format, key_format::accepted_types(format));
-            or_null(key, copy.map(|bytes| Some(bytes.into())))
-        }
+
+    // Either there is no format, or the key is null and `copy_buffer` rejects it.
+    match borrow_bytes_or_str(key) {
+        Some(bytes) => bytes,
+        None => copy_buffer(key, argument, None, "str or a bytes-like object").map(Cow::Owned),
     }
 }
 
-/// Reads one of many keys as the text that a format converts.
-pub(crate) fn read_given<'a>(
+/// Returns the text that `format` will encode, such as `b"42"` for `42`, or `None` for a null key.
+/// A `str` or a bytes-like object is returned unchanged.
+///
+/// Batches use this function, and then encode a whole block of keys at once.
+pub(crate) fn extract_unencoded_key<'a>(
     key: &'a Bound<'_, PyAny>,
     format: Option<KeyFormat>,
     argument: Argument<'_>,
 ) -> PyResult<Option<Cow<'a, [u8]>>> {
-    if let Some(format) = format.filter(|_| plain_bytes(key).is_none())
-        && let Some(text) = or_null(key, value_to_text(key, format))?
+    if let Some(format) = format
+        && borrow_bytes_or_str(key).is_none()
+        && let Some(text) = recover_null_scalar(key, value_to_text(key, format))?
     {
         return Ok(Some(text.into_bytes().into()));
     }
-    read_as(key, format, argument)
+    borrow_or_copy_bytes(key, format, argument)
 }
 
-/// Reading a null scalar of Arrow fails in a different way for each type. It is looked for only after
-/// a failure, so that other keys do not get slower.
-fn or_null<T>(key: &Bound<'_, PyAny>, read: PyResult<Option<T>>) -> PyResult<Option<T>> {
-    if read.is_err() && is_null_scalar(key)? { Ok(None) } else { read }
-}
-
-/// Reads one of many keys, and makes its bytes with a format.
-pub(crate) fn read_with<'a>(
-    key: &'a Bound<'_, PyAny>,
-    format: Option<KeyFormat>,
-    argument: Argument<'_>,
-) -> PyResult<Option<Cow<'a, [u8]>>> {
-    let given = read_given(key, format, argument)?;
-    let (Some(format), Some(text)) = (format, &given) else {
-        return Ok(given);
-    };
-    let mut bytes = Vec::new();
-    format.encode(text, &mut bytes).map_err(|why| to_py_err(key.py(), &why))?;
-    Ok(Some(bytes.into()))
-}
-
-/// The type of an object, without calling its own methods.
+/// The result of [`borrow_exact_key`].
 pub(crate) enum ExactKey<'a> {
-    /// The bytes of a `bytes` or `str`: neither can change, so that they are valid as long as the
-    /// object.
+    /// The contents of a `bytes`, or the UTF-8 of a `str`. Both types are immutable, so the slice
+    /// is valid as long as the object.
     Bytes(&'a [u8]),
-    /// An exception is set: a lone surrogate cannot be UTF-8.
-    Raised,
-    /// Another type, or a subclass.
-    Other,
+    /// A `str` could not be encoded, as happens for a lone surrogate. A Python exception is set,
+    /// which the caller must fetch or clear.
+    ExceptionSet,
+    /// The object has another type, which may be a subclass of `bytes` or `str`.
+    OtherType,
 }
 
-/// Reads an object that is exactly `bytes` or `str`, without pyo3's layer, since this runs for
-/// every key.
+/// Borrows the bytes of a key whose type is exactly `bytes` or `str`, without running Python code.
+///
+/// This calls the C API instead of pyo3, because it runs for every key. The benchmarks are
+/// `benches/single.py` (`cargo xtask bench single`) and `benches/batches.py`
+/// (`cargo xtask bench columns`): see "one key in Python" and "a list of keys in Python" in
+/// `docs/benchmarks.md`.
 #[inline]
 pub(crate) fn borrow_exact_key<'a>(key: Borrowed<'a, '_, PyAny>) -> ExactKey<'a> {
     let data;
     let mut length = 0;
-    // SAFETY: the key is alive, and each call is made after its own type check.
+    // SAFETY: each C function needs a live object of its own type. `Borrowed` guarantees that the
+    // key lives for `'a`, and each call follows its type check. The returned `length` bytes belong
+    // to the immutable key, so they are valid for `'a` too.
     unsafe {
         if ffi::PyBytes_CheckExact(key.as_ptr()) != 0 {
             let mut bytes = ptr::null_mut();
@@ -123,56 +120,43 @@ pub(crate) fn borrow_exact_key<'a>(key: Borrowed<'a, '_, PyAny>) -> ExactKey<'a>
         } else if ffi::PyUnicode_CheckExact(key.as_ptr()) != 0 {
             data = ffi::PyUnicode_AsUTF8AndSize(key.as_ptr(), &raw mut length);
             if data.is_null() {
-                return ExactKey::Raised;
+                return ExactKey::ExceptionSet;
             }
         } else {
-            return ExactKey::Other;
+            return ExactKey::OtherType;
         }
         ExactKey::Bytes(std::slice::from_raw_parts(data.cast::<u8>(), length.unsigned_abs()))
     }
 }
 
-/// Reads the argument of a hash function: a key that is not null.
+/// Borrows a `bytes` or `str`, copies any other bytes-like object, and returns `None` for a null
+/// key. `format` and `argument` only affect the error message.
 #[inline]
-pub(crate) fn read_data<'a>(data: &'a Bound<'_, PyAny>) -> PyResult<Cow<'a, [u8]>> {
-    read_part(data, Argument::Key)
-}
-
-/// Reads a key or a part of one, which must not be null.
-#[inline]
-pub(crate) fn read_part<'a>(
-    part: &'a Bound<'_, PyAny>,
-    argument: Argument<'_>,
-) -> PyResult<Cow<'a, [u8]>> {
-    bytes_of(part, argument, "str or a bytes-like object")
-}
-
-/// Reads bytes, but not text; `what` is their name.
-pub(crate) fn read_bytes<'a>(
-    data: &'a Bound<'_, PyAny>,
-    what: &str,
-    wanted: &str,
-) -> PyResult<Cow<'a, [u8]>> {
-    if data.is_instance_of::<PyString>() {
-        let error = copartition::Error::argument_type(what, wanted, type_name(data)?);
-        return Err(to_py_err(data.py(), &error));
-    }
-    bytes_of(data, Argument::Other(what), wanted)
-}
-
-// An enum that derives FromPyObject would cost a str 600 ns: the arm for bytes raises first.
-#[inline]
-fn bytes_of<'a>(
+fn borrow_or_copy_bytes<'a>(
     key: &'a Bound<'_, PyAny>,
+    format: Option<KeyFormat>,
     argument: Argument<'_>,
-    wanted: &str,
-) -> PyResult<Cow<'a, [u8]>> {
-    plain_bytes(key).unwrap_or_else(|| copy_buffer(key, argument, None, wanted).map(Cow::Owned))
+) -> PyResult<Option<Cow<'a, [u8]>>> {
+    if key.is_none() {
+        return Ok(None);
+    }
+    match borrow_bytes_or_str(key) {
+        Some(bytes) => bytes.map(Some),
+        None => {
+            let copy = copy_buffer(key, argument, format, accepted_types(format));
+            recover_null_scalar(key, copy.map(|bytes| Some(bytes.into())))
+        }
+    }
 }
 
-/// The bytes of `bytes` and of text.
+/// Borrows the contents of a `bytes` or the UTF-8 of a `str`, including their subclasses. Returns
+/// `None` for any other type.
+///
+/// The casts are written by hand. An enum that derives `FromPyObject` would cost each `str` 600 ns,
+/// because its `bytes` variant would raise an exception first. `benches/single.py`
+/// (`cargo xtask bench single`) shows how long a whole call takes in comparison.
 #[inline]
-fn plain_bytes<'a>(key: &'a Bound<'_, PyAny>) -> Option<PyResult<Cow<'a, [u8]>>> {
+fn borrow_bytes_or_str<'a>(key: &'a Bound<'_, PyAny>) -> Option<PyResult<Cow<'a, [u8]>>> {
     if let Ok(bytes) = key.cast::<PyBytes>() {
         Some(Ok(Cow::Borrowed(bytes.as_bytes())))
     } else if let Ok(text) = key.cast::<PyString>() {
@@ -180,4 +164,18 @@ fn plain_bytes<'a>(key: &'a Bound<'_, PyAny>) -> Option<PyResult<Cow<'a, [u8]>>>
     } else {
         None
     }
+}
+
+/// Turns a failed conversion of `key` into `Ok(None)` if `key` is a null pyarrow scalar.
+///
+/// Each scalar type fails with a different exception. Checking for a null scalar only after a
+/// failure keeps the check off the path of valid keys.
+fn recover_null_scalar<T>(
+    key: &Bound<'_, PyAny>,
+    result: PyResult<Option<T>>,
+) -> PyResult<Option<T>> {
+    if result.is_err() && is_null_scalar(key)? {
+        return Ok(None);
+    }
+    result
 }

@@ -1,4 +1,7 @@
-//! The argument `key_format`, which says how a number, a `bool` or a UUID becomes key bytes.
+//! Converts the `key_format` argument, and checks which Python values a key format accepts.
+//!
+//! A [`KeyFormat`], such as `long` or `uuid`, names the serializer that turns a value into key
+//! bytes. The core encodes text, so numbers, booleans and UUIDs are first written as text here.
 
 use copartition::Error;
 use copartition::key::KeyFormat;
@@ -11,37 +14,48 @@ use crate::convert::hint::{self, INTEGER_COLUMN_HINT};
 use crate::convert::integer::Integer;
 use crate::convert::text::extract_str;
 
-/// Reads the name of a key format.
-pub(crate) fn extract(name: &Bound<'_, PyAny>) -> PyResult<KeyFormat> {
-    let given = extract_str(name, "key_format")?;
-    KeyFormat::named(given).ok_or_else(|| {
-        let names = KeyFormat::ALL.map(KeyFormat::name).join(", ");
-        let why = format!("key_format must be one of {names}, got {given:?}");
-        input_error(name.py(), &why)
+/// Looks up the key format that the optional `key_format` argument names.
+///
+/// # Errors
+///
+/// `KeyTypeError` if the argument is not a `str`, and `Error` with the code `input` if no format
+/// has that name.
+#[inline]
+pub(crate) fn extract(argument: Option<&Bound<'_, PyAny>>) -> PyResult<Option<KeyFormat>> {
+    argument.map(find_by_name).transpose()
+}
+
+fn find_by_name(argument: &Bound<'_, PyAny>) -> PyResult<KeyFormat> {
+    let name = extract_str(argument, "key_format")?;
+    KeyFormat::named(name).ok_or_else(|| {
+        let valid_names = KeyFormat::ALL.map(KeyFormat::name).join(", ");
+        let message = format!("key_format must be one of {valid_names}, got {name:?}");
+        input_error(argument.py(), &message)
     })
 }
 
-/// Writes a number, a `bool` or a `uuid.UUID` as text, if the format is for its type.
+/// Writes a number, a `bool` or a `uuid.UUID` as the text that `format` encodes. Returns `None` if
+/// the format does not accept the value's type.
 pub(crate) fn value_to_text(
     value: &Bound<'_, PyAny>,
     format: KeyFormat,
 ) -> PyResult<Option<String>> {
-    if let Ok(number) = value.cast::<PyFloat>() {
-        return Ok(format.text_of_float(number.value()));
+    if let Ok(float) = value.cast::<PyFloat>() {
+        return Ok(format.text_of_float(float.value()));
     }
     Ok(match format {
         KeyFormat::Boolean => value.extract::<bool>().ok().map(|flag| flag.to_string()),
         KeyFormat::Uuid | KeyFormat::UuidBytes if is_uuid(value)? => Some(value.str()?.to_string()),
         _ if format.takes_whole_numbers() => match Integer::from_py(value)? {
             Integer::I64(number) => Some(number.to_string()),
-            Integer::TooLarge(number) => Some(number),
+            Integer::TooLarge(digits) => Some(digits),
             Integer::WrongType(_) => None,
         },
         _ => None,
     })
 }
 
-/// Lists the types that a key may have with this format, for an error message.
+/// Lists the Python types that a key may have with this format, for an error message.
 pub(crate) fn accepted_types(format: Option<KeyFormat>) -> &'static str {
     match format {
         Some(KeyFormat::Boolean) => "bool, str, a bytes-like object or None",
@@ -60,7 +74,11 @@ pub(crate) fn is_uuid(value: &Bound<'_, PyAny>) -> PyResult<bool> {
     value.is_instance(UUID.import(value.py(), "uuid", "UUID")?)
 }
 
-/// Returns the format of a column of whole numbers, which needs one.
+/// Returns the format with which to encode the integer column `name`.
+///
+/// # Errors
+///
+/// `key_type` if there is no format, or if the format does not accept integers.
 pub(crate) fn require_integer_format(
     format: Option<KeyFormat>,
     name: &str,

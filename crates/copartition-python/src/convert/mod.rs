@@ -1,5 +1,10 @@
-//! A single Python value in, and a value or an exception out.
+//! Converts single Python arguments to the core crate's types, and its errors to exceptions.
+//!
+//! The exported functions take most arguments as `PyAny` and convert them here, because pyo3's own
+//! conversions would not give an exception copartition's message and `code` attribute. Batches of
+//! keys are converted in [`crate::columns`].
 
+pub(crate) mod argument;
 pub(crate) mod buffer;
 pub(crate) mod draw;
 pub(crate) mod error;
@@ -9,5 +14,6 @@ pub(crate) mod key;
 pub(crate) mod key_format;
 pub(crate) mod partition_count;
 pub(crate) mod pickle;
+pub(crate) mod repr;
 pub(crate) mod text;
 pub(crate) mod topic_partitions;

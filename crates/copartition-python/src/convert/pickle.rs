@@ -1,21 +1,32 @@
-//! Pickles a row of the core's tables as the call that finds it again, since it has no constructor.
+//! Pickle support for `ClientInfo` and `PartitionerInfo`, the rows of the core's static tables.
+//!
+//! These classes have no constructor. A row is pickled as a call of `copartition._unpickle.row`,
+//! which looks the row up in its table again.
 
 use pyo3::IntoPyObjectExt;
 use pyo3::prelude::*;
 
-/// What `__reduce__` returns: a function and its arguments.
+/// The return value of `__reduce__`: a callable, and the tuple of its arguments.
 pub(crate) type ReduceValue<'py> = (Bound<'py, PyAny>, Bound<'py, PyAny>);
 
-/// Describes a row by the function of `copartition` that lists it, and by the fields that tell it
-/// from the others.
+/// Implements `__reduce__` for a table row.
+///
+/// `table_function` names the function of `copartition` that lists all rows, such as `"clients"`.
+/// `key_fields` names the attributes that together identify the row.
 pub(crate) fn reduce_table_row<'py>(
     row: &Bound<'py, PyAny>,
-    listed_by: &str,
-    fields: &[&str],
+    table_function: &str,
+    key_fields: &[&str],
 ) -> PyResult<ReduceValue<'py>> {
     let py = row.py();
-    let rows = py.import("copartition")?.getattr(listed_by)?;
-    let fields = fields.iter().map(|field| Ok((*field, row.getattr(*field)?)));
-    let arguments = (rows, fields.collect::<PyResult<Vec<_>>>()?).into_bound_py_any(py)?;
-    Ok((py.import("copartition._unpickle")?.getattr("row")?, arguments))
+    let list_rows = py.import("copartition")?.getattr(table_function)?;
+
+    let mut fields = Vec::with_capacity(key_fields.len());
+    for &name in key_fields {
+        fields.push((name, row.getattr(name)?));
+    }
+    let arguments = (list_rows, fields).into_bound_py_any(py)?;
+
+    let find_row = py.import("copartition._unpickle")?.getattr("row")?;
+    Ok((find_row, arguments))
 }

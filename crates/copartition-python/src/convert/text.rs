@@ -1,37 +1,67 @@
-//! Arguments that must be a `str`.
+//! Converts arguments that must be a `str`, such as a topic or the name of a partitioner.
 
+use copartition::{Error, ErrorId};
 use pyo3::prelude::*;
 use pyo3::types::PyString;
 
-use crate::convert::error::{to_py_err, type_name};
+use crate::convert::error::{to_py_err, type_error, type_name};
 
-/// Reads text as UTF-16 units. A lone surrogate is a valid unit.
+/// Borrows the `str` argument `name` as UTF-8.
 ///
 /// # Errors
 ///
-/// `KeyTypeError`.
-pub(crate) fn extract_utf16(text: &Bound<'_, PyAny>) -> PyResult<Vec<u16>> {
-    let text = string(text, "key")?;
-    // The type's own method: a subclass may have another.
+/// `KeyTypeError` for another type, and Python's `UnicodeEncodeError` for a lone surrogate.
+pub(crate) fn extract_str<'a>(object: &'a Bound<'_, PyAny>, name: &str) -> PyResult<&'a str> {
+    cast_to_str(object, name)?.to_str()
+}
+
+/// Borrows the name of something that the core looks up, such as a client or a partitioner.
+///
+/// # Errors
+///
+/// `TypeError` if the object is not a `str`. Its code is `unknown_name_id`, the code that an
+/// unknown name of this kind would get.
+pub(crate) fn extract_name<'a>(
+    object: &'a Bound<'_, PyAny>,
+    unknown_name_id: ErrorId,
+) -> PyResult<&'a str> {
+    match object.cast::<PyString>() {
+        Ok(name) => name.to_str(),
+        Err(_) => Err(name_type_error(object, unknown_name_id)),
+    }
+}
+
+/// Returns a `str` key as UTF-16 code units, as Java and JavaScript store it. Lone surrogates are
+/// preserved.
+///
+/// # Errors
+///
+/// `KeyTypeError` for another type.
+pub(crate) fn extract_utf16(key: &Bound<'_, PyAny>) -> PyResult<Vec<u16>> {
+    let text = cast_to_str(key, "key")?;
+    // Call `str.encode` itself, because a subclass may override the method.
     let encode = text.py().get_type::<PyString>().getattr("encode")?;
     let bytes: Vec<u8> = encode.call1((text, "utf-16-le", "surrogatepass"))?.extract()?;
+
     let (units, _) = bytes.as_chunks();
     Ok(units.iter().copied().map(u16::from_le_bytes).collect())
 }
 
-/// Reads text that can be UTF-8; `what` is its name.
-///
-/// # Errors
-///
-/// `KeyTypeError`, and Python's own `UnicodeEncodeError` for a lone surrogate.
-pub(crate) fn extract_str<'a>(text: &'a Bound<'_, PyAny>, what: &str) -> PyResult<&'a str> {
-    string(text, what)?.to_str()
+fn cast_to_str<'a, 'py>(
+    object: &'a Bound<'py, PyAny>,
+    name: &str,
+) -> PyResult<&'a Bound<'py, PyString>> {
+    let Ok(text) = object.cast() else {
+        let error = Error::argument_type(name, "str", type_name(object)?);
+        return Err(to_py_err(object.py(), &error));
+    };
+    Ok(text)
 }
 
-fn string<'a, 'py>(text: &'a Bound<'py, PyAny>, what: &str) -> PyResult<&'a Bound<'py, PyString>> {
-    let Ok(string) = text.cast() else {
-        let error = copartition::Error::argument_type(what, "str", type_name(text)?);
-        return Err(to_py_err(text.py(), &error));
-    };
-    Ok(string)
+#[cold]
+fn name_type_error(object: &Bound<'_, PyAny>, id: ErrorId) -> PyErr {
+    match type_name(object) {
+        Ok(actual) => type_error(object.py(), &Error::not_text(id, "str", actual)),
+        Err(error) => error,
+    }
 }

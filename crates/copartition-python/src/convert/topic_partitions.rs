@@ -1,4 +1,4 @@
-//! A topic's partitions from Python: their count, and the available ones.
+//! Converts the `partitions` and `available` arguments of the assigners in `copartition.assign`.
 
 use copartition::PartitionCount;
 use copartition::assign::Partitions;
@@ -6,34 +6,37 @@ use pyo3::prelude::*;
 
 use crate::convert::{integer, partition_count};
 
-/// A topic's partition count, and its available partitions.
+/// A topic's partition count and its available partitions: the owned form of [`Partitions`].
 pub(crate) struct TopicPartitions {
-    n: PartitionCount,
+    count: PartitionCount,
+    /// The ids of the partitions that have a leader, or `None` if all partitions have one.
     available: Option<Vec<u32>>,
 }
 
 impl TopicPartitions {
-    /// Reads both; without `available` all are.
+    /// Extracts both arguments. Without `available`, all partitions are available.
     ///
     /// # Errors
     ///
-    /// As a partition count's; for an available partition that the topic does not have, `Error`
-    /// with the code `key_range`.
+    /// The errors of [`partition_count::extract`], and `Error` with the code `key_range` for an
+    /// available partition that the topic does not have.
     pub(crate) fn extract(
         partitions: &Bound<'_, PyAny>,
         available: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Self> {
-        let n = partition_count::extract(partitions)?;
-        let last = n.get() - 1;
-        let read = |ids| integer::extract_all_in_range(ids, "available partition", 0..=last);
-        let available = available.map(read).transpose()?;
-        Ok(Self { n, available })
+        let count = partition_count::extract(partitions)?;
+        let valid_ids = 0..=count.get() - 1;
+        let available = available
+            .map(|ids| integer::extract_all_in_range(ids, "available partition", valid_ids))
+            .transpose()?;
+        Ok(Self { count, available })
     }
 
+    /// Borrows the partitions in the form that the core's assigners take.
     pub(crate) fn as_partitions(&self) -> Partitions<'_> {
         match &self.available {
-            Some(ids) => Partitions::available(self.n, ids),
-            None => Partitions::all(self.n),
+            Some(ids) => Partitions::available(self.count, ids),
+            None => Partitions::all(self.count),
         }
     }
 }

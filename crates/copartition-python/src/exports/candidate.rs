@@ -1,13 +1,15 @@
-//! The possible readings of a key's bytes.
+//! `copartition.key.candidates`, which guesses the serializer that wrote a key's bytes, and its
+//! result class `Candidate`.
 
 use copartition::key;
 use pyo3::prelude::*;
 use pyo3::types::PyTuple;
 
-use crate::convert::key::read_data;
-use crate::exports::settings::shown;
+use crate::convert::argument::Argument;
+use crate::convert::key::extract_required_key;
+use crate::convert::repr::repr_with_fields;
 
-/// Describes what a key's bytes could have been before they were serialized.
+/// One interpretation of a key's bytes: a serialized form, and the value that it would hold.
 ///
 /// >>> framed = copartition.key.candidates(b'\x00\x00\x00\x00\x07\x0cuser-3')[0]
 /// >>> framed.form, framed.schema_id, framed.payload
@@ -15,16 +17,16 @@ use crate::exports::settings::shown;
 #[pyclass(frozen, eq, hash, module = "copartition.key")]
 #[derive(PartialEq, Eq, Hash)]
 pub(crate) struct Candidate {
-    /// The form's name, such as `long` or `schema-id-prefix`.
+    /// The name of the serialized form, such as `long` or `schema-id-prefix`.
     #[pyo3(get)]
     form: &'static str,
-    /// The value as text, without the bytes that a payload or an inner key holds.
+    /// The decoded value as text. It omits the bytes of `payload` and `inner`.
     #[pyo3(get)]
     value: String,
     /// The bytes after a schema id; `None` for other forms.
     #[pyo3(get)]
     payload: Option<Vec<u8>>,
-    /// The key that is windowed; `None` for other forms.
+    /// The inner key of a windowed key; `None` for other forms.
     #[pyo3(get)]
     inner: Option<Vec<u8>>,
     /// The schema's id in its registry; `None` for other forms.
@@ -39,7 +41,8 @@ pub(crate) struct Candidate {
     end: Option<i64>,
 }
 
-const FIELDS: [&str; 8] =
+/// The attributes that `repr()` shows, in order.
+const REPR_FIELDS: [&str; 8] =
     ["form", "value", "payload", "inner", "schema_id", "message_indexes", "start", "end"];
 
 #[pymethods]
@@ -51,18 +54,18 @@ impl Candidate {
     }
 
     fn __repr__(slf: &Bound<'_, Self>) -> PyResult<String> {
-        shown("Candidate", slf, &FIELDS)
+        repr_with_fields("Candidate", slf, &REPR_FIELDS)
     }
 }
 
-/// Lists all possible readings of a key's bytes, as `Candidate`.
+/// Returns a `Candidate` for each possible interpretation of a key's bytes.
 ///
 /// There are several if the bytes are ambiguous, and none if they match no form. `key` is `str`
-/// (its UTF-8) or a bytes-like object. For the candidates of a payload or an inner key, call this
-/// again. The times of windows must be from 1970 to 2248.
+/// (its UTF-8) or a bytes-like object. To interpret a candidate's payload or inner key, call this
+/// function on it. Windows are only recognized if their times are in the years 1970 to 2248.
 ///
-/// >>> for it in copartition.key.candidates(copartition.key.long(42)):
-/// ...     print(it.form, it.value)
+/// >>> for candidate in copartition.key.candidates(copartition.key.long(42)):
+/// ...     print(candidate.form, candidate.value)
 /// long 42
 /// double 2.08e-322
 /// schema-id-prefix id 0, 3 bytes
@@ -70,12 +73,13 @@ impl Candidate {
 #[pyfunction]
 #[pyo3(signature = (key, /))]
 pub(crate) fn candidates(key: &Bound<'_, PyAny>) -> PyResult<Vec<Candidate>> {
-    Ok(key::candidates(&read_data(key)?).into_iter().map(Candidate::from).collect())
+    let bytes = extract_required_key(key, None, Argument::Key)?;
+    Ok(key::candidates(&bytes).into_iter().map(Candidate::from).collect())
 }
 
 impl From<key::Candidate<'_>> for Candidate {
     fn from(candidate: key::Candidate<'_>) -> Self {
-        let mut this = Self {
+        let mut converted = Self {
             form: candidate.form(),
             value: candidate.value(),
             payload: None,
@@ -87,8 +91,8 @@ impl From<key::Candidate<'_>> for Candidate {
         };
         match candidate {
             key::Candidate::SchemaIdPrefix { schema_id, payload } => {
-                this.schema_id = Some(schema_id);
-                this.payload = Some(payload.to_vec());
+                converted.schema_id = Some(schema_id);
+                converted.payload = Some(payload.to_vec());
             }
             key::Candidate::SchemaIdPrefixProtobuf { schema_id, message_indexes, payload }
             | key::Candidate::SchemaIdPrefixProtobufDeprecated {
@@ -96,21 +100,21 @@ impl From<key::Candidate<'_>> for Candidate {
                 message_indexes,
                 payload,
             } => {
-                this.schema_id = Some(schema_id);
-                this.message_indexes = Some(message_indexes);
-                this.payload = Some(payload.to_vec());
+                converted.schema_id = Some(schema_id);
+                converted.message_indexes = Some(message_indexes);
+                converted.payload = Some(payload.to_vec());
             }
             key::Candidate::TimeWindowed { inner, start } => {
-                this.inner = Some(inner.to_vec());
-                this.start = Some(start);
+                converted.inner = Some(inner.to_vec());
+                converted.start = Some(start);
             }
             key::Candidate::SessionWindowed { inner, start, end } => {
-                this.inner = Some(inner.to_vec());
-                this.start = Some(start);
-                this.end = Some(end);
+                converted.inner = Some(inner.to_vec());
+                converted.start = Some(start);
+                converted.end = Some(end);
             }
             _ => {}
         }
-        this
+        converted
     }
 }

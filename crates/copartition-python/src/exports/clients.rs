@@ -1,14 +1,17 @@
-//! Which partitioner each client uses, with which setting, since when, and how that is known.
+//! `copartition.clients` and its result class `ClientInfo`, which expose the core's client table.
+//!
+//! Each row says which partitioner a Kafka client uses with a given setting and in which versions,
+//! and how that was verified.
 
 use copartition::{CLIENTS, Client};
 use pyo3::prelude::*;
 
 use crate::convert::pickle::{self, ReduceValue};
-use crate::exports::settings::shown;
+use crate::convert::repr::repr_with_fields;
 
 /// Describes one setting of a client over a range of its versions.
 ///
-/// >>> kafkajs = next(it for it in copartition.clients() if it.client == 'kafkajs')
+/// >>> kafkajs = next(row for row in copartition.clients() if row.client == 'kafkajs')
 /// >>> kafkajs.since, kafkajs.default, kafkajs.partitioner, kafkajs.keyed
 /// ('2.0.0', True, 'kafkajs', 'murmur2')
 /// >>> kafkajs.known, kafkajs.version
@@ -20,45 +23,46 @@ pub(crate) struct ClientInfo {
     client: &'static str,
     /// The first version that behaves like this; `None` if all known earlier versions do too.
     since: Option<&'static str>,
-    /// The first version that no longer does; `None` if the current one still does.
+    /// The first version that behaves differently; `None` if the current version is included.
     until: Option<&'static str>,
-    /// The setting's short name, after the `:`; `None` when the client has no other.
+    /// The setting's short name, as in `client:setting`; `None` if the client has no other setting.
     setting: Option<&'static str>,
-    /// What a user of the client writes, or sees named in its code.
+    /// The setting as it is written in the client's configuration, or named in its code.
     written: &'static str,
-    /// Whether the client does this when nothing is set.
+    /// Whether this is the client's default.
     default: bool,
     /// The partitioner's name.
     partitioner: &'static str,
-    /// What happens to a key, as `Partitioner.keyed`.
+    /// How a non-empty key is placed; see `Partitioner.keyed`.
     keyed: String,
-    /// What happens to an empty key, as `Partitioner.empty_key`.
+    /// How an empty key is placed; see `Partitioner.empty_key`.
     empty_key: String,
-    /// What happens without a key, as `Partitioner.null_key`.
+    /// How a record without a key is placed; see `Partitioner.null_key`.
     null_key: String,
-    /// What the client hashes, as `Partitioner.hashed_input`.
+    /// What the client hashes; see `Partitioner.hashed_input`.
     hashed_input: &'static str,
-    /// The setting that chooses this, as `Partitioner.input_setting`.
+    /// The setting that selects the hashed input; see `Partitioner.input_setting`.
     input_setting: Option<&'static str>,
-    /// How common it is today: `default`, `setting`, `retired` or `port`.
+    /// How common this configuration is today: `default`, `setting`, `retired` or `port`.
     usage: &'static str,
-    /// `run` if the unmodified client was run, `read` if its source was read.
+    /// How this was verified: `run` by running the unmodified client, `read` by reading its source.
     known: &'static str,
-    /// The versions that were run.
+    /// The client versions that were run.
     version: Option<&'static str>,
-    /// What was read.
+    /// The source that was read: its project, version and file.
     source: Option<&'static str>,
-    /// Why the client is not run.
+    /// The reason why the client was not run.
     why_not_run: Option<&'static str>,
     /// The oldest version that was run or read; `None` if no versions are known.
     oldest_checked: Option<&'static str>,
     /// The newest version that was run or read; `None` if no versions are known.
     newest_checked: Option<&'static str>,
-    /// Whose version numbers these are, for a client that people know by two numberings; else `None`.
+    /// Whose version numbers this row uses, if the client has two numbering schemes; else `None`.
     numbering: Option<&'static str>,
 }
 
-const FIELDS: [&str; 20] = [
+/// The attributes that `repr()` shows, in order.
+const REPR_FIELDS: [&str; 20] = [
     "client",
     "since",
     "until",
@@ -84,7 +88,7 @@ const FIELDS: [&str; 20] = [
 #[pymethods]
 impl ClientInfo {
     fn __repr__(slf: &Bound<'_, Self>) -> PyResult<String> {
-        shown("ClientInfo", slf, &FIELDS)
+        repr_with_fields("ClientInfo", slf, &REPR_FIELDS)
     }
 
     fn __reduce__<'py>(slf: &Bound<'py, Self>) -> PyResult<ReduceValue<'py>> {
@@ -92,16 +96,17 @@ impl ClientInfo {
     }
 }
 
-/// Lists every client with its settings, as `ClientInfo`: current and earlier ones.
+/// Returns a `ClientInfo` for each setting of each client, in current and earlier versions.
 ///
-/// >>> [it.setting for it in copartition.clients() if it.client == 'kafka-python']
+/// >>> [row.setting for row in copartition.clients() if row.client == 'kafka-python']
 /// [None, 'sticky', 'hashed']
 #[pyfunction]
 pub(crate) fn clients() -> Vec<ClientInfo> {
-    CLIENTS.iter().filter_map(info).collect()
+    CLIENTS.iter().filter_map(to_client_info).collect()
 }
 
-fn info(client: &'static Client) -> Option<ClientInfo> {
+/// Converts a row of the client table. Returns `None` if the row's partitioner does not exist.
+fn to_client_info(client: &'static Client) -> Option<ClientInfo> {
     let partitioner = client.partitioner()?;
     Some(ClientInfo {
         client: client.name,

@@ -1,30 +1,38 @@
-//! The deprecated members of the native classes, which programs still use.
+//! Deprecated attributes of the native classes, kept so that existing programs continue to work.
+//!
+//! They are attached when the module is loaded, so the class definitions only show current names.
+//! The core's `deprecated_policy` translates a value to its old spelling, such as `sticky` to
+//! `unkeyed:sticky`.
 
-use copartition::deprecated_policy as policy;
+use copartition::deprecated_policy;
 use pyo3::prelude::*;
 
 /// Deprecated: use `null_key`.
 #[pyfunction]
-fn missing_key(of: &Bound<'_, PyAny>) -> PyResult<String> {
-    Ok(policy(&of.getattr("null_key")?.extract::<String>()?))
+fn missing_key(instance: &Bound<'_, PyAny>) -> PyResult<String> {
+    let policy: String = instance.getattr("null_key")?.extract()?;
+    Ok(deprecated_policy(&policy))
 }
 
 /// Deprecated: use `null_key_differs`.
 #[pyfunction]
-fn missing_key_differs(of: &Bound<'_, PyAny>) -> PyResult<Option<(String, String)>> {
-    let differs: Option<(String, String)> = of.getattr("null_key_differs")?.extract()?;
-    Ok(differs.map(|(set, like)| (policy(&set), policy(&like))))
+fn missing_key_differs(instance: &Bound<'_, PyAny>) -> PyResult<Option<(String, String)>> {
+    let differs: Option<(String, String)> = instance.getattr("null_key_differs")?.extract()?;
+    Ok(differs.map(|(client, like)| (deprecated_policy(&client), deprecated_policy(&like))))
 }
 
-/// Adds them to the classes of the module.
-pub(crate) fn add_members(module: &Bound<'_, PyModule>) -> PyResult<()> {
+/// Adds the deprecated attributes to the module's classes.
+pub(crate) fn add_attributes(module: &Bound<'_, PyModule>) -> PyResult<()> {
     let property = module.py().import("builtins")?.getattr("property")?;
+
     let getter = property.call1((wrap_pyfunction!(missing_key, module)?,))?;
     for class in ["ClientInfo", "Partitioner", "PartitionerInfo"] {
         module.getattr(class)?.setattr("missing_key", &getter)?;
     }
+
     let getter = property.call1((wrap_pyfunction!(missing_key_differs, module)?,))?;
     module.getattr("Settings")?.setattr("missing_key_differs", getter)?;
+
     let drop_in = module.getattr("DropIn")?;
     drop_in.setattr("unkeyed", drop_in.getattr("unassigned")?)?;
     drop_in.setattr("next_unkeyed", drop_in.getattr("next_unassigned")?)

@@ -1,4 +1,8 @@
-//! `DropIn`, which all drop-in modules for Python clients use.
+//! `DropIn`, the native class behind the partitioners that replace a Kafka client's own:
+//! `copartition.kafka_python`, `copartition.aiokafka` and `copartition.confluent`.
+//!
+//! A record is *unassigned* if its key does not determine a partition, which usually means that it
+//! has no key. The `unassigned` policy decides where such a record goes.
 
 use std::sync::{LazyLock, Mutex, PoisonError};
 use std::time::Instant;
@@ -7,19 +11,22 @@ use copartition::assign::{Partitions, UnassignedTopics};
 use copartition::{ErrorId, PartitionCount, Unassigned};
 use pyo3::IntoPyObjectExt;
 use pyo3::prelude::*;
-use pyo3::types::{PyString, PyTuple};
+use pyo3::types::PyTuple;
 
+use crate::convert::argument::Argument;
 use crate::convert::draw::RandomDraws;
-use crate::convert::error::{raise_not_text, to_py_err};
-use crate::convert::text::extract_str;
-use crate::convert::{key, partition_count};
+use crate::convert::error::to_py_err;
+use crate::convert::key::extract_optional_key;
+use crate::convert::partition_count;
+use crate::convert::text::{extract_name, extract_str};
 
-/// A partitioner that Python clients call for each record. It places unassigned records too.
+/// A partitioner that a Python client calls for each record.
 ///
-/// `client` is the client's own partitioner for records without a key. It is called with the same
-/// arguments.
+/// `unassigned` is the policy for records whose key does not determine a partition. `client` is
+/// the client's own partitioner, which is called with the same arguments if that policy is
+/// `client`, but with `None` as the key.
 ///
-/// Any number of threads may share one. Keyed records need no lock.
+/// It is thread-safe, and takes no lock for records that are placed by their key.
 ///
 /// >>> java = copartition._native.DropIn('java', 'round_robin')
 /// >>> java('user-3', [0, 1, 2, 3, 4, 5], [0, 1])
@@ -29,7 +36,9 @@ use crate::convert::{key, partition_count};
 #[pyclass(frozen, subclass, module = "copartition._native")]
 pub(crate) struct DropIn {
     drop_in: copartition::DropIn,
+    /// Each topic's round-robin or sticky state.
     topics: Mutex<UnassignedTopics>,
+    /// The client's own partitioner, to which unassigned records can be delegated.
     client: Option<Py<PyAny>>,
 }
 
@@ -42,10 +51,10 @@ impl DropIn {
         unassigned: &Bound<'_, PyAny>,
         client: Option<Py<PyAny>>,
     ) -> PyResult<Self> {
-        let name = text(partitioner, ErrorId::UnknownPartitioner)?;
-        let drop_in =
-            copartition::DropIn::named(name, text(unassigned, ErrorId::UnknownUnassigned)?)
-                .map_err(|error| to_py_err(partitioner.py(), &error))?;
+        let partitioner_name = extract_name(partitioner, ErrorId::UnknownPartitioner)?;
+        let policy_name = extract_name(unassigned, ErrorId::UnknownUnassigned)?;
+        let drop_in = copartition::DropIn::named(partitioner_name, policy_name)
+            .map_err(|error| to_py_err(partitioner.py(), &error))?;
         let topics = Mutex::new(UnassignedTopics::new(drop_in.unassigned()));
         Ok(Self { drop_in, topics, client })
     }
@@ -59,20 +68,21 @@ impl DropIn {
         all_partitions: &Bound<'py, PyAny>,
         available: &Bound<'py, PyAny>,
     ) -> PyResult<Bound<'py, PyAny>> {
-        let n = i64::try_from(all_partitions.len()?)?;
-        let n = PartitionCount::try_from(n).map_err(|error| to_py_err(py, &error))?;
-        let placed = match self.keyed(key, n)? {
+        let count = i64::try_from(all_partitions.len()?)?;
+        let count = PartitionCount::try_from(count).map_err(|error| to_py_err(py, &error))?;
+
+        let partition = match self.place_by_key(key, count)? {
             Some(partition) => Some(partition),
-            None => self.unassigned(py, "", n, Some(available))?,
+            None => self.place_unassigned(py, "", count, Some(available))?,
         };
-        match (placed, &self.client) {
+        match (partition, &self.client) {
             (Some(partition), _) => partition.into_bound_py_any(py),
             (None, Some(client)) => client.bind(py).call1((py.None(), all_partitions, available)),
             (None, None) => Ok(py.None().into_bound(py)),
         }
     }
 
-    /// Returns the partition of the key, or `None` when the key does not decide it.
+    /// Returns the key's partition, or `None` if the key does not determine a partition.
     ///
     /// >>> copartition._native.DropIn('java', 'client').partition_of('user-3', 6)
     /// 5
@@ -81,13 +91,13 @@ impl DropIn {
         key: &Bound<'_, PyAny>,
         partitions: &Bound<'_, PyAny>,
     ) -> PyResult<Option<u32>> {
-        self.keyed(key, partition_count::extract(partitions)?)
+        self.place_by_key(key, partition_count::extract(partitions)?)
     }
 
     /// Returns the partition of the topic's next unassigned record, or `None` if the client itself
     /// must place it.
     ///
-    /// `available` are the ids of the partitions that have a leader; `None` means all.
+    /// `available` holds the ids of the partitions that have a leader; `None` means all.
     ///
     /// >>> java = copartition._native.DropIn('java', 'round_robin')
     /// >>> java.next_unassigned('orders', 6, {4})
@@ -99,11 +109,11 @@ impl DropIn {
         partitions: &Bound<'_, PyAny>,
         available: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Option<u32>> {
-        let n = partition_count::extract(partitions)?;
-        self.unassigned(topic.py(), extract_str(topic, "topic")?, n, available)
+        let count = partition_count::extract(partitions)?;
+        self.place_unassigned(topic.py(), extract_str(topic, "topic")?, count, available)
     }
 
-    /// The name that always means this partitioner.
+    /// The partitioner's canonical name.
     ///
     /// >>> copartition._native.DropIn('murmur2_random', 'client').partitioner
     /// 'librdkafka:murmur2_random'
@@ -112,7 +122,7 @@ impl DropIn {
         self.drop_in.partitioner().name()
     }
 
-    /// What happens to unassigned records.
+    /// The policy for records whose key does not determine a partition.
     ///
     /// >>> copartition._native.DropIn('java', 'sticky').unassigned
     /// 'sticky'
@@ -131,6 +141,7 @@ impl DropIn {
         self.drop_in.leaves_null_key()
     }
 
+    /// The value of librdkafka's `partitioner` setting that behaves like this drop-in, if any.
     #[getter(_librdkafka_setting)]
     fn librdkafka_setting(&self) -> Option<&'static str> {
         self.drop_in.librdkafka_setting()
@@ -141,8 +152,8 @@ impl DropIn {
         format!("partitioner('{name}', unassigned='{unassigned}')")
     }
 
-    /// Drop-ins of one class are equal if they have the same settings. The position of a round robin
-    /// or sticky partition does not count, so that the hash never changes.
+    /// Two instances are equal if they have the same class and settings. The round-robin or sticky
+    /// state is ignored, so that an instance's hash never changes.
     fn __eq__(slf: &Bound<'_, Self>, other: &Bound<'_, Self>) -> bool {
         slf.get_type().is(other.get_type()) && slf.get().settings() == other.get().settings()
     }
@@ -151,71 +162,76 @@ impl DropIn {
         self.settings().into_pyobject(py)?.hash()
     }
 
-    /// A copy, also one in another process, starts a new round robin or sticky partition.
+    /// Pickles only the settings, so a copy starts with fresh round-robin or sticky state.
     fn __reduce__<'py>(slf: &Bound<'py, Self>) -> PyResult<Bound<'py, PyTuple>> {
         (slf.get_type(), slf.get().settings()).into_pyobject(slf.py())
     }
 }
 
 impl DropIn {
-    /// Returns the partitioner and the choice for unassigned records.
-    pub(crate) const fn get(&self) -> &copartition::DropIn {
+    /// Returns the core's drop-in: the partitioner, and the policy for unassigned records.
+    pub(crate) const fn as_core(&self) -> &copartition::DropIn {
         &self.drop_in
     }
 
-    /// Returns the names of the partitioner and of the choice for unassigned records.
+    /// Returns the names of the partitioner and of the policy for unassigned records.
     fn settings(&self) -> (&'static str, &'static str) {
         (self.partitioner(), self.unassigned_name())
     }
 
+    /// Returns the key's partition, or `None` if the record is unassigned.
     #[inline]
-    fn keyed(&self, key: &Bound<'_, PyAny>, n: PartitionCount) -> PyResult<Option<u32>> {
-        let bytes = key::read(key)?;
-        self.drop_in.partition(bytes.as_deref(), n).map_err(|error| to_py_err(key.py(), &error))
+    fn place_by_key(&self, key: &Bound<'_, PyAny>, count: PartitionCount) -> PyResult<Option<u32>> {
+        let bytes = extract_optional_key(key, None, Argument::Key)?;
+        self.drop_in.partition(bytes.as_deref(), count).map_err(|error| to_py_err(key.py(), &error))
     }
 
-    fn unassigned(
+    /// Returns the partition for a topic's next unassigned record, or `None` if the client must
+    /// choose it.
+    fn place_unassigned(
         &self,
         py: Python<'_>,
         topic: &str,
-        n: PartitionCount,
+        count: PartitionCount,
         available: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Option<u32>> {
         if self.drop_in.unassigned() == Unassigned::Client {
             return Ok(None);
         }
-        let available = available.map(|ids| below(ids, n)).transpose()?;
+
+        let available = available.map(|ids| extract_ids_below(ids, count)).transpose()?;
         let partitions = match &available {
-            Some(ids) => Partitions::available(n, ids),
-            None => Partitions::all(n),
+            Some(ids) => Partitions::available(count, ids),
+            None => Partitions::all(count),
         };
-        // No Python code runs while it is locked: the draw is made before.
+
+        // Draw the random number first, because no Python code may run while the lock is held.
         let draws = RandomDraws::new(py, None);
-        let draw = draws.next();
+        let random_number = draws.next();
         draws.finish(())?;
+
         let mut topics = self.topics.lock().unwrap_or_else(PoisonError::into_inner);
-        Ok(topics.partition(topic, partitions, now_ms(), || draw))
+        Ok(topics.partition(topic, partitions, now_ms(), || random_number))
     }
 }
 
-/// Only ids below `n`: the client read its two lists at different times, and the topic may have
-/// grown in between.
-fn below(ids: &Bound<'_, PyAny>, n: PartitionCount) -> PyResult<Vec<u32>> {
-    let mut below = Vec::with_capacity(ids.len().unwrap_or(0));
+/// Extracts the partition ids that are below `count`, and skips the others.
+///
+/// A larger id is not an error: the client fetches all partitions and the available partitions at
+/// different times, and the topic may have grown in between.
+fn extract_ids_below(ids: &Bound<'_, PyAny>, count: PartitionCount) -> PyResult<Vec<u32>> {
+    let mut valid_ids = Vec::with_capacity(ids.len().unwrap_or(0));
     for id in ids.try_iter()? {
         let id: u32 = id?.extract()?;
-        if id < n.get() {
-            below.push(id);
+        if id < count.get() {
+            valid_ids.push(id);
         }
     }
-    Ok(below)
+    Ok(valid_ids)
 }
 
+/// Returns the milliseconds since this function's first call, from a monotonic clock.
 pub(crate) fn now_ms() -> u64 {
     static START: LazyLock<Instant> = LazyLock::new(Instant::now);
     u64::try_from(START.elapsed().as_millis()).unwrap_or(u64::MAX)
-}
-
-fn text<'a>(name: &'a Bound<'_, PyAny>, id: ErrorId) -> PyResult<&'a str> {
-    name.cast::<PyString>().map_err(|_| raise_not_text(name, id))?.to_str()
 }

@@ -1,4 +1,7 @@
-//! The functions of `copartition.key`: what serializers write.
+//! The serializer functions of `copartition.key`. Each returns the key bytes that one Kafka
+//! serializer writes for a value, so that Python can place keys like a producer in another language.
+//!
+//! The encodings are implemented in [`copartition::key`]. This file only converts the arguments.
 
 use copartition::Error;
 use copartition::key::{self, ByteBufferSerializer, KeyFormat};
@@ -6,16 +9,18 @@ use pyo3::exceptions::{PyOverflowError, PyTypeError};
 use pyo3::prelude::*;
 use pyo3::types::{PyBool, PyString};
 
+use crate::convert::argument::Argument;
+use crate::convert::buffer::extract_bytes_like;
 use crate::convert::error::{to_py_err, type_name};
-use crate::convert::hint::Argument;
 use crate::convert::integer;
-use crate::convert::key::{read_bytes, read_part};
+use crate::convert::key::extract_required_key;
 use crate::convert::key_format::is_uuid;
+use crate::convert::repr::text_or_type_name;
 use crate::convert::text::{extract_str, extract_utf16};
 
 /// Returns what Java's `StringSerializer` writes: UTF-8, and `?` for each lone surrogate.
 ///
-/// Python cannot encode a lone surrogate and raises if a key has one; kafkajs writes U+FFFD.
+/// By contrast, Python raises an exception for a lone surrogate, and kafkajs writes U+FFFD.
 ///
 /// >>> copartition.key.string('né')
 /// b'n\xc3\xa9'
@@ -29,8 +34,9 @@ pub(crate) fn string(text: &Bound<'_, PyAny>) -> PyResult<Vec<u8>> {
 
 /// Returns what Java's `IntegerSerializer` writes: four bytes, big-endian.
 ///
-/// confluent_kafka's `IntegerSerializer` writes the same, and .NET's `Serializers.Int32` (read, not
-/// run). `value` is anything with `__index__`, except `bool`, from -2147483648 to 2147483647.
+/// confluent_kafka's `IntegerSerializer` writes the same bytes. So does .NET's `Serializers.Int32`,
+/// according to its source; it was not run. `value` is any object with `__index__`, except `bool`,
+/// from -2147483648 to 2147483647.
 ///
 /// >>> copartition.key.int(42)
 /// b'\x00\x00\x00*'
@@ -45,7 +51,7 @@ pub(crate) fn int(value: &Bound<'_, PyAny>) -> PyResult<[u8; 4]> {
 
 /// Returns what Java's `LongSerializer` writes: eight bytes, big-endian.
 ///
-/// `value` is anything with `__index__`, except `bool`, from -2**63 to 2**63 - 1.
+/// `value` is any object with `__index__`, except `bool`, from -2**63 to 2**63 - 1.
 ///
 /// >>> copartition.key.long(42)
 /// b'\x00\x00\x00\x00\x00\x00\x00*'
@@ -59,7 +65,7 @@ pub(crate) fn long(value: &Bound<'_, PyAny>) -> PyResult<[u8; 8]> {
 
 /// Returns what Java's `ShortSerializer` writes: two bytes, big-endian.
 ///
-/// `value` is anything with `__index__`, except `bool`, from -32768 to 32767.
+/// `value` is any object with `__index__`, except `bool`, from -32768 to 32767.
 ///
 /// >>> copartition.key.short(42)
 /// b'\x00*'
@@ -71,7 +77,7 @@ pub(crate) fn short(value: &Bound<'_, PyAny>) -> PyResult<[u8; 2]> {
 
 /// Returns what Java's `FloatSerializer` writes: a 32-bit float, big-endian.
 ///
-/// `value` is a number, which is rounded to 32 bits like by Java's `(float)`; a number that would
+/// `value` is a number, which is rounded to 32 bits as Java's `(float)` does. A number that would
 /// become infinite is an error. The upper 23 bits of a NaN's payload are kept, and -0.0 differs
 /// from 0.0.
 ///
@@ -99,10 +105,10 @@ pub(crate) fn double(value: &Bound<'_, PyAny>) -> PyResult<[u8; 8]> {
     extract_float(value, "double", 64).map(key::double)
 }
 
-/// Returns what confluent_kafka's `DoubleSerializer` writes: a 64-bit float as it is.
+/// Returns what confluent_kafka's `DoubleSerializer` writes: a 64-bit float's exact bits.
 ///
-/// .NET's writes the same (read, not run). `value` is a number. It differs from `double` only for a
-/// NaN with a sign or a payload.
+/// .NET's serializer writes the same bytes, according to its source; it was not run. `value` is a
+/// number. The result differs from `double` only for a NaN with a sign or a payload.
 ///
 /// >>> nan = float('-nan')
 /// >>> copartition.key.raw_double(nan).hex(), copartition.key.double(nan).hex()
@@ -130,8 +136,8 @@ pub(crate) fn boolean(value: &Bound<'_, PyAny>) -> PyResult<[u8; 1]> {
 
 /// Returns what Java's `UUIDSerializer` writes: 36 lower-case characters.
 ///
-/// `value` is a `uuid.UUID`, 36 characters of either case, or 16 bytes. Clients that send the 16
-/// bytes themselves send `value.bytes`.
+/// `value` is a `uuid.UUID`, 36 characters of either case, or 16 bytes. For a client that sends the
+/// raw 16 bytes instead, use `value.bytes` as the key.
 ///
 /// >>> copartition.key.uuid('123E4567-E89B-12D3-A456-426614174000')
 /// b'123e4567-e89b-12d3-a456-426614174000'
@@ -143,10 +149,10 @@ pub(crate) fn uuid(value: &Bound<'_, PyAny>) -> PyResult<[u8; 36]> {
 
 /// Returns the part of a heap buffer that Java's `ByteBufferSerializer` sends.
 ///
-/// `array` is a bytes-like object, the buffer's whole capacity; `position` and `limit` are the
-/// buffer's. With `flips` it is the part that kafka-clients 3.4.0 to 3.5.1 and 3.6.0 send: from 0
-/// to the position, or the whole array if position is 0 and limit its length. All others send from
-/// 0 to the limit.
+/// `array` is a bytes-like object with the buffer's whole capacity, and `position` and `limit` are
+/// those of the buffer. Most versions of kafka-clients send the bytes from 0 to the limit. `flips`
+/// selects the behavior of 3.4.0 to 3.5.1 and 3.6.0. They send the bytes from 0 to the position, or
+/// the whole array if the position is 0 and the limit is the array's length.
 ///
 /// >>> copartition.key.byte_buffer(b'ab\0\0', 2, 4)
 /// b'ab\x00\x00'
@@ -160,7 +166,7 @@ pub(crate) fn byte_buffer(
     limit: &Bound<'_, PyAny>,
     flips: bool,
 ) -> PyResult<Vec<u8>> {
-    let array = read_bytes(array, "array", "a bytes-like object")?;
+    let array = extract_bytes_like(array, "array", "a bytes-like object")?;
     let limit = integer::extract_in_range(limit, "limit", 0..=array.len())?;
     let position = integer::extract_in_range(position, "position", 0..=limit)?;
     let serializer =
@@ -180,8 +186,8 @@ pub(crate) fn kafkajs_string(text: &Bound<'_, PyAny>) -> PyResult<Vec<u8>> {
 
 /// Returns what kafkajs hashes for a number: the text of `String(number)`.
 ///
-/// Since Kafka 0.11 kafkajs cannot send such a key: send the text. `value` is a number: a 64-bit
-/// float, like every number in JavaScript.
+/// Since Kafka 0.11, kafkajs cannot send such a key, so send its text instead. `value` is converted
+/// to a 64-bit float, like every number in JavaScript.
 ///
 /// >>> copartition.key.kafkajs_number(42)
 /// b'42'
@@ -195,19 +201,19 @@ pub(crate) fn kafkajs_number(value: &Bound<'_, PyAny>) -> PyResult<Vec<u8>> {
 
 /// Returns what kafkajs hashes for a `Uint8Array` that is not a Buffer: its elements in decimal.
 ///
-/// Since Kafka 0.11 kafkajs writes such a key with a wrong length: send a Buffer. `data` is a
-/// bytes-like object.
+/// Since Kafka 0.11, kafkajs writes such a key with a wrong length, so send a Buffer instead.
+/// `data` is a bytes-like object.
 ///
 /// >>> copartition.key.kafkajs_uint8_array(b'abc')
 /// b'97,98,99'
 #[pyfunction]
 #[pyo3(signature = (data, /))]
 pub(crate) fn kafkajs_uint8_array(data: &Bound<'_, PyAny>) -> PyResult<Vec<u8>> {
-    let data = read_bytes(data, "key", "a bytes-like object")?;
+    let data = extract_bytes_like(data, "key", "a bytes-like object")?;
     Ok(key::kafkajs_uint8_array(&data).into_bytes())
 }
 
-/// Returns a text in JSON's quotes, as `JSON.stringify` writes it.
+/// Returns text as a quoted JSON string, as `JSON.stringify` writes it.
 ///
 /// `json.dumps` differs: it escapes characters outside ASCII unless `ensure_ascii=False`.
 ///
@@ -231,10 +237,9 @@ pub(crate) fn schema_id_prefix(
     schema_id: &Bound<'_, PyAny>,
     payload: &Bound<'_, PyAny>,
 ) -> PyResult<Vec<u8>> {
-    Ok(key::schema_id_prefix(
-        extract_schema_id(schema_id)?,
-        &read_part(payload, Argument::Other("payload"))?,
-    ))
+    let schema_id = extract_schema_id(schema_id)?;
+    let payload = extract_required_key(payload, None, Argument::Other("payload"))?;
+    Ok(key::schema_id_prefix(schema_id, &payload))
 }
 
 /// Returns a Protobuf payload with its schema id and message indexes.
@@ -255,23 +260,22 @@ pub(crate) fn schema_id_prefix_protobuf(
     payload: &Bound<'_, PyAny>,
     deprecated: bool,
 ) -> PyResult<Vec<u8>> {
-    let framed = if deprecated {
-        key::schema_id_prefix_protobuf_deprecated
-    } else {
-        key::schema_id_prefix_protobuf
-    };
     let schema_id = extract_schema_id(schema_id)?;
-    Ok(framed(
-        schema_id,
-        &extract_message_indexes(message_indexes)?,
-        &read_part(payload, Argument::Other("payload"))?,
-    ))
+    let message_indexes = extract_message_indexes(message_indexes)?;
+    let payload = extract_required_key(payload, None, Argument::Other("payload"))?;
+
+    if deprecated {
+        Ok(key::schema_id_prefix_protobuf_deprecated(schema_id, &message_indexes, &payload))
+    } else {
+        Ok(key::schema_id_prefix_protobuf(schema_id, &message_indexes, &payload))
+    }
 }
 
 /// Returns the value of the header `__key_schema_id`: the byte 1, then the schema's GUID.
 ///
-/// In this mode the key is only the payload. `guid` is a `uuid.UUID`, 36 characters or 16 bytes; a
-/// Protobuf payload has `message_indexes`, as in `schema_id_prefix_protobuf`.
+/// When the schema id is sent in this header, the key consists of the payload only. `guid` is a
+/// `uuid.UUID`, 36 characters or 16 bytes. For a Protobuf payload, also pass `message_indexes`, as
+/// in `schema_id_prefix_protobuf`.
 ///
 /// >>> guid = '123e4567-e89b-12d3-a456-426614174000'
 /// >>> copartition.key.schema_id_header(guid).hex()
@@ -300,10 +304,9 @@ pub(crate) fn time_windowed(
     inner: &Bound<'_, PyAny>,
     start: &Bound<'_, PyAny>,
 ) -> PyResult<Vec<u8>> {
-    Ok(key::time_windowed(
-        &read_part(inner, Argument::Other("inner"))?,
-        extract_timestamp(start, "start")?,
-    ))
+    let inner = extract_required_key(inner, None, Argument::Other("inner"))?;
+    let start = extract_timestamp(start, "start")?;
+    Ok(key::time_windowed(&inner, start))
 }
 
 /// Returns what Kafka Streams' `SessionWindowedSerializer` writes: the inner key, end, start.
@@ -319,53 +322,59 @@ pub(crate) fn session_windowed(
     start: &Bound<'_, PyAny>,
     end: &Bound<'_, PyAny>,
 ) -> PyResult<Vec<u8>> {
-    let (start, end) = (extract_timestamp(start, "start")?, extract_timestamp(end, "end")?);
-    Ok(key::session_windowed(&read_part(inner, Argument::Other("inner"))?, start, end))
+    let start = extract_timestamp(start, "start")?;
+    let end = extract_timestamp(end, "end")?;
+    let inner = extract_required_key(inner, None, Argument::Other("inner"))?;
+    Ok(key::session_windowed(&inner, start, end))
 }
 
-/// Reads a value that Python can convert to a float, except `bool`; `what` and `bits` are for
-/// errors.
-fn extract_float(value: &Bound<'_, PyAny>, what: &str, bits: u32) -> PyResult<f64> {
+/// Extracts any value that Python can convert to a float, except a `bool`. `name` and `bits`
+/// describe the target type in the error for a number that is too large.
+fn extract_float(value: &Bound<'_, PyAny>, name: &str, bits: u32) -> PyResult<f64> {
     let py = value.py();
-    let read = match value.is_instance_of::<PyBool>() {
-        true => Err(PyTypeError::new_err(())),
-        false => value.extract::<f64>(),
-    };
-    match read {
-        Err(why) if why.is_instance_of::<PyTypeError>(py) => {
-            Err(to_py_err(py, &Error::key_type("a number", type_name(value)?)))
+    let not_a_number = || Err(to_py_err(py, &Error::key_type("a number", type_name(value)?)));
+    if value.is_instance_of::<PyBool>() {
+        return not_a_number();
+    }
+
+    match value.extract::<f64>() {
+        Err(error) if error.is_instance_of::<PyTypeError>(py) => not_a_number(),
+        Err(error) if error.is_instance_of::<PyOverflowError>(py) => {
+            Err(float_range_error(value, name, bits))
         }
-        Err(why) if why.is_instance_of::<PyOverflowError>(py) => {
-            Err(float_range_error(value, what, bits))
-        }
-        read => read,
+        result => result,
     }
 }
 
+/// Creates the exception for a number that is too large for a float with this many bits.
 #[cold]
-fn float_range_error(value: &Bound<'_, PyAny>, what: &str, bits: u32) -> PyErr {
-    let got = integer::shown(value, value.str());
-    to_py_err(value.py(), &Error::key_float_range(what, bits, got))
+fn float_range_error(value: &Bound<'_, PyAny>, name: &str, bits: u32) -> PyErr {
+    let actual = text_or_type_name(value, value.str());
+    to_py_err(value.py(), &Error::key_float_range(name, bits, actual))
 }
 
-fn extract_uuid(value: &Bound<'_, PyAny>, what: &str) -> PyResult<[u8; 16]> {
-    const WANTED: &str = "uuid.UUID, 36 characters or 16 bytes";
-    let py = value.py();
-    let mut bytes = Vec::with_capacity(16);
-    let mut got = String::new();
+/// Extracts the argument `name` as a UUID's bytes. It may be a `uuid.UUID`, its text, or 16 bytes.
+fn extract_uuid(value: &Bound<'_, PyAny>, name: &str) -> PyResult<[u8; 16]> {
+    const EXPECTED: &str = "uuid.UUID, 36 characters or 16 bytes";
+    let invalid =
+        |actual: &str| to_py_err(value.py(), &Error::argument_type(name, EXPECTED, actual));
+
     if let Ok(text) = value.cast::<PyString>() {
-        got = text.repr()?.to_string();
-        let text = text.to_str()?;
-        if KeyFormat::UuidBytes.encode(text.as_bytes(), &mut bytes).is_err() {
-            bytes.clear();
-        }
-    } else if is_uuid(value)? {
-        bytes = value.getattr("bytes")?.extract()?;
-    } else {
-        bytes.extend_from_slice(&read_bytes(value, what, WANTED)?);
-        got = format!("{} bytes", bytes.len());
+        let repr = text.repr()?.to_string();
+        let mut bytes = Vec::with_capacity(16);
+        KeyFormat::UuidBytes
+            .encode(text.to_str()?.as_bytes(), &mut bytes)
+            .map_err(|_| invalid(&repr))?;
+        return bytes.try_into().map_err(|_| invalid(&repr));
     }
-    bytes.try_into().map_err(|_| to_py_err(py, &Error::argument_type(what, WANTED, got)))
+
+    if is_uuid(value)? {
+        let bytes: Vec<u8> = value.getattr("bytes")?.extract()?;
+        return bytes.try_into().map_err(|_| invalid(""));
+    }
+
+    let bytes = extract_bytes_like(value, name, EXPECTED)?;
+    bytes.as_ref().try_into().map_err(|_| invalid(&format!("{} bytes", bytes.len())))
 }
 
 fn extract_schema_id(schema_id: &Bound<'_, PyAny>) -> PyResult<u32> {
@@ -376,6 +385,7 @@ fn extract_message_indexes(indexes: &Bound<'_, PyAny>) -> PyResult<Vec<u32>> {
     integer::extract_all_in_range(indexes, "message index", 0..=i32::MAX as u32)
 }
 
-fn extract_timestamp(time: &Bound<'_, PyAny>, what: &str) -> PyResult<i64> {
-    integer::extract_in_range(time, what, i64::MIN..=i64::MAX)
+/// Extracts the argument `name` as milliseconds since 1970.
+fn extract_timestamp(timestamp: &Bound<'_, PyAny>, name: &str) -> PyResult<i64> {
+    integer::extract_in_range(timestamp, name, i64::MIN..=i64::MAX)
 }

@@ -1,8 +1,14 @@
-//! This library as a plugin of librdkafka, which gives confluent-kafka a partitioner callback.
+//! Installs a copartition partitioner in confluent-kafka, by acting as a librdkafka plugin.
 //!
-//! The client offers none, since librdkafka calls it with locks held, where Python could deadlock.
-//! This callback runs no Python. librdkafka loads the files in `plugin.library.paths` and calls
-//! their `conf_init`: see `rd_kafka_plugin_f_conf_init_t` in rdkafka.h.
+//! confluent-kafka offers no partitioner callback, because librdkafka calls it with locks held,
+//! where Python code could deadlock. The callback in this file runs no Python code. It is installed
+//! as follows:
+//!
+//! 1. `copartition._librdkafka` adds this shared library to the producer's `plugin.library.paths`,
+//!    and calls [`LibrdkafkaPlugin::install`].
+//! 2. `install` stores the partitioner in [`INSTALLATION`], and creates the producer.
+//! 3. librdkafka loads the plugin and calls [`conf_init`] on the same thread (see
+//!    `rd_kafka_plugin_f_conf_init_t` in rdkafka.h), which registers [`partitioner_callback`].
 
 use std::cell::Cell;
 use std::ffi::{CStr, c_char, c_int, c_void};
@@ -18,17 +24,19 @@ use pyo3::types::PyType;
 
 use crate::exports::drop_in::{DropIn, now_ms};
 
-/// The partitioner callback of one producer, which keeps this object as long as it lives.
+/// The partitioner callback of one producer. The producer must keep this object for its lifetime.
 #[pyclass(frozen, module = "copartition._native")]
-pub(crate) struct LibrdkafkaPlugin(&'static State);
+pub(crate) struct LibrdkafkaPlugin {
+    state: &'static CallbackState,
+}
 
 #[pymethods]
 impl LibrdkafkaPlugin {
-    /// Calls `create`, which makes a producer with this file in `plugin.library.paths`. Returns
-    /// `None` if librdkafka did not load the plugin.
+    /// Calls `create`, which must create a producer with this library in `plugin.library.paths`.
+    /// Returns `None` if librdkafka did not load the plugin.
     ///
-    /// `find` returns the address of a function of the client's librdkafka. Its arguments are the
-    /// function's name and the return addresses on the stack while librdkafka loads the plugin.
+    /// `find` must return the address of a function in the client's librdkafka. Its arguments are
+    /// the function's name, and the return addresses on the stack while the plugin is being loaded.
     #[classmethod]
     fn install(
         _class: &Bound<'_, PyType>,
@@ -36,213 +44,270 @@ impl LibrdkafkaPlugin {
         find: Py<PyAny>,
         create: &Bound<'_, PyAny>,
     ) -> PyResult<Option<Self>> {
-        let outer = OFFER.replace(Some(Offer::Open { drop_in: *drop_in.get(), find }));
-        let created = create.call0();
-        let offer = OFFER.replace(outer);
-        created?;
-        match offer {
-            Some(Offer::Taken(plugin)) => plugin.map(Some),
+        let pending = Installation::Pending { drop_in: *drop_in.as_core(), find_function: find };
+
+        // Restore the previous value even if `create` raises: this call may be nested in another.
+        let previous = INSTALLATION.replace(Some(pending));
+        let create_result = create.call0();
+        let installation = INSTALLATION.replace(previous);
+        create_result?;
+
+        match installation {
+            Some(Installation::Finished(plugin)) => plugin.map(Some),
             _ => Ok(None),
         }
     }
 }
 
 impl LibrdkafkaPlugin {
-    fn new(drop_in: copartition::DropIn, librdkafka: Librdkafka) -> Self {
-        let names = |of: copartition::DropIn| (of.partitioner().name(), of.unassigned());
-        let fits = |state: &&State| {
-            names(state.drop_in) == names(drop_in) && state.librdkafka.is_same_as(&librdkafka)
+    /// Creates a plugin, reusing a matching state from [`STATE_POOL`] if there is one.
+    fn new(drop_in: copartition::DropIn, api: LibrdkafkaApi) -> Self {
+        let is_reusable = |state: &CallbackState| {
+            state.drop_in.partitioner().name() == drop_in.partitioner().name()
+                && state.drop_in.unassigned() == drop_in.unassigned()
+                && state.api.is_same_library(&api)
         };
-        let mut unused = UNUSED.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(at) = unused.iter().position(fits) {
-            return Self(unused.swap_remove(at));
+        let mut pool = STATE_POOL.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(index) = pool.iter().position(|state| is_reusable(state)) {
+            return Self { state: pool.swap_remove(index) };
         }
+
         let topics = Mutex::new(UnassignedTopics::new(drop_in.unassigned()));
-        Self(Box::leak(Box::new(State { drop_in, librdkafka, topics })))
+        Self { state: Box::leak(Box::new(CallbackState { drop_in, api, topics })) }
     }
 }
 
 impl Drop for LibrdkafkaPlugin {
+    /// Resets the state, and returns it to [`STATE_POOL`].
     fn drop(&mut self) {
-        let topics = UnassignedTopics::new(self.0.drop_in.unassigned());
-        *self.0.topics.lock().unwrap_or_else(PoisonError::into_inner) = topics;
-        UNUSED.lock().unwrap_or_else(PoisonError::into_inner).push(self.0);
+        let no_topics = UnassignedTopics::new(self.state.drop_in.unassigned());
+        *self.state.topics.lock().unwrap_or_else(PoisonError::into_inner) = no_topics;
+        STATE_POOL.lock().unwrap_or_else(PoisonError::into_inner).push(self.state);
     }
 }
 
-/// Python drops a producer's attributes before librdkafka's threads end. So a state is never freed,
-/// and a later producer with the same partitioner reuses it.
-static UNUSED: Mutex<Vec<&'static State>> = Mutex::new(Vec::new());
+/// The states of dropped plugins, which later producers with the same settings reuse.
+///
+/// A state can never be freed: Python drops a producer's attributes before librdkafka's threads
+/// end, so those threads may still be using it.
+static STATE_POOL: Mutex<Vec<&'static CallbackState>> = Mutex::new(Vec::new());
 
 thread_local! {
-    /// `conf_init` takes no argument of ours, but it runs in the thread that makes the producer.
-    static OFFER: Cell<Option<Offer>> = const { Cell::new(None) };
+    /// The installation in progress on this thread. We cannot pass an argument to [`conf_init`],
+    /// but it runs on the thread that creates the producer.
+    static INSTALLATION: Cell<Option<Installation>> = const { Cell::new(None) };
 }
 
-/// What `install` passes to `conf_init`, and what it gets back.
-enum Offer {
-    Open { drop_in: copartition::DropIn, find: Py<PyAny> },
-    Taken(PyResult<LibrdkafkaPlugin>),
+/// The data that [`LibrdkafkaPlugin::install`] and [`conf_init`] exchange.
+enum Installation {
+    /// Set by `install`, before librdkafka loads the plugin.
+    Pending { drop_in: copartition::DropIn, find_function: Py<PyAny> },
+    /// Set by `conf_init`.
+    Finished(PyResult<LibrdkafkaPlugin>),
 }
 
-struct State {
+/// The data that librdkafka passes to [`partitioner_callback`] as the topic's opaque pointer.
+struct CallbackState {
     drop_in: copartition::DropIn,
-    librdkafka: Librdkafka,
+    api: LibrdkafkaApi,
+    /// Each topic's round-robin or sticky state, for records that are not placed by their key.
     topics: Mutex<UnassignedTopics>,
 }
 
+/// A pointer to an opaque C struct, such as `rd_kafka_conf_t` or `rd_kafka_topic_t`.
 type Handle = *mut c_void;
-type Callback = unsafe extern "C" fn(Handle, *const u8, usize, i32, Handle, Handle) -> i32;
 
-/// The functions of the librdkafka that loads the plugin. A process can have several copies of the
-/// library, and their structures differ, so the functions of another copy would corrupt memory.
-struct Librdkafka {
+/// The type of the callback that `rd_kafka_topic_conf_set_partitioner_cb` takes.
+type PartitionerCallback =
+    unsafe extern "C" fn(Handle, *const u8, usize, i32, Handle, Handle) -> i32;
+
+/// Functions of the librdkafka that loads the plugin, named without their `rd_kafka_` prefix.
+///
+/// They are looked up at run time because a process can have several copies of librdkafka. Their
+/// structs differ, so calling the functions of another copy would corrupt memory.
+struct LibrdkafkaApi {
     topic_conf_new: unsafe extern "C" fn() -> Handle,
-    topic_conf_set_opaque: unsafe extern "C" fn(Handle, *const State),
-    topic_conf_set_partitioner_cb: unsafe extern "C" fn(Handle, Callback),
+    topic_conf_set_opaque: unsafe extern "C" fn(Handle, *const CallbackState),
+    topic_conf_set_partitioner_cb: unsafe extern "C" fn(Handle, PartitionerCallback),
     conf_set_default_topic_conf: unsafe extern "C" fn(Handle, Handle),
     topic_name: unsafe extern "C" fn(Handle) -> *const c_char,
     topic_partition_available: unsafe extern "C" fn(Handle, i32) -> c_int,
 }
 
-impl Librdkafka {
-    /// Looks up the functions with the Python function `find`.
+impl LibrdkafkaApi {
+    /// Looks up each function with the Python callable `find_function`.
     ///
     /// # Safety
     ///
-    /// `find` must return the address of the function with the given name, in a librdkafka that
-    /// stays loaded.
-    #[expect(clippy::missing_transmute_annotations, reason = "the fields have the types")]
-    unsafe fn find(find: &Bound<'_, PyAny>) -> PyResult<Self> {
+    /// `find_function` must return the address of the function with the given name, in a librdkafka
+    /// that stays loaded.
+    #[expect(clippy::missing_transmute_annotations, reason = "the fields declare the types")]
+    unsafe fn load(find_function: &Bound<'_, PyAny>) -> PyResult<Self> {
         let stack = return_addresses();
-        let at = |name: &str| -> PyResult<*const c_void> {
-            let found = find.call1((format!("rd_kafka_{name}"), &stack))?;
-            let address: NonZeroUsize = found.extract()?;
+        let find = |name: &str| -> PyResult<*const c_void> {
+            let address = find_function.call1((format!("rd_kafka_{name}"), &stack))?;
+            let address: NonZeroUsize = address.extract()?;
             Ok(ptr::with_exposed_provenance(address.get()))
         };
-        // SAFETY: the caller guarantees the functions with these names, of a library that stays
-        // loaded. Their types are those in rdkafka.h.
+
+        // SAFETY: each address must be a function of its field's type, and must stay valid. The
+        // caller guarantees the named functions of a library that stays loaded, and the fields have
+        // the types that rdkafka.h declares.
         unsafe {
             Ok(Self {
-                topic_conf_new: mem::transmute(at("topic_conf_new")?),
-                topic_conf_set_opaque: mem::transmute(at("topic_conf_set_opaque")?),
-                topic_conf_set_partitioner_cb: mem::transmute(at("topic_conf_set_partitioner_cb")?),
-                conf_set_default_topic_conf: mem::transmute(at("conf_set_default_topic_conf")?),
-                topic_name: mem::transmute(at("topic_name")?),
-                topic_partition_available: mem::transmute(at("topic_partition_available")?),
+                topic_conf_new: mem::transmute(find("topic_conf_new")?),
+                topic_conf_set_opaque: mem::transmute(find("topic_conf_set_opaque")?),
+                topic_conf_set_partitioner_cb: mem::transmute(find(
+                    "topic_conf_set_partitioner_cb",
+                )?),
+                conf_set_default_topic_conf: mem::transmute(find("conf_set_default_topic_conf")?),
+                topic_name: mem::transmute(find("topic_name")?),
+                topic_partition_available: mem::transmute(find("topic_partition_available")?),
             })
         }
     }
 
-    fn is_same_as(&self, other: &Self) -> bool {
+    /// Returns whether both sets of functions belong to the same copy of librdkafka.
+    fn is_same_library(&self, other: &Self) -> bool {
         ptr::fn_addr_eq(self.topic_conf_new, other.topic_conf_new)
     }
 }
 
-/// Returns the innermost return addresses of this thread's stack, from the system's unwinder.
+/// Returns the innermost return addresses on this thread's stack, using the system's unwinder.
+/// They show which copy of librdkafka has called the plugin.
 #[cfg(all(unix, not(target_vendor = "apple"), not(target_arch = "arm")))]
 fn return_addresses() -> Vec<usize> {
-    /// Far more than this library has on the stack below its caller, also without inlining.
-    const FRAMES: usize = 32;
-    type Visit = unsafe extern "C" fn(Handle, Handle) -> c_int;
+    /// Far more frames than this library has between here and its caller, even without inlining.
+    const MAX_FRAMES: usize = 32;
+
+    type TraceCallback = unsafe extern "C" fn(Handle, Handle) -> c_int;
     unsafe extern "C" {
-        fn _Unwind_Backtrace(visit: Visit, argument: Handle) -> c_int;
+        fn _Unwind_Backtrace(callback: TraceCallback, argument: Handle) -> c_int;
         fn _Unwind_GetIP(frame: Handle) -> usize;
     }
-    /// Appends a frame's return address.
+
+    /// Appends a frame's return address to a vector.
     ///
     /// # Safety
     ///
     /// `frame` must come from the unwinder, and `addresses` must be the only pointer in use to a
     /// `Vec<usize>`.
-    unsafe extern "C" fn visit(frame: Handle, addresses: Handle) -> c_int {
-        // SAFETY: the unwinder passes a valid frame, and the only reference to the vector below.
+    unsafe extern "C" fn record_frame(frame: Handle, addresses: Handle) -> c_int {
+        // SAFETY: the frame must be valid and the vector not aliased, which the caller guarantees.
         let (address, addresses) =
             unsafe { (_Unwind_GetIP(frame), &mut *addresses.cast::<Vec<usize>>()) };
         addresses.push(address);
-        // Any result except 0 ends the walk.
-        c_int::from(addresses.len() == FRAMES)
+        // Any result other than 0 stops the unwinder.
+        c_int::from(addresses.len() == MAX_FRAMES)
     }
+
     let mut addresses = Vec::new();
-    // SAFETY: the types are those in unwind.h, and the unwinder only passes the argument on.
-    unsafe { _Unwind_Backtrace(visit, (&raw mut addresses).cast()) };
+    // SAFETY: the declarations above match unwind.h. `record_frame` needs the only pointer to the
+    // vector, and the unwinder does nothing with that pointer but pass it on.
+    unsafe { _Unwind_Backtrace(record_frame, (&raw mut addresses).cast()) };
     addresses
 }
 
-/// On Windows and macOS a module calls the library that it was linked with, so no stack is needed.
-/// The unwinder of 32-bit ARM lacks `_Unwind_GetIP`, so there `find` refuses.
+/// Returns no addresses, on the platforms where the stack is not inspected.
+///
+/// On Windows and macOS, a module always calls the library that it was linked with, so the stack is
+/// not needed. On 32-bit ARM, the unwinder lacks `_Unwind_GetIP`, so the function lookup raises.
 #[cfg(not(all(unix, not(target_vendor = "apple"), not(target_arch = "arm"))))]
 fn return_addresses() -> Vec<usize> {
     Vec::new()
 }
 
-/// Sets the callback. The client applies its plugins before any topic setting, so none is lost.
+/// The plugin's entry point, which registers the partitioner in a new default topic configuration.
+///
+/// No topic setting is lost, because confluent-kafka applies plugins before any topic setting.
 ///
 /// # Safety
 ///
-/// librdkafka calls it, with a valid `rd_kafka_conf_t`.
+/// `conf` must be a valid `rd_kafka_conf_t`, as it is when librdkafka is the caller.
 #[unsafe(no_mangle)]
-unsafe extern "C" fn conf_init(conf: Handle, _: *mut Handle, _: *mut c_char, _: usize) -> c_int {
-    let (drop_in, find) = match OFFER.take() {
-        Some(Offer::Open { drop_in, find }) => (drop_in, find),
-        other => {
-            OFFER.set(other);
-            return 0;
+unsafe extern "C" fn conf_init(
+    conf: Handle,
+    _plugin_opaque: *mut Handle,
+    _error_buffer: *mut c_char,
+    _error_buffer_len: usize,
+) -> c_int {
+    const RD_KAFKA_RESP_ERR_NO_ERROR: c_int = 0;
+
+    let (drop_in, find_function) = match INSTALLATION.take() {
+        Some(Installation::Pending { drop_in, find_function }) => (drop_in, find_function),
+        not_pending => {
+            INSTALLATION.set(not_pending);
+            return RD_KAFKA_RESP_ERR_NO_ERROR;
         }
     };
-    // SAFETY: `find` comes from `_librdkafka.py`, the only caller of the private `install`. It
-    // looks names up in the client's librdkafka, which Python never unloads.
-    let librdkafka = Python::attach(|py| unsafe { Librdkafka::find(&find.into_bound(py)) });
-    let plugin = librdkafka.map(|librdkafka| LibrdkafkaPlugin::new(drop_in, librdkafka));
-    if let Ok(LibrdkafkaPlugin(state)) = &plugin {
-        let librdkafka = &state.librdkafka;
-        // SAFETY: `conf` is valid and takes over the new topic configuration. The state is never
+
+    // SAFETY: `find_function` must return real addresses in a library that stays loaded. It comes
+    // from `_librdkafka.py`, the only caller of the private `install`, and looks names up in the
+    // client's librdkafka, which Python never unloads.
+    let api = Python::attach(|py| unsafe { LibrdkafkaApi::load(&find_function.into_bound(py)) });
+    let plugin = api.map(|api| LibrdkafkaPlugin::new(drop_in, api));
+
+    if let Ok(LibrdkafkaPlugin { state }) = &plugin {
+        // SAFETY: `conf` must be valid, which the caller guarantees; it takes ownership of the new
+        // topic configuration. The opaque pointer must outlive the producer, and a state is never
         // freed.
         unsafe {
-            let topic_conf = (librdkafka.topic_conf_new)();
-            (librdkafka.topic_conf_set_opaque)(topic_conf, *state);
-            (librdkafka.topic_conf_set_partitioner_cb)(topic_conf, partition);
-            (librdkafka.conf_set_default_topic_conf)(conf, topic_conf);
+            let topic_conf = (state.api.topic_conf_new)();
+            (state.api.topic_conf_set_opaque)(topic_conf, *state);
+            (state.api.topic_conf_set_partitioner_cb)(topic_conf, partitioner_callback);
+            (state.api.conf_set_default_topic_conf)(conf, topic_conf);
         }
     }
-    // `install` raises an error itself, with its own type.
-    OFFER.set(Some(Offer::Taken(plugin)));
-    0
+
+    // Report success even after a failure, so that `install` can raise the original exception.
+    INSTALLATION.set(Some(Installation::Finished(plugin)));
+    RD_KAFKA_RESP_ERR_NO_ERROR
 }
 
+/// The partitioner that librdkafka calls for each record.
+///
 /// # Safety
 ///
-/// librdkafka calls it, with a valid topic, NULL or `len` bytes of a key, and the `opaque` that
-/// [`conf_init`] has set.
-unsafe extern "C" fn partition(
+/// `topic` must be a valid `rd_kafka_topic_t`, `key` must be NULL or point to `key_len` bytes, and
+/// `topic_opaque` must be the pointer that [`conf_init`] has set. librdkafka guarantees all three.
+unsafe extern "C" fn partitioner_callback(
     topic: Handle,
     key: *const u8,
-    len: usize,
-    partitions: i32,
-    opaque: Handle,
-    _record: Handle,
+    key_len: usize,
+    partition_count: i32,
+    topic_opaque: Handle,
+    _message_opaque: Handle,
 ) -> i32 {
-    // SAFETY: librdkafka guarantees both, as above.
-    let (state, bytes) = unsafe {
-        (&*opaque.cast::<State>(), (!key.is_null()).then(|| slice::from_raw_parts(key, len)))
+    // SAFETY: the pointer must lead to a live state. The caller guarantees that `conf_init` has set
+    // it, and a state is never freed.
+    let state = unsafe { &*topic_opaque.cast::<CallbackState>() };
+    let key = if key.is_null() {
+        None
+    } else {
+        // SAFETY: a key that is not NULL must have `key_len` bytes, which the caller guarantees.
+        Some(unsafe { slice::from_raw_parts(key, key_len) })
     };
-    librdkafka::partition(state.drop_in, bytes, partitions, &Topic { handle: topic, state })
+
+    let topic = CallbackTopic { handle: topic, state };
+    librdkafka::partition(state.drop_in, key, partition_count, &topic)
 }
 
-/// The topic of a callback that is still running.
-struct Topic<'a> {
+/// The topic of a [`partitioner_callback`] call. It exists only during that call.
+struct CallbackTopic<'a> {
     handle: Handle,
-    state: &'a State,
+    state: &'a CallbackState,
 }
 
-impl librdkafka::Topic for Topic<'_> {
+impl librdkafka::Topic for CallbackTopic<'_> {
     fn is_available(&self, partition: u32) -> bool {
-        let available = self.state.librdkafka.topic_partition_available;
-        // SAFETY: a partitioner may call this function for the topic of its own call.
-        unsafe { available(self.handle, partition.cast_signed()) != 0 }
+        let topic_partition_available = self.state.api.topic_partition_available;
+        // SAFETY: librdkafka allows this function only inside a partitioner callback, for that
+        // call's topic. `self` exists only during such a call.
+        unsafe { topic_partition_available(self.handle, partition.cast_signed()) != 0 }
     }
 
     fn draw(&self) -> i32 {
+        // Each `RandomState` has different random keys, so this is a random number.
         RandomState::new().hash_one(()) as i32
     }
 
@@ -251,8 +316,9 @@ impl librdkafka::Topic for Topic<'_> {
     }
 
     fn update(&self, advance: impl Fn(&mut UnassignedTopic) -> Option<u32>) -> Option<u32> {
-        // SAFETY: the name lives as long as the topic, and reading it takes no lock.
-        let name = unsafe { CStr::from_ptr((self.state.librdkafka.topic_name)(self.handle)) };
+        // SAFETY: the handle must be valid, as it is during the callback. The name is a C string
+        // that lives as long as the topic, and reading it takes no lock.
+        let name = unsafe { CStr::from_ptr((self.state.api.topic_name)(self.handle)) };
         let mut topics = self.state.topics.lock().unwrap_or_else(PoisonError::into_inner);
         advance(topics.topic(&name.to_string_lossy(), || self.draw())?)
     }

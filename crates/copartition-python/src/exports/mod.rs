@@ -1,4 +1,7 @@
-//! What users call. The doc comments here are the docstrings, and tests run their examples.
+//! The classes and functions that the native module exports to Python.
+//!
+//! The doc comment of an exported item is its Python docstring. The Python tests run its `>>>`
+//! examples, and `python/tests/test_stubs.py` copies it into the `.pyi` stubs.
 
 pub(crate) mod candidate;
 pub(crate) mod clients;

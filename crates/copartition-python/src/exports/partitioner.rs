@@ -1,4 +1,8 @@
-//! `partition` and `Partitioner`: each reads its arguments, and asks the core for the partition.
+//! The main Python API: `partition`, the class `Partitioner`, and `group_partition`.
+//!
+//! Each function converts its arguments with [`crate::convert`], and calls the core crate. For the
+//! most common argument types, [`crate::raw::fast_path`] handles `partition` and
+//! `Partitioner.partition` before the functions in this file are reached.
 
 use std::hash::{Hash, Hasher};
 
@@ -8,22 +12,26 @@ use pyo3::types::{PyString, PyType};
 
 use crate::columns::batch;
 use crate::columns::key_batch::KeyBatch;
-use crate::convert::error::{raise_not_text, to_py_err, type_error};
-use crate::convert::text::extract_str;
-use crate::convert::{key, partition_count};
+use crate::convert::argument::{Argument, keep_explicit_none};
+use crate::convert::error::{to_py_err, type_error};
+use crate::convert::key::{extract_optional_key, extract_required_key};
+use crate::convert::text::{extract_name, extract_str};
+use crate::convert::{key_format, partition_count};
 use crate::raw::name_cache;
 
-/// Returns the partition to which a client sends a key, or `None` if the key does not decide it.
+/// Returns the partition to which a client sends a key, or `None` if the key does not determine it.
 ///
-/// The default is Java's `(murmur2(key) & 0x7fffffff) % partitions`, which kafka-python has too.
+/// The default is Java's `(murmur2(key) & 0x7fffffff) % partitions`, which kafka-python also uses.
 ///
-/// `key` is `str` (its UTF-8), a bytes-like object, or `None` for no key; zero bytes are an empty
-/// key, which is a key. `partitions` is the topic's partition count, 1 to 2147483647. `partitioner`
-/// is `client[@version][:setting]`, an alias or a rule's name. It returns `None` if the client or
-/// its caller chooses the partition when it sends. `key_format` is how text, a number, a `bool` or a
-/// `uuid.UUID` becomes bytes: `int`, `long`, `double`, `uuid`, `hex`, ...; all but text need one.
-/// `json` only puts text in JSON's quotes, and does not escape what is not ASCII. For other values,
-/// or if the producer uses `json.dumps`, pass the serialized JSON as the key, without a format.
+/// `key` is `str` (its UTF-8), a bytes-like object, or `None` for a record without a key. An empty
+/// key is still a key. `partitions` is the topic's partition count, 1 to 2147483647. `partitioner`
+/// is `client[@version][:setting]`, an alias or a rule's name. The result is `None` if the client
+/// or its caller chooses the partition at the time of sending.
+///
+/// `key_format` says how text, a number, a `bool` or a `uuid.UUID` becomes bytes: `int`, `long`,
+/// `double`, `uuid`, `hex`, ... All of these types but text require a format. `json` only quotes
+/// text, and does not escape non-ASCII characters. For other values, or if the producer uses
+/// `json.dumps`, pass the serialized JSON as the key, without a format.
 ///
 /// Raises `KeyTypeError`, or `Error` with the code `partition_count`, `unknown_partitioner` or
 /// `refused`.
@@ -36,8 +44,8 @@ use crate::raw::name_cache;
 /// True
 /// >>> copartition.partition(42, 6, key_format='long')
 /// 4
-// When the module is loaded, `raw/fast_path.rs` takes this function's name. It answers the usual calls
-// itself, by the same steps, and passes all others on to this function.
+// When the module is loaded, `raw/fast_path.rs` replaces this function. It handles the common calls
+// itself, with the same steps, and falls back to this function for all others.
 #[pyfunction]
 #[pyo3(
     signature = (key, partitions, partitioner = None, *, key_format = None),
@@ -49,21 +57,21 @@ pub(crate) fn partition(
     #[pyo3(from_py_with = keep_explicit_none)] partitioner: Option<Bound<'_, PyAny>>,
     key_format: Option<&Bound<'_, PyAny>>,
 ) -> PyResult<Option<u32>> {
-    let n = partition_count::extract(partitions)?;
+    let count = partition_count::extract(partitions)?;
     let partitioner = match &partitioner {
         Some(name) => extract_partitioner(name)?,
         None => find_partitioner(key.py(), copartition::Partitioner::DEFAULT_NAME)?,
     };
-    let bytes = key::read_formatted(key, key_format)?;
-    partitioner.partition(bytes.as_deref(), n).map_err(|error| to_py_err(key.py(), &error))
+    let bytes = extract_optional_key(key, key_format::extract(key_format)?, Argument::Key)?;
+    partitioner.partition(bytes.as_deref(), count).map_err(|error| to_py_err(key.py(), &error))
 }
 
 /// Places keys like one client's partitioner, with a fixed number of partitions.
 ///
 /// `name` is `client[@version][:setting]`, an alias or a rule's name, as `partitioners()` lists
 /// them; `partitions` is the topic's partition count, 1 to 2147483647. Partitioners are immutable,
-/// hashable and picklable, and any number of threads may share one. Two are equal if their full
-/// names and their counts are. The name can also be passed as `partitioner=`.
+/// hashable, picklable and thread-safe. Two are equal if their canonical names and their partition
+/// counts are equal. The name can also be passed as `partitioner=`.
 ///
 /// Raises `Error` with the code `unknown_partitioner` or `partition_count`, and `TypeError` for a
 /// name that is not a `str`.
@@ -76,7 +84,7 @@ pub(crate) fn partition(
 #[pyclass(frozen, eq, hash, module = "copartition")]
 pub(crate) struct Partitioner {
     pub(crate) partitioner: &'static copartition::Partitioner,
-    pub(crate) n: PartitionCount,
+    pub(crate) partition_count: PartitionCount,
 }
 
 #[pymethods]
@@ -89,71 +97,75 @@ impl Partitioner {
         #[pyo3(from_py_with = keep_explicit_none)] partitions: Option<Bound<'py, PyAny>>,
         #[pyo3(from_py_with = keep_explicit_none)] partitioner: Option<Bound<'py, PyAny>>,
     ) -> PyResult<Self> {
-        let is_text = |name: &Bound<'_, PyAny>| name.is_instance_of::<PyString>();
+        let is_str = |name: &Bound<'_, PyAny>| name.is_instance_of::<PyString>();
+        // The name is required, but may be passed as either `name` or `partitioner`.
         let (name, partitions) = match (name, partitions, partitioner) {
             (Some(name), Some(count), None) | (None, Some(count), Some(name)) => (name, count),
             // The count comes first in `Partitioner(6, partitioner='java')`, as in `partition`.
-            (Some(count), None, Some(name)) if !is_text(&count) => (name, count),
+            (Some(count), None, Some(name)) if !is_str(&count) => (name, count),
             (Some(_), _, Some(_)) => return Err(constructor_error(py, "two names")),
-            (Some(name), None, None) | (None, None, Some(name)) if is_text(&name) => {
+            (Some(name), None, None) | (None, None, Some(name)) if is_str(&name) => {
                 return Err(constructor_error(py, "no partition count"));
             }
             _ => return Err(constructor_error(py, "no name")),
         };
+
         Ok(Self {
             partitioner: extract_partitioner(&name)?,
-            n: partition_count::extract(&partitions)?,
+            partition_count: partition_count::extract(&partitions)?,
         })
     }
 
-    /// Returns the partition of the key, or `None` when the key does not decide it.
+    /// Returns the key's partition, or `None` if the key does not determine it.
     ///
-    /// `key` is `str` (its UTF-8), a bytes-like object, or `None` for no key; zero bytes are an empty
-    /// key, which is a key. It returns `None` if the client or its caller chooses the partition when it
-    /// sends. `key_format` is as in the function `partition`. Raises `KeyTypeError`, or `Error` with the
-    /// code `refused`.
+    /// `key` is `str` (its UTF-8), a bytes-like object, or `None` for a record without a key. An
+    /// empty key is still a key. The result is `None` if the client or its caller chooses the
+    /// partition at the time of sending. `key_format` is as in the function `partition`.
+    ///
+    /// Raises `KeyTypeError`, or `Error` with the code `refused`.
     ///
     /// >>> java = copartition.Partitioner('java', 12)
     /// >>> java.partition('kafka'), java.partition(b''), java.partition(None)
     /// (4, 9, None)
     /// >>> java.partition(42, key_format='long')
     /// 4
-    // `raw/fast_path.rs` stands in front of this method too.
+    // `raw/fast_path.rs` replaces this method, and falls back to it for uncommon calls.
     #[pyo3(signature = (key, /, *, key_format = None))]
     fn partition(
         &self,
         key: &Bound<'_, PyAny>,
         key_format: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Option<u32>> {
-        let bytes = key::read_formatted(key, key_format)?;
-        let placed = self.partitioner.partition(bytes.as_deref(), self.n);
-        placed.map_err(|error| to_py_err(key.py(), &error))
+        let bytes = extract_optional_key(key, key_format::extract(key_format)?, Argument::Key)?;
+        self.partitioner
+            .partition(bytes.as_deref(), self.partition_count)
+            .map_err(|error| to_py_err(key.py(), &error))
     }
 
     /// Returns the 32-bit hash of the key, unsigned.
     ///
-    /// `key_format` is as in `partition`. Java prints the same 32 bits signed. Raises `Error` with the
-    /// code `no_hash` if the client ignores keys, or if its hash has more than 32 bits.
+    /// `key_format` is as in `partition`. Java prints the same 32 bits signed. Raises `Error` with
+    /// the code `no_hash` if the client ignores keys, or if its hash has more than 32 bits.
     ///
     /// >>> copartition.Partitioner('java', 12).hash('kafka')
     /// 3496464228
     #[pyo3(signature = (key, /, *, key_format = None))]
     fn hash(&self, key: &Bound<'_, PyAny>, key_format: Option<&Bound<'_, PyAny>>) -> PyResult<u32> {
-        let data = key::read_hashed(key, key_format)?;
-        self.partitioner.hash(&data).map_err(|error| to_py_err(key.py(), &error))
+        let bytes = extract_required_key(key, key_format::extract(key_format)?, Argument::Key)?;
+        self.partitioner.hash(&bytes).map_err(|error| to_py_err(key.py(), &error))
     }
 
     /// Returns the partition of each key, in the same kind of object as the keys.
     ///
-    /// For a list or another iterable of keys it returns a list of partitions, with `None` if the
-    /// key does not decide it. For a NumPy array it returns an int32 array, with -1. For a column of
-    /// pandas, Polars or pyarrow it returns a column of the same library, with nulls; in pandas it
-    /// has the same index. For other objects with an Arrow column, such as DuckDB's, it returns a
-    /// `Column`.
+    /// For a list or another iterable, it returns a list, with `None` where the key does not
+    /// determine the partition. For a NumPy array, it returns an int32 array, with -1 in those
+    /// places. For a column of pandas, Polars or pyarrow, it returns a column of the same library,
+    /// with nulls; a pandas result has the same index. For other objects with an Arrow column, such
+    /// as DuckDB's, it returns a `Column`.
     ///
-    /// `column` is the name of a table's column. `key_format` is how texts and whole numbers become
-    /// bytes, as on the command line: `int`, `long`, `short`, `hex`, ...; numbers need one. Columns
-    /// are not copied, and other threads can run at the same time.
+    /// `column` selects a table's column by name. `key_format` says how text and integers become
+    /// bytes, as in the CLI: `int`, `long`, `short`, `hex`, ... Numbers require a format. Columns
+    /// are not copied, and other threads can run while they are processed.
     ///
     /// Raises `KeyTypeError`, and `Error` with the code `refused`, or `offsets` for an invalid
     /// column.
@@ -170,15 +182,15 @@ impl Partitioner {
         column: Option<&Bound<'py, PyAny>>,
         key_format: Option<&Bound<'py, PyAny>>,
     ) -> PyResult<Bound<'py, PyAny>> {
-        let given = KeyBatch::extract(keys, column, key_format)?;
-        batch::partition(keys.py(), self.partitioner, self.n, given)
+        let key_batch = KeyBatch::extract(keys, column, key_format)?;
+        batch::partition(keys.py(), self.partitioner, self.partition_count, key_batch)
     }
 
     /// Returns the 32-bit hash of each key, unsigned, in the same kind of object as the keys.
     ///
-    /// `keys` is as in `partition_batch`. A null key has no hash: the result is `None` or null, and
-    /// for NumPy `KeyTypeError`. Arrays are uint32. Raises `Error` with the code `no_hash`, like
-    /// `hash`.
+    /// `keys` is as in `partition_batch`. A null key has no hash, so its result is `None` or null;
+    /// for a NumPy array, it raises `KeyTypeError`. Arrays are uint32. Like `hash`, this can raise
+    /// `Error` with the code `no_hash`.
     ///
     /// >>> copartition.Partitioner('java', 12).hash_batch(['kafka', None])
     /// [3496464228, None]
@@ -189,11 +201,11 @@ impl Partitioner {
         column: Option<&Bound<'py, PyAny>>,
         key_format: Option<&Bound<'py, PyAny>>,
     ) -> PyResult<Bound<'py, PyAny>> {
-        let given = KeyBatch::extract(keys, column, key_format)?;
-        batch::hash(keys.py(), self.partitioner, given)
+        let key_batch = KeyBatch::extract(keys, column, key_format)?;
+        batch::hash(keys.py(), self.partitioner, key_batch)
     }
 
-    /// Returns how many of the keys go to each partition, and how many do not decide it.
+    /// Returns the number of keys on each partition, and the number that determine no partition.
     ///
     /// `keys` is as in `partition_batch`.
     ///
@@ -207,11 +219,11 @@ impl Partitioner {
         column: Option<&Bound<'py, PyAny>>,
         key_format: Option<&Bound<'py, PyAny>>,
     ) -> PyResult<(Vec<u64>, u64)> {
-        let given = KeyBatch::extract(keys, column, key_format)?;
-        batch::count(keys.py(), self.partitioner, self.n, given)
+        let key_batch = KeyBatch::extract(keys, column, key_format)?;
+        batch::count(keys.py(), self.partitioner, self.partition_count, key_batch)
     }
 
-    /// The name that always means this partitioner.
+    /// The partitioner's canonical name, whichever alias was used to create it.
     ///
     /// >>> copartition.Partitioner('murmur2_random', 6).name
     /// 'librdkafka:murmur2_random'
@@ -226,10 +238,10 @@ impl Partitioner {
     /// 6
     #[getter]
     fn partitions(&self) -> u32 {
-        self.n.get()
+        self.partition_count.get()
     }
 
-    /// What happens to a key: a rule's name, or `ignored:` and how the client chooses instead.
+    /// How a non-empty key is placed: a rule's name, or `ignored:` and the client's own strategy.
     ///
     /// >>> copartition.Partitioner('java', 6).keyed
     /// 'murmur2'
@@ -240,7 +252,7 @@ impl Partitioner {
         self.partitioner.keyed().to_string()
     }
 
-    /// What happens to an empty key: `hashed`, or how the client chooses, such as `sticky`.
+    /// How an empty key is placed: `hashed`, or the client's own strategy, such as `sticky`.
     ///
     /// >>> copartition.Partitioner('java', 6).empty_key
     /// 'hashed'
@@ -251,8 +263,8 @@ impl Partitioner {
         self.partitioner.empty_key().to_string()
     }
 
-    /// What happens without a key: how the client chooses, such as `sticky`, `hashed_as_empty`,
-    /// `partition_0` or `refused`.
+    /// How a record without a key is placed, such as `sticky`, `hashed_as_empty`, `partition_0` or
+    /// `refused`.
     ///
     /// >>> copartition.Partitioner('java', 6).null_key
     /// 'built_in'
@@ -264,7 +276,7 @@ impl Partitioner {
     }
 
     /// What the client hashes: `key`, or another input such as `database` or `partition_key`.
-    /// `partition` hashes the bytes that it gets, so pass it this input.
+    /// `partition` hashes whatever it is given, so pass this input as its `key`.
     ///
     /// >>> copartition.Partitioner('java', 6).hashed_input
     /// 'key'
@@ -285,7 +297,7 @@ impl Partitioner {
     }
 
     fn __repr__(&self) -> String {
-        format!("Partitioner('{}', {})", self.partitioner.name(), self.n.get())
+        format!("Partitioner('{}', {})", self.partitioner.name(), self.partition_count.get())
     }
 
     fn __reduce__<'py>(slf: &Bound<'py, Self>) -> (Bound<'py, PyType>, (&'static str, u32)) {
@@ -295,14 +307,15 @@ impl Partitioner {
 
 impl PartialEq for Partitioner {
     fn eq(&self, other: &Self) -> bool {
-        self.n == other.n && self.partitioner.name() == other.partitioner.name()
+        self.partition_count == other.partition_count
+            && self.partitioner.name() == other.partitioner.name()
     }
 }
 
 impl Hash for Partitioner {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.partitioner.name().hash(state);
-        self.n.hash(state);
+        self.partition_count.hash(state);
     }
 }
 
@@ -324,39 +337,32 @@ pub(crate) fn group_partition(
     group: &Bound<'_, PyAny>,
     #[pyo3(from_py_with = keep_explicit_none)] partitions: Option<Bound<'_, PyAny>>,
 ) -> PyResult<u32> {
-    let n = match &partitions {
-        Some(count) => partition_count::extract(count)?,
+    let count = match &partitions {
+        Some(partitions) => partition_count::extract(partitions)?,
         None => copartition::COORDINATOR_PARTITIONS,
     };
-    Ok(copartition::group_partition(extract_str(group, "key")?, n))
+    Ok(copartition::group_partition(extract_str(group, "key")?, count))
 }
 
-/// Reads the argument directly, so that an explicit `None` does not mean the default.
-#[expect(clippy::unnecessary_wraps, reason = "pyo3 wants a result")]
-pub(crate) fn keep_explicit_none<'py>(
-    argument: &Bound<'py, PyAny>,
-) -> PyResult<Option<Bound<'py, PyAny>>> {
-    Ok(Some(argument.clone()))
-}
-
+/// Returns the partitioner that a `str` argument names.
 fn extract_partitioner(name: &Bound<'_, PyAny>) -> PyResult<&'static copartition::Partitioner> {
-    match name.cast::<PyString>() {
-        Ok(text) => find_partitioner(name.py(), text.to_str()?),
-        Err(_) => Err(raise_not_text(name, ErrorId::UnknownPartitioner)),
-    }
+    find_partitioner(name.py(), extract_name(name, ErrorId::UnknownPartitioner)?)
 }
 
+/// Looks a partitioner up by name, and caches it for later calls and for the fast path.
 fn find_partitioner(py: Python<'_>, name: &str) -> PyResult<&'static copartition::Partitioner> {
-    let found = match name_cache::get(name.as_bytes()) {
-        Some(found) => return Ok(found),
-        None => copartition::Partitioner::named(name).map_err(|error| to_py_err(py, &error))?,
-    };
-    name_cache::insert(name.as_bytes(), found);
-    Ok(found)
+    if let Some(partitioner) = name_cache::get(name.as_bytes()) {
+        return Ok(partitioner);
+    }
+    let partitioner =
+        copartition::Partitioner::named(name).map_err(|error| to_py_err(py, &error))?;
+    name_cache::insert(name.as_bytes(), partitioner);
+    Ok(partitioner)
 }
 
+/// Creates the `TypeError` for an invalid combination of arguments to `Partitioner(...)`.
 #[cold]
-fn constructor_error(py: Python<'_>, got: &str) -> PyErr {
-    let wanted = "a client's name and the partition count, as in Partitioner('java', 6)";
-    type_error(py, &copartition::Error::argument_type("the arguments", wanted, got))
+fn constructor_error(py: Python<'_>, actual: &str) -> PyErr {
+    let expected = "a client's name and the partition count, as in Partitioner('java', 6)";
+    type_error(py, &copartition::Error::argument_type("the arguments", expected, actual))
 }

@@ -1,4 +1,5 @@
-//! Information about a partitioner, to choose one.
+//! `copartition.partitioners` and its result class `PartitionerInfo`, which expose the core's
+//! partitioner table.
 
 use copartition::{CLIENTS, PARTITIONERS};
 use pyo3::prelude::*;
@@ -6,7 +7,7 @@ use pyo3::types::PyTuple;
 
 use crate::convert::pickle::{self, ReduceValue};
 
-/// Describes a partitioner: its names, its three policies and the clients that use it.
+/// Describes a partitioner: its names, how it places keys, and the clients that use it.
 ///
 /// >>> java = copartition.partitioners()[0]
 /// >>> java
@@ -18,49 +19,49 @@ pub(crate) struct PartitionerInfo(&'static copartition::Partitioner);
 
 #[pymethods]
 impl PartitionerInfo {
-    /// The name that always means this partitioner.
+    /// The partitioner's canonical name.
     #[getter]
     fn name(&self) -> &'static str {
         self.0.name()
     }
 
-    /// The other names under which it is found, such as settings and class names.
+    /// The partitioner's other accepted names, such as settings and class names.
     #[getter]
     fn aliases<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyTuple>> {
         PyTuple::new(py, self.0.aliases())
     }
 
-    /// What happens to a key, as `Partitioner.keyed`.
+    /// How a non-empty key is placed; see `Partitioner.keyed`.
     #[getter]
     fn keyed(&self) -> String {
         self.0.keyed().to_string()
     }
 
-    /// What happens to an empty key, as `Partitioner.empty_key`.
+    /// How an empty key is placed; see `Partitioner.empty_key`.
     #[getter]
     fn empty_key(&self) -> String {
         self.0.empty_key().to_string()
     }
 
-    /// What happens without a key, as `Partitioner.null_key`.
+    /// How a record without a key is placed; see `Partitioner.null_key`.
     #[getter]
     fn null_key(&self) -> String {
         self.0.null_key().to_string()
     }
 
-    /// What the client hashes, as `Partitioner.hashed_input`.
+    /// What the client hashes; see `Partitioner.hashed_input`.
     #[getter]
     fn hashed_input(&self) -> &'static str {
         self.0.hashed_input().name()
     }
 
-    /// The setting that chooses this, as `Partitioner.input_setting`.
+    /// The setting that selects the hashed input; see `Partitioner.input_setting`.
     #[getter]
     fn input_setting(&self) -> Option<&'static str> {
         self.0.input_setting()
     }
 
-    /// The clients that have it: by which setting, since when, and whether it is their default.
+    /// The clients that offer it, each with its versions, its setting, and whether that is default.
     #[getter]
     fn clients<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyTuple>> {
         let rows = CLIENTS.iter().filter(|row| row.partitioner == self.0.name());
@@ -76,9 +77,9 @@ impl PartitionerInfo {
     }
 }
 
-/// Lists every partitioner, as `PartitionerInfo`.
+/// Returns a `PartitionerInfo` for each partitioner.
 ///
-/// >>> [it.name for it in copartition.partitioners() if it.keyed == 'ignored:sticky']
+/// >>> [row.name for row in copartition.partitioners() if row.keyed == 'ignored:sticky']
 /// ['java:uniform_sticky', 'franz-go:sticky']
 #[pyfunction]
 pub(crate) fn partitioners() -> Vec<PartitionerInfo> {

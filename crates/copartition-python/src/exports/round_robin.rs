@@ -1,22 +1,23 @@
-//! Round robin.
+//! `copartition.assign.RoundRobin`, which reproduces how round-robin producers place records whose
+//! key does not determine a partition. It wraps [`assign::RoundRobin`] in a mutex.
 
 use std::sync::{Mutex, PoisonError};
 
 use copartition::assign;
 use pyo3::prelude::*;
 
+use crate::convert::argument::keep_explicit_none;
 use crate::convert::integer;
 use crate::convert::topic_partitions::TopicPartitions;
-use crate::exports::partitioner::keep_explicit_none;
 
-/// Places one record after the other on the next partition, with the counter of one topic.
+/// Places each record on the next partition in turn. An instance holds the counter of one topic.
 ///
-/// Like `RoundRobinPartitioner` of kafka-clients 4, whose counter starts at 0 and drops its sign
-/// bit. `counter` is another start, for kafka-clients up to 2.3 and kafkajs without a key.
-/// `resetting` starts again at 0 if the list becomes shorter than the counter, like the round robin
-/// of Sarama and franz-go.
+/// By default it behaves like `RoundRobinPartitioner` of kafka-clients 4, whose counter starts at 0
+/// and drops its sign bit. `counter` sets another initial value, as in kafka-clients up to 2.3 and
+/// in kafkajs for records without a key. With `resetting`, the counter restarts at 0 if the list of
+/// partitions becomes shorter than the counter, as in Sarama and franz-go.
 ///
-/// Any number of threads may share one: each call uses one turn.
+/// It is thread-safe, and each call advances the counter once.
 ///
 /// >>> assigner = copartition.assign.RoundRobin()
 /// >>> [assigner.partition(3) for _ in range(4)]
@@ -39,9 +40,10 @@ impl RoundRobin {
             Some(counter) => integer::extract_in_range(counter, "counter", 0..=u32::MAX)?,
             None => 0,
         };
-        let assigner = match resetting {
-            true => assign::RoundRobin::resetting_at(counter),
-            false => assign::RoundRobin::starting_at(counter),
+        let assigner = if resetting {
+            assign::RoundRobin::resetting_at(counter)
+        } else {
+            assign::RoundRobin::starting_at(counter)
         };
         Ok(Self(Mutex::new(assigner)))
     }
@@ -59,7 +61,7 @@ impl RoundRobin {
         available: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<u32> {
         let partitions = TopicPartitions::extract(partitions, available)?;
-        // No Python code runs while it is locked.
+        // The arguments are extracted first, because no Python code may run while the lock is held.
         let mut assigner = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         Ok(assigner.partition(partitions.as_partitions()))
     }

@@ -1,12 +1,14 @@
-//! The setting that makes one client match another.
+//! `copartition.settings` and its result class `Settings`: how to configure a Kafka client so that
+//! it sends keys to the same partitions as another client.
 
 use copartition::{ErrorId, MatchingSetting, Partitioner, drop_in, hook};
 use pyo3::IntoPyObjectExt;
 use pyo3::prelude::*;
-use pyo3::types::PyString;
 
-use crate::convert::error::{raise_not_text, to_py_err};
+use crate::convert::error::to_py_err;
 use crate::convert::pickle::ReduceValue;
+use crate::convert::repr::repr_with_fields;
+use crate::convert::text::extract_name;
 
 /// Describes the setting that makes one client match another, and the remaining differences.
 ///
@@ -19,59 +21,62 @@ use crate::convert::pickle::ReduceValue;
 #[pyclass(frozen, eq, hash, module = "copartition")]
 #[derive(PartialEq, Eq, Hash)]
 pub(crate) struct Settings {
-    /// The client to be set.
+    /// The name of the client to configure.
     #[pyo3(get)]
     client: &'static str,
-    /// The client version in the question; `None` for the current one.
+    /// The client version that was requested; `None` for the current version.
     #[pyo3(get)]
     version: Option<String>,
     /// The name of the partitioner to match.
     #[pyo3(get)]
     like: &'static str,
-    /// Whether this version has a setting that does this for every key of one byte or more.
+    /// Whether this version has a setting that matches `like` for every non-empty key.
     #[pyo3(get)]
     possible: bool,
-    /// The setting or the code, as the client expects it; `None` if no version has one. If `possible`
-    /// is false, the client must be updated first.
+    /// The setting or the code, as the client expects it; `None` if no version has one. If it is
+    /// set but `possible` is false, the client must be upgraded first.
     #[pyo3(get)]
     written: Option<&'static str>,
-    /// The first version of the client with which this setting matches; `None` if all known ones do.
+    /// The first client version in which this setting matches; `None` if all known versions do.
     #[pyo3(get)]
     since: Option<&'static str>,
     /// The partitioner that the setting gives the client; `None` if there is no such setting.
     #[pyo3(get)]
     partitioner: Option<&'static str>,
-    /// Where the client accepts code that does this, in the client's own words; `None` if it
-    /// accepts none.
+    /// The client's extension point for a custom partitioner, in the client's own terms; `None` if
+    /// it has none.
     #[pyo3(get)]
     hook: Option<&'static str>,
     /// The line that installs copartition's partitioner in the client; `None` if copartition has
-    /// none for this client, and if the partitioner does not decide where a key goes.
+    /// none for this client, or if the partitioner does not place records by their key.
     #[pyo3(get)]
     drop_in: Option<String>,
-    /// What happens to an empty key with the setting, and in the other client; `None` if that is
-    /// the same, or if there is no such setting.
+    /// How an empty key is placed with the setting, and how `like` places it; `None` if they agree,
+    /// or if there is no such setting.
     #[pyo3(get)]
     empty_key_differs: Option<(String, String)>,
-    /// The same for a record without a key.
+    /// How a record without a key is placed with the setting, and how `like` places it; `None` if
+    /// they agree, or if there is no such setting.
     #[pyo3(get)]
     null_key_differs: Option<(String, String)>,
-    /// Why the result may be wrong for the client's name: its version was not checked, or it leaves
-    /// the tool's back end open. It is `None` if there is no such doubt.
+    /// A warning that the result may be wrong for `client`, because its version was not checked or
+    /// its name does not say which back end the tool uses; otherwise `None`.
     #[pyo3(get)]
     version_note: Option<String>,
-    /// The same for a version in the name of the other partitioner.
+    /// A warning like `version_note`, about a version in the name that was passed as `like`.
     #[pyo3(get)]
     like_version_note: Option<String>,
     /// What else must be true for the client to match, as the words after "only if"; `None` if the
     /// setting is enough. Without a setting, it is the condition of `drop_in`.
     #[pyo3(get)]
     condition: Option<&'static str>,
-    /// The names as they were given, where a note or the condition depends on how they are written.
-    asked: Option<(String, String)>,
+    /// The arguments `client` and `like` as the caller spelled them, if a note or the condition
+    /// depends on that spelling. Pickling needs them to reproduce this result.
+    original_arguments: Option<(String, String)>,
 }
 
-const FIELDS: [&str; 14] = [
+/// The attributes that `repr()` shows, in order.
+const REPR_FIELDS: [&str; 14] = [
     "client",
     "version",
     "like",
@@ -91,21 +96,25 @@ const FIELDS: [&str; 14] = [
 #[pymethods]
 impl Settings {
     fn __repr__(slf: &Bound<'_, Self>) -> PyResult<String> {
-        shown("Settings", slf, &FIELDS)
+        repr_with_fields("Settings", slf, &REPR_FIELDS)
     }
 
+    /// Pickles the result as the call of `copartition.settings` that produces it.
     fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<ReduceValue<'py>> {
-        let version = self.version.as_ref().map(|version| format!("@{version}"));
-        let client = format!("{}{}", self.client, version.unwrap_or_default());
-        let arguments = self.asked.clone().unwrap_or((client, self.like.into()));
+        let arguments = match (&self.original_arguments, &self.version) {
+            (Some(arguments), _) => arguments.clone(),
+            (None, Some(version)) => (format!("{}@{version}", self.client), self.like.into()),
+            (None, None) => (self.client.into(), self.like.into()),
+        };
         Ok((py.import("copartition")?.getattr("settings")?, arguments.into_bound_py_any(py)?))
     }
 }
 
 /// Finds the setting that makes a client match a partitioner.
 ///
-/// `client` is a client's name, as `clients()` lists them, perhaps with a version (`kafkajs@1`), and
-/// `like` any name of a partitioner.
+/// `client` is a client's name from `clients()`, optionally with a version (`kafkajs@1`). `like` is
+/// any name of a partitioner.
+///
 /// Raises `Error` with the code `unknown_client` or `unknown_partitioner`, and `TypeError` for a
 /// name that is not a `str`.
 ///
@@ -123,12 +132,17 @@ impl Settings {
 /// 'partitioner=copartition.kafka_python.partitioner("sarama:hash")'
 #[pyfunction]
 pub(crate) fn settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> PyResult<Settings> {
-    let client_name = text(client, ErrorId::UnknownClient)?;
-    let like = text(like, ErrorId::UnknownPartitioner)?;
-    let found = MatchingSetting::find(client_name, like);
-    let found = found.map_err(|error| to_py_err(client.py(), &error))?;
-    let any_note = found.version_note.or(found.like_version_note);
-    let depends_on_names = any_note.is_some() || found.framework_condition.is_some();
+    let client_name = extract_name(client, ErrorId::UnknownClient)?;
+    let like_name = extract_name(like, ErrorId::UnknownPartitioner)?;
+    let found = MatchingSetting::find(client_name, like_name)
+        .map_err(|error| to_py_err(client.py(), &error))?;
+
+    let depends_on_spelling = found.version_note.is_some()
+        || found.like_version_note.is_some()
+        || found.framework_condition.is_some();
+    let original_arguments =
+        if depends_on_spelling { Some((client_name.into(), like_name.into())) } else { None };
+
     Ok(Settings {
         client: found.client,
         version: found.version.map(Into::into),
@@ -144,23 +158,6 @@ pub(crate) fn settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> Py
         version_note: found.version_note.map(|note| note.to_string()),
         like_version_note: found.like_version_note.map(|note| note.to_string()),
         condition: found.condition(),
-        asked: depends_on_names.then(|| (client_name.into(), like.into())),
+        original_arguments,
     })
-}
-
-/// Reads a name; `id` is the error for an unknown one.
-pub(crate) fn text<'a>(name: &'a Bound<'_, PyAny>, id: ErrorId) -> PyResult<&'a str> {
-    match name.cast::<PyString>() {
-        Ok(text) => text.to_str(),
-        Err(_) => Err(raise_not_text(name, id)),
-    }
-}
-
-/// The text of a record, with the name of each field.
-pub(crate) fn shown(class: &str, record: &Bound<'_, PyAny>, fields: &[&str]) -> PyResult<String> {
-    let shown: PyResult<Vec<String>> = fields
-        .iter()
-        .map(|field| Ok(format!("{field}={}", record.getattr(*field)?.repr()?)))
-        .collect();
-    Ok(format!("{class}({})", shown?.join(", ")))
 }

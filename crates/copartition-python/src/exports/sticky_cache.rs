@@ -1,4 +1,5 @@
-//! The sticky partition of KIP-480.
+//! `copartition.assign.StickyCache`, which reproduces Kafka's sticky partitioner (KIP-480) for
+//! records without a key. It wraps [`assign::StickyCache`], and takes random numbers from Python.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -9,19 +10,20 @@ use crate::convert::draw::RandomDraws;
 use crate::convert::integer;
 use crate::convert::topic_partitions::TopicPartitions;
 
-/// Keeps to one partition of a topic until a record opens a batch (KIP-480).
+/// Sends a topic's records to the same partition until a record starts a new batch (KIP-480).
 ///
-/// Like kafka-clients 2.4 to 3.2 without a key, and up to 3.9 with `DefaultPartitioner` or
-/// `UniformStickyPartitioner` set. `kafka_python` is the `StickyPartitioner` of kafka-python 3,
-/// which changes a partition that is no longer available.
+/// By default it behaves like kafka-clients 2.4 to 3.2 for records without a key, and like versions
+/// up to 3.9 with `DefaultPartitioner` or `UniformStickyPartitioner` set. `kafka_python` selects
+/// the `StickyPartitioner` of kafka-python 3, which also leaves a partition that is no longer
+/// available.
 ///
-/// `draw` is called without arguments whenever the real class draws, and returns a signed 32-bit
-/// number, like Java's `nextInt()`. The default uses `random.getrandbits(32)`, so that
-/// `random.seed` makes it repeatable. If `draw` always returns the same number, a call may never
-/// end. If it raises, nothing changes.
+/// A method's `draw` argument is called without arguments whenever the real client would draw a
+/// random number. It must return a signed 32-bit integer, like Java's `nextInt()`. The default uses
+/// `random.getrandbits(32)`, so `random.seed` makes it repeatable. If `draw` always returns the
+/// same number, a call may never end. If `draw` raises, the state is unchanged.
 ///
-/// Any number of threads may share one. If two choose at the same time, the first choice is kept
-/// and the second call asks again, as in Java.
+/// It is thread-safe. If two threads choose a partition at the same time, the first choice is kept
+/// and the second call tries again, as in Java.
 ///
 /// >>> assigner = copartition.assign.StickyCache()
 /// >>> sticky = assigner.partition(6)
@@ -35,10 +37,12 @@ impl StickyCache {
     #[new]
     #[pyo3(signature = (*, kafka_python = false))]
     fn new(kafka_python: bool) -> Self {
-        Self(Mutex::new(match kafka_python {
-            true => assign::StickyCache::kafka_python(),
-            false => assign::StickyCache::new(),
-        }))
+        let cache = if kafka_python {
+            assign::StickyCache::kafka_python()
+        } else {
+            assign::StickyCache::new()
+        };
+        Self(Mutex::new(cache))
     }
 
     /// Returns the sticky partition, and chooses it first if there is none.
@@ -54,16 +58,16 @@ impl StickyCache {
     ) -> PyResult<u32> {
         let py = partitions.py();
         let partitions = TopicPartitions::extract(partitions, available)?;
-        self.choose(py, draw, |cache, draws| {
+        self.update(py, draw, |cache, draws| {
             cache.partition(partitions.as_partitions(), || draws.next())
         })
     }
 
-    /// Changes the sticky partition, because a record for partition `prev` opens a batch, and
-    /// returns it.
+    /// Switches the sticky partition, because a record for partition `prev` starts a new batch.
+    /// Returns the new sticky partition.
     ///
-    /// If it is no longer `prev`, another thread has changed it already, and it stays. Only with
-    /// `kafka_python` it may return `None`, if no partition was chosen yet.
+    /// If the sticky partition is no longer `prev`, another thread has already switched it, and it
+    /// is kept. The result is `None` only with `kafka_python`, if no partition was chosen yet.
     ///
     /// >>> assigner = copartition.assign.StickyCache()
     /// >>> assigner.partition(6, draw=lambda: 10)
@@ -83,7 +87,7 @@ impl StickyCache {
         let py = prev.py();
         let prev = integer::extract_in_range(prev, "prev", 0..=i32::MAX as u32)?;
         let partitions = TopicPartitions::extract(partitions, available)?;
-        self.choose(py, draw, |cache, draws| {
+        self.update(py, draw, |cache, draws| {
             cache.on_new_batch(prev, partitions.as_partitions(), || draws.next())
         })
     }
@@ -107,7 +111,8 @@ impl StickyCache {
     ) -> PyResult<u32> {
         let py = partitions.py();
         let partitions = TopicPartitions::extract(partitions, available)?;
-        self.choose(py, draw, |cache, draws| {
+        self.update(py, draw, |cache, draws| {
+            // After an exception, report that there is room, so that the assigner stops asking.
             let has_room = |partition| {
                 draws.try_call(|| has_room.call1((partition,))?.is_truthy()).unwrap_or(true)
             };
@@ -117,26 +122,29 @@ impl StickyCache {
 }
 
 impl StickyCache {
-    /// Lets a copy choose, and then replaces the cache by it, unless another thread has done so.
+    /// Runs `operation` on a copy of the cache, and stores the copy if no other thread has changed
+    /// the cache meanwhile. Otherwise it retries, like a compare-and-swap loop.
     ///
-    /// The draws run Python code. If the cache were locked at that time, two threads could wait for
-    /// each other, and a draw that uses the cache itself would wait for ever.
-    fn choose<T>(
+    /// The lock cannot be held during `operation`, because drawing a number runs Python code. Two
+    /// threads could then deadlock, and so could a `draw` callable that uses this cache itself.
+    fn update<T>(
         &self,
         py: Python<'_>,
         draw: Option<&Bound<'_, PyAny>>,
-        choice: impl Fn(&mut assign::StickyCache, &RandomDraws<'_, '_>) -> T,
+        operation: impl Fn(&mut assign::StickyCache, &RandomDraws<'_, '_>) -> T,
     ) -> PyResult<T> {
         loop {
-            let before = self.lock().clone();
-            let mut after = before.clone();
+            let original = self.lock().clone();
+            let mut updated = original.clone();
+
             let draws = RandomDraws::new(py, draw);
-            let chosen = choice(&mut after, &draws);
-            let chosen = draws.finish(chosen)?;
-            let mut now = self.lock();
-            if *now == before {
-                *now = after;
-                return Ok(chosen);
+            let result = operation(&mut updated, &draws);
+            let result = draws.finish(result)?;
+
+            let mut current = self.lock();
+            if *current == original {
+                *current = updated;
+                return Ok(result);
             }
         }
     }

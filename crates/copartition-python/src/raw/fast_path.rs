@@ -1,8 +1,14 @@
-//! Shortcuts for `partition` and `Partitioner.partition`, which are called for every record.
+//! Fast paths for `partition` and `Partitioner.partition`, which are called for every record.
 //!
-//! pyo3's call layer takes longer than the hash of a short key. So when the module is loaded, a plain
-//! C function takes the place of each. It places the key itself if the arguments are exactly `bytes`,
-//! `str` and `int`. Every other call, and every error, is passed on to the function that pyo3 made.
+//! pyo3's argument handling takes longer than hashing a short key. So when the module is loaded,
+//! [`install`] replaces each of the two with a plain C function, [`trampoline`]. That function
+//! computes the partition itself if the arguments are exactly `bytes`, `str` and `int`. For every
+//! other call, and for every error, it calls the *fallback*: the function that pyo3 generated from
+//! [`crate::exports::partitioner`].
+//!
+//! The benchmark is `benches/single.py` (`cargo xtask bench single`), which compares both calls
+//! with a hand-written C extension and with other libraries. See "one key in Python" in
+//! `docs/benchmarks.md`, and the section "Python" of `benches/results/single.md`.
 
 use std::cell::Cell;
 use std::ffi::{CString, c_int, c_long};
@@ -20,227 +26,314 @@ use crate::convert::key::{ExactKey, borrow_exact_key};
 use crate::exports::partitioner::Partitioner;
 use crate::raw::name_cache;
 
-/// How Python passes the arguments, both to the shortcuts and to pyo3's functions.
-const CONVENTION: c_int = ffi::METH_FASTCALL | ffi::METH_KEYWORDS;
+/// The CPython calling convention of both the trampolines and their fallbacks.
+const CALLING_CONVENTION: c_int = ffi::METH_FASTCALL | ffi::METH_KEYWORDS;
 
-thread_local!(static PASSED_ON: Cell<u64> = const { Cell::new(0) });
+thread_local!(static FALLBACK_CALLS: Cell<u64> = const { Cell::new(0) });
 
-/// Returns how many calls of this thread were passed on. A test cannot see that in their results.
+/// Returns how many calls on this thread used the fallback instead of the fast path. Tests need
+/// this counter, because both paths return the same results.
 #[pyfunction]
 fn _calls_passed_on() -> u64 {
-    PASSED_ON.get()
+    FALLBACK_CALLS.get()
 }
 
-/// Replaces the function and the method in the module.
+/// Replaces `partition` and `Partitioner.partition` in the module with their fast paths.
 ///
 /// # Safety
 ///
-/// The module must be this extension during its initialization, so that `partition` and
-/// `Partitioner.partition` are still the functions that pyo3 made.
+/// `module` must be this extension module during its initialization, so that both are still the
+/// functions that pyo3 generated.
 pub(crate) unsafe fn install(module: &Bound<'_, PyModule>) -> PyResult<()> {
-    let py = module.py();
     module.setattr("_calls_passed_on", wrap_pyfunction!(_calls_passed_on, module)?)?;
-    let general = module.getattr("partition")?;
-    // SAFETY: the caller guarantees that this is pyo3's `partition`.
-    let (definition, name) = (unsafe { define::<Function>(&general) }?, module.name()?);
-    // SAFETY: the definition is never freed, `define` has checked that `general` is a C function, and the
-    // result is a new reference or NULL with an exception set.
-    let function = unsafe {
-        let receiver = ffi::PyCFunction_GetSelf(general.as_ptr());
-        Bound::from_owned_ptr_or_err(
-            py,
-            ffi::PyCFunction_NewEx(definition, receiver, name.as_ptr()),
-        )?
-    };
-    module.setattr("partition", function)?;
+    // SAFETY: both functions need the attribute that they replace to be pyo3's, which the caller
+    // guarantees.
+    unsafe {
+        replace_function(module)?;
+        replace_method(module.py())
+    }
+}
 
-    // Only a bound method tells its C function. This also stores the default among the used names.
+/// Replaces the module-level function `partition`.
+///
+/// # Safety
+///
+/// `module.partition` must still be the function that pyo3 generated.
+unsafe fn replace_function(module: &Bound<'_, PyModule>) -> PyResult<()> {
+    let fallback = module.getattr("partition")?;
+    // SAFETY: `fallback` must be pyo3's `partition`, which the caller guarantees.
+    let definition = unsafe { define_trampoline::<PartitionFunction>(&fallback) }?;
+    let module_name = module.name()?;
+
+    // SAFETY: `PyCFunction_GetSelf` needs a C function, which `define_trampoline` has checked. The
+    // definition must outlive the new function, and is never freed. `PyCFunction_NewEx` returns a
+    // new reference, or NULL with an exception set, as `from_owned_ptr_or_err` requires.
+    let function = unsafe {
+        let receiver = ffi::PyCFunction_GetSelf(fallback.as_ptr());
+        let function = ffi::PyCFunction_NewEx(definition, receiver, module_name.as_ptr());
+        Bound::from_owned_ptr_or_err(module.py(), function)?
+    };
+    module.setattr("partition", function)
+}
+
+/// Replaces the method `Partitioner.partition`.
+///
+/// # Safety
+///
+/// `Partitioner.partition` must still be the method that pyo3 generated.
+unsafe fn replace_method(py: Python<'_>) -> PyResult<()> {
+    // The C API only reveals the C function of a bound method, so an instance is needed. Creating
+    // it also puts the default partitioner into the name cache.
     let class = py.get_type::<Partitioner>();
-    let bound = class.call1((copartition::Partitioner::DEFAULT_NAME, 1))?.getattr("partition")?;
-    // SAFETY: the caller guarantees that this is pyo3's `Partitioner.partition`.
-    let definition = unsafe { define::<Method>(&bound) }?;
-    // SAFETY: as above, and the class is a type object.
+    let instance = class.call1((copartition::Partitioner::DEFAULT_NAME, 1))?;
+    let fallback = instance.getattr("partition")?;
+    // SAFETY: `fallback` must be pyo3's `Partitioner.partition`, which the caller guarantees.
+    let definition = unsafe { define_trampoline::<PartitionMethod>(&fallback) }?;
+
+    // SAFETY: `PyDescr_NewMethod` needs a type object, which `class` is, and a definition that
+    // outlives the method; the definition is never freed. It returns a new reference, or NULL with
+    // an exception set, as `from_owned_ptr_or_err` requires.
     let method = unsafe {
         Bound::from_owned_ptr_or_err(py, ffi::PyDescr_NewMethod(class.as_type_ptr(), definition))?
     };
     class.setattr("partition", method)
 }
 
-/// The arguments of a call: first the positional ones, then one for each of `keywords`.
-struct Call<'a, 'py> {
+/// The arguments of a call, as [`CALLING_CONVENTION`] passes them.
+struct CallArguments<'a, 'py> {
     py: Python<'py>,
+    /// The `self` argument of the C function.
     receiver: *mut PyObject,
-    arguments: &'a [*mut PyObject],
-    positional: usize,
-    /// A tuple of names, or NULL.
-    keywords: *mut PyObject,
+    /// The positional arguments, followed by one value for each of `keyword_names`.
+    values: &'a [*mut PyObject],
+    positional_count: usize,
+    /// A tuple with the names of the keyword arguments, or NULL if there are none.
+    keyword_names: *mut PyObject,
 }
 
-/// A function that has a shortcut.
-trait Shortcut {
-    /// Where pyo3's function is kept.
-    fn general() -> &'static OnceLock<PyCFunctionFastWithKeywords>;
+/// A Python function or method that has a fast path.
+trait FastPath {
+    /// Returns the static that stores the fallback, the function that pyo3 generated.
+    fn fallback() -> &'static OnceLock<PyCFunctionFastWithKeywords>;
 
-    /// Returns the partition; `None`, with no exception set, if pyo3's function must answer.
+    /// Returns the key's partition, or `None` if the fallback must handle the call. It never leaves
+    /// a Python exception set.
     ///
     /// # Safety
     ///
-    /// The call must be the one that Python is making.
-    unsafe fn place(call: &Call<'_, '_>) -> Option<u32>;
+    /// `call` must hold the arguments with which Python is currently calling this function.
+    unsafe fn try_partition(call: &CallArguments<'_, '_>) -> Option<u32>;
 }
 
-/// `Partitioner.partition(key)`.
-struct Method;
+/// The fast path of `Partitioner.partition(key)`.
+struct PartitionMethod;
 
-impl Shortcut for Method {
-    fn general() -> &'static OnceLock<PyCFunctionFastWithKeywords> {
-        static GENERAL: OnceLock<PyCFunctionFastWithKeywords> = OnceLock::new();
-        &GENERAL
+impl FastPath for PartitionMethod {
+    fn fallback() -> &'static OnceLock<PyCFunctionFastWithKeywords> {
+        static FALLBACK: OnceLock<PyCFunctionFastWithKeywords> = OnceLock::new();
+        &FALLBACK
     }
 
     #[inline]
-    unsafe fn place(call: &Call<'_, '_>) -> Option<u32> {
-        let (&[key], 1) = (call.arguments, call.positional) else { return None };
-        // SAFETY: both objects are alive, and the method descriptor has checked the receiver's type.
+    unsafe fn try_partition(call: &CallArguments<'_, '_>) -> Option<u32> {
+        // Only a call with one positional argument and no keywords takes the fast path.
+        let (&[key], 1) = (call.values, call.positional_count) else { return None };
+
+        // SAFETY: the receiver and the key must be alive, which Python guarantees during the call.
+        // The receiver must be a `Partitioner`, which the method descriptor has checked.
         unsafe {
             let this = Borrowed::from_ptr(call.py, call.receiver).cast_unchecked::<Partitioner>();
-            placed(this.get().partitioner, bytes(call.py, key)?, this.get().n)
+            let this = this.get();
+            keyed_partition(this.partitioner, borrow_bytes(call.py, key)?, this.partition_count)
         }
     }
 }
 
-/// `partition(key, partitions, partitioner)`, with any of them as keywords.
-struct Function;
+/// The fast path of `partition(key, partitions, partitioner)`. Each argument may be a keyword.
+struct PartitionFunction;
 
-impl Shortcut for Function {
-    fn general() -> &'static OnceLock<PyCFunctionFastWithKeywords> {
-        static GENERAL: OnceLock<PyCFunctionFastWithKeywords> = OnceLock::new();
-        &GENERAL
+impl FastPath for PartitionFunction {
+    fn fallback() -> &'static OnceLock<PyCFunctionFastWithKeywords> {
+        static FALLBACK: OnceLock<PyCFunctionFastWithKeywords> = OnceLock::new();
+        &FALLBACK
     }
 
     #[inline]
-    unsafe fn place(call: &Call<'_, '_>) -> Option<u32> {
+    unsafe fn try_partition(call: &CallArguments<'_, '_>) -> Option<u32> {
         let py = call.py;
+
+        // Match the arguments to the parameters `key`, `partitions` and `partitioner`.
         let mut parameters = [None; 3];
-        for (at, &argument) in call.arguments.iter().enumerate() {
-            let parameter = match at.checked_sub(call.positional) {
-                None => at,
-                // SAFETY: the tuple has a name for each argument after the positional ones.
-                Some(at) => parameter(py, unsafe { ffi::PyTuple_GetItem(call.keywords, at as _) })?,
+        for (index, &value) in call.values.iter().enumerate() {
+            let position = match index.checked_sub(call.positional_count) {
+                None => index,
+                Some(keyword_index) => {
+                    // SAFETY: `keyword_names` must be a tuple with this index. The calling
+                    // convention gives it a name for each value after the positional ones.
+                    let keyword =
+                        unsafe { ffi::PyTuple_GetItem(call.keyword_names, keyword_index as _) };
+                    parameter_position(py, keyword)?
+                }
             };
-            if parameters.get_mut(parameter)?.replace(argument).is_some() {
+            let is_duplicate = parameters.get_mut(position)?.replace(value).is_some();
+            if is_duplicate {
                 return None;
             }
         }
         let [Some(key), Some(partitions), name] = parameters else { return None };
-        // SAFETY: the arguments are alive, and each is read after a check of its type.
+
+        // SAFETY: the arguments must be alive, which Python guarantees during the call. Each one is
+        // read only after its type has been checked, here or in `borrow_bytes`.
         unsafe {
             let name = match name {
                 None => copartition::Partitioner::DEFAULT_NAME.as_bytes(),
-                Some(name) if ffi::PyUnicode_CheckExact(name) != 0 => bytes(py, name)?,
+                Some(name) if ffi::PyUnicode_CheckExact(name) != 0 => borrow_bytes(py, name)?,
                 Some(_) => return None,
             };
+
             if ffi::PyLong_CheckExact(partitions) == 0 {
                 return None;
             }
-            // After an overflow it is -1, and no exception is set.
+            // On overflow, this returns -1 without setting an exception, and -1 is rejected below.
             let count = ffi::PyLong_AsLongAndOverflow(partitions, &mut 0);
-            let n = PartitionCount::new(count.try_into().ok()?)?;
-            placed(name_cache::get(name)?, bytes(py, key)?, n)
+            let count = PartitionCount::new(count.try_into().ok()?)?;
+
+            keyed_partition(name_cache::get(name)?, borrow_bytes(py, key)?, count)
         }
     }
 }
 
-/// Returns the position of a keyword's parameter. Python interns the keywords in source code, so their
-/// addresses can be compared.
+/// Returns the position of the parameter of `partition` that a keyword names.
+///
+/// Python interns the keywords in source code, so comparing addresses is enough. A keyword that was
+/// built at run time may not be found, and its call then uses the fallback.
 #[inline]
-fn parameter(py: Python<'_>, keyword: *mut PyObject) -> Option<usize> {
+fn parameter_position(py: Python<'_>, keyword: *mut PyObject) -> Option<usize> {
     let names = [intern!(py, "key"), intern!(py, "partitions"), intern!(py, "partitioner")];
     names.iter().position(|name| name.as_ptr() == keyword)
 }
 
-/// Reads an object that is exactly `bytes` or `str`.
+/// Borrows the bytes of an object whose type is exactly `bytes` or `str`. Returns `None` for any
+/// other type, and for a `str` that is not valid UTF-8.
 ///
 /// # Safety
 ///
-/// The object must be alive as long as the result is used.
+/// `object` must stay alive as long as the result is used.
 #[inline]
-unsafe fn bytes<'a>(py: Python<'a>, object: *mut PyObject) -> Option<&'a [u8]> {
-    // SAFETY: the caller guarantees it.
-    match borrow_exact_key(unsafe { Borrowed::from_ptr(py, object) }) {
+unsafe fn borrow_bytes<'a>(py: Python<'a>, object: *mut PyObject) -> Option<&'a [u8]> {
+    // SAFETY: the object must outlive the borrow, which the caller guarantees.
+    let object = unsafe { Borrowed::from_ptr(py, object) };
+    match borrow_exact_key(object) {
         ExactKey::Bytes(bytes) => Some(bytes),
-        ExactKey::Other => None,
-        ExactKey::Raised => {
-            // SAFETY: the thread is attached. pyo3's function raises the exception again.
+        ExactKey::OtherType => None,
+        ExactKey::ExceptionSet => {
+            // The fallback will raise the same exception again.
+            // SAFETY: the thread must be attached to the interpreter, which `py` proves.
             unsafe { ffi::PyErr_Clear() };
             None
         }
     }
 }
 
+/// Returns a key's partition, or `None` if the partitioner refuses the key or leaves it unassigned.
 #[inline]
-fn placed(partitioner: &copartition::Partitioner, key: &[u8], n: PartitionCount) -> Option<u32> {
-    match partitioner.place(Some(key), n) {
+fn keyed_partition(
+    partitioner: &copartition::Partitioner,
+    key: &[u8],
+    partition_count: PartitionCount,
+) -> Option<u32> {
+    match partitioner.place(Some(key), partition_count) {
         Placement::Partition(partition) => Some(partition),
         _ => None,
     }
 }
 
-/// Keeps pyo3's function, and returns the definition of its shortcut, with the same docstring.
+/// Stores `fallback` for `T`, and returns a method definition for `T`'s [`trampoline`] that has the
+/// fallback's signature and docstring.
 ///
 /// # Safety
 ///
-/// `general` must be the function that `T` replaces, because it is later called with the shortcut's
-/// receiver.
-unsafe fn define<T: Shortcut>(general: &Bound<'_, PyAny>) -> PyResult<*mut ffi::PyMethodDef> {
-    // SAFETY: both calls check that the object is a C function, and its flags say what its signature is.
-    let function = unsafe {
-        let is_usable =
-            ffi::PyCFunction_GetFlags(general.as_ptr()) & !ffi::METH_STATIC == CONVENTION;
-        ffi::PyCFunction_GetFunction(general.as_ptr())
-            .filter(|_| is_usable)
-            .map(|it| mem::transmute::<ffi::PyCFunction, PyCFunctionFastWithKeywords>(it))
+/// `fallback` must be the function that `T` replaces, because it is later called with the
+/// trampoline's receiver.
+unsafe fn define_trampoline<T: FastPath>(
+    fallback: &Bound<'_, PyAny>,
+) -> PyResult<*mut ffi::PyMethodDef> {
+    // SAFETY: both calls need a live object, which `Bound` guarantees. They check themselves that
+    // it is a C function.
+    let (flags, function) = unsafe {
+        (
+            ffi::PyCFunction_GetFlags(fallback.as_ptr()),
+            ffi::PyCFunction_GetFunction(fallback.as_ptr()),
+        )
     };
-    let unusable = || PyImportError::new_err("pyo3 passes arguments in an unexpected way");
-    let function = function.ok_or_else(unusable)?;
-    T::general().get_or_init(|| function);
-    let (signature, doc) = (general.getattr("__text_signature__")?, general.getattr("__doc__")?);
-    // Python keeps both pointers until the process ends.
+    let has_expected_convention = flags & !ffi::METH_STATIC == CALLING_CONVENTION;
+    let function = match function {
+        // SAFETY: the function must really have this signature, which its flags declare.
+        Some(function) if has_expected_convention => unsafe {
+            mem::transmute::<ffi::PyCFunction, PyCFunctionFastWithKeywords>(function)
+        },
+        _ => return Err(PyImportError::new_err("pyo3 passes arguments in an unexpected way")),
+    };
+    T::fallback().get_or_init(|| function);
+
+    // CPython takes a C function's signature from the start of its docstring.
+    let signature = fallback.getattr("__text_signature__")?;
+    let docstring = fallback.getattr("__doc__")?;
+    let docstring = CString::new(format!("partition{signature}\n--\n\n{docstring}"))?;
+
+    // The definition and the docstring are leaked, because Python uses them until the process ends.
     Ok(Box::into_raw(Box::new(ffi::PyMethodDef {
         ml_name: c"partition".as_ptr(),
-        ml_meth: ffi::PyMethodDefPointer { PyCFunctionFastWithKeywords: enter::<T> },
-        ml_flags: CONVENTION,
-        ml_doc: CString::new(format!("partition{signature}\n--\n\n{doc}"))?.into_raw(),
+        ml_meth: ffi::PyMethodDefPointer { PyCFunctionFastWithKeywords: trampoline::<T> },
+        ml_flags: CALLING_CONVENTION,
+        ml_doc: docstring.into_raw(),
     })))
 }
 
+/// The C function that Python calls: tries the fast path of `T`, and then its fallback.
+///
 /// # Safety
 ///
-/// Only Python calls it, with its thread attached, by the convention [`CONVENTION`].
-unsafe extern "C" fn enter<T: Shortcut>(
+/// The thread must be attached to the interpreter, and the arguments must follow
+/// [`CALLING_CONVENTION`]. Both hold when Python is the caller.
+unsafe extern "C" fn trampoline<T: FastPath>(
     receiver: *mut PyObject,
-    arguments: *const *mut PyObject,
-    positional: Py_ssize_t,
-    keywords: *mut PyObject,
+    values: *const *mut PyObject,
+    positional_count: Py_ssize_t,
+    keyword_names: *mut PyObject,
 ) -> *mut PyObject {
-    // SAFETY: the convention says that `keywords` is NULL or a tuple, and how many arguments there are.
-    // A partition is below 2^31, which every C long holds.
-    unsafe {
-        let count = positional + if keywords.is_null() { 0 } else { ffi::PyTuple_Size(keywords) };
-        let call = Call {
+    // SAFETY: the caller guarantees an attached thread and the calling convention. By that
+    // convention, `keyword_names` is NULL or a tuple, and `values` holds the positional arguments
+    // and one value per keyword.
+    let call = unsafe {
+        let keyword_count =
+            if keyword_names.is_null() { 0 } else { ffi::PyTuple_Size(keyword_names) };
+        let count = positional_count + keyword_count;
+        CallArguments {
             py: Python::assume_attached(),
             receiver,
-            // Without arguments, the pointer may be NULL.
-            arguments: if count > 0 { slice::from_raw_parts(arguments, count as _) } else { &[] },
-            positional: positional as _,
-            keywords,
-        };
-        // A panic happens again in pyo3's function, which makes an exception of it.
-        if let Ok(Some(partition)) = catch_unwind(AssertUnwindSafe(|| T::place(&call))) {
-            return ffi::PyLong_FromLong(partition as c_long);
+            // If there are no arguments, the pointer may be NULL, which a slice does not allow.
+            values: if count > 0 { slice::from_raw_parts(values, count as _) } else { &[] },
+            positional_count: positional_count as _,
+            keyword_names,
         }
-        PASSED_ON.set(PASSED_ON.get() + 1);
-        let general = T::general().get();
-        general.map_or(ptr::null_mut(), |it| it(receiver, arguments, positional, keywords))
+    };
+
+    // A panic is ignored here. It happens again in the fallback, where pyo3 makes it an exception.
+    // SAFETY: `call` must describe the current call, and was built from its arguments above.
+    let result = catch_unwind(AssertUnwindSafe(|| unsafe { T::try_partition(&call) }));
+    if let Ok(Some(partition)) = result {
+        // A partition is below 2^31, so it fits in a C `long` on every platform.
+        // SAFETY: the thread must be attached, which the caller guarantees.
+        return unsafe { ffi::PyLong_FromLong(partition as c_long) };
+    }
+
+    FALLBACK_CALLS.set(FALLBACK_CALLS.get() + 1);
+    match T::fallback().get() {
+        // SAFETY: the fallback needs this receiver and this calling convention, as
+        // `define_trampoline` requires and checks. The arguments are passed on unchanged.
+        Some(fallback) => unsafe { fallback(receiver, values, positional_count, keyword_names) },
+        // This cannot happen: `define_trampoline` stores the fallback before it returns.
+        None => ptr::null_mut(),
     }
 }

@@ -1,4 +1,7 @@
-//! The calls per record, which bypass pyo3 for speed.
+//! Speeds up the two calls that a program makes for every record, `partition` and
+//! `Partitioner.partition`, by using CPython's C API instead of pyo3.
+//!
+//! [`fast_path`] has the entry points, and [`name_cache`] caches the lookup of partitioner names.
 
 pub(crate) mod fast_path;
 pub(crate) mod name_cache;

@@ -1,45 +1,69 @@
-//! The partitioners of the names that the program has used.
+//! A process-wide cache from partitioner names, such as `"kafkajs@2.2.4"`, to partitioners.
 //!
-//! To look a name up in the core's tables takes longer than to hash a key, and `partition` gets the name
-//! with every key. This is a hash table that only grows, so that reading it needs no lock.
+//! `copartition.partition` receives the name with every key, and resolving a name in the core's
+//! tables takes longer than hashing a key. The cache is a fixed-size hash table with linear
+//! probing. Entries are never changed or removed, so reading needs no lock.
+//!
+//! The benchmark is `benches/single.py` (`cargo xtask bench single`): see the rows "partition with
+//! a name" and "partition with a version" in `benches/results/single.md`.
 
 use std::sync::OnceLock;
 
 use copartition::Partitioner;
 
-type Slot = OnceLock<(Box<[u8]>, &'static Partitioner)>;
-
-/// There are more slots than names without a version.
-const SLOT_BITS: u32 = 10;
-static SLOTS: [Slot; 1 << SLOT_BITS] = [const { OnceLock::new() }; 1 << SLOT_BITS];
-
-/// How many slots a name may be in. If all are taken, it is looked up in the core each time.
-const MAX_PROBES: usize = 8;
-
-/// A version can have any number of parts, and memory must stay bounded.
-const MAX_NAME_LEN: usize = 200;
-
-/// Returns the partitioner of a name, if it was inserted.
-#[inline]
-pub(crate) fn get(name: &[u8]) -> Option<&'static Partitioner> {
-    let mut taken = slots(name).map_while(OnceLock::get);
-    taken.find(|(known, _)| **known == *name).map(|(_, partitioner)| *partitioner)
+struct Entry {
+    name: Box<[u8]>,
+    partitioner: &'static Partitioner,
 }
 
-/// Keeps the partitioner of a name, if there is room.
+/// The base-2 logarithm of the number of slots. There are more slots than unversioned names.
+const SLOT_BITS: u32 = 10;
+
+/// How many consecutive slots are tried for a name. If other names occupy all of them, the name is
+/// not cached, and the core resolves it on every call.
+const MAX_PROBES: usize = 8;
+
+/// The length in bytes of the longest name that is cached. It bounds the cache's memory, since a
+/// version can have any number of components.
+const MAX_NAME_LEN: usize = 200;
+
+static SLOTS: [OnceLock<Entry>; 1 << SLOT_BITS] = [const { OnceLock::new() }; 1 << SLOT_BITS];
+
+/// Returns the cached partitioner for a name.
+#[inline]
+pub(crate) fn get(name: &[u8]) -> Option<&'static Partitioner> {
+    probe_sequence(name)
+        .map_while(OnceLock::get)
+        .find(|entry| *entry.name == *name)
+        .map(|entry| entry.partitioner)
+}
+
+/// Caches the partitioner for a name, unless the name is too long or none of its slots is free.
 pub(crate) fn insert(name: &[u8], partitioner: &'static Partitioner) {
-    for slot in slots(name).filter(|_| name.len() <= MAX_NAME_LEN) {
-        if *slot.get_or_init(|| (name.into(), partitioner)).0 == *name {
+    if name.len() > MAX_NAME_LEN {
+        return;
+    }
+    for slot in probe_sequence(name) {
+        let entry = slot.get_or_init(|| Entry { name: name.into(), partitioner });
+        if *entry.name == *name {
             return;
         }
     }
 }
 
-/// The hash has only the length and both ends of the name, which is enough to tell most names apart.
+/// Returns the slots that may hold a name, in the order in which they are tried.
+///
+/// Only the name's length and its first and last four bytes are hashed. That is enough to tell
+/// most names apart.
 #[inline]
-fn slots(name: &[u8]) -> impl Iterator<Item = &'static Slot> {
-    let word = |bytes: Option<&[u8; 4]>| u64::from(bytes.copied().map_or(0, u32::from_le_bytes));
-    let ends = (word(name.first_chunk()) << 32 | word(name.last_chunk())) ^ name.len() as u64;
-    let first = ends.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> (64 - SLOT_BITS);
-    SLOTS.iter().skip(first as usize).take(MAX_PROBES)
+fn probe_sequence(name: &[u8]) -> impl Iterator<Item = &'static OnceLock<Entry>> {
+    /// 2^64 divided by the golden ratio, the multiplier of Fibonacci hashing.
+    const MULTIPLIER: u64 = 0x9e37_79b9_7f4a_7c15;
+
+    let to_word = |bytes: Option<&[u8; 4]>| u64::from(bytes.copied().map_or(0, u32::from_le_bytes));
+    let (prefix, suffix) = (to_word(name.first_chunk()), to_word(name.last_chunk()));
+    let fingerprint = (prefix << 32 | suffix) ^ name.len() as u64;
+
+    let first_slot = fingerprint.wrapping_mul(MULTIPLIER) >> (64 - SLOT_BITS);
+    SLOTS.iter().skip(first_slot as usize).take(MAX_PROBES)
 }

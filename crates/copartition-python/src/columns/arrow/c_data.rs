@@ -1,8 +1,9 @@
-//! arrow-rs' structs of the C data interface, behind checks.
+//! Checked access to `ArrowSchema` and `ArrowArray`, the structs of the Arrow C data interface.
 //!
-//! arrow-rs moves, exports and releases them. Its getters panic on a null pointer and on text that is
-//! not UTF-8, and its fields are private. So a producer's struct is read through a view of its first
-//! fields, whose order the interface fixes, and a fault in it becomes an error.
+//! arrow-rs defines these structs, and moves, exports and releases them. But their fields are
+//! private, and their getters panic on a null pointer or on text that is not UTF-8. So structs from
+//! a producer (the exporting library) are read through [`SchemaView`] and [`ArrayView`]. These
+//! mirror the leading fields, whose order the interface fixes, and report a defect as an error.
 
 use std::ffi::{CStr, c_char, c_void};
 use std::{ptr, slice};
@@ -11,37 +12,38 @@ pub(crate) use arrow_data::ffi::FFI_ArrowArray as ArrowArray;
 pub(crate) use arrow_schema::ffi::FFI_ArrowSchema as ArrowSchema;
 use copartition::Error;
 
-/// A struct of the interface, which its owner must release once.
+/// A struct of the C data or C stream interface, which its owner must release exactly once.
 ///
 /// # Safety
 ///
-/// The type must have the layout of the struct that a capsule with the name [`Self::CAPSULE`] holds.
+/// The type must have the layout of the struct in a capsule named [`Self::CAPSULE_NAME`].
 pub(crate) unsafe trait CData: Sized {
-    /// The name of its Python capsule.
-    const CAPSULE: &'static CStr;
+    /// The name of the `PyCapsule` in which Python libraries pass this struct.
+    const CAPSULE_NAME: &'static CStr;
 
-    /// Its name in messages.
+    /// The struct's name in error messages.
     const NAME: &'static str;
 
-    /// Returns whether it was released, or moved to another owner.
+    /// Returns whether the struct was released, or was moved to another owner.
     fn is_released(&self) -> bool;
 
-    /// Returns one with nothing to release.
+    /// Returns an empty struct that is marked as released.
     fn released() -> Self;
 
-    /// Moves a struct out of a producer.
+    /// Moves a struct out of the producer's memory, and marks the original as released.
     ///
     /// # Errors
     ///
-    /// `offsets` if it was already released.
+    /// `offsets` if the struct was already released.
     ///
     /// # Safety
     ///
-    /// `given` points to one that the producer has filled, and that nothing else uses at the same
-    /// time.
-    unsafe fn take(given: *mut Self) -> Result<Self, Error> {
-        // SAFETY: the caller guarantees it; after this only the copy is valid.
-        let taken = unsafe { ptr::replace(given, Self::released()) };
+    /// `source` must point to a struct that the producer has filled in, and that nothing else is
+    /// using at the same time.
+    unsafe fn take(source: *mut Self) -> Result<Self, Error> {
+        // SAFETY: `source` must be valid for exclusive reads and writes, which the caller
+        // guarantees.
+        let taken = unsafe { ptr::replace(source, Self::released()) };
         if taken.is_released() {
             return Err(Error::column(format_args!("the Arrow {} was released", Self::NAME)));
         }
@@ -49,9 +51,9 @@ pub(crate) unsafe trait CData: Sized {
     }
 }
 
-// SAFETY: arrow-rs defines this type as the interface's `struct ArrowSchema`.
+// SAFETY: the layout must be that of `struct ArrowSchema`, which is how arrow-rs defines the type.
 unsafe impl CData for ArrowSchema {
-    const CAPSULE: &'static CStr = c"arrow_schema";
+    const CAPSULE_NAME: &'static CStr = c"arrow_schema";
     const NAME: &'static str = "schema";
 
     fn is_released(&self) -> bool {
@@ -63,9 +65,9 @@ unsafe impl CData for ArrowSchema {
     }
 }
 
-// SAFETY: arrow-rs defines this type as the interface's `struct ArrowArray`.
+// SAFETY: the layout must be that of `struct ArrowArray`, which is how arrow-rs defines the type.
 unsafe impl CData for ArrowArray {
-    const CAPSULE: &'static CStr = c"arrow_array";
+    const CAPSULE_NAME: &'static CStr = c"arrow_array";
     const NAME: &'static str = "array";
 
     fn is_released(&self) -> bool {
@@ -77,7 +79,7 @@ unsafe impl CData for ArrowArray {
     }
 }
 
-/// The first fields of an [`ArrowSchema`].
+/// The leading fields of an [`ArrowSchema`].
 #[repr(C)]
 pub(crate) struct SchemaView {
     format: *const c_char,
@@ -89,62 +91,58 @@ pub(crate) struct SchemaView {
 }
 
 impl SchemaView {
+    /// Reinterprets a schema to expose its fields.
     pub(crate) fn new(schema: &ArrowSchema) -> &Self {
-        // SAFETY: both have the layout of C, and the interface starts a schema with these fields.
+        // SAFETY: `Self` must be a prefix of `ArrowSchema`. Both are `repr(C)`, and the interface
+        // starts a schema with these fields.
         unsafe { &*ptr::from_ref(schema).cast() }
     }
 
-    /// Returns the format's text.
+    /// Returns the format string, which encodes the data type: `"u"` is UTF-8 text, for example.
     pub(crate) fn format(&self) -> Result<&str, Error> {
         if self.format.is_null() {
             return Err(Error::column("the Arrow schema has no format"));
         }
-        // SAFETY: the producer's text, which is valid as long as the schema, and ends with a NUL.
+        // SAFETY: the pointer is not NULL, and the interface requires it to be a NUL-terminated
+        // string that lives as long as the schema.
         let format = unsafe { CStr::from_ptr(self.format) };
         format.to_str().map_err(|_| Error::column("the Arrow schema has a format that is not text"))
     }
 
-    /// Returns the column's name; empty if it has none.
+    /// Returns the column's name, which is empty if the schema has none.
     pub(crate) fn name(&self) -> &[u8] {
         if self.name.is_null() {
             return &[];
         }
-        // SAFETY: as for the format.
+        // SAFETY: the pointer is not NULL, and the interface requires it to be a NUL-terminated
+        // string that lives as long as the schema.
         unsafe { CStr::from_ptr(self.name) }.to_bytes()
     }
 
-    /// Returns the children.
+    /// Returns the child schemas. For a table, these are its columns.
     pub(crate) fn children(&self) -> Result<Vec<&ArrowSchema>, Error> {
-        // SAFETY: the producer guarantees this many.
-        unsafe { children(self.n_children, self.children) }
+        // SAFETY: `children` must hold `n_children` pointers that live as long as the schema, which
+        // the interface requires of the producer.
+        unsafe { borrow_children(self.n_children, self.children) }
     }
 
-    /// Returns an entry of the metadata; empty if there is none. Entries may hold any bytes.
+    /// Returns the metadata value for `key`, which is empty if the key is absent. Values may hold
+    /// arbitrary bytes.
     pub(crate) fn metadata(&self, key: &str) -> Result<&[u8], Error> {
-        let mut next = self.metadata;
-        if next.is_null() {
+        if self.metadata.is_null() {
             return Ok(&[]);
         }
-        // SAFETY: the producer wrote the number of entries, then each key and each value after its
-        // length. They are valid as long as the schema.
+        let mut cursor = self.metadata;
+        // SAFETY: each read must match what is at the cursor. The interface lays metadata out as
+        // the number of entries, followed by a length-prefixed key and value for each entry. It
+        // lives as long as the schema.
         unsafe {
-            let length = |next: &mut *const u8| {
-                let length = next.cast::<i32>().read_unaligned();
-                *next = next.add(size_of::<i32>());
-                usize::try_from(length).map_err(|_| {
-                    Error::column(format_args!("the Arrow metadata has a length of {length}"))
-                })
-            };
-            let bytes = |next: &mut *const u8| {
-                let length = length(next)?;
-                let bytes = slice::from_raw_parts(*next, length);
-                *next = next.add(length);
-                Ok::<_, Error>(bytes)
-            };
-            for _ in 0..length(&mut next)? {
-                let (found, value) = (bytes(&mut next)?, bytes(&mut next)?);
-                if found == key.as_bytes() {
-                    return Ok(value);
+            let entry_count = read_length(&mut cursor)?;
+            for _ in 0..entry_count {
+                let entry_key = read_length_prefixed(&mut cursor)?;
+                let entry_value = read_length_prefixed(&mut cursor)?;
+                if entry_key == key.as_bytes() {
+                    return Ok(entry_value);
                 }
             }
         }
@@ -152,7 +150,39 @@ impl SchemaView {
     }
 }
 
-/// The first fields of an [`ArrowArray`].
+/// Reads a non-negative `i32` from a schema's metadata, and advances the cursor past it.
+///
+/// # Safety
+///
+/// `cursor` must point to four readable bytes.
+unsafe fn read_length(cursor: &mut *const u8) -> Result<usize, Error> {
+    // SAFETY: the read and the advance both need four bytes at the cursor, which the caller
+    // guarantees.
+    let length = unsafe {
+        let length = cursor.cast::<i32>().read_unaligned();
+        *cursor = cursor.add(size_of::<i32>());
+        length
+    };
+    usize::try_from(length)
+        .map_err(|_| Error::column(format_args!("the Arrow metadata has a length of {length}")))
+}
+
+/// Reads a key or value from a schema's metadata, and advances the cursor past it.
+///
+/// # Safety
+///
+/// `cursor` must point to an `i32` length followed by that many bytes, which live for `'a`.
+unsafe fn read_length_prefixed<'a>(cursor: &mut *const u8) -> Result<&'a [u8], Error> {
+    // SAFETY: the length and the bytes after it must be readable, which the caller guarantees.
+    unsafe {
+        let length = read_length(cursor)?;
+        let bytes = slice::from_raw_parts(*cursor, length);
+        *cursor = cursor.add(length);
+        Ok(bytes)
+    }
+}
+
+/// The leading fields of an [`ArrowArray`].
 #[repr(C)]
 pub(super) struct ArrayView {
     pub(super) length: i64,
@@ -165,22 +195,30 @@ pub(super) struct ArrayView {
 }
 
 impl ArrayView {
+    /// Reinterprets an array to expose its fields.
     pub(super) fn new(array: &ArrowArray) -> &Self {
-        // SAFETY: both have the layout of C, and the interface starts an array with these fields.
+        // SAFETY: `Self` must be a prefix of `ArrowArray`. Both are `repr(C)`, and the interface
+        // starts an array with these fields.
         unsafe { &*ptr::from_ref(array).cast() }
     }
 
-    /// Returns the children.
+    /// Returns the child arrays. For a table, these are its columns.
     pub(super) fn children(&self) -> Result<Vec<&ArrowArray>, Error> {
-        // SAFETY: the producer guarantees this many.
-        unsafe { children(self.n_children, self.children) }
+        // SAFETY: `children` must hold `n_children` pointers that live as long as the array, which
+        // the interface requires of the producer.
+        unsafe { borrow_children(self.n_children, self.children) }
     }
 }
 
+/// Borrows the children of a schema or array, and checks that none is NULL or released.
+///
 /// # Safety
 ///
-/// `pointers` is NULL, or points to `count` pointers that are NULL or valid while the parent is.
-unsafe fn children<'a, T: CData>(count: i64, pointers: *mut *mut T) -> Result<Vec<&'a T>, Error> {
+/// `pointers` must be NULL, or point to `count` pointers that are each NULL or valid for `'a`.
+unsafe fn borrow_children<'a, T: CData>(
+    count: i64,
+    pointers: *mut *mut T,
+) -> Result<Vec<&'a T>, Error> {
     let count = usize::try_from(count)
         .map_err(|_| Error::column(format_args!("the Arrow {} has {count} children", T::NAME)))?;
     if count == 0 {
@@ -189,21 +227,23 @@ unsafe fn children<'a, T: CData>(count: i64, pointers: *mut *mut T) -> Result<Ve
     if pointers.is_null() {
         return Err(Error::column(format_args!("the children of the Arrow {} are NULL", T::NAME)));
     }
-    (0..count)
-        .map(|index| {
-            // SAFETY: the caller guarantees it.
-            let child = unsafe { (*pointers.add(index)).as_ref() };
-            check_not_released(child.ok_or_else(|| {
-                Error::column(format_args!("child {index} of the Arrow {} is NULL", T::NAME))
-            })?)
-        })
-        .collect()
+
+    let mut children = Vec::new();
+    for index in 0..count {
+        // SAFETY: the pointer at `index` must exist and be NULL or valid. `pointers` is not NULL
+        // and `index < count`, so the caller guarantees both.
+        let child = unsafe { (*pointers.add(index)).as_ref() }.ok_or_else(|| {
+            Error::column(format_args!("child {index} of the Arrow {} is NULL", T::NAME))
+        })?;
+        children.push(check_not_released(child)?);
+    }
+    Ok(children)
 }
 
-/// Checks that a child or a dictionary was not released.
-pub(super) fn check_not_released<T: CData>(part: &T) -> Result<&T, Error> {
-    if part.is_released() {
+/// Returns a child or a dictionary unchanged, or an error if it was released.
+pub(super) fn check_not_released<T: CData>(nested: &T) -> Result<&T, Error> {
+    if nested.is_released() {
         return Err(Error::column(format_args!("a part of the Arrow {} was released", T::NAME)));
     }
-    Ok(part)
+    Ok(nested)
 }

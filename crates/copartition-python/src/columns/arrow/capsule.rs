@@ -1,3 +1,10 @@
+//! Exchanges Arrow data with Python objects through the Arrow PyCapsule interface.
+//!
+//! An object exports its data with `__arrow_c_array__` or `__arrow_c_stream__`, which return C
+//! structs wrapped in `PyCapsule` objects. [`ArrayReader`] imports such data, and [`into_capsule`]
+//! exports ours. Capsules are handled with the C API because the interface moves a bare C struct
+//! out of them; this is not done for speed.
+
 use std::ffi::c_void;
 
 use pyo3::exceptions::PyTypeError;
@@ -10,74 +17,93 @@ use super::column_type::ColumnType;
 use super::stream::ArrowArrayStream;
 use crate::convert::error::to_py_err;
 
-/// Arrays of one schema, from an object with Arrow's C interface.
+/// Yields the Arrow arrays that a Python object exports, which all have the same schema.
 pub(crate) struct ArrayReader {
     schema: ArrowSchema,
-    source: Source,
+    source: ArraySource,
     is_from_polars: bool,
 }
 
-enum Source {
-    One(Option<ArrowArray>),
+enum ArraySource {
+    /// The array from `__arrow_c_array__`, or `None` once it has been returned.
+    Single(Option<ArrowArray>),
+    /// The stream from `__arrow_c_stream__`.
     Stream(ArrowArrayStream),
 }
 
 impl ArrayReader {
-    /// Reads an object's column or table; `None` if it does not have this interface.
+    /// Imports an object's column or table. Returns `None` if the object exports no Arrow data.
     ///
     /// # Errors
     ///
-    /// Errors of its method, `TypeError` if that does not return capsules, `Error` with the code
-    /// `offsets` if they are empty.
+    /// Any exception from the object's export method, `TypeError` if that method does not return
+    /// capsules, and `Error` with the code `offsets` if their contents were already released.
     pub(crate) fn from_py(object: &Bound<'_, PyAny>) -> PyResult<Option<Self>> {
         let py = object.py();
         if let Some(method) = object.getattr_opt(intern!(py, "__arrow_c_array__"))? {
-            let capsules = method.call0()?;
-            let capsules = capsules.cast::<PyTuple>().ok().filter(|pair| pair.len() == 2);
-            let Some(capsules) = capsules else {
-                return Err(PyTypeError::new_err("__arrow_c_array__ must return two capsules"));
-            };
-            let schema = take(&capsules.get_item(0)?)?;
-            let array = take(&capsules.get_item(1)?)?;
-            let is_from_polars = is_from_polars(object)?;
-            return Ok(Some(Self { schema, source: Source::One(Some(array)), is_from_polars }));
+            return Self::from_array_capsules(object, &method.call0()?).map(Some);
         }
         if let Some(method) = object.getattr_opt(intern!(py, "__arrow_c_stream__"))? {
-            let stream: ArrowArrayStream = take(&method.call0()?)?;
-            let is_from_polars = is_from_polars(object)?;
-            // Without Python's lock: a producer may run a query in other threads that need Python.
-            let asked = py.detach(|| {
-                let mut stream = stream;
-                stream.schema().map(|schema| Self {
-                    schema,
-                    source: Source::Stream(stream),
-                    is_from_polars,
-                })
-            });
-            return asked.map(Some).map_err(|why| to_py_err(py, &why));
+            return Self::from_stream_capsule(object, &method.call0()?).map(Some);
         }
         Ok(None)
     }
 
-    /// Returns the type of the arrays; `column` and `name` are as in [`ColumnType::of`].
+    /// Imports the pair of capsules, a schema and an array, that `producer` has exported.
+    fn from_array_capsules(
+        producer: &Bound<'_, PyAny>,
+        capsules: &Bound<'_, PyAny>,
+    ) -> PyResult<Self> {
+        let pair = match capsules.cast::<PyTuple>() {
+            Ok(tuple) if tuple.len() == 2 => tuple,
+            _ => return Err(PyTypeError::new_err("__arrow_c_array__ must return two capsules")),
+        };
+        let schema = take_from_capsule(&pair.get_item(0)?)?;
+        let array = take_from_capsule(&pair.get_item(1)?)?;
+        let is_from_polars = is_from_polars(producer)?;
+        Ok(Self { schema, source: ArraySource::Single(Some(array)), is_from_polars })
+    }
+
+    /// Imports the stream that `producer` has exported, and fetches its schema.
+    fn from_stream_capsule(
+        producer: &Bound<'_, PyAny>,
+        capsule: &Bound<'_, PyAny>,
+    ) -> PyResult<Self> {
+        let py = producer.py();
+        let mut stream: ArrowArrayStream = take_from_capsule(capsule)?;
+        let is_from_polars = is_from_polars(producer)?;
+
+        // Release the GIL: the producer may run a query on other threads that need it.
+        let result = py.detach(move || {
+            let schema = stream.schema()?;
+            Ok(Self { schema, source: ArraySource::Stream(stream), is_from_polars })
+        });
+        result.map_err(|error| to_py_err(py, &error))
+    }
+
+    /// Returns the type of the column to read. See [`ColumnType::from_schema`] for the parameters.
     pub(crate) fn column_type(
         &self,
         column: Option<&str>,
         name: &str,
     ) -> Result<ColumnType, copartition::Error> {
-        let found = ColumnType::from_schema(&self.schema, column, name)?;
-        if self.is_from_polars { found.reject_polars_objects(name) } else { Ok(found) }
+        let column_type = ColumnType::from_schema(&self.schema, column, name)?;
+        if self.is_from_polars {
+            return column_type.reject_polars_objects(name);
+        }
+        Ok(column_type)
     }
 
-    /// Returns the next array; `None` after the last one.
+    /// Returns the next array, or `None` after the last array.
     pub(crate) fn next_array(&mut self) -> Result<Option<ArrowArray>, copartition::Error> {
         match &mut self.source {
-            Source::One(array) => Ok(array.take()),
-            Source::Stream(stream) => stream.next_array(),
+            ArraySource::Single(array) => Ok(array.take()),
+            ArraySource::Stream(stream) => stream.next_array(),
         }
     }
 }
 
+/// Returns whether an object's class, or one of its base classes, is defined by Polars.
 fn is_from_polars(object: &Bound<'_, PyAny>) -> PyResult<bool> {
     for class in object.get_type().mro() {
         if class.cast::<PyType>()?.module()?.to_str()?.starts_with("polars.") {
@@ -87,43 +113,50 @@ fn is_from_polars(object: &Bound<'_, PyAny>) -> PyResult<bool> {
     Ok(false)
 }
 
-/// Puts a struct into a capsule, which releases it unless it was taken out.
+/// Moves a struct into a new capsule. The capsule releases it, unless a consumer takes it out.
 pub(crate) fn into_capsule<'py, T: CData>(
     py: Python<'py>,
-    given: T,
+    value: T,
 ) -> PyResult<Bound<'py, PyAny>> {
-    let given = Box::into_raw(Box::new(given));
-    // SAFETY: the name is static, and the destructor is for this type.
+    let pointer = Box::into_raw(Box::new(value));
+    // SAFETY: the capsule's name must outlive it, and is static. The destructor expects a `Box<T>`,
+    // which `pointer` is. If no capsule is created, the box still has no other owner and can be
+    // freed here. `PyCapsule_New` returns a new reference, or NULL with an exception set.
     unsafe {
-        let capsule =
-            ffi::PyCapsule_New(given.cast(), T::CAPSULE.as_ptr(), Some(destroy_capsule::<T>));
+        let name = T::CAPSULE_NAME.as_ptr();
+        let capsule = ffi::PyCapsule_New(pointer.cast(), name, Some(destroy_capsule::<T>));
         if capsule.is_null() {
-            drop(Box::from_raw(given));
+            drop(Box::from_raw(pointer));
         }
         Bound::from_owned_ptr_or_err(py, capsule)
     }
 }
 
+/// The capsule destructor, which drops the boxed struct.
+///
 /// # Safety
 ///
-/// Python calls it once, with a capsule that [`into_capsule`] made.
+/// It must be called once, with a capsule that [`into_capsule`] created for the same `T`.
 unsafe extern "C" fn destroy_capsule<T: CData>(capsule: *mut ffi::PyObject) {
-    // SAFETY: the caller guarantees it.
+    // SAFETY: the pointer must be a `Box<T>` that has not been freed. The caller guarantees that
+    // `into_capsule` stored it, and that this is the only call.
     unsafe {
-        let given: *mut c_void = ffi::PyCapsule_GetPointer(capsule, T::CAPSULE.as_ptr());
-        if !given.is_null() {
-            drop(Box::<T>::from_raw(given.cast()));
+        let pointer: *mut c_void = ffi::PyCapsule_GetPointer(capsule, T::CAPSULE_NAME.as_ptr());
+        if !pointer.is_null() {
+            drop(Box::<T>::from_raw(pointer.cast()));
         }
     }
 }
 
-/// Moves the struct out of a capsule, which then has nothing to release.
-fn take<T: CData>(capsule: &Bound<'_, PyAny>) -> PyResult<T> {
-    // SAFETY: the object is alive; Python checks that it is a capsule of this name.
-    let given = unsafe { ffi::PyCapsule_GetPointer(capsule.as_ptr(), T::CAPSULE.as_ptr()) };
-    if given.is_null() {
+/// Moves the struct out of a capsule, which then has nothing left to release.
+fn take_from_capsule<T: CData>(capsule: &Bound<'_, PyAny>) -> PyResult<T> {
+    // SAFETY: the object must be alive, which `Bound` guarantees. Python itself checks that it is a
+    // capsule with this name.
+    let pointer = unsafe { ffi::PyCapsule_GetPointer(capsule.as_ptr(), T::CAPSULE_NAME.as_ptr()) };
+    if pointer.is_null() {
         return Err(PyErr::fetch(capsule.py()));
     }
-    // SAFETY: a capsule with this name has this struct.
-    unsafe { T::take(given.cast()) }.map_err(|why| to_py_err(capsule.py(), &why))
+    // SAFETY: the pointer must lead to a `T`, which the interface requires of a capsule with this
+    // name.
+    unsafe { T::take(pointer.cast()) }.map_err(|error| to_py_err(capsule.py(), &error))
 }

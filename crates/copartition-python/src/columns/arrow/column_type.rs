@@ -1,29 +1,40 @@
+//! Parses an Arrow schema into a [`ColumnType`]: which column to read, and how it is stored.
+//!
+//! Only types that can hold keys or integers are accepted. The methods of `ColumnType` that read an
+//! array are in [`super::rows`].
+
 use copartition::Error;
 use copartition::key::ArrowExtension;
 
 use super::c_data::{ArrowSchema, SchemaView, check_not_released};
 use crate::convert::hint::FLOAT_COLUMN_HINT;
 
-/// The layout of an Arrow column's values in its buffers.
+/// The format string of a struct, which is how the interface represents a table.
+const STRUCT_FORMAT: &str = "+s";
+
+/// The accepted column types, as error messages describe them.
+const EXPECTED_TYPES: &str = "a column of text, bytes or whole numbers";
+
+/// How an Arrow array stores its values in its buffers.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ValueLayout {
-    /// Only nulls.
+    /// The null type, which has no values.
     Null,
-    /// 32-bit offsets and bytes.
+    /// String or binary: 32-bit offsets into a data buffer.
     Offsets,
-    /// 64-bit offsets and bytes.
+    /// Large string or large binary: 64-bit offsets into a data buffer.
     LargeOffsets,
-    /// Views of 16 bytes, and buffers that they point to.
+    /// String view or binary view: 16-byte views, and the data buffers that they point into.
     Views,
-    /// Values of this many bytes.
+    /// Fixed-size binary, with this many bytes per value.
     Fixed(usize),
-    /// UUIDs of 16 bytes, which stand for their text.
+    /// The UUID extension type. Each value is 16 bytes, but its key is the UUID's text.
     Uuid,
-    /// Whole numbers.
+    /// Integers of this type.
     Integer(IntegerType),
 }
 
-/// A type of whole numbers.
+/// The width and signedness of an Arrow integer.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum IntegerType {
     Int8,
@@ -36,112 +47,136 @@ pub(crate) enum IntegerType {
     UInt64,
 }
 
-/// The type of a schema's arrays, and the column to read.
+/// The position of the selected column in a table.
+#[derive(Clone, Copy)]
+pub(super) struct TablePosition {
+    pub(super) index: usize,
+    pub(super) column_count: usize,
+}
+
+/// The type of the column to read, and where to find it in the arrays of its schema.
 pub(crate) struct ColumnType {
+    /// The layout of the column's values or, if it is dictionary-encoded, of its indices.
     pub(super) layout: ValueLayout,
-    /// The layout of the dictionary, if the values are its indices.
+    /// The layout of the dictionary's values, if the column is dictionary-encoded.
     pub(super) dictionary: Option<ValueLayout>,
-    /// The index of the column, and the number of columns.
-    pub(super) child: Option<(usize, usize)>,
+    /// The column's position, if the arrays are tables.
+    pub(super) table_position: Option<TablePosition>,
 }
 
 impl ColumnType {
-    /// Reads a schema. `column` is the name of the column in a table; a table with one column does
-    /// not need it.
+    /// Parses the schema of a column or a table.
+    ///
+    /// `column` selects a table's column by name, and may be omitted if there is only one. `name`
+    /// is the argument's name in error messages.
     ///
     /// # Errors
     ///
-    /// `key_type` if it has another type, `offsets` if the schema is invalid; `name` is the
-    /// column's name in messages.
+    /// `key_type` if the column's type is unsupported or `column` does not select exactly one
+    /// column, and `offsets` if the schema is invalid.
     pub(crate) fn from_schema(
         schema: &ArrowSchema,
         column: Option<&str>,
         name: &str,
     ) -> Result<Self, Error> {
-        if SchemaView::new(schema).format()? != "+s" {
-            return match column {
-                None => Self::from_field(schema, name),
-                Some(column) => {
-                    let got = format!("column {column:?} of an object without columns");
-                    Err(Error::argument_type(name, "a table where column is given", got))
-                }
-            };
+        if SchemaView::new(schema).format()? == STRUCT_FORMAT {
+            return Self::from_table(schema, column, name);
         }
-        let children = SchemaView::new(schema).children()?;
-        let wanted = |child: &ArrowSchema| {
-            column.is_none_or(|name| SchemaView::new(child).name() == name.as_bytes())
-        };
-        let mut found = children.iter().enumerate().filter(|(_, child)| wanted(child));
-        match (found.next(), found.next()) {
-            (Some((index, child)), None) => {
-                Ok(Self { child: Some((index, children.len())), ..Self::from_field(child, name)? })
-            }
-            (first, _) => {
-                let names = children
-                    .iter()
-                    .map(|child| String::from_utf8_lossy(SchemaView::new(child).name()));
-                let names = names.map(|name| format!("{name:?}")).collect::<Vec<_>>().join(", ");
-                let got = match (column, first) {
-                    (Some(column), None) => format!("{column:?} of {names}"),
-                    (Some(column), Some(_)) => format!("{column:?}, which exists twice"),
-                    (None, _) => format!("a table of {names}"),
-                };
-                Err(Error::argument_type(name, &expected_single_column(name), got))
-            }
+        if let Some(column) = column {
+            let actual = format!("column {column:?} of an object without columns");
+            return Err(Error::argument_type(name, "a table where column is given", actual));
         }
+        Self::from_field(schema, name)
     }
 
-    /// Returns whether the values are whole numbers.
+    /// Selects a column in the schema of a table, and parses its type.
+    fn from_table(schema: &ArrowSchema, column: Option<&str>, name: &str) -> Result<Self, Error> {
+        let fields = SchemaView::new(schema).children()?;
+        let is_selected = |field: &ArrowSchema| {
+            column.is_none_or(|column| SchemaView::new(field).name() == column.as_bytes())
+        };
+        let selected: Vec<_> =
+            fields.iter().enumerate().filter(|(_, field)| is_selected(field)).collect();
+
+        if let [(index, field)] = selected[..] {
+            let table_position = Some(TablePosition { index, column_count: fields.len() });
+            return Ok(Self { table_position, ..Self::from_field(field, name)? });
+        }
+
+        let field_names = join_field_names(&fields);
+        let actual = match column {
+            Some(column) if selected.is_empty() => format!("{column:?} of {field_names}"),
+            Some(column) => format!("{column:?}, which exists twice"),
+            None => format!("a table of {field_names}"),
+        };
+        Err(Error::argument_type(name, &expected_single_column(name), actual))
+    }
+
+    /// Parses the schema of a single column. `name` is the argument's name in error messages.
+    ///
+    /// # Errors
+    ///
+    /// `key_type` if the type is unsupported, and `offsets` if the schema is invalid.
+    pub(crate) fn from_field(field: &ArrowSchema, name: &str) -> Result<Self, Error> {
+        let layout = ValueLayout::from_schema(field, name)?;
+        let Some(values) = field.dictionary().map(check_not_released).transpose()? else {
+            return Ok(Self { layout, dictionary: None, table_position: None });
+        };
+
+        let has_integer_indices = matches!(layout, ValueLayout::Integer(_));
+        let has_nested_dictionary = values.dictionary().is_some();
+        if !has_integer_indices || has_nested_dictionary {
+            return Err(Error::column("the Arrow dictionary has no whole numbers"));
+        }
+        let dictionary = Some(ValueLayout::from_schema(values, name)?);
+        Ok(Self { layout, dictionary, table_position: None })
+    }
+
+    /// Returns whether the column's values, after any dictionary lookup, are integers.
     pub(crate) fn has_integer_values(&self) -> bool {
         matches!(self.dictionary.unwrap_or(self.layout), ValueLayout::Integer(_))
     }
 
-    /// Checks a column that Polars has exported. Polars has no bytes of a fixed width: it uses that
-    /// layout for the memory addresses in a column of Python objects.
+    /// Rejects Polars' `Object` dtype. Call this only for a column that Polars has exported.
+    ///
+    /// Polars has no fixed-size binary type. It uses that layout for the memory addresses of Python
+    /// objects, which must not be hashed as keys.
     ///
     /// # Errors
     ///
-    /// `key_type` for such a column.
+    /// `key_type` for a column of Python objects.
     pub(crate) fn reject_polars_objects(self, name: &str) -> Result<Self, Error> {
         if !matches!(self.layout, ValueLayout::Fixed(_)) {
             return Ok(self);
         }
-        let got = "Polars' dtype Object: convert the values to what the producer sends, such as UUIDs to \
-                   text with .map_elements(format, return_dtype=polars.String)";
-        Err(Error::argument_type(name, "a column of text, bytes or whole numbers", got))
-    }
-
-    /// The same for a column that is not a table.
-    ///
-    /// # Errors
-    ///
-    /// As [`of`](Self::of).
-    pub(crate) fn from_field(schema: &ArrowSchema, name: &str) -> Result<Self, Error> {
-        let layout = ValueLayout::from_schema(schema, name)?;
-        let dictionary = match schema.dictionary().map(check_not_released).transpose()? {
-            None => None,
-            Some(values)
-                if matches!(layout, ValueLayout::Integer(_)) && values.dictionary().is_none() =>
-            {
-                Some(ValueLayout::from_schema(values, name)?)
-            }
-            Some(_) => return Err(Error::column("the Arrow dictionary has no whole numbers")),
-        };
-        Ok(Self { layout, dictionary, child: None })
+        let actual = "Polars' dtype Object: convert the values to what the producer sends, such as \
+                      UUIDs to text with .map_elements(format, return_dtype=polars.String)";
+        Err(Error::argument_type(name, EXPECTED_TYPES, actual))
     }
 }
 
-/// What must be given instead of a table.
+/// Describes what the argument `name` should have been, for the error about passing a whole table.
 pub(crate) fn expected_single_column(name: &str) -> String {
     format!("one column, such as {name}[\"id\"]")
 }
 
+/// Lists the names of a table's columns, quoted and separated by commas.
+fn join_field_names(fields: &[&ArrowSchema]) -> String {
+    let quoted_names: Vec<String> = fields
+        .iter()
+        .map(|field| format!("{:?}", String::from_utf8_lossy(SchemaView::new(field).name())))
+        .collect();
+    quoted_names.join(", ")
+}
+
 impl ValueLayout {
+    /// Parses a schema's format string and extension type.
     fn from_schema(schema: &ArrowSchema, name: &str) -> Result<Self, Error> {
         let schema = SchemaView::new(schema);
-        let extension = schema.metadata(ArrowExtension::NAME)?;
-        let extension =
-            ArrowExtension::of(extension, schema.metadata(ArrowExtension::METADATA)?, name)?;
+        let extension_name = schema.metadata(ArrowExtension::NAME)?;
+        let extension_metadata = schema.metadata(ArrowExtension::METADATA)?;
+        let extension = ArrowExtension::of(extension_name, extension_metadata, name)?;
+
         Ok(match schema.format()? {
             "w:16" if extension == ArrowExtension::Uuid => Self::Uuid,
             "n" => Self::Null,
@@ -156,33 +191,38 @@ impl ValueLayout {
             "I" => Self::Integer(IntegerType::UInt32),
             "l" => Self::Integer(IntegerType::Int64),
             "L" => Self::Integer(IntegerType::UInt64),
-            format => {
-                let width = format.strip_prefix("w:").and_then(|width| width.parse::<i32>().ok());
-                match width.and_then(|width| usize::try_from(width).ok()) {
-                    Some(width) => Self::Fixed(width),
-                    None => {
-                        let wanted = "a column of text, bytes or whole numbers";
-                        let got = match format {
-                            "e" | "f" | "g" => format!("floats{FLOAT_COLUMN_HINT}"),
-                            _ => format!(
-                                "one of Arrow format {format:?}: cast it to the type that the producer sends"
-                            ),
-                        };
-                        return Err(Error::argument_type(name, wanted, got));
-                    }
-                }
-            }
+            format => match parse_fixed_width(format) {
+                Some(width) => Self::Fixed(width),
+                None => return Err(unsupported_format_error(format, name)),
+            },
         })
     }
 
-    /// Returns whether an array of this layout has this many buffers.
-    pub(super) fn has_buffers(self, count: usize) -> bool {
+    /// Returns whether an array with this layout may have `count` buffers, including its validity
+    /// bitmap.
+    pub(super) fn is_valid_buffer_count(self, count: usize) -> bool {
         match self {
-            // Early versions of Arrow had a bitmap.
+            // Early versions of Arrow gave null arrays a validity bitmap.
             Self::Null => count <= 1,
             Self::Offsets | Self::LargeOffsets => count == 3,
             Self::Views => count >= 3,
             Self::Fixed(_) | Self::Uuid | Self::Integer(_) => count == 2,
         }
     }
+}
+
+/// Parses the width in the format string of fixed-size binary, such as `"w:16"`.
+fn parse_fixed_width(format: &str) -> Option<usize> {
+    let width: i32 = format.strip_prefix("w:")?.parse().ok()?;
+    usize::try_from(width).ok()
+}
+
+fn unsupported_format_error(format: &str, name: &str) -> Error {
+    let is_float = matches!(format, "e" | "f" | "g");
+    let actual = if is_float {
+        format!("floats{FLOAT_COLUMN_HINT}")
+    } else {
+        format!("one of Arrow format {format:?}: cast it to the type that the producer sends")
+    };
+    Error::argument_type(name, EXPECTED_TYPES, actual)
 }

@@ -1,9 +1,14 @@
-//! Reads and returns Arrow columns with Arrow's C data interface.
+//! Imports and exports Arrow columns through the
+//! [Arrow C data interface](https://arrow.apache.org/docs/format/CDataInterface.html).
 //!
-//! [`ColumnType`] reads a schema, and then the keys or numbers of each array of it. Arrays are
-//! checked before they are read: released parts, null pointers, lengths and offsets, the number of
-//! buffers, and in [`copartition::Keys`] each offset and view. The interface does not have the size
-//! of buffers, except of those that views point to. [`ResultArray`] is a returned column.
+//! As in that specification, the *producer* is the library that exports the data, such as pyarrow,
+//! Polars or DuckDB. [`ArrayReader`] gets a schema and its arrays from a Python object.
+//! [`ColumnType`] parses the schema, and then reads the keys or integers in each array.
+//! [`ResultArray`] is a column that we export.
+//!
+//! Arrays are checked before they are read: for released structs, null pointers, invalid lengths
+//! and offsets, and the number of buffers. [`copartition::Keys`] then checks each offset and view.
+//! Buffer sizes cannot be checked, because the interface only has them for the data of views.
 
 pub(crate) mod c_data;
 mod capsule;

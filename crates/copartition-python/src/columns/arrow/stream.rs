@@ -1,7 +1,7 @@
-//! The struct of Arrow's C stream interface.
+//! Consumes an `ArrowArrayStream`, the struct of the Arrow C stream interface.
 //!
-//! arrow-rs has it in `arrow-array`, whose reader takes only streams of tables. A chunked column of
-//! pyarrow or Polars is a stream too.
+//! arrow-rs defines this struct in `arrow-array`, but its reader only accepts streams of tables. We
+//! also need streams of plain arrays, which is how pyarrow and Polars export a chunked column.
 
 use std::ffi::{CStr, c_char, c_int, c_void};
 use std::mem::ManuallyDrop;
@@ -10,7 +10,7 @@ use copartition::Error;
 
 use super::c_data::{ArrowArray, ArrowSchema, CData};
 
-/// A series of columns with one schema.
+/// A sequence of arrays with the same schema. The producer (the exporting library) sets all fields.
 #[repr(C)]
 pub(crate) struct ArrowArrayStream {
     get_schema: Option<unsafe extern "C" fn(*mut ArrowArrayStream, *mut ArrowSchema) -> c_int>,
@@ -21,70 +21,80 @@ pub(crate) struct ArrowArrayStream {
 }
 
 impl ArrowArrayStream {
-    /// Returns the schema of all arrays.
+    /// Returns the schema that all arrays of the stream have.
     pub(crate) fn schema(&mut self) -> Result<ArrowSchema, Error> {
-        let get = self.get_schema.ok_or_else(|| Error::column("the Arrow stream has no schema"))?;
-        // SAFETY: `get` is this stream's own callback.
-        unsafe { self.call_producer(get) }?
-            .ok_or_else(|| Error::column("the Arrow schema was released"))
+        let get_schema =
+            self.get_schema.ok_or_else(|| Error::column("the Arrow stream has no schema"))?;
+        // SAFETY: the callback must belong to this stream, and was just read from it.
+        let schema = unsafe { self.call_producer(get_schema) }?;
+        schema.ok_or_else(|| Error::column("the Arrow schema was released"))
     }
 
-    /// Returns the next array; `None` after the last one.
+    /// Returns the next array, or `None` at the end of the stream.
     pub(crate) fn next_array(&mut self) -> Result<Option<ArrowArray>, Error> {
-        let get = self.get_next.ok_or_else(|| Error::column("the Arrow stream has no arrays"))?;
-        // SAFETY: `get` is this stream's own callback.
-        unsafe { self.call_producer(get) }
+        let get_next =
+            self.get_next.ok_or_else(|| Error::column("the Arrow stream has no arrays"))?;
+        // SAFETY: the callback must belong to this stream, and was just read from it.
+        unsafe { self.call_producer(get_next) }
     }
 
-    /// Calls the producer for a struct; `None` if it returns a released one.
+    /// Calls a callback that fills in a struct. Returns `None` if that struct is marked as
+    /// released, which is how `get_next` signals the end of the stream.
     ///
     /// # Safety
     ///
-    /// `get` must be this stream's own `get_schema` or `get_next`.
+    /// `callback` must be this stream's own `get_schema` or `get_next`.
     unsafe fn call_producer<T: CData>(
         &mut self,
-        get: unsafe extern "C" fn(*mut Self, *mut T) -> c_int,
+        callback: unsafe extern "C" fn(*mut Self, *mut T) -> c_int,
     ) -> Result<Option<T>, Error> {
-        // If the producer writes nothing, this counts as released.
-        let mut asked = ManuallyDrop::new(T::released());
-        // SAFETY: the producer's own function, on its stream.
-        let failed = unsafe { get(self, &raw mut *asked) };
-        if failed != 0 {
-            // SAFETY: the call above has failed.
-            let reason = unsafe { self.last_error() };
-            // The output of a failed call must not be released.
+        // The output starts as released, in case the producer writes nothing. It is `ManuallyDrop`
+        // because the output of a failed call must not be released.
+        let mut output = ManuallyDrop::new(T::released());
+        // SAFETY: the callback needs its own stream, which the caller guarantees, and a writable
+        // output, which is the local above.
+        let status = unsafe { callback(self, &raw mut *output) };
+
+        if status != 0 {
+            // SAFETY: the stream's last call must have failed, which the status shows.
+            let detail = unsafe { self.last_error_suffix() };
             return Err(Error::column(format_args!(
-                "the Arrow stream failed with {failed}{reason}"
+                "the Arrow stream failed with {status}{detail}"
             )));
         }
-        let asked = ManuallyDrop::into_inner(asked);
-        Ok((!asked.is_released()).then_some(asked))
+
+        let output = ManuallyDrop::into_inner(output);
+        if output.is_released() {
+            return Ok(None);
+        }
+        Ok(Some(output))
     }
 
-    /// Returns the producer's error text after a colon; empty if it has none.
+    /// Returns `": "` followed by the producer's error message, or an empty string if it has none.
     ///
     /// # Safety
     ///
-    /// The stream's last call must have failed: the interface allows the question only then.
-    unsafe fn last_error(&mut self) -> String {
-        let Some(get) = self.get_last_error else {
+    /// The stream's last call must have failed. The interface allows `get_last_error` only then.
+    unsafe fn last_error_suffix(&mut self) -> String {
+        let Some(get_last_error) = self.get_last_error else {
             return String::new();
         };
-        // SAFETY: the producer's own function, on its stream, right after it failed; the text lives
-        // until the stream's next call.
+        // SAFETY: the callback may only follow a failure of its stream, which the caller
+        // guarantees. It returns NULL or a C string that is valid until the stream's next call.
         unsafe {
-            let text = get(self);
-            if text.is_null() {
+            let message = get_last_error(self);
+            if message.is_null() {
                 return String::new();
             }
-            format!(": {}", CStr::from_ptr(text).to_string_lossy())
+            format!(": {}", CStr::from_ptr(message).to_string_lossy())
         }
     }
 }
 
-// SAFETY: the type has the fields of the interface's `struct ArrowArrayStream`, in C's layout.
+// SAFETY: the layout must be that of the interface's `struct ArrowArrayStream`. The type is
+// `repr(C)` and has the same fields in the same order.
 unsafe impl CData for ArrowArrayStream {
-    const CAPSULE: &'static CStr = c"arrow_array_stream";
+    const CAPSULE_NAME: &'static CStr = c"arrow_array_stream";
     const NAME: &'static str = "stream";
 
     fn is_released(&self) -> bool {
@@ -105,11 +115,12 @@ unsafe impl CData for ArrowArrayStream {
 impl Drop for ArrowArrayStream {
     fn drop(&mut self) {
         if let Some(release) = self.release {
-            // SAFETY: the producer's own callback is called once: this value does not exist after it.
+            // SAFETY: the callback must be called at most once, with its own stream. This value
+            // owns the stream, and is dropped once.
             unsafe { release(self) };
         }
     }
 }
 
-// SAFETY: the interface allows use and release from any thread.
+// SAFETY: the stream must be usable and releasable from any thread, which the interface allows.
 unsafe impl Send for ArrowArrayStream {}
