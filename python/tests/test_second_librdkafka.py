@@ -51,7 +51,8 @@ def report(error, message):
 for key in json.load(sys.stdin):
     producer.produce("orders", key=bytes.fromhex(key), on_delivery=report)
 assert producer.flush(30) == 0
-address_in_second_copy = ctypes.cast(ctypes.CDLL(library).rd_kafka_topic_conf_new, ctypes.c_void_p).value
+function_in_second_copy = ctypes.CDLL(library).rd_kafka_topic_conf_new
+address_in_second_copy = ctypes.cast(function_in_second_copy, ctypes.c_void_p).value
 print(json.dumps([address_in_second_copy in addresses, partitions]))
 """
 

@@ -33,7 +33,7 @@ pub(crate) const GENERIC_HINT: &str =
 
 const FLOAT_HINT: &str = ": use key_format=\"double\" for a Java Double";
 
-/// Appended to the hint for a float. pandas turns an integer column with missing values into floats.
+/// Appended to the hint for a float. pandas turns integers into floats if any value is missing.
 const PANDAS_FLOAT_SUFFIX: &str =
     ". If pandas made this float of an id, read the data again with dtype={\"id\": \"Int64\"}";
 

@@ -1,5 +1,5 @@
 //! The serializer functions of `copartition.key`. Each returns the key bytes that one Kafka
-//! serializer writes for a value, so that Python can place keys like a producer in another language.
+//! serializer writes for a value, so that Python can place keys like producers in other languages.
 //!
 //! The encodings are implemented in [`copartition::key`]. This file only converts the arguments.
 

@@ -90,7 +90,10 @@ pub(crate) struct Partitioner {
 #[pymethods]
 impl Partitioner {
     #[new]
-    #[pyo3(signature = (name = None, partitions = None, *, partitioner = None), text_signature = "(name, partitions)")]
+    #[pyo3(
+        signature = (name = None, partitions = None, *, partitioner = None),
+        text_signature = "(name, partitions)"
+    )]
     fn new<'py>(
         py: Python<'py>,
         #[pyo3(from_py_with = keep_explicit_none)] name: Option<Bound<'py, PyAny>>,
