@@ -83,14 +83,14 @@ _Objects: TypeAlias = Iterable[_Value | None]
 
 @final
 class Column:
-    """A sequence with a number or `None` for each key of an Arrow column.
+    """A sequence with an integer or `None` for each key of an Arrow column.
 
     Every library that reads Arrow can use it without a copy, such as `pyarrow.array(column)` or
     `polars.Series(column)`.
 
-    `Partitioner.partition_batch` and `Partitioner.hash_batch` return it for Arrow keys of libraries
-    other than pandas, Polars and pyarrow, such as DuckDB. Immutable, and any number of threads may
-    share one.
+    `Partitioner.partition_batch` and `Partitioner.hash_batch` return it for Arrow keys from
+    libraries other than pandas, Polars and pyarrow, such as DuckDB. It is immutable and
+    thread-safe.
 
     >>> import duckdb
     >>> keys = duckdb.sql("SELECT unnest(['user-1', NULL, 'user-3']) AS key")
@@ -101,7 +101,7 @@ class Column:
     ([2, None, 5], 2, [None, 5])
     """
     def to_list(self) -> list[int | None]:
-        """Returns the numbers as a list, with `None` for nulls.
+        """Returns the values as a list, with `None` for nulls.
 
         >>> import duckdb
         >>> java = copartition.Partitioner('java', 6)
@@ -110,10 +110,10 @@ class Column:
         [2, None, 5]
         """
     def to_numpy(self) -> Any:
-        """Returns the numbers as a new NumPy array: partitions as int32, with -1 if the key does not
-        decide it, and hashes as uint32.
+        """Returns the values as a new NumPy array. Partitions are int32, with -1 where the key does
+        not determine the partition. Hashes are uint32.
 
-        Raises `KeyTypeError` if a hash is null, since no number can stand for that.
+        Raises `KeyTypeError` if a hash is null, since no uint32 value is free to represent null.
 
         >>> import duckdb
         >>> java = copartition.Partitioner('java', 6)
@@ -144,12 +144,13 @@ class Column:
 
 @disjoint_base
 class DropIn:
-    """A partitioner that Python clients call for each record. It places unassigned records too.
+    """A partitioner that a Python client calls for each record.
 
-    `client` is the client's own partitioner for records without a key. It is called with the same
-    arguments.
+    `unassigned` is the policy for records whose key does not determine a partition. `client` is
+    the client's own partitioner, which is called with the same arguments if that policy is
+    `client`, but with `None` as the key.
 
-    Any number of threads may share one. Keyed records need no lock.
+    It is thread-safe, and takes no lock for records that are placed by their key.
 
     >>> java = copartition._native.DropIn('java', 'round_robin')
     >>> java('user-3', [0, 1, 2, 3, 4, 5], [0, 1])
@@ -169,7 +170,7 @@ class DropIn:
     def partition_of(
         self, key: str | ReadableBuffer | None, partitions: SupportsIndex
     ) -> int | None:
-        """Returns the partition of the key, or `None` when the key does not decide it.
+        """Returns the key's partition, or `None` if the key does not determine a partition.
 
         >>> copartition._native.DropIn('java', 'client').partition_of('user-3', 6)
         5
@@ -180,7 +181,7 @@ class DropIn:
         """Returns the partition of the topic's next unassigned record, or `None` if the client itself
         must place it.
 
-        `available` are the ids of the partitions that have a leader; `None` means all.
+        `available` holds the ids of the partitions that have a leader; `None` means all.
 
         >>> java = copartition._native.DropIn('java', 'round_robin')
         >>> java.next_unassigned('orders', 6, {4})
@@ -188,14 +189,14 @@ class DropIn:
         """
     @property
     def partitioner(self) -> str:
-        """The name that always means this partitioner.
+        """The partitioner's canonical name.
 
         >>> copartition._native.DropIn('murmur2_random', 'client').partitioner
         'librdkafka:murmur2_random'
         """
     @property
     def unassigned(self) -> str:
-        """What happens to unassigned records.
+        """The policy for records whose key does not determine a partition.
 
         >>> copartition._native.DropIn('java', 'sticky').unassigned
         'sticky'
@@ -218,12 +219,12 @@ class DropIn:
     unkeyed = unassigned
 
 class Error(ValueError):
-    """The error of copartition; `code` is its stable id.
+    """An error from copartition. Its `code` attribute is a stable identifier.
 
-    The ids are `partition_count`, `unknown_partitioner`, `unknown_client`, `unknown_unassigned`,
+    The codes are `partition_count`, `unknown_partitioner`, `unknown_client`, `unknown_unassigned`,
     `refused`, `unassigned`, `no_hash`, `key_range`, `offsets` for an invalid column,
-    `input` for records or questions about them that the analysis refuses, and `no_analysis` if the
-    package was built without it.
+    `input` for records or options that a topic analysis function rejects, and `no_analysis` if the
+    package was built without those functions.
 
     >>> try:
     ...     copartition.partition('user-3', 0)
@@ -234,9 +235,9 @@ class Error(ValueError):
     code: str
 
 class KeyTypeError(TypeError):
-    """A key has a type without a single form as bytes; `code` is `key_type`.
+    """Raised for a key whose type has no single encoding as bytes. Its `code` is `key_type`.
 
-    The same for another argument that must be a whole number.
+    It is also raised for some other arguments of the wrong type, such as one that must be an integer.
 
     >>> try:
     ...     copartition.partition(42, 6)
@@ -248,40 +249,46 @@ class KeyTypeError(TypeError):
 
 @final
 class Login:
-    """The user's properties, translated for librdkafka."""
+    """The user's Kafka client properties, translated for librdkafka, and their OAuth token command."""
     def __new__(
         cls, files: Sequence[str], pairs: Sequence[str], token_command: str | None, timeout: int
     ) -> Self: ...
     @property
     def given_names(self) -> list[str]:
-        """The names of the properties before the translation."""
+        """The names of the properties as the user wrote them, before the translation."""
     def settings(self) -> list[tuple[str, str, bool, bool]]:
-        """Returns each name and value, whether it is from a file, and whether it is essential."""
+        """Returns `(name, value, is_from_file, is_essential)` for each librdkafka setting.
+
+        An essential setting decides where to connect, as whom, or what is read.
+        """
     def token(self, _config: str | None) -> tuple[str, float, str, dict[str, str]]:
-        """Returns a valid token. This is the `oauth_cb` of confluent-kafka."""
+        """Returns `(token, expiry, principal, extensions)`, as confluent-kafka's `oauth_cb` must.
+
+        The expiry, in seconds since 1970, decides when librdkafka asks again. The principal is "".
+        """
     def renew_token(self) -> None:
-        """Runs the token's program if it is due, and waits for a valid token or a signal."""
+        """Runs the token command if a renewal is due, and waits for a valid token or for a signal."""
     def token_failure(self) -> str | None:
-        """Returns why the token's program has left no valid token."""
+        """Returns the token command's error, if that is the reason why there is no valid token."""
     def is_running_out(self, within_ms: int) -> bool:
-        """Returns whether the token expires so soon, and its renewal has failed so far."""
+        """Returns whether the token expires within `within_ms`, and its renewal has failed so far."""
     def explained(self, why: str) -> str:
-        """Returns a message of librdkafka with the way out, and without the token."""
+        """Returns a librdkafka error message with a hint added, and with secrets removed."""
     def close(self) -> None:
-        """Stops the token's program, for which a client would wait when it is destroyed."""
+        """Stops the token command, so that a client does not wait for it when it is destroyed."""
 
 @final
 class LibrdkafkaPlugin:
-    """The partitioner callback of one producer, which keeps this object as long as it lives."""
+    """The partitioner callback of one producer. The producer must keep this object for its lifetime."""
     @classmethod
     def install(
         cls, drop_in: DropIn, find: Callable[[str, list[int]], int], create: Callable[[], object]
     ) -> LibrdkafkaPlugin | None:
-        """Calls `create`, which makes a producer with this file in `plugin.library.paths`. Returns
-        `None` if librdkafka did not load the plugin.
+        """Calls `create`, which must create a producer with this library in `plugin.library.paths`.
+        Returns `None` if librdkafka did not load the plugin.
 
-        `find` returns the address of a function of the client's librdkafka. Its arguments are the
-        function's name and the return addresses on the stack while librdkafka loads the plugin.
+        `find` must return the address of a function in the client's librdkafka. Its arguments are
+        the function's name, and the return addresses on the stack while the plugin is being loaded.
         """
 
 @final
@@ -290,8 +297,8 @@ class Partitioner:
 
     `name` is `client[@version][:setting]`, an alias or a rule's name, as `partitioners()` lists
     them; `partitions` is the topic's partition count, 1 to 2147483647. Partitioners are immutable,
-    hashable and picklable, and any number of threads may share one. Two are equal if their full
-    names and their counts are. The name can also be passed as `partitioner=`.
+    hashable, picklable and thread-safe. Two are equal if their canonical names and their partition
+    counts are equal. The name can also be passed as `partitioner=`.
 
     Raises `Error` with the code `unknown_partitioner` or `partition_count`, and `TypeError` for a
     name that is not a `str`.
@@ -312,12 +319,13 @@ class Partitioner:
     def partition(
         self, key: str | ReadableBuffer | None, /, *, key_format: KeyFormat | None = None
     ) -> int | None:
-        """Returns the partition of the key, or `None` when the key does not decide it.
+        """Returns the key's partition, or `None` if the key does not determine it.
 
-        `key` is `str` (its UTF-8), a bytes-like object, or `None` for no key; zero bytes are an empty
-        key, which is a key. It returns `None` if the client or its caller chooses the partition when it
-        sends. `key_format` is as in the function `partition`. Raises `KeyTypeError`, or `Error` with the
-        code `refused`.
+        `key` is `str` (its UTF-8), a bytes-like object, or `None` for a record without a key. An
+        empty key is still a key. The result is `None` if the client or its caller chooses the
+        partition at the time of sending. `key_format` is as in the function `partition`.
+
+        Raises `KeyTypeError`, or `Error` with the code `refused`.
 
         >>> java = copartition.Partitioner('java', 12)
         >>> java.partition('kafka'), java.partition(b''), java.partition(None)
@@ -331,8 +339,8 @@ class Partitioner:
     def hash(self, key: str | ReadableBuffer, /, *, key_format: KeyFormat | None = None) -> int:
         """Returns the 32-bit hash of the key, unsigned.
 
-        `key_format` is as in `partition`. Java prints the same 32 bits signed. Raises `Error` with the
-        code `no_hash` if the client ignores keys, or if its hash has more than 32 bits.
+        `key_format` is as in `partition`. Java prints the same 32 bits signed. Raises `Error` with
+        the code `no_hash` if the client ignores keys, or if its hash has more than 32 bits.
 
         >>> copartition.Partitioner('java', 12).hash('kafka')
         3496464228
@@ -345,15 +353,15 @@ class Partitioner:
     ) -> Any:
         """Returns the partition of each key, in the same kind of object as the keys.
 
-        For a list or another iterable of keys it returns a list of partitions, with `None` if the
-        key does not decide it. For a NumPy array it returns an int32 array, with -1. For a column of
-        pandas, Polars or pyarrow it returns a column of the same library, with nulls; in pandas it
-        has the same index. For other objects with an Arrow column, such as DuckDB's, it returns a
-        `Column`.
+        For a list or another iterable, it returns a list, with `None` where the key does not
+        determine the partition. For a NumPy array, it returns an int32 array, with -1 in those
+        places. For a column of pandas, Polars or pyarrow, it returns a column of the same library,
+        with nulls; a pandas result has the same index. For other objects with an Arrow column, such
+        as DuckDB's, it returns a `Column`.
 
-        `column` is the name of a table's column. `key_format` is how texts and whole numbers become
-        bytes, as on the command line: `int`, `long`, `short`, `hex`, ...; numbers need one. Columns
-        are not copied, and other threads can run at the same time.
+        `column` selects a table's column by name. `key_format` says how text and integers become
+        bytes, as in the CLI: `int`, `long`, `short`, `hex`, ... Numbers require a format. Columns
+        are not copied, and other threads can run while they are processed.
 
         Raises `KeyTypeError`, and `Error` with the code `refused`, or `offsets` for an invalid
         column.
@@ -378,9 +386,9 @@ class Partitioner:
     ) -> Any:
         """Returns the 32-bit hash of each key, unsigned, in the same kind of object as the keys.
 
-        `keys` is as in `partition_batch`. A null key has no hash: the result is `None` or null, and
-        for NumPy `KeyTypeError`. Arrays are uint32. Raises `Error` with the code `no_hash`, like
-        `hash`.
+        `keys` is as in `partition_batch`. A null key has no hash, so its result is `None` or null;
+        for a NumPy array, it raises `KeyTypeError`. Arrays are uint32. Like `hash`, this can raise
+        `Error` with the code `no_hash`.
 
         >>> copartition.Partitioner('java', 12).hash_batch(['kafka', None])
         [3496464228, None]
@@ -401,7 +409,7 @@ class Partitioner:
         column: str | None = None,
         key_format: KeyFormat | None = None,
     ) -> tuple[list[int], int]:
-        """Returns how many of the keys go to each partition, and how many do not decide it.
+        """Returns the number of keys on each partition, and the number that determine no partition.
 
         `keys` is as in `partition_batch`.
 
@@ -411,7 +419,7 @@ class Partitioner:
         """
     @property
     def name(self) -> str:
-        """The name that always means this partitioner.
+        """The partitioner's canonical name, whichever alias was used to create it.
 
         >>> copartition.Partitioner('murmur2_random', 6).name
         'librdkafka:murmur2_random'
@@ -425,7 +433,7 @@ class Partitioner:
         """
     @property
     def keyed(self) -> str:
-        """What happens to a key: a rule's name, or `ignored:` and how the client chooses instead.
+        """How a non-empty key is placed: a rule's name, or `ignored:` and the client's own strategy.
 
         >>> copartition.Partitioner('java', 6).keyed
         'murmur2'
@@ -434,7 +442,7 @@ class Partitioner:
         """
     @property
     def empty_key(self) -> str:
-        """What happens to an empty key: `hashed`, or how the client chooses, such as `sticky`.
+        """How an empty key is placed: `hashed`, or the client's own strategy, such as `sticky`.
 
         >>> copartition.Partitioner('java', 6).empty_key
         'hashed'
@@ -447,7 +455,7 @@ class Partitioner:
     @property
     def hashed_input(self) -> str:
         """What the client hashes: `key`, or another input such as `database` or `partition_key`.
-        `partition` hashes the bytes that it gets, so pass it this input.
+        `partition` hashes whatever it is given, so pass this input as its `key`.
 
         >>> copartition.Partitioner('java', 6).hashed_input
         'key'
@@ -463,8 +471,8 @@ class Partitioner:
         """
     @property
     def null_key(self) -> str:
-        """What happens without a key: how the client chooses, such as `sticky`, `hashed_as_empty`,
-        `partition_0` or `refused`.
+        """How a record without a key is placed, such as `sticky`, `hashed_as_empty`, `partition_0` or
+        `refused`.
 
         >>> copartition.Partitioner('java', 6).null_key
         'built_in'
@@ -477,7 +485,7 @@ class Partitioner:
 
 @final
 class PartitionerInfo:
-    """Describes a partitioner: its names, its three policies and the clients that use it.
+    """Describes a partitioner: its names, how it places keys, and the clients that use it.
 
     >>> java = copartition.partitioners()[0]
     >>> java
@@ -487,37 +495,37 @@ class PartitionerInfo:
     """
     @property
     def name(self) -> str:
-        """The name that always means this partitioner."""
+        """The partitioner's canonical name."""
     @property
     def aliases(self) -> tuple[str, ...]:
-        """The other names under which it is found, such as settings and class names."""
+        """The partitioner's other accepted names, such as settings and class names."""
     @property
     def keyed(self) -> str:
-        """What happens to a key, as `Partitioner.keyed`."""
+        """How a non-empty key is placed; see `Partitioner.keyed`."""
     @property
     def empty_key(self) -> str:
-        """What happens to an empty key, as `Partitioner.empty_key`."""
+        """How an empty key is placed; see `Partitioner.empty_key`."""
     @property
     def missing_key(self) -> str:
         """Deprecated: use `null_key`."""
     @property
     def hashed_input(self) -> str:
-        """What the client hashes, as `Partitioner.hashed_input`."""
+        """What the client hashes; see `Partitioner.hashed_input`."""
     @property
     def input_setting(self) -> str | None:
-        """The setting that chooses this, as `Partitioner.input_setting`."""
+        """The setting that selects the hashed input; see `Partitioner.input_setting`."""
     @property
     def null_key(self) -> str:
-        """What happens without a key, as `Partitioner.null_key`."""
+        """How a record without a key is placed; see `Partitioner.null_key`."""
     @property
     def clients(self) -> tuple[str, ...]:
-        """The clients that have it: by which setting, since when, and whether it is their default."""
+        """The clients that offer it, each with its versions, its setting, and whether that is default."""
 
 @final
 class ClientInfo:
     """Describes one setting of a client over a range of its versions.
 
-    >>> kafkajs = next(it for it in copartition.clients() if it.client == 'kafkajs')
+    >>> kafkajs = next(row for row in copartition.clients() if row.client == 'kafkajs')
     >>> kafkajs.since, kafkajs.default, kafkajs.partitioner, kafkajs.keyed
     ('2.0.0', True, 'kafkajs', 'murmur2')
     >>> kafkajs.known, kafkajs.version
@@ -531,52 +539,52 @@ class ClientInfo:
         """The first version that behaves like this; `None` if all known earlier versions do too."""
     @property
     def until(self) -> str | None:
-        """The first version that no longer does; `None` if the current one still does."""
+        """The first version that behaves differently; `None` if the current version is included."""
     @property
     def setting(self) -> str | None:
-        """The setting's short name, after the `:`; `None` when the client has no other."""
+        """The setting's short name, as in `client:setting`; `None` if the client has no other setting."""
     @property
     def written(self) -> str:
-        """What a user of the client writes, or sees named in its code."""
+        """The setting as it is written in the client's configuration, or named in its code."""
     @property
     def default(self) -> bool:
-        """Whether the client does this when nothing is set."""
+        """Whether this is the client's default."""
     @property
     def partitioner(self) -> str:
         """The partitioner's name."""
     @property
     def keyed(self) -> str:
-        """What happens to a key, as `Partitioner.keyed`."""
+        """How a non-empty key is placed; see `Partitioner.keyed`."""
     @property
     def empty_key(self) -> str:
-        """What happens to an empty key, as `Partitioner.empty_key`."""
+        """How an empty key is placed; see `Partitioner.empty_key`."""
     @property
     def missing_key(self) -> str:
         """Deprecated: use `null_key`."""
     @property
     def hashed_input(self) -> str:
-        """What the client hashes, as `Partitioner.hashed_input`."""
+        """What the client hashes; see `Partitioner.hashed_input`."""
     @property
     def input_setting(self) -> str | None:
-        """The setting that chooses this, as `Partitioner.input_setting`."""
+        """The setting that selects the hashed input; see `Partitioner.input_setting`."""
     @property
     def null_key(self) -> str:
-        """What happens without a key, as `Partitioner.null_key`."""
+        """How a record without a key is placed; see `Partitioner.null_key`."""
     @property
     def usage(self) -> str:
-        """How common it is today: `default`, `setting`, `retired` or `port`."""
+        """How common this configuration is today: `default`, `setting`, `retired` or `port`."""
     @property
     def known(self) -> str:
-        """`run` if the unmodified client was run, `read` if its source was read."""
+        """How this was verified: `run` by running the unmodified client, `read` by reading its source."""
     @property
     def version(self) -> str | None:
-        """The versions that were run."""
+        """The client versions that were run."""
     @property
     def source(self) -> str | None:
-        """What was read."""
+        """The source that was read: its project, version and file."""
     @property
     def why_not_run(self) -> str | None:
-        """Why the client is not run."""
+        """The reason why the client was not run."""
     @property
     def oldest_checked(self) -> str | None:
         """The oldest version that was run or read; `None` if no versions are known."""
@@ -585,7 +593,7 @@ class ClientInfo:
         """The newest version that was run or read; `None` if no versions are known."""
     @property
     def numbering(self) -> str | None:
-        """Whose version numbers these are, for a client that people know by two numberings; else `None`."""
+        """Whose version numbers this row uses, if the client has two numbering schemes; else `None`."""
     def __eq__(self, other: object, /) -> bool: ...
     def __hash__(self) -> int: ...
 
@@ -602,52 +610,54 @@ class Settings:
     """
     @property
     def client(self) -> str:
-        """The client to be set."""
+        """The name of the client to configure."""
     @property
     def version(self) -> str | None:
-        """The client version in the question; `None` for the current one."""
+        """The client version that was requested; `None` for the current version."""
     @property
     def like(self) -> str:
         """The name of the partitioner to match."""
     @property
     def possible(self) -> bool:
-        """Whether this version has a setting that does this for every key of one byte or more."""
+        """Whether this version has a setting that matches `like` for every non-empty key."""
     @property
     def written(self) -> str | None:
-        """The setting or the code, as the client expects it; `None` if no version has one. If `possible`
-        is false, the client must be updated first.
+        """The setting or the code, as the client expects it; `None` if no version has one. If it is
+        set but `possible` is false, the client must be upgraded first.
         """
     @property
     def since(self) -> str | None:
-        """The first version of the client with which this setting matches; `None` if all known ones do."""
+        """The first client version in which this setting matches; `None` if all known versions do."""
     @property
     def partitioner(self) -> str | None:
         """The partitioner that the setting gives the client; `None` if there is no such setting."""
     @property
     def hook(self) -> str | None:
-        """Where the client accepts code that does this, in the client's own words; `None` if it
-        accepts none.
+        """The client's extension point for a custom partitioner, in the client's own terms; `None` if
+        it has none.
         """
     @property
     def drop_in(self) -> str | None:
         """The line that installs copartition's partitioner in the client; `None` if copartition has
-        none for this client, and if the partitioner does not decide where a key goes.
+        none for this client, or if the partitioner does not place records by their key.
         """
     @property
     def empty_key_differs(self) -> tuple[str, str] | None:
-        """What happens to an empty key with the setting, and in the other client; `None` if that is
-        the same, or if there is no such setting.
+        """How an empty key is placed with the setting, and how `like` places it; `None` if they agree,
+        or if there is no such setting.
         """
     @property
     def missing_key_differs(self) -> tuple[str, str] | None:
         """Deprecated: use `null_key_differs`."""
     @property
     def null_key_differs(self) -> tuple[str, str] | None:
-        """The same for a record without a key."""
+        """How a record without a key is placed with the setting, and how `like` places it; `None` if
+        they agree, or if there is no such setting.
+        """
     @property
     def version_note(self) -> str | None:
-        """Why the result may be wrong for the client's name: its version was not checked, or it leaves
-        the tool's back end open. It is `None` if there is no such doubt.
+        """A warning that the result may be wrong for `client`, because its version was not checked or
+        its name does not say which back end the tool uses; otherwise `None`.
         """
     @property
     def condition(self) -> str | None:
@@ -656,7 +666,7 @@ class Settings:
         """
     @property
     def like_version_note(self) -> str | None:
-        """The same for a version in the name of the other partitioner."""
+        """A warning like `version_note`, about a version in the name that was passed as `like`."""
     def __eq__(self, other: object, /) -> bool: ...
     def __hash__(self) -> int: ...
 
@@ -668,17 +678,19 @@ def partition(
     *,
     key_format: KeyFormat | None = None,
 ) -> int:
-    """Returns the partition to which a client sends a key, or `None` if the key does not decide it.
+    """Returns the partition to which a client sends a key, or `None` if the key does not determine it.
 
-    The default is Java's `(murmur2(key) & 0x7fffffff) % partitions`, which kafka-python has too.
+    The default is Java's `(murmur2(key) & 0x7fffffff) % partitions`, which kafka-python also uses.
 
-    `key` is `str` (its UTF-8), a bytes-like object, or `None` for no key; zero bytes are an empty
-    key, which is a key. `partitions` is the topic's partition count, 1 to 2147483647. `partitioner`
-    is `client[@version][:setting]`, an alias or a rule's name. It returns `None` if the client or
-    its caller chooses the partition when it sends. `key_format` is how text, a number, a `bool` or a
-    `uuid.UUID` becomes bytes: `int`, `long`, `double`, `uuid`, `hex`, ...; all but text need one.
-    `json` only puts text in JSON's quotes, and does not escape what is not ASCII. For other values,
-    or if the producer uses `json.dumps`, pass the serialized JSON as the key, without a format.
+    `key` is `str` (its UTF-8), a bytes-like object, or `None` for a record without a key. An empty
+    key is still a key. `partitions` is the topic's partition count, 1 to 2147483647. `partitioner`
+    is `client[@version][:setting]`, an alias or a rule's name. The result is `None` if the client
+    or its caller chooses the partition at the time of sending.
+
+    `key_format` says how text, a number, a `bool` or a `uuid.UUID` becomes bytes: `int`, `long`,
+    `double`, `uuid`, `hex`, ... All of these types but text require a format. `json` only quotes
+    text, and does not escape non-ASCII characters. For other values, or if the producer uses
+    `json.dumps`, pass the serialized JSON as the key, without a format.
 
     Raises `KeyTypeError`, or `Error` with the code `partition_count`, `unknown_partitioner` or
     `refused`.
@@ -712,11 +724,11 @@ def partition(
 def murmur2(data: str | ReadableBuffer, /, *, key_format: KeyFormat | None = None) -> int:
     """Returns the 32-bit murmur2 hash of Java's client, unsigned.
 
-    `data` is `str` (its UTF-8) or a bytes-like object; `key_format` is as in `partition`. Java prints
-    the same 32 bits signed: for 2**31 and above, subtract 2**32.
+    `data` is `str` (its UTF-8) or a bytes-like object; `key_format` is as in `partition`. Java
+    prints the same 32 bits signed: for 2**31 and above, subtract 2**32.
 
-    This is only the hash. Java's partition is `(murmur2(key) & 0x7fffffff) % partitions`, and without
-    the mask half of all keys can get another one: use `partition`.
+    This is only the hash. Java's partition is `(murmur2(key) & 0x7fffffff) % partitions`. Without
+    the mask, half of all keys can get a different partition, so use `partition` instead.
 
     >>> copartition.murmur2('kafka')
     3496464228
@@ -751,8 +763,8 @@ def fnv1a(data: _Value, /, *, key_format: KeyFormat) -> int: ...
 def kafkajs_legacy(data: str | ReadableBuffer, /, *, key_format: KeyFormat | None = None) -> int:
     """Returns the hash of kafkajs before 2.0.0 (today's `LegacyPartitioner`), unsigned.
 
-    `data` is `str` (its UTF-8) or a bytes-like object; `key_format` is as in `partition`. It is murmur2
-    with two bugs, which change the partitions of keys in kafkajs 1.x.
+    `data` is `str` (its UTF-8) or a bytes-like object; `key_format` is as in `partition`. This hash
+    is murmur2 with two bugs, so kafkajs 1.x sends keys to different partitions than Java.
 
     >>> copartition.kafkajs_legacy('kafka')
     840273835
@@ -771,22 +783,23 @@ def group_partition(group: str, partitions: SupportsIndex = 50) -> int:
     12
     """
 def partitioners() -> list[PartitionerInfo]:
-    """Lists every partitioner, as `PartitionerInfo`.
+    """Returns a `PartitionerInfo` for each partitioner.
 
-    >>> [it.name for it in copartition.partitioners() if it.keyed == 'ignored:sticky']
+    >>> [row.name for row in copartition.partitioners() if row.keyed == 'ignored:sticky']
     ['java:uniform_sticky', 'franz-go:sticky']
     """
 def clients() -> list[ClientInfo]:
-    """Lists every client with its settings, as `ClientInfo`: current and earlier ones.
+    """Returns a `ClientInfo` for each setting of each client, in current and earlier versions.
 
-    >>> [it.setting for it in copartition.clients() if it.client == 'kafka-python']
+    >>> [row.setting for row in copartition.clients() if row.client == 'kafka-python']
     [None, 'sticky', 'hashed']
     """
 def settings(client: str, like: str) -> Settings:
     """Finds the setting that makes a client match a partitioner.
 
-    `client` is a client's name, as `clients()` lists them, perhaps with a version (`kafkajs@1`), and
-    `like` any name of a partitioner.
+    `client` is a client's name from `clients()`, optionally with a version (`kafkajs@1`). `like` is
+    any name of a partitioner.
+
     Raises `Error` with the code `unknown_client` or `unknown_partitioner`, and `TypeError` for a
     name that is not a `str`.
 
@@ -811,34 +824,40 @@ _Reported: TypeAlias = tuple[str, tuple[str, str, str, str], bool]
 _Topics: TypeAlias = list[tuple[str, _Asked, SupportsIndex]]
 
 def compare(topics: _Topics, top: SupportsIndex) -> _Reported:
-    """Whether topics are co-partitioned; each is its name, its columns and its count."""
+    """Checks whether topics are co-partitioned. Each topic is `(name, columns, partitions)`."""
 def check_config(client: str, settings: Iterable[str], like: str) -> _Reported:
-    """What a client's configuration does; each setting is `name=value`."""
+    """Checks how a client's configuration partitions records. Each setting is `name=value`."""
 def choose_key(columns: _Asked, asked: _Asked) -> _Reported:
-    """Which field, or which fields together, make a good key; the columns' keys are events in JSON."""
+    """Finds which fields of some events make a good key. The column `keys` holds the events as JSON."""
 def explain(
     key: object, partitions: SupportsIndex, key_format: str | None, all: bool
 ) -> _Reported:
-    """What every client does with a key."""
+    """Shows where each client sends a key."""
 def identify(columns: _Asked, partitions: SupportsIndex) -> _Reported:
-    """Which partitioners wrote a topic."""
+    """Finds the partitioners that wrote a topic's records."""
 def keys_for(asked: _Asked) -> _Reported:
-    """Keys for the wanted partitions."""
+    """Generates keys that land on the requested partitions."""
 def plan(columns: _Asked | None, asked: _Asked) -> _Reported:
-    """What moves when the count or the partitioner changes."""
+    """Computes which keys move when the partition count or the partitioner changes."""
 def place_records(
     keys: Sequence[bytes | None], partitions: SupportsIndex, partitioner: str
 ) -> list[int | None]:
-    """The partition of each record, by what the partitioner hashes of its key."""
+    """Returns the partition of each record key, or `None` if the key is unassigned or refused.
+
+    Unlike `partition`, this first extracts the part of the key that the partitioner hashes.
+    """
 def input_note(partitioner: str) -> str | None:
-    """How keys are read for a partitioner that does not hash the key itself."""
+    """Explains how record keys are read for a partitioner that does not hash the key itself.
+
+    Returns `None` for a partitioner that does.
+    """
 def probe_keys(partitions: SupportsIndex) -> _Reported:
-    """Keys that show which partitioner a service uses."""
+    """Generates keys whose partitions reveal which partitioner a service uses."""
 def split_keys(columns: _Asked, partitions: SupportsIndex) -> _Reported:
-    """The keys that are on more than one partition."""
+    """Finds the keys that are on more than one partition."""
 def spread(columns: _Asked, asked: _Asked) -> _Reported:
-    """How records spread over partitions."""
+    """Computes how evenly records are spread over the partitions."""
 def verify(columns: _Asked, asked: _Asked) -> _Reported:
-    """Whether records are where a partitioner puts them."""
+    """Checks that each record is on the partition where a partitioner puts its key."""
 
 def _calls_passed_on() -> int: ...

@@ -5,14 +5,14 @@ __all__ = ["RoundRobin", "StickyCache", "java_partition_order"]
 
 @final
 class RoundRobin:
-    """Places one record after the other on the next partition, with the counter of one topic.
+    """Places each record on the next partition in turn. An instance holds the counter of one topic.
 
-    Like `RoundRobinPartitioner` of kafka-clients 4, whose counter starts at 0 and drops its sign
-    bit. `counter` is another start, for kafka-clients up to 2.3 and kafkajs without a key.
-    `resetting` starts again at 0 if the list becomes shorter than the counter, like the round robin
-    of Sarama and franz-go.
+    By default it behaves like `RoundRobinPartitioner` of kafka-clients 4, whose counter starts at 0
+    and drops its sign bit. `counter` sets another initial value, as in kafka-clients up to 2.3 and
+    in kafkajs for records without a key. With `resetting`, the counter restarts at 0 if the list of
+    partitions becomes shorter than the counter, as in Sarama and franz-go.
 
-    Any number of threads may share one: each call uses one turn.
+    It is thread-safe, and each call advances the counter once.
 
     >>> assigner = copartition.assign.RoundRobin()
     >>> [assigner.partition(3) for _ in range(4)]
@@ -34,19 +34,20 @@ class RoundRobin:
 
 @final
 class StickyCache:
-    """Keeps to one partition of a topic until a record opens a batch (KIP-480).
+    """Sends a topic's records to the same partition until a record starts a new batch (KIP-480).
 
-    Like kafka-clients 2.4 to 3.2 without a key, and up to 3.9 with `DefaultPartitioner` or
-    `UniformStickyPartitioner` set. `kafka_python` is the `StickyPartitioner` of kafka-python 3,
-    which changes a partition that is no longer available.
+    By default it behaves like kafka-clients 2.4 to 3.2 for records without a key, and like versions
+    up to 3.9 with `DefaultPartitioner` or `UniformStickyPartitioner` set. `kafka_python` selects
+    the `StickyPartitioner` of kafka-python 3, which also leaves a partition that is no longer
+    available.
 
-    `draw` is called without arguments whenever the real class draws, and returns a signed 32-bit
-    number, like Java's `nextInt()`. The default uses `random.getrandbits(32)`, so that
-    `random.seed` makes it repeatable. If `draw` always returns the same number, a call may never
-    end. If it raises, nothing changes.
+    A method's `draw` argument is called without arguments whenever the real client would draw a
+    random number. It must return a signed 32-bit integer, like Java's `nextInt()`. The default uses
+    `random.getrandbits(32)`, so `random.seed` makes it repeatable. If `draw` always returns the
+    same number, a call may never end. If `draw` raises, the state is unchanged.
 
-    Any number of threads may share one. If two choose at the same time, the first choice is kept
-    and the second call asks again, as in Java.
+    It is thread-safe. If two threads choose a partition at the same time, the first choice is kept
+    and the second call tries again, as in Java.
 
     >>> assigner = copartition.assign.StickyCache()
     >>> sticky = assigner.partition(6)
@@ -72,11 +73,11 @@ class StickyCache:
         available: Iterable[SupportsIndex] | None = None,
         draw: Callable[[], SupportsIndex] | None = None,
     ) -> int | None:
-        """Changes the sticky partition, because a record for partition `prev` opens a batch, and
-        returns it.
+        """Switches the sticky partition, because a record for partition `prev` starts a new batch.
+        Returns the new sticky partition.
 
-        If it is no longer `prev`, another thread has changed it already, and it stays. Only with
-        `kafka_python` it may return `None`, if no partition was chosen yet.
+        If the sticky partition is no longer `prev`, another thread has already switched it, and it
+        is kept. The result is `None` only with `kafka_python`, if no partition was chosen yet.
 
         >>> assigner = copartition.assign.StickyCache()
         >>> assigner.partition(6, draw=lambda: 10)
@@ -107,12 +108,12 @@ class StickyCache:
 def java_partition_order(
     topic: str, partitions: SupportsIndex, total: SupportsIndex | None = None
 ) -> list[int]:
-    """Returns a topic's partitions in the order of a Java producer's list.
+    """Returns a topic's partitions in the order in which a Java producer lists them.
 
-    Since kafka-clients 2.2 the order is that of a hash map. It depends on the topic's name and on
-    `total`: the number of partitions of all topics that the producer knows, including this one. The
-    default and the minimum of `total` is `partitions`. For `available` of the assigners, use this
-    list without the partitions that have no leader.
+    Since kafka-clients 2.2 this is the iteration order of a hash map. It depends on the topic's
+    name and on `total`, the number of partitions in all topics that the producer knows, including
+    this topic. `total` defaults to `partitions`, which is also its minimum. To get an assigner's
+    `available` argument, remove the partitions that have no leader from this list.
 
     Raises `Error` with the code `key_range` for more than 2^20 partitions.
 

@@ -31,7 +31,7 @@ __all__ = [
 
 @final
 class Candidate:
-    """Describes what a key's bytes could have been before they were serialized.
+    """One interpretation of a key's bytes: a serialized form, and the value that it would hold.
 
     >>> framed = copartition.key.candidates(b'\\x00\\x00\\x00\\x00\\x07\\x0cuser-3')[0]
     >>> framed.form, framed.schema_id, framed.payload
@@ -39,16 +39,16 @@ class Candidate:
     """
     @property
     def form(self) -> str:
-        """The form's name, such as `long` or `schema-id-prefix`."""
+        """The name of the serialized form, such as `long` or `schema-id-prefix`."""
     @property
     def value(self) -> str:
-        """The value as text, without the bytes that a payload or an inner key holds."""
+        """The decoded value as text. It omits the bytes of `payload` and `inner`."""
     @property
     def payload(self) -> bytes | None:
         """The bytes after a schema id; `None` for other forms."""
     @property
     def inner(self) -> bytes | None:
-        """The key that is windowed; `None` for other forms."""
+        """The inner key of a windowed key; `None` for other forms."""
     @property
     def schema_id(self) -> builtins.int | None:
         """The schema's id in its registry; `None` for other forms."""
@@ -67,7 +67,7 @@ class Candidate:
 def string(text: str, /) -> bytes:
     """Returns what Java's `StringSerializer` writes: UTF-8, and `?` for each lone surrogate.
 
-    Python cannot encode a lone surrogate and raises if a key has one; kafkajs writes U+FFFD.
+    By contrast, Python raises an exception for a lone surrogate, and kafkajs writes U+FFFD.
 
     >>> copartition.key.string('né')
     b'n\\xc3\\xa9'
@@ -77,8 +77,9 @@ def string(text: str, /) -> bytes:
 def int(value: SupportsIndex, /) -> bytes:
     """Returns what Java's `IntegerSerializer` writes: four bytes, big-endian.
 
-    confluent_kafka's `IntegerSerializer` writes the same, and .NET's `Serializers.Int32` (read, not
-    run). `value` is anything with `__index__`, except `bool`, from -2147483648 to 2147483647.
+    confluent_kafka's `IntegerSerializer` writes the same bytes. So does .NET's `Serializers.Int32`,
+    according to its source; it was not run. `value` is any object with `__index__`, except `bool`,
+    from -2147483648 to 2147483647.
 
     >>> copartition.key.int(42)
     b'\\x00\\x00\\x00*'
@@ -89,7 +90,7 @@ def int(value: SupportsIndex, /) -> bytes:
 def long(value: SupportsIndex, /) -> bytes:
     """Returns what Java's `LongSerializer` writes: eight bytes, big-endian.
 
-    `value` is anything with `__index__`, except `bool`, from -2**63 to 2**63 - 1.
+    `value` is any object with `__index__`, except `bool`, from -2**63 to 2**63 - 1.
 
     >>> copartition.key.long(42)
     b'\\x00\\x00\\x00\\x00\\x00\\x00\\x00*'
@@ -99,7 +100,7 @@ def long(value: SupportsIndex, /) -> bytes:
 def short(value: SupportsIndex, /) -> bytes:
     """Returns what Java's `ShortSerializer` writes: two bytes, big-endian.
 
-    `value` is anything with `__index__`, except `bool`, from -32768 to 32767.
+    `value` is any object with `__index__`, except `bool`, from -32768 to 32767.
 
     >>> copartition.key.short(42)
     b'\\x00*'
@@ -107,7 +108,7 @@ def short(value: SupportsIndex, /) -> bytes:
 def float(value: SupportsFloat | SupportsIndex, /) -> bytes:
     """Returns what Java's `FloatSerializer` writes: a 32-bit float, big-endian.
 
-    `value` is a number, which is rounded to 32 bits like by Java's `(float)`; a number that would
+    `value` is a number, which is rounded to 32 bits as Java's `(float)` does. A number that would
     become infinite is an error. The upper 23 bits of a NaN's payload are kept, and -0.0 differs
     from 0.0.
 
@@ -126,10 +127,10 @@ def double(value: SupportsFloat | SupportsIndex, /) -> bytes:
     b'?\\xf8\\x00\\x00\\x00\\x00\\x00\\x00'
     """
 def raw_double(value: SupportsFloat | SupportsIndex, /) -> bytes:
-    """Returns what confluent_kafka's `DoubleSerializer` writes: a 64-bit float as it is.
+    """Returns what confluent_kafka's `DoubleSerializer` writes: a 64-bit float's exact bits.
 
-    .NET's writes the same (read, not run). `value` is a number. It differs from `double` only for a
-    NaN with a sign or a payload.
+    .NET's serializer writes the same bytes, according to its source; it was not run. `value` is a
+    number. The result differs from `double` only for a NaN with a sign or a payload.
 
     >>> nan = float('-nan')
     >>> copartition.key.raw_double(nan).hex(), copartition.key.double(nan).hex()
@@ -146,8 +147,8 @@ def boolean(value: bool, /) -> bytes:
 def uuid(value: UUID | str | ReadableBuffer, /) -> bytes:
     """Returns what Java's `UUIDSerializer` writes: 36 lower-case characters.
 
-    `value` is a `uuid.UUID`, 36 characters of either case, or 16 bytes. Clients that send the 16
-    bytes themselves send `value.bytes`.
+    `value` is a `uuid.UUID`, 36 characters of either case, or 16 bytes. For a client that sends the
+    raw 16 bytes instead, use `value.bytes` as the key.
 
     >>> copartition.key.uuid('123E4567-E89B-12D3-A456-426614174000')
     b'123e4567-e89b-12d3-a456-426614174000'
@@ -161,10 +162,10 @@ def byte_buffer(
 ) -> bytes:
     """Returns the part of a heap buffer that Java's `ByteBufferSerializer` sends.
 
-    `array` is a bytes-like object, the buffer's whole capacity; `position` and `limit` are the
-    buffer's. With `flips` it is the part that kafka-clients 3.4.0 to 3.5.1 and 3.6.0 send: from 0
-    to the position, or the whole array if position is 0 and limit its length. All others send from
-    0 to the limit.
+    `array` is a bytes-like object with the buffer's whole capacity, and `position` and `limit` are
+    those of the buffer. Most versions of kafka-clients send the bytes from 0 to the limit. `flips`
+    selects the behavior of 3.4.0 to 3.5.1 and 3.6.0. They send the bytes from 0 to the position, or
+    the whole array if the position is 0 and the limit is the array's length.
 
     >>> copartition.key.byte_buffer(b'ab\\0\\0', 2, 4)
     b'ab\\x00\\x00'
@@ -180,8 +181,8 @@ def kafkajs_string(text: str, /) -> bytes:
 def kafkajs_number(value: SupportsFloat | SupportsIndex, /) -> bytes:
     """Returns what kafkajs hashes for a number: the text of `String(number)`.
 
-    Since Kafka 0.11 kafkajs cannot send such a key: send the text. `value` is a number: a 64-bit
-    float, like every number in JavaScript.
+    Since Kafka 0.11, kafkajs cannot send such a key, so send its text instead. `value` is converted
+    to a 64-bit float, like every number in JavaScript.
 
     >>> copartition.key.kafkajs_number(42)
     b'42'
@@ -191,14 +192,14 @@ def kafkajs_number(value: SupportsFloat | SupportsIndex, /) -> bytes:
 def kafkajs_uint8_array(data: ReadableBuffer, /) -> bytes:
     """Returns what kafkajs hashes for a `Uint8Array` that is not a Buffer: its elements in decimal.
 
-    Since Kafka 0.11 kafkajs writes such a key with a wrong length: send a Buffer. `data` is a
-    bytes-like object.
+    Since Kafka 0.11, kafkajs writes such a key with a wrong length, so send a Buffer instead.
+    `data` is a bytes-like object.
 
     >>> copartition.key.kafkajs_uint8_array(b'abc')
     b'97,98,99'
     """
 def json_string(text: str, /) -> bytes:
-    """Returns a text in JSON's quotes, as `JSON.stringify` writes it.
+    """Returns text as a quoted JSON string, as `JSON.stringify` writes it.
 
     `json.dumps` differs: it escapes characters outside ASCII unless `ensure_ascii=False`.
 
@@ -238,8 +239,9 @@ def schema_id_header(
 ) -> bytes:
     """Returns the value of the header `__key_schema_id`: the byte 1, then the schema's GUID.
 
-    In this mode the key is only the payload. `guid` is a `uuid.UUID`, 36 characters or 16 bytes; a
-    Protobuf payload has `message_indexes`, as in `schema_id_prefix_protobuf`.
+    When the schema id is sent in this header, the key consists of the payload only. `guid` is a
+    `uuid.UUID`, 36 characters or 16 bytes. For a Protobuf payload, also pass `message_indexes`, as
+    in `schema_id_prefix_protobuf`.
 
     >>> guid = '123e4567-e89b-12d3-a456-426614174000'
     >>> copartition.key.schema_id_header(guid).hex()
@@ -265,14 +267,14 @@ def session_windowed(
     b'a\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x02\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x01'
     """
 def candidates(key: str | ReadableBuffer, /) -> list[Candidate]:
-    """Lists all possible readings of a key's bytes, as `Candidate`.
+    """Returns a `Candidate` for each possible interpretation of a key's bytes.
 
     There are several if the bytes are ambiguous, and none if they match no form. `key` is `str`
-    (its UTF-8) or a bytes-like object. For the candidates of a payload or an inner key, call this
-    again. The times of windows must be from 1970 to 2248.
+    (its UTF-8) or a bytes-like object. To interpret a candidate's payload or inner key, call this
+    function on it. Windows are only recognized if their times are in the years 1970 to 2248.
 
-    >>> for it in copartition.key.candidates(copartition.key.long(42)):
-    ...     print(it.form, it.value)
+    >>> for candidate in copartition.key.candidates(copartition.key.long(42)):
+    ...     print(candidate.form, candidate.value)
     long 42
     double 2.08e-322
     schema-id-prefix id 0, 3 bytes
