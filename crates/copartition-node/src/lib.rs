@@ -31,6 +31,6 @@ use napi_derive::napi;
 fn init(exports: Object<'_>, env: Env) -> Result<()> {
     #[cfg(all(target_family = "wasm", feature = "analysis"))]
     copartition_analysis::set_clock(|| wasm::now() as i64);
-    convert::typed_array::keep_at(env)?;
+    convert::typed_array::store_at_method(env)?;
     raw::register(env, exports)
 }

@@ -10,13 +10,13 @@ use copartition_analysis::records::{InMemorySource, RecordMetadata, RecordSource
 use napi::{Env, ValueType};
 
 use crate::columns::key_column;
-use crate::convert::failure::Failure;
+use crate::convert::error::CallError;
 use crate::convert::hint::KeyName;
 use crate::convert::key;
 use crate::convert::text::KeyBuffer;
 use crate::convert::type_error::type_error;
-use crate::convert::value::{Value, scoped};
-use crate::convert::{key_format, whole_number};
+use crate::convert::value::{Value, with_handle_scope};
+use crate::convert::{integer, key_format};
 
 /// What the caller passed besides the keys; it is not checked yet.
 #[derive(Default)]
@@ -60,7 +60,7 @@ impl<'env> GivenKeys<'env> {
         name: &str,
         keys: Value<'env>,
         format: Option<KeyFormat>,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, CallError> {
         if let Some(written) = key_column::read_memory(name, keys, format)? {
             let most = |_| Error::column("a column here has at most 4294967295 keys");
             let length = u32::try_from(written.rows()).map_err(most)?;
@@ -88,9 +88,9 @@ impl<'env> Column<'env> {
         list: Value<'env>,
         name: &str,
         values: Value<'env>,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, CallError> {
         let given = values;
-        let typed = given.typed_array()?.and_then(|array| u32::try_from(array.len()).ok());
+        let typed = given.as_typed_array()?.and_then(|array| u32::try_from(array.len()).ok());
         let (values, length) = match given.array_length()?.or(typed) {
             Some(length) => (given, Some(length)),
             None => {
@@ -105,9 +105,9 @@ impl<'env> Column<'env> {
     /// Calls `read` with each element and its name. May run the user's code.
     pub(crate) fn elements<T>(
         &self,
-        read: impl Fn(Value<'env>, Place<'_>) -> Result<T, Failure>,
-    ) -> Result<Vec<T>, Failure> {
-        (0..self.length).map(|at| read(self.values.element(at)?, self.place(at))).collect()
+        read: impl Fn(Value<'env>, Place<'_>) -> Result<T, CallError>,
+    ) -> Result<Vec<T>, CallError> {
+        (0..self.length).map(|at| read(self.values.get_element(at)?, self.place(at))).collect()
     }
 
     fn place(&self, at: u32) -> Place<'_> {
@@ -140,7 +140,7 @@ impl<'env> Records<'env> {
         list: Value<'env>,
         name: &str,
         keys: Value<'env>,
-    ) -> Result<Columns<'env>, Failure> {
+    ) -> Result<Columns<'env>, CallError> {
         let column = |name, it: Option<_>| it.map(|it| Column::read(list, name, it)).transpose();
         Ok(Columns {
             env: list.env,
@@ -165,12 +165,12 @@ impl Columns<'_> {
     pub(crate) fn read(
         &self,
         add: impl FnOnce(&mut dyn RecordSource) -> Result<(), analysis::Error>,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), CallError> {
         self.check_lengths()?;
         let mut failed = None;
         let mut given = InMemorySource::new(&self.keys.name, |rows| {
             // SAFETY: `fill` copies what it reads into `rows`, and keeps no JavaScript value.
-            let filled = unsafe { scoped(self.env, || self.fill(rows)) };
+            let filled = unsafe { with_handle_scope(self.env, || self.fill(rows)) };
             filled.map_err(|why| {
                 failed = Some(why);
                 rows.record_error("not read")
@@ -183,7 +183,7 @@ impl Columns<'_> {
         }
     }
 
-    fn check_lengths(&self) -> Result<(), Failure> {
+    fn check_lengths(&self) -> Result<(), CallError> {
         let others = [
             &self.observed,
             &self.weights,
@@ -201,19 +201,19 @@ impl Columns<'_> {
         }
     }
 
-    fn fill(&self, rows: &mut RecordWriter<'_>) -> Result<(), Failure> {
+    fn fill(&self, rows: &mut RecordWriter<'_>) -> Result<(), CallError> {
         let (mut buffer, mut encoded) = (KeyBuffer::new(), Vec::new());
         while !rows.is_full() && rows.next_index() < self.keys.length.into() {
             let at = rows.next_index() as u32;
-            let element = self.keys.listed.map(|keys| keys.element(at)).transpose()?;
+            let element = self.keys.listed.map(|keys| keys.get_element(at)).transpose()?;
             let partition = number(&self.observed, at, 0..=i32::MAX.into())?;
-            let weight = number(&self.weights, at, 0..=*whole_number::SAFE.end())?;
+            let weight = number(&self.weights, at, 0..=*integer::SAFE.end())?;
             let label = value(&self.labels, at, |label, place| key::read_text(label, place))?;
             let log = RecordMetadata {
                 offset: value(&self.offsets, at, long)?,
                 timestamp: value(&self.timestamps, at, long)?,
                 tombstone: value(&self.tombstones, at, |it, place| {
-                    it.truth()?.ok_or_else(|| type_error(place, "a boolean or null", it))
+                    it.as_bool()?.ok_or_else(|| type_error(place, "a boolean or null", it))
                 })?,
                 ..RecordMetadata::default()
             };
@@ -223,7 +223,9 @@ impl Columns<'_> {
                 (None, _) => self.keys.written.get(at as usize),
                 (Some(key), None) => {
                     // SAFETY: `rows.push` copies the key before any more JavaScript runs.
-                    unsafe { key::read_as(key, KeyName::Row(&place), None, &mut buffer) }?
+                    unsafe {
+                        key::read_optional_named(key, KeyName::Row(&place), None, &mut buffer)
+                    }?
                 }
                 (Some(key), Some(format)) => key_format::encode(
                     key,
@@ -245,11 +247,11 @@ impl Columns<'_> {
 fn value<'env, T>(
     column: &Option<Column<'env>>,
     at: u32,
-    read: impl FnOnce(Value<'env>, Place<'_>) -> Result<T, Failure>,
-) -> Result<Option<T>, Failure> {
+    read: impl FnOnce(Value<'env>, Place<'_>) -> Result<T, CallError>,
+) -> Result<Option<T>, CallError> {
     let Some(column) = column else { return Ok(None) };
-    let value = column.values.element(at)?;
-    match value.kind()? {
+    let value = column.values.get_element(at)?;
+    match value.value_type()? {
         ValueType::Null | ValueType::Undefined => Ok(None),
         _ => read(value, column.place(at)).map(Some),
     }
@@ -259,10 +261,10 @@ fn number(
     column: &Option<Column<'_>>,
     at: u32,
     range: std::ops::RangeInclusive<i64>,
-) -> Result<Option<i64>, Failure> {
-    value(column, at, |number, place| whole_number::read_either(number, place, range))
+) -> Result<Option<i64>, CallError> {
+    value(column, at, |number, place| integer::read_number_or_bigint(number, place, range))
 }
 
-fn long(value: Value<'_>, place: Place<'_>) -> Result<i64, Failure> {
-    whole_number::read_long(value, place)
+fn long(value: Value<'_>, place: Place<'_>) -> Result<i64, CallError> {
+    integer::read_long(value, place)
 }

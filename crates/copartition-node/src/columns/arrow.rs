@@ -6,29 +6,32 @@ use copartition::Error;
 use copartition::key::ArrowExtension;
 use napi::ValueType;
 
-use crate::columns::chunk::{Array, Chunk, Layout};
-use crate::convert::failure::Failure;
+use crate::columns::chunk::{Array, Chunk, ChunkLayout};
+use crate::convert::error::CallError;
 use crate::convert::type_error::type_error;
 use crate::convert::value::Value;
-use crate::convert::{key, whole_number};
+use crate::convert::{integer, key};
 
 /// Finds a table's column. Runs the table's code.
 ///
 /// # Errors
 ///
 /// `key_type` if it is not a table, or does not have this column.
-pub(crate) fn child<'env>(table: Value<'env>, column: Value<'env>) -> Result<Value<'env>, Failure> {
+pub(crate) fn child<'env>(
+    table: Value<'env>,
+    column: Value<'env>,
+) -> Result<Value<'env>, CallError> {
     let name = key::read_text(column, "column")?;
     let wanted = "a table that has this column";
-    if table.kind()? != ValueType::Object {
+    if table.value_type()? != ValueType::Object {
         return Err(type_error("keys", wanted, table));
     }
-    let get_child = table.property(c"getChild")?;
-    if get_child.kind()? != ValueType::Function {
+    let get_child = table.get_property(c"getChild")?;
+    if get_child.value_type()? != ValueType::Function {
         return Err(type_error("keys", wanted, table));
     }
-    let child = get_child.call_on(table, column)?;
-    match child.kind()? {
+    let child = get_child.call_with_this(table, column)?;
+    match child.value_type()? {
         ValueType::Object => Ok(child),
         _ => {
             let got = format_args!("{name:?}");
@@ -43,15 +46,15 @@ pub(crate) fn child<'env>(table: Value<'env>, column: Value<'env>) -> Result<Val
 /// # Errors
 ///
 /// `key_type` for an extension type that has no key bytes.
-pub(crate) fn extension(table: Value<'_>, column: Value<'_>) -> Result<ArrowExtension, Failure> {
+pub(crate) fn extension(table: Value<'_>, column: Value<'_>) -> Result<ArrowExtension, CallError> {
     let name = key::read_text(column, "column")?;
     // A vector of structs has its fields in its type.
-    let fields = match member(member(table, c"schema")?, c"fields")?.defined()? {
+    let fields = match member(member(table, c"schema")?, c"fields")?.as_defined()? {
         Some(fields) => fields,
         None => member(member(table, c"type")?, c"children")?,
     };
     for field in each(fields, |_, field| Ok(field))? {
-        if member(field, c"name")?.string()?.as_ref() == Some(&name) {
+        if member(field, c"name")?.to_string_lossy()?.as_ref() == Some(&name) {
             let metadata = member(field, c"metadata")?;
             let extension = entry(metadata, ArrowExtension::NAME)?;
             let parameters = entry(metadata, ArrowExtension::METADATA)?;
@@ -62,14 +65,14 @@ pub(crate) fn extension(table: Value<'_>, column: Value<'_>) -> Result<ArrowExte
 }
 
 /// Like `object?.name`.
-fn member<'env>(object: Value<'env>, name: &CStr) -> Result<Value<'env>, Failure> {
-    if object.is_nullish()? { Value::new(object.env, ()) } else { object.property(name) }
+fn member<'env>(object: Value<'env>, name: &CStr) -> Result<Value<'env>, CallError> {
+    if object.is_nullish()? { Value::new(object.env, ()) } else { object.get_property(name) }
 }
 
 /// The text in a `Map`; empty if it is missing.
-fn entry(map: Value<'_>, name: &str) -> Result<String, Failure> {
-    let Some(get) = member(map, c"get")?.defined()? else { return Ok(String::new()) };
-    Ok(get.call_on(map, name)?.string()?.unwrap_or_default())
+fn entry(map: Value<'_>, name: &str) -> Result<String, CallError> {
+    let Some(get) = member(map, c"get")?.as_defined()? else { return Ok(String::new()) };
+    Ok(get.call_with_this(map, name)?.to_string_lossy()?.unwrap_or_default())
 }
 
 /// Reads a vector's `data`, an array of its pieces.
@@ -81,7 +84,7 @@ pub(crate) fn chunks<'env>(
     name: &str,
     data: Value<'env>,
     extension: ArrowExtension,
-) -> Result<Vec<Chunk<'env>>, Failure> {
+) -> Result<Vec<Chunk<'env>>, CallError> {
     each(data, |at, piece| chunk(format!("{name}.data[{at}]"), piece, extension, true))
 }
 
@@ -105,57 +108,57 @@ fn chunk<'env>(
     data: Value<'env>,
     extension: ArrowExtension,
     may_be_dictionary: bool,
-) -> Result<Chunk<'env>, Failure> {
-    if data.kind()? != ValueType::Object {
+) -> Result<Chunk<'env>, CallError> {
+    if data.value_type()? != ValueType::Object {
         return Err(type_error(name, "an object", data));
     }
-    let kind = data.property(c"type")?;
-    if kind.kind()? != ValueType::Object {
+    let kind = data.get_property(c"type")?;
+    if kind.value_type()? != ValueType::Object {
         return Err(type_error(format_args!("{name}.type"), "an object", kind));
     }
     let number = |value: Value<'env>, what: &str| {
         let range = 0..=u32::MAX.into();
-        whole_number::read(value, format_args!("{name}.{what}"), range).map(|it| it as usize)
+        integer::read_number(value, format_args!("{name}.{what}"), range).map(|it| it as usize)
     };
-    let len = number(data.property(c"length")?, "length")?;
-    let first = number(data.property(c"offset")?, "offset")?;
-    let bits = data.property(c"nullBitmap")?;
-    let validity = match bits.kind()? {
+    let len = number(data.get_property(c"length")?, "length")?;
+    let first = number(data.get_property(c"offset")?, "offset")?;
+    let bits = data.get_property(c"nullBitmap")?;
+    let validity = match bits.value_type()? {
         ValueType::Null | ValueType::Undefined => None,
         _ => Some(((".nullBitmap", bits), first)),
     };
-    let values: Array<'_> = (".values", data.property(c"values")?);
-    let type_id = kind.property(c"typeId")?.number()?.unwrap_or_default() as i64;
+    let values: Array<'_> = (".values", data.get_property(c"values")?);
+    let type_id = kind.get_property(c"typeId")?.as_f64()?.unwrap_or_default() as i64;
     let layout = match type_id {
         type_id::BINARY | type_id::UTF8 | type_id::LARGE_BINARY | type_id::LARGE_UTF8 => {
-            let offsets = (".valueOffsets", data.property(c"valueOffsets")?);
-            Layout::Offsets { data: values, offsets }
+            let offsets = (".valueOffsets", data.get_property(c"valueOffsets")?);
+            ChunkLayout::Offsets { data: values, offsets }
         }
         type_id::FIXED_SIZE_BINARY => {
-            let width = number(kind.property(c"byteWidth")?, "type.byteWidth")?;
+            let width = number(kind.get_property(c"byteWidth")?, "type.byteWidth")?;
             match (extension, width) {
-                (ArrowExtension::Uuid, 16) => Layout::Uuids(values),
-                _ => Layout::Fixed { data: values, width },
+                (ArrowExtension::Uuid, 16) => ChunkLayout::Uuids(values),
+                _ => ChunkLayout::Fixed { data: values, width },
             }
         }
         type_id::BINARY_VIEW | type_id::UTF8_VIEW => {
-            let buffers = data.property(c"variadicBuffers")?;
+            let buffers = data.get_property(c"variadicBuffers")?;
             let buffers = each(buffers, |_, buffer| Ok((".variadicBuffers", buffer)))?;
-            Layout::Views { views: values, buffers }
+            ChunkLayout::Views { views: values, buffers }
         }
-        type_id::INT => Layout::Numbers(values),
-        type_id::NULL => Layout::Missing,
+        type_id::INT => ChunkLayout::Numbers(values),
+        type_id::NULL => ChunkLayout::Missing,
         type_id::DICTIONARY if may_be_dictionary => {
-            let dictionary = data.property(c"dictionary")?;
-            if dictionary.kind()? != ValueType::Object {
+            let dictionary = data.get_property(c"dictionary")?;
+            if dictionary.value_type()? != ValueType::Object {
                 let what = format_args!("{name}.dictionary");
                 return Err(type_error(what, "an object", dictionary));
             }
             let values_of = |at: u32, piece: Value<'env>| {
                 chunk(format!("{name}.dictionary.data[{at}]"), piece, extension, false)
             };
-            let keys = each(dictionary.property(c"data")?, values_of)?;
-            Layout::Dictionary { indices: values, values: keys }
+            let keys = each(dictionary.get_property(c"data")?, values_of)?;
+            ChunkLayout::Dictionary { indices: values, values: keys }
         }
         type_id::STRUCT => {
             return Err(wrong_type(&name, "one column, which column names in a table", kind));
@@ -167,15 +170,15 @@ fn chunk<'env>(
 
 fn each<'env, T>(
     array: Value<'env>,
-    read: impl Fn(u32, Value<'env>) -> Result<T, Failure>,
-) -> Result<Vec<T>, Failure> {
+    read: impl Fn(u32, Value<'env>) -> Result<T, CallError>,
+) -> Result<Vec<T>, CallError> {
     let length = array.array_length()?.unwrap_or_default();
-    (0..length).map(|at| read(at, array.element(at)?)).collect()
+    (0..length).map(|at| read(at, array.get_element(at)?)).collect()
 }
 
 /// Returns the type as apache-arrow prints it.
 #[cold]
-fn wrong_type(name: &str, wanted: &str, kind: Value<'_>) -> Failure {
-    let printed = kind.printed();
+fn wrong_type(name: &str, wanted: &str, kind: Value<'_>) -> CallError {
+    let printed = kind.coerce_to_string();
     printed.map_or_else(|failure| failure, |got| Error::argument_type(name, wanted, got).into())
 }

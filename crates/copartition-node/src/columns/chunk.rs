@@ -2,7 +2,7 @@
 //! as the core's [`Keys`], without a copy.
 //!
 //! JavaScript could free an array while it is borrowed. So [`Chunk::check`] first does all that may run
-//! JavaScript, and [`Chunk::lend`] then borrows the arrays. It runs JavaScript only to describe an array
+//! JavaScript, and [`Chunk::borrow_keys`] then borrows the arrays. It runs JavaScript only to describe an array
 //! in an error, after which no borrowed memory is used.
 
 use std::borrow::Cow;
@@ -11,7 +11,7 @@ use copartition::column::{Integers, KeyStore, bitmap, is_valid, with_nulls};
 use copartition::key::KeyFormat;
 use copartition::{Error, Keys, Validity};
 
-use crate::convert::failure::Failure;
+use crate::convert::error::CallError;
 use crate::convert::key_format;
 use crate::convert::type_error::type_error;
 use crate::convert::typed_array::Element;
@@ -21,7 +21,7 @@ use crate::convert::value::Value;
 pub(crate) struct Chunk<'env> {
     /// Its name in messages.
     pub(crate) name: String,
-    pub(crate) layout: Layout<'env>,
+    pub(crate) layout: ChunkLayout<'env>,
     /// The number of keys; `None`: as many as the arrays have.
     pub(crate) len: Option<usize>,
     /// A bitmap, and the first key's bit.
@@ -29,7 +29,7 @@ pub(crate) struct Chunk<'env> {
 }
 
 /// Where the keys of a [`Chunk`] are.
-pub(crate) enum Layout<'env> {
+pub(crate) enum ChunkLayout<'env> {
     /// Key `i` is `data[offsets[i] .. offsets[i + 1]]`.
     Offsets { data: Array<'env>, offsets: Array<'env> },
     /// Keys of one width.
@@ -47,26 +47,26 @@ pub(crate) enum Layout<'env> {
 }
 
 /// A function that gets the borrowed keys.
-pub(crate) type Take<'a> = dyn FnMut(&Keys<'_>) -> Result<(), Failure> + 'a;
+pub(crate) type ChunkVisitor<'a> = dyn FnMut(&Keys<'_>) -> Result<(), CallError> + 'a;
 
 /// A value that should be a typed array, and its name, which follows the chunk's name.
 pub(crate) type Array<'env> = (&'static str, Value<'env>);
 
 impl<'env> Chunk<'env> {
     /// For all keys in the caller's arrays.
-    pub(crate) fn of(name: &str, layout: Layout<'env>) -> Self {
+    pub(crate) fn new(name: &str, layout: ChunkLayout<'env>) -> Self {
         Self { name: name.into(), layout, len: None, validity: None }
     }
 
     /// How many keys there are.
-    pub(crate) fn len(&self) -> Result<usize, Failure> {
+    pub(crate) fn len(&self) -> Result<usize, CallError> {
         let len_of = |(_, array): Array<'env>| {
-            Ok::<_, Failure>(array.typed_array()?.map_or(0, |array| array.len()))
+            Ok::<_, CallError>(array.as_typed_array()?.map_or(0, |array| array.len()))
         };
         match (self.len, &self.layout) {
             (Some(len), _) => Ok(len),
-            (None, Layout::Offsets { offsets, .. }) => Ok(len_of(*offsets)?.saturating_sub(1)),
-            (None, Layout::Numbers(numbers)) => len_of(*numbers),
+            (None, ChunkLayout::Offsets { offsets, .. }) => Ok(len_of(*offsets)?.saturating_sub(1)),
+            (None, ChunkLayout::Numbers(numbers)) => len_of(*numbers),
             (None, _) => Ok(0),
         }
     }
@@ -84,38 +84,40 @@ impl<'env> Chunk<'env> {
         &self,
         start: usize,
         format: Option<KeyFormat>,
-        take: &mut Take<'_>,
-    ) -> Result<(), Failure> {
+        take: &mut ChunkVisitor<'_>,
+    ) -> Result<(), CallError> {
         self.check()?;
         // SAFETY: the caller guarantees that `take` runs no JavaScript.
-        unsafe { self.lend(start, format, None, take) }
+        unsafe { self.borrow_keys(start, format, None, take) }
     }
 
     /// Checks that the memory of all its arrays is there, before the first is borrowed.
-    fn check(&self) -> Result<(), Failure> {
-        let require_memory = |array: &Array<'_>, wanted| match array.1.typed_array()? {
-            Some(typed) if typed.is_gone()? => Err(self.wrong_type(*array, wanted)),
+    fn check(&self) -> Result<(), CallError> {
+        let require_memory = |array: &Array<'_>, wanted| match array.1.as_typed_array()? {
+            Some(typed) if typed.has_lost_memory()? => Err(self.wrong_type(*array, wanted)),
             _ => Ok(()),
         };
         if let Some((bits, _)) = &self.validity {
             require_memory(bits, BYTES)?;
         }
         match &self.layout {
-            Layout::Offsets { data, offsets } => {
+            ChunkLayout::Offsets { data, offsets } => {
                 require_memory(data, BYTES)?;
                 require_memory(offsets, OFFSETS)
             }
-            Layout::Fixed { data, .. } | Layout::Uuids(data) => require_memory(data, BYTES),
-            Layout::Views { views, buffers } => {
+            ChunkLayout::Fixed { data, .. } | ChunkLayout::Uuids(data) => {
+                require_memory(data, BYTES)
+            }
+            ChunkLayout::Views { views, buffers } => {
                 require_memory(views, BYTES)?;
                 buffers.iter().try_for_each(|buffer| require_memory(buffer, BYTES))
             }
-            Layout::Numbers(numbers) => require_memory(numbers, NUMBERS),
-            Layout::Dictionary { indices, values } => {
+            ChunkLayout::Numbers(numbers) => require_memory(numbers, NUMBERS),
+            ChunkLayout::Dictionary { indices, values } => {
                 require_memory(indices, NUMBERS)?;
                 values.iter().try_for_each(Self::check)
             }
-            Layout::Missing => Ok(()),
+            ChunkLayout::Missing => Ok(()),
         }
     }
 
@@ -127,13 +129,13 @@ impl<'env> Chunk<'env> {
     /// # Safety
     ///
     /// `take` must not run JavaScript, because its keys can point into typed arrays.
-    unsafe fn lend(
+    unsafe fn borrow_keys(
         &self,
         start: usize,
         format: Option<KeyFormat>,
         used: Option<&[u32]>,
-        take: &mut Take<'_>,
-    ) -> Result<(), Failure> {
+        take: &mut ChunkVisitor<'_>,
+    ) -> Result<(), CallError> {
         let len = self.len()?;
         // SAFETY: neither this function nor `take` runs JavaScript while the bitmap is in use.
         let bits =
@@ -154,24 +156,24 @@ impl<'env> Chunk<'env> {
         // SAFETY: the borrowed arrays only go to the core and to `take`, and neither runs JavaScript.
         unsafe {
             match &self.layout {
-                Layout::Offsets { data, offsets } if has::<i64>(*offsets)? => {
+                ChunkLayout::Offsets { data, offsets } if has::<i64>(*offsets)? => {
                     let (bytes, offsets) =
                         (self.borrow(*data, BYTES)?, self.borrow(*offsets, OFFSETS)?);
                     take_texts(Keys::with_large_offsets(&bytes, first_offsets(&offsets, len)?)?)
                 }
-                Layout::Offsets { data, offsets } => {
+                ChunkLayout::Offsets { data, offsets } => {
                     let (bytes, offsets) =
                         (self.borrow(*data, BYTES)?, self.borrow(*offsets, OFFSETS)?);
                     take_texts(Keys::with_offsets(&bytes, first_offsets(&offsets, len)?)?)
                 }
-                Layout::Fixed { data, width } => {
+                ChunkLayout::Fixed { data, width } => {
                     take_texts(Keys::fixed(&self.borrow(*data, BYTES)?, *width, len)?)
                 }
-                Layout::Uuids(data) => {
+                ChunkLayout::Uuids(data) => {
                     let bytes = self.borrow(*data, BYTES)?;
                     take_texts(KeyStore::default().of_uuids(first(bytes.as_chunks().0, len)?)?)
                 }
-                Layout::Views { views, buffers } => {
+                ChunkLayout::Views { views, buffers } => {
                     let views = self.borrow(*views, BYTES)?;
                     let buffers = buffers.iter().map(|buffer| self.borrow(*buffer, BYTES));
                     let buffers = buffers.collect::<Result<Vec<_>, _>>()?;
@@ -179,11 +181,11 @@ impl<'env> Chunk<'env> {
                     let texts = Keys::views(first(views.as_chunks().0, len)?, &buffers, validity)?;
                     take(&store.of_texts(texts, format)?)
                 }
-                Layout::Numbers(numbers) => {
-                    let format = key_format::of_numbers(format)?;
+                ChunkLayout::Numbers(numbers) => {
+                    let format = key_format::require_numeric(format)?;
                     take(&store.of_integers(&self.integers(*numbers, len)?, validity, format)?)
                 }
-                Layout::Dictionary { indices, values } => {
+                ChunkLayout::Dictionary { indices, values } => {
                     // Indices of 32 bits need no copy: as unsigned, a negative one is too large.
                     let indices = match has::<u32>(*indices)? {
                         true => self.borrow(*indices, NUMBERS)?,
@@ -196,11 +198,11 @@ impl<'env> Chunk<'env> {
                     let mut look_up =
                         |values: &Keys<'_>| take(&Keys::dictionary(indices, values, validity)?);
                     match values.as_slice() {
-                        [values] => values.lend(0, format, used.as_deref(), &mut look_up),
+                        [values] => values.borrow_keys(0, format, used.as_deref(), &mut look_up),
                         _ => look_up(&concatenate(values, format, used.as_deref())?.keys()?),
                     }
                 }
-                Layout::Missing => take(&store.of_nulls(len)?),
+                ChunkLayout::Missing => take(&store.of_nulls(len)?),
             }
         }
     }
@@ -214,10 +216,10 @@ impl<'env> Chunk<'env> {
         &self,
         array: Array<'env>,
         wanted: &str,
-    ) -> Result<Cow<'env, [T]>, Failure> {
+    ) -> Result<Cow<'env, [T]>, CallError> {
         // SAFETY: the array was just looked up, and the caller runs no JavaScript.
         let elements =
-            array.1.typed_array()?.map_or(Ok(None), |array| unsafe { array.borrow() })?;
+            array.1.as_typed_array()?.map_or(Ok(None), |array| unsafe { array.borrow() })?;
         elements.ok_or_else(|| self.wrong_type(array, wanted))
     }
 
@@ -226,16 +228,16 @@ impl<'env> Chunk<'env> {
     /// # Safety
     ///
     /// No JavaScript may run until the last use of the result.
-    unsafe fn integers(&self, array: Array<'env>, len: usize) -> Result<Integers<'env>, Failure> {
+    unsafe fn integers(&self, array: Array<'env>, len: usize) -> Result<Integers<'env>, CallError> {
         // SAFETY: the array was just looked up, and the caller runs no JavaScript.
-        match array.1.typed_array()?.map_or(Ok(None), |array| unsafe { array.integers(len) })? {
+        match array.1.as_typed_array()?.map_or(Ok(None), |array| unsafe { array.integers(len) })? {
             Some(numbers) if numbers.len() < len => Err(too_short(len, numbers.len()).into()),
             numbers => numbers.ok_or_else(|| self.wrong_type(array, NUMBERS)),
         }
     }
 
     #[cold]
-    fn wrong_type(&self, (name, array): Array<'_>, wanted: &str) -> Failure {
+    fn wrong_type(&self, (name, array): Array<'_>, wanted: &str) -> CallError {
         type_error(format_args!("{}{name}", self.name), wanted, array)
     }
 }
@@ -244,8 +246,8 @@ const BYTES: &str = "a Uint8Array";
 const OFFSETS: &str = "an Int32Array or a BigInt64Array";
 const NUMBERS: &str = "a typed array of whole numbers";
 
-fn has<T: Element>((_, array): Array<'_>) -> Result<bool, Failure> {
-    Ok(array.typed_array()?.is_some_and(|array| array.has::<T>()))
+fn has<T: Element>((_, array): Array<'_>) -> Result<bool, CallError> {
+    Ok(array.as_typed_array()?.is_some_and(|array| array.has_element_type::<T>()))
 }
 
 /// Only the first `len`, since Arrow's arrays may be longer.
@@ -274,7 +276,10 @@ fn too_short(wanted: usize, got: usize) -> Error {
 /// # Errors
 ///
 /// As [`Chunk::with_keys`].
-pub(crate) fn copied(chunks: &[Chunk<'_>], format: Option<KeyFormat>) -> Result<KeyStore, Failure> {
+pub(crate) fn copied(
+    chunks: &[Chunk<'_>],
+    format: Option<KeyFormat>,
+) -> Result<KeyStore, CallError> {
     chunks.iter().try_for_each(Chunk::check)?;
     concatenate(chunks, format, None)
 }
@@ -283,7 +288,7 @@ fn concatenate(
     chunks: &[Chunk<'_>],
     format: Option<KeyFormat>,
     used: Option<&[u32]>,
-) -> Result<KeyStore, Failure> {
+) -> Result<KeyStore, CallError> {
     let mut store = KeyStore::default();
     for chunk in chunks {
         let start = store.rows();
@@ -292,7 +297,7 @@ fn concatenate(
             Ok((0..keys.len()).try_for_each(push)?)
         };
         // SAFETY: `copy` runs no JavaScript.
-        unsafe { chunk.lend(start, format, used, &mut copy) }?;
+        unsafe { chunk.borrow_keys(start, format, used, &mut copy) }?;
     }
     Ok(store)
 }

@@ -12,23 +12,23 @@ use copartition::key::KeyFormat;
 use napi::bindgen_prelude::{FnArgs, JsValue, ValueType};
 
 use crate::columns::arrow;
-use crate::columns::chunk::{Chunk, Layout, copied};
-use crate::convert::failure::Failure;
+use crate::columns::chunk::{Chunk, ChunkLayout, copied};
+use crate::convert::error::CallError;
 use crate::convert::hint::KeyName;
 use crate::convert::key;
 use crate::convert::key_format;
-use crate::convert::options::Options;
+use crate::convert::options::OptionsReader;
 use crate::convert::text::KeyBuffer;
 use crate::convert::type_error::type_error;
-use crate::convert::value::{Value, scoped};
+use crate::convert::value::{Value, with_handle_scope};
 
 /// A column whose memory has not been read yet.
 pub(crate) struct KeyColumn<'env> {
-    shape: Shape<'env>,
+    shape: ColumnStorage<'env>,
     format: Option<KeyFormat>,
 }
 
-enum Shape<'env> {
+enum ColumnStorage<'env> {
     /// An array.
     Listed(Listed<'env>),
     /// Memory, in one piece or more.
@@ -43,7 +43,7 @@ struct Listed<'env> {
 }
 
 /// A function that gets a part of a column and its first row.
-pub(crate) type Take<'a> = dyn FnMut(usize, &Keys<'_>) -> Result<(), Failure> + 'a;
+pub(crate) type BatchVisitor<'a> = dyn FnMut(usize, &Keys<'_>) -> Result<(), CallError> + 'a;
 
 impl<'env> KeyColumn<'env> {
     /// Reads a column with the options `column` and `keyFormat`. `list` converts an iterable to an
@@ -56,22 +56,22 @@ impl<'env> KeyColumn<'env> {
         host: [Value<'env>; 2],
         keys: Value<'env>,
         given: Value<'env>,
-    ) -> Result<Self, Failure> {
-        let (column, format) = Options::read(given, |given| {
-            Ok((given.value(c"column")?, key_format::option(given)?))
+    ) -> Result<Self, CallError> {
+        let (column, format) = OptionsReader::read(given, |given| {
+            Ok((given.get_value(c"column")?, key_format::read_option(given)?))
         })?;
         let (keys, extension) = match column {
             Some(column) => (arrow::child(keys, column)?, arrow::extension(keys, column)?),
             None => (keys, ArrowExtension::Storage),
         };
-        Ok(Self { shape: Shape::read(host, keys, extension)?, format })
+        Ok(Self { shape: ColumnStorage::read(host, keys, extension)?, format })
     }
 
     /// The number of keys, including null keys.
-    pub(crate) fn len(&self) -> Result<usize, Failure> {
+    pub(crate) fn len(&self) -> Result<usize, CallError> {
         match &self.shape {
-            Shape::Listed(listed) => Ok(listed.length as usize),
-            Shape::Chunks(chunks) => {
+            ColumnStorage::Listed(listed) => Ok(listed.length as usize),
+            ColumnStorage::Chunks(chunks) => {
                 chunks.iter().try_fold(0_usize, |len, chunk| Ok(len.saturating_add(chunk.len()?)))
             }
         }
@@ -88,11 +88,11 @@ impl<'env> KeyColumn<'env> {
     ///
     /// `take` must not run JavaScript, because its keys can point into typed arrays. It must not
     /// keep a [`Value`] that it obtains, because each part can have its own handle scope.
-    pub(crate) unsafe fn each(&self, take: &mut Take<'_>) -> Result<(), Failure> {
+    pub(crate) unsafe fn each(&self, take: &mut BatchVisitor<'_>) -> Result<(), CallError> {
         match &self.shape {
             // SAFETY: the caller guarantees the same for `take`.
-            Shape::Listed(listed) => unsafe { listed.each(self.format, take) },
-            Shape::Chunks(chunks) => {
+            ColumnStorage::Listed(listed) => unsafe { listed.each(self.format, take) },
+            ColumnStorage::Chunks(chunks) => {
                 let mut start = 0;
                 for chunk in chunks {
                     // SAFETY: the caller guarantees that `take` runs no JavaScript.
@@ -105,21 +105,21 @@ impl<'env> KeyColumn<'env> {
     }
 }
 
-impl<'env> Shape<'env> {
+impl<'env> ColumnStorage<'env> {
     fn read(
         [list, pack]: [Value<'env>; 2],
         keys: Value<'env>,
         extension: ArrowExtension,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, CallError> {
         if let Some(length) = keys.array_length()? {
             return Ok(Self::Listed(Listed { keys, length, pack }));
         }
-        if let Some(array) = keys.typed_array()? {
+        if let Some(array) = keys.as_typed_array()? {
             // A `Uint8Array` may be one key, or a column of small numbers.
-            if array.has::<u8>() {
+            if array.has_element_type::<u8>() {
                 return Err(not_a_column(keys));
             }
-            return Ok(Self::Chunks(vec![Chunk::of("keys", Layout::Numbers(("", keys)))]));
+            return Ok(Self::Chunks(vec![Chunk::new("keys", ChunkLayout::Numbers(("", keys)))]));
         }
         if let Some(chunks) = chunks("keys", keys, extension)? {
             return Ok(Self::Chunks(chunks));
@@ -140,7 +140,7 @@ pub(crate) fn read_memory(
     name: &str,
     keys: Value<'_>,
     format: Option<KeyFormat>,
-) -> Result<Option<KeyStore>, Failure> {
+) -> Result<Option<KeyStore>, CallError> {
     match chunks(name, keys, ArrowExtension::Storage)? {
         Some(chunks) => copied(&chunks, format).map(Some),
         None => Ok(None),
@@ -151,41 +151,41 @@ fn chunks<'env>(
     name: &str,
     keys: Value<'env>,
     extension: ArrowExtension,
-) -> Result<Option<Vec<Chunk<'env>>>, Failure> {
-    if keys.kind()? != ValueType::Object {
+) -> Result<Option<Vec<Chunk<'env>>>, CallError> {
+    if keys.value_type()? != ValueType::Object {
         return Ok(None);
     }
-    let data = keys.property(c"data")?;
-    if data.object().is_array()? {
+    let data = keys.get_property(c"data")?;
+    if data.as_object().is_array()? {
         return arrow::chunks(name, data, extension).map(Some);
     }
-    match keys.property(c"offsets")?.kind()? {
+    match keys.get_property(c"offsets")?.value_type()? {
         ValueType::Undefined => Ok(None),
         _ => Ok(Some(vec![packed(name, keys)?])),
     }
 }
 
 /// `{ data, offsets, validity }`.
-fn packed<'env>(name: &str, keys: Value<'env>) -> Result<Chunk<'env>, Failure> {
-    let (data, offsets) = (keys.property(c"data")?, keys.property(c"offsets")?);
-    let validity = keys.property(c"validity")?;
-    let validity = match validity.kind()? {
+fn packed<'env>(name: &str, keys: Value<'env>) -> Result<Chunk<'env>, CallError> {
+    let (data, offsets) = (keys.get_property(c"data")?, keys.get_property(c"offsets")?);
+    let validity = keys.get_property(c"validity")?;
+    let validity = match validity.value_type()? {
         ValueType::Null | ValueType::Undefined => None,
         _ => Some(((".validity", validity), 0)),
     };
-    let layout = Layout::Offsets { data: (".data", data), offsets: (".offsets", offsets) };
-    Ok(Chunk { validity, ..Chunk::of(name, layout) })
+    let layout = ChunkLayout::Offsets { data: (".data", data), offsets: (".offsets", offsets) };
+    Ok(Chunk { validity, ..Chunk::new(name, layout) })
 }
 
 #[cold]
-fn not_a_column(keys: Value<'_>) -> Failure {
+fn not_a_column(keys: Value<'_>) -> CallError {
     type_error("keys", "an array or a column of keys", keys)
 }
 
 /// How many elements of an array are packed at once.
-const BLOCK: u32 = 4096;
+const MAX_BATCH_LEN: u32 = 4096;
 /// Fewer elements are read one by one.
-const PACKED: u32 = 32;
+const MIN_PACKED_LEN: u32 = 32;
 
 impl Listed<'_> {
     /// Calls `take` with the array's keys, in blocks.
@@ -194,15 +194,19 @@ impl Listed<'_> {
     ///
     /// `take` must not run JavaScript, because its keys can point into typed arrays. It must not
     /// keep a [`Value`] that it obtains, because each part can have its own handle scope.
-    unsafe fn each(&self, format: Option<KeyFormat>, take: &mut Take<'_>) -> Result<(), Failure> {
+    unsafe fn each(
+        &self,
+        format: Option<KeyFormat>,
+        take: &mut BatchVisitor<'_>,
+    ) -> Result<(), CallError> {
         let env = self.keys.env;
         let mut start = 0;
         while start < self.length {
-            let end = self.length.min(start.saturating_add(BLOCK));
+            let end = self.length.min(start.saturating_add(MAX_BATCH_LEN));
             let read_block = || {
-                if end - start >= PACKED {
+                if end - start >= MIN_PACKED_LEN {
                     let packed = self.pack.call(FnArgs::from((self.keys, start, end)))?;
-                    if packed.kind()? == ValueType::Object {
+                    if packed.value_type()? == ValueType::Object {
                         let start = start as usize;
                         let chunk = self::packed("keys", packed)?;
                         // SAFETY: the caller guarantees that `take` runs no JavaScript.
@@ -214,7 +218,7 @@ impl Listed<'_> {
                 self.read_one_by_one(start..end, format, take)
             };
             // SAFETY: neither `read_block` nor `take` keeps a JavaScript value.
-            unsafe { scoped(env, read_block) }?;
+            unsafe { with_handle_scope(env, read_block) }?;
             start = end;
         }
         Ok(())
@@ -224,18 +228,18 @@ impl Listed<'_> {
         &self,
         rows: Range<u32>,
         format: Option<KeyFormat>,
-        take: &mut Take<'_>,
-    ) -> Result<(), Failure> {
+        take: &mut BatchVisitor<'_>,
+    ) -> Result<(), CallError> {
         let start = rows.start as usize;
         let (mut store, mut buffer) = (KeyStore::starting_at(start), KeyBuffer::new());
         for at in rows {
-            let (key, place) = (self.keys.element(at)?, format_args!("keys[{at}]"));
+            let (key, place) = (self.keys.get_element(at)?, format_args!("keys[{at}]"));
             // SAFETY: `store.push` copies the text before the next element's getter can run.
             let text = unsafe {
                 match format {
-                    None => key::read_as(key, KeyName::Row(&place), None, &mut buffer)?,
+                    None => key::read_optional_named(key, KeyName::Row(&place), None, &mut buffer)?,
                     Some(format) => {
-                        key_format::text(key, KeyName::Row(&place), format, &mut buffer)?
+                        key_format::read_key_text(key, KeyName::Row(&place), format, &mut buffer)?
                     }
                 }
             };

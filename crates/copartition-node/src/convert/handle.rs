@@ -5,50 +5,50 @@
 use copartition::{DropIn, PARTITIONER_ROWS, PartitionCount, Partitioner, Unassigned};
 use napi::sys;
 
-use crate::convert::failure::Failure;
+use crate::convert::error::CallError;
 use crate::convert::value::Value;
 
 /// Makes the handle of a `Partitioner`.
-pub(crate) fn of_partitioner(partitioner: &Partitioner, n: PartitionCount) -> f64 {
-    pack(partitioner, n.get())
+pub(crate) fn encode_with_count(partitioner: &Partitioner, n: PartitionCount) -> f64 {
+    encode(partitioner, n.get())
 }
 
 /// Reads the handle of a `Partitioner`.
 #[inline]
-pub(crate) fn partitioner(
+pub(crate) fn decode_with_count(
     handle: Value<'_>,
-) -> Result<(&'static Partitioner, PartitionCount), Failure> {
-    let (partitioner, n) = unpack(handle)?;
-    Ok((partitioner, PartitionCount::new(n).ok_or_else(invalid)?))
+) -> Result<(&'static Partitioner, PartitionCount), CallError> {
+    let (partitioner, n) = decode(handle)?;
+    Ok((partitioner, PartitionCount::new(n).ok_or_else(invalid_handle)?))
 }
 
 /// Makes the handle of a partitioner without a count.
-pub(crate) fn of_row(partitioner: &Partitioner) -> f64 {
-    pack(partitioner, 0)
+pub(crate) fn encode_without_count(partitioner: &Partitioner) -> f64 {
+    encode(partitioner, 0)
 }
 
 /// Reads the handle of a partitioner without a count.
 #[inline]
-pub(crate) fn row(handle: Value<'_>) -> Result<&'static Partitioner, Failure> {
-    Ok(unpack(handle)?.0)
+pub(crate) fn decode_without_count(handle: Value<'_>) -> Result<&'static Partitioner, CallError> {
+    Ok(decode(handle)?.0)
 }
 
 /// Makes the handle of a drop-in partitioner.
-pub(crate) fn of_drop_in(partitioner: &Partitioner, unassigned: Unassigned) -> f64 {
-    pack(partitioner, Unassigned::ALL.iter().take_while(|it| **it != unassigned).count() as u32)
+pub(crate) fn encode_drop_in(partitioner: &Partitioner, unassigned: Unassigned) -> f64 {
+    encode(partitioner, Unassigned::ALL.iter().take_while(|it| **it != unassigned).count() as u32)
 }
 
 /// Reads the handle of a drop-in partitioner.
 #[inline]
-pub(crate) fn drop_in(handle: Value<'_>) -> Result<DropIn, Failure> {
-    let (partitioner, choice) = unpack(handle)?;
-    Ok(DropIn::new(partitioner, *Unassigned::ALL.get(choice as usize).ok_or_else(invalid)?))
+pub(crate) fn decode_drop_in(handle: Value<'_>) -> Result<DropIn, CallError> {
+    let (partitioner, choice) = decode(handle)?;
+    Ok(DropIn::new(partitioner, *Unassigned::ALL.get(choice as usize).ok_or_else(invalid_handle)?))
 }
 
 /// Reads a drop-in's choice for unassigned records. In kafkajs and @platformatic/kafka the
 /// partitioner must place them: for these clients `client` is their own round robin.
-pub(crate) fn unassigned(handle: Value<'_>) -> Result<Unassigned, Failure> {
-    match drop_in(handle)?.unassigned() {
+pub(crate) fn decode_unassigned_policy(handle: Value<'_>) -> Result<Unassigned, CallError> {
+    match decode_drop_in(handle)?.unassigned() {
         Unassigned::Client => Ok(Unassigned::RoundRobin),
         unassigned => Ok(unassigned),
     }
@@ -56,21 +56,24 @@ pub(crate) fn unassigned(handle: Value<'_>) -> Result<Unassigned, Failure> {
 
 /// The partitioner's row is in the low bits. So a usual handle is a small integer, which V8 passes
 /// without making an object for it.
-const ROWS: u64 = PARTITIONER_ROWS.len().next_power_of_two() as u64;
+const ROW_RADIX: u64 = PARTITIONER_ROWS.len().next_power_of_two() as u64;
 
-fn pack(partitioner: &Partitioner, number: u32) -> f64 {
+fn encode(partitioner: &Partitioner, number: u32) -> f64 {
     let row = PARTITIONER_ROWS.iter().take_while(|row| row.name() != partitioner.name()).count();
-    (u64::from(number) * ROWS + row as u64) as f64
+    (u64::from(number) * ROW_RADIX + row as u64) as f64
 }
 
 #[inline]
-fn unpack(handle: Value<'_>) -> Result<(&'static Partitioner, u32), Failure> {
+fn decode(handle: Value<'_>) -> Result<(&'static Partitioner, u32), CallError> {
     // x86-64 converts a double to a signed number faster than to an unsigned one.
-    let bits = (handle.number()?.ok_or_else(invalid)? as i64).cast_unsigned();
-    Ok((PARTITIONER_ROWS.get((bits % ROWS) as usize).ok_or_else(invalid)?, (bits / ROWS) as u32))
+    let bits = (handle.as_f64()?.ok_or_else(invalid_handle)? as i64).cast_unsigned();
+    Ok((
+        PARTITIONER_ROWS.get((bits % ROW_RADIX) as usize).ok_or_else(invalid_handle)?,
+        (bits / ROW_RADIX) as u32,
+    ))
 }
 
 #[cold]
-fn invalid() -> Failure {
-    Failure::Node(sys::Status::napi_invalid_arg)
+fn invalid_handle() -> CallError {
+    CallError::Node(sys::Status::napi_invalid_arg)
 }

@@ -5,7 +5,7 @@ use std::fmt::{self, Display, Formatter};
 use copartition::key::KeyFormat;
 use napi::{JsValue, ValueType};
 
-use crate::convert::failure::Failure;
+use crate::convert::error::CallError;
 use crate::convert::value::Value;
 
 /// A key's name in messages. Its kind decides which hints apply.
@@ -46,14 +46,14 @@ pub(crate) fn for_value(
     value: Value<'_>,
     name: KeyName<'_>,
     format: Option<KeyFormat>,
-) -> Result<Option<String>, Failure> {
+) -> Result<Option<String>, CallError> {
     // Binary data needs no serializer, only a valid `Uint8Array`, which the error already says.
-    let object = value.object();
-    if value.typed_array()?.is_some() || object.is_arraybuffer()? || object.is_dataview()? {
+    let object = value.as_object();
+    if value.as_typed_array()?.is_some() || object.is_arraybuffer()? || object.is_dataview()? {
         return Ok(None);
     }
 
-    let hint = match (format, name, value.kind()?) {
+    let hint = match (format, name, value.value_type()?) {
         (Some(KeyFormat::Json), _, _) => FOR_JSON.into(),
         (Some(format), _, _) => format!(
             "{FOR_A_VALUE}, without keyFormat: '{}', which cannot convert this type",

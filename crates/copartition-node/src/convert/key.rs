@@ -2,21 +2,21 @@
 //!
 //! Every reader fails with `key_type` for other types, such as a number, which has several forms as
 //! bytes. It also fails for a view whose buffer is detached or too short and, except for
-//! [`read_sent`], for a lone surrogate. `what` is the value's name in the message.
+//! [`read_optional_lossy`], for a lone surrogate. `what` is the value's name in the message.
 
 use std::fmt::Display;
 
 use copartition::Error;
 use copartition::key::KeyFormat;
 
-use crate::convert::failure::Failure;
+use crate::convert::error::CallError;
 use crate::convert::hint::{self, KeyName};
-use crate::convert::text::{KeyBuffer, Written};
-use crate::convert::type_error::{class, type_error};
+use crate::convert::text::{KeyBuffer, Utf8Result};
+use crate::convert::type_error::{type_error, type_name};
 use crate::convert::value::Value;
 
-const KEY: &str = "a string, a Uint8Array, null or undefined";
-pub(crate) const DATA: &str = "a string or a Uint8Array";
+const OPTIONAL_KEY_TYPES: &str = "a string, a Uint8Array, null or undefined";
+pub(crate) const REQUIRED_KEY_TYPES: &str = "a string or a Uint8Array";
 
 /// Lists the types that a key may have with this format, for an error message.
 fn accepted_types(format: Option<KeyFormat>) -> &'static str {
@@ -25,7 +25,7 @@ fn accepted_types(format: Option<KeyFormat>) -> &'static str {
         Some(format) if format.takes_whole_numbers() => {
             "a number, a string, a Uint8Array, null or undefined"
         }
-        _ => KEY,
+        _ => OPTIONAL_KEY_TYPES,
     }
 }
 
@@ -35,12 +35,12 @@ fn accepted_types(format: Option<KeyFormat>) -> &'static str {
 ///
 /// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
 #[inline(always)]
-pub(crate) unsafe fn read<'call>(
+pub(crate) unsafe fn read_optional<'call>(
     value: Value<'call>,
     buffer: &'call mut KeyBuffer,
-) -> Result<Option<&'call [u8]>, Failure> {
+) -> Result<Option<&'call [u8]>, CallError> {
     // SAFETY: the caller runs no JavaScript while it uses the bytes.
-    unsafe { read_as(value, KeyName::Single, None, buffer) }
+    unsafe { read_optional_named(value, KeyName::Single, None, buffer) }
 }
 
 /// Reads a key that has another name in messages; `None` for null and undefined. `format` is the
@@ -50,12 +50,12 @@ pub(crate) unsafe fn read<'call>(
 ///
 /// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
 #[inline(always)]
-pub(crate) unsafe fn read_as<'call>(
+pub(crate) unsafe fn read_optional_named<'call>(
     value: Value<'call>,
     what: KeyName<'_>,
     format: Option<KeyFormat>,
     buffer: &'call mut KeyBuffer,
-) -> Result<Option<&'call [u8]>, Failure> {
+) -> Result<Option<&'call [u8]>, CallError> {
     // SAFETY: the caller runs no JavaScript while it uses the bytes.
     match unsafe { bytes(value, what, buffer) }? {
         None if !value.is_nullish()? => Err(key_error(what, format, accepted_types(format), value)),
@@ -69,17 +69,19 @@ pub(crate) unsafe fn read_as<'call>(
 ///
 /// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
 #[inline(always)]
-pub(crate) unsafe fn read_sent<'call>(
+pub(crate) unsafe fn read_optional_lossy<'call>(
     value: Value<'call>,
     buffer: &'call mut KeyBuffer,
-) -> Result<Option<&'call [u8]>, Failure> {
+) -> Result<Option<&'call [u8]>, CallError> {
     let buffer = match value.write_utf8(buffer)? {
-        Written::Text(text) => return Ok(Some(text)),
-        Written::NotString(buffer) => buffer,
+        Utf8Result::Text(text) => return Ok(Some(text)),
+        Utf8Result::NotString(buffer) => buffer,
     };
     // SAFETY: the caller runs no JavaScript while it uses the bytes.
     match unsafe { array_bytes(value, buffer) }? {
-        None if !value.is_nullish()? => Err(key_error(KeyName::Single, None, KEY, value)),
+        None if !value.is_nullish()? => {
+            Err(key_error(KeyName::Single, None, OPTIONAL_KEY_TYPES, value))
+        }
         key => Ok(key),
     }
 }
@@ -90,32 +92,36 @@ pub(crate) unsafe fn read_sent<'call>(
 ///
 /// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
 #[inline]
-pub(crate) unsafe fn read_data<'call>(
+pub(crate) unsafe fn read_required<'call>(
     value: Value<'call>,
     buffer: &'call mut KeyBuffer,
-) -> Result<&'call [u8], Failure> {
+) -> Result<&'call [u8], CallError> {
     // SAFETY: the caller runs no JavaScript while it uses the bytes.
     let key = unsafe { bytes(value, KeyName::Single, buffer) }?;
-    key.ok_or_else(|| key_error(KeyName::Single, None, DATA, value))
+    key.ok_or_else(|| key_error(KeyName::Single, None, REQUIRED_KEY_TYPES, value))
 }
 
 /// Copies a key or a part of one, which must not be null.
-pub(crate) fn read_part(value: Value<'_>, what: KeyName<'_>) -> Result<Vec<u8>, Failure> {
+pub(crate) fn copy_required(value: Value<'_>, what: KeyName<'_>) -> Result<Vec<u8>, CallError> {
     // SAFETY: the bytes are copied before any JavaScript can run.
     let copy = unsafe { bytes(value, what, &mut KeyBuffer::new())?.map(<[u8]>::to_vec) };
-    copy.ok_or_else(|| key_error(what, None, DATA, value))
+    copy.ok_or_else(|| key_error(what, None, REQUIRED_KEY_TYPES, value))
 }
 
 /// Copies bytes that cannot be given as text. `wanted` lists the valid types for the message.
-pub(crate) fn read_bytes(value: Value<'_>, what: &str, wanted: &str) -> Result<Vec<u8>, Failure> {
+pub(crate) fn copy_uint8_array(
+    value: Value<'_>,
+    what: &str,
+    wanted: &str,
+) -> Result<Vec<u8>, CallError> {
     // SAFETY: the bytes are copied before any JavaScript can run.
     let copy = unsafe { array_bytes(value, &mut KeyBuffer::new())?.map(<[u8]>::to_vec) };
     copy.ok_or_else(|| type_error(what, wanted, value))
 }
 
 /// Reads text that cannot be given as bytes.
-pub(crate) fn read_text(value: Value<'_>, what: impl Display) -> Result<String, Failure> {
-    let text = value.string()?.ok_or_else(|| type_error(&what, "a string", value))?;
+pub(crate) fn read_text(value: Value<'_>, what: impl Display) -> Result<String, CallError> {
+    let text = value.to_string_lossy()?.ok_or_else(|| type_error(&what, "a string", value))?;
     if has_replacement(text.as_bytes()) {
         refuse_lone_surrogate(value, what)?;
     }
@@ -133,11 +139,11 @@ unsafe fn bytes<'call>(
     value: Value<'call>,
     what: KeyName<'_>,
     buffer: &'call mut KeyBuffer,
-) -> Result<Option<&'call [u8]>, Failure> {
+) -> Result<Option<&'call [u8]>, CallError> {
     let text = match value.write_utf8(buffer)? {
-        Written::Text(text) => text,
+        Utf8Result::Text(text) => text,
         // SAFETY: the caller runs no JavaScript while it uses the bytes.
-        Written::NotString(buffer) => return unsafe { array_bytes(value, buffer) },
+        Utf8Result::NotString(buffer) => return unsafe { array_bytes(value, buffer) },
     };
     if has_replacement(text) {
         refuse_lone_surrogate(value, what)?;
@@ -154,8 +160,8 @@ unsafe fn bytes<'call>(
 unsafe fn array_bytes<'call>(
     value: Value<'call>,
     buffer: &'call mut KeyBuffer,
-) -> Result<Option<&'call [u8]>, Failure> {
-    let Some(array) = value.typed_array()? else { return Ok(None) };
+) -> Result<Option<&'call [u8]>, CallError> {
+    let Some(array) = value.as_typed_array()? else { return Ok(None) };
     // SAFETY: the caller runs no JavaScript while it uses the bytes.
     unsafe { array.bytes(&mut buffer.long) }
 }
@@ -169,7 +175,7 @@ fn has_replacement(text: &[u8]) -> bool {
 }
 
 #[cold]
-fn refuse_lone_surrogate(value: Value<'_>, what: impl Display) -> Result<(), Failure> {
+fn refuse_lone_surrogate(value: Value<'_>, what: impl Display) -> Result<(), CallError> {
     match value.lone_surrogate()? {
         None => Ok(()),
         Some((index, unit)) => {
@@ -186,8 +192,8 @@ fn key_error(
     format: Option<KeyFormat>,
     wanted: &str,
     value: Value<'_>,
-) -> Failure {
-    match (class(value), hint::for_value(value, name, format)) {
+) -> CallError {
+    match (type_name(value), hint::for_value(value, name, format)) {
         (Ok(got), Ok(Some(hint))) => {
             Error::argument_type(&name.to_string(), wanted, format_args!("{got}: {hint}")).into()
         }

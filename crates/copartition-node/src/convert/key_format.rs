@@ -6,16 +6,16 @@ use copartition::Error;
 use copartition::key::KeyFormat;
 use napi::ValueType;
 
-use crate::convert::failure::Failure;
+use crate::convert::error::CallError;
 use crate::convert::hint::{FOR_JSON, KeyName};
+use crate::convert::integer;
 use crate::convert::key;
-use crate::convert::options::Options;
+use crate::convert::options::OptionsReader;
 use crate::convert::text::KeyBuffer;
 use crate::convert::value::Value;
-use crate::convert::whole_number;
 
 /// Reads the option; `None` if it is missing. An unknown format is a `key_type` error.
-pub(crate) fn option(given: &mut Options<'_>) -> Result<Option<KeyFormat>, Failure> {
+pub(crate) fn read_option(given: &mut OptionsReader<'_>) -> Result<Option<KeyFormat>, CallError> {
     let Some(text) = given.get(c"keyFormat", key::read_text)? else { return Ok(None) };
     KeyFormat::named(&text).map(Some).ok_or_else(|| {
         let names = KeyFormat::ALL.map(KeyFormat::name).join(", ");
@@ -25,7 +25,7 @@ pub(crate) fn option(given: &mut Options<'_>) -> Result<Option<KeyFormat>, Failu
 }
 
 /// Returns the format for numeric keys. A missing format, or one for text, is a `key_type` error.
-pub(crate) fn of_numbers(format: Option<KeyFormat>) -> Result<KeyFormat, Error> {
+pub(crate) fn require_numeric(format: Option<KeyFormat>) -> Result<KeyFormat, Error> {
     match format {
         Some(format) if format.takes_whole_numbers() => Ok(format),
         Some(KeyFormat::Json) => {
@@ -45,19 +45,19 @@ pub(crate) fn of_numbers(format: Option<KeyFormat>) -> Result<KeyFormat, Error> 
 /// # Safety
 ///
 /// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
-pub(crate) unsafe fn text<'call>(
+pub(crate) unsafe fn read_key_text<'call>(
     value: Value<'call>,
     what: KeyName<'_>,
     format: KeyFormat,
     buffer: &'call mut KeyBuffer,
-) -> Result<Option<&'call [u8]>, Failure> {
-    let text = match value.kind()? {
+) -> Result<Option<&'call [u8]>, CallError> {
+    let text = match value.value_type()? {
         ValueType::Number | ValueType::BigInt if format != KeyFormat::Json => {
-            text_of_number(value, what, of_numbers(Some(format))?)?
+            text_of_number(value, what, require_numeric(Some(format))?)?
         }
-        ValueType::Boolean if format == KeyFormat::Boolean => value.printed()?,
+        ValueType::Boolean if format == KeyFormat::Boolean => value.coerce_to_string()?,
         // SAFETY: the caller runs no JavaScript while it uses the bytes.
-        _ => return unsafe { key::read_as(value, what, Some(format), buffer) },
+        _ => return unsafe { key::read_optional_named(value, what, Some(format), buffer) },
     };
     buffer.long = text.into_bytes();
     Ok(Some(&buffer.long))
@@ -69,14 +69,14 @@ fn text_of_number(
     value: Value<'_>,
     what: KeyName<'_>,
     format: KeyFormat,
-) -> Result<String, Failure> {
-    match value.number()? {
+) -> Result<String, CallError> {
+    match value.as_f64()? {
         Some(number) if format == KeyFormat::Long && number.fract() == 0.0 => {
-            Ok(whole_number::read_long(value, what)?.to_string())
+            Ok(integer::read_long(value, what)?.to_string())
         }
-        number => {
-            number.and_then(|it| format.text_of_float(it)).map_or_else(|| value.printed(), Ok)
-        }
+        number => number
+            .and_then(|it| format.text_of_float(it))
+            .map_or_else(|| value.coerce_to_string(), Ok),
     }
 }
 
@@ -88,10 +88,12 @@ pub(crate) fn encode<'call>(
     format: KeyFormat,
     buffer: &mut KeyBuffer,
     encoded: &'call mut Vec<u8>,
-) -> Result<Option<&'call [u8]>, Failure> {
+) -> Result<Option<&'call [u8]>, CallError> {
     encoded.clear();
     // SAFETY: the text is only used by `encode`, which runs no JavaScript.
-    let Some(text) = unsafe { text(value, what, format, buffer) }? else { return Ok(None) };
+    let Some(text) = unsafe { read_key_text(value, what, format, buffer) }? else {
+        return Ok(None);
+    };
     format.encode(text, encoded)?;
     Ok(Some(encoded))
 }

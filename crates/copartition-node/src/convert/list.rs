@@ -2,7 +2,7 @@
 
 use napi::bindgen_prelude::{Env, PropertyAttributes, Result, ToNapiValue, sys};
 
-use crate::convert::failure::throwing;
+use crate::convert::error::throw_on_error;
 use crate::convert::value::Value;
 
 /// Becomes a JavaScript array. napi fills the array of a `Vec` by assignment, which would run any
@@ -12,10 +12,10 @@ pub(crate) struct List<T>(pub(crate) Vec<T>);
 impl<T: ToNapiValue> ToNapiValue for List<T> {
     unsafe fn to_napi_value(env: sys::napi_env, list: Self) -> Result<sys::napi_value> {
         let env = Env::from_raw(env);
-        throwing(env, || {
+        throw_on_error(env, || {
             let array = Value::new(env, env.create_array(0)?)?;
             for (index, item) in list.0.into_iter().enumerate() {
-                array.define(&index.to_string(), item, PropertyAttributes::default())?;
+                array.define_property(&index.to_string(), item, PropertyAttributes::default())?;
             }
             Ok(array.raw())
         })

@@ -5,17 +5,17 @@
 //! [`argument`].
 
 pub(crate) mod argument;
-pub(crate) mod count;
-pub(crate) mod failure;
+pub(crate) mod error;
 pub(crate) mod handle;
 pub(crate) mod hint;
+pub(crate) mod integer;
 pub(crate) mod key;
 pub(crate) mod key_format;
 pub(crate) mod list;
 pub(crate) mod name;
 pub(crate) mod options;
+pub(crate) mod partition_count;
 pub(crate) mod text;
 pub(crate) mod type_error;
 pub(crate) mod typed_array;
 pub(crate) mod value;
-pub(crate) mod whole_number;

@@ -2,19 +2,19 @@
 
 use copartition::{ErrorId, Resolved};
 
-use crate::convert::failure::Failure;
-use crate::convert::type_error::class;
+use crate::convert::error::CallError;
+use crate::convert::type_error::type_name;
 use crate::convert::value::Value;
 
 /// Reads a name; `id` is the error for an unknown name.
-pub(crate) fn read(name: Value<'_>, id: ErrorId) -> Result<String, Failure> {
-    match name.string()? {
+pub(crate) fn read(name: Value<'_>, id: ErrorId) -> Result<String, CallError> {
+    match name.to_string_lossy()? {
         Some(text) => Ok(text),
-        None => Err(Failure::NotText(id, class(name)?)),
+        None => Err(CallError::NotText(id, type_name(name)?)),
     }
 }
 
 /// Finds the partitioner of this name.
-pub(crate) fn partitioner(name: Value<'_>) -> Result<Resolved, Failure> {
+pub(crate) fn partitioner(name: Value<'_>) -> Result<Resolved, CallError> {
     Ok(copartition::resolve(&read(name, ErrorId::UnknownPartitioner)?)?)
 }

@@ -12,7 +12,7 @@ use std::sync::atomic::{AtomicU8, Ordering};
 use copartition::column::Integers;
 use napi::bindgen_prelude::{Env, JsObjectValue, JsValue, Object, ObjectRef, sys};
 
-use crate::convert::failure::{Failure, done};
+use crate::convert::error::{CallError, check_status};
 use crate::convert::value::Value;
 
 /// A typed array, with Node's description of it.
@@ -28,7 +28,7 @@ pub(crate) struct TypedArray<'env> {
 impl<'env> Value<'env> {
     /// The typed array, or `None` when it is not one.
     #[inline]
-    pub(crate) fn typed_array(self) -> Result<Option<TypedArray<'env>>, Failure> {
+    pub(crate) fn as_typed_array(self) -> Result<Option<TypedArray<'env>>, CallError> {
         let (mut kind, mut length) = (-1, 0);
         let (mut start, mut buffer) = (ptr::null_mut(), ptr::null_mut());
         // SAFETY: the value belongs to this call, and the four places are valid for a write.
@@ -46,16 +46,16 @@ impl<'env> Value<'env> {
         if status == sys::Status::napi_invalid_arg {
             return Ok(None);
         }
-        done(status)?;
+        check_status(status)?;
         // SAFETY: Node has just returned this handle in the current scope.
         let buffer = unsafe { Value::from_raw(self.env.raw(), buffer) };
         Ok(Some(TypedArray { kind, start: start.cast(), length, buffer, view: self }))
     }
 
-    fn is_detached(self) -> Result<bool, Failure> {
+    fn is_detached(self) -> Result<bool, CallError> {
         let mut answer = false;
         // SAFETY: the value belongs to this call, and `answer` is valid for a write.
-        done(unsafe {
+        check_status(unsafe {
             sys::napi_is_detached_arraybuffer(self.env.raw(), self.raw(), &mut answer)
         })?;
         Ok(answer)
@@ -64,13 +64,13 @@ impl<'env> Value<'env> {
     /// Whether its buffer has become too short for the view: its length is then 0, like that of an
     /// empty one. Node-API has no function for this, but `at` throws in this case.
     #[cold]
-    fn is_out_of_bounds(self) -> Result<bool, Failure> {
+    fn is_out_of_bounds(self) -> Result<bool, CallError> {
         let at = self.env.get_instance_data::<At>()?.map(|at| at.get_value(&self.env));
-        match Value::new(self.env, at.transpose()?)?.call_on(self, ()) {
-            Err(Failure::Node(sys::Status::napi_pending_exception)) => {
+        match Value::new(self.env, at.transpose()?)?.call_with_this(self, ()) {
+            Err(CallError::Node(sys::Status::napi_pending_exception)) => {
                 let (env, mut ignored) = (self.env.raw(), ptr::null_mut());
                 // SAFETY: the environment is current, and `ignored` is valid for a write.
-                done(unsafe { sys::napi_get_and_clear_last_exception(env, &mut ignored) })?;
+                check_status(unsafe { sys::napi_get_and_clear_last_exception(env, &mut ignored) })?;
                 Ok(true)
             }
             called => called.map(|_| false),
@@ -83,7 +83,7 @@ type At = ObjectRef<false>;
 
 /// Stores `Uint8Array.prototype.at` for this thread. It is JavaScript's own, unless code that ran
 /// before has replaced it.
-pub(crate) fn keep_at(env: Env) -> napi::Result<()> {
+pub(crate) fn store_at_method(env: Env) -> napi::Result<()> {
     let class: Object<'_> = env.get_global()?.get_named_property_unchecked("Uint8Array")?;
     let prototype: Object<'_> = class.get_named_property_unchecked("prototype")?;
     env.set_instance_data(prototype.get_named_property_unchecked::<At>("at")?, (), drop)
@@ -128,16 +128,16 @@ impl<'env> TypedArray<'env> {
     ///
     /// # Safety
     ///
-    /// No JavaScript may run between [`Value::typed_array`] and the last use of the result.
+    /// No JavaScript may run between [`Value::as_typed_array`] and the last use of the result.
     #[inline(always)]
     pub(crate) unsafe fn bytes(
         self,
         copy: &'env mut Vec<u8>,
-    ) -> Result<Option<&'env [u8]>, Failure> {
-        if self.is_gone()? {
+    ) -> Result<Option<&'env [u8]>, CallError> {
+        if self.has_lost_memory()? {
             return Ok(None);
         }
-        // SAFETY: the caller runs no JavaScript. `is_gone` does so only for an empty array, of which
+        // SAFETY: the caller runs no JavaScript. `has_lost_memory` does so only for an empty array, of which
         // no memory is borrowed.
         let bytes = unsafe { self.borrow() }?;
         Ok(bytes.map(|bytes| match bytes {
@@ -150,28 +150,28 @@ impl<'env> TypedArray<'env> {
     }
 
     /// Whether its memory is no longer there. For an empty array this calls JavaScript, see
-    /// [`keep_at`]: nothing may be borrowed then.
+    /// [`store_at_method`]: nothing may be borrowed then.
     #[inline]
-    pub(crate) fn is_gone(&self) -> Result<bool, Failure> {
+    pub(crate) fn has_lost_memory(&self) -> Result<bool, CallError> {
         Ok(self.length == 0 && (self.buffer.is_detached()? || self.view.is_out_of_bounds()?))
     }
 
     /// The elements in place, or a copy if they are shared between threads or not aligned; `None` if they
-    /// have another type. This runs no JavaScript, so the caller must have asked [`Self::is_gone`].
+    /// have another type. This runs no JavaScript, so the caller must have asked [`Self::has_lost_memory`].
     ///
     /// # Safety
     ///
-    /// No JavaScript may run between [`Value::typed_array`] and the last use of the result.
+    /// No JavaScript may run between [`Value::as_typed_array`] and the last use of the result.
     #[inline(always)]
-    pub(crate) unsafe fn borrow<T: Element>(self) -> Result<Option<Cow<'env, [T]>>, Failure> {
-        if !self.has::<T>() {
+    pub(crate) unsafe fn borrow<T: Element>(self) -> Result<Option<Cow<'env, [T]>>, CallError> {
+        if !self.has_element_type::<T>() {
             return Ok(None);
         }
         if self.length == 0 {
             return Ok(if self.buffer.is_detached()? { None } else { Some(Cow::Borrowed(&[])) });
         }
         let start = self.start.cast_const().cast::<T>();
-        if !self.buffer.object().is_arraybuffer()? || !start.is_aligned() {
+        if !self.buffer.as_object().is_arraybuffer()? || !start.is_aligned() {
             // SAFETY: the elements have the type `T`, there is at least one, and the caller has run
             // no JavaScript.
             return Ok(Some(unsafe { self.copied() }.into()));
@@ -186,10 +186,10 @@ impl<'env> TypedArray<'env> {
     ///
     /// # Safety
     ///
-    /// No JavaScript may run between [`Value::typed_array`] and the last use of the result, and
+    /// No JavaScript may run between [`Value::as_typed_array`] and the last use of the result, and
     /// nothing else may borrow the array's memory during that time.
-    pub(crate) unsafe fn written<T: Element>(self) -> Result<Option<&'env mut [T]>, Failure> {
-        if !self.has::<T>() || !self.buffer.object().is_arraybuffer()? {
+    pub(crate) unsafe fn borrow_mut<T: Element>(self) -> Result<Option<&'env mut [T]>, CallError> {
+        if !self.has_element_type::<T>() || !self.buffer.as_object().is_arraybuffer()? {
             return Ok(None);
         }
         if self.length == 0 {
@@ -205,8 +205,8 @@ impl<'env> TypedArray<'env> {
     ///
     /// # Safety
     ///
-    /// No JavaScript may run between [`Value::typed_array`] and the last use of the result.
-    pub(crate) unsafe fn integers(self, most: usize) -> Result<Option<Integers<'env>>, Failure> {
+    /// No JavaScript may run between [`Value::as_typed_array`] and the last use of the result.
+    pub(crate) unsafe fn integers(self, most: usize) -> Result<Option<Integers<'env>>, CallError> {
         let first = Self { length: self.length.min(most), ..self };
         // SAFETY: `first` is a prefix of this array, and the caller runs no JavaScript.
         unsafe {
@@ -225,7 +225,7 @@ impl<'env> TypedArray<'env> {
     }
 
     /// Whether its elements can be borrowed as this type.
-    pub(crate) fn has<T: Element>(&self) -> bool {
+    pub(crate) fn has_element_type<T: Element>(&self) -> bool {
         T::KINDS.contains(&self.kind)
     }
 
@@ -235,7 +235,7 @@ impl<'env> TypedArray<'env> {
     }
 
     /// The view's class, for a message.
-    pub(crate) fn class(&self) -> Result<&'static str, Failure> {
+    pub(crate) fn class(&self) -> Result<&'static str, CallError> {
         let is_bytes = self.kind == sys::TypedarrayType::uint8_array;
         if self.length == 0 && self.buffer.is_detached()? {
             return Ok(if is_bytes { "a detached Uint8Array" } else { "a detached typed array" });
@@ -265,7 +265,7 @@ impl<'env> TypedArray<'env> {
     /// # Safety
     ///
     /// The array must have at least one element, of the size of `T`. No JavaScript may have run
-    /// since [`Value::typed_array`].
+    /// since [`Value::as_typed_array`].
     #[cold]
     unsafe fn copied<T: Element>(&self) -> Vec<T> {
         // SAFETY: Node gives `length` readable elements, which the argument keeps alive, and a byte

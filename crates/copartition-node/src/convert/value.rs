@@ -6,9 +6,9 @@ use std::ptr;
 
 use napi::bindgen_prelude::*;
 
-use crate::convert::failure::{Failure, done};
+use crate::convert::error::{CallError, check_status};
 
-type Result<T> = std::result::Result<T, Failure>;
+type Result<T> = std::result::Result<T, CallError>;
 
 /// A JavaScript value, alive as long as the call that it belongs to.
 #[derive(Clone, Copy)]
@@ -60,98 +60,101 @@ impl<'env> Value<'env> {
 
     /// The value with napi's methods. Node-API checks its type in each of them.
     #[inline]
-    pub(crate) fn object(self) -> Object<'env> {
+    pub(crate) fn as_object(self) -> Object<'env> {
         Object::from_raw(self.env.raw(), self.raw)
     }
 
     fn cast<T: FromNapiValue>(self) -> Result<T> {
-        Ok(T::from_unknown(self.object().to_unknown())?)
+        Ok(T::from_unknown(self.as_object().to_unknown())?)
     }
 
     /// The result of `typeof`, but `null` is not an object.
     #[inline]
-    pub(crate) fn kind(self) -> Result<ValueType> {
-        Ok(self.object().to_unknown().get_type()?)
+    pub(crate) fn value_type(self) -> Result<ValueType> {
+        Ok(self.as_object().to_unknown().get_type()?)
     }
 
     /// The value, or `None` for undefined.
-    pub(crate) fn defined(self) -> Result<Option<Self>> {
-        Ok((self.kind()? != ValueType::Undefined).then_some(self))
+    pub(crate) fn as_defined(self) -> Result<Option<Self>> {
+        Ok((self.value_type()? != ValueType::Undefined).then_some(self))
     }
 
     /// Whether it is null or undefined.
     pub(crate) fn is_nullish(self) -> Result<bool> {
-        Ok(matches!(self.kind()?, ValueType::Null | ValueType::Undefined))
+        Ok(matches!(self.value_type()?, ValueType::Null | ValueType::Undefined))
     }
 
     /// The boolean, or `None` when it is not one.
-    pub(crate) fn truth(self) -> Result<Option<bool>> {
-        (self.kind()? == ValueType::Boolean).then(|| self.cast()).transpose()
+    pub(crate) fn as_bool(self) -> Result<Option<bool>> {
+        (self.value_type()? == ValueType::Boolean).then(|| self.cast()).transpose()
     }
 
     /// The string's UTF-16 units, including lone surrogates; `None` when it is not a string.
-    pub(crate) fn utf16(self) -> Result<Option<Utf16String>> {
-        (self.kind()? == ValueType::String).then(|| self.cast()).transpose()
+    pub(crate) fn to_utf16(self) -> Result<Option<Utf16String>> {
+        (self.value_type()? == ValueType::String).then(|| self.cast()).transpose()
     }
 
     /// The milliseconds of a `Date`, NaN for an invalid one; `None` when it is not one.
-    pub(crate) fn date(self) -> Result<Option<f64>> {
-        self.object().is_date()?.then(|| Ok(self.cast::<Date<'_>>()?.value_of()?)).transpose()
+    pub(crate) fn as_date_millis(self) -> Result<Option<f64>> {
+        self.as_object().is_date()?.then(|| Ok(self.cast::<Date<'_>>()?.value_of()?)).transpose()
     }
 
     /// The number, or `None` when it is not one. napi would need a second call for the type.
     #[inline]
-    pub(crate) fn number(self) -> Result<Option<f64>> {
+    pub(crate) fn as_f64(self) -> Result<Option<f64>> {
         let mut number = 0.0;
         // SAFETY: the value belongs to this call, and `number` is valid for a write.
         match unsafe { sys::napi_get_value_double(self.env.raw(), self.raw, &mut number) } {
             sys::Status::napi_number_expected => Ok(None),
-            status => done(status).map(|()| Some(number)),
+            status => check_status(status).map(|()| Some(number)),
         }
     }
 
     /// The BigInt's low 64 bits, and whether they are all of it; `None` when it is not one. napi's
     /// `BigInt` would allocate for each record.
-    pub(crate) fn bigint(self) -> Result<Option<(i64, bool)>> {
+    pub(crate) fn as_bigint(self) -> Result<Option<(i64, bool)>> {
         let (env, mut low, mut whole) = (self.env.raw(), 0, false);
         // SAFETY: the value belongs to this call, and both places are valid for a write.
         match unsafe { sys::napi_get_value_bigint_int64(env, self.raw, &mut low, &mut whole) } {
             sys::Status::napi_bigint_expected => Ok(None),
-            status => done(status).map(|()| Some((low, whole))),
+            status => check_status(status).map(|()| Some((low, whole))),
         }
     }
 
     /// The length of an array; `None` when it is not one.
     pub(crate) fn array_length(self) -> Result<Option<u32>> {
-        let array = self.object();
+        let array = self.as_object();
         Ok(array.is_array()?.then(|| array.get_array_length_unchecked()).transpose()?)
     }
 
     /// The element of an array, or undefined. May run the user's code (a getter).
-    pub(crate) fn element(self, index: u32) -> Result<Self> {
-        Ok(self.object().get_element(index)?)
+    pub(crate) fn get_element(self, index: u32) -> Result<Self> {
+        Ok(self.as_object().get_element(index)?)
     }
 
     /// Calls `read` with each element; `None` if it is not an array. May run the user's code.
-    pub(crate) fn elements<T>(self, read: impl Fn(Self) -> Result<T>) -> Result<Option<Vec<T>>> {
+    pub(crate) fn map_elements<T>(
+        self,
+        read: impl Fn(Self) -> Result<T>,
+    ) -> Result<Option<Vec<T>>> {
         let Some(length) = self.array_length()? else { return Ok(None) };
-        (0..length).map(|index| read(self.element(index)?)).collect::<Result<_>>().map(Some)
+        (0..length).map(|index| read(self.get_element(index)?)).collect::<Result<_>>().map(Some)
     }
 
     /// Sets an existing element of an array. For a missing one, a setter in `Object.prototype`
     /// could run.
-    pub(crate) fn set(self, index: u32, value: impl ToNapiValue) -> Result<()> {
-        Ok(self.object().set_element(index, value.into_unknown(&self.env)?)?)
+    pub(crate) fn set_element(self, index: u32, value: impl ToNapiValue) -> Result<()> {
+        Ok(self.as_object().set_element(index, value.into_unknown(&self.env)?)?)
     }
 
     /// A property of an object, or undefined. May run the user's code (a getter).
-    pub(crate) fn property(self, name: &CStr) -> Result<Self> {
-        Ok(self.object().get_c_named_property_unchecked(name)?)
+    pub(crate) fn get_property(self, name: &CStr) -> Result<Self> {
+        Ok(self.as_object().get_c_named_property_unchecked(name)?)
     }
 
     /// Defines an own property. An assignment could run a setter in `Object.prototype`, and napi's
     /// `Property` makes an object and a reference for each value.
-    pub(crate) fn define(
+    pub(crate) fn define_property(
         self,
         name: &str,
         value: impl ToNapiValue,
@@ -168,16 +171,16 @@ impl<'env> Value<'env> {
             data: ptr::null_mut(),
         };
         // SAFETY: all three values belong to this call.
-        done(unsafe { sys::napi_define_properties(self.env.raw(), self.raw, 1, &property) })
+        check_status(unsafe { sys::napi_define_properties(self.env.raw(), self.raw, 1, &property) })
     }
 
     /// Calls the function without a `this`. Runs the user's code.
     pub(crate) fn call(self, arguments: impl JsValuesTupleIntoVec) -> Result<Self> {
-        self.call_on((), arguments)
+        self.call_with_this((), arguments)
     }
 
     /// Calls the function as a method of `this`. Runs the user's code.
-    pub(crate) fn call_on(
+    pub(crate) fn call_with_this(
         self,
         this: impl ToNapiValue,
         arguments: impl JsValuesTupleIntoVec,
@@ -193,6 +196,6 @@ impl<'env> Value<'env> {
 /// # Safety
 ///
 /// No [`Value`] that `read` obtains may be used after it returns.
-pub(crate) unsafe fn scoped(env: Env, read: impl FnOnce() -> Result<()>) -> Result<()> {
+pub(crate) unsafe fn with_handle_scope(env: Env, read: impl FnOnce() -> Result<()>) -> Result<()> {
     env.run_in_scope(|| Ok(read()))?
 }

@@ -12,26 +12,26 @@ use napi::bindgen_prelude::{Either, Env, Null, ValueType};
 use napi_derive::napi;
 
 use crate::convert::argument::{Count, Optional, arguments};
-use crate::convert::failure::{Failure, throwing};
+use crate::convert::error::{CallError, throw_on_error};
 use crate::convert::list::List;
-use crate::convert::options::Options;
+use crate::convert::options::OptionsReader;
 use crate::convert::type_error::type_error;
 use crate::convert::value::Value;
-use crate::convert::{key, whole_number};
+use crate::convert::{integer, key};
 
 arguments! {
     TopicName(String) = |it| key::read_text(it, "topic");
-    PreviousPartition(u32) = |it| whole_number::index(it, "prev");
-    TotalPartitions(u32) = |it| whole_number::index(it, "total");
+    PreviousPartition(u32) = |it| integer::read_index(it, "prev");
+    TotalPartitions(u32) = |it| integer::read_index(it, "total");
 }
 
 /// Returns the state, `[counter, resetting]`.
 #[napi(catch_unwind)]
 fn open_round_robin(env: Env, options: Value<'_>) -> napi::Result<List<Either<u32, bool>>> {
-    throwing(env, || {
-        Options::read(options, |given| {
-            let counter = given.get(c"counter", whole_number::unsigned)?.unwrap_or_default();
-            Ok(List(vec![Either::A(counter), Either::B(given.flag(c"resetting")?)]))
+    throw_on_error(env, || {
+        OptionsReader::read(options, |given| {
+            let counter = given.get(c"counter", integer::read_u32)?.unwrap_or_default();
+            Ok(List(vec![Either::A(counter), Either::B(given.get_flag(c"resetting")?)]))
         })
     })
 }
@@ -42,15 +42,15 @@ fn round_robin_partition(
     partitions: Count,
     options: Value<'_>,
 ) -> napi::Result<u32> {
-    throwing(state.env, || {
-        let topic = Options::read(options, |given| Topic::read(partitions.0, given))?;
-        let counter = state.element(0)?.number()?.unwrap_or_default() as u32;
-        let mut assigner = match state.element(1)?.truth()? {
+    throw_on_error(state.env, || {
+        let topic = OptionsReader::read(options, |given| Topic::read(partitions.0, given))?;
+        let counter = state.get_element(0)?.as_f64()?.unwrap_or_default() as u32;
+        let mut assigner = match state.get_element(1)?.as_bool()? {
             Some(true) => RoundRobin::resetting_at(counter),
             _ => RoundRobin::starting_at(counter),
         };
         let partition = assigner.partition(topic.partitions());
-        state.set(0, assigner.counter())?;
+        state.set_element(0, assigner.counter())?;
         Ok(partition)
     })
 }
@@ -58,7 +58,8 @@ fn round_robin_partition(
 /// Returns the state, `[sticky, kafkaPython]`; null is no sticky partition.
 #[napi(catch_unwind)]
 fn open_sticky_cache(env: Env, options: Value<'_>) -> napi::Result<List<Either<Null, bool>>> {
-    let kafka_python = throwing(env, || Options::read(options, |it| it.flag(c"kafkaPython")))?;
+    let kafka_python =
+        throw_on_error(env, || OptionsReader::read(options, |it| it.get_flag(c"kafkaPython")))?;
     Ok(List(vec![Either::A(Null), Either::B(kafka_python)]))
 }
 
@@ -95,7 +96,7 @@ fn sticky_cache_place(
     has_room: Value<'_>,
     options: Value<'_>,
 ) -> napi::Result<Option<u32>> {
-    let has_room = throwing(state.env, || function(has_room, "hasRoom"))?;
+    let has_room = throw_on_error(state.env, || function(has_room, "hasRoom"))?;
     advance([state, random, options], partitions, |cache, partitions, calls| {
         cache.place(partitions, |first| calls.has_room(has_room, first), || calls.draw());
     })
@@ -109,7 +110,7 @@ fn java_partition_order(
     total: Optional<TotalPartitions>,
 ) -> napi::Result<List<u32>> {
     let total = total.0.map_or(partitions.0.get(), |total| total.0);
-    throwing(env, || Ok(List(assign::java_partition_order(&topic.0, partitions.0, total)?)))
+    throw_on_error(env, || Ok(List(assign::java_partition_order(&topic.0, partitions.0, total)?)))
 }
 
 /// Runs one step of a sticky cache, then stores and returns its partition. It stores nothing if one
@@ -119,27 +120,27 @@ fn advance(
     partitions: Count,
     step: impl FnOnce(&mut StickyCache, Partitions<'_>, &Callbacks<'_>),
 ) -> napi::Result<Option<u32>> {
-    throwing(state.env, || {
-        let (topic, draw) = Options::read(options, |given| {
+    throw_on_error(state.env, || {
+        let (topic, draw) = OptionsReader::read(options, |given| {
             Ok((Topic::read(partitions.0, given)?, given.get(c"draw", function)?.unwrap_or(random)))
         })?;
-        let cache = match state.element(1)?.truth()? {
+        let cache = match state.get_element(1)?.as_bool()? {
             Some(true) => StickyCache::kafka_python(),
             _ => StickyCache::new(),
         };
-        let mut cache = cache.at(state.element(0)?.number()?.map(|partition| partition as u32));
+        let mut cache = cache.at(state.get_element(0)?.as_f64()?.map(|partition| partition as u32));
         let calls = Callbacks { draw, failure: RefCell::new(None), fallback: Cell::new(0) };
         step(&mut cache, topic.partitions(), &calls);
         if let Some(failure) = calls.failure.into_inner() {
             return Err(failure);
         }
-        state.set(0, cache.current())?;
+        state.set_element(0, cache.current())?;
         Ok(cache.current())
     })
 }
 
-fn function<'env>(value: Value<'env>, what: &str) -> Result<Value<'env>, Failure> {
-    match value.kind()? {
+fn function<'env>(value: Value<'env>, what: &str) -> Result<Value<'env>, CallError> {
+    match value.value_type()? {
         ValueType::Function => Ok(value),
         _ => Err(type_error(what, "a function", value)),
     }
@@ -152,9 +153,10 @@ struct Topic {
 }
 
 impl Topic {
-    fn read(n: PartitionCount, given: &mut Options<'_>) -> Result<Self, Failure> {
+    fn read(n: PartitionCount, given: &mut OptionsReader<'_>) -> Result<Self, CallError> {
         let available = given.get(c"available", |ids, name| {
-            let read = ids.elements(|id| whole_number::partition(id, "available partition", n))?;
+            let read =
+                ids.map_elements(|id| integer::read_partition(id, "available partition", n))?;
             read.ok_or_else(|| type_error(name, "an array of numbers", ids))
         })?;
         Ok(Self { n, available })
@@ -171,7 +173,7 @@ impl Topic {
 /// Calls the user's functions during one call, and keeps the error if one fails.
 struct Callbacks<'env> {
     draw: Value<'env>,
-    failure: RefCell<Option<Failure>>,
+    failure: RefCell<Option<CallError>>,
     fallback: Cell<i32>,
 }
 
@@ -180,7 +182,7 @@ impl<'env> Callbacks<'env> {
     /// partition. So after a failure this returns 0, 1, 2 and so on, which ends that loop.
     fn draw(&self) -> i32 {
         let range = i32::MIN.into()..=i32::MAX.into();
-        let drawn = self.attempt(|| whole_number::read(self.draw.call(())?, "draw", range));
+        let drawn = self.attempt(|| integer::read_number(self.draw.call(())?, "draw", range));
         drawn.map_or_else(
             || self.fallback.replace(self.fallback.get().wrapping_add(1)),
             |it| it as i32,
@@ -190,13 +192,13 @@ impl<'env> Callbacks<'env> {
     fn has_room(&self, has_room: Value<'env>, partition: u32) -> bool {
         let answer = self.attempt(|| {
             let answer = has_room.call(partition)?;
-            answer.truth()?.ok_or_else(|| type_error("hasRoom's answer", "a boolean", answer))
+            answer.as_bool()?.ok_or_else(|| type_error("hasRoom's answer", "a boolean", answer))
         });
         answer.unwrap_or(true)
     }
 
     /// Calls nothing after a failure, and keeps the first error.
-    fn attempt<T>(&self, call: impl FnOnce() -> Result<T, Failure>) -> Option<T> {
+    fn attempt<T>(&self, call: impl FnOnce() -> Result<T, CallError>) -> Option<T> {
         if self.failure.borrow().is_some() {
             return None;
         }

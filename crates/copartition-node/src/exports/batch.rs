@@ -11,13 +11,13 @@ use napi_derive::napi;
 
 use crate::columns::key_column::KeyColumn;
 use crate::convert::argument::arguments;
-use crate::convert::failure::{Failure, throwing};
+use crate::convert::error::{CallError, throw_on_error};
 use crate::convert::handle;
 use crate::convert::typed_array::Element;
 use crate::convert::value::Value;
 
 arguments! {
-    Handle((&'static Partitioner, PartitionCount)) = handle::partitioner;
+    Handle((&'static Partitioner, PartitionCount)) = handle::decode_with_count;
 }
 
 #[napi(catch_unwind, ts_return_type = "Int32Array")]
@@ -30,7 +30,7 @@ fn place_batch<'env>(
     handle: Handle,
 ) -> napi::Result<Value<'env>> {
     let (by, n) = handle.0;
-    throwing(keys.env, || {
+    throw_on_error(keys.env, || {
         let column = KeyColumn::read([list, pack], keys, options)?;
         let partitions = lend.call(column.len()? as f64)?;
         // SAFETY: the closure runs no JavaScript and keeps no value. The output array is new, so it
@@ -55,7 +55,7 @@ fn hash_batch<'env>(
     handle: Handle,
 ) -> napi::Result<Value<'env>> {
     let (by, _) = handle.0;
-    throwing(keys.env, || {
+    throw_on_error(keys.env, || {
         // A partitioner without a hash must fail even if the column is empty.
         by.hash_batch(&Keys::slices(&[]), &mut [])?;
         let column = KeyColumn::read([list, pack], keys, options)?;
@@ -88,7 +88,7 @@ fn count_batch<'env>(
     handle: Handle,
 ) -> napi::Result<Counts<'env>> {
     let (by, n) = handle.0;
-    throwing(keys.env, || {
+    throw_on_error(keys.env, || {
         let column = KeyColumn::read([list, pack], keys, options)?;
         let counts = lend.call(n.get())?;
         let mut unassigned = 0;
@@ -123,13 +123,13 @@ fn count_batch<'env>(
 unsafe fn output_slice<'env, T: Element>(
     lent: Value<'env>,
     start: usize,
-) -> Result<&'env mut [T], Failure> {
-    let elements = match lent.typed_array()? {
+) -> Result<&'env mut [T], CallError> {
+    let elements = match lent.as_typed_array()? {
         // SAFETY: the array was just looked up, and the caller guarantees exclusive access.
-        Some(array) => unsafe { array.written::<T>() }?,
+        Some(array) => unsafe { array.borrow_mut::<T>() }?,
         None => None,
     };
     elements
         .and_then(|elements| elements.get_mut(start..))
-        .ok_or(Failure::Node(sys::Status::napi_invalid_arg))
+        .ok_or(CallError::Node(sys::Status::napi_invalid_arg))
 }

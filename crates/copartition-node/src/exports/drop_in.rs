@@ -6,18 +6,18 @@ use napi::{Env, Result};
 use napi_derive::napi;
 
 use crate::convert::argument::{PartitionerName, arguments};
-use crate::convert::failure::throwing;
+use crate::convert::error::throw_on_error;
 use crate::convert::list::List;
-use crate::convert::options::Options;
+use crate::convert::options::OptionsReader;
 use crate::convert::type_error::type_error;
 use crate::convert::value::Value;
-use crate::convert::{handle, name, whole_number};
+use crate::convert::{handle, integer, name};
 
 /// librdkafka's default of `topic.metadata.refresh.interval.ms`.
 const REFRESH_INTERVAL: u32 = 300_000;
 
 arguments! {
-    DropInHandle(Unassigned) = handle::unassigned;
+    DropInHandle(Unassigned) = handle::decode_unassigned_policy;
 }
 
 /// Returns `[handle, unassigned, needsCount, refreshInterval, leavesNullKey, setting]`.
@@ -33,18 +33,18 @@ fn open_drop_in(
     options: Value<'_>,
     counts: bool,
 ) -> Result<List<Value<'_>>> {
-    throwing(env, || {
+    throw_on_error(env, || {
         let by = partitioner.0.partitioner;
         let choice = |it, _| Ok(Unassigned::named(&name::read(it, ErrorId::UnknownUnassigned)?)?);
-        let interval = |it, name| Ok(whole_number::read(it, name, 1..=i32::MAX.into())? as u32);
-        let (unassigned, interval) = Options::read(options, |given| {
+        let interval = |it, name| Ok(integer::read_number(it, name, 1..=i32::MAX.into())? as u32);
+        let (unassigned, interval) = OptionsReader::read(options, |given| {
             let unassigned = given.get(c"unassigned", choice)?.unwrap_or_default();
             Ok((unassigned, if counts { given.get(c"refreshInterval", interval)? } else { None }))
         })?;
         let drop_in = DropIn::new(by, unassigned);
         let needs_count = by.dividend(Some(b"key")).is_err_and(|why| why.id() == ErrorId::NoHash);
         Ok(List(vec![
-            Value::new(env, handle::of_drop_in(by, unassigned))?,
+            Value::new(env, handle::encode_drop_in(by, unassigned))?,
             Value::new(env, drop_in.unassigned().name())?,
             Value::new(env, needs_count)?,
             Value::new(env, interval.unwrap_or(REFRESH_INTERVAL))?,
@@ -75,8 +75,8 @@ pub enum CountUnknownReason {
 #[napi(catch_unwind, ts_return_type = "never")]
 fn count_unknown(env: Env, topic: Value<'_>, reason: CountUnknownReason) -> Result<()> {
     use CountUnknownReason::*;
-    throwing(env, || {
-        let topic = topic.string()?.unwrap_or_default();
+    throw_on_error(env, || {
+        let topic = topic.to_string_lossy()?.unwrap_or_default();
         let remedy = match reason {
             Platformatic => &format!("await producer.metadata({{ topics: [{topic:?}] }}) first"),
             NodeRdkafka => &format!("await producer.fetchPartitionCount({topic:?}) first"),
@@ -90,5 +90,5 @@ fn count_unknown(env: Env, topic: Value<'_>, reason: CountUnknownReason) -> Resu
 /// Throws `key_type`.
 #[napi(catch_unwind, ts_return_type = "never")]
 fn refuse_argument(env: Env, what: String, wanted: String, value: Value<'_>) -> Result<()> {
-    throwing(env, || Err(type_error(what, &wanted, value)))
+    throw_on_error(env, || Err(type_error(what, &wanted, value)))
 }

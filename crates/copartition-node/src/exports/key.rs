@@ -7,28 +7,28 @@ use napi::bindgen_prelude::{BufferSlice, Env, Object, PropertyAttributes, Utf16S
 use napi_derive::napi;
 
 use crate::convert::argument::{KeyText, Optional, arguments};
-use crate::convert::failure::{Failure, throwing};
+use crate::convert::error::{CallError, throw_on_error};
 use crate::convert::hint::KeyName;
+use crate::convert::integer;
 use crate::convert::key;
 use crate::convert::list::List;
-use crate::convert::options::Options;
+use crate::convert::options::OptionsReader;
 use crate::convert::type_error::type_error;
 use crate::convert::value::Value;
-use crate::convert::whole_number;
 
 arguments! {
-    Utf16(Utf16String) = |it| it.utf16()?.ok_or_else(|| type_error("key", "a string", it));
-    Bool(bool) = |it| it.truth()?.ok_or_else(|| type_error("key", "a boolean", it));
-    Short(i16) = |it| Ok(whole_number::read(it, "short", i16::MIN.into()..=i16::MAX.into())? as _);
-    Int(i32) = |it| Ok(whole_number::read(it, "int", i32::MIN.into()..=i32::MAX.into())? as _);
-    Long(i64) = |it| whole_number::read_long(it, "long");
+    Utf16(Utf16String) = |it| it.to_utf16()?.ok_or_else(|| type_error("key", "a string", it));
+    Bool(bool) = |it| it.as_bool()?.ok_or_else(|| type_error("key", "a boolean", it));
+    Short(i16) = |it| Ok(integer::read_number(it, "short", i16::MIN.into()..=i16::MAX.into())? as _);
+    Int(i32) = |it| Ok(integer::read_number(it, "int", i32::MIN.into()..=i32::MAX.into())? as _);
+    Long(i64) = |it| integer::read_long(it, "long");
     Float(f32) = read_float;
     Double(f64) = read_double;
     Uuid([u8; 16]) = |it| read_uuid(it, "key");
-    SchemaId(u32) = |it| whole_number::unsigned(it, "schema id");
+    SchemaId(u32) = |it| integer::read_u32(it, "schema id");
     MessageIndexes(Vec<u32>) = read_message_indexes;
-    WindowStart(i64) = |it| whole_number::read_long(it, "start");
-    WindowEnd(i64) = |it| whole_number::read_long(it, "end");
+    WindowStart(i64) = |it| integer::read_long(it, "start");
+    WindowEnd(i64) = |it| integer::read_long(it, "end");
 }
 
 #[napi(catch_unwind, namespace = "key")]
@@ -98,14 +98,18 @@ fn byte_buffer<'env>(
     array: Value<'_>,
     options: Value<'_>,
 ) -> napi::Result<BufferSlice<'env>> {
-    throwing(*env, || {
-        let (position, limit, flips) = Options::read(options, |given| {
-            Ok((given.value(c"position")?, given.value(c"limit")?, given.flag(c"flips")?))
+    throw_on_error(*env, || {
+        let (position, limit, flips) = OptionsReader::read(options, |given| {
+            Ok((
+                given.get_value(c"position")?,
+                given.get_value(c"limit")?,
+                given.get_flag(c"flips")?,
+            ))
         })?;
-        let bytes = key::read_bytes(array, "array", "a Uint8Array")?;
+        let bytes = key::copy_uint8_array(array, "array", "a Uint8Array")?;
         let length = bytes.len() as i64;
-        let limit = limit.map_or(Ok(length), |it| whole_number::read(it, "limit", 0..=length))?;
-        let start = position.map_or(Ok(0), |it| whole_number::read(it, "position", 0..=limit))?;
+        let limit = limit.map_or(Ok(length), |it| integer::read_number(it, "limit", 0..=length))?;
+        let start = position.map_or(Ok(0), |it| integer::read_number(it, "position", 0..=limit))?;
         let kind = if flips { ByteBufferSerializer::Flips } else { ByteBufferSerializer::Rewinds };
         let sent = serializer::byte_buffer(&bytes, start as usize, limit as usize, kind);
         Ok(BufferSlice::copy_from(env, sent.unwrap_or_default())?)
@@ -114,8 +118,8 @@ fn byte_buffer<'env>(
 
 #[napi(catch_unwind, namespace = "key", js_name = "kafkajsUint8Array")]
 fn kafkajs_uint8_array(env: Env, bytes: Value<'_>) -> napi::Result<BufferSlice<'_>> {
-    throwing(env, || {
-        let bytes = key::read_bytes(bytes, "key", "a Uint8Array")?;
+    throw_on_error(env, || {
+        let bytes = key::copy_uint8_array(bytes, "key", "a Uint8Array")?;
         Ok(BufferSlice::copy_from(&env, serializer::kafkajs_uint8_array(&bytes))?)
     })
 }
@@ -133,7 +137,9 @@ fn schema_id_prefix_protobuf<'env>(
     payload: Value<'env>,
     options: Value<'env>,
 ) -> napi::Result<BufferSlice<'env>> {
-    let serialize = match throwing(env, || Options::read(options, |it| it.flag(c"deprecated")))? {
+    let serialize = match throw_on_error(env, || {
+        OptionsReader::read(options, |it| it.get_flag(c"deprecated"))
+    })? {
         true => serializer::schema_id_prefix_protobuf_deprecated,
         false => serializer::schema_id_prefix_protobuf,
     };
@@ -147,7 +153,7 @@ fn schema_id_header<'env>(
     guid: Value<'_>,
     indexes: Optional<MessageIndexes>,
 ) -> napi::Result<BufferSlice<'env>> {
-    let guid = throwing(*env, || read_uuid(guid, "guid"))?;
+    let guid = throw_on_error(*env, || read_uuid(guid, "guid"))?;
     match indexes.0 {
         None => BufferSlice::copy_from(env, serializer::schema_id_header(guid)),
         Some(indexes) => {
@@ -172,8 +178,8 @@ fn session_windowed(
 
 #[napi(catch_unwind, namespace = "key")]
 fn candidates(env: Env, key: Value<'_>) -> napi::Result<List<Value<'_>>> {
-    throwing(env, || {
-        let bytes = key::read_part(key, KeyName::Single)?;
+    throw_on_error(env, || {
+        let bytes = key::copy_required(key, KeyName::Single)?;
         let candidates = serializer::candidates(&bytes);
         candidates.iter().map(|it| to_object(env, it)).collect::<Result<_, _>>().map(List)
     })
@@ -185,36 +191,36 @@ fn wrap<'env>(
     what: &str,
     serialize: impl FnOnce(&[u8]) -> Vec<u8>,
 ) -> napi::Result<BufferSlice<'env>> {
-    throwing(part.env, || {
-        let bytes = serialize(&key::read_part(part, KeyName::Other(&what))?);
+    throw_on_error(part.env, || {
+        let bytes = serialize(&key::copy_required(part, KeyName::Other(&what))?);
         Ok(BufferSlice::copy_from(&part.env, bytes)?)
     })
 }
 
 /// Converts a candidate for JavaScript. A window's times are far below 2^53, so doubles are exact.
-fn to_object<'env>(env: Env, candidate: &Candidate<'_>) -> Result<Value<'env>, Failure> {
+fn to_object<'env>(env: Env, candidate: &Candidate<'_>) -> Result<Value<'env>, CallError> {
     let (object, plain) = (Value::new(env, Object::new(&env)?)?, PropertyAttributes::default());
-    object.define("form", candidate.form(), plain)?;
-    object.define("value", candidate.value(), plain)?;
+    object.define_property("form", candidate.form(), plain)?;
+    object.define_property("value", candidate.value(), plain)?;
     match candidate {
         Candidate::SchemaIdPrefix { schema_id, payload } => {
-            object.define("schemaId", schema_id, plain)?;
-            object.define("payload", BufferSlice::copy_from(&env, payload)?, plain)?;
+            object.define_property("schemaId", schema_id, plain)?;
+            object.define_property("payload", BufferSlice::copy_from(&env, payload)?, plain)?;
         }
         Candidate::SchemaIdPrefixProtobuf { schema_id, message_indexes, payload }
         | Candidate::SchemaIdPrefixProtobufDeprecated { schema_id, message_indexes, payload } => {
-            object.define("schemaId", schema_id, plain)?;
-            object.define("messageIndexes", List(message_indexes.clone()), plain)?;
-            object.define("payload", BufferSlice::copy_from(&env, payload)?, plain)?;
+            object.define_property("schemaId", schema_id, plain)?;
+            object.define_property("messageIndexes", List(message_indexes.clone()), plain)?;
+            object.define_property("payload", BufferSlice::copy_from(&env, payload)?, plain)?;
         }
         Candidate::TimeWindowed { inner, start } => {
-            object.define("inner", BufferSlice::copy_from(&env, inner)?, plain)?;
-            object.define("start", *start as f64, plain)?;
+            object.define_property("inner", BufferSlice::copy_from(&env, inner)?, plain)?;
+            object.define_property("start", *start as f64, plain)?;
         }
         Candidate::SessionWindowed { inner, start, end } => {
-            object.define("inner", BufferSlice::copy_from(&env, inner)?, plain)?;
-            object.define("start", *start as f64, plain)?;
-            object.define("end", *end as f64, plain)?;
+            object.define_property("inner", BufferSlice::copy_from(&env, inner)?, plain)?;
+            object.define_property("start", *start as f64, plain)?;
+            object.define_property("end", *end as f64, plain)?;
         }
         _ => {}
     }
@@ -222,37 +228,37 @@ fn to_object<'env>(env: Env, candidate: &Candidate<'_>) -> Result<Value<'env>, F
 }
 
 /// A number. JavaScript has only one NaN, but its bits depend on how it was computed.
-fn read_double(value: Value<'_>) -> Result<f64, Failure> {
-    match value.number()? {
+fn read_double(value: Value<'_>) -> Result<f64, CallError> {
+    match value.as_f64()? {
         Some(number) if number.is_nan() => Ok(f64::NAN),
         Some(number) => Ok(number),
         None => Err(type_error("key", "a number", value)),
     }
 }
 
-fn read_float(value: Value<'_>) -> Result<f32, Failure> {
+fn read_float(value: Value<'_>) -> Result<f32, CallError> {
     match serializer::float_of(read_double(value)?) {
         Some(rounded) => Ok(rounded),
-        None => Err(Error::key_float_range("float", 32, value.printed()?).into()),
+        None => Err(Error::key_float_range("float", 32, value.coerce_to_string()?).into()),
     }
 }
 
 /// The 16 bytes of a UUID, given as 36 characters or as bytes; `what` is its name.
-fn read_uuid(value: Value<'_>, what: &str) -> Result<[u8; 16], Failure> {
+fn read_uuid(value: Value<'_>, what: &str) -> Result<[u8; 16], CallError> {
     let wanted = "a UUID of 36 characters or 16 bytes";
-    let bytes = if let Some(text) = value.string()? {
+    let bytes = if let Some(text) = value.to_string_lossy()? {
         let mut parsed = Vec::new();
         let encoded = KeyFormat::UuidBytes.encode(text.as_bytes(), &mut parsed);
         encoded.map_err(|_| Error::argument_type(what, wanted, format_args!("{text:?}")))?;
         parsed
     } else {
-        key::read_bytes(value, what, wanted)?
+        key::copy_uint8_array(value, what, wanted)?
     };
     let got = || format!("{} bytes", bytes.len());
     bytes.as_slice().try_into().map_err(|_| Error::argument_type(what, wanted, got()).into())
 }
 
-fn read_message_indexes(value: Value<'_>) -> Result<Vec<u32>, Failure> {
-    let indexes = value.elements(|index| whole_number::index(index, "message index"))?;
+fn read_message_indexes(value: Value<'_>) -> Result<Vec<u32>, CallError> {
+    let indexes = value.map_elements(|index| integer::read_index(index, "message index"))?;
     indexes.ok_or_else(|| type_error("message indexes", "an array of numbers", value))
 }

@@ -5,7 +5,7 @@ use napi::bindgen_prelude::{Env, PropertyAttributes, Result};
 use napi_derive::napi;
 
 use crate::convert::argument::{Count, KeyText, Optional, PartitionerName};
-use crate::convert::failure::throwing;
+use crate::convert::error::throw_on_error;
 use crate::convert::handle;
 use crate::convert::value::Value;
 
@@ -13,24 +13,26 @@ use crate::convert::value::Value;
 #[napi(catch_unwind)]
 fn open(env: Env, target: Value<'_>, name: PartitionerName, partitions: Count) -> Result<f64> {
     let (partitioner, read_only) = (name.0.partitioner, PropertyAttributes::Enumerable);
-    throwing(env, || {
-        target.define("name", partitioner.name(), read_only)?;
-        target.define("partitions", partitions.0.get(), read_only)?;
-        target.define("keyed", partitioner.keyed().to_string(), read_only)?;
-        target.define("emptyKey", partitioner.empty_key().to_string(), read_only)?;
-        target.define("nullKey", partitioner.null_key().to_string(), read_only)?;
-        target.define("hashedInput", partitioner.hashed_input().name(), read_only)?;
-        target.define("inputSetting", partitioner.input_setting(), read_only)?;
-        Ok(handle::of_partitioner(partitioner, partitions.0))
+    throw_on_error(env, || {
+        target.define_property("name", partitioner.name(), read_only)?;
+        target.define_property("partitions", partitions.0.get(), read_only)?;
+        target.define_property("keyed", partitioner.keyed().to_string(), read_only)?;
+        target.define_property("emptyKey", partitioner.empty_key().to_string(), read_only)?;
+        target.define_property("nullKey", partitioner.null_key().to_string(), read_only)?;
+        target.define_property("hashedInput", partitioner.hashed_input().name(), read_only)?;
+        target.define_property("inputSetting", partitioner.input_setting(), read_only)?;
+        Ok(handle::encode_with_count(partitioner, partitions.0))
     })
 }
 
 /// Returns the handle that `partition` takes for a name.
 #[napi(catch_unwind)]
 fn row(env: Env, name: Optional<PartitionerName>) -> Result<f64> {
-    throwing(env, || {
+    throw_on_error(env, || {
         let default = || Partitioner::named(Partitioner::DEFAULT_NAME);
-        Ok(handle::of_row(name.0.map_or_else(default, |name| Ok(name.0.partitioner))?))
+        Ok(handle::encode_without_count(
+            name.0.map_or_else(default, |name| Ok(name.0.partitioner))?,
+        ))
     })
 }
 

@@ -5,7 +5,7 @@ use napi::{Env, Result};
 use napi_derive::napi;
 
 use crate::convert::argument::{ClientName, Like};
-use crate::convert::failure::throwing;
+use crate::convert::error::throw_on_error;
 use crate::convert::list::List;
 
 #[napi(object, object_from_js = false, use_nullable = true)]
@@ -28,7 +28,7 @@ struct Settings {
 
 #[napi(catch_unwind)]
 fn settings(env: Env, client: ClientName, like: Like) -> Result<Settings> {
-    let found = throwing(env, || Ok(MatchingSetting::find(&client.0, &like.0)?))?;
+    let found = throw_on_error(env, || Ok(MatchingSetting::find(&client.0, &like.0)?))?;
     let both = |(set, like)| List(vec![set, like]);
     Ok(Settings {
         client: found.client,

@@ -13,45 +13,45 @@ use copartition::hash;
 use napi::Callback;
 use napi::bindgen_prelude::{Env, JsObjectValue, Null, Object, sys};
 
-use crate::convert::failure::{Failure, throwing};
+use crate::convert::error::{CallError, throw_on_error};
 use crate::convert::text::KeyBuffer;
 use crate::convert::value::Value;
-use crate::convert::{count, handle, key};
+use crate::convert::{handle, key, partition_count};
 
 /// `partition(key, partitions, partitioner)`, with the partitioner's row in place of its name.
 #[inline]
-fn partition([key, partitions, row]: [Value<'_>; 3]) -> Result<Option<u32>, Failure> {
-    let (n, partitioner) = (count::read(partitions)?, handle::row(row)?);
+fn partition([key, partitions, row]: [Value<'_>; 3]) -> Result<Option<u32>, CallError> {
+    let (n, partitioner) = (partition_count::read(partitions)?, handle::decode_without_count(row)?);
     let mut buffer = KeyBuffer::new();
     // SAFETY: only the core uses the key, and it runs no JavaScript.
-    let key = unsafe { key::read(key, &mut buffer) }?;
+    let key = unsafe { key::read_optional(key, &mut buffer) }?;
     Ok(partitioner.partition(key, n)?)
 }
 
 /// `Partitioner#partition`.
 #[inline]
-fn place([key, handle]: [Value<'_>; 2]) -> Result<Option<u32>, Failure> {
-    let (partitioner, n) = handle::partitioner(handle)?;
+fn place([key, handle]: [Value<'_>; 2]) -> Result<Option<u32>, CallError> {
+    let (partitioner, n) = handle::decode_with_count(handle)?;
     let mut buffer = KeyBuffer::new();
     // SAFETY: only the core uses the key, and it runs no JavaScript.
-    let key = unsafe { key::read(key, &mut buffer) }?;
+    let key = unsafe { key::read_optional(key, &mut buffer) }?;
     Ok(partitioner.partition(key, n)?)
 }
 
 /// `Partitioner#hash`.
-fn hash([key, handle]: [Value<'_>; 2]) -> Result<u32, Failure> {
-    let (partitioner, _) = handle::partitioner(handle)?;
+fn hash([key, handle]: [Value<'_>; 2]) -> Result<u32, CallError> {
+    let (partitioner, _) = handle::decode_with_count(handle)?;
     let mut buffer = KeyBuffer::new();
     // SAFETY: only the core uses the key, and it runs no JavaScript.
-    let key = unsafe { key::read_data(key, &mut buffer) }?;
+    let key = unsafe { key::read_required(key, &mut buffer) }?;
     Ok(partitioner.hash(key)?)
 }
 
 /// `murmur2(key)` and the other hash functions.
-fn hash_with([key]: [Value<'_>; 1], hash: fn(&[u8]) -> u32) -> Result<u32, Failure> {
+fn hash_with([key]: [Value<'_>; 1], hash: fn(&[u8]) -> u32) -> Result<u32, CallError> {
     let mut buffer = KeyBuffer::new();
     // SAFETY: only `hash` uses the key, and it gets no environment in which to run JavaScript.
-    let key = unsafe { key::read_data(key, &mut buffer) }?;
+    let key = unsafe { key::read_required(key, &mut buffer) }?;
     Ok(hash(key))
 }
 
@@ -102,14 +102,14 @@ pub(crate) fn register(env: Env, mut exports: Object<'_>) -> napi::Result<()> {
 unsafe fn call<'env, const N: usize, T: Into<Option<u32>>>(
     env: sys::napi_env,
     info: sys::napi_callback_info,
-    function: impl FnOnce([Value<'env>; N]) -> Result<T, Failure>,
+    function: impl FnOnce([Value<'env>; N]) -> Result<T, CallError>,
 ) -> sys::napi_value {
     let (mut given, mut values) = (N, [ptr::null_mut(); N]);
     let (this, data) = (ptr::null_mut(), ptr::null_mut());
     // SAFETY: the caller guarantees it; `values` has room for `given`, and Node fills all of it. It
     // fails for null pointers only.
     unsafe { sys::napi_get_cb_info(env, info, &mut given, values.as_mut_ptr(), this, data) };
-    let returned = throwing(env.into(), || {
+    let returned = throw_on_error(env.into(), || {
         // SAFETY: the handles are the arguments of the callback that is running.
         let result = function(values.map(|raw| unsafe { Value::from_raw(env, raw) }))?;
         // napi's own conversion of an `Option` is not inlined.

@@ -3,8 +3,8 @@
 use copartition::{Error, PartitionCount};
 use napi::ValueType;
 
-use crate::convert::failure::Failure;
-use crate::convert::type_error::class;
+use crate::convert::error::CallError;
+use crate::convert::type_error::type_name;
 use crate::convert::value::Value;
 
 /// Reads a partition count.
@@ -13,8 +13,8 @@ use crate::convert::value::Value;
 ///
 /// `partition_count` for every value but a whole number in range, a BigInt included.
 #[inline]
-pub(crate) fn read(value: Value<'_>) -> Result<PartitionCount, Failure> {
-    if let Some(number) = value.number()? {
+pub(crate) fn read(value: Value<'_>) -> Result<PartitionCount, CallError> {
+    if let Some(number) = value.as_f64()? {
         let whole = number as u32;
         if f64::from(whole) == number
             && let Some(count) = PartitionCount::new(whole)
@@ -26,13 +26,13 @@ pub(crate) fn read(value: Value<'_>) -> Result<PartitionCount, Failure> {
 }
 
 #[cold]
-fn refuse(value: Value<'_>) -> Result<PartitionCount, Failure> {
-    let got = match value.kind()? {
+fn refuse(value: Value<'_>) -> Result<PartitionCount, CallError> {
+    let got = match value.value_type()? {
         // Printed like in JavaScript: 1e+300, not 300 zeros.
-        ValueType::Number => value.printed()?,
-        ValueType::Null | ValueType::Undefined => class(value)?.into(),
+        ValueType::Number => value.coerce_to_string()?,
+        ValueType::Null | ValueType::Undefined => type_name(value)?.into(),
         ValueType::Object | ValueType::External => "an object".into(),
-        _ => format!("a {}", class(value)?),
+        _ => format!("a {}", type_name(value)?),
     };
     Err(Error::partition_count(got).into())
 }

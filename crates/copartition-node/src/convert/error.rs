@@ -8,7 +8,7 @@ use napi::{Env, JsError, JsRangeError, JsTypeError, Status, sys};
 
 /// Why a call fails.
 #[derive(Debug)]
-pub(crate) enum Failure {
+pub(crate) enum CallError {
     /// The core's error, thrown with its id as `.code`.
     Error(Error),
     /// The analysis' error: its code and its text.
@@ -25,34 +25,39 @@ pub(crate) enum Failure {
 
 /// Runs `work`, and throws its failure. napi itself would only throw a plain `Error`.
 #[inline(always)]
-pub(crate) fn throwing<T>(env: Env, work: impl FnOnce() -> Result<T, Failure>) -> napi::Result<T> {
+pub(crate) fn throw_on_error<T>(
+    env: Env,
+    work: impl FnOnce() -> Result<T, CallError>,
+) -> napi::Result<T> {
     catch_unwind(AssertUnwindSafe(|| work().map_err(|failure| throw(env, failure)).ok()))
         .unwrap_or_else(|panic| {
-            throw(env, Failure::Panic(panic_to_error(panic).reason));
+            throw(env, CallError::Panic(panic_to_error(panic).reason));
             None
         })
         .ok_or_else(|| napi::Error::from_status(Status::PendingException))
 }
 
 #[cold]
-fn throw(env: Env, failure: Failure) {
+fn throw(env: Env, failure: CallError) {
     let plain = |code, text| JsError::from(napi::Error::new(code, text)).into_unknown(env);
     let type_error = |code, text| JsTypeError::from(napi::Error::new(code, text)).into_unknown(env);
     let range_error =
         |code, text| JsRangeError::from(napi::Error::new(code, text)).into_unknown(env);
     let exception = match failure {
-        Failure::Error(error) => match error.id() {
+        CallError::Error(error) => match error.id() {
             id @ ErrorId::KeyType => type_error(id.as_str(), error.to_string()),
             id => range_error(id.as_str(), error.to_string()),
         },
         #[cfg(feature = "analysis")]
-        Failure::Range(code, text) => range_error(code, text),
-        Failure::NotText(id, got) => {
+        CallError::Range(code, text) => range_error(code, text),
+        CallError::NotText(id, got) => {
             type_error(id.as_str(), Error::not_text(id, "a string", got).to_string())
         }
-        Failure::Node(_) if is_exception_pending(env) => return,
-        Failure::Node(status) => plain("node_api", format!("Node-API failed with status {status}")),
-        Failure::Panic(text) => plain("panic", text),
+        CallError::Node(_) if is_exception_pending(env) => return,
+        CallError::Node(status) => {
+            plain("node_api", format!("Node-API failed with status {status}"))
+        }
+        CallError::Panic(text) => plain("panic", text),
     };
     // This only fails if the thread is ending.
     let _ = env.throw(exception);
@@ -67,17 +72,17 @@ fn is_exception_pending(env: Env) -> bool {
 
 /// Turns a status into a result.
 #[inline]
-pub(crate) fn done(status: sys::napi_status) -> Result<(), Failure> {
-    if status == sys::Status::napi_ok { Ok(()) } else { Err(Failure::Node(status)) }
+pub(crate) fn check_status(status: sys::napi_status) -> Result<(), CallError> {
+    if status == sys::Status::napi_ok { Ok(()) } else { Err(CallError::Node(status)) }
 }
 
-impl From<Error> for Failure {
+impl From<Error> for CallError {
     fn from(error: Error) -> Self {
         Self::Error(error)
     }
 }
 
-impl From<napi::Error> for Failure {
+impl From<napi::Error> for CallError {
     #[cold]
     fn from(error: napi::Error) -> Self {
         Self::Node(error.status.into())
