@@ -1,7 +1,8 @@
 // The types of the native module. `cargo xtask generate` writes node/runtime/binding.d.ts from
 // crates/copartition-node/header.d.ts and from the `#[napi]` functions of that crate.
 
-// napi knows only the names of the crate's own types.
+// napi writes the names of the crate's Rust types into the signatures without defining them, so
+// they are defined here.
 type Value = unknown
 type Optional<T> = T | undefined
 type List<T> = T[]
@@ -17,7 +18,7 @@ type Double = number
 type SchemaId = number
 type PartitionerName = string
 type ClientName = string
-type Like = string
+type LikeName = string
 type TopicName = string
 type KeyText = string
 type Utf16 = string
@@ -28,20 +29,27 @@ type WindowEnd = Long
 type Uuid = string | Uint8Array
 type MessageIndexes = number[]
 
-// napi does not see the functions in src/raw/.
-export declare function partition(key: Value, partitions: Count, row: Handle): number | null
+// The functions in src/raw/ are plain Node-API callbacks, for which napi generates no types.
+
+/** Returns a key's partition, or null if the key does not decide it. `handle` is from `row`. */
+export declare function partition(key: Value, partitions: Count, handle: Handle): number | null
+/** Returns a key's partition, or null if the key does not decide it. `handle` is from `open`. */
 export declare function place(key: Value, handle: Handle): number | null
+/** Returns the hash that a partitioner computes for a key. `handle` is from `open`. */
 export declare function hash(key: Value, handle: Handle): number
 export declare function murmur2(key: Value): number
 export declare function crc32(key: Value): number
 export declare function fnv1a(key: Value): number
 export declare function kafkajsLegacy(key: Value): number
+/** Returns a key's partition for a drop-in partitioner, or null if the key does not decide it. */
 export declare function dropInPartition(
   key: Value,
   handle: DropInHandle,
   partitions: Count,
 ): number | null
+/** Returns the number whose remainder by the partition count is a key's partition, or null. */
 export declare function dropInDividend(key: Value, handle: DropInHandle): number | null
+/** Places a record whose key does not decide the partition, and updates `state`. */
 export declare function unassignedPartition(
   state: number[],
   handle: DropInHandle,
@@ -50,5 +58,7 @@ export declare function unassignedPartition(
   nowMs: number,
   draw: number,
 ): number | null
+/** Maps a random 32-bit integer to a partition. */
 export declare function randomPartition(partitions: Count, draw: number): number
+/** Returns the partition that the user set on a record, or throws if the topic lacks it. */
 export declare function givenPartition(partition: Value, partitions: Count): number

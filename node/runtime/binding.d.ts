@@ -1,7 +1,8 @@
 // The types of the native module. `cargo xtask generate` writes node/runtime/binding.d.ts from
 // crates/copartition-node/header.d.ts and from the `#[napi]` functions of that crate.
 
-// napi knows only the names of the crate's own types.
+// napi writes the names of the crate's Rust types into the signatures without defining them, so
+// they are defined here.
 type Value = unknown
 type Optional<T> = T | undefined
 type List<T> = T[]
@@ -17,7 +18,7 @@ type Double = number
 type SchemaId = number
 type PartitionerName = string
 type ClientName = string
-type Like = string
+type LikeName = string
 type TopicName = string
 type KeyText = string
 type Utf16 = string
@@ -28,20 +29,27 @@ type WindowEnd = Long
 type Uuid = string | Uint8Array
 type MessageIndexes = number[]
 
-// napi does not see the functions in src/raw/.
-export declare function partition(key: Value, partitions: Count, row: Handle): number | null
+// The functions in src/raw/ are plain Node-API callbacks, for which napi generates no types.
+
+/** Returns a key's partition, or null if the key does not decide it. `handle` is from `row`. */
+export declare function partition(key: Value, partitions: Count, handle: Handle): number | null
+/** Returns a key's partition, or null if the key does not decide it. `handle` is from `open`. */
 export declare function place(key: Value, handle: Handle): number | null
+/** Returns the hash that a partitioner computes for a key. `handle` is from `open`. */
 export declare function hash(key: Value, handle: Handle): number
 export declare function murmur2(key: Value): number
 export declare function crc32(key: Value): number
 export declare function fnv1a(key: Value): number
 export declare function kafkajsLegacy(key: Value): number
+/** Returns a key's partition for a drop-in partitioner, or null if the key does not decide it. */
 export declare function dropInPartition(
   key: Value,
   handle: DropInHandle,
   partitions: Count,
 ): number | null
+/** Returns the number whose remainder by the partition count is a key's partition, or null. */
 export declare function dropInDividend(key: Value, handle: DropInHandle): number | null
+/** Places a record whose key does not decide the partition, and updates `state`. */
 export declare function unassignedPartition(
   state: number[],
   handle: DropInHandle,
@@ -50,15 +58,18 @@ export declare function unassignedPartition(
   nowMs: number,
   draw: number,
 ): number | null
+/** Maps a random 32-bit integer to a partition. */
 export declare function randomPartition(partitions: Count, draw: number): number
+/** Returns the partition that the user set on a record, or throws if the topic lacks it. */
 export declare function givenPartition(partition: Value, partitions: Count): number
 
-/** Each setting is `name=value`. */
-export declare function checkConfig(list: any, client: ClientName, settings: Optional<any>, like: Optional<Like>): string
+/** Checks how a client's configuration affects partitioning. Each setting is a string `name=value`. */
+export declare function checkConfig(toArray: any, client: ClientName, settings: Optional<any>, like: Optional<LikeName>): string
 
-/** Each event is JSON. */
-export declare function chooseKey(list: any, events: any, partitions: Optional<Count>, options: any): string
+/** Rates fields of sample events as candidates for the record key. Each event is a JSON string. */
+export declare function chooseKey(toArray: any, events: any, partitions: Optional<Count>, options: any): string
 
+/** An element of the result of `clients`. */
 export interface ClientInfo {
   client: string
   since: string | null
@@ -82,67 +93,106 @@ export interface ClientInfo {
   numbering: string | null
 }
 
+/** Lists the Kafka clients, with one row for each setting and range of versions. */
 export declare function clients(): List<ClientInfo>
 
-/** Each topic is `{ name, keys, observed, partitions, keyFormat }`. */
-export declare function compare(list: any, topics: any, options: any): string
+/**
+ * Checks whether topics are co-partitioned. Each topic is an object
+ * `{ name, keys, observed, partitions, keyFormat }`.
+ */
+export declare function compare(toArray: any, topics: any, options: any): string
 
-export declare function countBatch(list: any, pack: any, lend: any, keys: any, options: any, handle: Handle): Counts
+/** Counts how many of the keys go to each partition. */
+export declare function countBatch(toArray: any, pack: any, allocate: any, keys: any, options: any, handle: Handle): Counts
 
+/** The result of `countBatch`. */
 export interface Counts {
+  /** The number of keys on each partition. */
   counts: Float64Array
+  /** The number of keys that do not decide their partition. */
   unassigned: number
 }
 
-/** Throws `count_unknown`. */
+/** Throws an error with the code `count_unknown`, and a hint that depends on `reason`. */
 export declare function countUnknown(topic: any, reason: CountUnknownReason): never
 
-/** Why a drop-in does not know a partition count. */
+/** The reason why a drop-in partitioner does not know a topic's partition count. */
 export type CountUnknownReason = 'platformatic' | 'node-rdkafka' | 'missing' | 'incomplete'
 
-/** Returns a `nullKey` in the words of the deprecated `missingKey`. */
+/** Converts a value of the field `nullKey` to the spelling of the deprecated field `missingKey`. */
 export declare function deprecatedPolicy(policy: string): string
 
+/** Shows the partition that each Kafka client gives one key. */
 export declare function explain(key: any, partitions: Count, options: any): string
 
-/** Returns the bytes of a key in the format that the options name, or the key itself if they name none. */
+/**
+ * Returns the key's bytes in the format `options.keyFormat`. Returns the key unchanged if that
+ * option is unset, or if the key is null or undefined.
+ */
 export declare function formattedKey(key: any, options: any): any
 
+/**
+ * Returns the partition of `__consumer_offsets` that belongs to a consumer group. `partitions` is
+ * the partition count of that topic, and defaults to Kafka's default.
+ */
 export declare function groupPartition(group: KeyText, partitions: Optional<Count>): number
 
-export declare function hashBatch(list: any, pack: any, lend: any, keys: any, options: any, handle: Handle): Uint32Array
+/** Returns the hash of each key. */
+export declare function hashBatch(toArray: any, pack: any, allocate: any, keys: any, options: any, handle: Handle): Uint32Array
 
-export declare function identify(list: any, keys: any, observed: any, partitions: Count, options: any): string
+/** Finds the partitioners that wrote a topic's records. */
+export declare function identify(toArray: any, keys: any, observed: any, partitions: Count, options: any): string
 
 /** Returns whether a partitioner has this name. */
 export declare function isPartitioner(name: string): boolean
 
+/**
+ * Returns a topic's partition ids in the order in which a Java producer lists them. `total` is the
+ * number of partitions of all topics that the producer knows, and defaults to `partitions`.
+ */
 export declare function javaPartitionOrder(topic: TopicName, partitions: Count, total: Optional<TotalPartitions>): List<number>
 
-export declare function keysFor(list: any, partitions: Count, partitioner: Optional<PartitionerName>, options: any): string
+/** Generates keys that a partitioner sends to chosen partitions. */
+export declare function keysFor(toArray: any, partitions: Count, partitioner: Optional<PartitionerName>, options: any): string
 
-/** Returns a partitioner's handle. Its policies become read-only properties of `target`. */
+/**
+ * Initializes `target`, a new `Partitioner` object, and returns its handle. The partitioner's
+ * name, partition count and policies become read-only properties of `target`.
+ */
 export declare function open(target: any, name: PartitionerName, partitions: Count): number
 
 /**
- * Returns `[handle, unassigned, needsCount, refreshInterval, leavesNullKey, setting]`.
+ * Validates the arguments of a drop-in partitioner. `fetchesCounts` is true for a drop-in that
+ * fetches partition counts itself, and so accepts the option `refreshInterval`.
  *
- * `counts` is true if the hook fetches partition counts itself, and accepts `refreshInterval`.
- * `needsCount` is true for a rule with a digest of more than 32 bits, which has no dividend.
- * `leavesNullKey` is true if the client itself places every record without a key.
- * `setting` is librdkafka's own partitioner with the same result, or empty.
+ * Returns `[handle, unassigned, needsCount, refreshInterval, leavesNullKey, setting]`:
+ *
+ * - `unassigned` names the policy for records whose key does not decide the partition.
+ * - `needsCount` is true if `dropInDividend` cannot be used, because the partitioner's digest has
+ *   more than 32 bits.
+ * - `leavesNullKey` is true if the client itself places every record without a key.
+ * - `setting` is the value of librdkafka's `partitioner` setting that gives the same partitions,
+ *   or an empty string if there is none.
  */
-export declare function openDropIn(partitioner: PartitionerName, options: any, counts: boolean): [DropInHandle, string, boolean, number, boolean, string]
+export declare function openDropIn(partitioner: PartitionerName, options: any, fetchesCounts: boolean): [DropInHandle, string, boolean, number, boolean, string]
 
-/** Returns the state, `[counter, resetting]`. */
+/** Returns the initial state of a `RoundRobin`: `[counter, resetting]`. */
 export declare function openRoundRobin(options: any): List<number | boolean>
 
-/** Returns the state, `[sticky, kafkaPython]`; null is no sticky partition. */
+/**
+ * Returns the initial state of a `StickyCache`: `[stickyPartition, kafkaPython]`. The sticky
+ * partition is null until one is chosen.
+ */
 export declare function openStickyCache(options: any): List<null | boolean>
 
-/** Returns the state of a topic's unassigned records: `[counter, sticky, stickyUntil]`. */
+/**
+ * Returns the initial state that `unassignedPartition` needs for one topic:
+ * `[counter, sticky, stickyUntil]`. `draw` is a random 32-bit integer at which a round robin
+ * starts.
+ */
 export declare function openUnassignedTopic(handle: DropInHandle, draw: number): List<number>
 
+/** An element of the result of `partitioners`. */
 export interface PartitionerInfo {
   name: string
   aliases: List<string>
@@ -154,24 +204,37 @@ export interface PartitionerInfo {
   clients: List<string>
 }
 
+/** Lists the partitioners, each with its policies and the clients that use it. */
 export declare function partitioners(): List<PartitionerInfo>
 
-export declare function placeBatch(list: any, pack: any, lend: any, keys: any, options: any, handle: Handle): Int32Array
+/** Returns the partition of each key, or -1 where the key does not decide the partition. */
+export declare function placeBatch(toArray: any, pack: any, allocate: any, keys: any, options: any, handle: Handle): Int32Array
 
-export declare function plan(list: any, options: any): string
+/** Computes which keys move to another partition if the partition count or the partitioner changes. */
+export declare function plan(toArray: any, options: any): string
 
+/** Returns keys whose partitions reveal which partitioner a producer uses. */
 export declare function probeKeys(partitions: Count): string
 
-/** Throws `key_type`. */
-export declare function refuseArgument(what: string, wanted: string, value: any): never
+/**
+ * Throws a `TypeError` with the code `key_type`. Its message says that the argument `name` must be
+ * `expected`, and names the type of `value`.
+ */
+export declare function refuseArgument(name: string, expected: string, value: any): never
 
+/** Returns the next partition of a `RoundRobin`, and advances the counter in `state`. */
 export declare function roundRobinPartition(state: any, partitions: Count, options: any): number
 
-/** Returns the handle that `partition` takes for a name. */
+/**
+ * Returns the handle that the native `partition` takes in place of a partitioner's name: its row
+ * in the table of partitioners. Without a name, it returns the handle of the default partitioner.
+ */
 export declare function row(name: Optional<PartitionerName>): number
 
-export declare function settings(client: ClientName, like: Like): Settings
+/** Returns the setting with which `client` partitions keys like the client or partitioner `like`. */
+export declare function settings(client: ClientName, like: LikeName): Settings
 
+/** The result of `settings`. `node/index.d.ts` documents each field. */
 export interface Settings {
   client: string
   version: string | null
@@ -189,41 +252,88 @@ export interface Settings {
   condition: string | null
 }
 
-export declare function splitKeys(list: any, keys: any, observed: any, partitions: Count, options: any): string
+/** Finds the keys that are on more than one partition of a topic. */
+export declare function splitKeys(toArray: any, keys: any, observed: any, partitions: Count, options: any): string
 
-export declare function spread(list: any, keys: any, partitions: Count, partitioner: Optional<PartitionerName>, options: any): string
+/** Measures how evenly records are spread over a topic's partitions. */
+export declare function spread(toArray: any, keys: any, partitions: Count, partitioner: Optional<PartitionerName>, options: any): string
 
+/**
+ * Implements `StickyCache.onNewBatch`, which changes the sticky partition because a record for the
+ * partition `prev` opens a new batch.
+ */
 export declare function stickyCacheOnNewBatch(state: any, random: any, prev: PreviousPartition, partitions: Count, options: any): number | null
 
+/**
+ * Implements `StickyCache.partition`, which returns the sticky partition and chooses one first if
+ * necessary. `random` supplies the draws unless the options have `draw`.
+ */
 export declare function stickyCachePartition(state: any, random: any, partitions: Count, options: any): number | null
 
+/**
+ * Implements `StickyCache.place`, which returns the partition of one record. The user's function
+ * `hasRoom` says whether the record fits into the open batch of a partition.
+ */
 export declare function stickyCachePlace(state: any, random: any, partitions: Count, hasRoom: any, options: any): number | null
 
-export declare function verify(list: any, keys: any, observed: any, partitions: Count, partitioner: Optional<PartitionerName>, options: any): string
+/** Checks whether each record is on the partition that a partitioner gives its key. */
+export declare function verify(toArray: any, keys: any, observed: any, partitions: Count, partitioner: Optional<PartitionerName>, options: any): string
 
+/** Returns the version of copartition. */
 export declare function version(): string
 
 export declare namespace key {
+  /** Returns the byte that Java's `BooleanSerializer` writes. */
   export function boolean(value: Bool): Buffer
-  /** The defaults are position 0, the array's length as the limit, and no flip. */
+  /**
+   * Returns the bytes that Java's `ByteBufferSerializer` writes for a buffer that wraps `array`. The
+   * options default to `position` 0, the array's length as `limit`, and `flips` false.
+   */
   export function byteBuffer(array: any, options: any): Buffer
+  /** Lists the values for which some serializer writes exactly the bytes of `key`. */
   export function candidates(key: any): List<any>
+  /** Returns the bytes that Java's `DoubleSerializer` writes. */
   export function double(number: Double): Buffer
+  /** Returns the bytes that Java's `FloatSerializer` writes. */
   export function float(number: Float): Buffer
+  /** Returns the bytes that Java's `IntegerSerializer` writes. */
   export function int(number: Int): Buffer
+  /** Returns the bytes of `JSON.stringify(text)`. */
   export function jsonString(text: KeyText): Buffer
+  /** Returns the bytes that kafkajs hashes for a number: the text `String(number)`. */
   export function kafkajsNumber(number: Double): Buffer
+  /** Returns the bytes that kafkajs sends for a string key. */
   export function kafkajsString(text: Utf16): Buffer
+  /**
+   * Returns the bytes that kafkajs hashes for a `Uint8Array` that is not a `Buffer`: its elements in
+   * decimal, separated by commas.
+   */
   export function kafkajsUint8Array(bytes: any): Buffer
+  /** Returns the bytes that Java's `LongSerializer` writes. */
   export function long(number: Long): Buffer
+  /** Returns the bytes that confluent_kafka's `DoubleSerializer` writes. */
   export function rawDouble(number: Double): Buffer
-  /** Without indexes, it is not Protobuf. */
+  /**
+   * Returns the value of the record header that holds a schema's GUID. Pass `indexes` only for a
+   * Protobuf schema.
+   */
   export function schemaIdHeader(guid: any, indexes: Optional<MessageIndexes>): Buffer
+  /** Returns `payload` in the wire format of Confluent's Schema Registry, which prefixes a schema id. */
   export function schemaIdPrefix(schemaId: SchemaId, payload: any): Buffer
+  /**
+   * Returns a Protobuf `payload` in the wire format of Confluent's Schema Registry, which prefixes a
+   * schema id and message indexes. The option `deprecated` selects the older encoding of the
+   * indexes.
+   */
   export function schemaIdPrefixProtobuf(schemaId: SchemaId, indexes: MessageIndexes, payload: any, options: any): Buffer
+  /** Returns the bytes that the `SessionWindowedSerializer` of Kafka Streams writes. */
   export function sessionWindowed(inner: any, start: WindowStart, end: WindowEnd): Buffer
+  /** Returns the bytes that Java's `ShortSerializer` writes. */
   export function short(number: Short): Buffer
+  /** Returns the bytes that Java's `StringSerializer` writes. */
   export function string(text: Utf16): Buffer
+  /** Returns the bytes that the `TimeWindowedSerializer` of Kafka Streams writes. */
   export function timeWindowed(inner: any, start: WindowStart): Buffer
+  /** Returns the bytes that Java's `UUIDSerializer` writes: the UUID's 36 characters. */
   export function uuid(uuid: Uuid): Buffer
 }

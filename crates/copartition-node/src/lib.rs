@@ -1,17 +1,24 @@
-//! copartition for Node.js: converts JavaScript values, and calls the core.
+//! The native module of the Node.js package. It converts JavaScript values and calls the core, the
+//! `copartition` crate. The package's public functions are in `node/index.cjs`, which calls this
+//! module.
 //!
-//! Start with `partition` in [`raw`]. It reads its key with [`convert::key`], and the core does the rest.
+//! To follow one call, start with `partition` in [`raw`]. It reads its key with [`convert::key`],
+//! and the core computes the partition.
 //!
-//! [`exports`] has the `#[napi]` functions, and [`raw`] those that are called for every record. They
-//! read single values with [`convert`], and many keys with [`columns`]. The functions about topics are
-//! in `analysis`, a cargo feature. `node/index.cjs` has the public JavaScript functions.
+//! | module | contents |
+//! |---|---|
+//! | [`exports`] | the `#[napi]` functions |
+//! | [`raw`] | the functions that are called once per record, as plain Node-API callbacks |
+//! | [`convert`] | conversions of single values and of errors |
+//! | [`columns`] | readers for many keys at once |
+//! | `analysis` | the topic analysis functions, behind the cargo feature of the same name |
 //!
-//! Each thread that loads the module keeps one JavaScript function; nothing else is kept between
-//! calls, so that any number of workers can load it.
+//! The only state between calls is one reference to a JavaScript function for each thread that
+//! loads the module. Any number of worker threads can therefore load it.
 
 #![cfg_attr(
     not(feature = "analysis"),
-    allow(dead_code, reason = "only the analysis calls some of the readers of values")
+    allow(dead_code, reason = "some conversions are used only by the topic analysis functions")
 )]
 
 #[cfg(feature = "analysis")]
@@ -26,7 +33,8 @@ mod wasm;
 use napi::bindgen_prelude::{Env, Object, Result};
 use napi_derive::napi;
 
-/// Completes the module. Node.js calls this once in each thread.
+/// Sets up what the `#[napi]` attributes do not cover. Node.js calls this once in each thread that
+/// loads the module.
 #[napi(module_exports)]
 fn init(exports: Object<'_>, env: Env) -> Result<()> {
     #[cfg(all(target_family = "wasm", feature = "analysis"))]

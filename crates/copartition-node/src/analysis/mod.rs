@@ -1,8 +1,14 @@
-//! The questions of the analysis. Each returns its answer as JSON, which
-//! `node/runtime/document.cjs` turns into objects.
+//! The topic analysis functions, such as `identify` and `verify`, which `node/runtime/analysis.cjs`
+//! calls. `node/index.d.ts` documents their arguments and results.
 //!
-//! The argument `list` is a function that converts an iterable to an array, and everything else to
-//! undefined.
+//! Each function converts its arguments, runs an analysis of the `copartition-analysis` crate, and
+//! returns the result as JSON. `node/runtime/document.cjs` turns that JSON into objects.
+//!
+//! Two argument names recur:
+//!
+//! - `to_array` is the function `list` of `node/runtime/list.cjs`. It converts an iterable to an
+//!   array, and returns undefined for any other value.
+//! - `observed` is the column with the partition on which each record was found.
 
 mod records;
 
@@ -19,343 +25,438 @@ use napi::{Env, ValueType};
 use napi_derive::napi;
 use serde::Serialize;
 
-use self::records::{Column, Columns, Records};
-use crate::convert::argument::{ClientName, Count, Like, Optional, PartitionerName};
+use self::records::{ArrayColumn, RecordArguments, RecordColumns};
+use crate::convert::argument::{ClientName, Count, LikeName, Optional, PartitionerName};
 use crate::convert::error::{CallError, throw_on_error};
 use crate::convert::hint::KeyName;
-use crate::convert::key;
-use crate::convert::options::OptionsReader;
-use crate::convert::text::KeyBuffer;
+use crate::convert::options::{OptionsReader, read_options};
+use crate::convert::text::{self, KeyBuffer};
 use crate::convert::type_error::type_error;
 use crate::convert::value::Value;
-use crate::convert::{integer, key_format, name, partition_count};
+use crate::convert::{integer, key, key_format, name, partition_count};
 
+/// Finds the partitioners that wrote a topic's records.
 #[napi(catch_unwind)]
 fn identify(
-    list: Value<'_>,
+    to_array: Value<'_>,
     keys: Value<'_>,
     observed: Value<'_>,
     partitions: Count,
     options: Value<'_>,
 ) -> napi::Result<String> {
-    json(list.env, || {
-        let records = OptionsReader::read(options, |given| {
-            let records = topic_records(observed, given)?;
-            Ok(Records { labels: given.get_value(c"labels")?, ..records })
+    run_to_json(to_array.env, || {
+        let records = read_options(options, |reader| {
+            let records = read_topic_options(observed, reader)?;
+            Ok(RecordArguments { labels: reader.get_value(c"labels")?, ..records })
         })?;
-        run(IdentifyOptions::default().start(partitions.0)?, records.columns(list, "keys", keys)?)
+        let analysis = IdentifyOptions::default().start(partitions.0)?;
+        analyze(analysis, records.into_columns(to_array, "keys", keys)?)
     })
 }
 
+/// Finds the keys that are on more than one partition of a topic.
 #[napi(catch_unwind)]
 fn split_keys(
-    list: Value<'_>,
+    to_array: Value<'_>,
     keys: Value<'_>,
     observed: Value<'_>,
     partitions: Count,
     options: Value<'_>,
 ) -> napi::Result<String> {
-    json(list.env, || {
-        let records = OptionsReader::read(options, |given| topic_records(observed, given))?;
-        run(SplitKeysOptions::default().start(partitions.0)?, records.columns(list, "keys", keys)?)
+    run_to_json(to_array.env, || {
+        let records = read_options(options, |reader| read_topic_options(observed, reader))?;
+        let analysis = SplitKeysOptions::default().start(partitions.0)?;
+        analyze(analysis, records.into_columns(to_array, "keys", keys)?)
     })
 }
 
+/// Checks whether each record is on the partition that a partitioner gives its key.
 #[napi(catch_unwind)]
 fn verify(
-    list: Value<'_>,
+    to_array: Value<'_>,
     keys: Value<'_>,
     observed: Value<'_>,
     partitions: Count,
     partitioner: Optional<PartitionerName>,
     options: Value<'_>,
 ) -> napi::Result<String> {
-    json(list.env, || {
-        let (records, options) = OptionsReader::read(options, |given| {
-            let records = Records {
+    run_to_json(to_array.env, || {
+        let (records, options) = read_options(options, |reader| {
+            let records = RecordArguments {
                 observed: Some(observed),
-                format: key_format::read_option(given)?,
-                offsets: given.get_value(c"offsets")?,
-                timestamps: given.get_value(c"timestamps")?,
+                format: key_format::read_option(reader)?,
+                offsets: reader.get_value(c"offsets")?,
+                timestamps: reader.get_value(c"timestamps")?,
                 ..Default::default()
             };
+            let read_keys = |keys, name| read_key_set(to_array, name, keys, records.format);
             let options = VerifyOptions {
                 partitioner: partitioner.0.as_ref().map(|name| name.0),
-                since: given.get(c"since", time)?,
-                history: given.get(c"history", key::read_text)?,
-                only_keys: given
-                    .get(c"only", |keys, name| read_key_set(list, name, keys, records.format))?,
-                max_mismatch: given.get(c"maxMismatch", read_allowed)?,
-                min_keys: given.get(c"minKeys", read_size)?,
-                top: given.get(c"top", read_size)?,
+                since: reader.get(c"since", read_timestamp)?,
+                history: reader.get(c"history", text::read_string)?,
+                only_keys: reader.get(c"only", read_keys)?,
+                max_mismatch: reader.get(c"maxMismatch", read_mismatch_limit)?,
+                min_keys: reader.get(c"minKeys", read_usize)?,
+                top: reader.get(c"top", read_usize)?,
                 ..Default::default()
             };
             Ok((records, options))
         })?;
-        run(options.start(partitions.0)?, records.columns(list, "keys", keys)?)
+        let analysis = options.start(partitions.0)?;
+        analyze(analysis, records.into_columns(to_array, "keys", keys)?)
     })
 }
 
+/// Measures how evenly records are spread over a topic's partitions.
 #[napi(catch_unwind)]
 fn spread(
-    list: Value<'_>,
+    to_array: Value<'_>,
     keys: Value<'_>,
     partitions: Count,
     partitioner: Optional<PartitionerName>,
     options: Value<'_>,
 ) -> napi::Result<String> {
-    let assigner =
-        |it, name| Ok(SimulatedAssigner::parse_option(name, &key::read_text(it, name)?)?);
-    let seed = |it, name| Ok(integer::read_number(it, name, 0..=*integer::SAFE.end())? as u64);
-    json(list.env, || {
-        let (records, options) = OptionsReader::read(options, |given| {
-            let records = weighted_records(given)?;
+    run_to_json(to_array.env, || {
+        let (records, options) = read_options(options, |reader| {
+            let records = read_weighted_key_options(reader)?;
             let options = SpreadOptions {
                 partitioner: partitioner.0.as_ref().map(|name| name.0),
-                unassigned: given.get(c"unassigned", assigner)?,
-                seed: given.get(c"seed", seed)?,
-                top: given.get(c"top", read_size)?,
+                unassigned: reader.get(c"unassigned", read_assigner)?,
+                seed: reader.get(c"seed", read_seed)?,
+                top: reader.get(c"top", read_usize)?,
                 ..Default::default()
             };
             Ok((records, options))
         })?;
-        run(options.start(partitions.0)?, records.columns(list, "keys", keys)?)
+        let analysis = options.start(partitions.0)?;
+        analyze(analysis, records.into_columns(to_array, "keys", keys)?)
     })
 }
 
-/// Each topic is `{ name, keys, observed, partitions, keyFormat }`.
+/// Checks whether topics are co-partitioned. Each topic is an object
+/// `{ name, keys, observed, partitions, keyFormat }`.
 #[napi(catch_unwind)]
-fn compare(list: Value<'_>, topics: Value<'_>, options: Value<'_>) -> napi::Result<String> {
-    json(list.env, || {
-        let options = OptionsReader::read(options, |given| {
-            Ok(CompareOptions { top: given.get(c"top", read_size)?, ..Default::default() })
+fn compare(to_array: Value<'_>, topics: Value<'_>, options: Value<'_>) -> napi::Result<String> {
+    run_to_json(to_array.env, || {
+        let options = read_options(options, |reader| {
+            Ok(CompareOptions { top: reader.get(c"top", read_usize)?, ..Default::default() })
         })?;
-        let topics = Column::read(list, "topics", topics)?.elements(|given, place| {
-            if given.value_type()? != ValueType::Object {
-                return Err(type_error(place, "an object", given));
+
+        let topics = ArrayColumn::read(to_array, "topics", topics)?.map(|object, element| {
+            if object.value_type()? != ValueType::Object {
+                return Err(type_error(element, "an object", object));
             }
-            let name = key::read_text(given.get_property(c"name")?, format_args!("{place}.name"))?;
-            let records = Records {
-                format: key_format::read_option(&mut OptionsReader::Given(given))?,
-                observed: Some(given.get_property(c"observed")?),
+            let name =
+                text::read_string(object.get_property(c"name")?, format_args!("{element}.name"))?;
+            let records = RecordArguments {
+                format: key_format::read_option(&mut OptionsReader::Object(object))?,
+                observed: Some(object.get_property(c"observed")?),
                 ..Default::default()
             };
-            let columns =
-                records.columns(list, &format!("{name}.keys"), given.get_property(c"keys")?)?;
-            let mut topic =
-                options.new_topic(name, partition_count::read(given.get_property(c"partitions")?)?);
-            columns.read(|source| topic.read_source(source))?;
+            let keys = object.get_property(c"keys")?;
+            let columns = records.into_columns(to_array, &format!("{name}.keys"), keys)?;
+            let count = partition_count::read(object.get_property(c"partitions")?)?;
+
+            let mut topic = options.new_topic(name, count);
+            columns.with_source(|source| topic.read_source(source))?;
             Ok(topic)
         })?;
+
         Ok(options.run(&topics)?)
     })
 }
 
+/// Computes which keys move to another partition if the partition count or the partitioner changes.
 #[napi(catch_unwind)]
-fn plan(env: Env, list: Value<'_>, options: Value<'_>) -> napi::Result<String> {
-    json(env, || {
-        let (partitions, options, keys, records) = OptionsReader::read(options, |given| {
-            let partitions = given.get_value(c"partitions")?;
+fn plan(env: Env, to_array: Value<'_>, options: Value<'_>) -> napi::Result<String> {
+    run_to_json(env, || {
+        let (partitions, options, keys, records) = read_options(options, |reader| {
+            let partitions = reader.get_value(c"partitions")?;
+            let read_partitioner = |value, _| name::read_partitioner(value);
             let options = PlanOptions {
-                to_partitions: given.get(c"to", |it, _| partition_count::read(it))?,
-                partitioner: given.get(c"partitioner", |it, _| name::partitioner(it))?,
-                to_partitioner: given.get(c"toPartitioner", |it, _| name::partitioner(it))?,
+                to_partitions: reader.get(c"to", |value, _| partition_count::read(value))?,
+                partitioner: reader.get(c"partitioner", read_partitioner)?,
+                to_partitioner: reader.get(c"toPartitioner", read_partitioner)?,
                 ..Default::default()
             };
-            Ok((partitions, options, given.get_value(c"keys")?, weighted_records(given)?))
+            let keys = reader.get_value(c"keys")?;
+            Ok((partitions, options, keys, read_weighted_key_options(reader)?))
         })?;
-        let undefined = Value::new(env, ())?;
-        let n = partition_count::read(partitions.unwrap_or(undefined))?;
-        if keys.or(records.observed).or(records.weights).is_none() && records.format.is_none() {
-            return Ok(options.run_without_records(n)?);
+
+        // A required option that is missing is read as undefined, which gives the usual error.
+        let undefined = Value::undefined(env)?;
+        let count = partition_count::read(partitions.unwrap_or(undefined))?;
+
+        let has_record_options = keys.is_some()
+            || records.observed.is_some()
+            || records.weights.is_some()
+            || records.format.is_some();
+        if !has_record_options {
+            return Ok(options.run_without_records(count)?);
         }
-        run(options.start(n)?, records.columns(list, "keys", keys.unwrap_or(undefined))?)
+
+        let analysis = options.start(count)?;
+        analyze(analysis, records.into_columns(to_array, "keys", keys.unwrap_or(undefined))?)
     })
 }
 
+/// Shows the partition that each Kafka client gives one key.
 #[napi(catch_unwind)]
 fn explain(key: Value<'_>, partitions: Count, options: Value<'_>) -> napi::Result<String> {
-    json(key.env, || {
-        let (format, options) = OptionsReader::read(options, |given| {
-            let format = key_format::read_option(given)?;
-            Ok((format, ExplainOptions { all: given.get_flag(c"all")?, ..Default::default() }))
+    run_to_json(key.env, || {
+        let (format, options) = read_options(options, |reader| {
+            let format = key_format::read_option(reader)?;
+            Ok((format, ExplainOptions { all: reader.get_flag(c"all")?, ..Default::default() }))
         })?;
-        let (mut buffer, mut encoded) = (KeyBuffer::new(), Vec::new());
+
+        let mut buffer = KeyBuffer::new();
+        let mut encoded = Vec::new();
         let bytes = match format {
-            // SAFETY: only `answer` uses the key, and it runs no JavaScript.
+            // SAFETY: no JavaScript may run while the key is borrowed. Only `options.run` uses the
+            // key, and the analysis crate cannot call JavaScript.
             None => unsafe { key::read_optional(key, &mut buffer) }?,
-            Some(it) => key_format::encode(key, KeyName::Single, it, &mut buffer, &mut encoded)?,
+            Some(format) => {
+                key_format::encode(key, KeyName::Single, format, &mut buffer, &mut encoded)?
+            }
         };
         Ok(options.run(bytes, partitions.0))
     })
 }
 
-/// Each event is JSON.
+/// Rates fields of sample events as candidates for the record key. Each event is a JSON string.
 #[napi(catch_unwind)]
 fn choose_key(
-    list: Value<'_>,
+    to_array: Value<'_>,
     events: Value<'_>,
     partitions: Optional<Count>,
     options: Value<'_>,
 ) -> napi::Result<String> {
-    let candidates = |keys, name| {
-        Column::read(list, name, keys)?.elements(|key, place| match key.to_string_lossy()? {
-            Some(field) => Ok(vec![field]),
-            None => texts(list, &place.to_string(), key),
-        })
-    };
-    json(list.env, || {
-        let (options, weight) = OptionsReader::read(options, |given| {
+    run_to_json(to_array.env, || {
+        let (options, weight_field) = read_options(options, |reader| {
+            let read_candidates = |value, name| read_candidate_keys(to_array, name, value);
             let options = ChooseKeyOptions {
-                partitions: partitions.0.as_ref().map(|n| n.0),
-                keys: given.get(c"keys", candidates)?.unwrap_or_default(),
-                entity: given.get(c"entity", key::read_text)?,
+                partitions: partitions.0.as_ref().map(|count| count.0),
+                keys: reader.get(c"keys", read_candidates)?.unwrap_or_default(),
+                entity: reader.get(c"entity", text::read_string)?,
                 ..Default::default()
             };
-            Ok((options, given.get(c"weight", key::read_text)?))
+            Ok((options, reader.get(c"weight", text::read_string)?))
         })?;
+
         let mut analysis = options.start()?;
-        let events = Records::default().columns(list, "events", events)?;
-        events.read(|texts| analysis.read_source(&mut JsonEventSource::new(texts, weight)))?;
+        // The JSON strings are read as a column of keys, which `JsonEventSource` then parses.
+        let events = RecordArguments::default().into_columns(to_array, "events", events)?;
+        events.with_source(|source| {
+            analysis.read_source(&mut JsonEventSource::new(source, weight_field))
+        })?;
         Ok(analysis.finish()?)
     })
 }
 
+/// Generates keys that a partitioner sends to chosen partitions.
 #[napi(catch_unwind)]
 fn keys_for(
-    list: Value<'_>,
+    to_array: Value<'_>,
     partitions: Count,
     partitioner: Optional<PartitionerName>,
     options: Value<'_>,
 ) -> napi::Result<String> {
-    let one_or_many = |it: Value<'_>, name| match it.as_f64()? {
-        Some(_) => Ok(vec![integer::read_index(it, name)?]),
-        None => Column::read(list, name, it)?.elements(|it, _| integer::read_index(it, name)),
-    };
-    let positive = |it, name| Ok(integer::read_number(it, name, 1..=u32::MAX.into())? as usize);
-    json(list.env, || {
-        let options = OptionsReader::read(options, |given| {
+    run_to_json(to_array.env, || {
+        let options = read_options(options, |reader| {
+            let read_ids = |value, name| read_partition_ids(to_array, name, value);
             Ok(KeysForOptions {
                 partitioner: partitioner.0.as_ref().map(|name| name.0),
-                partitions: given.get(c"partition", one_or_many)?.unwrap_or_default(),
-                keys_per_partition: given.get(c"each", positive)?,
-                prefix: given.get(c"prefix", key::read_text)?,
+                partitions: reader.get(c"partition", read_ids)?.unwrap_or_default(),
+                keys_per_partition: reader.get(c"each", read_positive_usize)?,
+                prefix: reader.get(c"prefix", text::read_string)?,
             })
         })?;
         Ok(options.run(partitions.0)?)
     })
 }
 
+/// Returns keys whose partitions reveal which partitioner a producer uses.
 #[napi(catch_unwind)]
 fn probe_keys(env: Env, partitions: Count) -> napi::Result<String> {
-    json(env, || Ok(analysis::make_probe_keys(partitions.0)))
+    run_to_json(env, || Ok(analysis::make_probe_keys(partitions.0)))
 }
 
-/// Each setting is `name=value`.
+/// Checks how a client's configuration affects partitioning. Each setting is a string `name=value`.
 #[napi(catch_unwind)]
 fn check_config(
-    list: Value<'_>,
+    to_array: Value<'_>,
     client: ClientName,
     settings: Optional<Value<'_>>,
-    like: Optional<Like>,
+    like: Optional<LikeName>,
 ) -> napi::Result<String> {
-    json(list.env, || {
-        let settings = settings.0.map_or(Ok(Vec::new()), |it| texts(list, "settings", it))?;
-        Ok(CheckConfigOptions { settings, target_partitioner: like.0.map(|name| name.0) }
-            .run(&client.0)?)
+    run_to_json(to_array.env, || {
+        let settings = match settings.0 {
+            Some(settings) => read_strings(to_array, "settings", settings)?,
+            None => Vec::new(),
+        };
+        let options =
+            CheckConfigOptions { settings, target_partitioner: like.0.map(|name| name.0) };
+        Ok(options.run(&client.0)?)
     })
 }
 
-fn json<T: Serialize>(
+/// Runs `body`, and returns its result as JSON. An error is thrown as a JavaScript exception.
+fn run_to_json<T: Serialize>(
     env: Env,
-    ask: impl FnOnce() -> Result<T, CallError>,
+    body: impl FnOnce() -> Result<T, CallError>,
 ) -> napi::Result<String> {
-    serde_json::to_string(&throw_on_error(env, ask)?)
-        .map_err(|why| napi::Error::from_reason(why.to_string()))
+    let result = throw_on_error(env, body)?;
+    serde_json::to_string(&result).map_err(|error| napi::Error::from_reason(error.to_string()))
 }
 
-fn run<A: Analysis>(mut analysis: A, columns: Columns<'_>) -> Result<A::Output, CallError> {
-    columns.read(|source| analysis.read_source(source))?;
+/// Passes all records to `analysis`, and returns its result.
+fn analyze<A: Analysis>(
+    mut analysis: A,
+    columns: RecordColumns<'_>,
+) -> Result<A::Output, CallError> {
+    columns.with_source(|source| analysis.read_source(source))?;
     Ok(analysis.finish()?)
 }
 
-/// Collects a topic's columns besides its keys. `observed` has the partition of each record.
-fn topic_records<'env>(
+/// Reads the record options of `identify` and `splitKeys`, which analyze an existing topic.
+fn read_topic_options<'env>(
     observed: Value<'env>,
-    given: &mut OptionsReader<'env>,
-) -> Result<Records<'env>, CallError> {
-    Ok(Records {
+    reader: &mut OptionsReader<'env>,
+) -> Result<RecordArguments<'env>, CallError> {
+    Ok(RecordArguments {
         observed: Some(observed),
-        format: key_format::read_option(given)?,
-        weights: given.get_value(c"weights")?,
-        offsets: given.get_value(c"offsets")?,
-        timestamps: given.get_value(c"timestamps")?,
-        tombstones: given.get_value(c"tombstones")?,
+        format: key_format::read_option(reader)?,
+        weights: reader.get_value(c"weights")?,
+        offsets: reader.get_value(c"offsets")?,
+        timestamps: reader.get_value(c"timestamps")?,
+        tombstones: reader.get_value(c"tombstones")?,
         labels: None,
     })
 }
 
-fn weighted_records<'env>(given: &mut OptionsReader<'env>) -> Result<Records<'env>, CallError> {
-    Ok(Records {
-        format: key_format::read_option(given)?,
-        observed: given.get_value(c"observed")?,
-        weights: given.get_value(c"weights")?,
+/// Reads the record options of `spread` and `plan`, for which `observed` is optional.
+fn read_weighted_key_options<'env>(
+    reader: &mut OptionsReader<'env>,
+) -> Result<RecordArguments<'env>, CallError> {
+    Ok(RecordArguments {
+        format: key_format::read_option(reader)?,
+        observed: reader.get_value(c"observed")?,
+        weights: reader.get_value(c"weights")?,
         ..Default::default()
     })
 }
 
-fn read_size(number: Value<'_>, what: &str) -> Result<usize, CallError> {
-    Ok(integer::read_u32(number, what)? as usize)
+// The readers below convert one option each. `name` is the option's name in errors.
+
+fn read_usize(value: Value<'_>, name: &str) -> Result<usize, CallError> {
+    Ok(integer::read_u32(value, name)? as usize)
 }
 
-fn texts(list: Value<'_>, what: &str, texts: Value<'_>) -> Result<Vec<String>, CallError> {
-    Column::read(list, what, texts)?.elements(|text, place| key::read_text(text, place))
+fn read_positive_usize(value: Value<'_>, name: &str) -> Result<usize, CallError> {
+    Ok(integer::read_number(value, name, 1..=u32::MAX.into())? as usize)
 }
 
-/// Milliseconds since 1970, text, or a `Date`.
-fn time(time: Value<'_>, what: &str) -> Result<i64, CallError> {
-    if let Some(text) = time.to_string_lossy()? {
+fn read_seed(value: Value<'_>, name: &str) -> Result<u64, CallError> {
+    Ok(integer::read_number(value, name, 0..=integer::MAX_SAFE_INTEGER)? as u64)
+}
+
+/// Reads the name of the assigner that places records whose key does not decide the partition.
+fn read_assigner(value: Value<'_>, name: &str) -> Result<SimulatedAssigner, CallError> {
+    Ok(SimulatedAssigner::parse_option(name, &text::read_string(value, name)?)?)
+}
+
+/// Reads a string, a `Date`, a number or a BigInt as milliseconds since 1970.
+fn read_timestamp(value: Value<'_>, name: &str) -> Result<i64, CallError> {
+    if let Some(text) = value.to_string_lossy()? {
         return Ok(analysis::parse_timestamp_or_age(&text)?);
     }
-    if let Some(milliseconds) = time.as_date_millis()?.filter(|time| !time.is_nan()) {
+    if let Some(milliseconds) = value.as_date_millis()?
+        && !milliseconds.is_nan()
+    {
         return Ok(milliseconds as i64);
     }
-    let wanted = "a Date, milliseconds since 1970, or text like 2026-11-30T02:10:08Z";
-    match time.value_type()? {
-        ValueType::Number | ValueType::BigInt => integer::read_long(time, what),
-        _ => Err(type_error(what, wanted, time)),
+
+    let expected = "a Date, milliseconds since 1970, or text like 2026-11-30T02:10:08Z";
+    match value.value_type()? {
+        ValueType::Number | ValueType::BigInt => integer::read_long(value, name),
+        _ => Err(type_error(name, expected, value)),
     }
 }
 
-fn read_allowed(most: Value<'_>, what: &str) -> Result<MismatchLimit, CallError> {
-    match most.value_type()? {
+/// Reads how many mismatches are tolerated: a number, or a string such as `0.5%`.
+fn read_mismatch_limit(value: Value<'_>, name: &str) -> Result<MismatchLimit, CallError> {
+    match value.value_type()? {
         ValueType::String | ValueType::Number => {
-            Ok(MismatchLimit::parse_option(what, &most.coerce_to_string()?)?)
+            Ok(MismatchLimit::parse_option(name, &value.coerce_to_string()?)?)
         }
-        _ => Err(type_error(what, "a number or a string", most)),
+        _ => Err(type_error(name, "a number or a string", value)),
     }
 }
 
+/// Reads an iterable of strings.
+fn read_strings(
+    to_array: Value<'_>,
+    name: &str,
+    value: Value<'_>,
+) -> Result<Vec<String>, CallError> {
+    ArrayColumn::read(to_array, name, value)?
+        .map(|string, element| text::read_string(string, element))
+}
+
+/// Reads one partition id, or an iterable of them.
+fn read_partition_ids(
+    to_array: Value<'_>,
+    name: &str,
+    value: Value<'_>,
+) -> Result<Vec<u32>, CallError> {
+    if value.as_f64()?.is_some() {
+        return Ok(vec![integer::read_index(value, name)?]);
+    }
+    ArrayColumn::read(to_array, name, value)?.map(|id, _| integer::read_index(id, name))
+}
+
+/// Reads the candidates of `chooseKey`. Each is one field name, or an iterable of the field names
+/// that together form a key.
+fn read_candidate_keys(
+    to_array: Value<'_>,
+    name: &str,
+    value: Value<'_>,
+) -> Result<Vec<Vec<String>>, CallError> {
+    ArrayColumn::read(to_array, name, value)?.map(|candidate, element| {
+        match candidate.to_string_lossy()? {
+            Some(field) => Ok(vec![field]),
+            None => read_strings(to_array, &element.to_string(), candidate),
+        }
+    })
+}
+
+/// Reads an iterable of keys that must not be null, encoded with `format` if there is one.
 fn read_key_set(
-    list: Value<'_>,
-    what: &str,
-    keys: Value<'_>,
+    to_array: Value<'_>,
+    name: &str,
+    value: Value<'_>,
     format: Option<KeyFormat>,
 ) -> Result<HashSet<Vec<u8>>, CallError> {
-    let keys = Column::read(list, what, keys)?.elements(|key, place| {
-        let (name, mut buffer, mut encoded) =
-            (KeyName::Other(&place), KeyBuffer::new(), Vec::new());
-        let bytes = match format {
-            None => return key::copy_required(key, name),
-            Some(format) => key_format::encode(key, name, format, &mut buffer, &mut encoded)?,
-        };
-        bytes.map(<[u8]>::to_vec).ok_or_else(|| type_error(place, key::REQUIRED_KEY_TYPES, key))
+    let keys = ArrayColumn::read(to_array, name, value)?.map(|key, element| {
+        let key_name = KeyName::Other(&element);
+        let Some(format) = format else { return key::copy_required(key, key_name) };
+
+        let mut buffer = KeyBuffer::new();
+        let mut encoded = Vec::new();
+        match key_format::encode(key, key_name, format, &mut buffer, &mut encoded)? {
+            Some(bytes) => Ok(bytes.to_vec()),
+            None => Err(type_error(element, key::REQUIRED_KEY_TYPES, key)),
+        }
     })?;
     Ok(keys.into_iter().collect())
 }
 
-impl From<copartition_analysis::Error> for CallError {
-    fn from(error: copartition_analysis::Error) -> Self {
-        Self::Range(copartition_analysis::Error::ID, error.with_camel_case_options().to_string())
+impl From<analysis::Error> for CallError {
+    fn from(error: analysis::Error) -> Self {
+        // JavaScript spells the option names in the message in camelCase.
+        Self::Analysis {
+            code: analysis::Error::ID,
+            message: error.with_camel_case_options().to_string(),
+        }
     }
 }

@@ -1,4 +1,8 @@
-//! Records from JavaScript: one array per column, read in batches.
+//! Passes records from JavaScript to an analysis.
+//!
+//! The caller passes one array per field: the keys, the observed partitions, the offsets and so on.
+//! [`RecordArguments`] collects these arguments, and [`RecordColumns`] presents them to an analysis
+//! as a [`RecordSource`], which is read in batches.
 
 use std::fmt::{self, Display, Formatter};
 
@@ -7,184 +11,114 @@ use copartition::column::KeyStore;
 use copartition::key::KeyFormat;
 use copartition_analysis as analysis;
 use copartition_analysis::records::{InMemorySource, RecordMetadata, RecordSource, RecordWriter};
-use napi::{Env, ValueType};
+use napi::Env;
 
 use crate::columns::key_column;
 use crate::convert::error::CallError;
 use crate::convert::hint::KeyName;
-use crate::convert::key;
-use crate::convert::text::KeyBuffer;
+use crate::convert::text::{self, KeyBuffer};
 use crate::convert::type_error::type_error;
 use crate::convert::value::{Value, with_handle_scope};
-use crate::convert::{integer, key_format};
+use crate::convert::{integer, key, key_format};
 
-/// What the caller passed besides the keys; it is not checked yet.
+/// The arguments that describe records, apart from their keys. The columns are not validated yet.
 #[derive(Default)]
-pub(crate) struct Records<'env> {
+pub(crate) struct RecordArguments<'env> {
+    /// The format in which the keys are encoded.
     pub(crate) format: Option<KeyFormat>,
+    /// The partition on which each record was found.
     pub(crate) observed: Option<Value<'env>>,
+    /// The number of records that each row stands for. The default is 1.
     pub(crate) weights: Option<Value<'env>>,
+    /// A string by which to group each record, such as the value of a header.
     pub(crate) labels: Option<Value<'env>>,
     pub(crate) offsets: Option<Value<'env>>,
     pub(crate) timestamps: Option<Value<'env>>,
+    /// Whether each record's value is null.
     pub(crate) tombstones: Option<Value<'env>>,
 }
 
-/// The arrays; missing ones are `None`.
-pub(crate) struct Columns<'env> {
-    env: Env,
-    keys: GivenKeys<'env>,
-    observed: Option<Column<'env>>,
-    weights: Option<Column<'env>>,
-    labels: Option<Column<'env>>,
-    offsets: Option<Column<'env>>,
-    timestamps: Option<Column<'env>>,
-    tombstones: Option<Column<'env>>,
-}
-
-/// Keys, and their name in messages.
-struct GivenKeys<'env> {
-    name: String,
-    /// For the elements of the array.
-    format: Option<KeyFormat>,
-    /// The array; `None` if the keys were copied.
-    listed: Option<Value<'env>>,
-    /// Copied, since the user's code (a getter) could move or free the memory.
-    written: KeyStore,
-    length: u32,
-}
-
-impl<'env> GivenKeys<'env> {
-    fn read(
-        list: Value<'env>,
-        name: &str,
-        keys: Value<'env>,
-        format: Option<KeyFormat>,
-    ) -> Result<Self, CallError> {
-        if let Some(written) = key_column::read_memory(name, keys, format)? {
-            let most = |_| Error::column("a column here has at most 4294967295 keys");
-            let length = u32::try_from(written.rows()).map_err(most)?;
-            return Ok(Self { name: name.into(), format, listed: None, written, length });
-        }
-        let Column { name, values, length } = Column::read(list, name, keys)?;
-        Ok(Self { name, format, listed: Some(values), written: KeyStore::default(), length })
-    }
-}
-
-/// One array, and its name in messages.
-pub(crate) struct Column<'env> {
-    name: String,
-    values: Value<'env>,
-    length: u32,
-}
-
-impl<'env> Column<'env> {
-    /// Reads an array, or an iterable that `list` converts to one. May run the user's code.
+impl<'env> RecordArguments<'env> {
+    /// Converts each column to an array, and adds the keys. May run the user's code.
+    ///
+    /// `keys` is an iterable, a packed column or an Arrow vector (see [`key_column`]), and
+    /// `keys_name` is its name in errors.
     ///
     /// # Errors
     ///
-    /// `key_type` for other values, and for text: its characters would be read as keys.
-    pub(crate) fn read(
-        list: Value<'env>,
-        name: &str,
-        values: Value<'env>,
-    ) -> Result<Self, CallError> {
-        let given = values;
-        let typed = given.as_typed_array()?.and_then(|array| u32::try_from(array.len()).ok());
-        let (values, length) = match given.array_length()?.or(typed) {
-            Some(length) => (given, Some(length)),
-            None => {
-                let values = list.call(given)?;
-                (values, values.array_length()?)
-            }
-        };
-        let length = length.ok_or_else(|| type_error(name, "an iterable", given))?;
-        Ok(Self { name: name.into(), values, length })
-    }
-
-    /// Calls `read` with each element and its name. May run the user's code.
-    pub(crate) fn elements<T>(
-        &self,
-        read: impl Fn(Value<'env>, Place<'_>) -> Result<T, CallError>,
-    ) -> Result<Vec<T>, CallError> {
-        (0..self.length).map(|at| read(self.values.get_element(at)?, self.place(at))).collect()
-    }
-
-    fn place(&self, at: u32) -> Place<'_> {
-        Place { name: &self.name, at }
-    }
-}
-
-/// The name of an element in messages, such as `observed[3]`. Only made for errors.
-#[derive(Clone, Copy)]
-pub(crate) struct Place<'a> {
-    name: &'a str,
-    at: u32,
-}
-
-impl Display for Place<'_> {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        write!(f, "{}[{}]", self.name, self.at)
-    }
-}
-
-impl<'env> Records<'env> {
-    /// Reads the columns. The keys have `name` in messages, and are an array, any iterable, packed
-    /// bytes or a vector of apache-arrow. May run the user's code.
-    ///
-    /// # Errors
-    ///
-    /// As [`Column::read`], and `offsets` for invalid memory.
-    pub(crate) fn columns(
+    /// Fails like [`ArrayColumn::read`], and with the code `offsets` if the typed arrays of `keys`
+    /// are inconsistent.
+    pub(crate) fn into_columns(
         self,
-        list: Value<'env>,
-        name: &str,
+        to_array: Value<'env>,
+        keys_name: &str,
         keys: Value<'env>,
-    ) -> Result<Columns<'env>, CallError> {
-        let column = |name, it: Option<_>| it.map(|it| Column::read(list, name, it)).transpose();
-        Ok(Columns {
-            env: list.env,
-            keys: GivenKeys::read(list, name, keys, self.format)?,
-            observed: column("observed", self.observed)?,
-            weights: column("weights", self.weights)?,
-            labels: column("labels", self.labels)?,
-            offsets: column("offsets", self.offsets)?,
-            timestamps: column("timestamps", self.timestamps)?,
-            tombstones: column("tombstones", self.tombstones)?,
+    ) -> Result<RecordColumns<'env>, CallError> {
+        let read_column = |name, argument: Option<Value<'env>>| {
+            argument.map(|value| ArrayColumn::read(to_array, name, value)).transpose()
+        };
+        Ok(RecordColumns {
+            env: to_array.env,
+            keys: RecordKeys::read(to_array, keys_name, keys, self.format)?,
+            observed: read_column("observed", self.observed)?,
+            weights: read_column("weights", self.weights)?,
+            labels: read_column("labels", self.labels)?,
+            offsets: read_column("offsets", self.offsets)?,
+            timestamps: read_column("timestamps", self.timestamps)?,
+            tombstones: read_column("tombstones", self.tombstones)?,
         })
     }
 }
 
-impl Columns<'_> {
-    /// Calls `add` with all records.
+/// Records as one column per field. [`RecordArguments`] describes the optional columns.
+pub(crate) struct RecordColumns<'env> {
+    env: Env,
+    keys: RecordKeys<'env>,
+    observed: Option<ArrayColumn<'env>>,
+    weights: Option<ArrayColumn<'env>>,
+    labels: Option<ArrayColumn<'env>>,
+    offsets: Option<ArrayColumn<'env>>,
+    timestamps: Option<ArrayColumn<'env>>,
+    tombstones: Option<ArrayColumn<'env>>,
+}
+
+impl RecordColumns<'_> {
+    /// Calls `consume` with a source that yields all records.
     ///
     /// # Errors
     ///
-    /// `key_type` for a value of the wrong type, `key_range`, `input`; and errors of the user's own
-    /// code, such as a getter.
-    pub(crate) fn read(
+    /// Fails with the code `key_type` for an element of the wrong type, `key_range` for a number
+    /// out of range, and `input` for an error of the analysis. Exceptions from the user's code,
+    /// such as a getter, are passed on.
+    pub(crate) fn with_source(
         &self,
-        add: impl FnOnce(&mut dyn RecordSource) -> Result<(), analysis::Error>,
+        consume: impl FnOnce(&mut dyn RecordSource) -> Result<(), analysis::Error>,
     ) -> Result<(), CallError> {
         self.check_lengths()?;
-        let mut failed = None;
-        let mut given = InMemorySource::new(&self.keys.name, |rows| {
-            // SAFETY: `fill` copies what it reads into `rows`, and keeps no JavaScript value.
-            let filled = unsafe { with_handle_scope(self.env, || self.fill(rows)) };
-            filled.map_err(|why| {
-                failed = Some(why);
-                rows.record_error("not read")
+
+        // A source can fail only with an `analysis::Error`. It therefore returns a placeholder to
+        // stop the analysis, and the real error is kept here.
+        let mut read_error = None;
+        let mut source = InMemorySource::new(&self.keys.name, |writer| {
+            // SAFETY: no `Value` may outlive the handle scope. `fill_batch` copies everything that
+            // it reads into `writer`, and keeps no `Value`.
+            let result = unsafe { with_handle_scope(self.env, || self.fill_batch(writer)) };
+            result.map_err(|error| {
+                read_error = Some(error);
+                writer.record_error("not read")
             })
         });
-        let added = add(&mut given);
-        match failed {
-            Some(why) => Err(why),
-            None => Ok(added?),
+        let result = consume(&mut source);
+
+        match read_error {
+            Some(error) => Err(error),
+            None => Ok(result?),
         }
     }
 
+    /// Fails unless every column has as many elements as there are keys.
     fn check_lengths(&self) -> Result<(), CallError> {
-        let others = [
+        let optional_columns = [
             &self.observed,
             &self.weights,
             &self.labels,
@@ -192,79 +126,169 @@ impl Columns<'_> {
             &self.timestamps,
             &self.tombstones,
         ];
-        let keys = self.keys.length;
-        match others.into_iter().flatten().find(|other| other.length != keys) {
-            Some(other) => {
-                Err(analysis::Error::length_mismatch(&other.name, keys, other.length).into())
+        let key_count = self.keys.length;
+        for column in optional_columns.into_iter().flatten() {
+            if column.length != key_count {
+                let error =
+                    analysis::Error::length_mismatch(&column.name, key_count, column.length);
+                return Err(error.into());
             }
-            None => Ok(()),
         }
+        Ok(())
     }
 
-    fn fill(&self, rows: &mut RecordWriter<'_>) -> Result<(), CallError> {
-        let (mut buffer, mut encoded) = (KeyBuffer::new(), Vec::new());
-        while !rows.is_full() && rows.next_index() < self.keys.length.into() {
-            let at = rows.next_index() as u32;
-            let element = self.keys.listed.map(|keys| keys.get_element(at)).transpose()?;
-            let partition = number(&self.observed, at, 0..=i32::MAX.into())?;
-            let weight = number(&self.weights, at, 0..=*integer::SAFE.end())?;
-            let label = value(&self.labels, at, |label, place| key::read_text(label, place))?;
-            let log = RecordMetadata {
-                offset: value(&self.offsets, at, long)?,
-                timestamp: value(&self.timestamps, at, long)?,
-                tombstone: value(&self.tombstones, at, |it, place| {
-                    it.as_bool()?.ok_or_else(|| type_error(place, "a boolean or null", it))
-                })?,
+    /// Writes the next records until the writer's batch is full or no record is left.
+    fn fill_batch(&self, writer: &mut RecordWriter<'_>) -> Result<(), CallError> {
+        let mut buffer = KeyBuffer::new();
+        let mut encoded = Vec::new();
+        while !writer.is_full() && writer.next_index() < self.keys.length.into() {
+            let row = writer.next_index() as u32;
+            let key_value = self.keys.array.map(|array| array.get_element(row)).transpose()?;
+            let partition = read_cell(&self.observed, row, read_partition)?;
+            let weight = read_cell(&self.weights, row, read_weight)?.unwrap_or(1);
+            let label = read_cell(&self.labels, row, text::read_string)?;
+            let metadata = RecordMetadata {
+                offset: read_cell(&self.offsets, row, integer::read_long)?,
+                timestamp: read_cell(&self.timestamps, row, integer::read_long)?,
+                tombstone: read_cell(&self.tombstones, row, read_tombstone)?,
                 ..RecordMetadata::default()
             };
-            // Read last, since the user's code (a getter) could move or free the bytes.
-            let place = Place { name: &self.keys.name, at };
-            let key = match (element, self.keys.format) {
-                (None, _) => self.keys.written.get(at as usize),
-                (Some(key), None) => {
-                    // SAFETY: `rows.push` copies the key before any more JavaScript runs.
-                    unsafe {
-                        key::read_optional_named(key, KeyName::Row(&place), None, &mut buffer)
-                    }?
+
+            // The key's bytes are borrowed last, because a getter of another column could move or
+            // free them.
+            let element = ElementName { column: &self.keys.name, index: row };
+            let name = KeyName::Row(&element);
+            let key = match (key_value, self.keys.format) {
+                (None, _) => self.keys.copied.get(row as usize),
+                (Some(value), None) => {
+                    // SAFETY: no JavaScript may run while the key is borrowed, and `writer.push`
+                    // copies it before any runs.
+                    unsafe { key::read_optional_named(value, name, None, &mut buffer) }?
                 }
-                (Some(key), Some(format)) => key_format::encode(
-                    key,
-                    KeyName::Row(&place),
-                    format,
-                    &mut buffer,
-                    &mut encoded,
-                )?,
+                (Some(value), Some(format)) => {
+                    key_format::encode(value, name, format, &mut buffer, &mut encoded)?
+                }
             };
-            let partition = partition.map(|partition| partition as u32);
-            let weight = weight.map_or(1, i64::unsigned_abs);
-            rows.push(key, partition, weight, label.as_deref(), log);
+            writer.push(key, partition, weight, label.as_deref(), metadata);
         }
         Ok(())
     }
 }
 
-/// Calls `read` with a column's value; `None` for null and undefined, and without the column.
-fn value<'env, T>(
-    column: &Option<Column<'env>>,
-    at: u32,
-    read: impl FnOnce(Value<'env>, Place<'_>) -> Result<T, CallError>,
+/// Converts the element `row` of an optional column with `convert`. Returns `None` if the column is
+/// absent, or if the element is null or undefined.
+fn read_cell<'column, 'env, T>(
+    column: &'column Option<ArrayColumn<'env>>,
+    row: u32,
+    convert: impl FnOnce(Value<'env>, ElementName<'column>) -> Result<T, CallError>,
 ) -> Result<Option<T>, CallError> {
     let Some(column) = column else { return Ok(None) };
-    let value = column.values.get_element(at)?;
-    match value.value_type()? {
-        ValueType::Null | ValueType::Undefined => Ok(None),
-        _ => read(value, column.place(at)).map(Some),
+    let value = column.values.get_element(row)?;
+    if value.is_nullish()? {
+        return Ok(None);
+    }
+    convert(value, column.element_name(row)).map(Some)
+}
+
+fn read_partition(value: Value<'_>, name: ElementName<'_>) -> Result<u32, CallError> {
+    Ok(integer::read_number_or_bigint(value, name, 0..=i32::MAX.into())? as u32)
+}
+
+fn read_weight(value: Value<'_>, name: ElementName<'_>) -> Result<u64, CallError> {
+    Ok(integer::read_number_or_bigint(value, name, 0..=integer::MAX_SAFE_INTEGER)? as u64)
+}
+
+fn read_tombstone(value: Value<'_>, name: ElementName<'_>) -> Result<bool, CallError> {
+    value.as_bool()?.ok_or_else(|| type_error(name, "a boolean or null", value))
+}
+
+/// The keys of the records. They are either in `array` or in `copied`.
+struct RecordKeys<'env> {
+    /// The column's name in errors.
+    name: String,
+    /// The format with which the elements of `array` still have to be encoded.
+    format: Option<KeyFormat>,
+    /// The JavaScript array of keys, or `None` for a packed column or an Arrow vector.
+    array: Option<Value<'env>>,
+    /// The encoded keys of a packed column or an Arrow vector. They are copied, because a getter of
+    /// another column could move or free their memory.
+    copied: KeyStore,
+    length: u32,
+}
+
+impl<'env> RecordKeys<'env> {
+    fn read(
+        to_array: Value<'env>,
+        name: &str,
+        keys: Value<'env>,
+        format: Option<KeyFormat>,
+    ) -> Result<Self, CallError> {
+        if let Some(copied) = key_column::copy_packed_or_arrow(name, keys, format)? {
+            let length = u32::try_from(copied.rows())
+                .map_err(|_| Error::column("a column here has at most 4294967295 keys"))?;
+            return Ok(Self { name: name.into(), format, array: None, copied, length });
+        }
+        let ArrayColumn { name, values, length } = ArrayColumn::read(to_array, name, keys)?;
+        Ok(Self { name, format, array: Some(values), copied: KeyStore::default(), length })
     }
 }
 
-fn number(
-    column: &Option<Column<'_>>,
-    at: u32,
-    range: std::ops::RangeInclusive<i64>,
-) -> Result<Option<i64>, CallError> {
-    value(column, at, |number, place| integer::read_number_or_bigint(number, place, range))
+/// A JavaScript array or typed array, with its name in errors.
+pub(crate) struct ArrayColumn<'env> {
+    name: String,
+    values: Value<'env>,
+    length: u32,
 }
 
-fn long(value: Value<'_>, place: Place<'_>) -> Result<i64, CallError> {
-    integer::read_long(value, place)
+impl<'env> ArrayColumn<'env> {
+    /// Wraps an array or a typed array. Any other iterable is first converted with the JavaScript
+    /// function `to_array`. May run the user's code.
+    ///
+    /// # Errors
+    ///
+    /// Fails with the code `key_type` for a value that is not iterable. A string is rejected too,
+    /// because each of its characters would be read as a key.
+    pub(crate) fn read(
+        to_array: Value<'env>,
+        name: &str,
+        value: Value<'env>,
+    ) -> Result<Self, CallError> {
+        let typed_array_length =
+            value.as_typed_array()?.and_then(|array| u32::try_from(array.len()).ok());
+        if let Some(length) = value.array_length()?.or(typed_array_length) {
+            return Ok(Self { name: name.into(), values: value, length });
+        }
+
+        let array = to_array.call(value)?;
+        let length = array.array_length()?.ok_or_else(|| type_error(name, "an iterable", value))?;
+        Ok(Self { name: name.into(), values: array, length })
+    }
+
+    /// Converts each element with `convert`, which also gets the element's name for errors. May run
+    /// the user's code.
+    pub(crate) fn map<T>(
+        &self,
+        convert: impl Fn(Value<'env>, ElementName<'_>) -> Result<T, CallError>,
+    ) -> Result<Vec<T>, CallError> {
+        (0..self.length)
+            .map(|index| convert(self.values.get_element(index)?, self.element_name(index)))
+            .collect()
+    }
+
+    fn element_name(&self, index: u32) -> ElementName<'_> {
+        ElementName { column: &self.name, index }
+    }
+}
+
+/// The name of a column's element, such as `observed[3]`. It is formatted only if an error occurs.
+#[derive(Clone, Copy)]
+pub(crate) struct ElementName<'a> {
+    column: &'a str,
+    index: u32,
+}
+
+impl Display for ElementName<'_> {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        write!(f, "{}[{}]", self.column, self.index)
+    }
 }

@@ -1,9 +1,12 @@
-//! A chunk is a run of keys in typed arrays, such as one piece of an Arrow vector. Its arrays are borrowed
-//! as the core's [`Keys`], without a copy.
+//! Borrows keys from typed arrays as the core's [`Keys`], without copying them.
 //!
-//! JavaScript could free an array while it is borrowed. So [`Chunk::check`] first does all that may run
-//! JavaScript, and [`Chunk::borrow_keys`] then borrows the arrays. It runs JavaScript only to describe an array
-//! in an error, after which no borrowed memory is used.
+//! A [`Chunk`] is a run of consecutive keys that is stored in typed arrays, such as one `Data`
+//! object of an Arrow vector.
+//!
+//! JavaScript code could free an array while it is borrowed, so a chunk is read in two steps.
+//! [`Chunk::check_memory`] first does everything that may run JavaScript. [`Chunk::borrow_keys`]
+//! then borrows the arrays. That step runs JavaScript only to describe an array in an error, and
+//! uses no borrowed memory afterwards.
 
 use std::borrow::Cow;
 
@@ -17,287 +20,408 @@ use crate::convert::type_error::type_error;
 use crate::convert::typed_array::Element;
 use crate::convert::value::Value;
 
-/// A piece of a column.
+// The valid types of a chunk's arrays, for error messages.
+const EXPECTED_BYTES: &str = "a Uint8Array";
+const EXPECTED_OFFSETS: &str = "an Int32Array or a BigInt64Array";
+const EXPECTED_INTEGERS: &str = "a typed array of whole numbers";
+
+/// A run of consecutive keys of a column, stored in typed arrays.
 pub(crate) struct Chunk<'env> {
-    /// Its name in messages.
+    /// The chunk's name in error messages, such as `keys.data[0]`.
     pub(crate) name: String,
     pub(crate) layout: ChunkLayout<'env>,
-    /// The number of keys; `None`: as many as the arrays have.
+    /// The number of keys that an Arrow chunk declares. It is `None` for other chunks, which have
+    /// as many keys as their arrays hold.
     pub(crate) len: Option<usize>,
-    /// A bitmap, and the first key's bit.
-    pub(crate) validity: Option<(Array<'env>, usize)>,
+    /// Marks the null keys. It is `None` if the chunk has no bitmap.
+    pub(crate) validity: Option<ValidityBitmap<'env>>,
 }
 
-/// Where the keys of a [`Chunk`] are.
+/// How the keys of a [`Chunk`] are stored. The variants follow Arrow's memory layouts.
 pub(crate) enum ChunkLayout<'env> {
-    /// Key `i` is `data[offsets[i] .. offsets[i + 1]]`.
-    Offsets { data: Array<'env>, offsets: Array<'env> },
-    /// Keys of one width.
-    Fixed { data: Array<'env>, width: usize },
-    /// UUIDs of 16 bytes, whose keys are their text.
-    Uuids(Array<'env>),
-    /// Arrow's views, and the buffers that they point into.
-    Views { views: Array<'env>, buffers: Vec<Array<'env>> },
-    /// Numbers; a format says what their keys are.
-    Numbers(Array<'env>),
-    /// Indices into the keys of other pieces.
-    Dictionary { indices: Array<'env>, values: Vec<Chunk<'env>> },
+    /// Key `i` is `data[offsets[i]..offsets[i + 1]]`.
+    Offsets { data: NamedArray<'env>, offsets: NamedArray<'env> },
+    /// Every key has `width` bytes.
+    FixedWidth { data: NamedArray<'env>, width: usize },
+    /// UUIDs of 16 bytes each. The key is the UUID's text form.
+    Uuids(NamedArray<'env>),
+    /// Arrow's 16-byte views, each of which holds a short key or points into one of `buffers`.
+    Views { views: NamedArray<'env>, buffers: Vec<NamedArray<'env>> },
+    /// Integers, which the key format encodes as bytes.
+    Integers(NamedArray<'env>),
+    /// Key `i` is element `indices[i]` of the concatenated `values`.
+    Dictionary { indices: NamedArray<'env>, values: Vec<Chunk<'env>> },
     /// All keys are null.
-    Missing,
+    AllNull,
 }
 
-/// A function that gets the borrowed keys.
+/// A value that should be a typed array, and its name in error messages.
+#[derive(Clone, Copy)]
+pub(crate) struct NamedArray<'env> {
+    /// The text to append to the chunk's name, such as `.offsets`.
+    suffix: &'static str,
+    value: Value<'env>,
+}
+
+impl<'env> NamedArray<'env> {
+    pub(crate) fn new(suffix: &'static str, value: Value<'env>) -> Self {
+        Self { suffix, value }
+    }
+
+    /// Returns the number of elements, or 0 if the value is not a typed array.
+    fn len(self) -> Result<usize, CallError> {
+        Ok(self.value.as_typed_array()?.map_or(0, |array| array.len()))
+    }
+
+    /// Returns whether the value is a typed array whose elements can be borrowed as `T`.
+    fn has_element_type<T: Element>(self) -> Result<bool, CallError> {
+        Ok(self.value.as_typed_array()?.is_some_and(|array| array.has_element_type::<T>()))
+    }
+}
+
+/// A bitmap with one bit per key, in which 0 marks a null key.
+#[derive(Clone, Copy)]
+pub(crate) struct ValidityBitmap<'env> {
+    bits: NamedArray<'env>,
+    /// The index of the bit that belongs to the chunk's first key.
+    first_bit: usize,
+}
+
+impl<'env> ValidityBitmap<'env> {
+    /// Wraps a bitmap. Returns `None` if `bits` is null or undefined.
+    pub(crate) fn new(bits: NamedArray<'env>, first_bit: usize) -> Result<Option<Self>, CallError> {
+        Ok(if bits.value.is_nullish()? { None } else { Some(Self { bits, first_bit }) })
+    }
+}
+
+/// A callback that receives the borrowed keys of a chunk.
 pub(crate) type ChunkVisitor<'a> = dyn FnMut(&Keys<'_>) -> Result<(), CallError> + 'a;
 
-/// A value that should be a typed array, and its name, which follows the chunk's name.
-pub(crate) type Array<'env> = (&'static str, Value<'env>);
-
 impl<'env> Chunk<'env> {
-    /// For all keys in the caller's arrays.
+    /// Creates a chunk that has all the keys in its arrays, and no validity bitmap.
     pub(crate) fn new(name: &str, layout: ChunkLayout<'env>) -> Self {
         Self { name: name.into(), layout, len: None, validity: None }
     }
 
-    /// How many keys there are.
+    /// Returns the number of keys, including null keys.
     pub(crate) fn len(&self) -> Result<usize, CallError> {
-        let len_of = |(_, array): Array<'env>| {
-            Ok::<_, CallError>(array.as_typed_array()?.map_or(0, |array| array.len()))
-        };
-        match (self.len, &self.layout) {
-            (Some(len), _) => Ok(len),
-            (None, ChunkLayout::Offsets { offsets, .. }) => Ok(len_of(*offsets)?.saturating_sub(1)),
-            (None, ChunkLayout::Numbers(numbers)) => len_of(*numbers),
-            (None, _) => Ok(0),
+        if let Some(len) = self.len {
+            return Ok(len);
+        }
+        match &self.layout {
+            ChunkLayout::Offsets { offsets, .. } => Ok(offsets.len()?.saturating_sub(1)),
+            ChunkLayout::Integers(integers) => integers.len(),
+            // The other layouts occur only in Arrow chunks, which declare their length.
+            _ => Ok(0),
         }
     }
 
-    /// Borrows its keys for `take`; the first is row `start` of the column.
+    /// Calls `visit` with the chunk's keys, encoded with `format` if there is one. `first_row` is
+    /// the index of the chunk's first key in its column, for error messages.
     ///
     /// # Errors
     ///
-    /// As [`KeyColumn::each`](crate::columns::key_column::KeyColumn::each).
+    /// Fails like [`for_each_batch`](crate::columns::key_column::KeyColumn::for_each_batch).
     ///
     /// # Safety
     ///
-    /// `take` must not run JavaScript, because its keys can point into typed arrays.
+    /// `visit` must not run JavaScript, because its keys can point into typed arrays.
     pub(crate) unsafe fn with_keys(
         &self,
-        start: usize,
+        first_row: usize,
         format: Option<KeyFormat>,
-        take: &mut ChunkVisitor<'_>,
+        visit: &mut ChunkVisitor<'_>,
     ) -> Result<(), CallError> {
-        self.check()?;
-        // SAFETY: the caller guarantees that `take` runs no JavaScript.
-        unsafe { self.borrow_keys(start, format, None, take) }
+        self.check_memory()?;
+        // SAFETY: `visit` must not run JavaScript, which the caller guarantees.
+        unsafe { self.borrow_keys(first_row, format, None, visit) }
     }
 
-    /// Checks that the memory of all its arrays is there, before the first is borrowed.
-    fn check(&self) -> Result<(), CallError> {
-        let require_memory = |array: &Array<'_>, wanted| match array.1.as_typed_array()? {
-            Some(typed) if typed.has_lost_memory()? => Err(self.wrong_type(*array, wanted)),
+    /// Fails if one of the chunk's arrays is detached or out of bounds. This may run JavaScript, so
+    /// it must finish before the first array is borrowed.
+    fn check_memory(&self) -> Result<(), CallError> {
+        let check = |array: &NamedArray<'_>, expected| match array.value.as_typed_array()? {
+            Some(typed_array) if typed_array.has_lost_memory()? => {
+                Err(self.array_type_error(*array, expected))
+            }
             _ => Ok(()),
         };
-        if let Some((bits, _)) = &self.validity {
-            require_memory(bits, BYTES)?;
+
+        if let Some(validity) = &self.validity {
+            check(&validity.bits, EXPECTED_BYTES)?;
         }
         match &self.layout {
             ChunkLayout::Offsets { data, offsets } => {
-                require_memory(data, BYTES)?;
-                require_memory(offsets, OFFSETS)
+                check(data, EXPECTED_BYTES)?;
+                check(offsets, EXPECTED_OFFSETS)
             }
-            ChunkLayout::Fixed { data, .. } | ChunkLayout::Uuids(data) => {
-                require_memory(data, BYTES)
+            ChunkLayout::FixedWidth { data, .. } | ChunkLayout::Uuids(data) => {
+                check(data, EXPECTED_BYTES)
             }
             ChunkLayout::Views { views, buffers } => {
-                require_memory(views, BYTES)?;
-                buffers.iter().try_for_each(|buffer| require_memory(buffer, BYTES))
+                check(views, EXPECTED_BYTES)?;
+                buffers.iter().try_for_each(|buffer| check(buffer, EXPECTED_BYTES))
             }
-            ChunkLayout::Numbers(numbers) => require_memory(numbers, NUMBERS),
+            ChunkLayout::Integers(integers) => check(integers, EXPECTED_INTEGERS),
             ChunkLayout::Dictionary { indices, values } => {
-                require_memory(indices, NUMBERS)?;
-                values.iter().try_for_each(Self::check)
+                check(indices, EXPECTED_INTEGERS)?;
+                values.iter().try_for_each(Self::check_memory)
             }
-            ChunkLayout::Missing => Ok(()),
+            ChunkLayout::AllNull => Ok(()),
         }
     }
 
-    /// Calls `take` with the keys of a chunk that was checked.
+    /// Calls `visit` with the keys of a chunk that has passed [`Self::check_memory`].
     ///
-    /// For the values of a dictionary, `used` has those that a row refers to. The others become null,
-    /// because they need not be valid in the format.
+    /// If the chunk holds the values of a dictionary, `used_indices` can list the values that the
+    /// dictionary's rows refer to. All other values are then read as null, because an unused value
+    /// need not be valid in `format`.
     ///
     /// # Safety
     ///
-    /// `take` must not run JavaScript, because its keys can point into typed arrays.
+    /// `visit` must not run JavaScript, because its keys can point into typed arrays.
     unsafe fn borrow_keys(
         &self,
-        start: usize,
+        first_row: usize,
         format: Option<KeyFormat>,
-        used: Option<&[u32]>,
-        take: &mut ChunkVisitor<'_>,
+        used_indices: Option<&[u32]>,
+        visit: &mut ChunkVisitor<'_>,
     ) -> Result<(), CallError> {
         let len = self.len()?;
-        // SAFETY: neither this function nor `take` runs JavaScript while the bitmap is in use.
-        let bits =
-            self.validity.map(|(bits, _)| unsafe { self.borrow(bits, BYTES) }).transpose()?;
-        // apache-arrow's bitmap is empty if no key is null.
-        let bits = bits.as_deref().filter(|bits| !bits.is_empty() || self.len.is_none());
-        let first_bit = self.validity.map_or(0, |(_, first_bit)| first_bit);
-        let mut validity = bits.map(|bits| Validity::new(bits, first_bit, len)).transpose()?;
+
+        let bits;
+        let mut validity = None;
+        if let Some(bitmap) = self.validity {
+            // SAFETY: no JavaScript may run while the bitmap is in use. This function runs none,
+            // and the caller guarantees that `visit` runs none.
+            bits = unsafe { self.borrow_array(bitmap.bits, EXPECTED_BYTES) }?;
+            // apache-arrow leaves the bitmap empty if no key is null.
+            let is_arrow_without_nulls = bits.is_empty() && self.len.is_some();
+            if !is_arrow_without_nulls {
+                validity = Some(Validity::new(&bits, bitmap.first_bit, len)?);
+            }
+        }
+
         let used_bits;
-        if let Some(used) = used {
-            let rows = used.iter().filter_map(|&index| (index as usize).checked_sub(start));
-            used_bits = bitmap(len, rows.filter(|&row| row < len && is_valid(validity, row)))?;
+        if let Some(used_indices) = used_indices {
+            let used_rows = used_indices
+                .iter()
+                .filter_map(|&index| (index as usize).checked_sub(first_row))
+                .filter(|&row| row < len && is_valid(validity, row));
+            used_bits = bitmap(len, used_rows)?;
             validity = Some(Validity::new(&used_bits, 0, len)?);
         }
-        let mut store = KeyStore::starting_at(start);
-        let mut take_texts =
-            |texts: Keys<'_>| take(&store.of_texts(with_nulls(texts, validity)?, format)?);
-        // SAFETY: the borrowed arrays only go to the core and to `take`, and neither runs JavaScript.
+
+        // SAFETY: `visit` must not run JavaScript, which the caller guarantees.
+        unsafe { self.borrow_layout(first_row, len, validity, format, visit) }
+    }
+
+    /// Borrows the arrays of the chunk's layout, and calls `visit` with their first `len` keys.
+    ///
+    /// # Safety
+    ///
+    /// `visit` must not run JavaScript, because its keys can point into typed arrays.
+    unsafe fn borrow_layout(
+        &self,
+        first_row: usize,
+        len: usize,
+        validity: Option<Validity<'_>>,
+        format: Option<KeyFormat>,
+        visit: &mut ChunkVisitor<'_>,
+    ) -> Result<(), CallError> {
+        // The store holds the keys that `format` has to encode. Other keys stay borrowed.
+        let mut store = KeyStore::starting_at(first_row);
+        let mut encode_and_visit =
+            |texts: Keys<'_>| visit(&store.of_texts(with_nulls(texts, validity)?, format)?);
+
+        // SAFETY: no JavaScript may run while the arrays are borrowed. They are passed only to the
+        // core, which cannot call JavaScript, and to `visit`, for which the caller guarantees this.
         unsafe {
             match &self.layout {
-                ChunkLayout::Offsets { data, offsets } if has::<i64>(*offsets)? => {
-                    let (bytes, offsets) =
-                        (self.borrow(*data, BYTES)?, self.borrow(*offsets, OFFSETS)?);
-                    take_texts(Keys::with_large_offsets(&bytes, first_offsets(&offsets, len)?)?)
+                ChunkLayout::Offsets { data, offsets } if offsets.has_element_type::<i64>()? => {
+                    let data = self.borrow_array(*data, EXPECTED_BYTES)?;
+                    let offsets = self.borrow_array(*offsets, EXPECTED_OFFSETS)?;
+                    let offsets = offsets_prefix(&offsets, len)?;
+                    encode_and_visit(Keys::with_large_offsets(&data, offsets)?)
                 }
                 ChunkLayout::Offsets { data, offsets } => {
-                    let (bytes, offsets) =
-                        (self.borrow(*data, BYTES)?, self.borrow(*offsets, OFFSETS)?);
-                    take_texts(Keys::with_offsets(&bytes, first_offsets(&offsets, len)?)?)
+                    let data = self.borrow_array(*data, EXPECTED_BYTES)?;
+                    let offsets = self.borrow_array(*offsets, EXPECTED_OFFSETS)?;
+                    let offsets = offsets_prefix(&offsets, len)?;
+                    encode_and_visit(Keys::with_offsets(&data, offsets)?)
                 }
-                ChunkLayout::Fixed { data, width } => {
-                    take_texts(Keys::fixed(&self.borrow(*data, BYTES)?, *width, len)?)
+                ChunkLayout::FixedWidth { data, width } => {
+                    let data = self.borrow_array(*data, EXPECTED_BYTES)?;
+                    encode_and_visit(Keys::fixed(&data, *width, len)?)
                 }
                 ChunkLayout::Uuids(data) => {
-                    let bytes = self.borrow(*data, BYTES)?;
-                    take_texts(KeyStore::default().of_uuids(first(bytes.as_chunks().0, len)?)?)
+                    let data = self.borrow_array(*data, EXPECTED_BYTES)?;
+                    let (uuids, _) = data.as_chunks();
+                    encode_and_visit(KeyStore::default().of_uuids(prefix(uuids, len)?)?)
                 }
                 ChunkLayout::Views { views, buffers } => {
-                    let views = self.borrow(*views, BYTES)?;
-                    let buffers = buffers.iter().map(|buffer| self.borrow(*buffer, BYTES));
-                    let buffers = buffers.collect::<Result<Vec<_>, _>>()?;
+                    let view_bytes = self.borrow_array(*views, EXPECTED_BYTES)?;
+                    let (views, _) = view_bytes.as_chunks();
+                    let buffers = buffers
+                        .iter()
+                        .map(|buffer| self.borrow_array(*buffer, EXPECTED_BYTES))
+                        .collect::<Result<Vec<_>, _>>()?;
                     let buffers: Vec<&[u8]> = buffers.iter().map(AsRef::as_ref).collect();
-                    let texts = Keys::views(first(views.as_chunks().0, len)?, &buffers, validity)?;
-                    take(&store.of_texts(texts, format)?)
+                    let texts = Keys::views(prefix(views, len)?, &buffers, validity)?;
+                    visit(&store.of_texts(texts, format)?)
                 }
-                ChunkLayout::Numbers(numbers) => {
+                ChunkLayout::Integers(integers) => {
                     let format = key_format::require_numeric(format)?;
-                    take(&store.of_integers(&self.integers(*numbers, len)?, validity, format)?)
+                    let integers = self.borrow_integers(*integers, len)?;
+                    visit(&store.of_integers(&integers, validity, format)?)
                 }
                 ChunkLayout::Dictionary { indices, values } => {
-                    // Indices of 32 bits need no copy: as unsigned, a negative one is too large.
-                    let indices = match has::<u32>(*indices)? {
-                        true => self.borrow(*indices, NUMBERS)?,
-                        false => self.integers(*indices, len)?.into_indices(validity)?,
+                    // 32-bit indices need no conversion. A negative one becomes too large when it
+                    // is read as unsigned, so it is still rejected.
+                    let indices = if indices.has_element_type::<u32>()? {
+                        self.borrow_array(*indices, EXPECTED_INTEGERS)?
+                    } else {
+                        self.borrow_integers(*indices, len)?.into_indices(validity)?
                     };
-                    let indices = first(&indices, len)?;
-                    let valid =
-                        indices.iter().enumerate().filter(|(row, _)| is_valid(validity, *row));
-                    let used: Option<Vec<u32>> = format.map(|_| valid.map(|(_, &at)| at).collect());
-                    let mut look_up =
-                        |values: &Keys<'_>| take(&Keys::dictionary(indices, values, validity)?);
-                    match values.as_slice() {
-                        [values] => values.borrow_keys(0, format, used.as_deref(), &mut look_up),
-                        _ => look_up(&concatenate(values, format, used.as_deref())?.keys()?),
-                    }
+                    borrow_dictionary(prefix(&indices, len)?, values, validity, format, visit)
                 }
-                ChunkLayout::Missing => take(&store.of_nulls(len)?),
+                ChunkLayout::AllNull => visit(&store.of_nulls(len)?),
             }
         }
     }
 
-    /// Borrows a typed array; `wanted` names its right type in the error.
+    /// Borrows the elements of one of the chunk's arrays. If it is not a typed array of `T`, the
+    /// error says that it must be `expected`.
     ///
     /// # Safety
     ///
     /// No JavaScript may run until the last use of the result.
-    unsafe fn borrow<T: Element>(
+    unsafe fn borrow_array<T: Element>(
         &self,
-        array: Array<'env>,
-        wanted: &str,
+        array: NamedArray<'env>,
+        expected: &str,
     ) -> Result<Cow<'env, [T]>, CallError> {
-        // SAFETY: the array was just looked up, and the caller runs no JavaScript.
-        let elements =
-            array.1.as_typed_array()?.map_or(Ok(None), |array| unsafe { array.borrow() })?;
-        elements.ok_or_else(|| self.wrong_type(array, wanted))
+        let elements = match array.value.as_typed_array()? {
+            // SAFETY: no JavaScript may run between `as_typed_array` and the last use of the
+            // elements. None has run yet, and the caller guarantees that none runs afterwards.
+            Some(typed_array) => unsafe { typed_array.borrow() }?,
+            None => None,
+        };
+        elements.ok_or_else(|| self.array_type_error(array, expected))
     }
 
-    /// Borrows the first `len` numbers of a typed array.
+    /// Borrows the first `len` elements of an integer array of any width.
     ///
     /// # Safety
     ///
     /// No JavaScript may run until the last use of the result.
-    unsafe fn integers(&self, array: Array<'env>, len: usize) -> Result<Integers<'env>, CallError> {
-        // SAFETY: the array was just looked up, and the caller runs no JavaScript.
-        match array.1.as_typed_array()?.map_or(Ok(None), |array| unsafe { array.integers(len) })? {
-            Some(numbers) if numbers.len() < len => Err(too_short(len, numbers.len()).into()),
-            numbers => numbers.ok_or_else(|| self.wrong_type(array, NUMBERS)),
+    unsafe fn borrow_integers(
+        &self,
+        array: NamedArray<'env>,
+        len: usize,
+    ) -> Result<Integers<'env>, CallError> {
+        let integers = match array.value.as_typed_array()? {
+            // SAFETY: no JavaScript may run between `as_typed_array` and the last use of the
+            // integers. None has run yet, and the caller guarantees that none runs afterwards.
+            Some(typed_array) => unsafe { typed_array.borrow_integers(len) }?,
+            None => None,
+        };
+        let integers = integers.ok_or_else(|| self.array_type_error(array, EXPECTED_INTEGERS))?;
+        if integers.len() < len {
+            return Err(too_short_error(len, integers.len()).into());
         }
+        Ok(integers)
     }
 
     #[cold]
-    fn wrong_type(&self, (name, array): Array<'_>, wanted: &str) -> CallError {
-        type_error(format_args!("{}{name}", self.name), wanted, array)
+    fn array_type_error(&self, array: NamedArray<'_>, expected: &str) -> CallError {
+        type_error(format_args!("{}{}", self.name, array.suffix), expected, array.value)
     }
 }
 
-const BYTES: &str = "a Uint8Array";
-const OFFSETS: &str = "an Int32Array or a BigInt64Array";
-const NUMBERS: &str = "a typed array of whole numbers";
-
-fn has<T: Element>((_, array): Array<'_>) -> Result<bool, CallError> {
-    Ok(array.as_typed_array()?.is_some_and(|array| array.has_element_type::<T>()))
-}
-
-/// Only the first `len`, since Arrow's arrays may be longer.
-fn first<T>(elements: &[T], len: usize) -> Result<&[T], Error> {
-    elements.get(..len).ok_or_else(|| too_short(len, elements.len()))
-}
-
-/// The offsets of the first `len` keys.
-fn first_offsets<T>(offsets: &[T], len: usize) -> Result<&[T], Error> {
-    match offsets {
-        [] if len == 0 => Ok(offsets),
-        _ => {
-            let wrong = || too_short(len, offsets.len().saturating_sub(1));
-            offsets.get(..len.saturating_add(1)).ok_or_else(wrong)
-        }
+/// Calls `visit` with the dictionary-encoded keys that `indices` select from `values`.
+///
+/// # Safety
+///
+/// `visit` must not run JavaScript, because its keys can point into typed arrays.
+unsafe fn borrow_dictionary(
+    indices: &[u32],
+    values: &[Chunk<'_>],
+    validity: Option<Validity<'_>>,
+    format: Option<KeyFormat>,
+    visit: &mut ChunkVisitor<'_>,
+) -> Result<(), CallError> {
+    // Only a format can reject a value, so the unused values matter only if there is a format.
+    let mut used_indices: Option<Vec<u32>> = None;
+    if format.is_some() {
+        let non_null_rows = indices.iter().enumerate().filter(|(row, _)| is_valid(validity, *row));
+        used_indices = Some(non_null_rows.map(|(_, &index)| index).collect());
     }
+    let used_indices = used_indices.as_deref();
+
+    let mut visit_values = |values: &Keys<'_>| visit(&Keys::dictionary(indices, values, validity)?);
+    match values {
+        // SAFETY: `visit_values` must not run JavaScript. It calls only the core and `visit`, for
+        // which the caller guarantees this.
+        [chunk] => unsafe { chunk.borrow_keys(0, format, used_indices, &mut visit_values) },
+        chunks => visit_values(&concatenate(chunks, format, used_indices)?.keys()?),
+    }
+}
+
+/// Returns the first `len` elements, or fails if there are fewer. An Arrow array may be longer than
+/// its chunk.
+fn prefix<T>(elements: &[T], len: usize) -> Result<&[T], Error> {
+    elements.get(..len).ok_or_else(|| too_short_error(len, elements.len()))
+}
+
+/// Returns the `len + 1` offsets that delimit the first `len` keys. A chunk without keys may have
+/// no offsets at all.
+fn offsets_prefix<T>(offsets: &[T], len: usize) -> Result<&[T], Error> {
+    if offsets.is_empty() && len == 0 {
+        return Ok(offsets);
+    }
+    offsets
+        .get(..len.saturating_add(1))
+        .ok_or_else(|| too_short_error(len, offsets.len().saturating_sub(1)))
 }
 
 #[cold]
-fn too_short(wanted: usize, got: usize) -> Error {
-    Error::column(format_args!("a column of {wanted} keys has offsets or values for {got}"))
+fn too_short_error(expected: usize, actual: usize) -> Error {
+    Error::column(format_args!("a column of {expected} keys has offsets or values for {actual}"))
 }
 
-/// Copies the keys of all pieces of a column.
+/// Copies the keys of all `chunks` into one store, encoded with `format` if there is one.
 ///
 /// # Errors
 ///
-/// As [`Chunk::with_keys`].
-pub(crate) fn copied(
+/// Fails like [`Chunk::with_keys`].
+pub(crate) fn copy_keys(
     chunks: &[Chunk<'_>],
     format: Option<KeyFormat>,
 ) -> Result<KeyStore, CallError> {
-    chunks.iter().try_for_each(Chunk::check)?;
+    chunks.iter().try_for_each(Chunk::check_memory)?;
     concatenate(chunks, format, None)
 }
 
+/// Copies the keys of chunks that have passed [`Chunk::check_memory`] into one store.
+/// [`Chunk::borrow_keys`] explains `used_indices`.
 fn concatenate(
     chunks: &[Chunk<'_>],
     format: Option<KeyFormat>,
-    used: Option<&[u32]>,
+    used_indices: Option<&[u32]>,
 ) -> Result<KeyStore, CallError> {
     let mut store = KeyStore::default();
     for chunk in chunks {
-        let start = store.rows();
-        let mut copy = |keys: &Keys<'_>| {
-            let push = |row| store.push(keys.get(row).as_deref(), KeyFormat::Utf8);
-            Ok((0..keys.len()).try_for_each(push)?)
+        let first_row = store.rows();
+        let mut append = |keys: &Keys<'_>| {
+            for row in 0..keys.len() {
+                // The keys are encoded already, and `Utf8` stores their bytes unchanged.
+                store.push(keys.get(row).as_deref(), KeyFormat::Utf8)?;
+            }
+            Ok(())
         };
-        // SAFETY: `copy` runs no JavaScript.
-        unsafe { chunk.borrow_keys(start, format, used, &mut copy) }?;
+        // SAFETY: the visitor must not run JavaScript, and `append` only copies bytes.
+        unsafe { chunk.borrow_keys(first_row, format, used_indices, &mut append) }?;
     }
     Ok(store)
 }

@@ -1,7 +1,16 @@
-//! Columns of keys from JavaScript: an array, packed bytes, numbers, or a vector of apache-arrow.
+//! [`KeyColumn`], the `keys` argument of a function that takes many keys.
 //!
-//! First the column is read, which may run the user's code. Then its memory is borrowed. No
-//! JavaScript can run during that time, since it could move or free the memory.
+//! The argument can be:
+//!
+//! - an array or another iterable of keys,
+//! - a *packed column* `{ data, offsets, validity }`, in which key `i` is
+//!   `data[offsets[i]..offsets[i + 1]]` and the optional bitmap `validity` marks null keys,
+//! - a typed array of integers, or
+//! - a vector or a table of the npm package apache-arrow.
+//!
+//! A column is used in two steps. [`KeyColumn::read`] inspects the argument, which may run the
+//! user's code. [`KeyColumn::for_each_batch`] then borrows its memory. No JavaScript may run during
+//! a borrow, because it could move or free that memory.
 
 use std::ops::Range;
 
@@ -12,92 +21,123 @@ use copartition::key::KeyFormat;
 use napi::bindgen_prelude::{FnArgs, JsValue, ValueType};
 
 use crate::columns::arrow;
-use crate::columns::chunk::{Chunk, ChunkLayout, copied};
+use crate::columns::chunk::{Chunk, ChunkLayout, NamedArray, ValidityBitmap, copy_keys};
 use crate::convert::error::CallError;
 use crate::convert::hint::KeyName;
-use crate::convert::key;
-use crate::convert::key_format;
-use crate::convert::options::OptionsReader;
+use crate::convert::options::read_options;
 use crate::convert::text::KeyBuffer;
 use crate::convert::type_error::type_error;
 use crate::convert::value::{Value, with_handle_scope};
+use crate::convert::{key, key_format};
 
-/// A column whose memory has not been read yet.
+/// The largest number of array elements that are read as one batch.
+const MAX_BATCH_LEN: u32 = 4096;
+/// The smallest batch that is packed in JavaScript. A smaller batch is read element by element.
+const MIN_PACKED_LEN: u32 = 32;
+
+/// A column of keys whose form is known, but whose keys have not been read yet.
 pub(crate) struct KeyColumn<'env> {
-    shape: ColumnStorage<'env>,
+    storage: ColumnStorage<'env>,
     format: Option<KeyFormat>,
 }
 
+/// Where the keys of a [`KeyColumn`] are stored.
 enum ColumnStorage<'env> {
-    /// An array.
-    Listed(Listed<'env>),
-    /// Memory, in one piece or more.
+    /// In a JavaScript array, with one value per key.
+    Array(KeyArray<'env>),
+    /// In typed arrays, as any number of chunks.
     Chunks(Vec<Chunk<'env>>),
 }
 
-struct Listed<'env> {
+/// A JavaScript array of keys.
+struct KeyArray<'env> {
     keys: Value<'env>,
     length: u32,
-    /// The function of `pack.cjs`, which copies many elements into one buffer faster than Node-API can.
+    /// The function [`JsHelpers::pack`].
     pack: Value<'env>,
 }
 
-/// A function that gets a part of a column and its first row.
+/// The package's own JavaScript functions that help to read a column.
+#[derive(Clone, Copy)]
+pub(crate) struct JsHelpers<'env> {
+    /// `list(iterable)` of `node/runtime/list.cjs`. It converts an iterable to an array, and
+    /// returns undefined for any other value.
+    pub(crate) to_array: Value<'env>,
+    /// `pack(keys, start, end)` of `node/runtime/pack.cjs`. It copies a range of an array into a
+    /// packed column, and returns undefined if it cannot pack those keys.
+    ///
+    /// This is faster than reading each element through Node-API. `cargo xtask bench columns`
+    /// (`benches/batches.mjs`) measures it: see `partitionBatch(keys[])` under "Node.js" in
+    /// `benches/results/columns.md`.
+    pub(crate) pack: Value<'env>,
+}
+
+/// A callback that receives a batch of keys, after the index of its first key in the column.
 pub(crate) type BatchVisitor<'a> = dyn FnMut(usize, &Keys<'_>) -> Result<(), CallError> + 'a;
 
 impl<'env> KeyColumn<'env> {
-    /// Reads a column with the options `column` and `keyFormat`. `list` converts an iterable to an
-    /// array, and `pack` packs a part of one. May run the user's code.
+    /// Inspects `keys`, and reads the options `column` and `keyFormat`. May run the user's code.
     ///
     /// # Errors
     ///
-    /// `key_type` if it is not a column.
+    /// Fails with the code `key_type` if `keys` is not a column.
     pub(crate) fn read(
-        host: [Value<'env>; 2],
+        helpers: JsHelpers<'env>,
         keys: Value<'env>,
-        given: Value<'env>,
+        options: Value<'env>,
     ) -> Result<Self, CallError> {
-        let (column, format) = OptionsReader::read(given, |given| {
-            Ok((given.get_value(c"column")?, key_format::read_option(given)?))
+        let (column_name, format) = read_options(options, |reader| {
+            Ok((reader.get_value(c"column")?, key_format::read_option(reader)?))
         })?;
-        let (keys, extension) = match column {
-            Some(column) => (arrow::child(keys, column)?, arrow::extension(keys, column)?),
-            None => (keys, ArrowExtension::Storage),
+
+        // With the option `column`, `keys` is an Arrow table.
+        let storage = if let Some(column_name) = column_name {
+            let vector = arrow::get_column(keys, column_name)?;
+            let extension = arrow::read_extension_type(keys, column_name)?;
+            ColumnStorage::detect(helpers, vector, extension)?
+        } else {
+            ColumnStorage::detect(helpers, keys, ArrowExtension::Storage)?
         };
-        Ok(Self { shape: ColumnStorage::read(host, keys, extension)?, format })
+        Ok(Self { storage, format })
     }
 
-    /// The number of keys, including null keys.
+    /// Returns the number of keys, including null keys.
     pub(crate) fn len(&self) -> Result<usize, CallError> {
-        match &self.shape {
-            ColumnStorage::Listed(listed) => Ok(listed.length as usize),
+        match &self.storage {
+            ColumnStorage::Array(array) => Ok(array.length as usize),
             ColumnStorage::Chunks(chunks) => {
                 chunks.iter().try_fold(0_usize, |len, chunk| Ok(len.saturating_add(chunk.len()?)))
             }
         }
     }
 
-    /// Calls `take` with all keys, in parts. Between the parts of an array its getters may run.
+    /// Calls `visit` with all keys in order, one batch at a time. The getters of an array may run
+    /// between two batches.
     ///
     /// # Errors
     ///
-    /// `offsets` for invalid memory, `key_type` for a value that is not an array or not a key; and
-    /// errors of `take`.
+    /// Fails with the code `offsets` if the lengths or offsets of the typed arrays are invalid, and
+    /// with `key_type` for an array or a key of the wrong type. Errors of `visit` are passed on.
     ///
     /// # Safety
     ///
-    /// `take` must not run JavaScript, because its keys can point into typed arrays. It must not
-    /// keep a [`Value`] that it obtains, because each part can have its own handle scope.
-    pub(crate) unsafe fn each(&self, take: &mut BatchVisitor<'_>) -> Result<(), CallError> {
-        match &self.shape {
-            // SAFETY: the caller guarantees the same for `take`.
-            ColumnStorage::Listed(listed) => unsafe { listed.each(self.format, take) },
+    /// `visit` must not run JavaScript, because its keys can point into typed arrays. It must not
+    /// keep a [`Value`] that it obtains, because each batch can have its own handle scope.
+    pub(crate) unsafe fn for_each_batch(
+        &self,
+        visit: &mut BatchVisitor<'_>,
+    ) -> Result<(), CallError> {
+        match &self.storage {
+            // SAFETY: `visit` must neither run JavaScript nor keep a `Value`, which the caller
+            // guarantees.
+            ColumnStorage::Array(array) => unsafe { array.for_each_batch(self.format, visit) },
             ColumnStorage::Chunks(chunks) => {
-                let mut start = 0;
+                let mut first_row = 0;
                 for chunk in chunks {
-                    // SAFETY: the caller guarantees that `take` runs no JavaScript.
-                    unsafe { chunk.with_keys(start, self.format, &mut |keys| take(start, keys)) }?;
-                    start += chunk.len()?;
+                    let mut visit_chunk = |keys: &Keys<'_>| visit(first_row, keys);
+                    // SAFETY: `visit` must not run JavaScript, which the caller guarantees.
+                    unsafe { chunk.with_keys(first_row, self.format, &mut visit_chunk) }?;
+                    first_row += chunk.len()?;
                 }
                 Ok(())
             }
@@ -106,48 +146,55 @@ impl<'env> KeyColumn<'env> {
 }
 
 impl<'env> ColumnStorage<'env> {
-    fn read(
-        [list, pack]: [Value<'env>; 2],
+    /// Determines which form of column `keys` is. May run the user's code.
+    fn detect(
+        helpers: JsHelpers<'env>,
         keys: Value<'env>,
         extension: ArrowExtension,
     ) -> Result<Self, CallError> {
         if let Some(length) = keys.array_length()? {
-            return Ok(Self::Listed(Listed { keys, length, pack }));
+            return Ok(Self::Array(KeyArray { keys, length, pack: helpers.pack }));
         }
-        if let Some(array) = keys.as_typed_array()? {
-            // A `Uint8Array` may be one key, or a column of small numbers.
-            if array.has_element_type::<u8>() {
-                return Err(not_a_column(keys));
+
+        if let Some(typed_array) = keys.as_typed_array()? {
+            // A `Uint8Array` is ambiguous: it could be one key, or a column of small integers.
+            if typed_array.has_element_type::<u8>() {
+                return Err(not_a_column_error(keys));
             }
-            return Ok(Self::Chunks(vec![Chunk::new("keys", ChunkLayout::Numbers(("", keys)))]));
+            let layout = ChunkLayout::Integers(NamedArray::new("", keys));
+            return Ok(Self::Chunks(vec![Chunk::new("keys", layout)]));
         }
-        if let Some(chunks) = chunks("keys", keys, extension)? {
+
+        if let Some(chunks) = read_packed_or_arrow("keys", keys, extension)? {
             return Ok(Self::Chunks(chunks));
         }
-        let listed = list.call(keys)?;
-        let length = listed.array_length()?.ok_or_else(|| not_a_column(keys))?;
-        Ok(Self::Listed(Listed { keys: listed, length, pack }))
+
+        let array = helpers.to_array.call(keys)?;
+        let length = array.array_length()?.ok_or_else(|| not_a_column_error(keys))?;
+        Ok(Self::Array(KeyArray { keys: array, length, pack: helpers.pack }))
     }
 }
 
-/// Reads all keys of packed bytes or of a vector of apache-arrow, and makes their bytes with a
-/// format; `name` is its name in messages. Returns `None` for other values. May run the user's code.
+/// Copies all keys of a packed column or an Arrow vector, encoded with `format` if there is one.
+/// Returns `None` for any other value. `name` is the column's name in errors. May run the user's
+/// code.
 ///
 /// # Errors
 ///
-/// As [`KeyColumn::each`].
-pub(crate) fn read_memory(
+/// Fails like [`KeyColumn::for_each_batch`].
+pub(crate) fn copy_packed_or_arrow(
     name: &str,
     keys: Value<'_>,
     format: Option<KeyFormat>,
 ) -> Result<Option<KeyStore>, CallError> {
-    match chunks(name, keys, ArrowExtension::Storage)? {
-        Some(chunks) => copied(&chunks, format).map(Some),
+    match read_packed_or_arrow(name, keys, ArrowExtension::Storage)? {
+        Some(chunks) => copy_keys(&chunks, format).map(Some),
         None => Ok(None),
     }
 }
 
-fn chunks<'env>(
+/// Returns the chunks of a packed column or an Arrow vector, or `None` for any other value.
+fn read_packed_or_arrow<'env>(
     name: &str,
     keys: Value<'env>,
     extension: ArrowExtension,
@@ -155,96 +202,107 @@ fn chunks<'env>(
     if keys.value_type()? != ValueType::Object {
         return Ok(None);
     }
+
+    // Both forms have `data`, but only in an Arrow vector is it a plain array.
     let data = keys.get_property(c"data")?;
     if data.as_object().is_array()? {
-        return arrow::chunks(name, data, extension).map(Some);
+        return arrow::read_chunks(name, data, extension).map(Some);
     }
-    match keys.get_property(c"offsets")?.value_type()? {
-        ValueType::Undefined => Ok(None),
-        _ => Ok(Some(vec![packed(name, keys)?])),
+
+    if keys.get_property(c"offsets")?.is_undefined()? {
+        return Ok(None);
     }
+    Ok(Some(vec![read_packed(name, keys)?]))
 }
 
-/// `{ data, offsets, validity }`.
-fn packed<'env>(name: &str, keys: Value<'env>) -> Result<Chunk<'env>, CallError> {
-    let (data, offsets) = (keys.get_property(c"data")?, keys.get_property(c"offsets")?);
-    let validity = keys.get_property(c"validity")?;
-    let validity = match validity.value_type()? {
-        ValueType::Null | ValueType::Undefined => None,
-        _ => Some(((".validity", validity), 0)),
-    };
-    let layout = ChunkLayout::Offsets { data: (".data", data), offsets: (".offsets", offsets) };
-    Ok(Chunk { validity, ..Chunk::new(name, layout) })
+/// Reads a packed column, `{ data, offsets, validity }`, as one chunk.
+fn read_packed<'env>(name: &str, keys: Value<'env>) -> Result<Chunk<'env>, CallError> {
+    let data = NamedArray::new(".data", keys.get_property(c"data")?);
+    let offsets = NamedArray::new(".offsets", keys.get_property(c"offsets")?);
+    let bits = NamedArray::new(".validity", keys.get_property(c"validity")?);
+    let validity = ValidityBitmap::new(bits, 0)?;
+    Ok(Chunk { validity, ..Chunk::new(name, ChunkLayout::Offsets { data, offsets }) })
 }
 
 #[cold]
-fn not_a_column(keys: Value<'_>) -> CallError {
+fn not_a_column_error(keys: Value<'_>) -> CallError {
     type_error("keys", "an array or a column of keys", keys)
 }
 
-/// How many elements of an array are packed at once.
-const MAX_BATCH_LEN: u32 = 4096;
-/// Fewer elements are read one by one.
-const MIN_PACKED_LEN: u32 = 32;
-
-impl Listed<'_> {
-    /// Calls `take` with the array's keys, in blocks.
+impl KeyArray<'_> {
+    /// Calls `visit` with the array's keys, in batches of at most [`MAX_BATCH_LEN`].
     ///
     /// # Safety
     ///
-    /// `take` must not run JavaScript, because its keys can point into typed arrays. It must not
-    /// keep a [`Value`] that it obtains, because each part can have its own handle scope.
-    unsafe fn each(
+    /// `visit` must not run JavaScript, because its keys can point into typed arrays. It must not
+    /// keep a [`Value`] that it obtains, because each batch has its own handle scope.
+    unsafe fn for_each_batch(
         &self,
         format: Option<KeyFormat>,
-        take: &mut BatchVisitor<'_>,
+        visit: &mut BatchVisitor<'_>,
     ) -> Result<(), CallError> {
-        let env = self.keys.env;
         let mut start = 0;
         while start < self.length {
             let end = self.length.min(start.saturating_add(MAX_BATCH_LEN));
-            let read_block = || {
-                if end - start >= MIN_PACKED_LEN {
-                    let packed = self.pack.call(FnArgs::from((self.keys, start, end)))?;
-                    if packed.value_type()? == ValueType::Object {
-                        let start = start as usize;
-                        let chunk = self::packed("keys", packed)?;
-                        // SAFETY: the caller guarantees that `take` runs no JavaScript.
-                        return unsafe {
-                            chunk.with_keys(start, format, &mut |keys| take(start, keys))
-                        };
-                    }
-                }
-                self.read_one_by_one(start..end, format, take)
-            };
-            // SAFETY: neither `read_block` nor `take` keeps a JavaScript value.
-            unsafe { with_handle_scope(env, read_block) }?;
+            // SAFETY: the handle scope requires that no `Value` outlives it, and `visit_batch`
+            // keeps none. The caller guarantees that `visit` keeps none and runs no JavaScript.
+            unsafe {
+                with_handle_scope(self.keys.env, || self.visit_batch(start..end, format, visit))
+            }?;
             start = end;
         }
         Ok(())
     }
 
-    fn read_one_by_one(
+    /// Calls `visit` with the keys in `rows`, which are packed in JavaScript if possible.
+    ///
+    /// # Safety
+    ///
+    /// `visit` must not run JavaScript, because its keys can point into typed arrays.
+    unsafe fn visit_batch(
         &self,
         rows: Range<u32>,
         format: Option<KeyFormat>,
-        take: &mut BatchVisitor<'_>,
+        visit: &mut BatchVisitor<'_>,
     ) -> Result<(), CallError> {
-        let start = rows.start as usize;
-        let (mut store, mut buffer) = (KeyStore::starting_at(start), KeyBuffer::new());
-        for at in rows {
-            let (key, place) = (self.keys.get_element(at)?, format_args!("keys[{at}]"));
-            // SAFETY: `store.push` copies the text before the next element's getter can run.
+        let first_row = rows.start as usize;
+
+        if rows.end - rows.start >= MIN_PACKED_LEN {
+            let packed = self.pack.call(FnArgs::from((self.keys, rows.start, rows.end)))?;
+            if packed.value_type()? == ValueType::Object {
+                let chunk = read_packed("keys", packed)?;
+                let mut visit_chunk = |keys: &Keys<'_>| visit(first_row, keys);
+                // SAFETY: `visit` must not run JavaScript, which the caller guarantees.
+                return unsafe { chunk.with_keys(first_row, format, &mut visit_chunk) };
+            }
+        }
+
+        let store = self.copy_elements(rows, format)?;
+        visit(first_row, &store.keys()?)
+    }
+
+    /// Reads the keys in `rows` one by one through Node-API, and copies them into a store.
+    fn copy_elements(
+        &self,
+        rows: Range<u32>,
+        format: Option<KeyFormat>,
+    ) -> Result<KeyStore, CallError> {
+        let mut store = KeyStore::starting_at(rows.start as usize);
+        let mut buffer = KeyBuffer::new();
+        for row in rows {
+            let element = self.keys.get_element(row)?;
+            let element_name = format_args!("keys[{row}]");
+            let name = KeyName::Row(&element_name);
+            // SAFETY: no JavaScript may run while the text is borrowed. `store.push` copies it
+            // before the getter of the next element can run.
             let text = unsafe {
                 match format {
-                    None => key::read_optional_named(key, KeyName::Row(&place), None, &mut buffer)?,
-                    Some(format) => {
-                        key_format::read_key_text(key, KeyName::Row(&place), format, &mut buffer)?
-                    }
+                    None => key::read_optional_named(element, name, None, &mut buffer)?,
+                    Some(format) => key_format::read_key_text(element, name, format, &mut buffer)?,
                 }
             };
             store.push(text, format.unwrap_or_default())?;
         }
-        take(start, &store.keys()?)
+        Ok(store)
     }
 }

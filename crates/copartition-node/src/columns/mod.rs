@@ -1,4 +1,7 @@
-//! Many keys at once: arrays, packed bytes and the vectors of apache-arrow.
+//! Reads a *column*: many keys that are passed to one call.
+//!
+//! [`key_column`] is the entry point, and lists the forms that a column can have. [`arrow`] reads
+//! the objects of the npm package apache-arrow, and [`chunk`] borrows keys from typed arrays.
 
 mod arrow;
 mod chunk;

@@ -1,6 +1,17 @@
-//! Handles: a partitioner and its count, or a drop-in partitioner, as one number that JavaScript
-//! keeps. A native object would have to be unwrapped (which takes as long as the rest of a call),
-//! checked for its type, and freed.
+//! Encodes a partitioner as a *handle*: one number that JavaScript stores and passes to each call.
+//!
+//! A handle is `payload * ROW_RADIX + row`. `row` is the partitioner's index in the core's table
+//! [`PARTITIONER_ROWS`], and the payload depends on the kind of handle:
+//!
+//! | kind | used by | payload |
+//! |---|---|---|
+//! | with a count | the class `Partitioner` | the partition count |
+//! | without a count | the function `partition` | 0 |
+//! | drop-in | the partitioners for Kafka clients in `node/clients/` | an index into [`Unassigned::ALL`] |
+//!
+//! Handles replace a napi class. A native object would have to be type-checked, freed, and
+//! unwrapped, and unwrapping takes as long as the rest of a call. `cargo xtask bench single`
+//! (`benches/single.mjs`) measures these calls: see "Node.js" in `benches/results/single.md`.
 
 use copartition::{DropIn, PARTITIONER_ROWS, PartitionCount, Partitioner, Unassigned};
 use napi::sys;
@@ -8,45 +19,59 @@ use napi::sys;
 use crate::convert::error::CallError;
 use crate::convert::value::Value;
 
-/// Makes the handle of a `Partitioner`.
-pub(crate) fn encode_with_count(partitioner: &Partitioner, n: PartitionCount) -> f64 {
-    encode(partitioner, n.get())
+/// The factor by which a handle's payload is multiplied.
+///
+/// The row takes only the low bits, so a typical handle is a small integer, which V8 passes without
+/// allocating an object.
+const ROW_RADIX: u64 = PARTITIONER_ROWS.len().next_power_of_two() as u64;
+
+/// Returns the handle for a partitioner and a partition count.
+pub(crate) fn encode_with_count(partitioner: &Partitioner, count: PartitionCount) -> f64 {
+    encode(partitioner, count.get())
 }
 
-/// Reads the handle of a `Partitioner`.
+/// Decodes a handle from [`encode_with_count`].
 #[inline]
 pub(crate) fn decode_with_count(
     handle: Value<'_>,
 ) -> Result<(&'static Partitioner, PartitionCount), CallError> {
-    let (partitioner, n) = decode(handle)?;
-    Ok((partitioner, PartitionCount::new(n).ok_or_else(invalid_handle)?))
+    let (partitioner, payload) = decode(handle)?;
+    let count = PartitionCount::new(payload).ok_or_else(invalid_handle)?;
+    Ok((partitioner, count))
 }
 
-/// Makes the handle of a partitioner without a count.
+/// Returns the handle for a partitioner whose partition count is passed separately.
 pub(crate) fn encode_without_count(partitioner: &Partitioner) -> f64 {
     encode(partitioner, 0)
 }
 
-/// Reads the handle of a partitioner without a count.
+/// Decodes a handle from [`encode_without_count`].
 #[inline]
 pub(crate) fn decode_without_count(handle: Value<'_>) -> Result<&'static Partitioner, CallError> {
-    Ok(decode(handle)?.0)
+    let (partitioner, _) = decode(handle)?;
+    Ok(partitioner)
 }
 
-/// Makes the handle of a drop-in partitioner.
+/// Returns the handle for a drop-in partitioner. `unassigned` is its policy for records whose key
+/// does not decide the partition.
 pub(crate) fn encode_drop_in(partitioner: &Partitioner, unassigned: Unassigned) -> f64 {
-    encode(partitioner, Unassigned::ALL.iter().take_while(|it| **it != unassigned).count() as u32)
+    let policy_index = Unassigned::ALL.iter().take_while(|policy| **policy != unassigned).count();
+    encode(partitioner, policy_index as u32)
 }
 
-/// Reads the handle of a drop-in partitioner.
+/// Decodes a handle from [`encode_drop_in`].
 #[inline]
 pub(crate) fn decode_drop_in(handle: Value<'_>) -> Result<DropIn, CallError> {
-    let (partitioner, choice) = decode(handle)?;
-    Ok(DropIn::new(partitioner, *Unassigned::ALL.get(choice as usize).ok_or_else(invalid_handle)?))
+    let (partitioner, policy_index) = decode(handle)?;
+    let unassigned = Unassigned::ALL.get(policy_index as usize).ok_or_else(invalid_handle)?;
+    Ok(DropIn::new(partitioner, *unassigned))
 }
 
-/// Reads a drop-in's choice for unassigned records. In kafkajs and @platformatic/kafka the
-/// partitioner must place them: for these clients `client` is their own round robin.
+/// Returns the policy with which a drop-in itself places records whose key does not decide the
+/// partition.
+///
+/// kafkajs and @platformatic/kafka require a partitioner to place every record, so a drop-in cannot
+/// leave one to them. The policy `client` therefore becomes round robin, which is what they do.
 pub(crate) fn decode_unassigned_policy(handle: Value<'_>) -> Result<Unassigned, CallError> {
     match decode_drop_in(handle)?.unassigned() {
         Unassigned::Client => Ok(Unassigned::RoundRobin),
@@ -54,26 +79,23 @@ pub(crate) fn decode_unassigned_policy(handle: Value<'_>) -> Result<Unassigned, 
     }
 }
 
-/// The partitioner's row is in the low bits. So a usual handle is a small integer, which V8 passes
-/// without making an object for it.
-const ROW_RADIX: u64 = PARTITIONER_ROWS.len().next_power_of_two() as u64;
-
-fn encode(partitioner: &Partitioner, number: u32) -> f64 {
+fn encode(partitioner: &Partitioner, payload: u32) -> f64 {
     let row = PARTITIONER_ROWS.iter().take_while(|row| row.name() != partitioner.name()).count();
-    (u64::from(number) * ROW_RADIX + row as u64) as f64
+    (u64::from(payload) * ROW_RADIX + row as u64) as f64
 }
 
+/// Splits a handle into its partitioner and its payload.
 #[inline]
 fn decode(handle: Value<'_>) -> Result<(&'static Partitioner, u32), CallError> {
-    // x86-64 converts a double to a signed number faster than to an unsigned one.
-    let bits = (handle.as_f64()?.ok_or_else(invalid_handle)? as i64).cast_unsigned();
-    Ok((
-        PARTITIONER_ROWS.get((bits % ROW_RADIX) as usize).ok_or_else(invalid_handle)?,
-        (bits / ROW_RADIX) as u32,
-    ))
+    let number = handle.as_f64()?.ok_or_else(invalid_handle)?;
+    // x86-64 converts a double to a signed integer faster than to an unsigned one.
+    let bits = (number as i64).cast_unsigned();
+    let row = (bits % ROW_RADIX) as usize;
+    let partitioner = PARTITIONER_ROWS.get(row).ok_or_else(invalid_handle)?;
+    Ok((partitioner, (bits / ROW_RADIX) as u32))
 }
 
 #[cold]
 fn invalid_handle() -> CallError {
-    CallError::Node(sys::Status::napi_invalid_arg)
+    CallError::NodeApi(sys::Status::napi_invalid_arg)
 }

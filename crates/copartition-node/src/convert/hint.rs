@@ -1,4 +1,5 @@
-//! Hints that say what to pass instead of a value that is not a key.
+//! Hints for error messages that say what to pass instead of a value that is not a valid key, such
+//! as a number or an object.
 
 use std::fmt::{self, Display, Formatter};
 
@@ -8,14 +9,14 @@ use napi::{JsValue, ValueType};
 use crate::convert::error::CallError;
 use crate::convert::value::Value;
 
-/// A key's name in messages. Its kind decides which hints apply.
+/// How an error message refers to a key. The variant also selects the hint.
 #[derive(Clone, Copy)]
 pub(crate) enum KeyName<'a> {
-    /// The argument `key`.
+    /// The argument `key` of a function that takes one key.
     Single,
-    /// A row of a column of keys.
+    /// An element of a column of keys, such as `keys[3]`.
     Row(&'a dyn Display),
-    /// A part of a key, or a key in an option.
+    /// A part of a key, such as `payload`, or a key in an option.
     Other(&'a dyn Display),
 }
 
@@ -28,21 +29,23 @@ impl Display for KeyName<'_> {
     }
 }
 
-const FOR_A_NUMBER: &str = "use key.long(42) for a Java Long, or String(42) for text";
+const NUMBER_HINT: &str = "use key.long(42) for a Java Long, or String(42) for text";
 
-const FOR_NUMBERS: &str = "use the option keyFormat: 'long' for Java Longs, or 'utf8' for text";
+const NUMBER_COLUMN_HINT: &str =
+    "use the option keyFormat: 'long' for Java Longs, or 'utf8' for text";
 
-const FOR_A_BOOLEAN: &str = "use key.boolean(true) for a Java Boolean, or String(true) for text";
+const BOOLEAN_HINT: &str = "use key.boolean(true) for a Java Boolean, or String(true) for text";
 
-const FOR_A_VALUE: &str = "pass the text or the bytes that your producer sends for it";
+const SERIALIZE_HINT: &str = "pass the text or the bytes that your producer sends for it";
 
-/// The hint for a value that is not text, if the key format is `json`.
-pub(crate) const FOR_JSON: &str = "pass the serialized JSON that your producer sends, such as \
+/// The hint for a value that is not a string when the key format is `json`.
+pub(crate) const JSON_HINT: &str = "pass the serialized JSON that your producer sends, such as \
     JSON.stringify(key) or a bigint's digits, without keyFormat: 'json', which only quotes text";
 
-/// Returns the hint for a value that was refused as a key; `format` is the requested key format.
+/// Returns the hint for a value that was rejected as a key, or `None` if no hint applies. `format`
+/// is the caller's `keyFormat` option.
 #[cold]
-pub(crate) fn for_value(
+pub(crate) fn for_invalid_key(
     value: Value<'_>,
     name: KeyName<'_>,
     format: Option<KeyFormat>,
@@ -54,20 +57,20 @@ pub(crate) fn for_value(
     }
 
     let hint = match (format, name, value.value_type()?) {
-        (Some(KeyFormat::Json), _, _) => FOR_JSON.into(),
+        (Some(KeyFormat::Json), _, _) => JSON_HINT.into(),
         (Some(format), _, _) => format!(
-            "{FOR_A_VALUE}, without keyFormat: '{}', which cannot convert this type",
+            "{SERIALIZE_HINT}, without keyFormat: '{}', which cannot convert this type",
             format.name()
         ),
         (None, KeyName::Other(_), _) => return Ok(None),
-        (None, KeyName::Single, ValueType::Number | ValueType::BigInt) => FOR_A_NUMBER.into(),
-        (None, KeyName::Row(_), ValueType::Number | ValueType::BigInt) => FOR_NUMBERS.into(),
-        (None, _, ValueType::Boolean) => FOR_A_BOOLEAN.into(),
+        (None, KeyName::Single, ValueType::Number | ValueType::BigInt) => NUMBER_HINT.into(),
+        (None, KeyName::Row(_), ValueType::Number | ValueType::BigInt) => NUMBER_COLUMN_HINT.into(),
+        (None, _, ValueType::Boolean) => BOOLEAN_HINT.into(),
         (None, _, ValueType::Object) if object.is_date()? => {
-            format!("{FOR_A_VALUE}, such as key.toISOString()")
+            format!("{SERIALIZE_HINT}, such as key.toISOString()")
         }
         (None, _, ValueType::Object) => {
-            format!("{FOR_A_VALUE}, such as JSON.stringify(key) if it sends JSON")
+            format!("{SERIALIZE_HINT}, such as JSON.stringify(key) if it sends JSON")
         }
         _ => return Ok(None),
     };

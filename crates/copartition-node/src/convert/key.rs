@@ -1,21 +1,26 @@
-//! Reads keys from JavaScript values: a string as UTF-8, and a `Uint8Array` as it is.
+//! Reads a record key from a JavaScript value: a string as UTF-8, and a `Uint8Array` unchanged.
 //!
-//! Every reader fails with `key_type` for other types, such as a number, which has several forms as
-//! bytes. It also fails for a view whose buffer is detached or too short and, except for
-//! [`read_optional_lossy`], for a lone surrogate. `what` is the value's name in the message.
-
-use std::fmt::Display;
+//! The `read_*` functions borrow the bytes. They are unsafe, because JavaScript code could change
+//! or free a borrowed `Uint8Array`. The `copy_*` functions return a copy, and are safe.
+//!
+//! Every function fails with the code `key_type` for:
+//!
+//! - a value of another type, such as a number, which serializers encode in several ways,
+//! - a `Uint8Array` whose buffer is detached or has become too short, and
+//! - a string with a lone surrogate, except in [`read_optional_lossy`].
 
 use copartition::Error;
 use copartition::key::KeyFormat;
 
 use crate::convert::error::CallError;
 use crate::convert::hint::{self, KeyName};
-use crate::convert::text::{KeyBuffer, Utf8Result};
+use crate::convert::text::{KeyBuffer, Utf8Result, check_no_lone_surrogate};
 use crate::convert::type_error::{type_error, type_name};
 use crate::convert::value::Value;
 
+/// The valid types of a key that may be null, for error messages.
 const OPTIONAL_KEY_TYPES: &str = "a string, a Uint8Array, null or undefined";
+/// The valid types of a key that must not be null, for error messages.
 pub(crate) const REQUIRED_KEY_TYPES: &str = "a string or a Uint8Array";
 
 /// Lists the types that a key may have with this format, for an error message.
@@ -29,7 +34,7 @@ fn accepted_types(format: Option<KeyFormat>) -> &'static str {
     }
 }
 
-/// Reads the argument `key`; `None` for null and undefined.
+/// Reads the argument `key`. Returns `None` for null and undefined.
 ///
 /// # Safety
 ///
@@ -39,12 +44,12 @@ pub(crate) unsafe fn read_optional<'call>(
     value: Value<'call>,
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, CallError> {
-    // SAFETY: the caller runs no JavaScript while it uses the bytes.
+    // SAFETY: no JavaScript may run while the bytes are in use, which the caller guarantees.
     unsafe { read_optional_named(value, KeyName::Single, None, buffer) }
 }
 
-/// Reads a key that has another name in messages; `None` for null and undefined. `format` is the
-/// requested key format, which only decides the hint in an error.
+/// Reads a key like [`read_optional`], but calls it `name` in errors. `format` is the caller's
+/// `keyFormat` option, and affects only the error message.
 ///
 /// # Safety
 ///
@@ -52,18 +57,20 @@ pub(crate) unsafe fn read_optional<'call>(
 #[inline(always)]
 pub(crate) unsafe fn read_optional_named<'call>(
     value: Value<'call>,
-    what: KeyName<'_>,
+    name: KeyName<'_>,
     format: Option<KeyFormat>,
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, CallError> {
-    // SAFETY: the caller runs no JavaScript while it uses the bytes.
-    match unsafe { bytes(value, what, buffer) }? {
-        None if !value.is_nullish()? => Err(key_error(what, format, accepted_types(format), value)),
-        key => Ok(key),
+    // SAFETY: no JavaScript may run while the bytes are in use, which the caller guarantees.
+    let key = unsafe { borrow_string_or_uint8_array(value, name, buffer) }?;
+    if key.is_none() && !value.is_nullish()? {
+        return Err(key_type_error(name, format, accepted_types(format), value));
     }
+    Ok(key)
 }
 
-/// Reads a key for a drop-in. A lone surrogate becomes U+FFFD, because the client sends it so.
+/// Reads a key like [`read_optional`], but replaces each lone surrogate with U+FFFD. The drop-in
+/// partitioners use this, because the Kafka client sends such a key with the same replacement.
 ///
 /// # Safety
 ///
@@ -74,19 +81,19 @@ pub(crate) unsafe fn read_optional_lossy<'call>(
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, CallError> {
     let buffer = match value.write_utf8(buffer)? {
-        Utf8Result::Text(text) => return Ok(Some(text)),
+        Utf8Result::Written(utf8) => return Ok(Some(utf8)),
         Utf8Result::NotString(buffer) => buffer,
     };
-    // SAFETY: the caller runs no JavaScript while it uses the bytes.
-    match unsafe { array_bytes(value, buffer) }? {
-        None if !value.is_nullish()? => {
-            Err(key_error(KeyName::Single, None, OPTIONAL_KEY_TYPES, value))
-        }
-        key => Ok(key),
+
+    // SAFETY: no JavaScript may run while the bytes are in use, which the caller guarantees.
+    let key = unsafe { borrow_uint8_array(value, buffer) }?;
+    if key.is_none() && !value.is_nullish()? {
+        return Err(key_type_error(KeyName::Single, None, OPTIONAL_KEY_TYPES, value));
     }
+    Ok(key)
 }
 
-/// Reads the argument of a hash function: a key that must not be null.
+/// Reads a key that must not be null or undefined, such as the argument of a hash function.
 ///
 /// # Safety
 ///
@@ -96,108 +103,84 @@ pub(crate) unsafe fn read_required<'call>(
     value: Value<'call>,
     buffer: &'call mut KeyBuffer,
 ) -> Result<&'call [u8], CallError> {
-    // SAFETY: the caller runs no JavaScript while it uses the bytes.
-    let key = unsafe { bytes(value, KeyName::Single, buffer) }?;
-    key.ok_or_else(|| key_error(KeyName::Single, None, REQUIRED_KEY_TYPES, value))
+    // SAFETY: no JavaScript may run while the bytes are in use, which the caller guarantees.
+    let key = unsafe { borrow_string_or_uint8_array(value, KeyName::Single, buffer) }?;
+    key.ok_or_else(|| key_type_error(KeyName::Single, None, REQUIRED_KEY_TYPES, value))
 }
 
-/// Copies a key or a part of one, which must not be null.
-pub(crate) fn copy_required(value: Value<'_>, what: KeyName<'_>) -> Result<Vec<u8>, CallError> {
-    // SAFETY: the bytes are copied before any JavaScript can run.
-    let copy = unsafe { bytes(value, what, &mut KeyBuffer::new())?.map(<[u8]>::to_vec) };
-    copy.ok_or_else(|| key_error(what, None, REQUIRED_KEY_TYPES, value))
+/// Copies a key, or a part of a key, that must not be null or undefined.
+pub(crate) fn copy_required(value: Value<'_>, name: KeyName<'_>) -> Result<Vec<u8>, CallError> {
+    let mut buffer = KeyBuffer::new();
+    // SAFETY: no JavaScript may run while the bytes are borrowed, and they are copied at once.
+    let copy = unsafe { borrow_string_or_uint8_array(value, name, &mut buffer) }?.map(Vec::from);
+    copy.ok_or_else(|| key_type_error(name, None, REQUIRED_KEY_TYPES, value))
 }
 
-/// Copies bytes that cannot be given as text. `wanted` lists the valid types for the message.
+/// Copies the bytes of a `Uint8Array`, and rejects every other value, including a string. The error
+/// says that `name` must be `expected`.
 pub(crate) fn copy_uint8_array(
     value: Value<'_>,
-    what: &str,
-    wanted: &str,
+    name: &str,
+    expected: &str,
 ) -> Result<Vec<u8>, CallError> {
-    // SAFETY: the bytes are copied before any JavaScript can run.
-    let copy = unsafe { array_bytes(value, &mut KeyBuffer::new())?.map(<[u8]>::to_vec) };
-    copy.ok_or_else(|| type_error(what, wanted, value))
+    let mut buffer = KeyBuffer::new();
+    // SAFETY: no JavaScript may run while the bytes are borrowed, and they are copied at once.
+    let copy = unsafe { borrow_uint8_array(value, &mut buffer) }?.map(Vec::from);
+    copy.ok_or_else(|| type_error(name, expected, value))
 }
 
-/// Reads text that cannot be given as bytes.
-pub(crate) fn read_text(value: Value<'_>, what: impl Display) -> Result<String, CallError> {
-    let text = value.to_string_lossy()?.ok_or_else(|| type_error(&what, "a string", value))?;
-    if has_replacement(text.as_bytes()) {
-        refuse_lone_surrogate(value, what)?;
-    }
-    Ok(text)
-}
-
-/// Returns the bytes of a string or a `Uint8Array`, or else `None`. It just tries to read a string,
-/// since asking for the type would take as long. Inlining saves a tenth of a call's time.
+/// Returns the bytes of a string or a `Uint8Array`, or `None` for any other value.
+///
+/// It tries to read a string without checking the type first, because that check would take as
+/// long as the attempt. Inlining this function saves a tenth of a call's time.
 ///
 /// # Safety
 ///
 /// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
 #[inline(always)]
-unsafe fn bytes<'call>(
+unsafe fn borrow_string_or_uint8_array<'call>(
     value: Value<'call>,
-    what: KeyName<'_>,
+    name: KeyName<'_>,
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, CallError> {
-    let text = match value.write_utf8(buffer)? {
-        Utf8Result::Text(text) => text,
-        // SAFETY: the caller runs no JavaScript while it uses the bytes.
-        Utf8Result::NotString(buffer) => return unsafe { array_bytes(value, buffer) },
-    };
-    if has_replacement(text) {
-        refuse_lone_surrogate(value, what)?;
+    match value.write_utf8(buffer)? {
+        Utf8Result::Written(utf8) => {
+            check_no_lone_surrogate(value, utf8, name)?;
+            Ok(Some(utf8))
+        }
+        // SAFETY: no JavaScript may run while the bytes are in use, which the caller guarantees.
+        Utf8Result::NotString(buffer) => unsafe { borrow_uint8_array(value, buffer) },
     }
-    Ok(Some(text))
 }
 
-/// Returns the bytes of a `Uint8Array`, or else `None`.
+/// Returns the bytes of a `Uint8Array`, or `None` for any other value.
 ///
 /// # Safety
 ///
 /// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
 #[inline(always)]
-unsafe fn array_bytes<'call>(
+unsafe fn borrow_uint8_array<'call>(
     value: Value<'call>,
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, CallError> {
     let Some(array) = value.as_typed_array()? else { return Ok(None) };
-    // SAFETY: the caller runs no JavaScript while it uses the bytes.
-    unsafe { array.bytes(&mut buffer.long) }
+    // SAFETY: no JavaScript may run between `as_typed_array` and the last use of the bytes. None
+    // has run since the line above, and the caller guarantees that none runs afterwards.
+    unsafe { array.borrow_bytes(&mut buffer.heap) }
 }
 
-/// Whether U+FFFD occurs: the user wrote it, or Node replaced a lone surrogate by it.
-#[inline]
-fn has_replacement(text: &[u8]) -> bool {
-    // Searches for the first byte, which is fast, and which few keys have.
-    text.iter().fold(false, |found, &byte| found | (byte == 0xef))
-        && text.windows(3).any(|bytes| bytes == "\u{fffd}".as_bytes())
-}
-
+/// Returns the `key_type` error for a value that is not a key, with a hint if one applies.
 #[cold]
-fn refuse_lone_surrogate(value: Value<'_>, what: impl Display) -> Result<(), CallError> {
-    match value.lone_surrogate()? {
-        None => Ok(()),
-        Some((index, unit)) => {
-            let got = format_args!("\"\\u{unit:04x}\" at index {index}");
-            Err(Error::argument_type(&what.to_string(), "text without lone surrogates", got).into())
-        }
-    }
-}
-
-/// Makes the error for a value that is not a key, with a hint if there is one.
-#[cold]
-fn key_error(
+fn key_type_error(
     name: KeyName<'_>,
     format: Option<KeyFormat>,
-    wanted: &str,
+    expected: &str,
     value: Value<'_>,
 ) -> CallError {
-    match (type_name(value), hint::for_value(value, name, format)) {
-        (Ok(got), Ok(Some(hint))) => {
-            Error::argument_type(&name.to_string(), wanted, format_args!("{got}: {hint}")).into()
-        }
-        (Ok(got), Ok(None)) => Error::argument_type(&name.to_string(), wanted, got).into(),
-        (Err(failure), _) | (_, Err(failure)) => failure,
-    }
+    let actual = match (type_name(value), hint::for_invalid_key(value, name, format)) {
+        (Ok(actual_type), Ok(Some(hint))) => format!("{actual_type}: {hint}"),
+        (Ok(actual_type), Ok(None)) => actual_type.to_owned(),
+        (Err(error), _) | (_, Err(error)) => return error,
+    };
+    Error::argument_type(&name.to_string(), expected, actual).into()
 }

@@ -1,12 +1,14 @@
-//! Arrays for JavaScript.
+//! Returns a Rust vector to JavaScript as an array.
 
 use napi::bindgen_prelude::{Env, PropertyAttributes, Result, ToNapiValue, sys};
 
 use crate::convert::error::throw_on_error;
 use crate::convert::value::Value;
 
-/// Becomes a JavaScript array. napi fills the array of a `Vec` by assignment, which would run any
-/// setter that `Object.prototype` has for an index. This type defines the elements instead.
+/// A vector that converts to a JavaScript array.
+///
+/// napi converts a plain `Vec` by assigning each element, which would run any setter that
+/// `Object.prototype` has for that index. This type defines the elements as own properties instead.
 pub(crate) struct List<T>(pub(crate) Vec<T>);
 
 impl<T: ToNapiValue> ToNapiValue for List<T> {

@@ -1,7 +1,8 @@
-//! Single values, from JavaScript and back.
+//! Conversions of single values between JavaScript and Rust, and of errors into exceptions.
 //!
-//! napi's own conversions would change a key or a count silently: `u32` reads 6.5 as 6, `String`
-//! takes a lone surrogate, and `&[u8]` a detached array. So arguments are the checked newtypes of
+//! napi's own conversions can silently change a key or a partition count: `u32` reads 6.5 as 6,
+//! `String` accepts a lone surrogate, and `&[u8]` accepts a detached array. The exported functions
+//! therefore take an unconverted [`value::Value`], or one of the validating newtypes of
 //! [`argument`].
 
 pub(crate) mod argument;

@@ -1,4 +1,4 @@
-//! The names of partitioners, clients and other rows of the core's tables.
+//! Reads names that are looked up in the core's tables, such as those of partitioners and clients.
 
 use copartition::{ErrorId, Resolved};
 
@@ -6,15 +6,20 @@ use crate::convert::error::CallError;
 use crate::convert::type_error::type_name;
 use crate::convert::value::Value;
 
-/// Reads a name; `id` is the error for an unknown name.
-pub(crate) fn read(name: Value<'_>, id: ErrorId) -> Result<String, CallError> {
-    match name.to_string_lossy()? {
-        Some(text) => Ok(text),
-        None => Err(CallError::NotText(id, type_name(name)?)),
+/// Reads a name without looking it up.
+///
+/// # Errors
+///
+/// Fails with `error_id` if the value is not a string. Pass the id that an unknown name would get.
+pub(crate) fn read(value: Value<'_>, error_id: ErrorId) -> Result<String, CallError> {
+    match value.to_string_lossy()? {
+        Some(name) => Ok(name),
+        None => Err(CallError::NameNotString { id: error_id, actual_type: type_name(value)? }),
     }
 }
 
-/// Finds the partitioner of this name.
-pub(crate) fn partitioner(name: Value<'_>) -> Result<Resolved, CallError> {
-    Ok(copartition::resolve(&read(name, ErrorId::UnknownPartitioner)?)?)
+/// Reads the name of a partitioner, and looks the partitioner up.
+pub(crate) fn read_partitioner(value: Value<'_>) -> Result<Resolved, CallError> {
+    let name = read(value, ErrorId::UnknownPartitioner)?;
+    Ok(copartition::resolve(&name)?)
 }

@@ -1,5 +1,8 @@
-//! The last argument of a function, `{ name: value }`. All its properties are optional.
-//! `#[napi(object)]` would ignore a misspelled one.
+//! Reads the options object that is the last argument of many functions, such as
+//! `{ keyFormat: 'long' }`.
+//!
+//! Every option may be left out, but an unknown option is an error. `#[napi(object)]` would
+//! silently ignore a misspelled one.
 
 use std::ffi::CStr;
 
@@ -12,92 +15,104 @@ use crate::convert::error::CallError;
 use crate::convert::type_error::type_error;
 use crate::convert::value::Value;
 
-/// The options of one call.
+/// Reads an options object by calling `read`, which asks the [`OptionsReader`] for each option.
+///
+/// If the caller passed options, `read` runs twice. The first run is a dry run in which every
+/// option is unset. It collects the valid names, so that no function has to list them separately.
+///
+/// # Errors
+///
+/// Fails with the code `key_type` if `options` is neither an object nor undefined, or if it has a
+/// property that `read` does not ask for.
+pub(crate) fn read_options<'env, T>(
+    options: Value<'env>,
+    read: impl Fn(&mut OptionsReader<'env>) -> Result<T, CallError>,
+) -> Result<T, CallError> {
+    if options.is_undefined()? {
+        return read(&mut OptionsReader::Undefined);
+    }
+
+    let mut dry_run = OptionsReader::DryRun(Vec::new());
+    read(&mut dry_run)?;
+    if let OptionsReader::DryRun(known_names) = dry_run {
+        validate_options(options, &known_names)?;
+    }
+
+    read(&mut OptionsReader::Object(options))
+}
+
+/// Gives access to the options of one call. See [`read_options`].
 pub(crate) enum OptionsReader<'env> {
-    /// The caller passed none.
+    /// The caller passed no options, so every option is unset.
     Undefined,
-    /// A dry run, in which every option is missing. It collects the names that the function reads.
-    Names(Vec<&'static CStr>),
-    /// The caller's object.
-    Given(Value<'env>),
+    /// Reports every option as unset, and records the names that were asked for.
+    DryRun(Vec<&'static CStr>),
+    /// Reads the options from the caller's object.
+    Object(Value<'env>),
 }
 
 impl<'env> OptionsReader<'env> {
-    /// Reads the options with `read`. It first runs without any, to list the valid names: so each
-    /// name is written once.
-    ///
-    /// # Errors
-    ///
-    /// `key_type` if they are not an object, or have another name, which is usually misspelled.
-    pub(crate) fn read<T>(
-        value: Value<'env>,
-        read: impl Fn(&mut Self) -> Result<T, CallError>,
-    ) -> Result<T, CallError> {
-        if value.as_defined()?.is_none() {
-            return read(&mut Self::Undefined);
-        }
-        let mut listing = Self::Names(Vec::new());
-        read(&mut listing)?;
-        if let Self::Names(names) = listing {
-            refuse_unknown_names(value, &names)?;
-        }
-        read(&mut Self::Given(value))
-    }
-
-    /// Calls `read` with an option and its name; `None` if it is missing. May run the user's code (a
-    /// getter).
+    /// Converts the option `name` with `convert`, which gets the value and the option's name.
+    /// Returns `None` if the option is unset. May run the user's code (a getter).
     pub(crate) fn get<T>(
         &mut self,
         name: &'static CStr,
-        read: impl FnOnce(Value<'env>, &'static str) -> Result<T, CallError>,
+        convert: impl FnOnce(Value<'env>, &'static str) -> Result<T, CallError>,
     ) -> Result<Option<T>, CallError> {
-        self.get_value(name)?
-            .map(|value| read(value, name.to_str().unwrap_or_default()))
-            .transpose()
+        let Some(value) = self.get_value(name)? else { return Ok(None) };
+        convert(value, name.to_str().unwrap_or_default()).map(Some)
     }
 
-    /// Returns an option without checking it.
+    /// Returns the option `name` unconverted, or `None` if it is unset. May run the user's code (a
+    /// getter).
     pub(crate) fn get_value(
         &mut self,
         name: &'static CStr,
     ) -> Result<Option<Value<'env>>, CallError> {
         match self {
-            Self::Undefined => {}
-            Self::Names(names) => names.push(name),
-            Self::Given(options) => return options.get_property(name)?.as_defined(),
+            Self::Undefined => Ok(None),
+            Self::DryRun(known_names) => {
+                known_names.push(name);
+                Ok(None)
+            }
+            Self::Object(options) => options.get_property(name)?.as_defined(),
         }
-        Ok(None)
     }
 
-    /// Reads a boolean that is false by default.
+    /// Returns the boolean option `name`, or false if it is unset.
     pub(crate) fn get_flag(&mut self, name: &'static CStr) -> Result<bool, CallError> {
-        let read =
-            |it: Value<'_>, name| it.as_bool()?.ok_or_else(|| type_error(name, "a boolean", it));
-        Ok(self.get(name, read)?.unwrap_or_default())
+        let flag = self.get(name, |value, name| {
+            value.as_bool()?.ok_or_else(|| type_error(name, "a boolean", value))
+        })?;
+        Ok(flag.unwrap_or(false))
     }
 }
 
-fn refuse_unknown_names(options: Value<'_>, names: &[&CStr]) -> Result<(), CallError> {
+/// Fails unless `options` is an object whose own enumerable properties are all in `known_names`.
+fn validate_options(options: Value<'_>, known_names: &[&CStr]) -> Result<(), CallError> {
     if options.value_type()? != ValueType::Object {
         return Err(type_error("options", "an object", options));
     }
-    // An array of ids in place of the options would be read as empty options.
+    // Without this check, an array of ids in place of the options would be read as empty options.
     if options.as_object().is_array()? {
         return Err(Error::argument_type("options", "an object", "array").into());
     }
-    let own = options.as_object().get_all_property_names(
+
+    let own_names = options.as_object().get_all_property_names(
         KeyCollectionMode::OwnOnly,
         KeyFilter::Enumerable,
         KeyConversion::NumbersToStrings,
     )?;
-    let own =
-        Value::new(options.env, own)?.map_elements(Value::to_string_lossy)?.unwrap_or_default();
-    let known: Vec<_> = names.iter().map(|name| name.to_string_lossy()).collect();
-    match own.into_iter().flatten().find(|name| !known.contains(&name.as_str().into())) {
-        None => Ok(()),
-        Some(other) => {
-            let wanted = format!("an object of {}", known.join(", "));
-            Err(Error::argument_type("options", &wanted, format_args!("one with {other:?}")).into())
+    let own_names = Value::new(options.env, own_names)?.map_elements(Value::to_string_lossy)?;
+    let known_names: Vec<_> = known_names.iter().map(|name| name.to_string_lossy()).collect();
+
+    // `flatten` skips the property keys that are symbols.
+    for name in own_names.unwrap_or_default().into_iter().flatten() {
+        if !known_names.contains(&name.as_str().into()) {
+            let expected = format!("an object of {}", known_names.join(", "));
+            let actual = format!("one with {name:?}");
+            return Err(Error::argument_type("options", &expected, actual).into());
         }
     }
+    Ok(())
 }

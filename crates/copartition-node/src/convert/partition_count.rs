@@ -1,4 +1,6 @@
-//! Partition counts, read as doubles: Node-API's integers would turn 2^32+1 into 1.
+//! Reads a topic's partition count from a JavaScript number.
+//!
+//! The number is read as a double, because Node-API's integer conversion would turn 2^32+1 into 1.
 
 use copartition::{Error, PartitionCount};
 use napi::ValueType;
@@ -11,28 +13,30 @@ use crate::convert::value::Value;
 ///
 /// # Errors
 ///
-/// `partition_count` for every value but a whole number in range, a BigInt included.
+/// Fails with the code `partition_count` unless the value is an integral number in the valid
+/// range. A BigInt is rejected too.
 #[inline]
 pub(crate) fn read(value: Value<'_>) -> Result<PartitionCount, CallError> {
     if let Some(number) = value.as_f64()? {
-        let whole = number as u32;
-        if f64::from(whole) == number
-            && let Some(count) = PartitionCount::new(whole)
+        let integer = number as u32;
+        if f64::from(integer) == number
+            && let Some(count) = PartitionCount::new(integer)
         {
             return Ok(count);
         }
     }
-    refuse(value)
+    reject(value)
 }
 
+/// Always fails, with an error that describes the invalid count.
 #[cold]
-fn refuse(value: Value<'_>) -> Result<PartitionCount, CallError> {
-    let got = match value.value_type()? {
-        // Printed like in JavaScript: 1e+300, not 300 zeros.
+fn reject(value: Value<'_>) -> Result<PartitionCount, CallError> {
+    let actual = match value.value_type()? {
+        // JavaScript formats the number, so that the message shows 1e+300 and not 300 zeros.
         ValueType::Number => value.coerce_to_string()?,
         ValueType::Null | ValueType::Undefined => type_name(value)?.into(),
         ValueType::Object | ValueType::External => "an object".into(),
         _ => format!("a {}", type_name(value)?),
     };
-    Err(Error::partition_count(got).into())
+    Err(Error::partition_count(actual).into())
 }

@@ -1,118 +1,188 @@
-//! JavaScript strings as UTF-8. napi's `String` would allocate for each key, and need two calls.
+//! Reads JavaScript strings as UTF-8.
+//!
+//! A JavaScript string is UTF-16 and can contain a *lone surrogate*: half of a surrogate pair,
+//! which has no UTF-8 form. Node-API replaces it with U+FFFD, and [`check_no_lone_surrogate`]
+//! detects that.
+//!
+//! This file calls Node-API directly, because napi's `String` would allocate for each key and make
+//! two Node-API calls. `cargo xtask bench single` (`benches/single.mjs`) measures string keys: see
+//! "Node.js" in `benches/results/single.md`.
 
 use std::ffi::c_char;
+use std::fmt::Display;
 use std::mem::MaybeUninit;
 use std::ptr;
 
+use copartition::Error;
 use napi::{JsValue, sys};
 
 use crate::convert::error::{CallError, check_status};
+use crate::convert::type_error::type_error;
 use crate::convert::value::Value;
 
-/// A buffer for one key's bytes during a call. Short text stays on the stack.
+/// The size in bytes of the stack storage of a [`KeyBuffer`].
+const STACK_CAPACITY: usize = 1024;
+/// The largest number of bytes that one code point takes in UTF-8.
+const MAX_CODE_POINT_BYTES: usize = 4;
+
+/// Temporary storage for the bytes of one key. A short string needs no allocation.
 ///
-/// It has no field for the length: if a 0 were initialized there, the compiler would clear the whole
-/// buffer in each call.
+/// The struct deliberately has no length field. If one were initialized to 0, the compiler would
+/// zero the whole buffer in each call.
 pub(crate) struct KeyBuffer {
-    short: MaybeUninit<[u8; SHORT]>,
-    /// Text that does not fit into `short`, and copied bytes.
-    pub(crate) long: Vec<u8>,
+    stack: MaybeUninit<[u8; STACK_CAPACITY]>,
+    /// Holds a string that does not fit into `stack`, or bytes that had to be copied.
+    pub(crate) heap: Vec<u8>,
 }
-
-/// The result of [`Value::write_utf8`].
-pub(crate) enum Utf8Result<'buffer> {
-    /// The string's bytes in the buffer.
-    Text(&'buffer [u8]),
-    /// The value is not a string, so the buffer is free for another use.
-    NotString(&'buffer mut KeyBuffer),
-}
-
-const SHORT: usize = 1024;
-/// The longest UTF-8 form of a code point.
-const CODE_POINT: usize = 4;
 
 impl KeyBuffer {
     #[inline]
     pub(crate) fn new() -> Self {
-        Self { short: MaybeUninit::uninit(), long: Vec::new() }
+        Self { stack: MaybeUninit::uninit(), heap: Vec::new() }
     }
 }
 
+/// The result of [`Value::write_utf8`].
+pub(crate) enum Utf8Result<'buffer> {
+    /// The string's UTF-8 bytes, which are stored in the buffer.
+    Written(&'buffer [u8]),
+    /// The value is not a string. The unused buffer is handed back.
+    NotString(&'buffer mut KeyBuffer),
+}
+
+/// Reads a string. `name` is the value's name in errors.
+///
+/// # Errors
+///
+/// Fails with the code `key_type` for any other type, and for a string with a lone surrogate.
+pub(crate) fn read_string(value: Value<'_>, name: impl Display) -> Result<String, CallError> {
+    let string = value.to_string_lossy()?.ok_or_else(|| type_error(&name, "a string", value))?;
+    check_no_lone_surrogate(value, string.as_bytes(), name)?;
+    Ok(string)
+}
+
+/// Fails with the code `key_type` if the string `value` has a lone surrogate.
+///
+/// `utf8` is the string as Node-API converted it. The slow search of the UTF-16 code units runs
+/// only if `utf8` contains U+FFFD, which the user may also have written on purpose.
+#[inline(always)]
+pub(crate) fn check_no_lone_surrogate(
+    value: Value<'_>,
+    utf8: &[u8],
+    name: impl Display,
+) -> Result<(), CallError> {
+    if has_replacement_character(utf8) {
+        check_utf16_code_units(value, name)?;
+    }
+    Ok(())
+}
+
+/// Returns whether `utf8` contains U+FFFD.
+#[inline]
+fn has_replacement_character(utf8: &[u8]) -> bool {
+    // Few keys contain 0xef, the first byte of U+FFFD, and a search for one byte is fast.
+    let has_first_byte = utf8.iter().fold(false, |found, &byte| found | (byte == 0xef));
+    has_first_byte && utf8.windows(3).any(|bytes| bytes == "\u{fffd}".as_bytes())
+}
+
+/// Fails at the first lone surrogate of the string `value`, and reports its UTF-16 index.
+#[cold]
+fn check_utf16_code_units(value: Value<'_>, name: impl Display) -> Result<(), CallError> {
+    let Some(code_units) = value.to_utf16()? else { return Ok(()) };
+
+    let mut index = 0;
+    for decoded in char::decode_utf16(code_units.iter().copied()) {
+        match decoded {
+            Ok(character) => index += character.len_utf16(),
+            Err(error) => {
+                let surrogate = error.unpaired_surrogate();
+                let expected = "text without lone surrogates";
+                let actual = format!("\"\\u{surrogate:04x}\" at index {index}");
+                return Err(Error::argument_type(&name.to_string(), expected, actual).into());
+            }
+        }
+    }
+    Ok(())
+}
+
 impl Value<'_> {
-    /// Writes the string as UTF-8, a lone surrogate replaced by U+FFFD.
+    /// Writes a string to `buffer` as UTF-8. Each lone surrogate becomes U+FFFD.
     #[inline(always)]
     pub(crate) fn write_utf8(self, buffer: &mut KeyBuffer) -> Result<Utf8Result<'_>, CallError> {
-        // Asking for the type or the length first would need another call each.
-        // SAFETY: `short` has `SHORT` writable bytes.
-        let length = match unsafe { self.read_utf8(buffer.short.as_mut_ptr().cast(), SHORT) } {
-            Err(CallError::Node(sys::Status::napi_string_expected)) => {
+        // Asking for the type or the length first would cost one more Node-API call each.
+        // SAFETY: the destination must have `STACK_CAPACITY` writable bytes, the size of `stack`.
+        let written = unsafe { self.copy_utf8(buffer.stack.as_mut_ptr().cast(), STACK_CAPACITY) };
+        let length = match written {
+            Ok(length) => length,
+            Err(CallError::NodeApi(sys::Status::napi_string_expected)) => {
                 return Ok(Utf8Result::NotString(buffer));
             }
-            length => length?,
+            Err(error) => return Err(error),
         };
 
-        // Node stops before a code point that does not fit. So the text is only known to be complete
-        // if there is room for another one.
-        if length + CODE_POINT >= SHORT {
-            self.read_long_utf8(&mut buffer.long)?;
-            return Ok(Utf8Result::Text(&buffer.long));
+        // Node-API stops before a code point that does not fit. The string is therefore known to
+        // be complete only if one more code point would have fit.
+        if length + MAX_CODE_POINT_BYTES >= STACK_CAPACITY {
+            self.write_long_utf8(&mut buffer.heap)?;
+            return Ok(Utf8Result::Written(&buffer.heap));
         }
-        // SAFETY: Node has just initialized the first `length` bytes of `short`.
-        let text = unsafe { std::slice::from_raw_parts(buffer.short.as_ptr().cast(), length) };
-        Ok(Utf8Result::Text(text))
+
+        // SAFETY: the slice must be initialized, and Node-API has just written the first `length`
+        // bytes of `stack`.
+        let utf8 = unsafe { std::slice::from_raw_parts(buffer.stack.as_ptr().cast(), length) };
+        Ok(Utf8Result::Written(utf8))
     }
 
-    /// The string, a lone surrogate replaced by U+FFFD; `None` when it is not a string.
+    /// Returns a copy of the string, or `None` if the value is not a string. Each lone surrogate
+    /// becomes U+FFFD.
     pub(crate) fn to_string_lossy(self) -> Result<Option<String>, CallError> {
         match self.write_utf8(&mut KeyBuffer::new())? {
-            Utf8Result::Text(text) => Ok(Some(String::from_utf8_lossy(text).into_owned())),
+            Utf8Result::Written(utf8) => Ok(Some(String::from_utf8_lossy(utf8).into_owned())),
             Utf8Result::NotString(_) => Ok(None),
         }
     }
 
-    /// The first lone surrogate and its index in UTF-16 units; `None` too when it is not a string.
-    pub(crate) fn lone_surrogate(self) -> Result<Option<(usize, u16)>, CallError> {
-        let mut index = 0;
-        for decoded in char::decode_utf16(self.to_utf16()?.iter().flat_map(|it| it.iter().copied()))
-        {
-            match decoded {
-                Ok(character) => index += character.len_utf16(),
-                Err(lone) => return Ok(Some((index, lone.unpaired_surrogate()))),
-            }
-        }
-        Ok(None)
-    }
-
-    /// The value as JavaScript prints it. Printing an object may run the user's code.
+    /// Converts a value of any type to a string as JavaScript does. For an object, this may run the
+    /// user's code.
     pub(crate) fn coerce_to_string(self) -> Result<String, CallError> {
-        Ok(Value::new(self.env, self.as_object().coerce_to_string()?)?
-            .to_string_lossy()?
-            .unwrap_or_default())
+        let string = Value::new(self.env, self.as_object().coerce_to_string()?)?;
+        Ok(string.to_string_lossy()?.unwrap_or_default())
     }
 
+    /// Replaces the contents of `bytes` with the UTF-8 form of a string of any length.
     #[cold]
-    fn read_long_utf8(self, bytes: &mut Vec<u8>) -> Result<(), CallError> {
-        // SAFETY: nothing is written to a null pointer.
-        let length = unsafe { self.read_utf8(ptr::null_mut(), 0) }?;
+    fn write_long_utf8(self, bytes: &mut Vec<u8>) -> Result<(), CallError> {
+        // SAFETY: `copy_utf8` allows a null destination, and then writes nothing.
+        let length = unsafe { self.copy_utf8(ptr::null_mut(), 0) }?;
+
+        // The extra byte is for the terminating NUL.
         bytes.resize(length + 1, 0);
-        // SAFETY: the pointer and the size are those of `bytes`.
-        let length = unsafe { self.read_utf8(bytes.as_mut_ptr().cast(), bytes.len()) }?;
+        // SAFETY: the destination must be writable for the capacity that is passed, and both come
+        // from `bytes`.
+        let length = unsafe { self.copy_utf8(bytes.as_mut_ptr().cast(), bytes.len()) }?;
         bytes.truncate(length);
         Ok(())
     }
 
-    /// Writes up to `size` bytes at `start`, including a NUL, and returns the length without the
-    /// NUL. If `start` is null, it only returns the length.
+    /// Writes at most `capacity` bytes of a string to `destination`, including a terminating NUL,
+    /// and returns the number of bytes before the NUL. If `destination` is null, it only returns
+    /// the string's length in UTF-8.
     ///
     /// # Safety
     ///
-    /// `start` must be null, or valid for writes of `size` bytes.
+    /// `destination` must be null, or valid for writes of `capacity` bytes.
     #[inline]
-    unsafe fn read_utf8(self, start: *mut c_char, size: usize) -> Result<usize, CallError> {
+    unsafe fn copy_utf8(
+        self,
+        destination: *mut c_char,
+        capacity: usize,
+    ) -> Result<usize, CallError> {
+        let env = self.env.raw();
         let mut length = 0;
-        // SAFETY: the value belongs to this call, and the caller guarantees the room at `start`.
+        // SAFETY: Node-API needs a live handle and writable outputs. A `Value` holds a live handle,
+        // `length` is a local variable, and the caller guarantees that `destination` is valid.
         check_status(unsafe {
-            sys::napi_get_value_string_utf8(self.env.raw(), self.raw(), start, size, &mut length)
+            sys::napi_get_value_string_utf8(env, self.raw(), destination, capacity, &mut length)
         })?;
         Ok(length)
     }

@@ -1,4 +1,4 @@
-//! The error for a value of the wrong type.
+//! Builds the error for an argument that has the wrong JavaScript type.
 
 use std::fmt::Display;
 
@@ -8,20 +8,23 @@ use napi::{JsValue, ValueType};
 use crate::convert::error::CallError;
 use crate::convert::value::Value;
 
-/// Makes the error `key_type`; `what` is the value's name, and `wanted` the valid types.
+/// Returns an error with the code `key_type`, which says that `name` must be `expected` (such as
+/// "a string") and names the actual type of `value`.
 #[cold]
-pub(crate) fn type_error(what: impl Display, wanted: &str, value: Value<'_>) -> CallError {
+pub(crate) fn type_error(name: impl Display, expected: &str, value: Value<'_>) -> CallError {
     match type_name(value) {
-        Ok(got) => Error::argument_type(&what.to_string(), wanted, got).into(),
-        Err(failure) => failure,
+        Ok(actual) => Error::argument_type(&name.to_string(), expected, actual).into(),
+        Err(error) => error,
     }
 }
 
-/// The value's type in JavaScript's words: its class, if Node-API can return that without running
-/// code.
+/// Returns the name of a value's JavaScript type, for error messages.
+///
+/// An object is named by its class only if it holds binary data. Node-API can identify those
+/// classes without running the user's code.
 pub(crate) fn type_name(value: Value<'_>) -> Result<&'static str, CallError> {
     if let Some(array) = value.as_typed_array()? {
-        return array.class();
+        return array.type_name();
     }
     Ok(match value.value_type()? {
         ValueType::Undefined => "undefined",

@@ -1,8 +1,12 @@
-//! Typed arrays: the bytes of a `Uint8Array` and its subclass `Buffer`, and arrays of numbers.
-//! napi's slices check neither for detached nor for shared memory.
+//! Borrows the memory of JavaScript typed arrays: the bytes of a `Uint8Array` or its subclass
+//! `Buffer`, and arrays of integers.
 //!
-//! JavaScript can change, move or free an array's memory, and no lifetime can express that. So every
-//! function that lends this memory is unsafe.
+//! This file calls Node-API directly for correctness: napi's slice conversions check neither for
+//! detached buffers nor for memory that is shared between threads.
+//!
+//! JavaScript code can change, move or free an array's memory, which no Rust lifetime can express.
+//! Every function that borrows this memory is therefore unsafe, and requires that no JavaScript
+//! runs during the borrow.
 
 use std::borrow::Cow;
 use std::ptr;
@@ -15,30 +19,37 @@ use napi::bindgen_prelude::{Env, JsObjectValue, JsValue, Object, ObjectRef, sys}
 use crate::convert::error::{CallError, check_status};
 use crate::convert::value::Value;
 
-/// A typed array, with Node's description of it.
+/// A typed array, with the address and the length that Node-API reported for it.
 #[derive(Clone, Copy)]
 pub(crate) struct TypedArray<'env> {
     kind: sys::napi_typedarray_type,
-    start: *mut u8,
+    /// The address of the first element.
+    data: *mut u8,
+    /// The number of elements.
     length: usize,
+    /// The `ArrayBuffer` or `SharedArrayBuffer` that owns the memory.
     buffer: Value<'env>,
+    /// The typed array object, which is a view of `buffer`.
     view: Value<'env>,
 }
 
 impl<'env> Value<'env> {
-    /// The typed array, or `None` when it is not one.
+    /// Returns the value as a typed array, or `None` if it has another type.
     #[inline]
     pub(crate) fn as_typed_array(self) -> Result<Option<TypedArray<'env>>, CallError> {
-        let (mut kind, mut length) = (-1, 0);
-        let (mut start, mut buffer) = (ptr::null_mut(), ptr::null_mut());
-        // SAFETY: the value belongs to this call, and the four places are valid for a write.
+        let mut kind = -1;
+        let mut length = 0;
+        let mut data = ptr::null_mut();
+        let mut buffer = ptr::null_mut();
+        // SAFETY: Node-API needs a live handle, and outputs that are writable or null. A `Value`
+        // holds a live handle, and the four outputs are local variables.
         let status = unsafe {
             sys::napi_get_typedarray_info(
                 self.env.raw(),
                 self.raw(),
                 &mut kind,
                 &mut length,
-                &mut start,
+                &mut data,
                 &mut buffer,
                 ptr::null_mut(),
             )
@@ -47,98 +58,117 @@ impl<'env> Value<'env> {
             return Ok(None);
         }
         check_status(status)?;
-        // SAFETY: Node has just returned this handle in the current scope.
+
+        // SAFETY: the handle must be live, and Node-API has just created it in the current scope.
         let buffer = unsafe { Value::from_raw(self.env.raw(), buffer) };
-        Ok(Some(TypedArray { kind, start: start.cast(), length, buffer, view: self }))
+        Ok(Some(TypedArray { kind, data: data.cast(), length, buffer, view: self }))
     }
 
+    /// Returns whether this `ArrayBuffer` has lost its memory, for example through a transfer to a
+    /// worker thread.
     fn is_detached(self) -> Result<bool, CallError> {
-        let mut answer = false;
-        // SAFETY: the value belongs to this call, and `answer` is valid for a write.
+        let mut is_detached = false;
+        // SAFETY: Node-API needs a live handle and a writable output. A `Value` holds a live
+        // handle, and `is_detached` is a local variable.
         check_status(unsafe {
-            sys::napi_is_detached_arraybuffer(self.env.raw(), self.raw(), &mut answer)
+            sys::napi_is_detached_arraybuffer(self.env.raw(), self.raw(), &mut is_detached)
         })?;
-        Ok(answer)
+        Ok(is_detached)
     }
 
-    /// Whether its buffer has become too short for the view: its length is then 0, like that of an
-    /// empty one. Node-API has no function for this, but `at` throws in this case.
+    /// Returns whether the buffer of this typed array has shrunk so far that the array no longer
+    /// fits into it.
+    ///
+    /// Such an array reports length 0 like an empty one, and Node-API has no function that tells
+    /// them apart. This function calls the array method `at`, which throws only in the first case.
     #[cold]
     fn is_out_of_bounds(self) -> Result<bool, CallError> {
-        let at = self.env.get_instance_data::<At>()?.map(|at| at.get_value(&self.env));
-        match Value::new(self.env, at.transpose()?)?.call_with_this(self, ()) {
-            Err(CallError::Node(sys::Status::napi_pending_exception)) => {
-                let (env, mut ignored) = (self.env.raw(), ptr::null_mut());
-                // SAFETY: the environment is current, and `ignored` is valid for a write.
-                check_status(unsafe { sys::napi_get_and_clear_last_exception(env, &mut ignored) })?;
+        let reference = self.env.get_instance_data::<AtMethodRef>()?;
+        let at_method = reference.map(|reference| reference.get_value(&self.env)).transpose()?;
+
+        match Value::new(self.env, at_method)?.call_with_this(self, ()) {
+            Ok(_) => Ok(false),
+            Err(CallError::NodeApi(sys::Status::napi_pending_exception)) => {
+                let mut exception = ptr::null_mut();
+                // SAFETY: Node-API needs the current environment and a writable output. `self.env`
+                // belongs to the running call, and `exception` is a local variable.
+                check_status(unsafe {
+                    sys::napi_get_and_clear_last_exception(self.env.raw(), &mut exception)
+                })?;
                 Ok(true)
             }
-            called => called.map(|_| false),
+            Err(error) => Err(error),
         }
     }
 }
 
-/// A reference that lasts as long as its thread, so that napi's check for leaks is off.
-type At = ObjectRef<false>;
+/// A reference to `Uint8Array.prototype.at`. It lives as long as its thread, so `false` turns off
+/// napi's check for leaked references.
+type AtMethodRef = ObjectRef<false>;
 
-/// Stores `Uint8Array.prototype.at` for this thread. It is JavaScript's own, unless code that ran
-/// before has replaced it.
+/// Stores `Uint8Array.prototype.at` for this thread, to detect out-of-bounds arrays later. The
+/// stored method is the built-in one, unless code that ran before the module loaded replaced it.
 pub(crate) fn store_at_method(env: Env) -> napi::Result<()> {
     let class: Object<'_> = env.get_global()?.get_named_property_unchecked("Uint8Array")?;
     let prototype: Object<'_> = class.get_named_property_unchecked("prototype")?;
-    env.set_instance_data(prototype.get_named_property_unchecked::<At>("at")?, (), drop)
+    let at_method: AtMethodRef = prototype.get_named_property_unchecked("at")?;
+    env.set_instance_data(at_method, (), drop)
 }
 
-/// A number that typed arrays of these kinds hold.
+/// An integer type as which the elements of some typed arrays can be borrowed.
 ///
 /// # Safety
 ///
-/// Every bit pattern is valid, and the kinds have elements of this size.
+/// Every bit pattern must be a valid `Self`, and the elements of each kind in [`Self::KINDS`] must
+/// have the size of `Self`.
 pub(crate) unsafe trait Element: Copy {
+    /// The kinds of typed array whose elements can be borrowed as `Self`.
     const KINDS: &[sys::napi_typedarray_type];
 }
 
-macro_rules! element {
-    ($($number:ty: $($kind:ident)|+;)+) => {
+macro_rules! impl_element {
+    ($($integer:ty: $($kind:ident)|+;)+) => {
         $(
-            // SAFETY: every bit pattern is a valid whole number, and the sizes are in the names.
-            unsafe impl Element for $number {
+            // SAFETY: every bit pattern is a valid integer, and the list below pairs each type only
+            // with kinds of the same bit width.
+            unsafe impl Element for $integer {
                 const KINDS: &[sys::napi_typedarray_type] = &[$(sys::TypedarrayType::$kind),+];
             }
         )+
     };
 }
 
-element! {
+impl_element! {
     u8: uint8_array;
     i8: int8_array;
     u16: uint16_array;
     i16: int16_array;
     i32: int32_array;
-    // Arrow's indices are signed, and none is negative.
+    // Arrow stores dictionary indices as signed integers, but a valid index is never negative.
     u32: uint32_array | int32_array;
     i64: bigint64_array;
-    // Memory for counts, which have the same size.
+    // `count_batch` accumulates `u64` counts in the memory of the `Float64Array` that it returns.
     u64: biguint64_array | float64_array;
 }
 
 impl<'env> TypedArray<'env> {
-    /// The bytes in place, or copied to `copy` if other threads may write to them; `None` if these
-    /// are not bytes, or no longer there.
+    /// Borrows the bytes of a `Uint8Array`. If other threads can write to them, they are copied to
+    /// `copy` first. Returns `None` for another kind of array, and for one that
+    /// [has lost its memory](Self::has_lost_memory).
     ///
     /// # Safety
     ///
     /// No JavaScript may run between [`Value::as_typed_array`] and the last use of the result.
     #[inline(always)]
-    pub(crate) unsafe fn bytes(
+    pub(crate) unsafe fn borrow_bytes(
         self,
         copy: &'env mut Vec<u8>,
     ) -> Result<Option<&'env [u8]>, CallError> {
         if self.has_lost_memory()? {
             return Ok(None);
         }
-        // SAFETY: the caller runs no JavaScript. `has_lost_memory` does so only for an empty array, of which
-        // no memory is borrowed.
+        // SAFETY: no JavaScript may run during the borrow, which the caller guarantees.
+        // `has_lost_memory` runs JavaScript only for an empty array, whose memory is not borrowed.
         let bytes = unsafe { self.borrow() }?;
         Ok(bytes.map(|bytes| match bytes {
             Cow::Borrowed(bytes) => bytes,
@@ -149,15 +179,20 @@ impl<'env> TypedArray<'env> {
         }))
     }
 
-    /// Whether its memory is no longer there. For an empty array this calls JavaScript, see
-    /// [`store_at_method`]: nothing may be borrowed then.
+    /// Returns whether the array's buffer is detached, or has become too short for the array.
+    ///
+    /// For an array of length 0 this calls JavaScript (see [`store_at_method`]), so no typed array
+    /// may be borrowed at that time.
     #[inline]
     pub(crate) fn has_lost_memory(&self) -> Result<bool, CallError> {
         Ok(self.length == 0 && (self.buffer.is_detached()? || self.view.is_out_of_bounds()?))
     }
 
-    /// The elements in place, or a copy if they are shared between threads or not aligned; `None` if they
-    /// have another type. This runs no JavaScript, so the caller must have asked [`Self::has_lost_memory`].
+    /// Borrows the elements, or copies them if they are shared between threads or misaligned.
+    /// Returns `None` if they are not of type `T`, or if the buffer is detached.
+    ///
+    /// This function runs no JavaScript, so it reads an out-of-bounds array as empty. Call
+    /// [`Self::has_lost_memory`] beforehand to reject such an array.
     ///
     /// # Safety
     ///
@@ -170,19 +205,23 @@ impl<'env> TypedArray<'env> {
         if self.length == 0 {
             return Ok(if self.buffer.is_detached()? { None } else { Some(Cow::Borrowed(&[])) });
         }
-        let start = self.start.cast_const().cast::<T>();
-        if !self.buffer.as_object().is_arraybuffer()? || !start.is_aligned() {
-            // SAFETY: the elements have the type `T`, there is at least one, and the caller has run
-            // no JavaScript.
-            return Ok(Some(unsafe { self.copied() }.into()));
+
+        let data = self.data.cast_const().cast::<T>();
+        let is_shared = !self.buffer.as_object().is_arraybuffer()?;
+        if is_shared || !data.is_aligned() {
+            // SAFETY: the checks above show that the array is not empty and has elements of type
+            // `T`, and the caller guarantees that no JavaScript has run since `as_typed_array`.
+            return Ok(Some(unsafe { self.copy_elements() }.into()));
         }
-        // SAFETY: Node gives `length` readable elements, which the argument keeps alive; only this
-        // thread can reach them, and the caller runs no JavaScript on it.
-        Ok(Some(unsafe { slice::from_raw_parts(start, self.length) }.into()))
+
+        // SAFETY: the slice must be aligned, readable and unchanged while it is borrowed. Alignment
+        // is checked above. Node-API reported `length` elements, which the array's handle keeps
+        // alive. Only this thread can reach them, and the caller runs no JavaScript on it.
+        Ok(Some(unsafe { slice::from_raw_parts(data, self.length) }.into()))
     }
 
-    /// The elements of an array that was made for this call, for writing; `None` if it is of
-    /// another kind.
+    /// Mutably borrows the elements of an array that was created for the result of this call.
+    /// Returns `None` if they are not of type `T`, or are shared between threads.
     ///
     /// # Safety
     ///
@@ -195,55 +234,66 @@ impl<'env> TypedArray<'env> {
         if self.length == 0 {
             return Ok(Some(&mut []));
         }
-        let start = self.start.cast::<T>();
-        // SAFETY: Node returns `length` elements of a buffer that it allocated, so that they are
-        // aligned; the caller guarantees the rest.
-        Ok(Some(unsafe { slice::from_raw_parts_mut(start, self.length) }))
+
+        let data = self.data.cast::<T>();
+        // SAFETY: the slice must be aligned, writable and not aliased. Node-API reported `length`
+        // elements in a buffer that Node.js allocated itself, so they are aligned. The caller
+        // guarantees exclusive access.
+        Ok(Some(unsafe { slice::from_raw_parts_mut(data, self.length) }))
     }
 
-    /// Borrows the first `most` numbers; `None` if the elements are not whole numbers.
+    /// Borrows at most the first `max_len` elements of an integer array of any width. Returns
+    /// `None` if the elements are not integers.
     ///
     /// # Safety
     ///
     /// No JavaScript may run between [`Value::as_typed_array`] and the last use of the result.
-    pub(crate) unsafe fn integers(self, most: usize) -> Result<Option<Integers<'env>>, CallError> {
-        let first = Self { length: self.length.min(most), ..self };
-        // SAFETY: `first` is a prefix of this array, and the caller runs no JavaScript.
+    pub(crate) unsafe fn borrow_integers(
+        self,
+        max_len: usize,
+    ) -> Result<Option<Integers<'env>>, CallError> {
+        let prefix = Self { length: self.length.min(max_len), ..self };
+        // SAFETY: `prefix` covers only memory of this array, and the caller guarantees that no
+        // JavaScript runs during the borrow.
         unsafe {
-            Ok(match first.kind {
-                sys::TypedarrayType::int8_array => first.borrow()?.map(Integers::Int8),
-                sys::TypedarrayType::uint8_array => first.borrow()?.map(Integers::UInt8),
-                sys::TypedarrayType::int16_array => first.borrow()?.map(Integers::Int16),
-                sys::TypedarrayType::uint16_array => first.borrow()?.map(Integers::UInt16),
-                sys::TypedarrayType::int32_array => first.borrow()?.map(Integers::Int32),
-                sys::TypedarrayType::uint32_array => first.borrow()?.map(Integers::UInt32),
-                sys::TypedarrayType::bigint64_array => first.borrow()?.map(Integers::Int64),
-                sys::TypedarrayType::biguint64_array => first.borrow()?.map(Integers::UInt64),
+            Ok(match prefix.kind {
+                sys::TypedarrayType::int8_array => prefix.borrow()?.map(Integers::Int8),
+                sys::TypedarrayType::uint8_array => prefix.borrow()?.map(Integers::UInt8),
+                sys::TypedarrayType::int16_array => prefix.borrow()?.map(Integers::Int16),
+                sys::TypedarrayType::uint16_array => prefix.borrow()?.map(Integers::UInt16),
+                sys::TypedarrayType::int32_array => prefix.borrow()?.map(Integers::Int32),
+                sys::TypedarrayType::uint32_array => prefix.borrow()?.map(Integers::UInt32),
+                sys::TypedarrayType::bigint64_array => prefix.borrow()?.map(Integers::Int64),
+                sys::TypedarrayType::biguint64_array => prefix.borrow()?.map(Integers::UInt64),
                 _ => None,
             })
         }
     }
 
-    /// Whether its elements can be borrowed as this type.
+    /// Returns whether the elements can be borrowed as `T`.
     pub(crate) fn has_element_type<T: Element>(&self) -> bool {
         T::KINDS.contains(&self.kind)
     }
 
-    /// How many elements it has.
+    /// Returns the number of elements.
     pub(crate) fn len(&self) -> usize {
         self.length
     }
 
-    /// The view's class, for a message.
-    pub(crate) fn class(&self) -> Result<&'static str, CallError> {
+    /// Describes the array for an error message: by its class, or as detached or out of bounds.
+    pub(crate) fn type_name(&self) -> Result<&'static str, CallError> {
         let is_bytes = self.kind == sys::TypedarrayType::uint8_array;
         if self.length == 0 && self.buffer.is_detached()? {
             return Ok(if is_bytes { "a detached Uint8Array" } else { "a detached typed array" });
         }
         if self.length == 0 && self.view.is_out_of_bounds()? {
-            let array = "an out-of-bounds typed array";
-            return Ok(if is_bytes { "an out-of-bounds Uint8Array" } else { array });
+            return Ok(if is_bytes {
+                "an out-of-bounds Uint8Array"
+            } else {
+                "an out-of-bounds typed array"
+            });
         }
+
         Ok(match self.kind {
             sys::TypedarrayType::int8_array => "Int8Array",
             sys::TypedarrayType::uint8_array => "Uint8Array",
@@ -260,26 +310,31 @@ impl<'env> TypedArray<'env> {
         })
     }
 
-    /// Reads shared memory one byte at a time: a plain read would be a data race.
+    /// Copies the elements with one atomic load per byte. A plain read of memory that another
+    /// thread can write would be a data race.
     ///
     /// # Safety
     ///
-    /// The array must have at least one element, of the size of `T`. No JavaScript may have run
-    /// since [`Value::as_typed_array`].
+    /// The array must not be empty, and its elements must have the size of `T`. No JavaScript may
+    /// have run since [`Value::as_typed_array`].
     #[cold]
-    unsafe fn copied<T: Element>(&self) -> Vec<T> {
-        // SAFETY: Node gives `length` readable elements, which the argument keeps alive, and a byte
-        // is aligned anywhere.
-        let shared = unsafe {
-            let start = self.start.cast_const().cast::<AtomicU8>();
-            slice::from_raw_parts(start, self.length * size_of::<T>())
+    unsafe fn copy_elements<T: Element>(&self) -> Vec<T> {
+        // SAFETY: the slice must be readable and aligned. Node-API reported `length` elements,
+        // which the array's handle keeps alive, and `AtomicU8` has an alignment of 1.
+        let source = unsafe {
+            let data = self.data.cast_const().cast::<AtomicU8>();
+            slice::from_raw_parts(data, self.length * size_of::<T>())
         };
+
         let mut copy = Vec::<T>::with_capacity(self.length);
-        for (at, byte) in shared.iter().enumerate() {
-            // SAFETY: the room is as large as `shared`.
-            unsafe { copy.as_mut_ptr().cast::<u8>().add(at).write(byte.load(Ordering::Relaxed)) };
+        for (offset, byte) in source.iter().enumerate() {
+            let byte = byte.load(Ordering::Relaxed);
+            // SAFETY: the write must stay inside the allocation, and `copy` has capacity for all
+            // bytes of `source`.
+            unsafe { copy.as_mut_ptr().cast::<u8>().add(offset).write(byte) };
         }
-        // SAFETY: all bytes are written, and any bytes are a valid `Element`.
+        // SAFETY: `length` elements must be initialized. The loop has written all their bytes, and
+        // every bit pattern is a valid `Element`.
         unsafe { copy.set_len(self.length) };
         copy
     }

@@ -1,4 +1,8 @@
-//! A JavaScript value of any type, with readers that never coerce it.
+//! [`Value`], a JavaScript value of any type, and its basic operations.
+//!
+//! The `as_*` and `to_*` readers never coerce: they return `None` for a value of another type. The
+//! methods for strings are in [`text`](super::text), and those for typed arrays are in
+//! [`typed_array`](super::typed_array).
 
 use std::ffi::CStr;
 use std::marker::PhantomData;
@@ -10,18 +14,27 @@ use crate::convert::error::{CallError, check_status};
 
 type Result<T> = std::result::Result<T, CallError>;
 
-/// A JavaScript value, alive as long as the call that it belongs to.
+/// A handle to a JavaScript value. It is valid during the native call `'env` that obtained it.
 #[derive(Clone, Copy)]
 pub(crate) struct Value<'env> {
     pub(crate) env: Env,
     raw: sys::napi_value,
-    call: PhantomData<&'env ()>,
+    lifetime: PhantomData<&'env ()>,
+}
+
+/// The value of a JavaScript BigInt, as [`Value::as_bigint`] reads it.
+pub(crate) enum BigIntValue {
+    /// The BigInt fits into an `i64`.
+    Int64(i64),
+    /// The BigInt is outside the range of `i64`.
+    OutOfRange,
 }
 
 impl FromNapiValue for Value<'_> {
     #[inline]
     unsafe fn from_napi_value(env: sys::napi_env, raw: sys::napi_value) -> napi::Result<Self> {
-        // SAFETY: the caller passes a live handle of the current environment.
+        // SAFETY: `raw` must be a live handle of the current environment, which the contract of
+        // `from_napi_value` guarantees.
         Ok(unsafe { Self::from_raw(env, raw) })
     }
 }
@@ -33,134 +46,182 @@ impl ToNapiValue for Value<'_> {
 }
 
 impl<'env> Value<'env> {
-    /// Converts a Rust value.
+    /// Converts a Rust value to a JavaScript value.
     #[inline]
     pub(crate) fn new(env: Env, value: impl ToNapiValue) -> Result<Self> {
         let raw = value.into_unknown(&env)?.raw();
-        // SAFETY: napi has just made the handle in the current scope of `env`.
+        // SAFETY: the handle must be live, and napi has just created it in the current scope.
         Ok(unsafe { Self::from_raw(env.raw(), raw) })
     }
 
-    /// Wraps a handle of Node-API.
+    /// Returns JavaScript's `undefined`.
+    pub(crate) fn undefined(env: Env) -> Result<Self> {
+        Self::new(env, ())
+    }
+
+    /// Wraps a Node-API handle.
     ///
     /// # Safety
     ///
-    /// `env` must be the current environment, and `raw` a handle of it whose scope stays open while
-    /// the result is used.
+    /// `env` must be the current environment. `raw` must be a handle of that environment, and its
+    /// handle scope must stay open while the result is used.
     #[inline]
     pub(crate) unsafe fn from_raw(env: sys::napi_env, raw: sys::napi_value) -> Self {
-        Self { env: Env::from_raw(env), raw, call: PhantomData }
+        Self { env: Env::from_raw(env), raw, lifetime: PhantomData }
     }
 
-    /// Returns the handle for Node-API.
+    /// Returns the Node-API handle.
     #[inline]
     pub(crate) fn raw(self) -> sys::napi_value {
         self.raw
     }
 
-    /// The value with napi's methods. Node-API checks its type in each of them.
+    /// Wraps the value in napi's `Object`, to make napi's methods available. The value need not be
+    /// an object, because Node-API checks the type in each of those methods.
     #[inline]
     pub(crate) fn as_object(self) -> Object<'env> {
         Object::from_raw(self.env.raw(), self.raw)
     }
 
+    /// Converts the value with napi's own conversion to `T`.
     fn cast<T: FromNapiValue>(self) -> Result<T> {
         Ok(T::from_unknown(self.as_object().to_unknown())?)
     }
 
-    /// The result of `typeof`, but `null` is not an object.
+    /// Returns the value's type like `typeof`, except that `null` has a type of its own.
     #[inline]
     pub(crate) fn value_type(self) -> Result<ValueType> {
         Ok(self.as_object().to_unknown().get_type()?)
     }
 
-    /// The value, or `None` for undefined.
-    pub(crate) fn as_defined(self) -> Result<Option<Self>> {
-        Ok((self.value_type()? != ValueType::Undefined).then_some(self))
+    /// Returns whether the value is undefined.
+    pub(crate) fn is_undefined(self) -> Result<bool> {
+        Ok(self.value_type()? == ValueType::Undefined)
     }
 
-    /// Whether it is null or undefined.
+    /// Returns whether the value is null or undefined.
     pub(crate) fn is_nullish(self) -> Result<bool> {
         Ok(matches!(self.value_type()?, ValueType::Null | ValueType::Undefined))
     }
 
-    /// The boolean, or `None` when it is not one.
+    /// Returns the value itself, or `None` if it is undefined.
+    pub(crate) fn as_defined(self) -> Result<Option<Self>> {
+        Ok(if self.is_undefined()? { None } else { Some(self) })
+    }
+
+    /// Returns the value of a boolean, or `None` for any other type.
     pub(crate) fn as_bool(self) -> Result<Option<bool>> {
-        (self.value_type()? == ValueType::Boolean).then(|| self.cast()).transpose()
+        if self.value_type()? != ValueType::Boolean {
+            return Ok(None);
+        }
+        self.cast().map(Some)
     }
 
-    /// The string's UTF-16 units, including lone surrogates; `None` when it is not a string.
+    /// Returns the UTF-16 code units of a string, including lone surrogates, or `None` for any
+    /// other type.
     pub(crate) fn to_utf16(self) -> Result<Option<Utf16String>> {
-        (self.value_type()? == ValueType::String).then(|| self.cast()).transpose()
+        if self.value_type()? != ValueType::String {
+            return Ok(None);
+        }
+        self.cast().map(Some)
     }
 
-    /// The milliseconds of a `Date`, NaN for an invalid one; `None` when it is not one.
+    /// Returns the milliseconds since 1970 of a `Date`, or `None` for any other type. An invalid
+    /// `Date` gives NaN.
     pub(crate) fn as_date_millis(self) -> Result<Option<f64>> {
-        self.as_object().is_date()?.then(|| Ok(self.cast::<Date<'_>>()?.value_of()?)).transpose()
+        if !self.as_object().is_date()? {
+            return Ok(None);
+        }
+        Ok(Some(self.cast::<Date<'_>>()?.value_of()?))
     }
 
-    /// The number, or `None` when it is not one. napi would need a second call for the type.
+    /// Returns the value of a number, or `None` for any other type.
+    ///
+    /// This calls Node-API directly, because napi would need a second call to check the type. Every
+    /// `partition` call reads a number, and `cargo xtask bench single` (`benches/single.mjs`)
+    /// measures those calls.
     #[inline]
     pub(crate) fn as_f64(self) -> Result<Option<f64>> {
         let mut number = 0.0;
-        // SAFETY: the value belongs to this call, and `number` is valid for a write.
-        match unsafe { sys::napi_get_value_double(self.env.raw(), self.raw, &mut number) } {
-            sys::Status::napi_number_expected => Ok(None),
-            status => check_status(status).map(|()| Some(number)),
+        // SAFETY: Node-API needs a live handle and a writable output. A `Value` holds a live
+        // handle, and `number` is a local variable.
+        let status = unsafe { sys::napi_get_value_double(self.env.raw(), self.raw, &mut number) };
+        if status == sys::Status::napi_number_expected {
+            return Ok(None);
         }
+        check_status(status)?;
+        Ok(Some(number))
     }
 
-    /// The BigInt's low 64 bits, and whether they are all of it; `None` when it is not one. napi's
-    /// `BigInt` would allocate for each record.
-    pub(crate) fn as_bigint(self) -> Result<Option<(i64, bool)>> {
-        let (env, mut low, mut whole) = (self.env.raw(), 0, false);
-        // SAFETY: the value belongs to this call, and both places are valid for a write.
-        match unsafe { sys::napi_get_value_bigint_int64(env, self.raw, &mut low, &mut whole) } {
-            sys::Status::napi_bigint_expected => Ok(None),
-            status => check_status(status).map(|()| Some((low, whole))),
+    /// Returns the value of a BigInt, or `None` for any other type.
+    ///
+    /// This calls Node-API directly, because napi's `BigInt` would allocate for each record of a
+    /// column. No benchmark in `benches/` measures this path.
+    pub(crate) fn as_bigint(self) -> Result<Option<BigIntValue>> {
+        let mut integer = 0;
+        let mut fits = false;
+        // SAFETY: Node-API needs a live handle and writable outputs. A `Value` holds a live handle,
+        // and both outputs are local variables.
+        let status = unsafe {
+            sys::napi_get_value_bigint_int64(self.env.raw(), self.raw, &mut integer, &mut fits)
+        };
+        if status == sys::Status::napi_bigint_expected {
+            return Ok(None);
         }
+        check_status(status)?;
+        Ok(Some(if fits { BigIntValue::Int64(integer) } else { BigIntValue::OutOfRange }))
     }
 
-    /// The length of an array; `None` when it is not one.
+    /// Returns the length of an array, or `None` for any other type, including a typed array.
     pub(crate) fn array_length(self) -> Result<Option<u32>> {
         let array = self.as_object();
-        Ok(array.is_array()?.then(|| array.get_array_length_unchecked()).transpose()?)
+        if !array.is_array()? {
+            return Ok(None);
+        }
+        Ok(Some(array.get_array_length_unchecked()?))
     }
 
-    /// The element of an array, or undefined. May run the user's code (a getter).
+    /// Returns an element of an array, or undefined if it is missing. May run the user's code (a
+    /// getter).
     pub(crate) fn get_element(self, index: u32) -> Result<Self> {
         Ok(self.as_object().get_element(index)?)
     }
 
-    /// Calls `read` with each element; `None` if it is not an array. May run the user's code.
+    /// Converts each element of an array with `convert`. Returns `None` if the value is not an
+    /// array. May run the user's code (a getter).
     pub(crate) fn map_elements<T>(
         self,
-        read: impl Fn(Self) -> Result<T>,
+        convert: impl Fn(Self) -> Result<T>,
     ) -> Result<Option<Vec<T>>> {
         let Some(length) = self.array_length()? else { return Ok(None) };
-        (0..length).map(|index| read(self.get_element(index)?)).collect::<Result<_>>().map(Some)
+        let elements = (0..length).map(|index| convert(self.get_element(index)?));
+        Ok(Some(elements.collect::<Result<_>>()?))
     }
 
-    /// Sets an existing element of an array. For a missing one, a setter in `Object.prototype`
-    /// could run.
+    /// Assigns to an element of an array. The element must exist already, because assigning to a
+    /// missing one could run a setter of `Object.prototype`.
     pub(crate) fn set_element(self, index: u32, value: impl ToNapiValue) -> Result<()> {
         Ok(self.as_object().set_element(index, value.into_unknown(&self.env)?)?)
     }
 
-    /// A property of an object, or undefined. May run the user's code (a getter).
+    /// Returns a property of an object, or undefined if it is missing. May run the user's code (a
+    /// getter).
     pub(crate) fn get_property(self, name: &CStr) -> Result<Self> {
         Ok(self.as_object().get_c_named_property_unchecked(name)?)
     }
 
-    /// Defines an own property. An assignment could run a setter in `Object.prototype`, and napi's
-    /// `Property` makes an object and a reference for each value.
+    /// Defines an own property of an object. Unlike an assignment, this cannot run a setter of
+    /// `Object.prototype`.
+    ///
+    /// This calls Node-API directly, because napi's `Property` creates an object and a reference
+    /// for each value. No benchmark in `benches/` measures this path.
     pub(crate) fn define_property(
         self,
         name: &str,
         value: impl ToNapiValue,
         attributes: PropertyAttributes,
     ) -> Result<()> {
-        let property = sys::napi_property_descriptor {
+        let descriptor = sys::napi_property_descriptor {
             utf8name: ptr::null(),
             name: Self::new(self.env, name)?.raw,
             method: None,
@@ -170,32 +231,36 @@ impl<'env> Value<'env> {
             attributes: attributes.into(),
             data: ptr::null_mut(),
         };
-        // SAFETY: all three values belong to this call.
-        check_status(unsafe { sys::napi_define_properties(self.env.raw(), self.raw, 1, &property) })
+        // SAFETY: Node-API needs live handles and as many descriptors as the count says. The
+        // object, the name and the value are all `Value`s of this call, and the count is 1.
+        check_status(unsafe {
+            sys::napi_define_properties(self.env.raw(), self.raw, 1, &descriptor)
+        })
     }
 
-    /// Calls the function without a `this`. Runs the user's code.
+    /// Calls this function with undefined as `this`. May run the user's code.
     pub(crate) fn call(self, arguments: impl JsValuesTupleIntoVec) -> Result<Self> {
         self.call_with_this((), arguments)
     }
 
-    /// Calls the function as a method of `this`. Runs the user's code.
+    /// Calls this function as a method of `this`. May run the user's code.
     pub(crate) fn call_with_this(
         self,
         this: impl ToNapiValue,
         arguments: impl JsValuesTupleIntoVec,
     ) -> Result<Self> {
-        // `apply` leaves an exception pending. In WebAssembly, `call` would replace it by a copy.
+        // napi's `apply` leaves a thrown exception pending. In WebAssembly, napi's `call` would
+        // replace the exception with a copy.
         Ok(self.cast::<Function<'_, _, Self>>()?.apply(this, arguments)?)
     }
 }
 
-/// Runs `read` and then releases the JavaScript values that it used. Otherwise a call with many
-/// elements would keep all of them alive.
+/// Runs `body` in a new handle scope, which releases the JavaScript values that `body` obtained.
+/// Without it, a call that reads many elements would keep all of them alive until it returns.
 ///
 /// # Safety
 ///
-/// No [`Value`] that `read` obtains may be used after it returns.
-pub(crate) unsafe fn with_handle_scope(env: Env, read: impl FnOnce() -> Result<()>) -> Result<()> {
-    env.run_in_scope(|| Ok(read()))?
+/// No [`Value`] that `body` obtains may be used after `body` returns.
+pub(crate) unsafe fn with_handle_scope(env: Env, body: impl FnOnce() -> Result<()>) -> Result<()> {
+    env.run_in_scope(|| Ok(body()))?
 }

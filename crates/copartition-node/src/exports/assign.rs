@@ -1,8 +1,12 @@
-//! `assign`: how clients spread records whose key does not decide the partition.
+//! The native side of the package's `assign` namespace, which reproduces how Kafka clients spread
+//! records whose key does not decide the partition.
 //!
-//! JavaScript keeps an assigner's state in an array, and passes it to each call. A **draw** is a
-//! random number, which may come from a function of the user. That function can throw, or call the
-//! same assigner. So a call copies the state first, and stores it only after it has succeeded.
+//! There are two *assigners*: `RoundRobin`, and `StickyCache`, which stays on one partition until a
+//! new batch opens. Their JavaScript classes keep the state in an array, and pass it to each call.
+//!
+//! A *draw* is a random signed 32-bit integer, which may come from a function of the user. That
+//! function can throw, or call the same assigner again. A call therefore works on a copy of the
+//! state, and stores the copy only after it has succeeded.
 
 use std::cell::{Cell, RefCell};
 
@@ -11,31 +15,41 @@ use copartition::assign::{self, Partitions, RoundRobin, StickyCache};
 use napi::bindgen_prelude::{Either, Env, Null, ValueType};
 use napi_derive::napi;
 
-use crate::convert::argument::{Count, Optional, arguments};
+use crate::convert::argument::{Count, Optional, argument_types};
 use crate::convert::error::{CallError, throw_on_error};
 use crate::convert::list::List;
-use crate::convert::options::OptionsReader;
+use crate::convert::options::{OptionsReader, read_options};
 use crate::convert::type_error::type_error;
 use crate::convert::value::Value;
-use crate::convert::{integer, key};
+use crate::convert::{integer, text};
 
-arguments! {
-    TopicName(String) = |it| key::read_text(it, "topic");
-    PreviousPartition(u32) = |it| integer::read_index(it, "prev");
-    TotalPartitions(u32) = |it| integer::read_index(it, "total");
+// The indices in the state array of a `RoundRobin`.
+const COUNTER_INDEX: u32 = 0;
+const RESETTING_INDEX: u32 = 1;
+
+// The indices in the state array of a `StickyCache`.
+const STICKY_PARTITION_INDEX: u32 = 0;
+const KAFKA_PYTHON_INDEX: u32 = 1;
+
+argument_types! {
+    TopicName(String) = |value| text::read_string(value, "topic");
+    PreviousPartition(u32) = |value| integer::read_index(value, "prev");
+    TotalPartitions(u32) = |value| integer::read_index(value, "total");
 }
 
-/// Returns the state, `[counter, resetting]`.
+/// Returns the initial state of a `RoundRobin`: `[counter, resetting]`.
 #[napi(catch_unwind)]
 fn open_round_robin(env: Env, options: Value<'_>) -> napi::Result<List<Either<u32, bool>>> {
     throw_on_error(env, || {
-        OptionsReader::read(options, |given| {
-            let counter = given.get(c"counter", integer::read_u32)?.unwrap_or_default();
-            Ok(List(vec![Either::A(counter), Either::B(given.get_flag(c"resetting")?)]))
+        read_options(options, |reader| {
+            let counter = reader.get(c"counter", integer::read_u32)?.unwrap_or_default();
+            let is_resetting = reader.get_flag(c"resetting")?;
+            Ok(List(vec![Either::A(counter), Either::B(is_resetting)]))
         })
     })
 }
 
+/// Returns the next partition of a `RoundRobin`, and advances the counter in `state`.
 #[napi(catch_unwind)]
 fn round_robin_partition(
     state: Value<'_>,
@@ -43,26 +57,34 @@ fn round_robin_partition(
     options: Value<'_>,
 ) -> napi::Result<u32> {
     throw_on_error(state.env, || {
-        let topic = OptionsReader::read(options, |given| Topic::read(partitions.0, given))?;
-        let counter = state.get_element(0)?.as_f64()?.unwrap_or_default() as u32;
-        let mut assigner = match state.get_element(1)?.as_bool()? {
-            Some(true) => RoundRobin::resetting_at(counter),
-            _ => RoundRobin::starting_at(counter),
+        let topic = read_options(options, |reader| TopicPartitions::read(partitions.0, reader))?;
+
+        let counter = state.get_element(COUNTER_INDEX)?.as_f64()?.unwrap_or_default() as u32;
+        let is_resetting = state.get_element(RESETTING_INDEX)?.as_bool()? == Some(true);
+        let mut assigner = if is_resetting {
+            RoundRobin::resetting_at(counter)
+        } else {
+            RoundRobin::starting_at(counter)
         };
-        let partition = assigner.partition(topic.partitions());
-        state.set_element(0, assigner.counter())?;
+
+        let partition = assigner.partition(topic.as_partitions());
+        state.set_element(COUNTER_INDEX, assigner.counter())?;
         Ok(partition)
     })
 }
 
-/// Returns the state, `[sticky, kafkaPython]`; null is no sticky partition.
+/// Returns the initial state of a `StickyCache`: `[stickyPartition, kafkaPython]`. The sticky
+/// partition is null until one is chosen.
 #[napi(catch_unwind)]
 fn open_sticky_cache(env: Env, options: Value<'_>) -> napi::Result<List<Either<Null, bool>>> {
-    let kafka_python =
-        throw_on_error(env, || OptionsReader::read(options, |it| it.get_flag(c"kafkaPython")))?;
-    Ok(List(vec![Either::A(Null), Either::B(kafka_python)]))
+    throw_on_error(env, || {
+        let is_kafka_python = read_options(options, |reader| reader.get_flag(c"kafkaPython"))?;
+        Ok(List(vec![Either::A(Null), Either::B(is_kafka_python)]))
+    })
 }
 
+/// Implements `StickyCache.partition`, which returns the sticky partition and chooses one first if
+/// necessary. `random` supplies the draws unless the options have `draw`.
 #[napi(catch_unwind)]
 fn sticky_cache_partition(
     state: Value<'_>,
@@ -70,11 +92,13 @@ fn sticky_cache_partition(
     partitions: Count,
     options: Value<'_>,
 ) -> napi::Result<Option<u32>> {
-    advance([state, random, options], partitions, |cache, partitions, calls| {
-        cache.partition(partitions, || calls.draw());
+    update_sticky_cache(state, random, partitions, options, |cache, partitions, callbacks| {
+        cache.partition(partitions, || callbacks.draw());
     })
 }
 
+/// Implements `StickyCache.onNewBatch`, which changes the sticky partition because a record for the
+/// partition `prev` opens a new batch.
 #[napi(catch_unwind)]
 fn sticky_cache_on_new_batch(
     state: Value<'_>,
@@ -83,11 +107,13 @@ fn sticky_cache_on_new_batch(
     partitions: Count,
     options: Value<'_>,
 ) -> napi::Result<Option<u32>> {
-    advance([state, random, options], partitions, |cache, partitions, calls| {
-        cache.on_new_batch(prev.0, partitions, || calls.draw());
+    update_sticky_cache(state, random, partitions, options, |cache, partitions, callbacks| {
+        cache.on_new_batch(prev.0, partitions, || callbacks.draw());
     })
 }
 
+/// Implements `StickyCache.place`, which returns the partition of one record. The user's function
+/// `hasRoom` says whether the record fits into the open batch of a partition.
 #[napi(catch_unwind)]
 fn sticky_cache_place(
     state: Value<'_>,
@@ -96,12 +122,15 @@ fn sticky_cache_place(
     has_room: Value<'_>,
     options: Value<'_>,
 ) -> napi::Result<Option<u32>> {
-    let has_room = throw_on_error(state.env, || function(has_room, "hasRoom"))?;
-    advance([state, random, options], partitions, |cache, partitions, calls| {
-        cache.place(partitions, |first| calls.has_room(has_room, first), || calls.draw());
+    let has_room = throw_on_error(state.env, || require_function(has_room, "hasRoom"))?;
+    update_sticky_cache(state, random, partitions, options, |cache, partitions, callbacks| {
+        let has_room = |partition| callbacks.has_room(has_room, partition);
+        cache.place(partitions, has_room, || callbacks.draw());
     })
 }
 
+/// Returns a topic's partition ids in the order in which a Java producer lists them. `total` is the
+/// number of partitions of all topics that the producer knows, and defaults to `partitions`.
 #[napi(catch_unwind)]
 fn java_partition_order(
     env: Env,
@@ -113,95 +142,126 @@ fn java_partition_order(
     throw_on_error(env, || Ok(List(assign::java_partition_order(&topic.0, partitions.0, total)?)))
 }
 
-/// Runs one step of a sticky cache, then stores and returns its partition. It stores nothing if one
-/// of the user's functions failed.
-fn advance(
-    [state, random, options]: [Value<'_>; 3],
+/// Loads a sticky cache from `state`, applies `update` to it, and then stores and returns its
+/// sticky partition. Nothing is stored if one of the user's functions failed.
+fn update_sticky_cache(
+    state: Value<'_>,
+    default_draw: Value<'_>,
     partitions: Count,
-    step: impl FnOnce(&mut StickyCache, Partitions<'_>, &Callbacks<'_>),
+    options: Value<'_>,
+    update: impl FnOnce(&mut StickyCache, Partitions<'_>, &UserCallbacks<'_>),
 ) -> napi::Result<Option<u32>> {
     throw_on_error(state.env, || {
-        let (topic, draw) = OptionsReader::read(options, |given| {
-            Ok((Topic::read(partitions.0, given)?, given.get(c"draw", function)?.unwrap_or(random)))
+        let (topic, draw) = read_options(options, |reader| {
+            let topic = TopicPartitions::read(partitions.0, reader)?;
+            let draw = reader.get(c"draw", require_function)?.unwrap_or(default_draw);
+            Ok((topic, draw))
         })?;
-        let cache = match state.get_element(1)?.as_bool()? {
-            Some(true) => StickyCache::kafka_python(),
-            _ => StickyCache::new(),
-        };
-        let mut cache = cache.at(state.get_element(0)?.as_f64()?.map(|partition| partition as u32));
-        let calls = Callbacks { draw, failure: RefCell::new(None), fallback: Cell::new(0) };
-        step(&mut cache, topic.partitions(), &calls);
-        if let Some(failure) = calls.failure.into_inner() {
-            return Err(failure);
+
+        let is_kafka_python = state.get_element(KAFKA_PYTHON_INDEX)?.as_bool()? == Some(true);
+        let sticky_partition = state.get_element(STICKY_PARTITION_INDEX)?.as_f64()?;
+        let cache = if is_kafka_python { StickyCache::kafka_python() } else { StickyCache::new() };
+        let mut cache = cache.at(sticky_partition.map(|partition| partition as u32));
+
+        let callbacks = UserCallbacks::new(draw);
+        update(&mut cache, topic.as_partitions(), &callbacks);
+        if let Some(error) = callbacks.first_error.into_inner() {
+            return Err(error);
         }
-        state.set_element(0, cache.current())?;
+
+        state.set_element(STICKY_PARTITION_INDEX, cache.current())?;
         Ok(cache.current())
     })
 }
 
-fn function<'env>(value: Value<'env>, what: &str) -> Result<Value<'env>, CallError> {
+/// Returns `value` if it is a function, and fails with the code `key_type` otherwise.
+fn require_function<'env>(value: Value<'env>, name: &str) -> Result<Value<'env>, CallError> {
     match value.value_type()? {
         ValueType::Function => Ok(value),
-        _ => Err(type_error(what, "a function", value)),
+        _ => Err(type_error(name, "a function", value)),
     }
 }
 
-/// A topic's partition count, and its available partitions.
-struct Topic {
-    n: PartitionCount,
+/// The partitions from which an assigner chooses.
+struct TopicPartitions {
+    count: PartitionCount,
+    /// The ids of the partitions that have a leader, or `None` if all of them have one.
     available: Option<Vec<u32>>,
 }
 
-impl Topic {
-    fn read(n: PartitionCount, given: &mut OptionsReader<'_>) -> Result<Self, CallError> {
-        let available = given.get(c"available", |ids, name| {
-            let read =
-                ids.map_elements(|id| integer::read_partition(id, "available partition", n))?;
-            read.ok_or_else(|| type_error(name, "an array of numbers", ids))
+impl TopicPartitions {
+    /// Reads the option `available` for a topic that has `count` partitions.
+    fn read(count: PartitionCount, reader: &mut OptionsReader<'_>) -> Result<Self, CallError> {
+        let available = reader.get(c"available", |value, name| {
+            value
+                .map_elements(|id| integer::read_partition(id, "available partition", count))?
+                .ok_or_else(|| type_error(name, "an array of numbers", value))
         })?;
-        Ok(Self { n, available })
+        Ok(Self { count, available })
     }
 
-    fn partitions(&self) -> Partitions<'_> {
+    fn as_partitions(&self) -> Partitions<'_> {
         match &self.available {
-            Some(ids) => Partitions::available(self.n, ids),
-            None => Partitions::all(self.n),
+            Some(ids) => Partitions::available(self.count, ids),
+            None => Partitions::all(self.count),
         }
     }
 }
 
-/// Calls the user's functions during one call, and keeps the error if one fails.
-struct Callbacks<'env> {
-    draw: Value<'env>,
-    failure: RefCell<Option<CallError>>,
-    fallback: Cell<i32>,
+/// Adapts the user's JavaScript functions, which can fail, to the core's callbacks, which cannot.
+///
+/// The first error is stored. After it, no JavaScript is called, and the methods return placeholder
+/// values that let the core finish.
+struct UserCallbacks<'env> {
+    draw_function: Value<'env>,
+    first_error: RefCell<Option<CallError>>,
+    /// The next value that [`Self::draw`] returns after an error.
+    placeholder_draw: Cell<i32>,
 }
 
-impl<'env> Callbacks<'env> {
-    /// Returns the next draw. The core cannot be interrupted, and draws until it gets another
-    /// partition. So after a failure this returns 0, 1, 2 and so on, which ends that loop.
+impl<'env> UserCallbacks<'env> {
+    fn new(draw_function: Value<'env>) -> Self {
+        Self { draw_function, first_error: RefCell::new(None), placeholder_draw: Cell::new(0) }
+    }
+
+    /// Returns the next draw.
+    ///
+    /// The core cannot be interrupted, and keeps drawing until it gets a different partition. After
+    /// an error, this method therefore returns 0, 1, 2 and so on, which ends that loop.
     fn draw(&self) -> i32 {
-        let range = i32::MIN.into()..=i32::MAX.into();
-        let drawn = self.attempt(|| integer::read_number(self.draw.call(())?, "draw", range));
-        drawn.map_or_else(
-            || self.fallback.replace(self.fallback.get().wrapping_add(1)),
-            |it| it as i32,
-        )
-    }
-
-    fn has_room(&self, has_room: Value<'env>, partition: u32) -> bool {
-        let answer = self.attempt(|| {
-            let answer = has_room.call(partition)?;
-            answer.as_bool()?.ok_or_else(|| type_error("hasRoom's answer", "a boolean", answer))
+        let draw = self.run_unless_failed(|| {
+            let result = self.draw_function.call(())?;
+            integer::read_number(result, "draw", i32::MIN.into()..=i32::MAX.into())
         });
-        answer.unwrap_or(true)
+        if let Some(draw) = draw {
+            return draw as i32;
+        }
+
+        let placeholder = self.placeholder_draw.get();
+        self.placeholder_draw.set(placeholder.wrapping_add(1));
+        placeholder
     }
 
-    /// Calls nothing after a failure, and keeps the first error.
-    fn attempt<T>(&self, call: impl FnOnce() -> Result<T, CallError>) -> Option<T> {
-        if self.failure.borrow().is_some() {
+    /// Calls the user's `hasRoom(partition)`. Returns true after an error.
+    fn has_room(&self, has_room_function: Value<'env>, partition: u32) -> bool {
+        let has_room = self.run_unless_failed(|| {
+            let result = has_room_function.call(partition)?;
+            result.as_bool()?.ok_or_else(|| type_error("hasRoom's answer", "a boolean", result))
+        });
+        has_room.unwrap_or(true)
+    }
+
+    /// Runs `call` unless an earlier call failed. Returns `None` if `call` was skipped or failed.
+    fn run_unless_failed<T>(&self, call: impl FnOnce() -> Result<T, CallError>) -> Option<T> {
+        if self.first_error.borrow().is_some() {
             return None;
         }
-        call().map_err(|failure| self.failure.replace(Some(failure))).ok()
+        match call() {
+            Ok(value) => Some(value),
+            Err(error) => {
+                self.first_error.replace(Some(error));
+                None
+            }
+        }
     }
 }

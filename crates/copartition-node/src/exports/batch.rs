@@ -1,135 +1,163 @@
-//! The functions that `node/index.cjs` calls with a whole column of keys.
+//! The native side of the `Partitioner` methods `partitionBatch`, `hashBatch` and `countBatch`,
+//! which take a whole [column of keys](crate::columns::key_column).
 //!
-//! Each takes three JavaScript functions. `list` converts an iterable to an array. `pack` converts
-//! a part of an array to a packed column, if it can. `lend` allocates the typed array for the
-//! result: JavaScript throws if memory runs out, where Node-API would end the process.
-//! `index.cjs` is the only caller, and its `lend` always returns a new array.
+//! `node/index.cjs` is the only caller. It passes three JavaScript functions to each call:
+//!
+//! - `to_array` and `pack` help to read the column, as [`JsHelpers`] describes.
+//! - `allocate(length)` returns a new typed array for the result. JavaScript throws an exception if
+//!   memory runs out, whereas an allocation through Node-API would abort the process.
 
 use copartition::{Keys, PartitionCount, Partitioner};
 use napi::sys;
 use napi_derive::napi;
 
-use crate::columns::key_column::KeyColumn;
-use crate::convert::argument::arguments;
+use crate::columns::key_column::{JsHelpers, KeyColumn};
+use crate::convert::argument::argument_types;
 use crate::convert::error::{CallError, throw_on_error};
 use crate::convert::handle;
 use crate::convert::typed_array::Element;
 use crate::convert::value::Value;
 
-arguments! {
+argument_types! {
+    /// The partitioner and the partition count of a JavaScript `Partitioner`.
     Handle((&'static Partitioner, PartitionCount)) = handle::decode_with_count;
 }
 
+/// Returns the partition of each key, or -1 where the key does not decide the partition.
 #[napi(catch_unwind, ts_return_type = "Int32Array")]
 fn place_batch<'env>(
-    list: Value<'env>,
+    to_array: Value<'env>,
     pack: Value<'env>,
-    lend: Value<'env>,
+    allocate: Value<'env>,
     keys: Value<'env>,
     options: Value<'env>,
     handle: Handle,
 ) -> napi::Result<Value<'env>> {
-    let (by, n) = handle.0;
+    let (partitioner, count) = handle.0;
     throw_on_error(keys.env, || {
-        let column = KeyColumn::read([list, pack], keys, options)?;
-        let partitions = lend.call(column.len()? as f64)?;
-        // SAFETY: the closure runs no JavaScript and keeps no value. The output array is new, so it
-        // does not overlap the keys, and each slice of it ends before the next one is made.
+        let column = KeyColumn::read(JsHelpers { to_array, pack }, keys, options)?;
+        let partitions = allocate.call(column.len()? as f64)?;
+
+        // SAFETY: `for_each_batch` requires that the closure runs no JavaScript and keeps no
+        // `Value`, and it does neither. `borrow_output` requires exclusive access: the output array
+        // is new, so it does not overlap the keys, and each borrow ends before the next begins.
         unsafe {
-            column.each(&mut |start, keys| {
-                let out = output_slice::<i32>(partitions, start)?;
-                Ok(by.place_batch(keys, n, out).map_err(|error| error.behind(start))?)
+            column.for_each_batch(&mut |first_row, keys| {
+                let output = borrow_output::<i32>(partitions, first_row)?;
+                let result = partitioner.place_batch(keys, count, output);
+                // `behind` makes the key's index in the error relative to the whole column.
+                Ok(result.map_err(|error| error.behind(first_row))?)
             })?;
         }
         Ok(partitions)
     })
 }
 
+/// Returns the hash of each key.
 #[napi(catch_unwind, ts_return_type = "Uint32Array")]
 fn hash_batch<'env>(
-    list: Value<'env>,
+    to_array: Value<'env>,
     pack: Value<'env>,
-    lend: Value<'env>,
+    allocate: Value<'env>,
     keys: Value<'env>,
     options: Value<'env>,
     handle: Handle,
 ) -> napi::Result<Value<'env>> {
-    let (by, _) = handle.0;
+    let (partitioner, _) = handle.0;
     throw_on_error(keys.env, || {
-        // A partitioner without a hash must fail even if the column is empty.
-        by.hash_batch(&Keys::slices(&[]), &mut [])?;
-        let column = KeyColumn::read([list, pack], keys, options)?;
-        let hashes = lend.call(column.len()? as f64)?;
-        // SAFETY: the closure runs no JavaScript and keeps no value. The output array is new, so it
-        // does not overlap the keys, and each slice of it ends before the next one is made.
+        // A partitioner without a hash function must fail even if the column is empty.
+        partitioner.hash_batch(&Keys::slices(&[]), &mut [])?;
+
+        let column = KeyColumn::read(JsHelpers { to_array, pack }, keys, options)?;
+        let hashes = allocate.call(column.len()? as f64)?;
+
+        // SAFETY: `for_each_batch` requires that the closure runs no JavaScript and keeps no
+        // `Value`, and it does neither. `borrow_output` requires exclusive access: the output array
+        // is new, so it does not overlap the keys, and each borrow ends before the next begins.
         unsafe {
-            column.each(&mut |start, keys| {
-                Ok(by.hash_batch(keys, output_slice::<u32>(hashes, start)?)?)
+            column.for_each_batch(&mut |first_row, keys| {
+                let output = borrow_output::<u32>(hashes, first_row)?;
+                Ok(partitioner.hash_batch(keys, output)?)
             })?;
         }
         Ok(hashes)
     })
 }
 
+/// The result of `countBatch`.
 #[napi(object, object_from_js = false)]
 struct Counts<'env> {
+    /// The number of keys on each partition.
     #[napi(ts_type = "Float64Array")]
     pub counts: Value<'env>,
+    /// The number of keys that do not decide their partition.
     pub unassigned: f64,
 }
 
+/// Counts how many of the keys go to each partition.
 #[napi(catch_unwind)]
 fn count_batch<'env>(
-    list: Value<'env>,
+    to_array: Value<'env>,
     pack: Value<'env>,
-    lend: Value<'env>,
+    allocate: Value<'env>,
     keys: Value<'env>,
     options: Value<'env>,
     handle: Handle,
 ) -> napi::Result<Counts<'env>> {
-    let (by, n) = handle.0;
+    let (partitioner, partition_count) = handle.0;
     throw_on_error(keys.env, || {
-        let column = KeyColumn::read([list, pack], keys, options)?;
-        let counts = lend.call(n.get())?;
+        let column = KeyColumn::read(JsHelpers { to_array, pack }, keys, options)?;
+        let counts = allocate.call(partition_count.get())?;
+
         let mut unassigned = 0;
-        // SAFETY: the closure runs no JavaScript and keeps no value. The output array is new, so it
-        // does not overlap the keys, and each slice of it ends before the next one is made.
+        // SAFETY: `for_each_batch` requires that the closure runs no JavaScript and keeps no
+        // `Value`, and it does neither. `borrow_output` requires exclusive access: the output array
+        // is new, so it does not overlap the keys, and each borrow ends before the next begins.
         unsafe {
-            column.each(&mut |start, keys| {
-                let counted = by.count_batch(keys, n, output_slice::<u64>(counts, 0)?);
-                unassigned += counted.map_err(|error| error.behind(start))?;
+            column.for_each_batch(&mut |first_row, keys| {
+                let output = borrow_output::<u64>(counts, 0)?;
+                let result = partitioner.count_batch(keys, partition_count, output);
+                // `behind` makes the key's index in the error relative to the whole column.
+                unassigned += result.map_err(|error| error.behind(first_row))?;
                 Ok(())
             })?;
         }
 
-        // SAFETY: the earlier slices have ended, and the loop runs no JavaScript.
-        let totals = unsafe { output_slice::<u64>(counts, 0) }?;
-        // The core has counted in integers, inside the Float64Array, so they are converted in
-        // place. Zero has the same bits in both types, and skipping it leaves unused memory
-        // unwritten.
-        for count in totals.iter_mut().filter(|count| **count != 0) {
-            *count = (*count as f64).to_bits();
-        }
+        // SAFETY: the borrow must be exclusive, and no JavaScript may run during it. The borrows
+        // above have ended, and the conversion runs no JavaScript.
+        convert_counts_to_f64(unsafe { borrow_output::<u64>(counts, 0) }?);
         Ok(Counts { counts, unassigned: unassigned as f64 })
     })
 }
 
-/// Returns the elements of the array from `lend`, from index `start` on.
+/// Replaces each integer with the bits of the equal double. The core counts in integers, but does
+/// so in the memory of a `Float64Array`.
+fn convert_counts_to_f64(counts: &mut [u64]) {
+    for count in counts {
+        // Zero has the same bits in both types, and skipping it leaves unused memory unwritten.
+        if *count != 0 {
+            *count = (*count as f64).to_bits();
+        }
+    }
+}
+
+/// Mutably borrows the elements from index `start` on of an array that `allocate` returned.
 ///
 /// # Safety
 ///
 /// Until the last use of the result, no JavaScript may run, and nothing else may borrow the array's
 /// memory.
-unsafe fn output_slice<'env, T: Element>(
-    lent: Value<'env>,
+unsafe fn borrow_output<'env, T: Element>(
+    output: Value<'env>,
     start: usize,
 ) -> Result<&'env mut [T], CallError> {
-    let elements = match lent.as_typed_array()? {
-        // SAFETY: the array was just looked up, and the caller guarantees exclusive access.
+    let elements = match output.as_typed_array()? {
+        // SAFETY: the borrow must be exclusive, and no JavaScript may run from `as_typed_array` to
+        // its end. None has run yet, and the caller guarantees the rest.
         Some(array) => unsafe { array.borrow_mut::<T>() }?,
         None => None,
     };
     elements
         .and_then(|elements| elements.get_mut(start..))
-        .ok_or(CallError::Node(sys::Status::napi_invalid_arg))
+        .ok_or(CallError::NodeApi(sys::Status::napi_invalid_arg))
 }

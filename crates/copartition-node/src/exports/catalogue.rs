@@ -1,10 +1,12 @@
-//! The core's tables of partitioners and of clients, and its version.
+//! Exports the core's catalogue as plain JavaScript objects: the table of partitioners, and the
+//! table of the Kafka clients that use them. `node/index.d.ts` documents each field.
 
 use copartition::{CLIENTS, PARTITIONERS};
 use napi_derive::napi;
 
 use crate::convert::list::List;
 
+/// An element of the result of `partitioners`.
 #[napi(object, object_from_js = false, use_nullable = true)]
 struct PartitionerInfo {
     pub name: &'static str,
@@ -17,22 +19,32 @@ struct PartitionerInfo {
     pub clients: List<String>,
 }
 
+/// Lists the partitioners, each with its policies and the clients that use it.
 #[napi(catch_unwind)]
 fn partitioners() -> List<PartitionerInfo> {
-    let clients = |name| CLIENTS.iter().filter(move |client| client.partitioner == name);
-    let rows = PARTITIONERS.iter().map(|row| PartitionerInfo {
-        name: row.name(),
-        aliases: List(row.aliases().into()),
-        keyed: row.keyed().to_string(),
-        empty_key: row.empty_key().to_string(),
-        null_key: row.null_key().to_string(),
-        hashed_input: row.hashed_input().name(),
-        input_setting: row.input_setting(),
-        clients: List(clients(row.name()).map(ToString::to_string).collect()),
+    let rows = PARTITIONERS.iter().map(|partitioner| PartitionerInfo {
+        name: partitioner.name(),
+        aliases: List(partitioner.aliases().into()),
+        keyed: partitioner.keyed().to_string(),
+        empty_key: partitioner.empty_key().to_string(),
+        null_key: partitioner.null_key().to_string(),
+        hashed_input: partitioner.hashed_input().name(),
+        input_setting: partitioner.input_setting(),
+        clients: List(clients_using(partitioner.name())),
     });
     List(rows.collect())
 }
 
+/// Returns a description of each client that uses the named partitioner.
+fn clients_using(partitioner_name: &str) -> Vec<String> {
+    CLIENTS
+        .iter()
+        .filter(|client| client.partitioner == partitioner_name)
+        .map(ToString::to_string)
+        .collect()
+}
+
+/// An element of the result of `clients`.
 #[napi(object, object_from_js = false, use_nullable = true)]
 struct ClientInfo {
     pub client: &'static str,
@@ -57,40 +69,42 @@ struct ClientInfo {
     pub numbering: Option<&'static str>,
 }
 
+/// Lists the Kafka clients, with one row for each setting and range of versions.
 #[napi(catch_unwind)]
 fn clients() -> List<ClientInfo> {
-    let rows = CLIENTS.iter().filter_map(|client| Some((client, client.partitioner()?)));
-    let rows = rows.map(|(row, by)| ClientInfo {
-        client: row.name,
-        since: row.since,
-        until: row.until,
-        setting: row.setting_name(),
-        written: row.written,
-        default: row.default,
-        partitioner: by.name(),
-        keyed: by.keyed().to_string(),
-        empty_key: by.empty_key().to_string(),
-        null_key: by.null_key().to_string(),
-        hashed_input: by.hashed_input().name(),
-        input_setting: by.input_setting(),
-        usage: row.usage.name(),
-        known: row.known.name(),
-        version: row.known.version(),
-        source: row.known.source(),
-        why_not_run: row.known.why_not_run(),
-        oldest_checked: row.checked.map(|(oldest, _)| oldest),
-        newest_checked: row.checked.map(|(_, newest)| newest),
-        numbering: row.numbering(),
+    let clients = CLIENTS.iter().filter_map(|client| Some((client, client.partitioner()?)));
+    let rows = clients.map(|(client, partitioner)| ClientInfo {
+        client: client.name,
+        since: client.since,
+        until: client.until,
+        setting: client.setting_name(),
+        written: client.written,
+        default: client.default,
+        partitioner: partitioner.name(),
+        keyed: partitioner.keyed().to_string(),
+        empty_key: partitioner.empty_key().to_string(),
+        null_key: partitioner.null_key().to_string(),
+        hashed_input: partitioner.hashed_input().name(),
+        input_setting: partitioner.input_setting(),
+        usage: client.usage.name(),
+        known: client.known.name(),
+        version: client.known.version(),
+        source: client.known.source(),
+        why_not_run: client.known.why_not_run(),
+        oldest_checked: client.checked.map(|(oldest, _)| oldest),
+        newest_checked: client.checked.map(|(_, newest)| newest),
+        numbering: client.numbering(),
     });
     List(rows.collect())
 }
 
-/// Returns a `nullKey` in the words of the deprecated `missingKey`.
+/// Converts a value of the field `nullKey` to the spelling of the deprecated field `missingKey`.
 #[napi(catch_unwind)]
 fn deprecated_policy(policy: String) -> String {
     copartition::deprecated_policy(&policy)
 }
 
+/// Returns the version of copartition.
 #[napi(catch_unwind)]
 fn version() -> &'static str {
     env!("CARGO_PKG_VERSION")

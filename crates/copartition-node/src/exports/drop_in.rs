@@ -1,94 +1,129 @@
-//! Sets up the drop-in partitioners in `node/clients/`, and makes their errors.
+//! Creates the *drop-ins*, the partitioners in `node/clients/` that plug into a Kafka client, and
+//! throws their errors. Their per-record functions are in `raw/drop_in.rs`.
+//!
+//! A record is *unassigned* if its key does not decide the partition, which is usually the case for
+//! a null key. The option `unassigned` selects the policy for such records.
 
 use copartition::assign::UnassignedTopic;
 use copartition::{DropIn, Error, ErrorId, Unassigned};
-use napi::{Env, Result};
+use napi::Env;
 use napi_derive::napi;
 
-use crate::convert::argument::{PartitionerName, arguments};
-use crate::convert::error::throw_on_error;
+use crate::convert::argument::{PartitionerName, argument_types};
+use crate::convert::error::{CallError, throw_on_error};
 use crate::convert::list::List;
-use crate::convert::options::OptionsReader;
+use crate::convert::options::read_options;
 use crate::convert::type_error::type_error;
 use crate::convert::value::Value;
 use crate::convert::{handle, integer, name};
 
-/// librdkafka's default of `topic.metadata.refresh.interval.ms`.
-const REFRESH_INTERVAL: u32 = 300_000;
+/// The default of the option `refreshInterval`. It equals librdkafka's default of
+/// `topic.metadata.refresh.interval.ms`.
+const DEFAULT_REFRESH_INTERVAL_MS: u32 = 300_000;
 
-arguments! {
+argument_types! {
+    /// The handle of a drop-in, decoded to its policy for unassigned records.
     DropInHandle(Unassigned) = handle::decode_unassigned_policy;
 }
 
-/// Returns `[handle, unassigned, needsCount, refreshInterval, leavesNullKey, setting]`.
+/// Validates the arguments of a drop-in partitioner. `fetchesCounts` is true for a drop-in that
+/// fetches partition counts itself, and so accepts the option `refreshInterval`.
 ///
-/// `counts` is true if the hook fetches partition counts itself, and accepts `refreshInterval`.
-/// `needsCount` is true for a rule with a digest of more than 32 bits, which has no dividend.
-/// `leavesNullKey` is true if the client itself places every record without a key.
-/// `setting` is librdkafka's own partitioner with the same result, or empty.
+/// Returns `[handle, unassigned, needsCount, refreshInterval, leavesNullKey, setting]`:
+///
+/// - `unassigned` names the policy for records whose key does not decide the partition.
+/// - `needsCount` is true if `dropInDividend` cannot be used, because the partitioner's digest has
+///   more than 32 bits.
+/// - `leavesNullKey` is true if the client itself places every record without a key.
+/// - `setting` is the value of librdkafka's `partitioner` setting that gives the same partitions,
+///   or an empty string if there is none.
 #[napi(catch_unwind, ts_return_type = "[DropInHandle, string, boolean, number, boolean, string]")]
 fn open_drop_in(
     env: Env,
     partitioner: PartitionerName,
     options: Value<'_>,
-    counts: bool,
-) -> Result<List<Value<'_>>> {
+    fetches_counts: bool,
+) -> napi::Result<List<Value<'_>>> {
     throw_on_error(env, || {
-        let by = partitioner.0.partitioner;
-        let choice = |it, _| Ok(Unassigned::named(&name::read(it, ErrorId::UnknownUnassigned)?)?);
-        let interval = |it, name| Ok(integer::read_number(it, name, 1..=i32::MAX.into())? as u32);
-        let (unassigned, interval) = OptionsReader::read(options, |given| {
-            let unassigned = given.get(c"unassigned", choice)?.unwrap_or_default();
-            Ok((unassigned, if counts { given.get(c"refreshInterval", interval)? } else { None }))
+        let (unassigned, refresh_interval) = read_options(options, |reader| {
+            let unassigned = reader.get(c"unassigned", |value, _| read_unassigned_policy(value))?;
+            let refresh_interval = if fetches_counts {
+                reader.get(c"refreshInterval", read_refresh_interval)?
+            } else {
+                None
+            };
+            Ok((unassigned.unwrap_or_default(), refresh_interval))
         })?;
-        let drop_in = DropIn::new(by, unassigned);
-        let needs_count = by.dividend(Some(b"key")).is_err_and(|why| why.id() == ErrorId::NoHash);
+
+        let partitioner = partitioner.0.partitioner;
+        let drop_in = DropIn::new(partitioner, unassigned);
+        // An arbitrary key shows whether the partitioner has dividends at all.
+        let needs_count =
+            partitioner.dividend(Some(b"key")).is_err_and(|error| error.id() == ErrorId::NoHash);
+
         Ok(List(vec![
-            Value::new(env, handle::encode_drop_in(by, unassigned))?,
+            Value::new(env, handle::encode_drop_in(partitioner, unassigned))?,
             Value::new(env, drop_in.unassigned().name())?,
             Value::new(env, needs_count)?,
-            Value::new(env, interval.unwrap_or(REFRESH_INTERVAL))?,
+            Value::new(env, refresh_interval.unwrap_or(DEFAULT_REFRESH_INTERVAL_MS))?,
             Value::new(env, drop_in.leaves_null_key())?,
             Value::new(env, drop_in.librdkafka_setting().unwrap_or_default())?,
         ]))
     })
 }
 
-/// Returns the state of a topic's unassigned records: `[counter, sticky, stickyUntil]`.
+fn read_unassigned_policy(value: Value<'_>) -> Result<Unassigned, CallError> {
+    let policy_name = name::read(value, ErrorId::UnknownUnassigned)?;
+    Ok(Unassigned::named(&policy_name)?)
+}
+
+fn read_refresh_interval(value: Value<'_>, name: &str) -> Result<u32, CallError> {
+    Ok(integer::read_number(value, name, 1..=i32::MAX.into())? as u32)
+}
+
+/// Returns the initial state that `unassignedPartition` needs for one topic:
+/// `[counter, sticky, stickyUntil]`. `draw` is a random 32-bit integer at which a round robin
+/// starts.
 #[napi(catch_unwind)]
 fn open_unassigned_topic(handle: DropInHandle, draw: f64) -> List<f64> {
     let topic = UnassignedTopic::starting_at(handle.0, draw as i32);
     List(vec![topic.counter.into(), topic.sticky.into(), topic.sticky_until as f64])
 }
 
-/// Why a drop-in does not know a partition count.
+/// The reason why a drop-in partitioner does not know a topic's partition count.
 #[napi(string_enum = "kebab-case")]
-#[allow(unreachable_pub, reason = "napi only takes public enums")]
+#[allow(unreachable_pub, reason = "napi accepts only public enums")]
 pub enum CountUnknownReason {
+    /// The producer of @platformatic/kafka has not loaded the topic's metadata yet.
     Platformatic,
+    /// The user has not called `fetchPartitionCount` on the node-rdkafka producer yet.
     NodeRdkafka,
+    /// The topic does not exist, or the client is not authorized to see it.
     Missing,
+    /// The topic's metadata does not list every partition yet.
     Incomplete,
 }
 
-/// Throws `count_unknown`.
+/// Throws an error with the code `count_unknown`, and a hint that depends on `reason`.
 #[napi(catch_unwind, ts_return_type = "never")]
-fn count_unknown(env: Env, topic: Value<'_>, reason: CountUnknownReason) -> Result<()> {
+fn count_unknown(env: Env, topic: Value<'_>, reason: CountUnknownReason) -> napi::Result<()> {
     use CountUnknownReason::*;
+
     throw_on_error(env, || {
         let topic = topic.to_string_lossy()?.unwrap_or_default();
-        let remedy = match reason {
+        let hint = match reason {
             Platformatic => &format!("await producer.metadata({{ topics: [{topic:?}] }}) first"),
             NodeRdkafka => &format!("await producer.fetchPartitionCount({topic:?}) first"),
             Missing => "the topic does not exist yet, or this client is not allowed to see it",
             Incomplete => "its metadata does not have every partition yet, request it again",
         };
-        Err(Error::count_unknown(&topic, remedy).into())
+        Err(Error::count_unknown(&topic, hint).into())
     })
 }
 
-/// Throws `key_type`.
+/// Throws a `TypeError` with the code `key_type`. Its message says that the argument `name` must be
+/// `expected`, and names the type of `value`.
 #[napi(catch_unwind, ts_return_type = "never")]
-fn refuse_argument(env: Env, what: String, wanted: String, value: Value<'_>) -> Result<()> {
-    throw_on_error(env, || Err(type_error(what, &wanted, value)))
+fn refuse_argument(env: Env, name: String, expected: String, value: Value<'_>) -> napi::Result<()> {
+    throw_on_error(env, || Err(type_error(name, &expected, value)))
 }

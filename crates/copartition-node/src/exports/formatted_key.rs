@@ -1,4 +1,7 @@
-//! The option `keyFormat` of the functions for one key.
+//! Applies the option `keyFormat` for the functions that take one key, such as `partition`.
+//!
+//! JavaScript first encodes the key here and then passes the bytes to a function in [`crate::raw`],
+//! so those functions never have to read options.
 
 use napi::bindgen_prelude::{BufferSlice, Result};
 use napi_derive::napi;
@@ -6,18 +9,19 @@ use napi_derive::napi;
 use crate::convert::error::throw_on_error;
 use crate::convert::hint::KeyName;
 use crate::convert::key_format;
-use crate::convert::options::OptionsReader;
+use crate::convert::options::read_options;
 use crate::convert::text::KeyBuffer;
 use crate::convert::value::Value;
 
-/// Returns the bytes of a key in the format that the options name, or the key itself if they name none.
+/// Returns the key's bytes in the format `options.keyFormat`. Returns the key unchanged if that
+/// option is unset, or if the key is null or undefined.
 #[napi(catch_unwind)]
 fn formatted_key<'env>(key: Value<'env>, options: Value<'env>) -> Result<Value<'env>> {
     throw_on_error(key.env, || {
-        let Some(format) = OptionsReader::read(options, key_format::read_option)? else {
-            return Ok(key);
-        };
-        let (mut buffer, mut encoded) = (KeyBuffer::new(), Vec::new());
+        let Some(format) = read_options(options, key_format::read_option)? else { return Ok(key) };
+
+        let mut buffer = KeyBuffer::new();
+        let mut encoded = Vec::new();
         match key_format::encode(key, KeyName::Single, format, &mut buffer, &mut encoded)? {
             Some(bytes) => Value::new(key.env, BufferSlice::copy_from(&key.env, bytes)?),
             None => Ok(key),

@@ -1,97 +1,114 @@
-//! `key`: what each client's serializer writes for a JavaScript value, and the possible values of
-//! given bytes.
+//! The package's `key` namespace. Its functions return the bytes that a Kafka serializer writes for
+//! a value, and `candidates` goes the other way: it lists the values that given bytes could encode.
+//!
+//! The serializers are implemented in [`copartition::key`]. This file converts their arguments and
+//! copies each result into a `Buffer`.
 
 use copartition::Error;
 use copartition::key::{self as serializer, ByteBufferSerializer, Candidate, KeyFormat};
 use napi::bindgen_prelude::{BufferSlice, Env, Object, PropertyAttributes, Utf16String};
 use napi_derive::napi;
 
-use crate::convert::argument::{KeyText, Optional, arguments};
+use crate::convert::argument::{KeyText, Optional, argument_types};
 use crate::convert::error::{CallError, throw_on_error};
 use crate::convert::hint::KeyName;
-use crate::convert::integer;
-use crate::convert::key;
 use crate::convert::list::List;
-use crate::convert::options::OptionsReader;
+use crate::convert::options::read_options;
 use crate::convert::type_error::type_error;
 use crate::convert::value::Value;
+use crate::convert::{integer, key};
 
-arguments! {
-    Utf16(Utf16String) = |it| it.to_utf16()?.ok_or_else(|| type_error("key", "a string", it));
-    Bool(bool) = |it| it.as_bool()?.ok_or_else(|| type_error("key", "a boolean", it));
-    Short(i16) = |it| Ok(integer::read_number(it, "short", i16::MIN.into()..=i16::MAX.into())? as _);
-    Int(i32) = |it| Ok(integer::read_number(it, "int", i32::MIN.into()..=i32::MAX.into())? as _);
-    Long(i64) = |it| integer::read_long(it, "long");
+argument_types! {
+    /// A string that may contain lone surrogates, which each serializer replaces in its own way.
+    Utf16(Utf16String) = read_utf16;
+    Bool(bool) = read_bool;
+    Short(i16) = read_short;
+    Int(i32) = read_int;
+    Long(i64) = |value| integer::read_long(value, "long");
     Float(f32) = read_float;
     Double(f64) = read_double;
-    Uuid([u8; 16]) = |it| read_uuid(it, "key");
-    SchemaId(u32) = |it| integer::read_u32(it, "schema id");
+    Uuid([u8; 16]) = |value| read_uuid(value, "key");
+    SchemaId(u32) = |value| integer::read_u32(value, "schema id");
+    /// The path of a Protobuf message type within its schema file.
     MessageIndexes(Vec<u32>) = read_message_indexes;
-    WindowStart(i64) = |it| integer::read_long(it, "start");
-    WindowEnd(i64) = |it| integer::read_long(it, "end");
+    WindowStart(i64) = |value| integer::read_long(value, "start");
+    WindowEnd(i64) = |value| integer::read_long(value, "end");
 }
 
+/// Returns the bytes that Java's `StringSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
 fn string(env: &Env, text: Utf16) -> napi::Result<BufferSlice<'_>> {
     BufferSlice::copy_from(env, serializer::string(text.0.iter().copied()))
 }
 
+/// Returns the bytes that Java's `IntegerSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
 fn int(env: &Env, number: Int) -> napi::Result<BufferSlice<'_>> {
     BufferSlice::copy_from(env, serializer::int(number.0))
 }
 
+/// Returns the bytes that Java's `LongSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
 fn long(env: &Env, number: Long) -> napi::Result<BufferSlice<'_>> {
     BufferSlice::copy_from(env, serializer::long(number.0))
 }
 
+/// Returns the bytes that Java's `ShortSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
 fn short(env: &Env, number: Short) -> napi::Result<BufferSlice<'_>> {
     BufferSlice::copy_from(env, serializer::short(number.0))
 }
 
+/// Returns the bytes that Java's `FloatSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
 fn float(env: &Env, number: Float) -> napi::Result<BufferSlice<'_>> {
     BufferSlice::copy_from(env, serializer::float(number.0))
 }
 
+/// Returns the bytes that Java's `DoubleSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
 fn double(env: &Env, number: Double) -> napi::Result<BufferSlice<'_>> {
     BufferSlice::copy_from(env, serializer::double(number.0))
 }
 
+/// Returns the bytes that confluent_kafka's `DoubleSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
 fn raw_double(env: &Env, number: Double) -> napi::Result<BufferSlice<'_>> {
     BufferSlice::copy_from(env, serializer::raw_double(number.0))
 }
 
+/// Returns the byte that Java's `BooleanSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
 fn boolean(env: &Env, value: Bool) -> napi::Result<BufferSlice<'_>> {
     BufferSlice::copy_from(env, serializer::boolean(value.0))
 }
 
+/// Returns the bytes that Java's `UUIDSerializer` writes: the UUID's 36 characters.
 #[napi(catch_unwind, namespace = "key")]
 fn uuid(env: &Env, uuid: Uuid) -> napi::Result<BufferSlice<'_>> {
     BufferSlice::copy_from(env, serializer::uuid(uuid.0))
 }
 
+/// Returns the bytes that kafkajs sends for a string key.
 #[napi(catch_unwind, namespace = "key")]
 fn kafkajs_string(env: &Env, text: Utf16) -> napi::Result<BufferSlice<'_>> {
     BufferSlice::copy_from(env, serializer::kafkajs_string(text.0.iter().copied()))
 }
 
+/// Returns the bytes that kafkajs hashes for a number: the text `String(number)`.
 #[napi(catch_unwind, namespace = "key")]
 fn kafkajs_number(env: &Env, number: Double) -> napi::Result<BufferSlice<'_>> {
     BufferSlice::copy_from(env, serializer::kafkajs_number(number.0))
 }
 
+/// Returns the bytes of `JSON.stringify(text)`.
 #[napi(catch_unwind, namespace = "key")]
 fn json_string(env: &Env, text: KeyText) -> napi::Result<BufferSlice<'_>> {
     BufferSlice::copy_from(env, serializer::json_string(&text.0))
 }
 
-/// The defaults are position 0, the array's length as the limit, and no flip.
+/// Returns the bytes that Java's `ByteBufferSerializer` writes for a buffer that wraps `array`. The
+/// options default to `position` 0, the array's length as `limit`, and `flips` false.
 #[napi(catch_unwind, namespace = "key")]
 fn byte_buffer<'env>(
     env: &'env Env,
@@ -99,23 +116,31 @@ fn byte_buffer<'env>(
     options: Value<'_>,
 ) -> napi::Result<BufferSlice<'env>> {
     throw_on_error(*env, || {
-        let (position, limit, flips) = OptionsReader::read(options, |given| {
-            Ok((
-                given.get_value(c"position")?,
-                given.get_value(c"limit")?,
-                given.get_flag(c"flips")?,
-            ))
+        let (position, limit, flips) = read_options(options, |reader| {
+            let position = reader.get_value(c"position")?;
+            let limit = reader.get_value(c"limit")?;
+            Ok((position, limit, reader.get_flag(c"flips")?))
         })?;
         let bytes = key::copy_uint8_array(array, "array", "a Uint8Array")?;
+
         let length = bytes.len() as i64;
-        let limit = limit.map_or(Ok(length), |it| integer::read_number(it, "limit", 0..=length))?;
-        let start = position.map_or(Ok(0), |it| integer::read_number(it, "position", 0..=limit))?;
+        let limit = match limit {
+            Some(limit) => integer::read_number(limit, "limit", 0..=length)?,
+            None => length,
+        };
+        let position = match position {
+            Some(position) => integer::read_number(position, "position", 0..=limit)?,
+            None => 0,
+        };
+
         let kind = if flips { ByteBufferSerializer::Flips } else { ByteBufferSerializer::Rewinds };
-        let sent = serializer::byte_buffer(&bytes, start as usize, limit as usize, kind);
-        Ok(BufferSlice::copy_from(env, sent.unwrap_or_default())?)
+        let serialized = serializer::byte_buffer(&bytes, position as usize, limit as usize, kind);
+        Ok(BufferSlice::copy_from(env, serialized.unwrap_or_default())?)
     })
 }
 
+/// Returns the bytes that kafkajs hashes for a `Uint8Array` that is not a `Buffer`: its elements in
+/// decimal, separated by commas.
 #[napi(catch_unwind, namespace = "key", js_name = "kafkajsUint8Array")]
 fn kafkajs_uint8_array(env: Env, bytes: Value<'_>) -> napi::Result<BufferSlice<'_>> {
     throw_on_error(env, || {
@@ -124,11 +149,17 @@ fn kafkajs_uint8_array(env: Env, bytes: Value<'_>) -> napi::Result<BufferSlice<'
     })
 }
 
+/// Returns `payload` in the wire format of Confluent's Schema Registry, which prefixes a schema id.
 #[napi(catch_unwind, namespace = "key")]
 fn schema_id_prefix(schema_id: SchemaId, payload: Value<'_>) -> napi::Result<BufferSlice<'_>> {
-    wrap(payload, "payload", |payload| serializer::schema_id_prefix(schema_id.0, payload))
+    serialize_around(payload, "payload", |payload| {
+        serializer::schema_id_prefix(schema_id.0, payload)
+    })
 }
 
+/// Returns a Protobuf `payload` in the wire format of Confluent's Schema Registry, which prefixes a
+/// schema id and message indexes. The option `deprecated` selects the older encoding of the
+/// indexes.
 #[napi(catch_unwind, namespace = "key")]
 fn schema_id_prefix_protobuf<'env>(
     env: Env,
@@ -137,16 +168,18 @@ fn schema_id_prefix_protobuf<'env>(
     payload: Value<'env>,
     options: Value<'env>,
 ) -> napi::Result<BufferSlice<'env>> {
-    let serialize = match throw_on_error(env, || {
-        OptionsReader::read(options, |it| it.get_flag(c"deprecated"))
-    })? {
-        true => serializer::schema_id_prefix_protobuf_deprecated,
-        false => serializer::schema_id_prefix_protobuf,
+    let is_deprecated =
+        throw_on_error(env, || read_options(options, |reader| reader.get_flag(c"deprecated")))?;
+    let serialize = if is_deprecated {
+        serializer::schema_id_prefix_protobuf_deprecated
+    } else {
+        serializer::schema_id_prefix_protobuf
     };
-    wrap(payload, "payload", |payload| serialize(schema_id.0, &indexes.0, payload))
+    serialize_around(payload, "payload", |payload| serialize(schema_id.0, &indexes.0, payload))
 }
 
-/// Without indexes, it is not Protobuf.
+/// Returns the value of the record header that holds a schema's GUID. Pass `indexes` only for a
+/// Protobuf schema.
 #[napi(catch_unwind, namespace = "key")]
 fn schema_id_header<'env>(
     env: &'env Env,
@@ -162,72 +195,110 @@ fn schema_id_header<'env>(
     }
 }
 
+/// Returns the bytes that the `TimeWindowedSerializer` of Kafka Streams writes.
 #[napi(catch_unwind, namespace = "key")]
 fn time_windowed(inner: Value<'_>, start: WindowStart) -> napi::Result<BufferSlice<'_>> {
-    wrap(inner, "inner", |inner| serializer::time_windowed(inner, start.0))
+    serialize_around(inner, "inner", |inner| serializer::time_windowed(inner, start.0))
 }
 
+/// Returns the bytes that the `SessionWindowedSerializer` of Kafka Streams writes.
 #[napi(catch_unwind, namespace = "key")]
 fn session_windowed(
     inner: Value<'_>,
     start: WindowStart,
     end: WindowEnd,
 ) -> napi::Result<BufferSlice<'_>> {
-    wrap(inner, "inner", |inner| serializer::session_windowed(inner, start.0, end.0))
+    serialize_around(inner, "inner", |inner| serializer::session_windowed(inner, start.0, end.0))
 }
 
+/// Lists the values for which some serializer writes exactly the bytes of `key`.
 #[napi(catch_unwind, namespace = "key")]
 fn candidates(env: Env, key: Value<'_>) -> napi::Result<List<Value<'_>>> {
     throw_on_error(env, || {
         let bytes = key::copy_required(key, KeyName::Single)?;
-        let candidates = serializer::candidates(&bytes);
-        candidates.iter().map(|it| to_object(env, it)).collect::<Result<_, _>>().map(List)
+        let objects = serializer::candidates(&bytes)
+            .iter()
+            .map(|candidate| candidate_to_object(env, candidate))
+            .collect::<Result<_, _>>()?;
+        Ok(List(objects))
     })
 }
 
-/// Serializes a key that has text or bytes as a part; `what` is the part's name.
-fn wrap<'env>(
-    part: Value<'env>,
-    what: &str,
+/// Reads `inner`, a string or a `Uint8Array`, and returns the key that `serialize` builds around
+/// its bytes. `name` is the name of `inner` in errors.
+fn serialize_around<'env>(
+    inner: Value<'env>,
+    name: &str,
     serialize: impl FnOnce(&[u8]) -> Vec<u8>,
 ) -> napi::Result<BufferSlice<'env>> {
-    throw_on_error(part.env, || {
-        let bytes = serialize(&key::copy_required(part, KeyName::Other(&what))?);
-        Ok(BufferSlice::copy_from(&part.env, bytes)?)
+    throw_on_error(inner.env, || {
+        let inner_bytes = key::copy_required(inner, KeyName::Other(&name))?;
+        Ok(BufferSlice::copy_from(&inner.env, serialize(&inner_bytes))?)
     })
 }
 
-/// Converts a candidate for JavaScript. A window's times are far below 2^53, so doubles are exact.
-fn to_object<'env>(env: Env, candidate: &Candidate<'_>) -> Result<Value<'env>, CallError> {
-    let (object, plain) = (Value::new(env, Object::new(&env)?)?, PropertyAttributes::default());
-    object.define_property("form", candidate.form(), plain)?;
-    object.define_property("value", candidate.value(), plain)?;
+/// Converts a candidate to a JavaScript object. The timestamps of a window are far below 2^53, so
+/// they are exact as doubles.
+fn candidate_to_object<'env>(
+    env: Env,
+    candidate: &Candidate<'_>,
+) -> Result<Value<'env>, CallError> {
+    let object = Value::new(env, Object::new(&env)?)?;
+    let attributes = PropertyAttributes::default();
+    object.define_property("form", candidate.form(), attributes)?;
+    object.define_property("value", candidate.value(), attributes)?;
+
     match candidate {
         Candidate::SchemaIdPrefix { schema_id, payload } => {
-            object.define_property("schemaId", schema_id, plain)?;
-            object.define_property("payload", BufferSlice::copy_from(&env, payload)?, plain)?;
+            object.define_property("schemaId", schema_id, attributes)?;
+            object.define_property(
+                "payload",
+                BufferSlice::copy_from(&env, payload)?,
+                attributes,
+            )?;
         }
         Candidate::SchemaIdPrefixProtobuf { schema_id, message_indexes, payload }
         | Candidate::SchemaIdPrefixProtobufDeprecated { schema_id, message_indexes, payload } => {
-            object.define_property("schemaId", schema_id, plain)?;
-            object.define_property("messageIndexes", List(message_indexes.clone()), plain)?;
-            object.define_property("payload", BufferSlice::copy_from(&env, payload)?, plain)?;
+            object.define_property("schemaId", schema_id, attributes)?;
+            object.define_property("messageIndexes", List(message_indexes.clone()), attributes)?;
+            object.define_property(
+                "payload",
+                BufferSlice::copy_from(&env, payload)?,
+                attributes,
+            )?;
         }
         Candidate::TimeWindowed { inner, start } => {
-            object.define_property("inner", BufferSlice::copy_from(&env, inner)?, plain)?;
-            object.define_property("start", *start as f64, plain)?;
+            object.define_property("inner", BufferSlice::copy_from(&env, inner)?, attributes)?;
+            object.define_property("start", *start as f64, attributes)?;
         }
         Candidate::SessionWindowed { inner, start, end } => {
-            object.define_property("inner", BufferSlice::copy_from(&env, inner)?, plain)?;
-            object.define_property("start", *start as f64, plain)?;
-            object.define_property("end", *end as f64, plain)?;
+            object.define_property("inner", BufferSlice::copy_from(&env, inner)?, attributes)?;
+            object.define_property("start", *start as f64, attributes)?;
+            object.define_property("end", *end as f64, attributes)?;
         }
         _ => {}
     }
     Ok(object)
 }
 
-/// A number. JavaScript has only one NaN, but its bits depend on how it was computed.
+fn read_utf16(value: Value<'_>) -> Result<Utf16String, CallError> {
+    value.to_utf16()?.ok_or_else(|| type_error("key", "a string", value))
+}
+
+fn read_bool(value: Value<'_>) -> Result<bool, CallError> {
+    value.as_bool()?.ok_or_else(|| type_error("key", "a boolean", value))
+}
+
+fn read_short(value: Value<'_>) -> Result<i16, CallError> {
+    Ok(integer::read_number(value, "short", i16::MIN.into()..=i16::MAX.into())? as i16)
+}
+
+fn read_int(value: Value<'_>) -> Result<i32, CallError> {
+    Ok(integer::read_number(value, "int", i32::MIN.into()..=i32::MAX.into())? as i32)
+}
+
+/// Reads a number, and normalizes NaN. JavaScript has only one NaN value, but its bits depend on
+/// how it was computed.
 fn read_double(value: Value<'_>) -> Result<f64, CallError> {
     match value.as_f64()? {
         Some(number) if number.is_nan() => Ok(f64::NAN),
@@ -236,6 +307,7 @@ fn read_double(value: Value<'_>) -> Result<f64, CallError> {
     }
 }
 
+/// Reads a number and rounds it to 32 bits. Fails if it is too large for an `f32`.
 fn read_float(value: Value<'_>) -> Result<f32, CallError> {
     match serializer::float_of(read_double(value)?) {
         Some(rounded) => Ok(rounded),
@@ -243,19 +315,23 @@ fn read_float(value: Value<'_>) -> Result<f32, CallError> {
     }
 }
 
-/// The 16 bytes of a UUID, given as 36 characters or as bytes; `what` is its name.
-fn read_uuid(value: Value<'_>, what: &str) -> Result<[u8; 16], CallError> {
-    let wanted = "a UUID of 36 characters or 16 bytes";
+/// Reads a UUID from a string of 36 characters or a `Uint8Array` of 16 bytes. `name` is the value's
+/// name in errors.
+fn read_uuid(value: Value<'_>, name: &str) -> Result<[u8; 16], CallError> {
+    let expected = "a UUID of 36 characters or 16 bytes";
     let bytes = if let Some(text) = value.to_string_lossy()? {
         let mut parsed = Vec::new();
-        let encoded = KeyFormat::UuidBytes.encode(text.as_bytes(), &mut parsed);
-        encoded.map_err(|_| Error::argument_type(what, wanted, format_args!("{text:?}")))?;
+        KeyFormat::UuidBytes
+            .encode(text.as_bytes(), &mut parsed)
+            .map_err(|_| Error::argument_type(name, expected, format_args!("{text:?}")))?;
         parsed
     } else {
-        key::copy_uint8_array(value, what, wanted)?
+        key::copy_uint8_array(value, name, expected)?
     };
-    let got = || format!("{} bytes", bytes.len());
-    bytes.as_slice().try_into().map_err(|_| Error::argument_type(what, wanted, got()).into())
+
+    bytes.as_slice().try_into().map_err(|_| {
+        Error::argument_type(name, expected, format_args!("{} bytes", bytes.len())).into()
+    })
 }
 
 fn read_message_indexes(value: Value<'_>) -> Result<Vec<u32>, CallError> {

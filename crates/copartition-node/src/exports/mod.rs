@@ -1,7 +1,10 @@
-//! The `#[napi]` functions. `cargo xtask generate` writes their types to `node/runtime/binding.d.ts`.
+//! The `#[napi]` functions, which `node/index.cjs` and the files in `node/clients/` call.
 //!
-//! Each needs `catch_unwind`, or a panic would end the process. There is no `#[napi]` class and no
-//! `Buffer` argument, since `node/runtime/wasm.cjs` supports neither.
+//! `cargo xtask generate` writes their signatures and doc comments to `node/runtime/binding.d.ts`.
+//!
+//! Each function needs `catch_unwind`, or a panic would abort the process. Do not add a `#[napi]`
+//! class or a `Buffer` argument: `node/runtime/wasm.cjs`, which implements Node-API for the
+//! WebAssembly build, supports neither.
 
 mod assign;
 mod batch;

@@ -1,4 +1,5 @@
-//! Makes a `Partitioner`, and places a consumer group.
+//! Looks partitioners up by name, and returns the [handles](handle) that JavaScript then passes to
+//! the per-record functions in [`crate::raw`]. This file also has `groupPartition`.
 
 use copartition::{COORDINATOR_PARTITIONS, Partitioner};
 use napi::bindgen_prelude::{Env, PropertyAttributes, Result};
@@ -9,10 +10,14 @@ use crate::convert::error::throw_on_error;
 use crate::convert::handle;
 use crate::convert::value::Value;
 
-/// Returns a partitioner's handle. Its policies become read-only properties of `target`.
+/// Initializes `target`, a new `Partitioner` object, and returns its handle. The partitioner's
+/// name, partition count and policies become read-only properties of `target`.
 #[napi(catch_unwind)]
 fn open(env: Env, target: Value<'_>, name: PartitionerName, partitions: Count) -> Result<f64> {
-    let (partitioner, read_only) = (name.0.partitioner, PropertyAttributes::Enumerable);
+    let partitioner = name.0.partitioner;
+    // A property without the attributes `Writable` and `Configurable` is read-only.
+    let read_only = PropertyAttributes::Enumerable;
+
     throw_on_error(env, || {
         target.define_property("name", partitioner.name(), read_only)?;
         target.define_property("partitions", partitions.0.get(), read_only)?;
@@ -25,14 +30,16 @@ fn open(env: Env, target: Value<'_>, name: PartitionerName, partitions: Count) -
     })
 }
 
-/// Returns the handle that `partition` takes for a name.
+/// Returns the handle that the native `partition` takes in place of a partitioner's name: its row
+/// in the table of partitioners. Without a name, it returns the handle of the default partitioner.
 #[napi(catch_unwind)]
 fn row(env: Env, name: Optional<PartitionerName>) -> Result<f64> {
     throw_on_error(env, || {
-        let default = || Partitioner::named(Partitioner::DEFAULT_NAME);
-        Ok(handle::encode_without_count(
-            name.0.map_or_else(default, |name| Ok(name.0.partitioner))?,
-        ))
+        let partitioner = match name.0 {
+            Some(name) => name.0.partitioner,
+            None => Partitioner::named(Partitioner::DEFAULT_NAME)?,
+        };
+        Ok(handle::encode_without_count(partitioner))
     })
 }
 
@@ -42,7 +49,10 @@ fn is_partitioner(name: String) -> bool {
     Partitioner::find(&name).is_some()
 }
 
+/// Returns the partition of `__consumer_offsets` that belongs to a consumer group. `partitions` is
+/// the partition count of that topic, and defaults to Kafka's default.
 #[napi(catch_unwind)]
 fn group_partition(group: KeyText, partitions: Optional<Count>) -> u32 {
-    copartition::group_partition(&group.0, partitions.0.map_or(COORDINATOR_PARTITIONS, |n| n.0))
+    let count = partitions.0.map_or(COORDINATOR_PARTITIONS, |count| count.0);
+    copartition::group_partition(&group.0, count)
 }

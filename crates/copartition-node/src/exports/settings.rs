@@ -1,13 +1,15 @@
-//! `settings(client, like)`: the setting that makes one client match another.
+//! The function `settings(client, like)`, which finds the configuration that makes one Kafka client
+//! choose the same partitions as another.
 
 use copartition::{MatchingSetting, Partitioner, drop_in, hook};
 use napi::{Env, Result};
 use napi_derive::napi;
 
-use crate::convert::argument::{ClientName, Like};
+use crate::convert::argument::{ClientName, LikeName};
 use crate::convert::error::throw_on_error;
 use crate::convert::list::List;
 
+/// The result of `settings`. `node/index.d.ts` documents each field.
 #[napi(object, object_from_js = false, use_nullable = true)]
 struct Settings {
     pub client: &'static str,
@@ -26,24 +28,26 @@ struct Settings {
     pub condition: Option<&'static str>,
 }
 
+/// Returns the setting with which `client` partitions keys like the client or partitioner `like`.
 #[napi(catch_unwind)]
-fn settings(env: Env, client: ClientName, like: Like) -> Result<Settings> {
-    let found = throw_on_error(env, || Ok(MatchingSetting::find(&client.0, &like.0)?))?;
-    let both = |(set, like)| List(vec![set, like]);
+fn settings(env: Env, client: ClientName, like: LikeName) -> Result<Settings> {
+    let setting = throw_on_error(env, || Ok(MatchingSetting::find(&client.0, &like.0)?))?;
+    let pair_to_list = |(client_policy, like_policy)| List(vec![client_policy, like_policy]);
+
     Ok(Settings {
-        client: found.client,
-        version: found.version.map(Into::into),
-        like: found.like.name(),
-        possible: found.possible,
-        written: found.row.map(|row| row.written),
-        since: found.since,
-        partitioner: found.partitioner().map(Partitioner::name),
-        hook: hook(found.client),
-        drop_in: drop_in(found.client, found.like),
-        empty_key_differs: found.empty_key_differs().map(both),
-        null_key_differs: found.null_key_differs().map(both),
-        version_note: found.version_note.map(|note| note.to_string()),
-        like_version_note: found.like_version_note.map(|note| note.to_string()),
-        condition: found.condition(),
+        client: setting.client,
+        version: setting.version.map(Into::into),
+        like: setting.like.name(),
+        possible: setting.possible,
+        written: setting.row.map(|row| row.written),
+        since: setting.since,
+        partitioner: setting.partitioner().map(Partitioner::name),
+        hook: hook(setting.client),
+        drop_in: drop_in(setting.client, setting.like),
+        empty_key_differs: setting.empty_key_differs().map(pair_to_list),
+        null_key_differs: setting.null_key_differs().map(pair_to_list),
+        version_note: setting.version_note.map(|note| note.to_string()),
+        like_version_note: setting.like_version_note.map(|note| note.to_string()),
+        condition: setting.condition(),
     })
 }

@@ -1,4 +1,12 @@
-//! The partition of one record, for the drop-in partitioners in `node/clients/`.
+//! The per-record functions of the *drop-ins*: the partitioners in `node/clients/` that plug into a
+//! Kafka client. Each drop-in is identified by a [`handle`].
+//!
+//! A record is *unassigned* if its key does not decide the partition, which is usually the case for
+//! a null key. A *draw* is a random signed 32-bit integer that JavaScript supplies.
+//!
+//! These functions bypass `#[napi]` for the reason given in the [parent module](super).
+//! `cargo xtask bench hooks` (`benches/hooks.mjs`) measures the drop-ins: see "Node.js" in
+//! `benches/results/hooks.md`.
 
 use copartition::Unassigned;
 use copartition::assign::{Partitions, UnassignedTopic};
@@ -8,66 +16,87 @@ use crate::convert::text::KeyBuffer;
 use crate::convert::value::Value;
 use crate::convert::{handle, integer, key, partition_count};
 
-/// A number, or null for an unassigned record.
-type Placed = Result<Option<u32>, CallError>;
+// The indices in the state array that `openUnassignedTopic` returns.
+const COUNTER_INDEX: u32 = 0;
+const STICKY_INDEX: u32 = 1;
+const STICKY_UNTIL_INDEX: u32 = 2;
 
+/// Returns the partition of a key, or `None` if the record is unassigned.
 #[inline]
-pub(super) fn partition([key, handle, partitions]: [Value<'_>; 3]) -> Placed {
-    let n = partition_count::read(partitions)?;
+pub(super) fn partition(
+    [key, handle, partitions]: [Value<'_>; 3],
+) -> Result<Option<u32>, CallError> {
+    let count = partition_count::read(partitions)?;
     let drop_in = handle::decode_drop_in(handle)?;
     let mut buffer = KeyBuffer::new();
-    // SAFETY: only the core uses the key, and it runs no JavaScript.
+    // SAFETY: no JavaScript may run while the key is borrowed. Only the core uses the key, and the
+    // core cannot call JavaScript.
     let key = unsafe { key::read_optional_lossy(key, &mut buffer) }?;
-    Ok(drop_in.partition(key, n)?)
+    Ok(drop_in.partition(key, count)?)
 }
 
+/// Returns the number whose remainder by the partition count is the key's partition, or `None` if
+/// the record is unassigned. This serves clients that compute the remainder themselves.
 #[inline]
-pub(super) fn dividend([key, handle]: [Value<'_>; 2]) -> Placed {
+pub(super) fn dividend([key, handle]: [Value<'_>; 2]) -> Result<Option<u32>, CallError> {
     let drop_in = handle::decode_drop_in(handle)?;
     let mut buffer = KeyBuffer::new();
-    // SAFETY: only the core uses the key, and it runs no JavaScript.
+    // SAFETY: no JavaScript may run while the key is borrowed. Only the core uses the key, and the
+    // core cannot call JavaScript.
     let key = unsafe { key::read_optional_lossy(key, &mut buffer) }?;
     Ok(drop_in.dividend(key)?)
 }
 
-/// Advances the state from `openUnassignedTopic`. `available` is undefined when every partition has
-/// a leader.
+/// Returns the partition of a topic's next unassigned record, and updates `state`.
+///
+/// `state` is the array from `openUnassignedTopic`. `available` lists the partitions that have a
+/// leader, and is undefined if all of them have one.
 pub(super) fn unassigned_partition(
     [state, handle, partitions, available, now_ms, draw]: [Value<'_>; 6],
-) -> Placed {
-    let n = partition_count::read(partitions)?;
-    let (now_ms, draw) = (number(now_ms)? as u64, number(draw)? as i32);
+) -> Result<Option<u32>, CallError> {
+    let count = partition_count::read(partitions)?;
+    let now_ms = number_or_zero(now_ms)? as u64;
+    let draw = number_or_zero(draw)? as i32;
     let mut topic = UnassignedTopic {
-        counter: number(state.get_element(0)?)? as u32,
-        sticky: number(state.get_element(1)?)? as u32,
-        sticky_until: number(state.get_element(2)?)? as u64,
+        counter: number_or_zero(state.get_element(COUNTER_INDEX)?)? as u32,
+        sticky: number_or_zero(state.get_element(STICKY_INDEX)?)? as u32,
+        sticky_until: number_or_zero(state.get_element(STICKY_UNTIL_INDEX)?)? as u64,
     };
     let available =
-        available.map_elements(|id| integer::read_partition(id, "available partition", n))?;
+        available.map_elements(|id| integer::read_partition(id, "available partition", count))?;
     let partitions = match &available {
-        Some(ids) => Partitions::available(n, ids),
-        None => Partitions::all(n),
+        Some(ids) => Partitions::available(count, ids),
+        None => Partitions::all(count),
     };
-    let placed =
-        topic.partition(handle::decode_unassigned_policy(handle)?, partitions, now_ms, || draw);
-    state.set_element(0, topic.counter)?;
-    state.set_element(1, topic.sticky)?;
-    state.set_element(2, topic.sticky_until as f64)?;
-    Ok(placed)
+
+    let policy = handle::decode_unassigned_policy(handle)?;
+    let partition = topic.partition(policy, partitions, now_ms, || draw);
+
+    state.set_element(COUNTER_INDEX, topic.counter)?;
+    state.set_element(STICKY_INDEX, topic.sticky)?;
+    state.set_element(STICKY_UNTIL_INDEX, topic.sticky_until as f64)?;
+    Ok(partition)
 }
 
-/// Gives each partition the same chance.
-pub(super) fn random_partition([partitions, draw]: [Value<'_>; 2]) -> Placed {
-    let (n, draw) = (partition_count::read(partitions)?, number(draw)? as i32);
-    // A sticky partition for only one record.
-    Ok(UnassignedTopic::default().partition(Unassigned::Sticky, n, 0, || draw))
+/// Maps a draw to a partition, so that each partition is equally likely.
+pub(super) fn random_partition(
+    [partitions, draw]: [Value<'_>; 2],
+) -> Result<Option<u32>, CallError> {
+    let count = partition_count::read(partitions)?;
+    let draw = number_or_zero(draw)? as i32;
+    // The sticky policy picks a random partition for the first record of a new topic.
+    Ok(UnassignedTopic::default().partition(Unassigned::Sticky, count, 0, || draw))
 }
 
-/// Returns the record's own partition, if the topic has it.
-pub(super) fn given_partition([partition, partitions]: [Value<'_>; 2]) -> Result<u32, CallError> {
-    integer::read_partition(partition, "partition", partition_count::read(partitions)?)
+/// Returns the partition that the user set on a record, or fails if the topic does not have it.
+pub(super) fn validate_explicit_partition(
+    [partition, partitions]: [Value<'_>; 2],
+) -> Result<u32, CallError> {
+    let count = partition_count::read(partitions)?;
+    integer::read_partition(partition, "partition", count)
 }
 
-fn number(value: Value<'_>) -> Result<f64, CallError> {
+/// Reads a number that the package's own JavaScript passed, and that therefore needs no validation.
+fn number_or_zero(value: Value<'_>) -> Result<f64, CallError> {
     Ok(value.as_f64()?.unwrap_or_default())
 }

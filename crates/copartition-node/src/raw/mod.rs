@@ -1,9 +1,15 @@
-//! The functions that are called for every record. They are plain Node-API callbacks, since a call
-//! through `#[napi]` costs more than the hash: for a Buffer of 16 bytes it took 142 ns in place of
-//! 93, and 387 ns as a method of a class (Node.js 20, interleaved medians). The bar is 1.3 times the
-//! time of the same function in C.
+//! The functions that JavaScript calls once per record, such as `partition` and the hash functions.
 //!
-//! Their TypeScript types are in `header.d.ts`.
+//! They are plain Node-API callbacks, because a call through `#[napi]` costs more than the hash.
+//! For a Buffer of 16 bytes, a plain callback took 93 ns, a `#[napi]` function 142 ns, and a method
+//! of a `#[napi]` class 387 ns (Node.js 20, medians of interleaved runs).
+//!
+//! `cargo xtask bench single` (`benches/single.mjs`) compares these callbacks with the same
+//! function in C (`benches/floor_node.c`), and the target is at most 1.3 times its time. The
+//! results are under "Node.js" in `benches/results/single.md`, summarized in `docs/benchmarks.md`.
+//!
+//! Each function takes its JavaScript arguments as an array. napi cannot generate their TypeScript
+//! types, so `header.d.ts` declares them.
 
 mod drop_in;
 
@@ -18,102 +24,117 @@ use crate::convert::text::KeyBuffer;
 use crate::convert::value::Value;
 use crate::convert::{handle, key, partition_count};
 
-/// `partition(key, partitions, partitioner)`, with the partitioner's row in place of its name.
+/// Implements the package's `partition(key, partitions, partitioner)`. JavaScript has replaced the
+/// partitioner's name with its [`handle`]. Returns `None` if the key does not decide the partition.
 #[inline]
-fn partition([key, partitions, row]: [Value<'_>; 3]) -> Result<Option<u32>, CallError> {
-    let (n, partitioner) = (partition_count::read(partitions)?, handle::decode_without_count(row)?);
+fn partition([key, partitions, handle]: [Value<'_>; 3]) -> Result<Option<u32>, CallError> {
+    let count = partition_count::read(partitions)?;
+    let partitioner = handle::decode_without_count(handle)?;
     let mut buffer = KeyBuffer::new();
-    // SAFETY: only the core uses the key, and it runs no JavaScript.
+    // SAFETY: no JavaScript may run while the key is borrowed. Only the core uses the key, and the
+    // core cannot call JavaScript.
     let key = unsafe { key::read_optional(key, &mut buffer) }?;
-    Ok(partitioner.partition(key, n)?)
+    Ok(partitioner.partition(key, count)?)
 }
 
-/// `Partitioner#partition`.
+/// Implements the method `partition` of the class `Partitioner`, whose [`handle`] includes the
+/// partition count. Returns `None` if the key does not decide the partition.
 #[inline]
-fn place([key, handle]: [Value<'_>; 2]) -> Result<Option<u32>, CallError> {
-    let (partitioner, n) = handle::decode_with_count(handle)?;
+fn partitioner_partition([key, handle]: [Value<'_>; 2]) -> Result<Option<u32>, CallError> {
+    let (partitioner, count) = handle::decode_with_count(handle)?;
     let mut buffer = KeyBuffer::new();
-    // SAFETY: only the core uses the key, and it runs no JavaScript.
+    // SAFETY: no JavaScript may run while the key is borrowed. Only the core uses the key, and the
+    // core cannot call JavaScript.
     let key = unsafe { key::read_optional(key, &mut buffer) }?;
-    Ok(partitioner.partition(key, n)?)
+    Ok(partitioner.partition(key, count)?)
 }
 
-/// `Partitioner#hash`.
-fn hash([key, handle]: [Value<'_>; 2]) -> Result<u32, CallError> {
+/// Implements the method `hash` of the class `Partitioner`.
+fn partitioner_hash([key, handle]: [Value<'_>; 2]) -> Result<u32, CallError> {
     let (partitioner, _) = handle::decode_with_count(handle)?;
     let mut buffer = KeyBuffer::new();
-    // SAFETY: only the core uses the key, and it runs no JavaScript.
+    // SAFETY: no JavaScript may run while the key is borrowed. Only the core uses the key, and the
+    // core cannot call JavaScript.
     let key = unsafe { key::read_required(key, &mut buffer) }?;
     Ok(partitioner.hash(key)?)
 }
 
-/// `murmur2(key)` and the other hash functions.
+/// Implements `murmur2(key)` and the package's other hash functions.
 fn hash_with([key]: [Value<'_>; 1], hash: fn(&[u8]) -> u32) -> Result<u32, CallError> {
     let mut buffer = KeyBuffer::new();
-    // SAFETY: only `hash` uses the key, and it gets no environment in which to run JavaScript.
+    // SAFETY: no JavaScript may run while the key is borrowed. Only `hash` uses the key, and it
+    // gets no environment through which it could call JavaScript.
     let key = unsafe { key::read_required(key, &mut buffer) }?;
     Ok(hash(key))
 }
 
-/// Makes the callback of a closure, as for [`call`].
+/// Wraps a function, or a closure that captures nothing, in a Node-API callback. See [`dispatch`]
+/// for the required signature.
 macro_rules! callback {
     ($function:expr) => {{
-        unsafe extern "C" fn enter(
+        unsafe extern "C" fn trampoline(
             env: sys::napi_env,
             info: sys::napi_callback_info,
         ) -> sys::napi_value {
             let function = $function;
-            // SAFETY: Node calls this with the environment and the call that are current.
-            unsafe { call(env, info, function) }
+            // SAFETY: `env` and `info` must belong to the running callback, and Node.js has just
+            // passed them to this one.
+            unsafe { dispatch(env, info, function) }
         }
-        enter
+        trampoline
     }};
 }
 
+/// The callbacks, each with the name under which the module exports it.
 const FUNCTIONS: [(&str, Callback); 12] = [
     ("partition", callback!(partition)),
-    ("place", callback!(place)),
-    ("hash", callback!(hash)),
-    ("murmur2", callback!(|values| hash_with(values, hash::murmur2))),
-    ("crc32", callback!(|values| hash_with(values, hash::crc32))),
-    ("fnv1a", callback!(|values| hash_with(values, hash::fnv1a))),
-    ("kafkajsLegacy", callback!(|values| hash_with(values, hash::kafkajs_legacy))),
+    ("place", callback!(partitioner_partition)),
+    ("hash", callback!(partitioner_hash)),
+    ("murmur2", callback!(|arguments| hash_with(arguments, hash::murmur2))),
+    ("crc32", callback!(|arguments| hash_with(arguments, hash::crc32))),
+    ("fnv1a", callback!(|arguments| hash_with(arguments, hash::fnv1a))),
+    ("kafkajsLegacy", callback!(|arguments| hash_with(arguments, hash::kafkajs_legacy))),
     ("dropInPartition", callback!(drop_in::partition)),
     ("dropInDividend", callback!(drop_in::dividend)),
     ("unassignedPartition", callback!(drop_in::unassigned_partition)),
     ("randomPartition", callback!(drop_in::random_partition)),
-    ("givenPartition", callback!(drop_in::given_partition)),
+    ("givenPartition", callback!(drop_in::validate_explicit_partition)),
 ];
 
-/// Adds the functions to the module's exports.
+/// Adds the [`FUNCTIONS`] to the module's exports.
 pub(crate) fn register(env: Env, mut exports: Object<'_>) -> napi::Result<()> {
-    FUNCTIONS.into_iter().try_for_each(|(name, callback)| {
-        exports.set_named_property(name, env.create_function::<(), ()>(name, callback)?)
-    })
+    for (name, callback) in FUNCTIONS {
+        let function = env.create_function::<(), ()>(name, callback)?;
+        exports.set_named_property(name, function)?;
+    }
+    Ok(())
 }
 
-/// Calls `function` with the arguments, and throws its failure. Missing arguments
-/// are undefined.
+/// Calls `function` with the first `N` JavaScript arguments, and returns its result as a JavaScript
+/// number or null. Missing arguments are undefined. An error is thrown as an exception.
 ///
 /// # Safety
 ///
-/// `env` and `info` must be those that Node gave to the callback that is running.
+/// `env` and `info` must be the values that Node.js passed to the running callback.
 #[inline(always)]
-unsafe fn call<'env, const N: usize, T: Into<Option<u32>>>(
+unsafe fn dispatch<'env, const N: usize, T: Into<Option<u32>>>(
     env: sys::napi_env,
     info: sys::napi_callback_info,
     function: impl FnOnce([Value<'env>; N]) -> Result<T, CallError>,
 ) -> sys::napi_value {
-    let (mut given, mut values) = (N, [ptr::null_mut(); N]);
+    let mut argc = N;
+    let mut argv = [ptr::null_mut(); N];
     let (this, data) = (ptr::null_mut(), ptr::null_mut());
-    // SAFETY: the caller guarantees it; `values` has room for `given`, and Node fills all of it. It
-    // fails for null pointers only.
-    unsafe { sys::napi_get_cb_info(env, info, &mut given, values.as_mut_ptr(), this, data) };
+    // SAFETY: the caller guarantees that `env` and `info` are valid, and `argv` has the `argc`
+    // elements that Node-API writes. The status can be ignored, because the function fails only
+    // if a required pointer is null.
+    unsafe { sys::napi_get_cb_info(env, info, &mut argc, argv.as_mut_ptr(), this, data) };
+
     let returned = throw_on_error(env.into(), || {
-        // SAFETY: the handles are the arguments of the callback that is running.
-        let result = function(values.map(|raw| unsafe { Value::from_raw(env, raw) }))?;
-        // napi's own conversion of an `Option` is not inlined.
-        Ok(match result.into() {
+        // SAFETY: the handles must be live, and they are the arguments of the running callback.
+        let arguments = argv.map(|raw| unsafe { Value::from_raw(env, raw) });
+        // This match replaces napi's conversion of an `Option`, which is not inlined.
+        Ok(match function(arguments)?.into() {
             Some(number) => Value::new(env.into(), number)?.raw(),
             None => Value::new(env.into(), Null)?.raw(),
         })
