@@ -1,3 +1,7 @@
+//! The JSON protocol of the WebAssembly module. [`handle_request`] parses a [`Question`], runs the
+//! matching analysis of `copartition-analysis`, and serializes a [`Response`] or an
+//! [`ErrorResponse`].
+
 use std::error::Error;
 
 use copartition::key::KeyFormat;
@@ -11,192 +15,209 @@ use copartition_analysis::{IdentifyOptions, KeyOptions, SplitKeysOptions, list_c
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::count::count;
+use crate::count::parse_partition_count;
 #[cfg(feature = "records")]
-use crate::records::{Analyzed, Records};
+use crate::records::{Records, TopicAnalysis};
 
-/// A question: JSON such as `{"explain":{"key":"user-3","partitions":6}}`. Each is the command of the
-/// same name.
+/// A request to the module, such as `{"explain":{"key":"user-3","partitions":6}}`.
+///
+/// Each variant corresponds to the CLI command of the same name, and `PlanTopic` to `plan` with
+/// records. A partition count is a JSON number or a string of digits.
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Question {
-    /// What every client does with a key; without `key`, with a record that has none.
+    /// Shows the partition that each Kafka client gives a key.
     Explain {
-        /// The key, as text in the key format.
+        /// The key, as text in the key format. Leave it out for a record without a key.
         key: Option<String>,
-        /// The name of the key format; `utf8` by default.
+        /// The name of the key format. The default is `utf8`.
         #[serde(default)]
         key_format: Option<String>,
         /// The topic's partition count.
         partitions: Value,
     },
-    /// Which bytes each serializer writes for a value.
+    /// Shows the bytes that each serializer writes for a value.
     #[cfg(feature = "records")]
     Key {
         /// The value, as text in the key format.
         key: String,
-        /// The name of the key format; `utf8` by default.
+        /// The name of the key format. The default is `utf8`.
         #[serde(default)]
         key_format: Option<String>,
         /// The topic's partition count.
         partitions: Value,
     },
-    /// Which share of all keys another partition count moves.
+    /// Computes the fraction of all possible keys that a new partition count moves.
     Plan {
         /// The partition count before the change.
         partitions: Value,
-        /// The one after it.
+        /// The partition count after the change.
         to: Value,
     },
-    /// Which keys of a topic it moves.
+    /// Finds the keys of a topic that a new partition count moves.
     #[cfg(feature = "records")]
     PlanTopic {
         /// The partition count after the change.
         to: Value,
-        /// The topic.
+        /// How to read the topic's records.
         topic: Records,
     },
-    /// Who wrote a topic.
+    /// Finds the partitioners that wrote a topic's records.
     #[cfg(feature = "records")]
     Identify(Records),
-    /// Which keys of a topic are on more than one partition.
+    /// Finds the keys that are on more than one partition of a topic.
     #[cfg(feature = "records")]
     SplitKeys(Records),
-    /// The setting that makes a client match another.
+    /// Finds the setting that makes one client choose the same partitions as another.
     Settings {
-        /// The client to be set.
+        /// The client to configure.
         client: String,
         /// The client or partitioner to match.
         like: String,
     },
-    /// The catalogue.
+    /// Lists the known Kafka clients and their partitioners.
     #[cfg(feature = "records")]
     Clients {},
 }
 
-/// An answer, as JSON.
+/// The response to a request that succeeded.
 #[derive(Serialize)]
-struct Reply<'a, A> {
-    /// The document of `--format json`.
-    answer: &'a A,
-    /// The answer in one sentence.
+struct Response<'a, R> {
+    /// The result, as the CLI prints it with `--format json`.
+    answer: &'a R,
+    /// The result in one sentence.
     verdict: &'a str,
-    /// `fine`, `notable`, `differs` or `unsure`.
+    /// The severity of the result: `fine`, `notable`, `differs` or `unsure`.
     mood: &'static str,
-    /// The report, as a part of a page.
+    /// The report as an HTML fragment.
     html: String,
-    /// The clients on each partition, where the question is about a key.
+    /// The clients that choose each partition. Only the response to `explain` has this field.
     #[serde(skip_serializing_if = "Option::is_none")]
     by_partition: Option<Vec<ClientsOnPartition>>,
-    /// What was detected in the records, and warnings about them.
+    /// The detected format of the records, and warnings about them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     notes: Vec<String>,
 }
 
-/// Why there is no answer.
+impl<'a, R: AnalysisResult> Response<'a, R> {
+    /// Creates a response that has only the required fields.
+    fn new(result: &'a R, report: &'a Report) -> Self {
+        let mood = match report.severity() {
+            Severity::Ok => "fine",
+            Severity::Notice => "notable",
+            Severity::Failure => "differs",
+            Severity::Unknown => "unsure",
+        };
+        Self {
+            answer: result,
+            verdict: report.headline(),
+            mood,
+            html: report.to_folded_html(),
+            by_partition: None,
+            notes: Vec::new(),
+        }
+    }
+}
+
+/// The response to a request that failed.
 #[derive(Serialize)]
-struct Failed {
+struct ErrorResponse {
     error: String,
 }
 
-/// Answers a question in JSON with JSON.
-pub fn answer(question: &[u8], records: Vec<u8>) -> String {
-    let answered = serde_json::from_slice(question).map_err(Into::into);
-    let answered = answered.and_then(|question| answered_in_json(question, records));
-    answered.unwrap_or_else(|why| {
-        serde_json::to_string(&Failed { error: why.to_string() }).unwrap_or_default()
+/// Handles a [`Question`] in JSON, and returns the JSON response. A request that fails gets the
+/// response `{"error":"..."}`. `records` is the content of a file with a topic's records, and may
+/// be empty if the request needs none.
+pub fn handle_request(request: &[u8], records: Vec<u8>) -> String {
+    try_handle_request(request, records).unwrap_or_else(|error| {
+        serde_json::to_string(&ErrorResponse { error: error.to_string() }).unwrap_or_default()
     })
 }
 
-#[cfg_attr(not(feature = "records"), expect(unused_variables, reason = "no question reads them"))]
-fn answered_in_json(question: Question, records: Vec<u8>) -> Result<String, Box<dyn Error>> {
-    match question {
+#[cfg_attr(not(feature = "records"), expect(unused_variables, reason = "no request reads records"))]
+fn try_handle_request(request: &[u8], records: Vec<u8>) -> Result<String, Box<dyn Error>> {
+    match serde_json::from_slice(request)? {
         Question::Explain { key, key_format, partitions } => {
-            let key = key.map(|key| bytes(&key, key_format.as_deref())).transpose()?;
+            let key = key.map(|key| encode_key(&key, key_format.as_deref())).transpose()?;
             let options = ExplainOptions { all: true, ..Default::default() };
-            let explained = options.run(key.as_deref(), count(&partitions)?);
-            reply(&explained, "", Some(explained.clients_by_partition()))
+            let result = options.run(key.as_deref(), parse_partition_count(&partitions)?);
+            serialize_response(&result, Some(result.clients_by_partition()))
         }
         #[cfg(feature = "records")]
         Question::Key { key, key_format, partitions } => {
             let options = KeyOptions {
-                partitions: Some(count(&partitions)?),
-                key_format: format(key_format.as_deref())?,
+                partitions: Some(parse_partition_count(&partitions)?),
+                key_format: parse_key_format(key_format.as_deref())?,
                 ..Default::default()
             };
-            reply(&options.run([key.as_bytes()])?, "", None)
+            serialize_response(&options.run([key.as_bytes()])?, None)
         }
         Question::Plan { partitions, to } => {
-            let partitions = count(&partitions)?;
-            let options = PlanOptions { to_partitions: Some(count(&to)?), ..Default::default() };
-            reply(&options.run_without_records(partitions)?, "", None)
+            let partitions = parse_partition_count(&partitions)?;
+            let to_partitions = Some(parse_partition_count(&to)?);
+            let options = PlanOptions { to_partitions, ..Default::default() };
+            serialize_response(&options.run_without_records(partitions)?, None)
         }
         #[cfg(feature = "records")]
         Question::PlanTopic { to, topic } => {
-            let options = PlanOptions { to_partitions: Some(count(&to)?), ..Default::default() };
-            reply_about(topic.analyze(records, |n| options.start(n))?, &topic.name)
+            let to_partitions = Some(parse_partition_count(&to)?);
+            let options = PlanOptions { to_partitions, ..Default::default() };
+            let analysis = topic.analyze(records, |count| options.start(count))?;
+            serialize_topic_response(analysis, &topic.name)
         }
         #[cfg(feature = "records")]
         Question::Identify(topic) => {
             let options = IdentifyOptions::default();
-            reply_about(topic.analyze(records, |n| options.start(n))?, &topic.name)
+            let analysis = topic.analyze(records, |count| options.start(count))?;
+            serialize_topic_response(analysis, &topic.name)
         }
         #[cfg(feature = "records")]
         Question::SplitKeys(topic) => {
             let options = SplitKeysOptions::default();
-            reply_about(topic.analyze(records, |n| options.start(n))?, &topic.name)
+            let analysis = topic.analyze(records, |count| options.start(count))?;
+            serialize_topic_response(analysis, &topic.name)
         }
         Question::Settings { client, like } => {
-            reply(&find_matching_settings(&client, &like)?, "", None)
+            serialize_response(&find_matching_settings(&client, &like)?, None)
         }
         #[cfg(feature = "records")]
-        Question::Clients {} => reply(&list_clients(), "", None),
+        Question::Clients {} => serialize_response(&list_clients(), None),
     }
 }
 
-fn reply(
-    answer: &impl AnalysisResult,
-    name: &str,
+/// Serializes the response to a request that reads no records.
+fn serialize_response(
+    result: &impl AnalysisResult,
     by_partition: Option<Vec<ClientsOnPartition>>,
 ) -> Result<String, Box<dyn Error>> {
-    reply_with(answer, &answer.to_report(name, defaults::TOP), by_partition, Vec::new())
+    let file_name = "";
+    let report = result.to_report(file_name, defaults::TOP);
+    Ok(serde_json::to_string(&Response { by_partition, ..Response::new(result, &report) })?)
 }
 
+/// Serializes the response to a request about the records in the file `file_name`.
 #[cfg(feature = "records")]
-fn reply_about(
-    analyzed: Analyzed<impl AnalysisResult>,
-    name: &str,
+fn serialize_topic_response(
+    analysis: TopicAnalysis<impl AnalysisResult>,
+    file_name: &str,
 ) -> Result<String, Box<dyn Error>> {
-    let report = analyzed.answer.to_report(name, defaults::TOP).with_coverage(&analyzed.coverage);
-    reply_with(&analyzed.answer, &report, None, analyzed.notes)
+    let TopicAnalysis { result, notes, coverage } = analysis;
+    let report = result.to_report(file_name, defaults::TOP).with_coverage(&coverage);
+    Ok(serde_json::to_string(&Response { notes, ..Response::new(&result, &report) })?)
 }
 
-fn reply_with(
-    answer: &impl AnalysisResult,
-    report: &Report,
-    by_partition: Option<Vec<ClientsOnPartition>>,
-    notes: Vec<String>,
-) -> Result<String, Box<dyn Error>> {
-    let mood = match report.severity() {
-        Severity::Ok => "fine",
-        Severity::Notice => "notable",
-        Severity::Failure => "differs",
-        Severity::Unknown => "unsure",
-    };
-    let (verdict, html) = (report.headline(), report.to_folded_html());
-    Ok(serde_json::to_string(&Reply { answer, verdict, mood, html, by_partition, notes })?)
-}
-
-fn bytes(text: &str, key_format: Option<&str>) -> Result<Vec<u8>, Box<dyn Error>> {
+/// Returns the bytes of a key that is written as `text` in the named key format.
+fn encode_key(text: &str, format_name: Option<&str>) -> Result<Vec<u8>, Box<dyn Error>> {
     let mut key = Vec::new();
-    format(key_format)?.encode(text.as_bytes(), &mut key)?;
+    parse_key_format(format_name)?.encode(text.as_bytes(), &mut key)?;
     Ok(key)
 }
 
-fn format(name: Option<&str>) -> Result<KeyFormat, Box<dyn Error>> {
+/// Looks a key format up by its name. Without a name, it returns the default format.
+fn parse_key_format(name: Option<&str>) -> Result<KeyFormat, Box<dyn Error>> {
     let name = name.unwrap_or(KeyFormat::default().name());
     KeyFormat::named(name).ok_or_else(|| {
-        let names = KeyFormat::ALL.map(KeyFormat::name).join(", ");
-        format!("key format must be one of {names}, got {name:?}").into()
+        let known_names = KeyFormat::ALL.map(KeyFormat::name).join(", ");
+        format!("key format must be one of {known_names}, got {name:?}").into()
     })
 }

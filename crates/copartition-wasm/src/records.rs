@@ -1,3 +1,6 @@
+//! Runs an analysis on a file of records that the caller passes in memory. `copartition-input`
+//! detects the file's format, as it does for the CLI.
+
 use std::error::Error;
 use std::io::Cursor;
 use std::rc::Rc;
@@ -9,91 +12,109 @@ use copartition_input::{DetectedInput, InputFormat, KeyField, ReadOptions, ReadP
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::count::count;
+use crate::count::parse_partition_count;
 
-/// The records of a topic, and how to read them.
+/// The part of a request that says how to read a file of records. The file's content is passed
+/// separately.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Records {
-    /// The file's name. Its ending tells the format, where the records do not.
+    /// The file's name. Its extension selects the format if the content is ambiguous.
     pub name: String,
-    /// The topic's partition count; without it, as many as the records need.
+    /// The topic's partition count. The default is the highest partition in the records plus 1.
     partitions: Option<Value>,
-    /// The column or JSON field with the key; found by its name by default.
+    /// The column or JSON field that holds the key. By default, it is detected from its name.
     key_field: Option<String>,
-    /// The one with the partition.
+    /// The column or JSON field that holds the partition. By default, it is detected from its name.
     partition_field: Option<String>,
 }
 
-/// An answer about records, and what is to be said about reading them.
-pub(crate) struct Analyzed<A> {
-    pub(crate) answer: A,
-    /// What was detected, and warnings.
+/// The result of an analysis of a topic, with information about how its records were read.
+pub(crate) struct TopicAnalysis<R> {
+    pub(crate) result: R,
+    /// The detected format, followed by warnings about the records.
     pub(crate) notes: Vec<String>,
+    /// How much of the topic the records cover.
     pub(crate) coverage: Coverage,
 }
 
 impl Records {
-    /// The partition count that was given.
-    pub(crate) fn count(&self) -> Result<PartitionCount, copartition::Error> {
-        count(self.partitions.as_ref().unwrap_or(&Value::Null))
-    }
-
-    /// Answers a question about the records; `start` gets the topic's partition count.
+    /// Runs an analysis on the records in `content`. `start_analysis` gets the topic's partition
+    /// count, and creates the analysis.
     pub(crate) fn analyze<A: Analysis>(
         &self,
-        records: Vec<u8>,
-        start: impl FnOnce(PartitionCount) -> Result<A, analysis::Error>,
-    ) -> Result<Analyzed<A::Output>, Box<dyn Error>> {
-        let records: Rc<[u8]> = records.into();
-        let count = match self.partitions {
-            Some(_) => self.count()?,
-            None => self.least_count(&records)?,
+        content: Vec<u8>,
+        start_analysis: impl FnOnce(PartitionCount) -> Result<A, analysis::Error>,
+    ) -> Result<TopicAnalysis<A::Output>, Box<dyn Error>> {
+        let content: Rc<[u8]> = content.into();
+        let count = match &self.partitions {
+            Some(partitions) => parse_partition_count(partitions)?,
+            None => self.infer_partition_count(&content)?,
         };
-        let mut analysis = start(count)?;
-        let DetectedInput { mut source, note, format, .. } = self.source(&records, Some(count))?;
-        analysis.read_source(source.as_mut()).map_err(|why| match (why.kind(), format) {
+
+        let mut analysis = start_analysis(count)?;
+        let DetectedInput { mut source, note, format, .. } =
+            self.open_source(&content, Some(count))?;
+        analysis.read_source(source.as_mut()).map_err(|error| match (error.kind(), format) {
             (ErrorKind::MissingPartition, InputFormat::Lines) => {
-                format!("{why}: each line must be a key and its partition, such as user-3,5")
+                format!("{error}: each line must be a key and its partition, such as user-3,5")
             }
-            _ => why.to_string(),
+            _ => error.to_string(),
         })?;
-        let description = source.info();
-        let coverage = description.coverage();
-        let notes = note.into_iter().chain(description.warnings).collect();
-        Ok(Analyzed { answer: analysis.finish()?, notes, coverage })
+
+        let info = source.info();
+        let coverage = info.coverage();
+        let notes = note.into_iter().chain(info.warnings).collect();
+        Ok(TopicAnalysis { result: analysis.finish()?, notes, coverage })
     }
 
-    fn source(
+    /// Detects the format of `content`, and returns a source that reads its records from the start.
+    fn open_source(
         &self,
-        records: &Rc<[u8]>,
-        partitions: Option<PartitionCount>,
+        content: &Rc<[u8]>,
+        partition_count: Option<PartitionCount>,
     ) -> Result<DetectedInput, analysis::Error> {
-        let fields = ReadOptions {
+        // The web page in `site/` asks the user to paste lines such as `user-3,5`. Pasted text has
+        // no file name, and so no extension.
+        let is_pasted = !self.name.contains('.');
+        let options = ReadOptions {
             key_field: self.key_field.clone().map(KeyField::Single),
             partition_field: self.partition_field.clone(),
-            partition_count: partitions,
+            partition_count,
             purpose: ReadPurpose::KeysAndPartitions,
-            // The page asks for such lines, and what is pasted there has no file's name.
-            expects_key_partition_pairs: !self.name.contains('.'),
+            expects_key_partition_pairs: is_pasted,
             ..ReadOptions::default()
         };
-        let detected = detect(None, &self.name, Box::new(Cursor::new(Rc::clone(records))), &fields);
-        detected.map_err(|why| match why.kind() {
-            ErrorKind::CannotTell if !why.to_string().contains("`kcat ") => why.with_hint(
-                ". These are options of the command; here, give the file a header such as key,partition",
-            ),
-            _ => why,
-        })
+        let reader = Box::new(Cursor::new(Rc::clone(content)));
+        detect(None, &self.name, reader, &options).map_err(add_header_hint)
     }
 
-    /// The least partition count with which all records have a partition.
-    fn least_count(&self, records: &Rc<[u8]>) -> Result<PartitionCount, Box<dyn Error>> {
-        let mut source = self.source(records, None)?.source;
-        let (mut batch, mut last) = (Batch::new(), 0);
+    /// Reads all records, and returns their highest partition plus 1.
+    fn infer_partition_count(&self, content: &Rc<[u8]>) -> Result<PartitionCount, Box<dyn Error>> {
+        let mut source = self.open_source(content, None)?.source;
+        let mut batch = Batch::new();
+        let mut max_partition = 0;
         while source.read(&mut batch)? {
-            last = batch.records().filter_map(|record| record.partition).fold(last, u32::max);
+            for partition in batch.records().filter_map(|record| record.partition) {
+                max_partition = max_partition.max(partition);
+            }
         }
-        Ok(PartitionCount::try_from(i64::from(last) + 1)?)
+        Ok(PartitionCount::try_from(i64::from(max_partition) + 1)?)
+    }
+}
+
+/// Adds a hint to an error about an ambiguous format, because such an error suggests CLI options
+/// that this module does not have.
+///
+/// An error that suggests exporting the topic with kcat needs no further hint. Both errors have the
+/// same kind, so only the message tells them apart.
+fn add_header_hint(error: analysis::Error) -> analysis::Error {
+    const HINT: &str =
+        ". These are options of the command; here, give the file a header such as key,partition";
+
+    if error.kind() == ErrorKind::CannotTell && !error.to_string().contains("`kcat ") {
+        error.with_hint(HINT)
+    } else {
+        error
     }
 }

@@ -1,83 +1,83 @@
-//! Asks as a host does: through the module's three functions.
+//! Sends requests through the exports `allocate`, `ask` and `free`, as a WebAssembly runtime would.
+//! The crate is compiled natively for these tests.
 
 #![expect(
     clippy::indexing_slicing,
     clippy::unwrap_used,
-    reason = "a test must stop if there is no answer"
+    reason = "a test should panic if the response lacks a field"
 )]
 
 use copartition_wasm::{allocate, ask, free};
 use serde_json::{Value, json};
 
-/// The expected partitions are those of tests/vectors/.
+/// The expected partitions come from the real clients, as recorded in `tests/vectors/`.
 #[test]
-fn a_key_is_on_the_partitions_of_the_real_clients() {
-    let question =
+fn explain_groups_clients_by_the_partition_that_they_choose() {
+    let request =
         json!({ "explain": { "key": "757365722d33", "key_format": "hex", "partitions": 6 } });
-    let answer = answer(&question, b"");
-    assert_eq!(answer["answer"]["key"], "user-3");
-    for (place, partition, client) in [(0, 5, "java"), (1, 0, "librdkafka"), (2, 2, "sarama")] {
-        let place = &answer["by_partition"][place];
-        assert_eq!(
-            (&place["partition"], &place["clients"][0]["names"][0]),
-            (&partition.into(), &client.into())
-        );
+    let response = send_request(&request, b"");
+
+    assert_eq!(response["answer"]["key"], "user-3");
+    for (index, partition, client) in [(0, 5, "java"), (1, 0, "librdkafka"), (2, 2, "sarama")] {
+        let group = &response["by_partition"][index];
+        assert_eq!(group["partition"], partition);
+        assert_eq!(group["clients"][0]["names"][0], client);
     }
 }
 
 #[test]
-fn records_are_read_in_every_form_that_people_have() {
-    let places = [(1, 2), (2, 2), (3, 5), (4, 1), (5, 4), (6, 5)];
-    let written = |line: fn((u32, u32)) -> String| places.map(line).concat();
-    for (name, records) in [
-        ("", written(|(key, partition)| format!("user-{key},{partition}\n"))),
-        ("pairs.csv", written(|(key, partition)| format!("user-{key} {partition}\r\n"))),
-        (
-            "",
-            "partition,key\n".to_owned()
-                + &written(|(key, partition)| format!("{partition},user-{key}\n")),
-        ),
-        (
-            "a.ndjson",
-            written(|(key, partition)| {
-                format!("{{\"key\":\"user-{key}\",\"partition\":{partition}}}\n")
-            }),
-        ),
-        (
-            "",
-            written(|(key, partition)| {
-                format!(
-                    "{{\"topic\":\"a\",\"partition\":{partition},\"offset\":0,\"tstype\":\"create\",\"ts\":1796030514693,\"broker\":1,\"key\":\"user-{key}\",\"payload\":\"\"}}\n"
-                )
-            }),
-        ),
-        ("", written(|(key, partition)| format!("Partition:{partition}\tuser-{key}\tvalue\n"))),
+fn identify_detects_each_common_record_format() {
+    let keys_and_partitions = [(1, 2), (2, 2), (3, 5), (4, 1), (5, 4), (6, 5)];
+    let lines =
+        |format_line: fn((u32, u32)) -> String| keys_and_partitions.map(format_line).concat();
+
+    let comma_separated = lines(|(key, partition)| format!("user-{key},{partition}\n"));
+    let space_separated = lines(|(key, partition)| format!("user-{key} {partition}\r\n"));
+    let csv_with_header = "partition,key\n".to_owned()
+        + &lines(|(key, partition)| format!("{partition},user-{key}\n"));
+    let ndjson =
+        lines(|(key, partition)| format!("{{\"key\":\"user-{key}\",\"partition\":{partition}}}\n"));
+    let kcat_json = lines(|(key, partition)| {
+        format!(
+            "{{\"topic\":\"a\",\"partition\":{partition},\"offset\":0,\"tstype\":\"create\",\"ts\":1796030514693,\"broker\":1,\"key\":\"user-{key}\",\"payload\":\"\"}}\n"
+        )
+    });
+    let console_consumer =
+        lines(|(key, partition)| format!("Partition:{partition}\tuser-{key}\tvalue\n"));
+
+    for (file_name, records) in [
+        ("", comma_separated),
+        ("pairs.csv", space_separated),
+        ("", csv_with_header),
+        ("a.ndjson", ndjson),
+        ("", kcat_json),
+        ("", console_consumer),
     ] {
-        let answer = answer(&json!({ "identify": { "name": name } }), records.as_bytes());
-        assert_eq!(
-            (&answer["answer"]["partitions"], &answer["answer"]["records"]),
-            (&6.into(), &6.into()),
-            "{records}{answer}"
-        );
+        let request = json!({ "identify": { "name": file_name } });
+        let response = send_request(&request, records.as_bytes());
+        assert_eq!(response["answer"]["partitions"], 6, "{records}{response}");
+        assert_eq!(response["answer"]["records"], 6, "{records}{response}");
     }
 }
 
+/// A key of U+FFFD shows that the tool that exported the records replaced its original bytes.
 #[test]
-fn what_was_detected_is_told_and_lost_keys_give_no_answer() {
+fn split_keys_reports_the_detected_fields_and_is_unsure_if_key_bytes_were_lost() {
     let records =
         "[{\"Key\": \"\\ufffd\", \"Partition\": 1}, {\"Key\": \"\\ufffd\", \"Partition\": 2}]";
-    let answer = answer(&json!({ "split-keys": { "name": "a" } }), records.as_bytes());
+    let response = send_request(&json!({ "split-keys": { "name": "a" } }), records.as_bytes());
+
     assert_eq!(
-        answer["notes"],
+        response["notes"],
         json!(["a: read as JSON; fields: key in Key, partition in Partition"])
     );
-    assert_eq!(answer["mood"], "unsure");
-    assert!(answer["verdict"].as_str().unwrap().contains("lost the key bytes of 2 of 2 records"));
+    assert_eq!(response["mood"], "unsure");
+    assert!(response["verdict"].as_str().unwrap().contains("lost the key bytes of 2 of 2 records"));
 }
 
 #[test]
-fn an_error_says_what_is_wrong() {
-    for (question, records, expected) in [
+fn an_invalid_request_gets_an_error_that_names_the_problem() {
+    for (request, records, expected_prefix) in [
         (
             json!({ "explain": { "key": "", "partitions": 0 } }),
             "",
@@ -96,26 +96,34 @@ fn an_error_says_what_is_wrong() {
         ),
         (json!({ "identify": { "name": "a.txt" } }), "user-3,5\n", "a.txt: cannot tell: "),
     ] {
-        let answer = answer(&question, records.as_bytes());
-        assert!(answer["error"].as_str().unwrap().starts_with(expected), "{answer}");
+        let response = send_request(&request, records.as_bytes());
+        assert!(response["error"].as_str().unwrap().starts_with(expected_prefix), "{response}");
     }
 }
 
-fn answer(question: &Value, records: &[u8]) -> Value {
-    let room = |bytes: &[u8]| {
-        let address = allocate(bytes.len());
-        // SAFETY: the room has this length.
-        unsafe { std::ptr::copy_nonoverlapping(bytes.as_ptr(), address, bytes.len()) };
-        (address, bytes.len())
-    };
-    let ((question, question_length), (records, records_length)) =
-        (room(question.to_string().as_bytes()), room(records));
-    // SAFETY: both are rooms, and an answer is its length, and that many bytes.
+/// Passes a request and its records to `ask`, and returns the parsed response.
+fn send_request(request: &Value, records: &[u8]) -> Value {
+    let request = request.to_string();
+    let request_address = copy_to_new_buffer(request.as_bytes());
+    let records_address = copy_to_new_buffer(records);
+
+    // SAFETY: `ask` needs two live buffers from `allocate` with their lengths, and both were just
+    // allocated. It returns a buffer with a 4-byte length and that many bytes of JSON. Only those
+    // bytes are read, and the buffer is freed once, after the last read.
     unsafe {
-        let answer = ask(question, question_length, records, records_length);
-        let length = u32::from_le_bytes(answer.cast::<[u8; 4]>().read()) as usize;
-        let read = serde_json::from_slice(std::slice::from_raw_parts(answer.add(4), length));
-        free(answer, 4 + length);
-        read.unwrap()
+        let response = ask(request_address, request.len(), records_address, records.len());
+        let length = u32::from_le_bytes(response.cast::<[u8; 4]>().read()) as usize;
+        let parsed = serde_json::from_slice(std::slice::from_raw_parts(response.add(4), length));
+        free(response, 4 + length);
+        parsed.unwrap()
     }
+}
+
+/// Copies `bytes` into a buffer from `allocate`, and returns the buffer's address.
+fn copy_to_new_buffer(bytes: &[u8]) -> *mut u8 {
+    let address = allocate(bytes.len());
+    // SAFETY: the destination must be writable for `bytes.len()` bytes and must not overlap
+    // `bytes`. It is a new allocation of that length.
+    unsafe { std::ptr::copy_nonoverlapping(bytes.as_ptr(), address, bytes.len()) };
+    address
 }
