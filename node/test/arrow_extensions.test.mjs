@@ -1,4 +1,5 @@
-// Columns of a table that have one of Arrow's extension types.
+// Tests the batch functions with table columns that have an Arrow extension type, such as
+// `arrow.uuid`. An extension type is metadata that gives the stored values another meaning.
 
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
@@ -10,15 +11,19 @@ import { requireDev, vectors } from './checkout.mjs'
 const arrow = requireDev('apache-arrow')
 const { rows } = JSON.parse(readFileSync(join(vectors, 'key_bytes.json'), 'utf8'))
 const uuids = rows.filter(({ form, value }) => form === 'uuid' && value !== null)
-const stored = [null, ...uuids.map(({ value }) => Buffer.from(value, 'hex'))]
+// Each UUID as the 16 bytes that Arrow stores, and as the bytes that Java's serializer sends.
+const storedBytes = [null, ...uuids.map(({ value }) => Buffer.from(value, 'hex'))]
 const sentByJava = [null, ...uuids.map(({ bytes }) => Buffer.from(bytes, 'hex'))]
-const fixed = arrow.vectorFromArray(stored, new arrow.FixedSizeBinary(16))
+const uuidVector = arrow.vectorFromArray(storedBytes, new arrow.FixedSizeBinary(16))
 const java = new Partitioner('java', 1000)
 const column = 'id'
 
-function table({ type, length, data: [data] }, name, parameters = '') {
+/** Returns a table with the vector as `id`, with the extension type, and as `plain`, without. */
+function makeTable(vector, extensionName, parameters = '') {
+  const { type, length } = vector
+  const [data] = vector.data
   const metadata = new Map([
-    ['ARROW:extension:name', name],
+    ['ARROW:extension:name', extensionName],
     ['ARROW:extension:metadata', parameters],
   ])
   const fields = [
@@ -30,44 +35,48 @@ function table({ type, length, data: [data] }, name, parameters = '') {
   return new arrow.Table(batch)
 }
 
-test("a UUID is the key that Java's serializer writes", () => {
+test("a column of arrow.uuid is partitioned like the bytes that Java's serializer writes", () => {
   assert.ok(uuids.length >= 3)
-  const ids = table(fixed, 'arrow.uuid')
+  const ids = makeTable(uuidVector, 'arrow.uuid')
   const dictionary = arrow.makeData({
-    type: new arrow.Dictionary(fixed.type, new arrow.Int32()),
+    type: new arrow.Dictionary(uuidVector.type, new arrow.Int32()),
     data: Int32Array.of(2, 1),
-    dictionary: fixed,
+    dictionary: uuidVector,
   })
-  for (const [keys, sent] of [
+  for (const [keys, expectedKeys] of [
     [ids, sentByJava],
     [arrow.tableFromIPC(arrow.tableToIPC(ids)), sentByJava],
     [ids.batches[0], sentByJava],
     [arrow.makeVector(ids.data), sentByJava],
     [ids.slice(2).concat(ids), [...sentByJava.slice(2), ...sentByJava]],
-    [table(arrow.makeVector(dictionary), 'arrow.uuid'), [sentByJava[2], sentByJava[1]]],
+    [makeTable(arrow.makeVector(dictionary), 'arrow.uuid'), [sentByJava[2], sentByJava[1]]],
   ]) {
-    assert.deepEqual(java.partitionBatch(keys, { column }), java.partitionBatch(sent))
+    assert.deepEqual(java.partitionBatch(keys, { column }), java.partitionBatch(expectedKeys))
   }
 })
 
-test('the stored bytes are the keys with uuid-bytes, and without a known extension type', () => {
-  const ids = table(fixed, 'arrow.uuid')
+test('the stored bytes are the keys with keyFormat uuid-bytes, or without a known extension type', () => {
+  const ids = makeTable(uuidVector, 'arrow.uuid')
   for (const [keys, options] of [
     [ids, { column, keyFormat: 'uuid-bytes' }],
     [ids, { column: 'plain' }],
-    [table(fixed, 'example.unknown'), { column }],
+    [makeTable(uuidVector, 'example.unknown'), { column }],
   ]) {
-    assert.deepEqual(java.partitionBatch(keys, options), java.partitionBatch(stored))
+    assert.deepEqual(java.partitionBatch(keys, options), java.partitionBatch(storedBytes))
   }
 })
 
-test('an extension type without key bytes is refused', () => {
-  const huge = table(fixed, 'arrow.opaque', '{"type_name":"hugeint","vendor_name":"DuckDB"}')
-  assert.throws(() => java.partitionBatch(huge, { column }), {
+test('an extension type whose values cannot be keys is rejected', () => {
+  const hugeInts = makeTable(
+    uuidVector,
+    'arrow.opaque',
+    '{"type_name":"hugeint","vendor_name":"DuckDB"}',
+  )
+  assert.throws(() => java.partitionBatch(hugeInts, { column }), {
     code: 'key_type',
     message: /"hugeint": cast it/,
   })
-  const flags = table(arrow.makeVector(Int8Array.of(0, 1)), 'arrow.bool8')
+  const flags = makeTable(arrow.makeVector(Int8Array.of(0, 1)), 'arrow.bool8')
   assert.throws(() => java.countBatch(flags, { column, keyFormat: 'int' }), {
     code: 'key_type',
     message: /got booleans/,

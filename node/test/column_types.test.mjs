@@ -1,4 +1,5 @@
-// A column gives what single calls give for its values, or one of our errors.
+// Tests that a column of keys, whatever its type, gives the same partitions as one call per key, or
+// is rejected with one of the package's errors.
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
@@ -10,7 +11,8 @@ const java = new Partitioner('java', 1000)
 const FORMATS = [undefined, 'utf8', 'long', 'int', 'hex', 'double', 'boolean', 'json']
 const field = new arrow.Field('id', new arrow.Int32(), true)
 const entries = new arrow.Field('entries', new arrow.Struct([field, field]))
-const ARGUMENTS = {
+// The constructor arguments of the Arrow types that need some.
+const TYPE_ARGUMENTS = {
   Date_: [1],
   Decimal: [0, 9, 128],
   DenseUnion: [[0], [field]],
@@ -30,71 +32,78 @@ const ARGUMENTS = {
   Timestamp: [1],
   Union: [0, [0], [field]],
 }
+// Every data type that apache-arrow exports, as `[name, instance]`.
 const TYPES = Object.entries(arrow)
   .filter(([, Type]) => Type?.prototype instanceof arrow.DataType)
-  .map(([name, Type]) => [name, new Type(...(ARGUMENTS[name] ?? []))])
+  .map(([name, Type]) => [name, new Type(...(TYPE_ARGUMENTS[name] ?? []))])
 
-function vectorOf(type) {
-  const isBinary = /Binary/.test(type)
-  const convert = isBinary ? Buffer.from : /Int64|Uint64/.test(type) ? BigInt : String
+/** Returns a vector of this type with three elements: 42, null and 17 if the type allows. */
+function makeSampleVector(type) {
+  let convert = String
+  if (/Binary/.test(type)) convert = Buffer.from
+  else if (/Int64|Uint64/.test(type)) convert = BigInt
+
   try {
     return arrow.vectorFromArray([convert('42'), null, convert('17')], type)
   } catch {
-    // Nested types and times have no such values. They must be refused for their type alone.
+    // Nested types and times cannot hold these values. Their type alone must cause the error.
     return arrow.makeVector(arrow.makeData({ type, length: 3 }))
   }
 }
 
-test('every type of apache-arrow', () => {
+test('each apache-arrow type gives the partitions of single calls, or a key_type error', () => {
   const accepted = new Set()
   for (const [name, type] of TYPES) {
-    const vector = vectorOf(type)
+    const vector = makeSampleVector(type)
     for (const keyFormat of FORMATS) {
-      let placed
+      let batchPartitions
       try {
-        placed = [...java.partitionBatch(vector, { keyFormat })]
+        batchPartitions = [...java.partitionBatch(vector, { keyFormat })]
       } catch (error) {
         assert.equal(error.code, 'key_type', `${name}: ${error}`)
         continue
       }
-      const singles = [...vector].map((key) => java.partition(key, { keyFormat }) ?? -1)
-      assert.deepEqual(placed, singles, `${name} as ${keyFormat}`)
+      const singlePartitions = [...vector].map((key) => java.partition(key, { keyFormat }) ?? -1)
+      assert.deepEqual(batchPartitions, singlePartitions, `${name} as ${keyFormat}`)
       accepted.add(name)
     }
   }
+
   assert.ok(TYPES.length > 50)
-  const ofKeys = TYPES.map(([name]) => name).filter((name) =>
+  const keyTypeNames = TYPES.map(([name]) => name).filter((name) =>
     /Utf8|Binary|^(Int|Uint)\d*$|Dictionary|Null/.test(name),
   )
-  assert.deepEqual([...accepted], ofKeys)
+  assert.deepEqual([...accepted], keyTypeNames)
 })
 
-test('a value of a dictionary that no row uses need not fit the format', () => {
+test('a dictionary value that no row uses need not be valid in the key format', () => {
   const ids = arrow.vectorFromArray(
     ['none', '42', null],
-    new arrow.Dictionary(...ARGUMENTS.Dictionary),
+    new arrow.Dictionary(...TYPE_ARGUMENTS.Dictionary),
   )
-  const place = (keys) => [
+  const partitionAsLongs = (keys) => [
     ...new Partitioner('java', 12).partitionBatch(keys, { keyFormat: 'long' }),
   ]
-  assert.deepEqual(place(ids.slice(1)), [4, -1])
-  assert.throws(() => place(ids), { code: 'key_type' })
+  assert.deepEqual(partitionAsLongs(ids.slice(1)), [4, -1])
+  assert.throws(() => partitionAsLongs(ids), { code: 'key_type' })
 })
 
+// The partitions that Java gives the keys user-1 to user-6 in a topic with 6 partitions.
 const PARTITIONS = [2, 2, 5, 1, 4, 5]
 
-function* refilled(pick) {
+/** Yields `select(record)` for each key, and reuses one record and one buffer for all of them. */
+function* generateWithReusedBuffer(select) {
   const record = { key: Buffer.alloc(6) }
-  for (const [at, partition] of PARTITIONS.entries()) {
-    record.key.write(`user-${at + 1}`)
-    yield pick(Object.assign(record, { partition }))
+  for (const [index, partition] of PARTITIONS.entries()) {
+    record.key.write(`user-${index + 1}`)
+    yield select(Object.assign(record, { partition }))
   }
 }
 
-test('a generator may fill one buffer again and again', () => {
-  const keys = () => refilled(({ key }) => key)
+test('a generator that reuses one buffer gives the partition of each key', () => {
+  const keys = () => generateWithReusedBuffer(({ key }) => key)
   assert.deepEqual([...new Partitioner('java', 6).partitionBatch(keys())], PARTITIONS)
   assert.equal(verify(keys(), PARTITIONS, 6).rightRecords, 6)
-  const records = refilled((record) => ({ ...record }))
+  const records = generateWithReusedBuffer((record) => ({ ...record }))
   assert.equal(verify(records, 6).rightRecords, 6)
 })

@@ -1,5 +1,7 @@
-// The wrapper for @confluentinc/kafka-javascript, around a producer with an inner client and
-// serializers. The broker's table of situations runs the real one.
+// Tests `partitioned` of copartition/confluent, which wraps a producer of
+// @confluentinc/kafka-javascript. The producer here is `MockProducer`, at the end of this file.
+// Like the real one, it has serializers and an internal client.
+// tests/interop/broker/drop_ins/situations.py tests the real producer against a broker.
 
 import assert from 'node:assert/strict'
 import { EventEmitter, once } from 'node:events'
@@ -7,27 +9,41 @@ import { test } from 'node:test'
 import { partitioned } from 'copartition/confluent'
 import { until } from './until.mjs'
 
-const AWAY = Object.assign(new Error('Local: Broker transport failure'), { code: -195 })
-const DENIED = Object.assign(new Error('Broker: Topic authorization failed'), { code: 29 })
-// Java puts this key on partition 5 of 6, and 11 of 12.
-const to = (topic, message) => ({ topic, messages: [{ key: 'user-3', value: null, ...message }] })
+const TRANSPORT_ERROR = Object.assign(new Error('Local: Broker transport failure'), { code: -195 })
+const AUTHORIZATION_ERROR = Object.assign(new Error('Broker: Topic authorization failed'), {
+  code: 29,
+})
+// More of librdkafka's error codes.
+const UNKNOWN_TOPIC = 3
+const PURGE_QUEUE = -152
+const QUEUE_FULL = -184
+const TIMED_OUT = -185
+const MSG_TIMED_OUT = -192
 
-test('the serialized key decides, and the unwrapped producer stays as it was', async () => {
-  const own = new Producer()
-  own.serialize = async ({ id }) => Buffer.from(`user-${id}`)
+/**
+ * Returns the argument of `send` for one message. Java puts its default key on partition 5 of 6,
+ * and on partition 11 of 12.
+ */
+function oneMessage(topic, overrides) {
+  return { topic, messages: [{ key: 'user-3', value: null, ...overrides }] }
+}
+
+test('the serialized key decides the partition, and the unwrapped producer is unaffected', async () => {
+  const mock = new MockProducer()
+  mock.serialize = async ({ id }) => Buffer.from(`user-${id}`)
   const messages = [1, 2, 3, 4, 5, 6].map((id) => ({ key: { id }, value: null }))
-  await partitioned(own, 'java').send({ topic: 'orders', messages })
-  await own.send({ topic: 'orders', messages: [messages[0]] })
-  assert.deepEqual(own.partitions(), [2, 2, 5, 1, 4, 5, undefined])
+  await partitioned(mock, 'java').send({ topic: 'orders', messages })
+  await mock.send({ topic: 'orders', messages: [messages[0]] })
+  assert.deepEqual(mock.partitions(), [2, 2, 5, 1, 4, 5, undefined])
 })
 
-test('an object that hides a client with serializers is refused', () => {
+test('a facade that hides a producer with serializers is rejected', () => {
   const facade = { send() {}, sendBatch() {}, dependentAdmin: () => ({ clusterId() {} }) }
   assert.throws(() => partitioned(facade, 'java'), { code: 'key_type', message: /serialized keys/ })
 })
 
-test('a client that is set to the same partitioner does the work', async () => {
-  for (const [config, name, unassigned, asked] of [
+test('librdkafka chooses the partition only if it is configured with the same partitioner', async () => {
+  for (const [config, name, unassigned, expectedRequests] of [
     [{ partitioner: 'murmur2_random' }, 'java', 'client', 0],
     [{}, 'librdkafka', 'client', 0],
     [{ 'topic.partitioner': 'murmur2_random' }, 'java', 'client', 0],
@@ -36,114 +52,120 @@ test('a client that is set to the same partitioner does the work', async () => {
     [{ partitioner: 'murmur2_random' }, 'java', 'sticky', 1],
     [{ partitioner: 'murmur2_random' }, 'kafkajs@1', 'client', 1],
   ]) {
-    const own = new Producer(config)
-    await partitioned(own, name, { unassigned }).send(to('orders'))
-    assert.deepEqual([own.asked, own.partitions()[0] === undefined], [asked, asked === 0])
+    const mock = new MockProducer(config)
+    await partitioned(mock, name, { unassigned }).send(oneMessage('orders'))
+    const isLeftToClient = mock.partitions()[0] === undefined
+    assert.equal(mock.metadataRequests, expectedRequests)
+    assert.equal(isLeftToClient, expectedRequests === 0)
   }
 })
 
-test('a refused null key fails its whole send', async () => {
-  const own = new Producer()
+test('a rejected null key fails the whole send, and no record is produced', async () => {
+  const mock = new MockProducer()
   const messages = [{ partition: 1, value: null }, { value: null }]
-  const producer = partitioned(own, 'java', { unassigned: 'error' })
+  const producer = partitioned(mock, 'java', { unassigned: 'error' })
   await assert.rejects(producer.send({ topic: 'orders', messages }), { code: 'unassigned' })
-  assert.deepEqual(own.partitions(), [])
+  assert.deepEqual(mock.partitions(), [])
 })
 
 test('a transaction with a failed record can only be aborted', async () => {
   for (const serialize of [undefined, async (key) => key]) {
-    const own = Object.assign(new Producer(), { serialize })
-    const producer = await partitioned(own, 'java').transaction()
-    const sends = Promise.allSettled([producer.send(to('orders')), producer.send(to('denied'))])
-    await assert.rejects(producer.commit(), { abortable: true, cause: DENIED })
+    const mock = Object.assign(new MockProducer(), { serialize })
+    const producer = await partitioned(mock, 'java').transaction()
+    const sends = Promise.allSettled([
+      producer.send(oneMessage('orders')),
+      producer.send(oneMessage('denied')),
+    ])
+    await assert.rejects(producer.commit(), { abortable: true, cause: AUTHORIZATION_ERROR })
     await assert.rejects(producer.commit(), { abortable: true })
-    assert.equal((await sends)[1].reason, DENIED)
+    assert.equal((await sends)[1].reason, AUTHORIZATION_ERROR)
     await producer.abort()
     await producer.transaction()
     await producer.commit()
-    assert.deepEqual(own.calls, ['abort', 'commit'])
+    assert.deepEqual(mock.calls, ['abort', 'commit'])
   }
 })
 
-test('an idle producer follows a topic at the interval of its client, until it disconnects', async (t) => {
+test('an idle producer refreshes the partition count at its interval, until it disconnects', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
   t.mock.method(performance, 'now', () => 0)
-  const own = new Producer({ 'topic.metadata.refresh.interval.ms': 5 })
-  const producer = partitioned(own, 'java')
-  await producer.send(to('orders'))
-  const afterInterval = () => {
+  const mock = new MockProducer({ 'topic.metadata.refresh.interval.ms': 5 })
+  const producer = partitioned(mock, 'java')
+  await producer.send(oneMessage('orders'))
+  const advanceOneInterval = () => {
     t.mock.timers.tick(5)
     return new Promise(setImmediate)
   }
-  own.count = 12
-  await afterInterval()
-  await afterInterval()
-  assert.equal(own.asked, 3)
-  await producer.send(to('orders'))
-  assert.deepEqual(own.partitions(), [5, 11])
+  mock.partitionCount = 12
+  await advanceOneInterval()
+  await advanceOneInterval()
+  assert.equal(mock.metadataRequests, 3)
+  await producer.send(oneMessage('orders'))
+  assert.deepEqual(mock.partitions(), [5, 11])
   await producer.disconnect()
-  const { asked } = own
-  await afterInterval()
-  await afterInterval()
-  assert.equal(own.asked, asked)
+  const requestsAtDisconnect = mock.metadataRequests
+  await advanceOneInterval()
+  await advanceOneInterval()
+  assert.equal(mock.metadataRequests, requestsAtDisconnect)
 })
 
 test('during an outage records are held as copies, in order, and flush times out', async () => {
-  const own = Object.assign(new Producer(), { fails: AWAY })
-  const producer = partitioned(own, 'java')
+  const mock = Object.assign(new MockProducer(), { metadataError: TRANSPORT_ERROR })
+  const producer = partitioned(mock, 'java')
   const [key, value, header] = ['user-3', 'paid', 'web'].map((text) => Buffer.from(text))
   const sends = [
-    producer.send(to('orders', { key, value, headers: [{ from: header }] })),
-    producer.send(to('orders', { partition: 1 })),
-    producer.send(to('refunds')),
+    producer.send(oneMessage('orders', { key, value, headers: [{ from: header }] })),
+    producer.send(oneMessage('orders', { partition: 1 })),
+    producer.send(oneMessage('refunds')),
   ]
   const sentAt = Date.now()
   for (const reused of [key, value, header]) reused.fill(0)
-  await assert.rejects(producer.flush({ timeout: 10 }), { code: -185 })
-  own.fails = undefined
+  await assert.rejects(producer.flush({ timeout: 10 }), { code: TIMED_OUT })
+  mock.metadataError = undefined
   await Promise.all(sends)
-  const [first, second] = own.records.filter(({ topic }) => topic === 'orders')
+  const [first, second] = mock.records.filter(({ topic }) => topic === 'orders')
   assert.equal([first.key, first.value, first.headers[0].from].join(), 'user-3,paid,web')
   assert.deepEqual([first.partition, second.partition], [5, 1])
   assert.ok(first.timestamp > 0 && first.timestamp <= sentAt)
-  assert.equal(own.mostAtOnce, 1)
+  assert.equal(mock.maxConcurrentRequests, 1)
 })
 
-test('held records have the limits of the client', async () => {
-  const own = new Producer({
+test('held records obey the configured limits on count, size and time', async () => {
+  const mock = new MockProducer({
     'queue.buffering.max.messages': 2,
     'queue.buffering.max.kbytes': 1,
     'message.timeout.ms': 20,
   })
-  own.fails = AWAY
-  const producer = partitioned(own, 'java')
-  const send = (size) => producer.send(to('orders', { value: Buffer.alloc(size) }))
+  mock.metadataError = TRANSPORT_ERROR
+  const producer = partitioned(mock, 'java')
+  const send = (size) => producer.send(oneMessage('orders', { value: Buffer.alloc(size) }))
   const codes = [600, 600, 1, 1].map((size) => send(size).catch(({ code }) => code))
-  assert.deepEqual(await Promise.all(codes), [-192, -184, -192, -184])
-  own.fails = undefined
+  assert.deepEqual(await Promise.all(codes), [MSG_TIMED_OUT, QUEUE_FULL, MSG_TIMED_OUT, QUEUE_FULL])
+  mock.metadataError = undefined
   await send(1024)
-  assert.deepEqual(own.partitions(), [5])
+  assert.deepEqual(mock.partitions(), [5])
 })
 
-test('limits are read in each spelling that librdkafka accepts', async () => {
+test('limits are recognized in every spelling that librdkafka accepts', async () => {
   for (const timeout of [
     { 'topic.message.timeout.ms': 20 },
     { 'topic.delivery.timeout.ms': '20 ms' },
     { 'message.timeout.ms': 0, 'delivery.timeout.ms': '0x14' },
   ]) {
-    const own = new Producer({ 'queue.buffering.max.messages': '010', ...timeout })
-    own.fails = AWAY
-    const producer = partitioned(own, 'java')
+    // '010' is octal, so 8 records fit into the queue.
+    const mock = new MockProducer({ 'queue.buffering.max.messages': '010', ...timeout })
+    mock.metadataError = TRANSPORT_ERROR
+    const producer = partitioned(mock, 'java')
     const codes = Array.from({ length: 9 }, () =>
-      producer.send(to('orders')).catch(({ code }) => code),
+      producer.send(oneMessage('orders')).catch(({ code }) => code),
     )
-    assert.deepEqual(await Promise.all(codes), [...Array(8).fill(-192), -184])
+    assert.deepEqual(await Promise.all(codes), [...Array(8).fill(MSG_TIMED_OUT), QUEUE_FULL])
   }
 })
 
-test('the admin client has its own connection, which ends with the producer', async () => {
+test('the admin client has its own connection, which closes when the producer disconnects', async () => {
   const config = { 'transactional.id': 'a', 'sasl.username': 'old', 'client.id': 'shop' }
-  const own = new Producer(config)
+  const mock = new MockProducer(config)
   const connected = []
   const events = new EventEmitter()
   class Admin {
@@ -152,76 +174,95 @@ test('the admin client has its own connection, which ends with the producer', as
     }
     connect = async () => void connected.push(this.settings)
     disconnect = async () => void events.emit('disconnect')
-    fetchTopicMetadata = () => Promise.reject(DENIED)
+    fetchTopicMetadata = () => Promise.reject(AUTHORIZATION_ERROR)
   }
-  Object.assign(own, { dependentAdmin: () => new Admin(), setSaslCredentials() {} })
-  const producer = partitioned(own, 'java')
+  Object.assign(mock, { dependentAdmin: () => new Admin(), setSaslCredentials() {} })
+  const producer = partitioned(mock, 'java')
   producer.setSaslCredentials({ username: 'new', password: 'secret' })
-  await assert.rejects(producer.send(to('denied')), DENIED)
-  await assert.rejects(producer.send(to('denied')), DENIED)
-  const login = { 'sasl.username': 'new', 'sasl.password': 'secret' }
+  await assert.rejects(producer.send(oneMessage('denied')), AUTHORIZATION_ERROR)
+  await assert.rejects(producer.send(oneMessage('denied')), AUTHORIZATION_ERROR)
+  const credentials = { 'sasl.username': 'new', 'sasl.password': 'secret' }
   const silent = { log_level: 0, 'statistics.interval.ms': 0 }
-  assert.deepEqual(connected, [{ 'client.id': 'shop', ...login, ...silent }])
-  own._getInternalClient().emit('disconnected')
+  assert.deepEqual(connected, [{ 'client.id': 'shop', ...credentials, ...silent }])
+  mock._getInternalClient().emit('disconnected')
   // The wrapper's timer alone does not keep the process alive.
-  const alive = setInterval(() => {}, 1_000)
+  const keepAlive = setInterval(() => {}, 1_000)
   await once(events, 'disconnect')
-  clearInterval(alive)
+  clearInterval(keepAlive)
 })
 
-test('if only the admin client gets no answer, the topic counts as missing', async () => {
-  const own = new Producer({ 'topic.metadata.propagation.max.ms': 0 })
+test('if only the admin client gets no response, the topic counts as missing', async () => {
+  const mock = new MockProducer({ 'topic.metadata.propagation.max.ms': 0 })
   class Admin {
     async connect() {}
     async disconnect() {}
-    fetchTopicMetadata = () => Promise.reject(AWAY)
+    fetchTopicMetadata = () => Promise.reject(TRANSPORT_ERROR)
   }
-  own.dependentAdmin = () => new Admin()
-  await assert.rejects(partitioned(own, 'java').send(to('denied')), { code: 3, cause: AWAY })
+  mock.dependentAdmin = () => new Admin()
+  await assert.rejects(partitioned(mock, 'java').send(oneMessage('denied')), {
+    code: UNKNOWN_TOPIC,
+    cause: TRANSPORT_ERROR,
+  })
 })
 
 test('a dependent admin client does not connect during a flush', async (t) => {
-  const own = new Producer()
+  const mock = new MockProducer()
   const admin = {
-    connect: () => own.calls.push('connect'),
-    fetchTopicMetadata: () => Promise.reject(DENIED),
+    connect: () => mock.calls.push('connect'),
+    fetchTopicMetadata: () => Promise.reject(AUTHORIZATION_ERROR),
   }
-  own.dependentAdmin = t.mock.fn(() => admin)
-  own.flush = async () => {
-    // Without its wait for the flush, the wrapper would connect as soon as it has the admin client.
-    await until(() => own.dependentAdmin.mock.callCount() > 0)
-    own.calls.push('flushed')
+  mock.dependentAdmin = t.mock.fn(() => admin)
+  mock.flush = async () => {
+    // A wrapper that did not wait for the flush would connect as soon as it has the admin client.
+    await until(() => mock.dependentAdmin.mock.callCount() > 0)
+    mock.calls.push('flushed')
   }
-  const producer = partitioned(own, 'java')
-  await Promise.all([producer.flush(), assert.rejects(producer.send(to('denied')), DENIED)])
-  assert.deepEqual(own.calls, ['flushed', 'connect'])
+  const producer = partitioned(mock, 'java')
+  await Promise.all([
+    producer.flush(),
+    assert.rejects(producer.send(oneMessage('denied')), AUTHORIZATION_ERROR),
+  ])
+  assert.deepEqual(mock.calls, ['flushed', 'connect'])
 })
 
 test('abort and disconnect fail the records that are still held', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
   for (const name of ['abort', 'disconnect']) {
-    const own = Object.assign(new Producer(), { fails: AWAY })
-    const producer = await partitioned(own, 'java').transaction()
-    const ends = [assert.rejects(producer.send(to('orders')), { code: -152 }), producer[name]()]
+    const mock = Object.assign(new MockProducer(), { metadataError: TRANSPORT_ERROR })
+    const producer = await partitioned(mock, 'java').transaction()
+    const pending = [
+      assert.rejects(producer.send(oneMessage('orders')), { code: PURGE_QUEUE }),
+      producer[name](),
+    ]
     t.mock.timers.tick(5_000)
-    await Promise.all(ends)
-    assert.deepEqual([own.calls, own.records], [[name], []])
+    await Promise.all(pending)
+    assert.deepEqual([mock.calls, mock.records], [[name], []])
   }
 })
 
-/** Calls its inner client as lib/kafkajs/_producer.js of version 1.11 does. */
-class Producer {
-  count = 6
-  asked = 0
-  mostAtOnce = 0
+/**
+ * Imitates the KafkaJS-style producer, and calls its internal client as lib/kafkajs/_producer.js of
+ * version 1.11 does. The topic `denied` is reported without partitions.
+ */
+class MockProducer {
+  /** The partition count of every other topic. */
+  partitionCount = 6
+  /** If set, the error with which metadata requests fail. */
+  metadataError
+  /** If set, an async function that serializes each key. */
+  serialize
+  metadataRequests = 0
+  maxConcurrentRequests = 0
+  /** The records that reached the internal client. */
   records = []
+  /** The names of the called methods among `flush`, `commit`, `abort` and `disconnect`. */
   calls = []
-  #inner
+  #internalClient
   #isActive = false
 
   constructor(globalConfig = {}) {
-    let running = 0
-    this.#inner = Object.assign(new EventEmitter(), {
+    let runningRequests = 0
+    this.#internalClient = Object.assign(new EventEmitter(), {
       globalConfig,
       isConnected: () => true,
       produce: (topic, partition, value, key, timestamp, opaque, headers) => {
@@ -229,12 +270,13 @@ class Producer {
         opaque.resolve()
       },
       getMetadata: ({ topic: name }, done) => {
-        this.asked += 1
-        this.mostAtOnce = Math.max(this.mostAtOnce, (running += 1))
+        this.metadataRequests += 1
+        runningRequests += 1
+        this.maxConcurrentRequests = Math.max(this.maxConcurrentRequests, runningRequests)
         setImmediate(() => {
-          running -= 1
-          const partitions = { length: name === 'denied' ? 0 : this.count }
-          done(this.fails, { topics: [{ name, partitions }] })
+          runningRequests -= 1
+          const partitions = { length: name === 'denied' ? 0 : this.partitionCount }
+          done(this.metadataError, { topics: [{ name, partitions }] })
         })
       },
     })
@@ -243,10 +285,13 @@ class Producer {
     }
   }
 
-  _getInternalClient = () => this.#inner
+  _getInternalClient = () => this.#internalClient
   isActive = () => this.#isActive
   partitions = () => this.records.map(({ partition }) => partition)
-  dependentAdmin = () => ({ connect() {}, fetchTopicMetadata: () => Promise.reject(DENIED) })
+  dependentAdmin = () => ({
+    connect() {},
+    fetchTopicMetadata: () => Promise.reject(AUTHORIZATION_ERROR),
+  })
 
   async transaction() {
     this.#isActive = true
@@ -256,9 +301,17 @@ class Producer {
   async send({ topic, messages }) {
     const keys = []
     for (const { key } of messages) keys.push(this.serialize ? await this.serialize(key) : key)
-    const produce = ({ partition, value, headers }, at) =>
+    const produce = ({ partition, value, headers }, index) =>
       new Promise((resolve, reject) => {
-        this.#inner.produce(topic, partition, value, keys[at], 0, { resolve, reject }, headers)
+        this.#internalClient.produce(
+          topic,
+          partition,
+          value,
+          keys[index],
+          0,
+          { resolve, reject },
+          headers,
+        )
       })
     return Promise.all(messages.map(produce))
   }

@@ -1,4 +1,5 @@
-// A program in the deprecated spelling. It must keep working as it is.
+// Tests the package's deprecated functions, fields and options. The calls stand for users' existing
+// programs, so they must keep working without changes.
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
@@ -6,7 +7,7 @@ import copartition, { doctor, moves, Partitioner, split, spread, verify } from '
 import { createPartitioner } from 'copartition/kafkajs'
 import { partitioner } from 'copartition/platformatic'
 
-test('the deprecated questions and their members', () => {
+test('split, moves and doctor still work, and analysis results keep their deprecated fields', () => {
   const found = split(['a', 'a', null], [2, 0, 1], 6, { labels: ['x', 'y', 'z'] })
   assert.deepEqual([found.splitKeys, found.missingKeyRecords], [1, 1])
 
@@ -22,13 +23,13 @@ test('the deprecated questions and their members', () => {
   assert.equal(spread([null], 6, 'java', { unkeyed: 'round-robin' }).assignedRecords, 1)
 })
 
-test('moves asks about Java, whoever wrote the records', () => {
-  const keys = Array.from({ length: 40 }, (_, n) => `user-${n}`)
+test('moves assumes the Java partitioner even if another one wrote the records', () => {
+  const keys = Array.from({ length: 40 }, (_, index) => `user-${index}`)
   const observed = keys.map((key) => copartition.partition(key, 12, 'librdkafka'))
   assert.equal(moves({ partitions: 12, to: 24, keys, observed }).from.partitioner, 'java')
 })
 
-test('the deprecated members of the tables', () => {
+test('Partitioner, the catalogue and settings keep their deprecated fields', () => {
   const java = new Partitioner('java', 6)
   assert.equal(java.missingKey, 'unkeyed:built_in')
   assert.equal(java.countBatch(['user-3', null]).unkeyed, 1)
@@ -38,7 +39,7 @@ test('the deprecated members of the tables', () => {
   assert.deepEqual(missingKeyDiffers, ['unkeyed:sticky', 'unkeyed:random'])
 })
 
-test('the option unkeyed of the drop-ins', () => {
+test('drop-in partitioners read the option unkeyed, but reject it together with unassigned', () => {
   const partitionMetadata = [{ partitionId: 0, leader: 1 }]
   const place = createPartitioner(undefined, { unkeyed: 'error' })()
   assert.throws(() => place({ topic: 'orders', partitionMetadata, message: {} }), RangeError)

@@ -1,35 +1,41 @@
-// The package without the analysis.
+// Tests the package as it is built with COPARTITION_ANALYSIS=off, which leaves out the topic
+// analysis functions. `crates/xtask/src/lean.rs` makes that build and runs this file.
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import * as copartition from 'copartition'
 
-const RECORDS = [['user-3'], [5], 6]
-const CALLS = {
+const TOPIC_ARGUMENTS = [['user-3'], [5], 6]
+// Valid arguments for each topic analysis function.
+const ARGUMENTS_BY_FUNCTION = {
   checkConfig: ['librdkafka'],
   chooseKey: [[{ id: 1 }], 6],
   compare: [[]],
   doctor: ['librdkafka'],
   explain: ['user-3', 6],
-  identify: RECORDS,
+  identify: TOPIC_ARGUMENTS,
   keysFor: [6],
   moves: [{ partitions: 6 }],
   plan: [{ partitions: 6 }],
   probeKeys: [6],
-  split: RECORDS,
-  splitKeys: RECORDS,
+  split: TOPIC_ARGUMENTS,
+  splitKeys: TOPIC_ARGUMENTS,
   spread: [['user-3'], 6],
-  verify: RECORDS,
+  verify: TOPIC_ARGUMENTS,
 }
 
-for (const [name, given] of Object.entries(CALLS)) {
-  test(`${name} says how to get the analysis`, () => {
+for (const [name, args] of Object.entries(ARGUMENTS_BY_FUNCTION)) {
+  test(`${name} throws an error that says how to install the analysis functions`, () => {
     const error = { code: 'no_analysis', message: /install it again without COPARTITION_ANALYSIS/ }
-    assert.throws(() => copartition[name](...given), error)
+    assert.throws(() => copartition[name](...args), error)
   })
 }
 
-test('batches need no analysis', () => {
-  const placed = new copartition.Partitioner('java', 6).partitionBatch(['user-1', null, 'user-3'])
-  assert.deepEqual([...placed], [2, -1, 5])
+test('partitionBatch works without the analysis functions', () => {
+  const partitions = new copartition.Partitioner('java', 6).partitionBatch([
+    'user-1',
+    null,
+    'user-3',
+  ])
+  assert.deepEqual([...partitions], [2, -1, 5])
 })

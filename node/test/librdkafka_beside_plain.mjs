@@ -1,5 +1,8 @@
-// The wrappers beside the real plain clients on librdkafka: both get the same unusual settings,
-// partitions and orders of calls. Only `cargo xtask test --only node --all` runs this.
+// Compares producers that `partitioned` has wrapped with plain, unwrapped ones. Both get the same
+// unusual settings, partition arguments and sequences of calls, and must behave alike.
+//
+// The tests use the real node-rdkafka and @confluentinc/kafka-javascript, and librdkafka's mock
+// cluster. Only `cargo xtask test --only node --all` runs this file.
 
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
@@ -14,12 +17,15 @@ import { releases } from './real_clients.mjs'
 
 const mockCluster = pathToFileURL(join(vectors, '../oracle/node/mock_cluster.mjs'))
 const { startMockCluster } = await import(mockCluster)
+// The mock cluster has the topics t7 and t8, with 7 and 8 partitions.
 const topic = 't7'
 const value = Buffer.from('v')
 const KEYS = Array.from({ length: 20 }, (_, number) => `user-${number}`)
-const JAVA = { partitioner: 'murmur2_random' }
+const JAVA_CONFIG = { partitioner: 'murmur2_random' }
 const NUMBERS = [2, 0, 7, -1, -2, -0.5, 2.5, NaN, -Infinity, 2 ** 31, 2 ** 32 - 1, 2 - 2 ** 32]
-const FORMS = [null, undefined, ...NUMBERS, '2', '-1', '', 'two', true, [2], {}]
+// Values to pass as a record's partition.
+const PARTITION_ARGUMENTS = [null, undefined, ...NUMBERS, '2', '-1', '', 'two', true, [2], {}]
+// Ways to write librdkafka's setting `partitioner`.
 const SPELLINGS = [
   { 'topic.partitioner': 'murmur2_random' },
   { 'topic.partitioner': ' fnv1a' },
@@ -27,104 +33,134 @@ const SPELLINGS = [
   { 'topic.partitioner': 'consistent_random', partitioner: 'murmur2_random' },
   { partitioner: 'murmur2_random', 'topic.partitioner': 'consistent_random' },
 ]
-const SETTINGS = { java: 'murmur2_random', librdkafka: 'consistent_random' }
+// The value of librdkafka's setting that matches each of these partitioners.
+const LIBRDKAFKA_NAMES = { java: 'murmur2_random', librdkafka: 'consistent_random' }
 
-// node-rdkafka can abort the process when the garbage collector frees a disconnected producer.
-const kept = []
+const UNKNOWN_TOPIC = 3
+// Passed in place of a partitioner's name, this leaves the producer unwrapped.
+const UNWRAPPED = ''
 
-// A native thread that hangs would keep the process alive, also after `process.exit`.
+// Producers stay referenced, because node-rdkafka can abort the process when the garbage collector
+// frees a disconnected one.
+const retainedProducers = []
+
+// A native thread that hangs would keep the process alive, even after `process.exit`.
 setTimeout(() => process.kill(process.pid, 'SIGKILL'), 600_000).unref()
 
 for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
   const [[, require]] = releases(client)
   const rdkafka = require(client)
-  const folder = dirname(require.resolve(`${client}/package.json`))
-  const cluster = await startMockCluster(join(folder, 'build/deps/librdkafka.so.1'), [7, 8])
-  const common = { 'bootstrap.servers': cluster, log_level: 0, 'linger.ms': 0 }
+  const directory = dirname(require.resolve(`${client}/package.json`))
+  const cluster = await startMockCluster(join(directory, 'build/deps/librdkafka.so.1'), [7, 8])
+  const baseConfig = { 'bootstrap.servers': cluster, log_level: 0, 'linger.ms': 0 }
 
-  /** Sends each `[partition, key]` with a `Producer`, and returns the partitions or error codes. */
-  async function byProducer(name, global, ofTopic, records) {
-    const own = new rdkafka.Producer({ ...common, ...global, dr_cb: true }, ofTopic)
-    kept.push(own)
-    const producer = name ? partitioned(own, name) : own
+  /**
+   * Sends each `[partition, key]` with a `Producer` that is wrapped with the partitioner `name`,
+   * and returns the partition or the error code of each record.
+   */
+  async function sendWithProducer(name, globalConfig, topicConfig, records) {
+    const plainProducer = new rdkafka.Producer(
+      { ...baseConfig, ...globalConfig, dr_cb: true },
+      topicConfig,
+    )
+    retainedProducers.push(plainProducer)
+    const producer = name ? partitioned(plainProducer, name) : plainProducer
     producer.setPollInterval(1)
     producer.connect()
     await once(producer, 'ready')
     await producer.fetchPartitionCount?.(topic)
-    const fates = await eachFate(records, async (partition, key) => {
+    const outcomes = await collectOutcomes(records, async (partition, key) => {
       producer.produce(topic, partition, value, key)
-      return (await once(producer, 'delivery-report').then(reportOf)).partition
+      return (await once(producer, 'delivery-report').then(unwrapReport)).partition
     })
     await new Promise((resolve) => producer.disconnect(resolve))
-    return fates
+    return outcomes
   }
 
-  /** The same with the KafkaJS-style producer, which has only one configuration. */
-  async function byKafkaJS(name, global, ofTopic, records) {
-    const own = new rdkafka.KafkaJS.Kafka(common).producer({ ...global, ...ofTopic })
-    const producer = name ? partitionedKafkaJS(own, name) : own
+  /** Works like `sendWithProducer` with the KafkaJS-style producer, which has one configuration. */
+  async function sendWithKafkaJS(name, globalConfig, topicConfig, records) {
+    const plainProducer = new rdkafka.KafkaJS.Kafka(baseConfig).producer({
+      ...globalConfig,
+      ...topicConfig,
+    })
+    const producer = name ? partitionedKafkaJS(plainProducer, name) : plainProducer
     await producer.connect()
-    const fates = await eachFate(records, async (partition, key) => {
+    const outcomes = await collectOutcomes(records, async (partition, key) => {
       const [sent] = await producer.send({ topic, messages: [{ partition, key, value }] })
       return sent.partition
     })
     await producer.disconnect()
-    return fates
+    return outcomes
   }
 
-  for (const by of rdkafka.KafkaJS ? [byProducer, byKafkaJS] : [byProducer]) {
-    test(`${client} ${by.name}: each form of a partition means the same`, async () => {
-      const records = FORMS.map((partition) => [partition, 'user-3'])
-      for (const global of [{}, { partition: 4 }]) {
-        assert.deepEqual(await by('java', global, {}, records), await by('', global, JAVA, records))
+  for (const sendAll of rdkafka.KafkaJS
+    ? [sendWithProducer, sendWithKafkaJS]
+    : [sendWithProducer]) {
+    test(`${client} ${sendAll.name}: each partition argument has the same effect as unwrapped`, async () => {
+      const records = PARTITION_ARGUMENTS.map((partition) => [partition, 'user-3'])
+      for (const globalConfig of [{}, { partition: 4 }]) {
+        assert.deepEqual(
+          await sendAll('java', globalConfig, {}, records),
+          await sendAll(UNWRAPPED, globalConfig, JAVA_CONFIG, records),
+        )
       }
     })
 
-    test(`${client} ${by.name}: no spelling of the setting misplaces a record`, async () => {
+    test(`${client} ${sendAll.name}: the wrapper's partitioner wins over each spelling of the setting`, async () => {
       const records = KEYS.map((key) => [null, key])
-      for (const [name, partitioner] of Object.entries(SETTINGS)) {
-        const wanted = await by('', {}, { partitioner }, records)
+      for (const [name, partitioner] of Object.entries(LIBRDKAFKA_NAMES)) {
+        const expected = await sendAll(UNWRAPPED, {}, { partitioner }, records)
         for (const spelling of SPELLINGS) {
-          assert.deepEqual(await by(name, {}, spelling, records), wanted, inspect(spelling))
-          assert.deepEqual(await by(name, spelling, undefined, records), wanted, inspect(spelling))
+          assert.deepEqual(await sendAll(name, {}, spelling, records), expected, inspect(spelling))
+          assert.deepEqual(
+            await sendAll(name, spelling, undefined, records),
+            expected,
+            inspect(spelling),
+          )
         }
       }
     })
   }
 
-  for (const wrapped of rdkafka.KafkaJS ? ['never', 'before', 'during the flush'] : []) {
-    test(`a first record to a missing topic does not hang in a flush; wrapped: ${wrapped}`, async () => {
-      const own = new rdkafka.KafkaJS.Kafka(common).producer({
+  for (const wrapTime of rdkafka.KafkaJS ? ['never', 'before', 'during the flush'] : []) {
+    test(`a first record to a missing topic does not hang in a flush; wrapped: ${wrapTime}`, async () => {
+      const plainProducer = new rdkafka.KafkaJS.Kafka(baseConfig).producer({
         'allow.auto.create.topics': false,
         'topic.metadata.propagation.max.ms': 1_000,
       })
-      const wrap = () => partitionedKafkaJS(own, 'sarama:hash')
-      let producer = wrapped === 'before' ? wrap() : own
+      const wrap = () => partitionedKafkaJS(plainProducer, 'sarama:hash')
+      let producer = wrapTime === 'before' ? wrap() : plainProducer
       await producer.connect()
-      const send = (to, partition) =>
-        producer.send({ topic: to, messages: [{ key: 'a', value, partition }] })
+      const send = (targetTopic, partition) =>
+        producer.send({ topic: targetTopic, messages: [{ key: 'a', value, partition }] })
       // This record stays in librdkafka's queue, so the flush holds the lock for a second.
-      const waiting = assert.rejects(send('missing-a', 0), { code: 3 })
+      const waiting = assert.rejects(send('missing-a', 0), { code: UNKNOWN_TOPIC })
       const flushed = producer.flush({ timeout: 60_000 })
-      if (wrapped === 'during the flush') producer = wrap()
-      await Promise.all([assert.rejects(send('missing-b'), { code: 3 }), waiting, flushed])
+      if (wrapTime === 'during the flush') producer = wrap()
+      await Promise.all([
+        assert.rejects(send('missing-b'), { code: UNKNOWN_TOPIC }),
+        waiting,
+        flushed,
+      ])
       assert.equal((await send('t8')).length, 1)
       await producer.disconnect()
     })
   }
 }
 
-async function eachFate(records, send) {
-  const fates = []
+/** Sends the records one by one, and describes the outcome of each. Most of them must succeed. */
+async function collectOutcomes(records, send) {
+  const outcomes = []
   for (const [partition, key] of records) {
-    const fate = await send(partition, key).catch(({ code }) => `error ${code}`)
-    fates.push(`${inspect(partition)} ${key}: ${fate}`)
+    const outcome = await send(partition, key).catch(({ code }) => `error ${code}`)
+    outcomes.push(`${inspect(partition)} ${key}: ${outcome}`)
   }
-  assert.ok(fates.filter((fate) => !fate.includes('error')).length > records.length / 2)
-  return fates
+  assert.ok(outcomes.filter((outcome) => !outcome.includes('error')).length > records.length / 2)
+  return outcomes
 }
 
-function reportOf([error, report]) {
+/** Returns the report among the arguments of a `delivery-report` event, or throws its error. */
+function unwrapReport([error, report]) {
   if (error) throw error
   return report
 }

@@ -1,4 +1,7 @@
-// An option is used or refused, never ignored. tests/parity has the answers for each key format.
+// Tests that every function either uses an option or rejects it, and never ignores it. Extra
+// arguments must still be accepted when a function is used as a callback, as in
+// `keys.map(murmur2)`.
+// The expected results for each key format are in tests/parity.
 
 import assert from 'node:assert/strict'
 import { Readable } from 'node:stream'
@@ -10,16 +13,16 @@ const { Partitioner, assign, key, murmur2, partition, partitioners } = copartiti
 const java = new Partitioner('java', 6)
 const KEYS = ['user-1', 'user-2', 'user-3']
 
-test('an option that a function does not have is refused', () => {
-  const wrong = { keyFromat: 'hex' }
+test('an unknown or misplaced option throws a TypeError', () => {
+  const misspelledOptions = { keyFromat: 'hex' }
   const topic = { name: 'a', keys: ['2a'], observed: [0], partitions: 6 }
   const packed = { data: Buffer.from('2a'), offsets: Int32Array.of(0, 2) }
   const calls = [
-    () => partition('2a', 6, 'java', wrong),
-    () => partition('2a', 6, wrong),
+    () => partition('2a', 6, 'java', misspelledOptions),
+    () => partition('2a', 6, misspelledOptions),
     () => partition('2a', 6, 'java', 'hex'),
     () => partition('2a', 6, { keyFormat: 'hex', partitioner: 'sarama' }),
-    () => java.partition('2a', wrong),
+    () => java.partition('2a', misspelledOptions),
     () => java.partition('2a', 'hex'),
     () => java.partition('43', 1000, { keyFormat: 'long' }),
     () => java.partition('43', 1000, 'sarama'),
@@ -30,34 +33,34 @@ test('an option that a function does not have is refused', () => {
     () => murmur2('43', 1000, { keyFormat: 'long' }),
     () => partition('43', 6, Promise.resolve('sarama')),
     () => partition('43', 6, 'java', {}, { keyFormat: 'long' }),
-    () => java.hash('2a', wrong),
-    () => murmur2('2a', wrong),
+    () => java.hash('2a', misspelledOptions),
+    () => murmur2('2a', misspelledOptions),
     () => new Partitioner('java', 6, { keyFormat: 'hex' }),
-    () => copartition.groupPartition('group', 50, wrong),
-    () => copartition.settings('kafkajs', 'java', wrong),
-    () => copartition.checkConfig('kafkajs', [], 'java', wrong),
-    () => copartition.clients(wrong),
-    () => copartition.probeKeys(6, wrong),
+    () => copartition.groupPartition('group', 50, misspelledOptions),
+    () => copartition.settings('kafkajs', 'java', misspelledOptions),
+    () => copartition.checkConfig('kafkajs', [], 'java', misspelledOptions),
+    () => copartition.clients(misspelledOptions),
+    () => copartition.probeKeys(6, misspelledOptions),
     () => copartition.plan({ partitions: 6, to: 12 }, { toPartitioner: 'librdkafka' }),
     () => copartition.verify(['a'], [0], 6, 'java', {}, { keyFormat: 'hex' }),
-    () => copartition.compare([topic, { ...topic, name: 'b', ...wrong }]),
+    () => copartition.compare([topic, { ...topic, name: 'b', ...misspelledOptions }]),
     () => java.partitionBatch({ ...packed, keyFormat: 'hex' }),
     () => key.long(42, { littleEndian: true }),
     () => key.candidates('2a', { keyFormat: 'hex' }),
     () => key.timeWindowed('2a', 0, { keyFormat: 'hex' }),
-    () => assign.javaPartitionOrder('topic', 6, 6, wrong),
+    () => assign.javaPartitionOrder('topic', 6, 6, misspelledOptions),
   ]
   for (const call of calls) assert.throws(call, TypeError, String(call))
 })
 
-test('options may be empty, and from another realm', () => {
+test('options may be empty, and may come from another realm', () => {
   for (const options of [{}, Object.create(null), runInNewContext('({})')]) {
     assert.equal(partition('user-3', 6, options), 5)
   }
   assert.equal(partition(42, 12, runInNewContext("({ keyFormat: 'long' })")), 4)
 })
 
-test('functions still work as callbacks', async () => {
+test('functions accept the extra arguments that collections and streams pass to a callback', async () => {
   // This is how lodash's mapValues calls them.
   assert.equal(java.partition('user-3', 'id', { id: 'user-3' }), 5)
   assert.deepEqual(KEYS.map(java.partition, java), [2, 2, 5])
@@ -68,14 +71,14 @@ test('functions still work as callbacks', async () => {
   assert.equal([42].map(key.long)[0].toString('hex'), '000000000000002a')
 })
 
-test('functions work as callbacks of String.replace', () => {
+test('functions accept the extra arguments that String.replace passes to a callback', () => {
   assert.equal('user-1, user-3'.replace(/user-\d/g, java.partition.bind(java)), '2, 5')
   assert.equal('of ab'.replace('ab', java.hash.bind(java)), 'of 316155434')
   assert.equal('of ab'.replace('ab', murmur2), 'of 316155434')
   assert.equal('of ab'.replace('ab', key.jsonString), 'of "ab"')
 })
 
-test('a method takes a count and a name unless they contradict its object', () => {
+test('a method accepts a count and a name unless they contradict its Partitioner', () => {
   for (const name of ['java', 'kafka-python', 'librdkafka:murmur2']) {
     assert.equal(java.partition('user-3', 6, name), 5)
     assert.equal(java.partition('757365722d33', 6, name, { keyFormat: 'hex' }), 5)
@@ -87,24 +90,25 @@ test('a method takes a count and a name unless they contradict its object', () =
     ['user-3', 6, 'platformatic'],
     [null, 6, 'librdkafka:murmur2'],
   ]
-  for (const given of contradictions) {
-    assert.throws(() => java.partition(...given), { code: 'key_type', message: /only the key/ })
+  for (const args of contradictions) {
+    assert.throws(() => java.partition(...args), { code: 'key_type', message: /only the key/ })
   }
 })
 
-test('a key that occurs in the name at the offset of the count is no match of String.replace', () => {
-  const twelve = new Partitioner('java', 12)
+// `('a', 6, 'librdkafka')` could come from String.replace, because 'a' is at offset 6 of that name.
+test('a count and a name are not mistaken for the offset and the string of String.replace', () => {
+  const javaWith12Partitions = new Partitioner('java', 12)
   const contradiction = { code: 'key_type', message: /only the key/ }
   for (const text of ['', 'a', 'afka']) {
-    assert.throws(() => twelve.partition(text, 6, 'librdkafka'), contradiction)
-    assert.throws(() => twelve.hash(text, 6, 'librdkafka'), contradiction)
+    assert.throws(() => javaWith12Partitions.partition(text, 6, 'librdkafka'), contradiction)
+    assert.throws(() => javaWith12Partitions.hash(text, 6, 'librdkafka'), contradiction)
   }
-  assert.equal(twelve.partition('', 12, 'kafka-python'), 9)
+  assert.equal(javaWith12Partitions.partition('', 12, 'kafka-python'), 9)
   assert.equal('user-3'.replace(/.*/g, java.partition.bind(java)), '53')
   assert.equal('java'.replace(/^/, java.partition.bind(java)), '3java')
 })
 
-test('the hint for a key depends on the requested format', () => {
+test('the hint for an invalid key depends on the requested key format', () => {
   const json = { keyFormat: 'json' }
   const hint = { code: 'key_type', message: /JSON\.stringify.* digits, without keyFormat: 'json'/ }
   for (const value of [42, 42n, true, { id: 1 }, [1, 2], new Date(0)]) {
@@ -120,12 +124,12 @@ test('the hint for a key depends on the requested format', () => {
   assert.equal(murmur2(JSON.stringify(21)) | 0, -973932308)
 })
 
-test('a number that is too large to be exact is no long', () => {
+test('the format long rejects a number that is too large to be exact', () => {
   assert.throws(() => partition(2 ** 60, 6, { keyFormat: 'long' }), { code: 'key_range' })
   assert.throws(() => java.partitionBatch([2 ** 60], { keyFormat: 'long' }), { code: 'key_range' })
 })
 
-test('a name gives its own partitioner, also after more names than are kept', () => {
+test('each name selects its own partitioner, even after the cache of names overflows', () => {
   const versions = Array.from(
     { length: 1500 },
     (_, patch) => `kafkajs@${1 + (patch % 2)}.0.${patch}`,

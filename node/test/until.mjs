@@ -3,15 +3,15 @@
 import assert from 'node:assert/strict'
 import { setImmediate } from 'node:timers/promises'
 
-// Only a test that fails waits this many milliseconds.
-const GIVE_UP = 30_000
+// The timeout is generous, because only a failing test waits this long.
+const TIMEOUT_MS = 30_000
 
 /**
- * Resolves when the condition holds. It is checked once per turn of the event loop, after the
- * callbacks of settled promises have run.
+ * Resolves when `condition()` returns true. It is checked once per turn of the event loop, after
+ * the callbacks of settled promises have run.
  */
 export async function until(condition) {
-  const deadline = Date.now() + GIVE_UP
+  const deadline = Date.now() + TIMEOUT_MS
   while (!condition()) {
     assert.ok(Date.now() < deadline, `this never became true: ${condition}`)
     await setImmediate()

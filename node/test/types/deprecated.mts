@@ -1,4 +1,5 @@
-// A program in the deprecated spelling. It must keep compiling as it is.
+// A type-checking test that uses the package's deprecated types, functions, fields and options.
+// It stands for users' existing programs, so it must keep compiling without changes to its code.
 
 import * as copartition from 'copartition'
 import type { Diagnosed, HashLuck, Moved, MovedSide, SpreadOut, WhoPlaced } from 'copartition'
