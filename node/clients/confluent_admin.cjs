@@ -1,106 +1,132 @@
 // @ts-check
 'use strict'
 
-// The admin client beside a KafkaJS-style producer of @confluentinc/kafka-javascript. Only an admin
-// client tells a denied topic from a missing one.
+// Manages the admin client that `confluent.cjs` uses next to a KafkaJS-style producer of
+// @confluentinc/kafka-javascript. The producer's own metadata request cannot distinguish a topic
+// that it is not authorized to see from one that does not exist. An admin client can.
 //
-// It has its own connection. The client's `dependentAdmin()` copies the producer's lock when it
-// connects (1.11.1, src/connection.cc). If `flush` or another call holds the lock just then, the copy
-// is never released, and every request hangs. The copy also does not stop `disconnect` from freeing
-// the connection during a request.
+// The admin client gets its own connection. `producer.dependentAdmin()` would share the producer's
+// connection, but it copies the producer's lock when it connects (1.11.1, src/connection.cc). If
+// `flush` or another call holds the lock at that moment, the copy is never released, and every
+// request hangs. The copy also does not stop `disconnect` from freeing the connection during a
+// request.
 
 const { SharedToken } = require('./confluent_token.cjs')
 const { CODES, clientError } = require('./librdkafka_client.cjs')
 
 /**
  * @typedef {import('./librdkafka_client.cjs').Config} Config
- * @typedef {import('./confluent_token.cjs').Provider} Provider
- * @typedef {object} Admin
+ * @typedef {import('./confluent_token.cjs').TokenProvider} TokenProvider
+ */
+
+/**
+ * @typedef {object} Admin The KafkaJS-style admin client.
  * @property {() => Promise<void>} connect
  * @property {() => Promise<void>} disconnect
  * @property {(options: object) => Promise<[{ partitions: unknown[] }]>} fetchTopicMetadata
- * @typedef {object} Producer
+ */
+
+/**
+ * @typedef {object} Producer The KafkaJS-style producer.
  * @property {() => Admin} dependentAdmin
- * @property {() => Inner} [_getInternalClient]
- * @typedef {object} Inner
+ * @property {() => InternalClient} [_getInternalClient]
+ */
+
+/**
+ * @typedef {object} InternalClient The node-rdkafka-style client inside a connected producer.
  * @property {Config} globalConfig
  * @property {() => boolean} isConnected
  * @property {() => import('./confluent_token.cjs').NativeClient} [getClient]
  * @property {(event: string, listener: () => void) => void} once
  */
 
-// An admin client is a producer of librdkafka too. It must not take the real producer's
+// In librdkafka, an admin client is also a producer. It must not take over the real producer's
 // transactional id, or add to its logs and statistics.
-const LEFT_OUT = ['transactional.id', 'enable.idempotence', 'enable.gapless.guarantee', 'debug']
-const SILENT = { log_level: 0, 'statistics.interval.ms': 0 }
-// An idle admin client disconnects after this many milliseconds.
-const IDLE_MS = 10_000
-// The admin client may take this many milliseconds to log in, like a producer by default.
-const LOGIN_MS = 30_000
-const PROVIDER = 'oauthbearer_token_refresh_cb'
-const CANNOT_TELL = 'the topic is missing or denied: the admin connection got no answer'
+const EXCLUDED_SETTINGS = [
+  'transactional.id',
+  'enable.idempotence',
+  'enable.gapless.guarantee',
+  'debug',
+]
+const QUIET_SETTINGS = { log_level: 0, 'statistics.interval.ms': 0 }
+/** How long an idle admin client stays connected. */
+const IDLE_TIMEOUT_MS = 10_000
+/** How long the admin client may take to authenticate. A producer has the same default. */
+const AUTHENTICATION_TIMEOUT_MS = 30_000
+/** The setting that holds the user's function for fetching OAuth tokens. */
+const TOKEN_PROVIDER_SETTING = 'oauthbearer_token_refresh_cb'
+const NO_RESPONSE_MESSAGE = 'the topic is missing or denied: the admin connection got no answer'
 
+/** Connects an admin client on demand, and disconnects it when it is idle. */
 class ConfluentAdmin {
   #producer
   /** @type {Admin | undefined} */
   #admin
+  /** False before the first connection, and if `dependentAdmin()` had to be used. */
   #hasOwnConnection = false
-  #isAsking = false
-  #idle = IDLE_MS
+  #isRequestRunning = false
+  #idleTimeoutMs = IDLE_TIMEOUT_MS
   /** @type {NodeJS.Timeout | undefined} */
-  #timer
-  /** @type {Config} */
+  #idleTimer
+  /** @type {Config} SASL settings that replace those in the producer's configuration. */
   #credentials = {}
-  /** @type {Set<Promise<unknown>>} */
-  #flushes = new Set()
+  /** @type {Set<Promise<unknown>>} The running calls that hold the producer's lock. */
+  #lockingCalls = new Set()
   #token = new SharedToken()
-  /** @type {number | undefined} */
-  #silentSince
+  /** @type {number | undefined} When the first of the consecutive unanswered requests started. */
+  #unresponsiveSince
 
   /** @param {Producer} producer */
   constructor(producer) {
     this.#producer = producer
   }
 
-  /** Keeps the producer's OAuth tokens from now on, if it has its inner client. */
+  /**
+   * Starts to share the producer's OAuth tokens with the admin client. Does nothing if the producer
+   * has no internal client yet, or no token provider.
+   */
   followTokens() {
-    const inner = this.#producer._getInternalClient?.()
-    if (inner?.globalConfig[PROVIDER]) this.#token.follow(inner.getClient?.())
+    const client = this.#producer._getInternalClient?.()
+    if (client?.globalConfig[TOKEN_PROVIDER_SETTING]) this.#token.captureFrom(client.getClient?.())
   }
 
   /**
-   * Resolves to a topic's partition count, or rejects with the reason. The caller makes one request
-   * at a time.
+   * Resolves to a topic's partition count, or rejects with the reason why it is unknown. The caller
+   * must make only one request at a time.
    *
    * @param {string} topic
-   * @param {number} timeout
+   * @param {number} timeout In milliseconds.
    */
   async requestCount(topic, timeout) {
-    clearTimeout(this.#timer)
-    this.#isAsking = true
-    const silentSince = this.#silentSince ?? performance.now()
-    this.#silentSince = undefined
+    clearTimeout(this.#idleTimer)
+    this.#isRequestRunning = true
+    const unresponsiveSince = this.#unresponsiveSince ?? performance.now()
+    this.#unresponsiveSince = undefined
+
     try {
       this.#admin ??= await this.#connect()
       const [{ partitions }] = await this.#admin.fetchTopicMetadata({ topics: [topic], timeout })
       return partitions.length
     } catch (error) {
-      // librdkafka reports a problem of the connection with a code below 0.
+      // A positive code comes from a broker. librdkafka's own connection errors are negative.
       const { code } = /** @type {{ code: number }} */ (error)
       if (!this.#hasOwnConnection || code > 0) throw error
-      // A timeout may only mean that the admin client is still logging in. Until the time for that
-      // is over, the error is provisional, and the caller asks again.
-      this.#silentSince = silentSince
-      const isProvisional = code === CODES.TIMED_OUT && performance.now() - silentSince < LOGIN_MS
-      throw clientError(CODES.UNKNOWN_TOPIC, CANNOT_TELL, { cause: error, isProvisional })
+
+      // A timeout may only mean that the admin client is still authenticating. While that is
+      // possible, the error is marked as provisional, and the caller retries.
+      this.#unresponsiveSince = unresponsiveSince
+      const isProvisional =
+        code === CODES.TIMED_OUT &&
+        performance.now() - unresponsiveSince < AUTHENTICATION_TIMEOUT_MS
+      throw clientError(CODES.UNKNOWN_TOPIC, NO_RESPONSE_MESSAGE, { cause: error, isProvisional })
     } finally {
-      this.#isAsking = false
-      if (this.#hasOwnConnection) this.#disconnectWhenIdle()
+      this.#isRequestRunning = false
+      if (this.#hasOwnConnection) this.#scheduleDisconnect()
     }
   }
 
   /**
-   * Uses the producer's new credentials for the next connection.
+   * Stores the producer's new credentials for the admin client's next connection.
    *
    * @param {{ username: string, password: string }} credentials
    */
@@ -109,68 +135,88 @@ class ConfluentAdmin {
   }
 
   /**
-   * Waits for a call that holds the producer's lock. No dependent admin connects in that time.
+   * Awaits a call that holds the producer's lock, such as `flush`, and returns its result. No
+   * dependent admin client connects until the call has settled.
    *
-   * @param {Promise<unknown>} flush
+   * @param {Promise<unknown>} lockingCall
    */
-  async during(flush) {
-    this.#flushes.add(flush)
+  async during(lockingCall) {
+    this.#lockingCalls.add(lockingCall)
     try {
-      return await flush
+      return await lockingCall
     } finally {
-      this.#flushes.delete(flush)
+      this.#lockingCalls.delete(lockingCall)
     }
   }
 
+  /** Returns a connected admin client, which has its own connection if possible. */
   async #connect() {
-    const dependent = this.#producer.dependentAdmin()
-    const inner = this.#producer._getInternalClient?.()
-    // An object that stands in for the producer may lack its settings or the admin client's class.
-    if (inner === undefined || dependent.constructor === Object) {
-      while (this.#flushes.size > 0) await Promise.allSettled(this.#flushes)
-      await dependent.connect()
-      return dependent
+    const dependentAdmin = this.#producer.dependentAdmin()
+    const client = this.#producer._getInternalClient?.()
+
+    // A separate connection needs the producer's settings and the admin client's class. A mock or a
+    // facade of the producer may lack either, and then the dependent admin client is used.
+    if (client === undefined || dependentAdmin.constructor === Object) {
+      while (this.#lockingCalls.size > 0) await Promise.allSettled(this.#lockingCalls)
+      await dependentAdmin.connect()
+      return dependentAdmin
     }
-    // Nothing would close a connection that opens after the producer has closed.
-    if (!inner.isConnected()) throw new Error('Client is disconnected')
+
+    // Nothing would close a connection that opens after the producer has disconnected.
+    if (!client.isConnected()) throw new Error('Client is disconnected')
     if (!this.#hasOwnConnection) {
-      inner.once('disconnected', () => this.#stop())
-      // With this method librdkafka fetches tokens itself. `disconnect` would block the event loop
-      // of a running service until the token endpoint answers, for up to 20 seconds.
-      if (/oidc/i.test(`${inner.globalConfig['sasl.oauthbearer.method']}`)) this.#idle = Infinity
+      client.once('disconnected', () => this.#stop())
+      // With OIDC, librdkafka fetches tokens itself. An idle `disconnect` would then block the
+      // event loop of a running service until the token endpoint responds, for up to 20 seconds.
+      const usesOidc = /oidc/i.test(`${client.globalConfig['sasl.oauthbearer.method']}`)
+      if (usesOidc) this.#idleTimeoutMs = Infinity
     }
     this.#hasOwnConnection = true
-    const Admin = /** @type {new (config: Config) => Admin} */ (dependent.constructor)
-    const admin = new Admin(this.#settings(inner.globalConfig))
+
+    const AdminClass = /** @type {new (config: Config) => Admin} */ (dependentAdmin.constructor)
+    const admin = new AdminClass(this.#buildAdminConfig(client.globalConfig))
     await admin.connect()
     return admin
   }
 
-  /** @param {Config} ofProducer Its callbacks are left out: the user wrote them for the producer. */
-  #settings(ofProducer) {
-    const kept = Object.entries(ofProducer).filter(
-      ([name, value]) => typeof value !== 'function' && !LEFT_OUT.includes(name),
+  /**
+   * Derives the admin client's configuration from the producer's. Callbacks are left out, because
+   * the user wrote them for the producer.
+   *
+   * @param {Config} producerConfig
+   */
+  #buildAdminConfig(producerConfig) {
+    const settings = Object.entries(producerConfig).filter(
+      ([name, value]) => typeof value !== 'function' && !EXCLUDED_SETTINGS.includes(name),
     )
-    const provider = /** @type {Provider | undefined} */ (ofProducer[PROVIDER])
-    if (provider) kept.push([PROVIDER, this.#token.inPlaceOf(provider)])
-    return { ...Object.fromEntries(kept), ...this.#credentials, ...SILENT }
+    const provider = /** @type {TokenProvider | undefined} */ (
+      producerConfig[TOKEN_PROVIDER_SETTING]
+    )
+    if (provider) settings.push([TOKEN_PROVIDER_SETTING, this.#token.createAdminProvider(provider)])
+    return { ...Object.fromEntries(settings), ...this.#credentials, ...QUIET_SETTINGS }
   }
 
-  /** Disconnects at once, or after the running request: `disconnect` would block until its end. */
+  /**
+   * Disconnects as soon as no request is running. During a request, `disconnect` would block until
+   * the request ends.
+   */
   #stop() {
-    this.#idle = 0
-    if (!this.#isAsking) this.#disconnectWhenIdle()
+    this.#idleTimeoutMs = 0
+    if (!this.#isRequestRunning) this.#scheduleDisconnect()
   }
 
-  #disconnectWhenIdle() {
-    clearTimeout(this.#timer)
-    if (this.#idle === Infinity) return
-    this.#timer = setTimeout(() => {
-      this.#token.detach()
-      // No caller waits for this connection, so its error has nowhere to go.
+  /** Restarts the timer that disconnects the admin client after the idle timeout. */
+  #scheduleDisconnect() {
+    clearTimeout(this.#idleTimer)
+    if (this.#idleTimeoutMs === Infinity) return
+
+    this.#idleTimer = setTimeout(() => {
+      this.#token.detachAdmin()
+      // No caller waits for this disconnect, so its error cannot be reported to anyone.
       this.#admin?.disconnect().catch(() => {})
-      this.#admin = this.#silentSince = undefined
-    }, this.#idle).unref()
+      this.#admin = undefined
+      this.#unresponsiveSince = undefined
+    }, this.#idleTimeoutMs).unref()
   }
 }
 

@@ -1,20 +1,34 @@
 // @ts-check
 'use strict'
 
-// What the wrappers read from a producer of node-rdkafka, or from the same class in
-// @confluentinc/kafka-javascript.
+// Reads the settings and the topic metadata of a producer that is built on librdkafka: the
+// `Producer` class of node-rdkafka, or the same class in @confluentinc/kafka-javascript. The
+// producer wrappers in `node-rdkafka.cjs` and `confluent.cjs` share this file.
 
 /**
  * @typedef {Record<string, unknown>} Config
  * @typedef {{ topics: { name: string, partitions: unknown[] }[] }} Metadata
+ * @typedef {(error: unknown, metadata: Metadata) => void} MetadataCallback
  * @typedef {Error & { code?: number | string, isProvisional?: boolean }} ClientError
+ */
+
+/**
  * @typedef {object} Client
  * @property {Config} [globalConfig]
  * @property {Config} [topicConfig]
- * @property {(options: object, done: (error: unknown, found: Metadata) => void) => void} getMetadata
+ * @property {(options: object, callback: MetadataCallback) => void} getMetadata
  */
 
-/** librdkafka's error codes. */
+/**
+ * @typedef {object} Limits The limits of a producer. `Infinity` means that there is no limit.
+ * @property {number} refresh The milliseconds between two refreshes of a topic's metadata.
+ * @property {number} propagation The milliseconds to wait for a missing topic to appear.
+ * @property {number} delivery The milliseconds after which an undelivered record fails.
+ * @property {number} records The largest number of queued records.
+ * @property {number} bytes The largest total size of the queued records.
+ */
+
+/** librdkafka's error codes. Positive codes come from a broker, and negative ones are local. */
 const CODES = {
   UNKNOWN_TOPIC: 3,
   LEADER_NOT_AVAILABLE: 5,
@@ -27,92 +41,102 @@ const CODES = {
   TRANSPORT: -195,
 }
 
-// Only the settings that are read here are listed.
+// librdkafka has more aliases and topic settings. These lists cover the ones that this file reads.
 const ALIASES = new Map([['delivery.timeout.ms', 'message.timeout.ms']])
 const TOPIC_SETTINGS = ['partitioner', 'message.timeout.ms', 'delivery.timeout.ms']
 
 /**
- * Returns the settings as librdkafka reads them: a topic setting may start with `topic.`, a value
- * may start with spaces, and of several names for one setting the last one counts.
+ * Merges configurations into a map of canonical names, as librdkafka does: a topic setting may have
+ * the prefix `topic.`, a value may start with spaces, and the last spelling of a setting wins.
  *
  * @param {(Config | undefined)[]} configs
  */
 function readSettings(...configs) {
   /** @type {Map<string, string>} */
   const settings = new Map()
-  for (const [given, value] of configs.flatMap((config) => Object.entries(config ?? {}))) {
-    const name = TOPIC_SETTINGS.find((known) => given === `topic.${known}`) ?? given
-    if (typeof value !== 'function') settings.set(ALIASES.get(name) ?? name, `${value}`.trimStart())
+  for (const [spelling, value] of configs.flatMap((config) => Object.entries(config ?? {}))) {
+    if (typeof value === 'function') continue
+    const name = TOPIC_SETTINGS.find((setting) => spelling === `topic.${setting}`) ?? spelling
+    settings.set(ALIASES.get(name) ?? name, `${value}`.trimStart())
   }
   return settings
 }
 
 /**
- * Returns the partitioner that librdkafka uses with this configuration.
+ * Returns the name of the partitioner that librdkafka uses with this configuration.
  *
  * @param {Config} config
  */
 const partitionerIn = (config) => readSettings(config).get('partitioner') ?? 'consistent_random'
 
 /**
- * Returns the client's limits, with librdkafka's defaults. Times are in milliseconds.
+ * Returns a producer's limits. A setting that is not configured has librdkafka's default.
  *
  * @param {Client | null | undefined} client
+ * @returns {Limits}
  */
 function limitsOf(client) {
   const settings = readSettings(client?.globalConfig, client?.topicConfig)
-  /** @type {(name: string, byDefault: number) => number} */
-  const read = (name, byDefault) => parseInteger(settings.get(name)) ?? byDefault
+  /** @type {(name: string, defaultValue: number) => number} */
+  const getInteger = (name, defaultValue) => parseInteger(settings.get(name)) ?? defaultValue
+
   const isTransactional = Boolean(settings.get('transactional.id'))
-  const delivery = isTransactional ? read('transaction.timeout.ms', 60_000) : 300_000
+  const defaultDeliveryMs = isTransactional ? getInteger('transaction.timeout.ms', 60_000) : 300_000
   return {
-    refresh: limit(read('topic.metadata.refresh.interval.ms', 300_000)),
-    propagation: read('topic.metadata.propagation.max.ms', 30_000),
-    delivery: limit(read('message.timeout.ms', delivery)),
-    records: limit(read('queue.buffering.max.messages', 100_000)),
-    bytes: limit(read('queue.buffering.max.kbytes', 1_048_576)) * 1024,
+    refresh: toLimit(getInteger('topic.metadata.refresh.interval.ms', 300_000)),
+    propagation: getInteger('topic.metadata.propagation.max.ms', 30_000),
+    delivery: toLimit(getInteger('message.timeout.ms', defaultDeliveryMs)),
+    records: toLimit(getInteger('queue.buffering.max.messages', 100_000)),
+    bytes: toLimit(getInteger('queue.buffering.max.kbytes', 1_048_576)) * 1024,
   }
 }
 
 /**
- * Resolves to a topic's partition count, or to 0 if the topic is missing or denied. librdkafka
- * learns from the same answer, so it knows every partition that is then chosen.
+ * Resolves to a topic's partition count, or to 0 if the topic is missing or the client is not
+ * authorized to see it. librdkafka updates its metadata from the same response, so it knows every
+ * partition that is chosen with this count.
  *
  * @param {Client} client
  * @param {string} topic
- * @param {number} timeout
+ * @param {number} timeout In milliseconds.
  * @returns {Promise<number>}
  */
 function requestCount(client, topic, timeout) {
   return new Promise((resolve, reject) => {
-    client.getMetadata({ topic, allTopics: false, timeout }, (error, found) => {
+    client.getMetadata({ topic, allTopics: false, timeout }, (error, metadata) => {
       if (error) reject(error)
-      else resolve(found.topics.find(({ name }) => name === topic)?.partitions.length ?? 0)
+      else resolve(metadata.topics.find(({ name }) => name === topic)?.partitions.length ?? 0)
     })
   })
 }
 
 /**
- * Makes an error with the members that users of these clients look at.
+ * Creates an error that looks like one of these clients' own errors.
  *
- * @param {number} code
+ * @param {number} code One of `CODES`.
  * @param {string} message
- * @param {object} [members]
+ * @param {object} [fields] Further properties of the error, such as `retriable`.
  * @returns {ClientError}
  */
-const clientError = (code, message, members) => Object.assign(new Error(message), { code }, members)
+const clientError = (code, message, fields) => Object.assign(new Error(message), { code }, fields)
 
 /**
- * Reads an integer like C's `strtol` with base 0, as librdkafka does: `0x10` is 16, `010` is 8, and
- * text behind the digits is ignored.
+ * Parses an integer like C's `strtol` with base 0, as librdkafka does: `0x10` is 16, `010` is 8,
+ * and text after the digits is ignored.
  *
  * @param {string | undefined} text
  */
 function parseInteger(text) {
-  return text === undefined ? undefined : parseInt(text, /^[+-]?0\d/.test(text) ? 8 : undefined)
+  if (text === undefined) return undefined
+  const isOctal = /^[+-]?0\d/.test(text)
+  return isOctal ? parseInt(text, 8) : parseInt(text)
 }
 
-/** @param {number} setting For librdkafka, 0 and -1 mean that there is no limit. */
-const limit = (setting) => (setting > 0 ? setting : Infinity)
+/**
+ * Converts a setting to a limit. In librdkafka, 0 and -1 mean that there is no limit.
+ *
+ * @param {number} setting
+ */
+const toLimit = (setting) => (setting > 0 ? setting : Infinity)
 
 module.exports = { CODES, clientError, limitsOf, partitionerIn, requestCount }

@@ -1,19 +1,24 @@
 // @ts-check
 'use strict'
 
+// The setup that all drop-ins share. A drop-in is one of the partitioners in this directory, each
+// of which plugs into one Kafka client.
+
 const native = require('#native')
 const { withUnassigned } = require('../runtime/deprecated.cjs')
 
 /**
- * Checks the arguments of a drop-in, also in their deprecated forms.
+ * Validates the arguments of a drop-in, and returns the result of the native `openDropIn`, which
+ * starts with the drop-in's handle. The deprecated option `unkeyed` is accepted too.
  *
- * @param {any} partitioner
+ * @param {any} partitioner The partitioner's name. The default is `java`.
  * @param {any} options
- * @param {boolean} readsCounts Whether it takes `refreshInterval`.
+ * @param {boolean} fetchesCounts Whether the drop-in fetches partition counts itself, and so
+ *   accepts the option `refreshInterval`.
  */
-function openDropIn(partitioner, options, readsCounts) {
+function openDropIn(partitioner, options, fetchesCounts) {
   const name = partitioner === undefined ? 'java' : partitioner
-  return native.openDropIn(name, withUnassigned(options), readsCounts)
+  return native.openDropIn(name, withUnassigned(options), fetchesCounts)
 }
 
 module.exports = { openDropIn }

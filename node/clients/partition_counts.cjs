@@ -1,51 +1,56 @@
 // @ts-check
 'use strict'
 
-// The partition counts of a producer's topics. They are refreshed in the background, also while the
-// producer is idle.
+// Caches the partition count of each topic that a producer writes to. The producer wrappers in
+// `confluent.cjs` and `node-rdkafka.cjs` need the count to choose a record's partition. Counts are
+// refreshed in the background, even while the producer is idle.
 
 const { CODES } = require('./librdkafka_client.cjs')
 
+/** @typedef {import('./librdkafka_client.cjs').ClientError} ClientError */
+
 /**
- * @typedef {import('./librdkafka_client.cjs').ClientError} ClientError
- * @typedef {object} Topic
- * @property {number} [count]
- * @property {number} due When the count must be read again.
- * @property {number | undefined} [missingSince]
- * @property {Promise<number> | undefined} [request]
- * @property {NodeJS.Timeout} [timer]
+ * @typedef {object} TopicEntry
+ * @property {number} [count] The last known partition count.
+ * @property {number} refreshAt When the count must be fetched again, as a `performance.now()`.
+ * @property {number | undefined} [missingSince] When a request first found the topic missing.
+ * @property {Promise<number> | undefined} [pendingRequest] The queued or running request.
+ * @property {NodeJS.Timeout} [refreshTimer]
  */
 
-/** @type {unknown[]} */
-const MISSING = [CODES.UNKNOWN_TOPIC, CODES.LEADER_NOT_AVAILABLE]
-/** @type {unknown[]} */
-const NO_ANSWER = [CODES.TIMED_OUT, CODES.TRANSPORT]
+/** @type {unknown[]} The errors for a topic that does not exist, or is still being created. */
+const MISSING_TOPIC_CODES = [CODES.UNKNOWN_TOPIC, CODES.LEADER_NOT_AVAILABLE]
+/** @type {unknown[]} The errors for a request to which no broker responded. */
+const NO_RESPONSE_CODES = [CODES.TIMED_OUT, CODES.TRANSPORT]
 const FETCH_RETRY_MS = 100
 const REFRESH_RETRY_MS = 1_000
-// The client cannot disconnect during a request, so only slow brokers get the long timeout.
-const TIMEOUT = { short: 1_000, long: 10_000 }
+// The client cannot disconnect during a request, so the long timeout is used only after a request
+// has timed out.
+const SHORT_TIMEOUT_MS = 1_000
+const LONG_TIMEOUT_MS = 10_000
 
 class PartitionCounts {
-  #request
-  #limits
-  /** @type {Map<string, Topic>} */
+  #requestCount
+  #getLimits
+  /** @type {Map<string, TopicEntry>} */
   #topics = new Map()
-  /** @type {Promise<unknown> | undefined} */
+  /** @type {Promise<unknown> | undefined} The end of the queue of requests, for all topics. */
   #lastRequest
-  #timeout = TIMEOUT.short
+  #timeoutMs = SHORT_TIMEOUT_MS
   #isStopped = false
 
   /**
-   * @param {(topic: string, timeout: number) => Promise<number>} request 0 means a missing topic.
-   * @param {() => { refresh: number, propagation: number }} limits
+   * @param {(topic: string, timeoutMs: number) => Promise<number>} requestCount Asks the brokers
+   *   for a topic's partition count. The result 0 means that the topic is missing.
+   * @param {() => import('./librdkafka_client.cjs').Limits} getLimits
    */
-  constructor(request, limits) {
-    this.#request = request
-    this.#limits = limits
+  constructor(requestCount, getLimits) {
+    this.#requestCount = requestCount
+    this.#getLimits = getLimits
   }
 
   /**
-   * Returns the last known count, and never waits.
+   * Returns a topic's last known partition count without waiting, or undefined if there is none.
    *
    * @param {string} topic
    */
@@ -54,55 +59,67 @@ class PartitionCounts {
     if (entry?.count === undefined) return undefined
     // A request that finds the client disconnected sets no new timer. The client may have connected
     // again since then, so an overdue count is refreshed here.
-    if (performance.now() >= entry.due) this.refresh(topic)
+    if (performance.now() >= entry.refreshAt) this.refresh(topic)
     return entry.count
   }
 
   /**
-   * Resolves to the brokers' current count, or to 0. Like librdkafka, it waits only once for a
-   * missing topic to appear. After an error with `isProvisional` it asks again in any case.
+   * Resolves to a topic's current partition count, or to 0 if the topic is missing.
+   *
+   * A request that gets no response is retried. Like librdkafka, this method also retries for a
+   * missing topic, but only during the propagation time after the topic was first found missing.
+   * An error with `isProvisional` is retried even after that time.
    *
    * @param {string} topic
-   * @param {() => boolean} isWanted Whether to try again.
+   * @param {() => boolean} shouldRetry Called before each retry, which it can prevent.
    */
-  async fetch(topic, isWanted) {
-    const entry = this.#entry(topic)
+  async fetch(topic, shouldRetry) {
+    const entry = this.#getOrCreateEntry(topic)
     for (;;) {
-      const asked = performance.now()
-      const mayAppear = () => asked - (entry.missingSince ??= asked) < this.#limits().propagation
+      const requestedAt = performance.now()
+      // This is called only if the topic was found missing, and records the first such time.
+      const mayStillAppear = () => {
+        entry.missingSince ??= requestedAt
+        return requestedAt - entry.missingSince < this.#getLimits().propagation
+      }
+
       try {
-        const count = await this.#read(topic)
-        if (count > 0 || !mayAppear() || !isWanted()) return count
+        const count = await this.#enqueueRequest(topic)
+        if (count > 0 || !mayStillAppear() || !shouldRetry()) return count
       } catch (error) {
         const { code, isProvisional } = /** @type {ClientError} */ (error)
-        const isTemporary = MISSING.includes(code)
-          ? mayAppear() || isProvisional
-          : NO_ANSWER.includes(code)
-        if (!isTemporary || !isWanted()) throw error
+        const isTemporary = MISSING_TOPIC_CODES.includes(code)
+          ? mayStillAppear() || isProvisional
+          : NO_RESPONSE_CODES.includes(code)
+        if (!isTemporary || !shouldRetry()) throw error
       }
+
       await new Promise((resolve) => void setTimeout(resolve, FETCH_RETRY_MS))
     }
   }
 
   /**
-   * Reads the count in the background. The old one is used until that succeeds.
+   * Fetches a topic's partition count in the background. The old count is used until that succeeds.
    *
    * @param {string} topic
    */
   refresh(topic) {
-    if (this.#entry(topic).request === undefined) this.#read(topic).catch(() => {})
+    const isPending = this.#getOrCreateEntry(topic).pendingRequest !== undefined
+    if (!isPending) this.#enqueueRequest(topic).catch(() => {})
   }
 
-  /** Ends all requests, before the client disconnects. */
+  /** Stops sending requests. Call this before the client disconnects. */
   stop() {
     this.#isStopped = true
-    for (const { timer } of this.#topics.values()) clearTimeout(timer)
+    for (const { refreshTimer } of this.#topics.values()) clearTimeout(refreshTimer)
   }
 
   /**
-   * Goes on after the client has connected again. Topics may have grown in the meantime.
+   * Resumes after the client has reconnected, and refreshes all counts, since a topic may have
+   * gained partitions in the meantime.
    *
-   * @param {import('./librdkafka_client.cjs').Metadata} [metadata] The client has just read it.
+   * @param {import('./librdkafka_client.cjs').Metadata} [metadata] The metadata that the client
+   *   fetched while it connected.
    */
   resume(metadata) {
     this.#isStopped = false
@@ -114,56 +131,68 @@ class PartitionCounts {
   }
 
   /**
-   * One request runs at a time: each blocks one of the four threads that Node.js also needs for
-   * files, and the client for `flush` and `commit`.
+   * Queues a request for a topic's count, or returns the topic's pending request if it has one.
+   *
+   * Only one request runs at a time. Each blocks one of the four threads in the pool that Node.js
+   * also needs for file access, and that the client needs for `flush` and `commit`.
    *
    * @param {string} topic
    */
-  #read(topic) {
-    const entry = this.#entry(topic)
-    if (entry.request !== undefined) return entry.request
-    const read = () => this.#readNow(topic, entry)
-    const request = (this.#lastRequest?.then(read, read) ?? read()).finally(() => {
-      entry.request = undefined
+  #enqueueRequest(topic) {
+    const entry = this.#getOrCreateEntry(topic)
+    if (entry.pendingRequest !== undefined) return entry.pendingRequest
+
+    // The request starts when the previous one has settled, whether it succeeded or not.
+    const send = () => this.#sendRequest(topic, entry)
+    const response = this.#lastRequest === undefined ? send() : this.#lastRequest.then(send, send)
+    const request = response.finally(() => {
+      entry.pendingRequest = undefined
       if (this.#lastRequest === request) this.#lastRequest = undefined
     })
-    entry.request = this.#lastRequest = request
+
+    entry.pendingRequest = request
+    this.#lastRequest = request
     return request
   }
 
   /**
+   * Requests a topic's count, stores it in `entry`, and schedules the next refresh.
+   *
    * @param {string} topic
-   * @param {Topic} entry
+   * @param {TopicEntry} entry
    */
-  async #readNow(topic, entry) {
+  async #sendRequest(topic, entry) {
     if (this.#isStopped) throw new Error('Client is disconnected')
-    const { refresh } = this.#limits()
-    let pause = Math.min(refresh, REFRESH_RETRY_MS)
+
+    const { refresh: refreshIntervalMs } = this.#getLimits()
+    let delayMs = refreshIntervalMs
     let isConnected = true
     try {
-      const count = await this.#request(topic, this.#timeout)
-      if (count > 0) Object.assign(entry, { count, missingSince: undefined })
-      pause = refresh
+      const count = await this.#requestCount(topic, this.#timeoutMs)
+      if (count > 0) {
+        entry.count = count
+        entry.missingSince = undefined
+      }
       return count
     } catch (error) {
       const { code } = /** @type {ClientError} */ (error)
-      this.#timeout = code === CODES.TIMED_OUT ? TIMEOUT.long : TIMEOUT.short
-      if (!NO_ANSWER.includes(code)) pause = refresh
+      this.#timeoutMs = code === CODES.TIMED_OUT ? LONG_TIMEOUT_MS : SHORT_TIMEOUT_MS
+      if (NO_RESPONSE_CODES.includes(code)) delayMs = Math.min(refreshIntervalMs, REFRESH_RETRY_MS)
       // Only the error of a disconnected client has no code.
       isConnected = code !== undefined
       throw error
     } finally {
-      entry.due = performance.now() + pause
-      clearTimeout(entry.timer)
-      if (isConnected && !this.#isStopped && entry.count !== undefined && pause < Infinity) {
-        entry.timer = setTimeout(() => this.refresh(topic), pause).unref()
+      entry.refreshAt = performance.now() + delayMs
+      clearTimeout(entry.refreshTimer)
+      if (isConnected && !this.#isStopped && entry.count !== undefined && delayMs < Infinity) {
+        entry.refreshTimer = setTimeout(() => this.refresh(topic), delayMs).unref()
       }
     }
   }
 
   /** @param {string} topic */
-  #entry(topic) {
-    const entry = this.#topics.get(topic) ?? { due: 0 }
+  #getOrCreateEntry(topic) {
+    const entry = this.#topics.get(topic) ?? { refreshAt: 0 }
     this.#topics.set(topic, entry)
     return entry
   }

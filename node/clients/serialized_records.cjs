@@ -1,62 +1,76 @@
 // @ts-check
 'use strict'
 
-// The KafkaJS-style producer of @confluentinc/kafka-javascript serializes a message, and then calls
-// `produce` of its inner client. Only that call has the key bytes that go on the wire.
+// Lets `confluent.cjs` intercept a record after its key has been serialized.
 //
-// So the drop-in sends a message with a `Diversion` in place of its partition. `divert` patches the
-// inner `produce` to hand such a record back to the drop-in, which can then hash the key.
+// The KafkaJS-style producer of @confluentinc/kafka-javascript serializes a message, and then calls
+// `produce` on its internal client. Only that call has the key bytes that go on the wire, which the
+// partitioner must hash.
+//
+// `confluent.cjs` therefore sends each message with a `Diversion` object in place of its partition.
+// `divert` patches the internal `produce` to hand such a record back. `confluent.cjs` then chooses
+// the partition, and sends the record with this file's `produce`.
 
 /**
- * @typedef {object} Serialized
+ * @typedef {object} SerializedRecord The arguments of the internal client's `produce`.
  * @property {string} topic
  * @property {unknown} partition
  * @property {Buffer | null} value
  * @property {unknown} key
  * @property {number} timestamp
- * @property {{ reject(error: unknown): void }} opaque
+ * @property {{ reject(error: unknown): void }} opaque Settles the promise of the user's `send`.
  * @property {Record<string, unknown>[] | undefined} headers
- * @typedef {{ produce(...record: any[]): unknown }} Client
  */
 
-/** Stands in for a message's partition, and has the function that gets the serialized record. */
+/** @typedef {{ produce(...args: any[]): unknown }} InternalClient */
+
+/** A placeholder for a message's partition, which routes the serialized record to a callback. */
 class Diversion {
   /**
-   * @param {unknown} partition The message's own.
-   * @param {(record: Serialized) => void} receive
+   * @param {unknown} partition The partition that the message had before.
+   * @param {(record: SerializedRecord) => void} receive Gets the serialized record.
    */
   constructor(partition, receive) {
     this.partition = partition
     this.receive = receive
   }
 
-  /** If a client bypasses the patch, the record must fail: no topic has this partition. */
+  /**
+   * Returns a partition that no topic has. If a client version bypasses the patch and uses this
+   * object as a number, the record fails and does not go to a wrong partition.
+   */
   valueOf() {
     return 2 ** 31 - 1
   }
 }
 
-const diverting = new WeakSet()
+const patchedClients = new WeakSet()
 
 /**
- * Lets an inner client follow diversions. Its other records stay as they are.
+ * Patches `client.produce` to pass each record whose partition is a `Diversion` to that object's
+ * callback. Other records are produced as usual. A client is patched only once.
  *
- * @param {Client} client
+ * @param {InternalClient} client
  */
 function divert(client) {
-  if (diverting.has(client)) return
-  diverting.add(client)
-  const own = client.produce.bind(client)
-  client.produce = (...record) => {
-    const [topic, to, value, key, timestamp, opaque, headers] = record
-    if (!(to instanceof Diversion)) return own(...record)
-    return to.receive({ topic, partition: to.partition, value, key, timestamp, opaque, headers })
+  if (patchedClients.has(client)) return
+  patchedClients.add(client)
+
+  const originalProduce = client.produce.bind(client)
+  client.produce = (...args) => {
+    const [topic, diversion, value, key, timestamp, opaque, headers] = args
+    if (!(diversion instanceof Diversion)) return originalProduce(...args)
+
+    const { partition } = diversion
+    return diversion.receive({ topic, partition, value, key, timestamp, opaque, headers })
   }
 }
 
 /**
- * @param {Client} client
- * @param {Serialized} record
+ * Sends an intercepted record to the partition that was chosen for it.
+ *
+ * @param {InternalClient} client
+ * @param {SerializedRecord} record
  * @param {unknown} partition
  */
 function produce(client, { topic, value, key, timestamp, opaque, headers }, partition) {
@@ -64,28 +78,37 @@ function produce(client, { topic, value, key, timestamp, opaque, headers }, part
 }
 
 /**
- * Copies a record that must wait, and notes its time, as librdkafka does in `produce`. The caller
- * may reuse its buffers.
+ * Copies a record that has to wait, because the user may reuse its buffers. A record without a
+ * timestamp gets the current time. librdkafka does both in `produce`.
  *
- * @param {Serialized} record
- * @returns {Serialized}
+ * @param {SerializedRecord} record
+ * @returns {SerializedRecord}
  */
-const snapshot = (record) => ({
-  ...record,
-  key: copied(record.key),
-  value: copied(record.value),
-  timestamp: record.timestamp || Date.now(),
-  headers:
-    record.headers &&
-    record.headers.map((header) =>
-      Object.fromEntries(Object.entries(header).map(([name, value]) => [name, copied(value)])),
-    ),
-})
+function snapshot(record) {
+  return {
+    ...record,
+    key: copyIfBinary(record.key),
+    value: copyIfBinary(record.value),
+    timestamp: record.timestamp || Date.now(),
+    headers: record.headers && record.headers.map(copyHeader),
+  }
+}
 
-/** @param {any} bytes An empty view stays, since its copy could be sent as null. */
-function copied(bytes) {
-  if (!ArrayBuffer.isView(bytes) || bytes.byteLength === 0) return bytes
-  return Buffer.from(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength))
+/** @param {Record<string, unknown>} header */
+function copyHeader(header) {
+  const entries = Object.entries(header).map(([name, value]) => [name, copyIfBinary(value)])
+  return Object.fromEntries(entries)
+}
+
+/**
+ * Copies the bytes of a typed array or a `DataView`, and returns any other value unchanged. An
+ * empty view is not copied, because the client could send its copy as null.
+ *
+ * @param {any} value
+ */
+function copyIfBinary(value) {
+  if (!ArrayBuffer.isView(value) || value.byteLength === 0) return value
+  return Buffer.from(new Uint8Array(value.buffer, value.byteOffset, value.byteLength))
 }
 
 module.exports = { Diversion, divert, produce, snapshot }

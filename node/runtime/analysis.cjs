@@ -1,155 +1,180 @@
 // @ts-check
 'use strict'
 
-// The functions that check a topic. They sort out their optional arguments, and call the native module.
+// The topic analysis functions, such as `identify` and `verify`, which `index.d.ts` documents. Each
+// one normalizes its overloaded arguments, calls the native module, and converts the JSON result to
+// objects with `document`.
+//
+// `identify`, `splitKeys` and `verify` have two forms. The column form starts with
+// `(keys, observed, partitions)`, where `observed` has the partition of each record. The record
+// form starts with `(records, partitions)`, so each later argument comes one position earlier.
 
 const native = require('#native')
 const deprecated = require('./deprecated.cjs')
 const { document } = require('./document.cjs')
-const { copyOfRecord, list } = require('./list.cjs')
+const { copyRecord, list } = require('./list.cjs')
 const { isObject, withoutStrayFormat } = require('./options.cjs')
 
-/** @typedef {(...given: any[]) => any} Check Its exact types are in index.d.ts. */
+/** @typedef {(...args: any[]) => any} AnalysisFunction `index.d.ts` has the exact types. */
 
-/** @type {typeof native} */
+/** @type {typeof native} The native module, or a stub if it was built without these functions. */
 const analysis = 'identify' in native ? native : /** @type {any} */ (require('./no_analysis.cjs'))
 
-// It is stored before other code can replace it.
+// Captured at load time, before other code can replace it.
 const { entries } = Object
 
-/** @type {Check} */
+/** @type {AnalysisFunction} */
 function identify(keys, observed, partitions, options) {
-  if (areRecords(observed, partitions)) {
-    const { keys: of, observed: at, ...log } = columns(keys)
-    return identify(of, at, observed, { ...log, ...partitions })
+  if (isRecordForm(observed, partitions)) {
+    const [records, count, userOptions] = [keys, observed, partitions]
+    const { keys: keyColumn, observed: partitionColumn, ...metadata } = recordsToColumns(records)
+    return identify(keyColumn, partitionColumn, count, { ...metadata, ...userOptions })
   }
   return document(analysis.identify(list, keys, observed, partitions, options))
 }
 
-/** @type {Check} */
+/** @type {AnalysisFunction} */
 function splitKeys(keys, observed, partitions, options) {
-  if (areRecords(observed, partitions)) {
-    const { keys: of, observed: at, ...log } = columns(keys)
-    return splitKeys(of, at, observed, { ...log, ...partitions })
+  if (isRecordForm(observed, partitions)) {
+    const [records, count, userOptions] = [keys, observed, partitions]
+    const { keys: keyColumn, observed: partitionColumn, ...metadata } = recordsToColumns(records)
+    return splitKeys(keyColumn, partitionColumn, count, { ...metadata, ...userOptions })
   }
   return document(analysis.splitKeys(list, keys, observed, partitions, options))
 }
 
-/** @type {Check} */
+/** @type {AnalysisFunction} */
 function verify(keys, observed, partitions, partitioner, options) {
-  if (areRecords(observed, partitions)) {
-    const { keys: of, observed: at, tombstones: _, ...log } = columns(keys)
-    const [by, others] = named(partitions, partitioner)
-    return verify(of, at, observed, by, { ...log, ...others })
+  if (isRecordForm(observed, partitions)) {
+    const [records, count] = [keys, observed]
+    const [name, userOptions] = splitNameAndOptions(partitions, partitioner)
+    const columns = recordsToColumns(records)
+    // `verify` has no option `tombstones`.
+    const metadata = { offsets: columns.offsets, timestamps: columns.timestamps }
+    return verify(columns.keys, columns.observed, count, name, { ...metadata, ...userOptions })
   }
-  return document(analysis.verify(list, keys, observed, partitions, ...named(partitioner, options)))
+  const [name, userOptions] = splitNameAndOptions(partitioner, options)
+  return document(analysis.verify(list, keys, observed, partitions, name, userOptions))
 }
 
-/** @type {Check} */
+/** @type {AnalysisFunction} */
 function spread(keys, partitions, partitioner, options) {
-  const [by, others] = named(partitioner, options)
-  return document(analysis.spread(list, keys, partitions, by, deprecated.withUnassigned(others)))
+  const [name, userOptions] = splitNameAndOptions(partitioner, options)
+  const currentOptions = deprecated.withUnassigned(userOptions)
+  return document(analysis.spread(list, keys, partitions, name, currentOptions))
 }
 
-/** @type {Check} */
+/** @type {AnalysisFunction} */
 function compare(topics, options) {
-  const checked = list(topics)?.map((topic) => withoutStrayFormat(topic, 'keyFormat'))
-  return document(analysis.compare(list, checked ?? topics, options))
+  // If `topics` is not iterable, it is passed on unchanged, and the native module rejects it.
+  const checkedTopics = list(topics)?.map((topic) => withoutStrayFormat(topic, 'keyFormat'))
+  return document(analysis.compare(list, checkedTopics ?? topics, options))
 }
 
-/** @type {Check} */
+/** @type {AnalysisFunction} */
 function plan(options) {
   return document(analysis.plan(list, options))
 }
 
-/** @type {Check} */
+/** @type {AnalysisFunction} */
 function explain(key, partitions, options) {
   return document(analysis.explain(key, partitions, options))
 }
 
-/** @type {Check} */
+/** @type {AnalysisFunction} */
 function chooseKey(events, partitions, options) {
-  return document(analysis.chooseKey(list, list(events, json) ?? events, partitions, options))
+  // If `events` is not iterable, it is passed on unchanged, and the native module rejects it.
+  const jsonEvents = list(events, eventToJson)
+  return document(analysis.chooseKey(list, jsonEvents ?? events, partitions, options))
 }
 
-/** @type {Check} */
+/** @type {AnalysisFunction} */
 function keysFor(partitions, partitioner, options) {
-  return document(analysis.keysFor(list, partitions, ...named(partitioner, options)))
+  const [name, userOptions] = splitNameAndOptions(partitioner, options)
+  return document(analysis.keysFor(list, partitions, name, userOptions))
 }
 
-/** @type {Check} */
+/** @type {AnalysisFunction} */
 function probeKeys(partitions) {
   return document(analysis.probeKeys(partitions))
 }
 
-/** @type {Check} */
+/** @type {AnalysisFunction} */
 function checkConfig(client, settings, like) {
-  return document(analysis.checkConfig(list, client, written(settings), like))
+  return document(analysis.checkConfig(list, client, settingsToLines(settings), like))
 }
 
 /**
- * Whether a function was called with records and their partition count, not with two columns.
+ * Returns whether a function was called as `(records, 6)`, and not as `(keys, observed, 6)`.
  *
- * @param {any} observed
- * @param {any} partitions
+ * @param {any} secondArgument
+ * @param {any} thirdArgument
  */
-const areRecords = (observed, partitions) =>
-  typeof observed !== 'object' && typeof partitions !== 'number'
+function isRecordForm(secondArgument, thirdArgument) {
+  return typeof secondArgument !== 'object' && typeof thirdArgument !== 'number'
+}
 
 /**
- * The partitioner and the options. The partitioner can be left out.
+ * Returns the partitioner's name and the options. If the caller left the name out, the options are
+ * in its position.
  *
  * @param {any} partitioner
  * @param {any} options
  * @returns {[any, any]}
  */
-const named = (partitioner, options) =>
-  typeof partitioner === 'object' && partitioner !== null && options === undefined
-    ? [undefined, partitioner]
-    : [partitioner, options]
+function splitNameAndOptions(partitioner, options) {
+  const isNameLeftOut = isObject(partitioner) && options === undefined
+  return isNameLeftOut ? [undefined, partitioner] : [partitioner, options]
+}
 
 /**
- * Makes columns of records. kafkajs has offsets and timestamps as text.
+ * Converts an iterable of consumed records to one array per field. If `records` is not iterable,
+ * every column is undefined, which the native module rejects.
  *
  * @param {any} records
  */
-function columns(records) {
-  const all = list(records, copyOfRecord)
-  const first = all?.[0]
-  if (isObject(first) && !all?.some((record) => 'key' in Object(record))) {
-    const why = `records must have a key, got one with ${Object.keys(first)}`
-    throw Object.assign(new TypeError(why), { code: 'key_type' })
+function recordsToColumns(records) {
+  const copies = list(records, copyRecord)
+  const first = copies?.[0]
+  if (isObject(first) && !copies?.some((record) => 'key' in Object(record))) {
+    const message = `records must have a key, got one with ${Object.keys(first)}`
+    throw Object.assign(new TypeError(message), { code: 'key_type' })
   }
-  /** @param {(record: any) => unknown} read */
-  const column = (read) => all?.map(read)
-  /** @param {unknown} value */
-  const long = (value) => (typeof value === 'string' ? BigInt(value) : value)
+
+  /** @param {(record: any) => unknown} getField */
+  const column = (getField) => copies?.map(getField)
+  /** @param {unknown} value kafkajs has offsets and timestamps as strings. */
+  const parseIfString = (value) => (typeof value === 'string' ? BigInt(value) : value)
   return {
     keys: column((record) => record.key),
     observed: column((record) => record.partition),
-    offsets: column((record) => long(record.offset)),
-    timestamps: column((record) => long(record.timestamp)),
+    offsets: column((record) => parseIfString(record.offset)),
+    timestamps: column((record) => parseIfString(record.timestamp)),
+    // Without the field `value`, it is unknown whether a record is a tombstone.
     tombstones: column(({ value }) => (value === undefined ? undefined : value === null)),
   }
 }
 
 /**
- * Writes an event as JSON, with BigInts as numbers.
+ * Serializes an event as JSON. A BigInt, which `JSON.stringify` rejects, becomes a string of
+ * digits.
  *
  * @param {any} event
  */
-const json = (event) =>
-  JSON.stringify(event, (_, value) => (typeof value === 'bigint' ? String(value) : value))
+function eventToJson(event) {
+  return JSON.stringify(event, (_, value) => (typeof value === 'bigint' ? String(value) : value))
+}
 
 /**
- * Writes an object of settings as lines of a properties file.
+ * Converts a plain object of settings to `name=value` lines. Returns any other value unchanged.
  *
  * @param {any} settings
  */
-const written = (settings) =>
-  typeof settings === 'object' && settings && !settings[Symbol.iterator]
-    ? entries(settings).map(([name, value]) => `${name}=${value}`)
-    : settings
+function settingsToLines(settings) {
+  if (typeof settings !== 'object' || settings === null || settings[Symbol.iterator])
+    return settings
+  return entries(settings).map(([name, value]) => `${name}=${value}`)
+}
 
 module.exports = {
   identify,

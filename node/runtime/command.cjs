@@ -2,23 +2,28 @@
 // @ts-check
 'use strict'
 
-// The command is installed separately, since it is as large as all the rest. npx and `npm run` find
-// this script first, so it runs the command: that of the package copartition-cli, or the one on PATH.
+// The `copartition` executable of this npm package. It only forwards to the real CLI, which is
+// installed separately because it is as large as the whole package. npx and `npm run` find this
+// script first, so it runs the CLI of the package copartition-cli, or else the one on PATH.
 
 const { spawn } = require('node:child_process')
 const { accessSync, constants, realpathSync, statSync } = require('node:fs')
 const { delimiter, resolve } = require('node:path')
 
-// A file on PATH can be a package manager's wrapper that starts this script again. This variable
-// lists the files that were tried, so that the script then goes on to the next one.
-const TRIED = 'COPARTITION_COMMANDS_TRIED'
+// A file on PATH can be a package manager's shim that starts this script again. This environment
+// variable lists the files that were tried, so that the script then moves on to the next one.
+const TRIED_VARIABLE = 'COPARTITION_COMMANDS_TRIED'
 
-const packaged = findPackaged()
-if (packaged) require(packaged)
+const cliPackageScript = findCliPackage()
+if (cliPackageScript) require(cliPackageScript)
 else runFromPath()
 
-/** @returns {string | undefined} */
-function findPackaged() {
+/**
+ * Returns the path of the launcher in the package copartition-cli, if that package is installed.
+ *
+ * @returns {string | undefined}
+ */
+function findCliPackage() {
   try {
     return require.resolve('copartition-cli/copartition.cjs')
   } catch {
@@ -26,35 +31,56 @@ function findPackaged() {
   }
 }
 
+/** Runs the CLI from PATH with this process's arguments, and exits in the same way as it does. */
 function runFromPath() {
-  const tried = process.env[TRIED]?.split(delimiter) ?? []
-  const name = process.platform === 'win32' ? 'copartition.exe' : 'copartition'
-  const command = (process.env.PATH ?? '')
-    .split(delimiter)
-    .filter(Boolean)
-    .map((folder) => resolve(folder, name))
-    .find((file) => !tried.includes(file) && isAnotherProgram(file))
-  if (!command) fail('the command is installed separately: see docs/install.md in its repository')
-  const env = { ...process.env, [TRIED]: [...tried, command].join(delimiter) }
-  // Otherwise `watch` would go on after this process was stopped. The handlers come first, since a
-  // signal can arrive as soon as the command has started.
+  const triedFiles = process.env[TRIED_VARIABLE]?.split(delimiter) ?? []
+  const executable = findOnPath(triedFiles)
+  if (!executable)
+    fail('the command is installed separately: see docs/install.md in its repository')
+
+  // Signals are forwarded, or `copartition watch` would outlive this process. The handlers are
+  // installed first, because a signal can arrive as soon as the CLI has started.
   for (const signal of /** @type {const} */ (['SIGHUP', 'SIGINT', 'SIGTERM'])) {
     process.on(signal, () => child.kill(signal))
   }
-  const child = spawn(command, process.argv.slice(2), { stdio: 'inherit', env })
-  child.on('error', ({ message }) => fail(`cannot run ${command}: ${message}`))
+
+  const env = { ...process.env, [TRIED_VARIABLE]: [...triedFiles, executable].join(delimiter) }
+  const child = spawn(executable, process.argv.slice(2), { stdio: 'inherit', env })
+  child.on('error', ({ message }) => fail(`cannot run ${executable}: ${message}`))
   child.on('exit', (status, signal) => {
-    if (signal) process.removeAllListeners(signal).kill(process.pid, signal)
-    // Node.js ignores SIGPIPE, and then ends with the status that a shell gives.
-    process.exitCode = signal ? 128 + require('node:os').constants.signals[signal] : (status ?? 2)
+    if (!signal) {
+      process.exitCode = status ?? 2
+      return
+    }
+    process.removeAllListeners(signal)
+    process.kill(process.pid, signal)
+    // Node.js ignores SIGPIPE. It then exits with the status that a shell reports for a signal.
+    process.exitCode = 128 + require('node:os').constants.signals[signal]
   })
 }
 
 /**
+ * Returns the first `copartition` executable on PATH that is not in `triedFiles`.
+ *
+ * @param {string[]} triedFiles
+ * @returns {string | undefined}
+ */
+function findOnPath(triedFiles) {
+  const fileName = process.platform === 'win32' ? 'copartition.exe' : 'copartition'
+  return (process.env.PATH ?? '')
+    .split(delimiter)
+    .filter(Boolean)
+    .map((directory) => resolve(directory, fileName))
+    .find((file) => !triedFiles.includes(file) && isOtherExecutable(file))
+}
+
+/**
+ * Returns whether a file is executable, and is neither this script nor a link to it.
+ *
  * @param {string} file
  * @returns {boolean}
  */
-function isAnotherProgram(file) {
+function isOtherExecutable(file) {
   try {
     accessSync(file, constants.X_OK)
     return statSync(file).isFile() && realpathSync(file) !== __filename
@@ -64,6 +90,8 @@ function isAnotherProgram(file) {
 }
 
 /**
+ * Prints an error, and exits with status 2.
+ *
  * @param {string} message
  * @returns {never}
  */

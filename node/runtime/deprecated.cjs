@@ -1,71 +1,77 @@
 // @ts-check
 'use strict'
 
-// The deprecated functions, members and options, which programs still use.
+// Implements the package's deprecated functions, fields and options in terms of their replacements,
+// so that programs that still use them keep working.
 
 const native = require('#native')
 
-// Stored before other code can replace it.
+// Captured at load time, before other code can replace it.
 const { defineProperty } = Object
 
-/** @type {Record<string, (of: any) => unknown>} */
-const MEMBERS = {
-  missingKey: (of) => native.deprecatedPolicy(of.nullKey),
-  missingKeyDiffers: (of) => of.nullKeyDiffers?.map(native.deprecatedPolicy) ?? null,
-  unkeyed: (of) => of.unassigned,
+/** @type {Record<string, (object: any) => unknown>} Computes each deprecated field. */
+const DEPRECATED_FIELDS = {
+  missingKey: (object) => native.deprecatedPolicy(object.nullKey),
+  missingKeyDiffers: (object) => object.nullKeyDiffers?.map(native.deprecatedPolicy) ?? null,
+  unkeyed: (object) => object.unassigned,
 }
 
 /**
- * Adds a deprecated member. It is not enumerable, so that printing the object does not show it.
+ * Adds a deprecated field to an object as a getter, and returns the object. The field is not
+ * enumerable, so printing the object does not show it.
  *
  * @template {object} T
  * @param {T} object
- * @param {string} name
+ * @param {string} name A key of `DEPRECATED_FIELDS`.
  */
 function withMember(object, name) {
   const descriptor = {
     __proto__: null,
     get() {
-      return MEMBERS[name](this)
+      return DEPRECATED_FIELDS[name](this)
     },
   }
   return defineProperty(object, name, descriptor)
 }
 
 /**
- * Renames the option `unkeyed`. Together with `unassigned` it stays, and is refused.
+ * Returns the options with the deprecated `unkeyed` renamed to `unassigned`. If both are set, the
+ * options stay unchanged, and the native module rejects `unkeyed` as unknown.
  *
  * @param {any} options
  */
 function withUnassigned(options) {
-  if (!isObject(options) || !('unkeyed' in options)) return options
-  const { unkeyed, unassigned, ...others } = options
-  return unassigned === undefined ? { ...others, unassigned: unkeyed } : options
+  if (!isNonArrayObject(options) || !('unkeyed' in options)) return options
+  const { unkeyed, unassigned, ...otherOptions } = options
+  return unassigned === undefined ? { ...otherOptions, unassigned: unkeyed } : options
 }
 
 /**
- * Returns the deprecated functions.
+ * Builds the deprecated functions from the functions that replace them.
  *
- * @param {Record<string, (...given: any[]) => unknown>} current
- * @returns {Record<string, (...given: any[]) => unknown>}
+ * @param {Record<string, (...args: any[]) => unknown>} replacements
+ * @returns {Record<string, (...args: any[]) => unknown>}
  */
 const functions = ({ checkConfig, plan, splitKeys }) => ({
   doctor: checkConfig,
-  // `plan` finds the partitioner in the records, and `moves` does not.
-  moves: (options) =>
-    plan(
-      isObject(options) && options.partitioner === undefined
-        ? { ...options, partitioner: 'java' }
-        : options,
-    ),
+
+  // Without the option `partitioner`, `plan` infers it from the records, but `moves` assumes Java.
+  moves: (options) => {
+    const needsDefault = isNonArrayObject(options) && options.partitioner === undefined
+    return plan(needsDefault ? { ...options, partitioner: 'java' } : options)
+  },
+
+  // `split` accepts the option `labels`, which `splitKeys` would reject.
   split(keys, observed, partitions, options) {
-    if (!isObject(options)) return splitKeys(keys, observed, partitions, options)
-    const { labels: _, ...others } = options
-    return splitKeys(keys, observed, partitions, others)
+    if (!isNonArrayObject(options)) return splitKeys(keys, observed, partitions, options)
+    const { labels: _, ...otherOptions } = options
+    return splitKeys(keys, observed, partitions, otherOptions)
   },
 })
 
 /** @param {unknown} value */
-const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value)
+function isNonArrayObject(value) {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
 
 module.exports = { functions, withMember, withUnassigned }

@@ -1,36 +1,45 @@
 // @ts-check
 'use strict'
 
-// Reads iterables. A generator may fill one buffer or object again and again, so each value is copied
-// before the next one is asked for.
+// Converts iterables of keys or records to arrays, which the native module can read. A generator
+// may reuse one buffer or object for every item, so each item is copied before the next is read.
 
 const { isObject } = require('./options.cjs')
 
 /**
- * Converts an iterable to an array, and everything else, including text, to undefined.
+ * Converts an iterable to an array. Returns undefined for any other value, and for a string.
  *
  * @param {any} values
- * @param {(value: any) => unknown} copy
+ * @param {(value: any) => unknown} copyItem
  */
-function list(values, copy = copyOfKey) {
+function list(values, copyItem = copyKey) {
   if (typeof values !== 'object' || !values?.[Symbol.iterator]) return undefined
   const copies = []
-  for (const value of values) copies[copies.length] = copy(value)
+  for (const value of values) copies[copies.length] = copyItem(value)
   return copies
 }
 
-/** @param {any} key */
-function copyOfKey(key) {
+/**
+ * Copies a key that is a `Uint8Array`, and returns any other key unchanged.
+ *
+ * @param {any} key
+ */
+function copyKey(key) {
   const isBytes = ArrayBuffer.isView(key) && Reflect.get(key, Symbol.toStringTag) === 'Uint8Array'
-  // A detached array has no bytes. It stays as it is, so that the native module refuses it.
+  // A detached array has length 0. It is not copied, so that the native module can reject it.
   return isBytes && key.byteLength > 0 ? new Uint8Array(/** @type {Uint8Array} */ (key)) : key
 }
 
-/** @param {any} record */
-function copyOfRecord(record) {
+/**
+ * Copies the fields of a consumed record that the analysis reads. A value without the field `key`
+ * is returned unchanged.
+ *
+ * @param {any} record
+ */
+function copyRecord(record) {
   if (!isObject(record)) return record
   const { key, partition, offset, timestamp, value } = /** @type {any} */ (record)
-  return 'key' in record ? { key: copyOfKey(key), partition, offset, timestamp, value } : record
+  return 'key' in record ? { key: copyKey(key), partition, offset, timestamp, value } : record
 }
 
-module.exports = { copyOfRecord, list }
+module.exports = { copyRecord, list }

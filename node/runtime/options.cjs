@@ -1,8 +1,11 @@
 // @ts-check
 'use strict'
 
-// Makes sure that no function ignores its options. The difficulty is that functions are also passed
-// to `map`, which calls them with more arguments than the key.
+// Ensures that no function of the package silently ignores options, which could give wrong
+// partitions. An options argument is either used or rejected.
+//
+// Not every extra argument can be rejected, because the functions are also used as callbacks:
+// `keys.map(murmur2)` calls `murmur2(key, index, keys)`. This file tells the two cases apart.
 
 const native = require('#native')
 
@@ -13,103 +16,115 @@ const native = require('#native')
 const isObject = (value) => typeof value === 'object' && value !== null
 
 /**
- * Whether a function was called as a callback. After its value, it then gets an index or a name, and
- * the collection. From `String.replace` it gets the offset of the match, and the whole text.
+ * Returns whether three arguments look like those that a callback gets.
+ *
+ * `map` and similar functions pass an index or a property name, and then the collection.
+ * `String.replace` passes the offset of the match, and then the whole string. For example,
+ * `('a', 0, ['a'])` and `('b', 1, 'ab')` look like callback arguments, but `('a', 6, 'java')` does
+ * not.
  *
  * @param {unknown} value
  * @param {any} position
- * @param {unknown} whole
+ * @param {unknown} collection
  */
-function isCallback(value, position, whole) {
-  if (typeof whole === 'string' && typeof value === 'string' && typeof position === 'number') {
-    return position <= whole.length && whole.startsWith(value, position)
+function isCallback(value, position, collection) {
+  if (typeof collection === 'string' && typeof value === 'string' && typeof position === 'number') {
+    return position <= collection.length && collection.startsWith(value, position)
   }
-  return isObject(whole) && (Symbol.iterator in whole || (!isObject(position) && position in whole))
+  if (!isObject(collection)) return false
+  return Symbol.iterator in collection || (!isObject(position) && position in collection)
 }
 
 /**
- * Whether an argument was meant as options. `Array.from` passes an index there instead, and a stream
- * its signal. Throws if a name or options come after it.
+ * Returns whether the caller meant an argument as options, such as `{ keyFormat: 'hex' }`. Throws
+ * if a string or an object follows it, since that would be ignored.
  *
  * @param {unknown} argument
- * @param {unknown} next The argument after it.
- * @param {unknown} first The function's first argument.
+ * @param {unknown} nextArgument
+ * @param {unknown} firstArgument The first argument of the call.
  */
-function areOptions(argument, next, first) {
-  if (isCallback(first, argument, next)) return false
-  if (isObject(next) || typeof next === 'string') {
-    const wanted =
+function isMeantAsOptions(argument, nextArgument, firstArgument) {
+  if (isCallback(firstArgument, argument, nextArgument)) return false
+  if (isObject(nextArgument) || typeof nextArgument === 'string') {
+    const expected =
       'left out: only partition(key, count, name, options) takes a count and a name with the key'
-    native.refuseArgument('the last argument', wanted, next)
+    native.refuseArgument('the last argument', expected, nextArgument)
   }
+
+  // `Array.from` passes an index to its callback, and a stream's `map` passes `{ signal }`.
   if (argument === undefined || argument === null || typeof argument === 'number') return false
-  return !(isObject(argument) && 'signal' in argument) || Object.keys(argument).length > 1
+  const isFromStream =
+    isObject(argument) && 'signal' in argument && Object.keys(argument).length <= 1
+  return !isFromStream
 }
 
 /**
- * Returns the bytes of a key in the format that the options name, or else the key.
+ * Returns the key's bytes in the format `options.keyFormat`, or the key unchanged if there is none.
  *
  * @param {unknown} key
  * @param {unknown} options
- * @param {unknown} [next]
+ * @param {unknown} [nextArgument] The argument after the options.
  */
-const formatted = (key, options, next) =>
-  areOptions(options, next, key) ? native.formattedKey(key, options) : key
+const formatted = (key, options, nextArgument) =>
+  isMeantAsOptions(options, nextArgument, key) ? native.formattedKey(key, options) : key
 
 /**
- * Throws if a function got options after its last argument.
+ * Throws if a function got options after its last parameter.
  *
- * @param {string} name
- * @param {unknown} argument
- * @param {unknown} [next]
- * @param {unknown} [first]
+ * @param {string} functionName
+ * @param {unknown} extraArgument The first argument that the function has no parameter for.
+ * @param {unknown} [nextArgument]
+ * @param {unknown} [firstArgument] The first argument of the call.
  */
-function refuseOptions(name, argument, next, first) {
-  if (areOptions(argument, next, first)) {
-    native.refuseArgument(
-      'options',
-      `left out here, since ${name} takes no further argument`,
-      argument,
-    )
+function refuseOptions(functionName, extraArgument, nextArgument, firstArgument) {
+  if (isMeantAsOptions(extraArgument, nextArgument, firstArgument)) {
+    const expected = `left out here, since ${functionName} takes no further argument`
+    native.refuseArgument('options', expected, extraArgument)
   }
 }
 
 /**
- * Returns functions that refuse options after their last argument.
+ * Wraps each function, so that it throws if it gets options after its last parameter.
  *
  * @param {Record<string, Function>} functions
- * @param {Record<string, number>} counts How many arguments each function takes, if not one.
+ * @param {Record<string, number>} arities The number of parameters of each function. The default
+ *   is 1.
  */
-function withoutOptions(functions, counts) {
-  const strict = Object.entries(functions).map(([name, call]) => {
-    const count = counts[name] ?? 1
-    // As a method, the function has the name that stack traces show.
+function withoutOptions(functions, arities) {
+  const wrappers = Object.entries(functions).map(([name, original]) => {
+    const arity = arities[name] ?? 1
+    // The method syntax gives the wrapper the original's name, which stack traces show.
     return {
-      /** @param {unknown[]} given */
-      [name](...given) {
-        if (given.length > count) refuseOptions(name, given[count], given[count + 1], given[0])
-        return call(...given)
+      /** @param {unknown[]} args */
+      [name](...args) {
+        if (args.length > arity) refuseOptions(name, args[arity], args[arity + 1], args[0])
+        return original(...args)
       },
     }
   })
-  return Object.assign({}, ...strict)
+  return Object.assign({}, ...wrappers)
 }
 
 /**
- * Returns a topic or packed keys. Such an object may have members of the caller's own, but a key
- * format that is misspelled or in the wrong place would silently give other partitions.
+ * Returns a topic object or a packed column unchanged, but throws if it has a property that looks
+ * like a key format and would be ignored, such as `key_format` or `keyFromat`.
+ *
+ * Other unknown properties, such as `keyCount`, are allowed, because the caller may store its own
+ * data in these objects.
  *
  * @template T
  * @param {T} object
- * @param {string} [allowed] The spelling with which this object has a key format.
+ * @param {string} [allowedName] The property that holds this object's key format, if it has one.
  */
-function withoutStrayFormat(object, allowed) {
-  const isPlain = isObject(object) && !(Symbol.iterator in object)
-  const names = isPlain ? Object.keys(object) : []
-  const stray = names.find((name) => /^key_?f/i.test(name) && name !== allowed)
-  if (stray === undefined) return object
-  const wayOut = allowed ? `write ${allowed}` : 'pass { keyFormat } as the options'
-  throw Object.assign(new TypeError(`${stray} has no effect here: ${wayOut}`), { code: 'key_type' })
+function withoutStrayFormat(object, allowedName) {
+  const isPlainObject = isObject(object) && !(Symbol.iterator in object)
+  const names = isPlainObject ? Object.keys(object) : []
+  const strayName = names.find((name) => /^key_?f/i.test(name) && name !== allowedName)
+  if (strayName === undefined) return object
+
+  const hint = allowedName ? `write ${allowedName}` : 'pass { keyFormat } as the options'
+  const message = `${strayName} has no effect here: ${hint}`
+  throw Object.assign(new TypeError(message), { code: 'key_type' })
 }
 
 module.exports = {

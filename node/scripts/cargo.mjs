@@ -1,26 +1,28 @@
 // @ts-check
-// Runs cargo for the build scripts.
+// Compiles the crate copartition-node with cargo, for `build.mjs` and `build_dev.mjs`.
 
 import { spawnSync } from 'node:child_process'
 
-// Rust links musl statically by default, and then makes no shared library.
-const SHARED_MUSL = `target.'cfg(target_env="musl")'.rustflags=["-Ctarget-feature=-crt-static"]`
+// By default, Rust links musl statically, and then cannot build a shared library.
+const DYNAMIC_MUSL_CONFIG = `target.'cfg(target_env="musl")'.rustflags=["-Ctarget-feature=-crt-static"]`
 
 /**
- * Compiles the module and returns its path, which depends on the platform and on cargo's settings.
- * @param {string[]} options
+ * Compiles the native module and returns its path. Exits the process if the build fails.
+ *
+ * @param {string[]} options Further arguments for `cargo build`.
  * @returns {string}
  */
 export function compile(options) {
-  const build = [
+  const args = [
     'build',
     '--locked',
     '--package=copartition-node',
     '--config',
-    SHARED_MUSL,
+    DYNAMIC_MUSL_CONFIG,
     ...options,
+    '--message-format=json-render-diagnostics',
   ]
-  const cargo = spawnSync('cargo', [...build, '--message-format=json-render-diagnostics'], {
+  const cargo = spawnSync('cargo', args, {
     encoding: 'utf8',
     maxBuffer: Infinity,
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -29,20 +31,33 @@ export function compile(options) {
     fail('copartition needs Rust, but cargo is not on PATH: install it from https://rustup.rs')
   }
   if (cargo.status !== 0) fail('copartition could not be compiled: see the error of cargo above')
-  /** @type {{ target?: { name: string }, filenames?: string[] }[]} */
-  const messages = cargo.stdout
-    .split('\n')
-    .filter((line) => line.startsWith('{'))
-    .map((line) => JSON.parse(line))
-  const files = messages.find(({ target }) => target?.name === 'copartition_node')?.filenames
+
   return (
-    files?.find((file) => /\.(so|dylib|dll|wasm)$/.test(file)) ??
+    findSharedLibrary(cargo.stdout) ??
     fail('cargo made no shared library of copartition for this platform')
   )
 }
 
 /**
- * Prints the message and ends the process with an error.
+ * Returns the path of the compiled module from cargo's JSON messages. The path depends on the
+ * platform and on cargo's settings.
+ *
+ * @param {string} cargoOutput
+ * @returns {string | undefined}
+ */
+function findSharedLibrary(cargoOutput) {
+  /** @type {{ target?: { name: string }, filenames?: string[] }[]} */
+  const messages = cargoOutput
+    .split('\n')
+    .filter((line) => line.startsWith('{'))
+    .map((line) => JSON.parse(line))
+  const files = messages.find(({ target }) => target?.name === 'copartition_node')?.filenames
+  return files?.find((file) => /\.(so|dylib|dll|wasm)$/.test(file))
+}
+
+/**
+ * Prints an error, and exits with status 1.
+ *
  * @param {string} message
  * @returns {never}
  */
