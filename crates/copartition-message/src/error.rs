@@ -1,4 +1,4 @@
-//! The error of the tools.
+//! The error type of the topic analysis functions, the input readers and the CLI.
 
 use std::{fmt, io};
 
@@ -6,208 +6,239 @@ use copartition::ErrorId;
 
 use crate::secret::Secret;
 
-/// Why a tool stopped, in one line: the input, the line number if there is one, what was
-/// expected and what was found.
+/// An error of a tool, as a one-line message such as `a.csv:7: key must be a number, got ann`.
 ///
-/// What was found may be a key. [`got`](Self::got) keeps it apart from the text, so that the error can
-/// also be shown [`redacted`](Self::redacted).
+/// The message names the source, the line number if there is one, the requirement, and the value
+/// that was found. That value may be a record key, so the error keeps two texts. `Display` prints
+/// the full text, and [`redacted`](Self::redacted) returns the text without data from the records.
 #[derive(Debug)]
-pub struct Error(Box<Parts>);
+pub struct Error(Box<ErrorDetails>);
 
+/// The content of an [`Error`]. It is boxed to keep each `Result` small.
 #[derive(Debug)]
-struct Parts {
+struct ErrorDetails {
     kind: ErrorKind,
-    /// The text without anything from the records.
-    text: String,
-    /// The whole text, if it quotes the records.
-    with_value: Option<Secret>,
+    /// The message without any data from the records.
+    redacted_text: String,
+    /// The full message, or `None` if it quotes no record and so equals `redacted_text`.
+    unredacted_text: Option<Secret>,
 }
 
-/// The kinds of [`Error`] for which a caller may know a way out, such as one of its flags.
+/// The category of an [`Error`]. A caller uses it to add a hint, such as the name of a CLI flag.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ErrorKind {
-    /// A record has no partition, but the question needs one.
+    /// A record has no partition, but the analysis needs one.
     MissingPartition,
-    /// A record has no time, but the question needs one.
+    /// A record has no timestamp, but the analysis needs one.
     MissingTimestamp,
     /// A line of a configuration file is not `name=value`.
     NotProperties,
-    /// None of these options was given, but the question needs one.
+    /// The analysis needs one of the listed options, and none of them was set.
     MissingOption(&'static [&'static str]),
-    /// Any other error.
+    /// Any error that has no category of its own.
     Other,
-    /// The partitioner hashes something that the record's key does not contain.
+    /// The input does not allow a verdict. For example, the partitioner hashes something that the
+    /// record's key does not contain, or the input's format could not be confirmed.
     CannotTell,
 }
 
 impl Error {
-    /// The stable id of such an error, beside those of [`copartition::ErrorId`]: something is wrong
-    /// with the records or with the question.
+    /// The stable error code of this type, in addition to the codes of [`copartition::ErrorId`]. It
+    /// means that the records or the options of an analysis are invalid.
     pub const ID: &'static str = "input";
 
-    /// Makes the error for a list that must have the same length as the keys. The lengths are
-    /// texts, since a host may not know them exactly.
+    /// Creates an error from a message. The message is never redacted, so it must not contain data
+    /// from the records. Use [`invalid_value`](Self::invalid_value) to quote such data.
+    #[cold]
+    pub fn new(message: impl fmt::Display) -> Self {
+        Self(Box::new(ErrorDetails {
+            kind: ErrorKind::Other,
+            redacted_text: message.to_string(),
+            unredacted_text: None,
+        }))
+    }
+
+    /// Creates an error about one line of a source, with the prefix `source:line: `.
+    #[cold]
+    pub fn at_line(source: &str, line: u64, error: impl Into<Self>) -> Self {
+        error.into().with_context(&format!("{source}:{line}"))
+    }
+
+    /// Creates an error about a whole source, such as a file or a topic, with the prefix `source: `.
+    #[cold]
+    pub fn in_source(source: &str, error: impl Into<Self>) -> Self {
+        error.into().with_context(source)
+    }
+
+    /// Creates an error that quotes a key or other data from the records. The redacted text omits
+    /// the value.
+    ///
+    /// ```
+    /// use copartition_message::Error;
+    ///
+    /// let error = Error::invalid_value("key must be a number", "ann").with_context("a.csv");
+    /// assert_eq!(error.to_string(), "a.csv: key must be a number, got ann");
+    /// assert_eq!(error.redacted(), "a.csv: key must be a number");
+    /// ```
+    #[cold]
+    pub fn invalid_value(requirement: impl fmt::Display, value: impl Into<Secret>) -> Self {
+        let unredacted_text = format!("{requirement}, got {}", value.into().expose());
+        Self::new(requirement).with_unredacted_text(unredacted_text)
+    }
+
+    /// Creates the error for a list that does not have one value per key. The lengths can be any
+    /// text, because a binding may not know them exactly.
     ///
     /// ```
     /// let error = copartition_message::Error::length_mismatch("weights", 5, "more than 5");
     /// assert_eq!(error.to_string(), "weights must have one value per key (5), got more than 5");
     /// ```
     #[cold]
-    pub fn length_mismatch(list: &str, keys: impl fmt::Display, got: impl fmt::Display) -> Self {
-        Self::new(format_args!("{list} must have one value per key ({keys}), got {got}"))
+    pub fn length_mismatch(
+        list_name: &str,
+        key_count: impl fmt::Display,
+        list_length: impl fmt::Display,
+    ) -> Self {
+        Self::new(format_args!(
+            "{list_name} must have one value per key ({key_count}), got {list_length}"
+        ))
     }
 
-    /// Makes the error about one record of an input.
-    #[cold]
-    pub fn at_line(source: &str, line: u64, why: impl Into<Self>) -> Self {
-        why.into().with_context(&format!("{source}:{line}"))
-    }
-
-    /// Makes the error about an input as a whole.
-    #[cold]
-    pub fn in_source(source: &str, why: impl Into<Self>) -> Self {
-        why.into().with_context(source)
-    }
-
-    /// Makes the error about the question. `why` must have nothing from the records.
-    #[cold]
-    pub fn new(why: impl fmt::Display) -> Self {
-        Self(Box::new(Parts { kind: ErrorKind::Other, text: why.to_string(), with_value: None }))
-    }
-
-    /// Makes an error that quotes a key, or any other part of the records.
-    ///
-    /// ```
-    /// let error = copartition_message::Error::invalid_value("key must be a number", "ann").with_context("a.csv");
-    /// assert_eq!(error.to_string(), "a.csv: key must be a number, got ann");
-    /// assert_eq!(error.redacted(), "a.csv: key must be a number");
-    /// ```
-    #[cold]
-    pub fn invalid_value(wanted: impl fmt::Display, value: impl Into<Secret>) -> Self {
-        let whole = format!("{wanted}, got {}", value.into().expose());
-        Self::new(wanted).with_unredacted_text(whole)
-    }
-
-    /// Gives the error another text that quotes the records. Its own text is then the redacted one.
-    #[cold]
-    pub fn with_unredacted_text(mut self, whole: impl Into<Secret>) -> Self {
-        self.0.with_value = Some(whole.into());
-        self
-    }
-
-    /// Returns the text without anything from the records.
-    pub fn redacted(&self) -> &str {
-        &self.0.text
-    }
-
-    /// Returns the kind.
-    pub const fn kind(&self) -> ErrorKind {
-        self.0.kind
-    }
-
-    /// Sets the kind.
-    pub fn with_kind(mut self, kind: ErrorKind) -> Self {
-        self.0.kind = kind;
-        self
-    }
-
-    /// Spells the options that the error names as JavaScript does: `toPartitioner`.
-    pub fn with_camel_case_options(self) -> Self {
-        match self.kind() {
-            ErrorKind::MissingOption(names) => Self::missing_option(names, camel_case),
-            _ => self,
-        }
-    }
-
-    /// Makes the error for a call without any of these options; `spell` writes the name of each.
-    pub fn missing_option(names: &'static [&'static str], spell: fn(&str) -> String) -> Self {
-        let spelled: Vec<String> = names.iter().copied().map(spell).collect();
-        Self::new(format_args!("{} must be given", spelled.join(" or ")))
+    /// Creates the error for a call that sets none of the options `names`. `format_name` converts
+    /// each name to the caller's spelling, such as a CLI flag.
+    pub fn missing_option(names: &'static [&'static str], format_name: fn(&str) -> String) -> Self {
+        let formatted_names: Vec<String> = names.iter().copied().map(format_name).collect();
+        Self::new(format_args!("{} must be given", formatted_names.join(" or ")))
             .with_kind(ErrorKind::MissingOption(names))
     }
 
-    /// Makes the error for a record without a partition.
+    /// Creates the error for a record without a partition.
     #[cold]
     pub fn missing_partition() -> Self {
         Self::new("partition must be given for each record, got none")
             .with_kind(ErrorKind::MissingPartition)
     }
 
-    /// Makes the error for a record without a time.
+    /// Creates the error for a record without a timestamp.
     #[cold]
     pub fn missing_timestamp() -> Self {
         Self::new("time must be given for each record, got none")
             .with_kind(ErrorKind::MissingTimestamp)
     }
 
-    /// Puts a record's place in front of the text.
-    #[cold]
-    pub fn with_context(self, place: &str) -> Self {
-        self.reworded(|text| format!("{place}: {text}"))
+    /// Returns the message without any data from the records.
+    pub fn redacted(&self) -> &str {
+        &self.0.redacted_text
     }
 
-    /// Puts a way out behind the text; `hint` starts with its own separator.
+    /// Returns the error's category.
+    pub const fn kind(&self) -> ErrorKind {
+        self.0.kind
+    }
+
+    /// Sets the error's category.
+    pub fn with_kind(mut self, kind: ErrorKind) -> Self {
+        self.0.kind = kind;
+        self
+    }
+
+    /// Sets the full message, which may quote the records. The redacted text does not change.
+    #[cold]
+    pub fn with_unredacted_text(mut self, text: impl Into<Secret>) -> Self {
+        self.0.unredacted_text = Some(text.into());
+        self
+    }
+
+    /// Rewrites a [`MissingOption`](ErrorKind::MissingOption) error with JavaScript's option names,
+    /// such as `toPartitioner` for `to_partitioner`. Other errors are returned unchanged.
+    pub fn with_camel_case_options(self) -> Self {
+        match self.kind() {
+            ErrorKind::MissingOption(names) => Self::missing_option(names, to_camel_case),
+            _ => self,
+        }
+    }
+
+    /// Prefixes the message with `context: `. The context is usually a file name or a line number.
+    #[cold]
+    pub fn with_context(self, context: &str) -> Self {
+        self.map_texts(|text| format!("{context}: {text}"))
+    }
+
+    /// Appends a suggested fix to the message. `hint` must start with its separator, such as `"; "`.
     #[cold]
     pub fn with_hint(self, hint: &str) -> Self {
-        self.reworded(|text| format!("{text}{hint}"))
+        self.map_texts(|text| format!("{text}{hint}"))
     }
 
-    fn reworded(mut self, reword: impl Fn(&str) -> String) -> Self {
-        self.0.text = reword(&self.0.text);
-        self.0.with_value = self.0.with_value.take().map(|whole| reword(whole.expose()).into());
+    /// Applies `rewrite` to both the redacted and the unredacted text.
+    fn map_texts(mut self, rewrite: impl Fn(&str) -> String) -> Self {
+        self.0.redacted_text = rewrite(&self.0.redacted_text);
+        if let Some(text) = &mut self.0.unredacted_text {
+            *text = rewrite(text.expose()).into();
+        }
         self
     }
 }
 
 impl From<String> for Error {
-    fn from(why: String) -> Self {
-        Self::new(why)
+    fn from(message: String) -> Self {
+        Self::new(message)
     }
 }
 
 impl From<&str> for Error {
-    fn from(why: &str) -> Self {
-        Self::new(why)
+    fn from(message: &str) -> Self {
+        Self::new(message)
     }
 }
 
 impl From<fmt::Arguments<'_>> for Error {
-    fn from(why: fmt::Arguments<'_>) -> Self {
-        Self::new(why)
+    fn from(message: fmt::Arguments<'_>) -> Self {
+        Self::new(message)
     }
 }
 
 impl From<io::Error> for Error {
-    fn from(why: io::Error) -> Self {
-        Self::new(why)
+    fn from(error: io::Error) -> Self {
+        Self::new(error)
     }
 }
 
-/// The core has one text for each error, and its errors about a key quote that key.
+/// The `copartition` crate has only one text for each error, and its errors about a key quote that
+/// key. This conversion gives those errors a redacted text.
 impl From<copartition::Error> for Error {
-    fn from(why: copartition::Error) -> Self {
-        match why.id() {
-            ErrorId::KeyType => Self::new("key must fit its key format").with_unredacted_text(why),
-            ErrorId::KeyRange => Self::new(why.id().wanted()).with_unredacted_text(why),
-            _ => Self::new(why),
+    fn from(error: copartition::Error) -> Self {
+        match error.id() {
+            ErrorId::KeyType => {
+                Self::new("key must fit its key format").with_unredacted_text(error)
+            }
+            ErrorId::KeyRange => Self::new(error.id().wanted()).with_unredacted_text(error),
+            _ => Self::new(error),
         }
     }
 }
 
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.0.with_value.as_ref().map_or(self.redacted(), Secret::expose))
+        match &self.0.unredacted_text {
+            Some(text) => f.write_str(text.expose()),
+            None => f.write_str(self.redacted()),
+        }
     }
 }
 
 impl std::error::Error for Error {}
 
-fn camel_case(name: &str) -> String {
-    let mut words = name.split('_');
-    let mut spelled = words.next().unwrap_or_default().to_owned();
-    for mut letters in words.map(str::chars) {
-        spelled.extend(letters.next().map(|first| first.to_ascii_uppercase()));
-        spelled.extend(letters);
+/// Converts a name such as `to_partitioner` to `toPartitioner`.
+fn to_camel_case(snake_case: &str) -> String {
+    let mut words = snake_case.split('_');
+    let mut camel_case = words.next().unwrap_or_default().to_owned();
+    for word in words {
+        let mut letters = word.chars();
+        if let Some(first) = letters.next() {
+            camel_case.push(first.to_ascii_uppercase());
+        }
+        camel_case.extend(letters);
     }
-    spelled
+    camel_case
 }

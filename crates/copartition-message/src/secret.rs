@@ -1,16 +1,17 @@
-//! Keeps keys and passwords out of messages.
+//! Keeps record keys and passwords out of error messages.
 
 use std::fmt;
 
-/// Text from the user's input that may be a key or a password.
+/// Text from the user's input that may be a record key or a password.
 ///
-/// It has no `Display`, so that it cannot get into a message by mistake. [`Error::invalid_value`](crate::Error::invalid_value)
-/// takes it, and can leave it out again.
+/// The type does not implement `Display`, so that its text cannot get into a message by mistake.
+/// [`Error::invalid_value`](crate::Error::invalid_value) accepts it, and omits it from the redacted
+/// message.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Secret(String);
 
 impl Secret {
-    /// Returns the text.
+    /// Returns the secret text.
     pub fn expose(&self) -> &str {
         &self.0
     }
@@ -28,16 +29,22 @@ impl fmt::Debug for Secret {
     }
 }
 
-/// Returns whether `name=value` may be the end of a key or a password in base64, and no setting.
+/// Returns whether a line that was parsed as `name=value` may be the last line of a base64 secret.
+///
+/// Base64 is padded with `=`, so the end of a private key or a password that spans several lines
+/// looks like a setting with an empty value. Messages must not show the name of such a "setting".
+/// A name that looks like an environment variable or a Kafka property is taken as a real setting.
 ///
 /// ```
 /// use copartition_message::may_be_base64_fragment;
 ///
 /// assert!(may_be_base64_fragment("bWFkZXVwcHc", ""));
-/// assert!(!may_be_base64_fragment("client.id", "") && !may_be_base64_fragment("KAFKA_USER", ""));
+/// assert!(!may_be_base64_fragment("client.id", ""));
+/// assert!(!may_be_base64_fragment("KAFKA_USER", ""));
 /// ```
 pub fn may_be_base64_fragment(name: &str, value: &str) -> bool {
-    let is_variable = name.contains('_') && !name.contains(char::is_lowercase);
+    let is_empty_or_padding = value.chars().all(|c| c == '=');
+    let is_environment_variable = name.contains('_') && !name.contains(char::is_lowercase);
     let is_property = name.contains('.') && name.starts_with(|c: char| c.is_ascii_lowercase());
-    value.chars().all(|c| c == '=') && !is_variable && !is_property
+    is_empty_or_padding && !is_environment_variable && !is_property
 }

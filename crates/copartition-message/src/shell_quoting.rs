@@ -1,8 +1,10 @@
-//! Quotes the words of a printed command.
+//! Quotes the arguments of a suggested command, so that a user can paste it into a POSIX shell.
 
 use crate::invisible::is_invisible;
 
-/// Quotes a word for a POSIX shell, where it needs to be.
+/// Quotes an argument for a POSIX shell, unless it is safe without quotes.
+///
+/// An argument with invisible characters is written as `$'...'` with octal escapes.
 ///
 /// ```
 /// use copartition_message::shell_quote;
@@ -11,15 +13,19 @@ use crate::invisible::is_invisible;
 /// assert_eq!(shell_quote("my file.csv"), "'my file.csv'");
 /// assert_eq!(shell_quote("a\x1b.csv"), r"$'a\033.csv'");
 /// ```
-pub fn shell_quote(word: &str) -> String {
-    match shlex::try_quote(word) {
-        // shlex leaves control characters as they are, and a terminal would execute them.
-        Ok(quoted) if !word.contains(is_invisible) => quoted.into(),
-        _ => format!("$'{}'", word.chars().map(escaped).collect::<String>()),
+pub fn shell_quote(argument: &str) -> String {
+    match shlex::try_quote(argument) {
+        // shlex does not escape control characters, and a terminal would execute them.
+        Ok(quoted) if !argument.contains(is_invisible) => quoted.into(),
+        _ => {
+            let escaped: String = argument.chars().map(escape_for_dollar_quotes).collect();
+            format!("$'{escaped}'")
+        }
     }
 }
 
-/// Writes an option with its value. A value that starts with `-` would be read as another option.
+/// Formats a flag with its quoted value. A value that starts with `-` is attached with `=`, because
+/// it would otherwise be parsed as another flag.
 ///
 /// ```
 /// use copartition_message::shell_quote_option;
@@ -28,10 +34,12 @@ pub fn shell_quote(word: &str) -> String {
 /// assert_eq!(shell_quote_option("--null-token", "-1"), "--null-token=-1");
 /// ```
 pub fn shell_quote_option(flag: &str, value: &str) -> String {
-    format!("{flag}{}{}", if looks_like_option(value) { '=' } else { ' ' }, shell_quote(value))
+    let separator = if looks_like_flag(value) { '=' } else { ' ' };
+    format!("{flag}{separator}{}", shell_quote(value))
 }
 
-/// Quotes the name of a file, so that it is not read as an option. `-` stays stdin.
+/// Quotes a file path. A path that starts with `-` gets the prefix `./`, so that it is not parsed
+/// as a flag. The path `-` means standard input, and is left unchanged.
 ///
 /// ```
 /// use copartition_message::shell_quote_path;
@@ -40,17 +48,20 @@ pub fn shell_quote_option(flag: &str, value: &str) -> String {
 /// assert_eq!(shell_quote_path("-"), "-");
 /// ```
 pub fn shell_quote_path(path: &str) -> String {
-    if looks_like_option(path) { shell_quote(&format!("./{path}")) } else { shell_quote(path) }
+    if looks_like_flag(path) { shell_quote(&format!("./{path}")) } else { shell_quote(path) }
 }
 
-fn looks_like_option(word: &str) -> bool {
-    word.starts_with('-') && word != "-"
+fn looks_like_flag(argument: &str) -> bool {
+    argument.starts_with('-') && argument != "-"
 }
 
-fn escaped(character: char) -> String {
+/// Returns a character as it must be written inside `$'...'`. An invisible character, a single
+/// quote, a backslash and `!` become one octal escape per UTF-8 byte.
+fn escape_for_dollar_quotes(character: char) -> String {
     let text = character.to_string();
-    match is_invisible(character) || matches!(character, '\'' | '\\' | '!') {
-        true => text.bytes().map(|byte| format!("\\{byte:03o}")).collect(),
-        false => text,
+    if is_invisible(character) || matches!(character, '\'' | '\\' | '!') {
+        text.bytes().map(|byte| format!("\\{byte:03o}")).collect()
+    } else {
+        text
     }
 }
