@@ -1,64 +1,71 @@
-//! All that librdkafka needs to connect, and the ways out if that fails.
+//! The translated configuration from which a librdkafka client is created.
 
 use std::sync::Arc;
 
-use crate::login_modules;
+use crate::failure_hints::{FailureHint, add_generic_hint};
 use crate::properties::Property;
 use crate::token::TokenCommand;
 
-/// The result of [`Properties::to_librdkafka_config`](crate::Properties::to_librdkafka_config).
+/// Everything that librdkafka needs to connect, with suggested fixes in case the connection fails.
+///
+/// [`Properties::to_librdkafka_config`](crate::Properties::to_librdkafka_config) creates it.
 #[derive(Clone, Default)]
 pub struct ClientConfig {
-    /// The settings with librdkafka's names. The last one of a name wins.
+    /// The settings, with librdkafka's names. If a name occurs several times, the last value wins.
     pub settings: Vec<Property>,
-    /// Where the tokens for OAUTHBEARER come from, unless librdkafka fetches them.
+    /// The program that prints OAUTHBEARER tokens, or `None` if there is none. librdkafka can also
+    /// fetch tokens by itself.
     pub token_command: Option<Arc<TokenCommand>>,
+    /// The suggested fixes that are specific to these settings. The first one that matches is used.
     pub(crate) failure_hints: Vec<FailureHint>,
 }
 
-/// Something that was seen in the settings, and that matters only if a connection fails.
-#[derive(Clone)]
-pub(crate) struct FailureHint {
-    /// The hint applies if librdkafka's message has one of these texts.
-    pub(crate) symptoms: &'static [&'static str],
-    pub(crate) text: String,
-}
-
 impl ClientConfig {
-    /// Returns the value of a setting.
+    /// Returns the last value of the setting `name`.
     pub fn get(&self, name: &str) -> Option<&str> {
-        self.settings.iter().rfind(|it| it.name == name).map(|it| it.value.as_str())
+        let setting = self.settings.iter().rfind(|setting| setting.name == name)?;
+        Some(&setting.value)
     }
 
-    /// Returns the SASL extensions that are sent with each token, as names and values.
+    /// Adds a setting that librdkafka must accept. Unlike a setting from a file, it is not ignored
+    /// if librdkafka does not know its name.
+    pub(crate) fn set(&mut self, name: &str, value: &str) {
+        let setting = Property { name: name.into(), value: value.into(), is_from_file: false };
+        self.settings.push(setting);
+    }
+
+    /// Returns the name and value of each SASL extension that is sent with a token.
     pub fn sasl_extensions(&self) -> impl Iterator<Item = (&str, &str)> {
         let pairs = self.get("sasl.oauthbearer.extensions").unwrap_or_default().split(',');
         pairs.filter_map(|pair| pair.trim().split_once('='))
     }
 
-    /// Returns a message of librdkafka with the way out, and without a token or client secret that a server
-    /// has repeated.
-    pub fn explain_error(&self, why: &str) -> String {
-        let mut why = match &self.token_command {
-            Some(command) => command.redact_token(why),
-            None => why.into(),
+    /// Prepares an error message of librdkafka for the user. This removes any token or client
+    /// secret that a server has echoed, and appends a suggested fix if one is known.
+    pub fn explain_error(&self, message: &str) -> String {
+        let message = self.redact_secrets(message);
+        let Some(hint) = self.failure_hints.iter().find(|hint| hint.applies_to(&message)) else {
+            return add_generic_hint(message);
         };
-        let is_secret =
-            |it: &&Property| it.name.ends_with(".client.secret") && !it.value.is_empty();
-        for secret in self.settings.iter().filter(is_secret) {
-            if why.contains("OAUTHBEARER token") {
-                why = why.replace(&secret.value, "...");
+
+        // librdkafka's own advice names settings that a file for Java does not have, so drop it.
+        let cause = message.split(", verify that ssl.ca.location").next().unwrap_or_default();
+        format!("{}; {}", cause.trim_end_matches('.'), hint.text)
+    }
+
+    /// Removes the token command's tokens from a message. If the message is about an OAUTHBEARER
+    /// token, this also removes the OAuth client secrets.
+    fn redact_secrets(&self, message: &str) -> String {
+        let mut message = match &self.token_command {
+            Some(command) => command.redact_token(message),
+            None => message.into(),
+        };
+        for Property { name, value, .. } in &self.settings {
+            let is_client_secret = name.ends_with(".client.secret") && !value.is_empty();
+            if is_client_secret && message.contains("OAUTHBEARER token") {
+                message = message.replace(value, "...");
             }
         }
-        let applies =
-            |hint: &&FailureHint| hint.symptoms.iter().any(|symptom| why.contains(symptom));
-        match self.failure_hints.iter().find(applies) {
-            Some(hint) => {
-                // librdkafka's own advice is about settings that a file for Java does not have.
-                let fact = why.split(", verify that ssl.ca.location").next().unwrap_or_default();
-                format!("{}; {}", fact.trim_end_matches('.'), hint.text)
-            }
-            None => login_modules::add_generic_hint(why),
-        }
+        message
     }
 }

@@ -1,74 +1,123 @@
-//! Parses the value of Java's `sasl.jaas.config`.
+//! Parses the value of the Java client's `sasl.jaas.config` property.
+//!
+//! The value names a login module class, a control flag and the module's options:
+//!
+//! ```text
+//! org.apache.kafka.common.security.plain.PlainLoginModule required username="u" password="p";
+//! ```
 
 use std::collections::HashSet;
+use std::iter::Peekable;
+use std::str::Chars;
 
-type LoginModule = (String, Vec<(String, String)>);
+/// The control flags of JAAS, one of which must follow the class name.
+const CONTROL_FLAGS: [&str; 4] = ["required", "requisite", "sufficient", "optional"];
 
-/// Parses `a.b.LoginModule required name="value" ...;`. If there are several, Java uses the first.
-pub(crate) fn parse_login_module(jaas: &str) -> Option<LoginModule> {
-    let mut words = jaas_words(jaas)?.into_iter();
-    let (module, flag) = (words.next()?, words.next()?);
-    let flags = ["required", "requisite", "sufficient", "optional"];
-    if !flags.contains(&flag.to_ascii_lowercase().as_str()) {
-        return None;
-    }
-    let mut options: Vec<(String, String)> = Vec::new();
-    loop {
-        let name = words.next()?;
-        if name == ";" {
-            // Of an option that stands twice, Java uses the last value.
-            let mut seen = HashSet::new();
-            options.reverse();
-            options.retain(|(name, _)| seen.insert(name.clone()));
-            options.reverse();
-            return Some((module, options));
-        }
-        if words.next()? != "=" {
-            return None;
-        }
-        options.push((name, words.next()?));
+/// One login module of a JAAS configuration.
+#[derive(Default)]
+pub(crate) struct LoginModule {
+    /// The Java class, with its package.
+    pub(crate) class: String,
+    /// The name and value of each option. No name occurs twice.
+    pub(crate) options: Vec<(String, String)>,
+}
+
+impl LoginModule {
+    /// Returns the value of the option `name`.
+    pub(crate) fn option(&self, name: &str) -> Option<&str> {
+        let (_, value) = self.options.iter().find(|(option_name, _)| option_name == name)?;
+        Some(value)
     }
 }
 
-/// Splits at white space and comments; `=` and `;` outside quotes are words of their own.
-fn jaas_words(jaas: &str) -> Option<Vec<String>> {
-    let mut words = Vec::new();
-    let mut rest = jaas.chars().peekable();
-    while let Some(c) = rest.next() {
-        match c {
-            _ if c.is_whitespace() => {}
-            '/' if rest.next_if_eq(&'/').is_some() => {
-                while rest.next_if(|c| *c != '\n').is_some() {}
-            }
-            '/' if rest.next_if_eq(&'*').is_some() => {
-                while rest.next()? != '*' || rest.next_if_eq(&'/').is_none() {}
-            }
-            '=' | ';' => words.push(c.to_string()),
-            '"' | '\'' => {
-                let mut word = String::new();
-                loop {
-                    match rest.next()? {
-                        quote if quote == c => break,
-                        '\\' => word.push(match rest.next()? {
-                            'n' => '\n',
-                            't' => '\t',
-                            'r' => '\r',
-                            other => other,
-                        }),
-                        other => word.push(other),
-                    }
-                }
-                words.push(word);
-            }
-            _ => {
-                let mut word = c.to_string();
-                let ends = |c: &char| c.is_whitespace() || ['=', ';'].contains(c);
-                while let Some(next) = rest.next_if(|next| !ends(next)) {
-                    word.push(next);
-                }
-                words.push(word);
-            }
+/// Parses the first login module of a JAAS configuration, which is the one that Java uses. Returns
+/// `None` if the syntax is invalid.
+pub(crate) fn parse_login_module(jaas_config: &str) -> Option<LoginModule> {
+    let mut tokens = tokenize(jaas_config)?.into_iter();
+    let class = tokens.next()?;
+    let control_flag = tokens.next()?.to_ascii_lowercase();
+    if !CONTROL_FLAGS.contains(&control_flag.as_str()) {
+        return None;
+    }
+
+    let mut options = Vec::new();
+    loop {
+        let name = tokens.next()?;
+        if name == ";" {
+            keep_last_of_each_name(&mut options);
+            return Some(LoginModule { class, options });
+        }
+        if tokens.next()? != "=" {
+            return None;
+        }
+        options.push((name, tokens.next()?));
+    }
+}
+
+/// Removes each option that a later option of the same name overrides, as Java does.
+fn keep_last_of_each_name(options: &mut Vec<(String, String)>) {
+    let mut seen_names = HashSet::new();
+    options.reverse();
+    options.retain(|(name, _)| seen_names.insert(name.clone()));
+    options.reverse();
+}
+
+/// Splits a JAAS configuration at white space and comments. Outside quotes, `=` and `;` are tokens
+/// of their own. Returns `None` if a quoted string or a `/* */` comment does not end.
+fn tokenize(jaas_config: &str) -> Option<Vec<String>> {
+    let mut tokens = Vec::new();
+    let mut chars = jaas_config.chars().peekable();
+    while let Some(first) = chars.next() {
+        match first {
+            _ if first.is_whitespace() => {}
+            '/' if chars.next_if_eq(&'/').is_some() => skip_line_comment(&mut chars),
+            '/' if chars.next_if_eq(&'*').is_some() => skip_block_comment(&mut chars)?,
+            '=' | ';' => tokens.push(first.to_string()),
+            '"' | '\'' => tokens.push(read_quoted_string(first, &mut chars)?),
+            _ => tokens.push(read_bare_word(first, &mut chars)),
         }
     }
-    Some(words)
+    Some(tokens)
+}
+
+/// Skips the rest of a `//` comment, up to the line feed.
+fn skip_line_comment(chars: &mut Peekable<Chars<'_>>) {
+    while chars.next_if(|c| *c != '\n').is_some() {}
+}
+
+/// Skips the rest of a `/*` comment, including its `*/`. Returns `None` if there is no `*/`.
+fn skip_block_comment(chars: &mut Peekable<Chars<'_>>) -> Option<()> {
+    loop {
+        if chars.next()? == '*' && chars.next_if_eq(&'/').is_some() {
+            return Some(());
+        }
+    }
+}
+
+/// Reads the rest of a string that started with `quote`, and resolves its backslash escapes.
+/// Returns `None` if there is no closing quote.
+fn read_quoted_string(quote: char, chars: &mut Peekable<Chars<'_>>) -> Option<String> {
+    let mut string = String::new();
+    loop {
+        match chars.next()? {
+            c if c == quote => return Some(string),
+            '\\' => string.push(match chars.next()? {
+                'n' => '\n',
+                't' => '\t',
+                'r' => '\r',
+                other => other,
+            }),
+            other => string.push(other),
+        }
+    }
+}
+
+/// Reads an unquoted word that starts with `first`, up to white space, `=` or `;`.
+fn read_bare_word(first: char, chars: &mut Peekable<Chars<'_>>) -> String {
+    let is_delimiter = |c: &char| c.is_whitespace() || ['=', ';'].contains(c);
+    let mut word = first.to_string();
+    while let Some(c) = chars.next_if(|c| !is_delimiter(c)) {
+        word.push(c);
+    }
+    word
 }

@@ -29,6 +29,7 @@
 
 mod client_config;
 mod config_providers;
+mod failure_hints;
 mod jaas;
 mod login_modules;
 mod properties;
@@ -45,7 +46,7 @@ mod translation;
 pub use client_config::ClientConfig;
 pub use properties::{Properties, Property};
 pub use store::{KeyEntry, KeyStore, KeyStoreError};
-// The fuzz target calls it without a program.
+// The fuzz target uses this to parse a token without running a program.
 #[doc(hidden)]
 pub use token::output::parse as parse_token;
 pub use token::{Token, TokenCommand};

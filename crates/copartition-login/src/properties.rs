@@ -1,4 +1,6 @@
-//! Reads settings from files and arguments.
+//! Collects the user's client settings from properties files and from `name=value` arguments.
+//!
+//! The settings keep the names that the user wrote. `translation.rs` converts them for librdkafka.
 
 use std::ffi::OsStr;
 use std::sync::Arc;
@@ -6,16 +8,40 @@ use std::sync::Arc;
 use copartition_message::{Error, may_be_base64_fragment};
 
 use crate::config_providers::ConfigProviders;
+use crate::properties_syntax::{LogicalLine, parse_lines};
+use crate::text_file;
 use crate::token::TokenCommand;
-use crate::{properties_syntax, text_file};
 
-/// The settings of a client, from files and single arguments. If a name is set several times, the
-/// last one wins.
+/// The Java property that holds the JAAS login module with its options.
+pub(crate) const JAAS_CONFIG: &str = "sasl.jaas.config";
+/// The property of both clients that holds the URL of the OAuth token endpoint.
+pub(crate) const TOKEN_ENDPOINT_URL: &str = "sasl.oauthbearer.token.endpoint.url";
+
+/// A property is essential if its name contains one of these texts.
+const ESSENTIAL_NAME_PARTS: [&str; 7] =
+    ["bootstrap.", "broker.list", "https.", "isolation.", "sasl.", "security.", "ssl."];
+
+/// The name suffixes of properties whose value may contain `name=value` pairs, or arbitrary text.
+const FREE_TEXT_SUFFIXES: [&str; 10] = [
+    "cmd",
+    "config",
+    "extensions",
+    "pass",
+    "passphrase",
+    "password",
+    "pem",
+    "secret",
+    "token",
+    "user.info",
+];
+
+/// The settings of a Kafka client, from files and single arguments. If a name is set several times,
+/// the last value wins.
 ///
-/// Names are those of librdkafka or of the Java client. Java's own ones are converted to
-/// librdkafka's: the login modules of `sasl.jaas.config` (PLAIN, SCRAM, OAUTHBEARER), and
-/// truststores and keystores. Messages never have a value or a line of a file, since it may
-/// be a password.
+/// The names may be those of librdkafka or of the Java client.
+/// [`to_librdkafka_config`](Self::to_librdkafka_config) converts Java's settings, including the
+/// login modules of `sasl.jaas.config` (PLAIN, SCRAM, OAUTHBEARER), truststores and keystores.
+/// Error messages never quote a value or a line of a file, because it may be a password.
 ///
 /// ```
 /// use copartition_login::Properties;
@@ -29,83 +55,104 @@ use crate::{properties_syntax, text_file};
 /// ```
 #[derive(Clone, Default)]
 pub struct Properties {
+    /// All settings in the order in which they were added, including overridden ones.
     entries: Vec<Property>,
-    /// The places in `given` of values that a config provider did not give, each with the reason.
-    unresolved: Vec<(usize, String)>,
+    unresolved_references: Vec<UnresolvedReference>,
     pub(crate) token_command: Option<Arc<TokenCommand>>,
 }
 
-/// One setting of a client.
+/// One setting of a Kafka client.
 #[derive(Clone)]
 pub struct Property {
-    /// Its name.
+    /// The setting's name, such as `security.protocol`.
     pub name: String,
-    /// Its value, which may be a password.
+    /// The setting's value, which may be a password.
     pub value: String,
-    /// Whether it is from a file. Other programs may use the file too, so that an unknown name
-    /// there is not an error.
+    /// Whether the setting comes from a file. Other programs may share the file, so an unknown name
+    /// in it is not an error.
     pub is_from_file: bool,
 }
 
+/// A setting with a reference such as `${env:NAME}` that its config provider could not resolve.
+#[derive(Clone)]
+struct UnresolvedReference {
+    /// The index of the setting in `Properties::entries`.
+    entry_index: usize,
+    error: String,
+}
+
 impl Properties {
-    /// Reads a file, and adds its settings as [`add_file`](Self::add_file). It also reads what they refer
-    /// to: `${file:PATH:NAME}`, `${dir:PATH:FILE}` and `${env:NAME}`.
+    /// Reads a file and adds its settings, like [`add_file`](Self::add_file). This also resolves the
+    /// references `${file:PATH:NAME}`, `${dir:PATH:FILE}` and `${env:NAME}` in its values.
+    ///
+    /// A reference that cannot be resolved is not an error yet, because the setting may not be
+    /// needed. See [`unresolved_reference_error`](Self::unresolved_reference_error).
     ///
     /// # Errors
     ///
-    /// As for `add_file`, and a file that cannot be read or is above 4 MiB.
+    /// The file cannot be read or is larger than 4 MiB, or `add_file` rejects its content.
     pub fn read_file(&mut self, path: &OsStr) -> Result<(), Error> {
-        let (name, before) = (path.to_string_lossy(), self.entries.len());
-        self.add_file(&name, &text_file::read_bytes(path)?)?;
-        let mut providers =
-            ConfigProviders::new(self.entries.iter().map(|it| (&*it.name, &*it.value)));
-        for (at, given) in self.entries.iter_mut().enumerate().skip(before) {
-            match providers.resolve_references(&given.value) {
-                Ok(value) => given.value = value,
-                Err(why) => self.unresolved.push((at, format!("{name}: {}: {why}", given.name))),
+        let file_name = path.to_string_lossy();
+        let first_new_index = self.entries.len();
+        self.add_file(&file_name, &text_file::read_bytes(path)?)?;
+
+        let settings = self.entries.iter().map(|entry| (&*entry.name, &*entry.value));
+        let mut providers = ConfigProviders::new(settings);
+        for (entry_index, entry) in self.entries.iter_mut().enumerate().skip(first_new_index) {
+            match providers.resolve_references(&entry.value) {
+                Ok(value) => entry.value = value,
+                Err(error) => {
+                    let error = format!("{file_name}: {}: {error}", entry.name);
+                    self.unresolved_references.push(UnresolvedReference { entry_index, error });
+                }
             }
         }
         Ok(())
     }
 
-    /// Adds the settings of a file; `name` is its name in messages.
+    /// Adds the settings in the content of a properties file. `file_name` is only used in messages.
     ///
-    /// Lines are `name=value`, `name: value` or `name value`; `#` and `!` start a comment, and a `\` at a
-    /// line's end joins it with the next. With names that only Java has, `\` is an escape character, as
-    /// in Java's files; otherwise it is a normal character, as in kcat's. Java accepts any other line
-    /// too: it is named by its number, like a setting that librdkafka does not have.
+    /// A line is `name=value`, `name: value` or `name value`. `#` and `!` start a comment, and a
+    /// trailing `\` joins a line with the next. If the file has settings that only Java has, `\` is
+    /// an escape character. Otherwise it is an ordinary character, as in kcat's files.
+    ///
+    /// Java accepts any other line too. Such a line may be part of a secret, so it is added under
+    /// the name `FILE:LINE`, and later ignored like any setting that librdkafka does not know.
     ///
     /// # Errors
     ///
-    /// More than [`MAX_SETTINGS`](copartition_message::MAX_SETTINGS), and several settings
-    /// in one line, as for [`add_pair`](Self::add_pair).
-    pub fn add_file(&mut self, name: &str, bytes: &[u8]) -> Result<(), Error> {
-        for properties_syntax::LogicalLine { number, name_and_value: pair } in
-            properties_syntax::parse_lines(name, &text_file::decode(bytes))?
-        {
-            let pair = pair.filter(|(name, value)| !may_be_base64_fragment(name, value));
-            let (own, value) = pair.unwrap_or_else(|| (format!("{name}:{number}"), String::new()));
-            let property = Property { name: own, value, is_from_file: true };
-            // The value of any other property is in no message, and may be for another program.
-            if property.is_essential() && has_more_settings(&property.name, &property.value) {
-                let why =
+    /// The file has more than [`MAX_SETTINGS`](copartition_message::MAX_SETTINGS) settings, or the
+    /// line of an [essential](Property::is_essential) setting contains further settings.
+    pub fn add_file(&mut self, file_name: &str, bytes: &[u8]) -> Result<(), Error> {
+        let lines = parse_lines(file_name, &text_file::decode(bytes))?;
+        for LogicalLine { number, name_and_value } in lines {
+            let (name, value) = match name_and_value {
+                Some((name, value)) if !may_be_base64_fragment(&name, &value) => (name, value),
+                _ => (format!("{file_name}:{number}"), String::new()),
+            };
+            let property = Property { name, value, is_from_file: true };
+
+            // The value of a property that is not essential never appears in a message, and it may
+            // be meant for another program.
+            if property.is_essential() && contains_other_settings(&property.name, &property.value) {
+                let message =
                     "line must be one name=value, got several: write each in a line of its own";
-                return Err(Error::at_line(name, number, why));
+                return Err(Error::at_line(file_name, number, message));
             }
             self.entries.push(property);
         }
         Ok(())
     }
 
-    /// Adds one setting, as `name=value`.
+    /// Adds one setting that is written as `name=value`.
     ///
     /// # Errors
     ///
-    /// A text without a `=`, or without a name before it, and several settings in one text: librdkafka
-    /// would repeat them in its error, with their passwords.
+    /// The text has no `=` or no name, or it contains several settings. librdkafka would take those
+    /// for one value, and quote it in its error together with any password.
     pub fn add_pair(&mut self, pair: &str) -> Result<(), Error> {
         match pair.split_once('=') {
-            Some((name, value)) if has_more_settings(name.trim(), value) => Err(Error::new(
+            Some((name, value)) if contains_other_settings(name.trim(), value) => Err(Error::new(
                 "property must be one name=value, got several: give each one by itself",
             )),
             Some((name, value)) if !name.trim().is_empty() => {
@@ -116,79 +163,90 @@ impl Properties {
         }
     }
 
-    /// Adds one setting.
+    /// Adds one setting, which overrides earlier settings of the same name.
     pub fn add(&mut self, name: &str, value: &str) {
-        let (name, value) = (name.to_string(), value.to_string());
-        self.entries.push(Property { name, value, is_from_file: false });
+        self.entries.push(Property { name: name.into(), value: value.into(), is_from_file: false });
     }
 
-    /// Returns these settings behind some defaults. The last setting wins, so a user can replace a default
-    /// under each of its names, such as `max.partition.fetch.bytes` for `fetch.message.max.bytes`.
+    /// Returns a copy of these settings with `defaults` inserted before them.
+    ///
+    /// The last setting wins, so a user can override a default under any of its aliases, such as
+    /// `max.partition.fetch.bytes` for `fetch.message.max.bytes`.
     #[must_use]
     pub fn with_defaults<'a>(&self, defaults: impl Iterator<Item = (&'a str, &'a str)>) -> Self {
-        let mut all = Self { token_command: self.token_command.clone(), ..Self::default() };
-        defaults.for_each(|(name, value)| all.add(name, value));
-        let start = all.entries.len();
-        all.entries.extend_from_slice(&self.entries);
-        all.unresolved.extend(self.unresolved.iter().map(|(at, why)| (start + at, why.clone())));
-        all
+        let mut merged = Self { token_command: self.token_command.clone(), ..Self::default() };
+        for (name, value) in defaults {
+            merged.add(name, value);
+        }
+        let default_count = merged.entries.len();
+
+        merged.entries.extend_from_slice(&self.entries);
+        merged.unresolved_references.clone_from(&self.unresolved_references);
+        for reference in &mut merged.unresolved_references {
+            reference.entry_index += default_count;
+        }
+        merged
     }
 
-    /// Returns the settings as they were given, in their order.
+    /// Returns all settings in the order in which they were added, including overridden ones.
     pub fn entries(&self) -> &[Property] {
         &self.entries
     }
 
-    /// Returns the current value of a name.
+    /// Returns the last value of the setting `name`. For `bootstrap.servers`, this also considers
+    /// librdkafka's alias `metadata.broker.list`.
     pub fn get(&self, name: &str) -> Option<&str> {
-        // librdkafka's other name for the same.
-        let other = if name == "bootstrap.servers" { "metadata.broker.list" } else { name };
-        let is_it = |given: &&Property| given.name == name || given.name == other;
-        self.entries.iter().rev().find(is_it).map(|given| given.value.as_str())
+        let alias = if name == "bootstrap.servers" { "metadata.broker.list" } else { name };
+        let entry = self.entries.iter().rfind(|entry| entry.name == name || entry.name == alias)?;
+        Some(&entry.value)
     }
 
-    /// Returns why a config provider did not give the value of a name, unless a later setting replaces
-    /// it. The value is then the reference itself, which must not be sent as a password.
+    /// Returns whether the last value of the setting `name` exists and is not empty.
+    pub(crate) fn is_set(&self, name: &str) -> bool {
+        self.get(name).is_some_and(|value| !value.is_empty())
+    }
+
+    /// Returns the config provider's error if the last value of the setting `name` has a reference
+    /// that could not be resolved. That value still contains the reference itself, and must not be
+    /// sent as a password.
     pub fn unresolved_reference_error(&self, name: &str) -> Option<&str> {
-        let last = self.entries.iter().rposition(|given| given.name == name)?;
-        self.unresolved.iter().find(|(at, _)| *at == last).map(|(_, why)| why.as_str())
+        let last_index = self.entries.iter().rposition(|entry| entry.name == name)?;
+        let mut references = self.unresolved_references.iter();
+        let reference = references.find(|reference| reference.entry_index == last_index)?;
+        Some(&reference.error)
     }
 }
 
 impl Property {
-    /// Returns whether it decides where to connect, as whom, or what is read, and not only how fast.
+    /// Returns whether the setting decides where to connect, as whom, or which records are read.
+    /// Other settings only tune the client.
     pub fn is_essential(&self) -> bool {
-        let words =
-            ["bootstrap.", "broker.list", "https.", "isolation.", "sasl.", "security.", "ssl."];
-        words.iter().any(|word| self.name.contains(word))
+        ESSENTIAL_NAME_PARTS.iter().any(|part| self.name.contains(part))
     }
 }
 
-/// How the names of properties end whose value may have pairs of its own, or any text at all.
-const WITH_ANY_TEXT: [&str; 10] = [
-    "cmd",
-    "config",
-    "extensions",
-    "pass",
-    "passphrase",
-    "password",
-    "pem",
-    "secret",
-    "token",
-    "user.info",
-];
+/// Returns whether the value of the setting `name` seems to contain further settings.
+///
+/// This is true for `sasl.mechanism=PLAIN,sasl.password=a`. It is false for `client.id=zone=a`,
+/// because `zone` does not look like a property, and for any setting that takes free text.
+fn contains_other_settings(name: &str, value: &str) -> bool {
+    if FREE_TEXT_SUFFIXES.iter().any(|suffix| name.ends_with(suffix)) {
+        return false;
+    }
 
-/// Whether a value goes on with other settings. A pair such as `zone=a` in a client's id is none.
-fn has_more_settings(name: &str, value: &str) -> bool {
-    let is_setting = |name: &str| {
-        let name = name.to_ascii_lowercase();
-        name.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
-            && [".", "password", "secret", "token"].iter().any(|part| name.contains(part))
-    };
-    let mut before_signs = value.rsplit('=').skip(1).filter_map(|text| {
-        text.trim_end().rsplit(|c: char| c.is_whitespace() || ",;".contains(c)).next()
-    });
-    !WITH_ANY_TEXT.iter().any(|end| name.ends_with(end)) && before_signs.any(is_setting)
+    let is_word_separator = |c: char| c.is_whitespace() || ",;".contains(c);
+    let texts_before_equals_signs = value.rsplit('=').skip(1);
+    texts_before_equals_signs
+        .filter_map(|text| text.trim_end().rsplit(is_word_separator).next())
+        .any(looks_like_property_name)
+}
+
+/// Returns whether a word has the characters of a property name, and either a dot or a word that
+/// names a secret.
+fn looks_like_property_name(word: &str) -> bool {
+    let word = word.to_ascii_lowercase();
+    word.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
+        && [".", "password", "secret", "token"].iter().any(|part| word.contains(part))
 }
 
 #[cfg(test)]
@@ -196,8 +254,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn several_settings_in_one_pair_or_line_are_refused() {
-        for (pair, is_one) in [
+    fn a_pair_or_line_is_rejected_only_if_it_contains_several_settings() {
+        for (pair, is_accepted) in [
             ("security.protocol=SASL_PLAINTEXT sasl.password=a", false),
             ("sasl.mechanism=PLAIN,sasl.password=a", false),
             ("sasl.mechanism=PLAIN; password = a", false),
@@ -209,14 +267,15 @@ mod tests {
             ("client.id=zone=a.b,rack=c", true),
             ("sasl.oauthbearer.token.endpoint.url=https://a.b/token?c.d=e", true),
         ] {
-            assert_eq!(Properties::default().add_pair(pair).is_ok(), is_one, "{pair}");
-            let as_line = Properties::default().add_file("f", pair.as_bytes());
-            assert_eq!(as_line.is_ok(), is_one, "{pair}");
+            let pair_result = Properties::default().add_pair(pair);
+            assert_eq!(pair_result.is_ok(), is_accepted, "{pair}");
+            let file_result = Properties::default().add_file("f", pair.as_bytes());
+            assert_eq!(file_result.is_ok(), is_accepted, "{pair}");
         }
     }
 
     #[test]
-    fn a_line_that_is_no_setting_is_named_only_by_its_number() -> Result<(), Error> {
+    fn a_line_that_is_not_a_setting_is_named_by_its_number() -> Result<(), Error> {
         for text in [
             "a=1\n\n\\\nsecret\n",
             "a=1\n\nsecret",
@@ -226,11 +285,15 @@ mod tests {
         ] {
             let mut properties = Properties::default();
             properties.add_file("f", text.as_bytes())?;
-            let names: Vec<_> = properties.entries().iter().map(|given| &given.name).collect();
+            let names: Vec<_> = properties.entries().iter().map(|entry| &entry.name).collect();
             assert_eq!(names, ["a", "f:3"]);
         }
-        let got = Properties::default().add_pair("secret").err().map(|why| why.to_string());
-        assert_eq!(got.as_deref(), Some("property must be name=value, got something else"));
         Ok(())
+    }
+
+    #[test]
+    fn the_error_for_a_pair_without_an_equals_sign_does_not_quote_it() {
+        let message = Properties::default().add_pair("secret").err().map(|error| error.to_string());
+        assert_eq!(message.as_deref(), Some("property must be name=value, got something else"));
     }
 }

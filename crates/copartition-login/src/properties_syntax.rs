@@ -1,124 +1,187 @@
-//! The lines of a properties file, in Java's dialect and in kcat's.
+//! Parses the lines of a properties file, in the dialect of Java or of kcat.
+//!
+//! In a file for Java, `\` is an escape character. In a file for kcat it is an ordinary character,
+//! for example in a password. A file does not declare its dialect, so [`parse_lines`] infers it
+//! from the settings.
 
 use copartition_message::{Error, MAX_SETTINGS};
 
-/// A line that is no comment, with the lines that continue it.
+/// The properties that exist in the Java client but not in librdkafka: whole names, prefixes and
+/// suffixes.
+const JAVA_ONLY_NAMES: [&str; 7] = [
+    "default.api.timeout.ms",
+    "sasl.jaas.config",
+    "ssl.enabled.protocols",
+    "ssl.keystore.certificate.chain",
+    "ssl.keystore.key",
+    "ssl.keystore.type",
+    "ssl.protocol",
+];
+const JAVA_ONLY_PREFIXES: [&str; 3] = ["config.providers", "sasl.login.", "ssl.truststore."];
+const JAVA_ONLY_SUFFIXES: [&str; 4] = ["serializer", ".class", ".classes", ".reporters"];
+
+/// A line that is neither blank nor a comment, joined with its continuation lines.
 pub struct LogicalLine {
-    /// The number of its first line, from 1.
+    /// The number of its first physical line, from 1.
     pub number: u64,
-    /// Its name and its value; `None` if it is no setting, such as a part of a password.
+    /// The setting's name and value, or `None` if the line is not a setting. Such a line may be
+    /// part of a password.
     pub name_and_value: Option<(String, String)>,
 }
 
-/// Parses the text of the file `name`. In a file for Java, `\` is an escape character; in one for kcat it
-/// is a normal character.
-pub fn parse_lines(name: &str, text: &str) -> Result<Vec<LogicalLine>, Error> {
-    let lines = logical_lines(name, text)?;
-    let is_java = lines.iter().filter_map(|(_, line)| split(line)).any(is_for_java);
-    let read = |text: &str| if is_java { unescaped(text) } else { text.into() };
-    let line = |(number, line): &(u64, String)| LogicalLine {
-        number: *number,
-        name_and_value: split(line).map(|(name, value)| (read(name), read(value))),
+/// A logical line before it is split and unescaped.
+struct JoinedLine {
+    /// The number of its first physical line, from 1.
+    number: u64,
+    text: String,
+}
+
+/// A logical line, split the way Java splits it. Its escapes are not resolved yet.
+struct SplitLine<'a> {
+    name: &'a str,
+    value: &'a str,
+    /// Whether `=` or `:` separates the name from the value, and not only white space.
+    has_separator: bool,
+}
+
+/// Parses a properties file. Escapes are resolved only if a setting shows that the file is for Java.
+///
+/// # Errors
+///
+/// The file has more than [`MAX_SETTINGS`] logical lines. The error starts with `file_name`.
+pub fn parse_lines(file_name: &str, text: &str) -> Result<Vec<LogicalLine>, Error> {
+    let lines = join_lines(file_name, text)?;
+    let mut settings = lines.iter().filter_map(|line| split_setting(&line.text));
+    let is_java_file = settings.any(|(name, value)| indicates_java_dialect(name, value));
+
+    let decode = |text: &str| if is_java_file { unescape(text) } else { text.into() };
+    let parse_line = |line: &JoinedLine| LogicalLine {
+        number: line.number,
+        name_and_value: split_setting(&line.text)
+            .map(|(name, value)| (decode(name), decode(value))),
     };
-    Ok(lines.iter().map(line).collect())
+    Ok(lines.iter().map(parse_line).collect())
 }
 
-/// Parses a file in which `\` always is an escape character.
-pub(crate) fn parse_java(name: &str, text: &str) -> Result<Vec<(String, String)>, Error> {
-    let lines = logical_lines(name, text)?;
-    let pairs = lines.iter().map(|(_, line)| split_java(line));
-    Ok(pairs.map(|(name, value, _)| (unescaped(name), unescaped(value))).collect())
+/// Parses a file in Java's dialect, and returns the name and value of every logical line.
+pub(crate) fn parse_java(file_name: &str, text: &str) -> Result<Vec<(String, String)>, Error> {
+    let lines = join_lines(file_name, text)?;
+    let split_lines = lines.iter().map(|line| split_like_java(&line.text));
+    Ok(split_lines.map(|line| (unescape(line.name), unescape(line.value))).collect())
 }
 
-/// Whether a file with this setting is for Java.
-fn is_for_java((name, value): (&str, &str)) -> bool {
-    let names = [
-        "default.api.timeout.ms",
-        "sasl.jaas.config",
-        "ssl.enabled.protocols",
-        "ssl.keystore.certificate.chain",
-        "ssl.keystore.key",
-        "ssl.keystore.type",
-        "ssl.protocol",
-    ];
-    let starts = ["config.providers", "sasl.login.", "ssl.truststore."];
-    let ends = ["serializer", ".class", ".classes", ".reporters"];
-    // Java writes a `\` before each of these signs. A secret may have both by chance.
+/// Returns whether a setting shows that its file was written for Java.
+///
+/// This is true for `key.serializer=x`, which only Java has, and for `bootstrap.servers=a\:1`. It
+/// is false for `sasl.password=a\:b`.
+fn indicates_java_dialect(name: &str, value: &str) -> bool {
+    let is_java_only_name = JAVA_ONLY_NAMES.contains(&name)
+        || JAVA_ONLY_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
+        || JAVA_ONLY_SUFFIXES.iter().any(|suffix| name.ends_with(suffix));
+
+    // Java writes a `\` before each `:` and `=`. A secret may contain these pairs by chance.
+    let has_escaped_separator = value.contains("\\:") || value.contains("\\=");
     let is_secret = ["pass", "secret", "user.info"].iter().any(|word| name.contains(word));
-    names.contains(&name)
-        || starts.iter().any(|start| name.starts_with(start))
-        || ends.iter().any(|end| name.ends_with(end))
-        || !is_secret && (value.contains("\\:") || value.contains("\\="))
+
+    is_java_only_name || (has_escaped_separator && !is_secret)
 }
 
-/// Returns the lines that are not empty, with their numbers. Lines that end with `\` are joined.
-fn logical_lines(name: &str, text: &str) -> Result<Vec<(u64, String)>, Error> {
-    let mut lines = Vec::new();
-    let mut numbered = (1..).zip(text.lines().map(str::trim));
-    while let Some((number, mut part)) = numbered.next() {
-        if part.is_empty() || part.starts_with(['#', '!']) {
+/// Drops blank lines and comments, and joins each line that ends with `\` to the next line.
+fn join_lines(file_name: &str, text: &str) -> Result<Vec<JoinedLine>, Error> {
+    let mut joined_lines = Vec::new();
+    let mut physical_lines = (1..).zip(text.lines().map(str::trim));
+    while let Some((number, mut physical_line)) = physical_lines.next() {
+        if physical_line.is_empty() || physical_line.starts_with(['#', '!']) {
             continue;
         }
-        if lines.len() == MAX_SETTINGS {
-            let why = format_args!("file must have at most {MAX_SETTINGS} settings, got more");
-            return Err(Error::at_line(name, number, why));
+        if joined_lines.len() == MAX_SETTINGS {
+            let message = format_args!("file must have at most {MAX_SETTINGS} settings, got more");
+            return Err(Error::at_line(file_name, number, message));
         }
-        let mut line = String::from(part);
-        // Only librdkafka has this name, and in kcat's files a password may end with a backslash.
-        let may_continue = split_java(part).0 != "sasl.password";
-        while may_continue && (part.len() - part.trim_end_matches('\\').len()) % 2 == 1 {
-            line.pop();
-            part = numbered.next().map_or("", |(_, next)| next);
-            line.push_str(part);
+
+        // Only librdkafka has this property, and in kcat's files a password may end with a
+        // backslash.
+        let may_continue = split_like_java(physical_line).name != "sasl.password";
+        let mut text = String::from(physical_line);
+        while may_continue && ends_with_unescaped_backslash(physical_line) {
+            text.pop();
+            physical_line = physical_lines.next().map_or("", |(_, next_line)| next_line);
+            text.push_str(physical_line);
         }
-        lines.push((number, line));
+        joined_lines.push(JoinedLine { number, text });
     }
-    Ok(lines)
+    Ok(joined_lines)
 }
 
-/// Java takes any line for a setting. Without `=` or `:`, only one with a name like Kafka's is one
-/// here, since names are shown and the line may be a part of a secret.
-fn split(line: &str) -> Option<(&str, &str)> {
-    let (name, value, has_sign) = split_java(line);
-    let is_plain = name.chars().all(|c| c.is_ascii_alphanumeric() || "._-[]%".contains(c));
-    let has_dots = name.contains('.') && name.starts_with(|c: char| c.is_ascii_lowercase());
-    let is_name = is_plain
-        && match value {
-            "" => has_dots && !name.contains(char::is_uppercase),
-            _ => has_dots || ["acks", "retries"].contains(&name) || name.contains("partition"),
-        };
-    (!name.is_empty() && (has_sign || is_name)).then_some((name, value))
+fn ends_with_unescaped_backslash(line: &str) -> bool {
+    let trailing_backslashes = line.len() - line.trim_end_matches('\\').len();
+    trailing_backslashes % 2 == 1
 }
 
-/// Returns the name, the value, and whether `=` or `:` is between them and not only white space.
-fn split_java(line: &str) -> (&str, &str, bool) {
+/// Returns the name and value of a line, or `None` if the line is not a setting.
+///
+/// Java accepts any line as a setting. Here, a line without `=` or `:` needs a name that looks like
+/// a Kafka property, because names appear in messages and the line may be part of a secret. So
+/// `acks 1` is a setting, and `secret x=1` is not.
+fn split_setting(line: &str) -> Option<(&str, &str)> {
+    let SplitLine { name, value, has_separator } = split_like_java(line);
+    if !name.is_empty() && (has_separator || looks_like_kafka_property(name, value)) {
+        Some((name, value))
+    } else {
+        None
+    }
+}
+
+/// Returns whether the first word of a line without `=` or `:` is probably a property name. A word
+/// without a value must be in lower case and have dots, like `client.id`.
+fn looks_like_kafka_property(name: &str, value: &str) -> bool {
+    if !name.chars().all(|c| c.is_ascii_alphanumeric() || "._-[]%".contains(c)) {
+        return false;
+    }
+
+    let is_dotted_name = name.contains('.') && name.starts_with(|c: char| c.is_ascii_lowercase());
+    if value.is_empty() {
+        is_dotted_name && !name.contains(char::is_uppercase)
+    } else {
+        is_dotted_name || ["acks", "retries"].contains(&name) || name.contains("partition")
+    }
+}
+
+/// Splits a line at the first `=`, `:` or white space that is not escaped.
+fn split_like_java(line: &str) -> SplitLine<'_> {
     let mut is_escaped = false;
-    let end = line.find(|c: char| {
-        let ends = !is_escaped && (c.is_whitespace() || c == '=' || c == ':');
+    let name_end = line.find(|c: char| {
+        let ends_name = !is_escaped && (c.is_whitespace() || c == '=' || c == ':');
         is_escaped = !is_escaped && c == '\\';
-        ends
+        ends_name
     });
-    let (name, rest) = line.split_at(end.unwrap_or(line.len()));
-    let value = rest.trim().strip_prefix(['=', ':']);
-    (name, value.unwrap_or(rest).trim(), value.is_some())
+    let (name, rest) = line.split_at(name_end.unwrap_or(line.len()));
+
+    let after_separator = rest.trim().strip_prefix(['=', ':']);
+    let value = after_separator.unwrap_or(rest).trim();
+    SplitLine { name, value, has_separator: after_separator.is_some() }
 }
 
-/// Resolves the escapes of Java's files.
-fn unescaped(value: &str) -> String {
-    let mut text = String::with_capacity(value.len());
-    let mut rest = value.chars();
-    // A \u is a UTF-16 unit, so that a character may need two.
-    let mut units = Vec::new();
-    while let Some(c) = rest.next() {
-        let escaped = if c == '\\' { rest.next() } else { None };
-        if escaped == Some('u') {
-            let digits: String = rest.by_ref().take(4).collect();
-            units.push(u16::from_str_radix(&digits, 16).unwrap_or(0xfffd));
+/// Resolves Java's backslash escapes. An invalid `\u` escape becomes U+FFFD.
+fn unescape(escaped_text: &str) -> String {
+    const REPLACEMENT_CHARACTER: u16 = 0xfffd;
+
+    let mut text = String::with_capacity(escaped_text.len());
+    let mut chars = escaped_text.chars();
+    // Each `\uXXXX` is one UTF-16 code unit, and a character may need two. So consecutive units are
+    // collected and decoded together.
+    let mut pending_units = Vec::new();
+    while let Some(c) = chars.next() {
+        let escaped_char = if c == '\\' { chars.next() } else { None };
+        if escaped_char == Some('u') {
+            let digits: String = chars.by_ref().take(4).collect();
+            pending_units.push(u16::from_str_radix(&digits, 16).unwrap_or(REPLACEMENT_CHARACTER));
             continue;
         }
-        text.push_str(&String::from_utf16_lossy(&units));
-        units.clear();
-        text.push(match escaped {
+
+        text.push_str(&String::from_utf16_lossy(&pending_units));
+        pending_units.clear();
+        text.push(match escaped_char {
             Some('t') => '\t',
             Some('n') => '\n',
             Some('r') => '\r',
@@ -127,5 +190,5 @@ fn unescaped(value: &str) -> String {
             None => c,
         });
     }
-    text + &String::from_utf16_lossy(&units)
+    text + &String::from_utf16_lossy(&pending_units)
 }

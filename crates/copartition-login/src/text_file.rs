@@ -1,4 +1,4 @@
-//! The text of a configuration file, whichever editor saved it.
+//! Reads a small configuration file, and decodes it whichever text encoding its editor used.
 
 use std::ffi::OsStr;
 use std::fs::File;
@@ -6,35 +6,53 @@ use std::io::Read;
 
 use copartition_message::Error;
 
-/// The most bytes of a file, whose values may be certificates.
+/// The size limit of a configuration file or key store. It leaves room for embedded certificates.
 pub const MAX_FILE_BYTES: usize = 4 << 20;
 
-/// Returns the bytes of a file of at most [`MAX_FILE_BYTES`].
+/// Reads a whole file.
+///
+/// # Errors
+///
+/// The file cannot be read, or is larger than [`MAX_FILE_BYTES`]. The error names the file.
 pub fn read_bytes(path: &OsStr) -> Result<Vec<u8>, Error> {
-    let (name, mut bytes) = (path.to_string_lossy(), Vec::new());
-    let read = File::open(path)
-        .and_then(|file| file.take(MAX_FILE_BYTES as u64 + 1).read_to_end(&mut bytes));
-    if read.map_err(|why| Error::in_source(&name, why))? > MAX_FILE_BYTES {
-        let why = format_args!("file must have at most {MAX_FILE_BYTES} bytes, got more");
-        return Err(Error::in_source(&name, why));
+    let file_name = path.to_string_lossy();
+    let mut bytes = Vec::new();
+    File::open(path)
+        .and_then(|file| file.take(MAX_FILE_BYTES as u64 + 1).read_to_end(&mut bytes))
+        .map_err(|error| Error::in_source(&file_name, error))?;
+
+    if bytes.len() > MAX_FILE_BYTES {
+        let message = format_args!("file must have at most {MAX_FILE_BYTES} bytes, got more");
+        return Err(Error::in_source(&file_name, message));
     }
     Ok(bytes)
 }
 
-/// Decodes UTF-16 or UTF-8, and ends each line with `\n`. Bytes that are neither are Latin-1, in which
-/// Java reads its properties.
+/// Decodes UTF-16 or UTF-8, removes a byte order mark, and converts all line endings to `\n`.
+///
+/// UTF-16 is recognized by its byte order mark, or by a first character in ASCII. Bytes that are
+/// not valid UTF-8 are decoded as Latin-1, the encoding in which Java reads properties files.
 pub fn decode(bytes: &[u8]) -> String {
-    let utf16 = |unit: fn([u8; 2]) -> u16| {
-        let units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(unit).collect();
-        String::from_utf16_lossy(&units)
-    };
     let text = match bytes {
-        [0xff, 0xfe, ..] | [1..=0x7f, 0, ..] => utf16(u16::from_le_bytes),
-        [0xfe, 0xff, ..] | [0, 1..=0x7f, ..] => utf16(u16::from_be_bytes),
-        _ => bytes
-            .utf8_chunks()
-            .flat_map(|it| it.valid().chars().chain(it.invalid().iter().copied().map(char::from)))
-            .collect(),
+        [0xff, 0xfe, ..] | [1..=0x7f, 0, ..] => decode_utf16(bytes, u16::from_le_bytes),
+        [0xfe, 0xff, ..] | [0, 1..=0x7f, ..] => decode_utf16(bytes, u16::from_be_bytes),
+        _ => decode_utf8_or_latin1(bytes),
     };
     text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
+}
+
+/// Decodes UTF-16 in the byte order of `to_code_unit`.
+fn decode_utf16(bytes: &[u8], to_code_unit: fn([u8; 2]) -> u16) -> String {
+    let (byte_pairs, _odd_byte) = bytes.as_chunks();
+    let code_units: Vec<u16> = byte_pairs.iter().copied().map(to_code_unit).collect();
+    String::from_utf16_lossy(&code_units)
+}
+
+fn decode_utf8_or_latin1(bytes: &[u8]) -> String {
+    let mut text = String::new();
+    for chunk in bytes.utf8_chunks() {
+        text.push_str(chunk.valid());
+        text.extend(chunk.invalid().iter().copied().map(char::from));
+    }
+    text
 }

@@ -1,86 +1,109 @@
-//! Translates how Java connects to the endpoint that issues OAuth tokens.
+//! Translates the Java client's settings for the OAuth token endpoint, the HTTP server from which
+//! librdkafka fetches tokens.
 
 use copartition_message::Error;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
-use crate::client_config::{ClientConfig, FailureHint};
-use crate::properties::{Properties, Property};
+use crate::client_config::ClientConfig;
+use crate::failure_hints::FailureHint;
+use crate::properties::{JAAS_CONFIG, Properties, Property, TOKEN_ENDPOINT_URL};
 use crate::tls_server::TOKEN_ENDPOINT;
-use crate::translation::{JAAS_CONFIG, TOKEN_ENDPOINT_URL};
 use crate::{login_modules, tls};
 
-/// Java's `URLEncoder` escapes these characters, and writes a space as a plus sign.
-const URL_ENCODED: &AsciiSet =
+/// The characters that Java's `URLEncoder` writes with `%`. It writes a space as a plus sign.
+const JAVA_URL_ENCODED: &AsciiSet =
     &NON_ALPHANUMERIC.remove(b'.').remove(b'-').remove(b'*').remove(b'_').remove(b' ');
 
 impl Properties {
-    /// Completes the settings for the token endpoint, if there is one.
+    /// Completes the settings for the token endpoint: URL-encodes the client credentials if the
+    /// user asks for that, and adds the trusted certificates if the endpoint uses HTTPS.
     pub(crate) fn add_token_endpoint(&self, config: &mut ClientConfig) -> Result<(), Error> {
-        if self
-            .get("sasl.oauthbearer.header.urlencode")
-            .is_some_and(|it| it.eq_ignore_ascii_case("true"))
-        {
-            for it in config
-                .settings
-                .iter_mut()
-                .filter(|it| it.name.starts_with("sasl.oauthbearer.client."))
-            {
-                it.value =
-                    utf8_percent_encode(&it.value, URL_ENCODED).to_string().replace(' ', "+");
-            }
+        let url_encode = self.get("sasl.oauthbearer.header.urlencode");
+        if url_encode.is_some_and(|value| value.eq_ignore_ascii_case("true")) {
+            url_encode_client_credentials(config);
         }
-        match config.get(TOKEN_ENDPOINT_URL) {
-            Some(url) if url.to_ascii_lowercase().starts_with("https:") => {
-                self.add_endpoint_stores(config)
-            }
-            _ => Ok(()),
+
+        let url = config.get(TOKEN_ENDPOINT_URL).unwrap_or_default();
+        if url.to_ascii_lowercase().starts_with("https:") {
+            self.add_token_endpoint_tls(config)?;
         }
+        Ok(())
     }
 
-    /// Java takes the TLS settings for a token endpoint from the options of the login module.
-    fn add_endpoint_stores(&self, config: &mut ClientConfig) -> Result<(), Error> {
-        let options = login_modules::tls_options(self.get(JAAS_CONFIG).unwrap_or_default());
-        if !TOKEN_ENDPOINT.settings.iter().any(|own| self.is_set(own)) {
+    /// Adds the TLS settings for the token endpoint. Java takes them from the `ssl.*` options of the
+    /// JAAS login module. librdkafka's own `https.ca.*` settings take precedence.
+    fn add_token_endpoint_tls(&self, config: &mut ClientConfig) -> Result<(), Error> {
+        let tls_options = login_modules::tls_options(self.get(JAAS_CONFIG).unwrap_or_default());
+        let has_librdkafka_certificates = self.is_set(TOKEN_ENDPOINT.ca_file_setting)
+            || self.is_set(TOKEN_ENDPOINT.ca_pem_setting);
+        if !has_librdkafka_certificates {
             config
-                .add_truststore(&options, &TOKEN_ENDPOINT)
-                .map_err(|why| Error::in_source(JAAS_CONFIG, why))?;
-            if let Some(certificates) = options.get("ssl.truststore.certificates") {
-                config.set("https.ca.pem", &tls::normalize_pem(certificates));
+                .add_truststore(&tls_options, &TOKEN_ENDPOINT)
+                .map_err(|error| Error::in_source(JAAS_CONFIG, error))?;
+            if let Some(certificates) = tls_options.get("ssl.truststore.certificates") {
+                config.set(TOKEN_ENDPOINT.ca_pem_setting, &tls::normalize_pem(certificates));
             }
         }
+
         config.add_pem_trust_hint(&TOKEN_ENDPOINT);
         default_to_system_certificates(config);
-        for Property { name, .. } in options.entries() {
-            // librdkafka has no such name, so the client lists it among the ignored properties.
-            let name = format!("{name} in {JAAS_CONFIG}");
-            if ["ssl.keystore.location ", "ssl.keystore.key "].iter().any(|it| name.starts_with(it))
-            {
-                let text = format!(
-                    "{name} was not used, since librdkafka sends no certificate to a token endpoint. \
-                     Fetch the token with --token-command"
-                );
-                config.failure_hints.push(FailureHint { symptoms: &["OAUTHBEARER token"], text });
-            }
-            if !name.starts_with("ssl.truststore.") {
-                config.settings.push(Property { name, value: String::new(), is_from_file: true });
-            }
-        }
+        report_unused_options(&tls_options, config);
         Ok(())
     }
 }
 
-/// Confluent's builds of librdkafka 2.16 for Linux look only at Red Hat's path, even with `probe`, and
-/// fail on other systems.
+/// URL-encodes the settings `sasl.oauthbearer.client.*`, such as the client's id and secret, the
+/// way Java does.
+fn url_encode_client_credentials(config: &mut ClientConfig) {
+    for Property { name, value, .. } in &mut config.settings {
+        if name.starts_with("sasl.oauthbearer.client.") {
+            *value = utf8_percent_encode(value, JAVA_URL_ENCODED).to_string().replace(' ', "+");
+        }
+    }
+}
+
+/// Tells the user about the login module's TLS options that librdkafka has no equivalent for, which
+/// is all except those of the truststore.
+fn report_unused_options(tls_options: &Properties, config: &mut ClientConfig) {
+    for option in tls_options.entries() {
+        let display_name = format!("{} in {JAAS_CONFIG}", option.name);
+
+        let is_client_certificate = ["ssl.keystore.location ", "ssl.keystore.key "]
+            .iter()
+            .any(|name| display_name.starts_with(name));
+        if is_client_certificate {
+            let text = format!(
+                "{display_name} was not used, since librdkafka sends no certificate to a token \
+                 endpoint. Fetch the token with --token-command"
+            );
+            config.failure_hints.push(FailureHint { symptoms: &["OAUTHBEARER token"], text });
+        }
+
+        // librdkafka does not know this name, so the client lists it among the ignored properties.
+        if !display_name.starts_with("ssl.truststore.") {
+            let unknown = Property { name: display_name, value: String::new(), is_from_file: true };
+            config.settings.push(unknown);
+        }
+    }
+}
+
+/// On Linux, makes librdkafka trust the system's CA file if no other certificates are set.
+///
+/// Confluent's Linux builds of librdkafka 2.16 look only at Red Hat's path, even with the value
+/// `probe`, and fail on other distributions.
 fn default_to_system_certificates(config: &mut ClientConfig) {
-    let [as_file, as_text] = TOKEN_ENDPOINT.settings;
-    let is_default =
-        config.get(as_file).is_none_or(|it| it == "probe") && config.get(as_text).is_none();
+    let ca_file = config.get(TOKEN_ENDPOINT.ca_file_setting);
+    let uses_default_certificates = ca_file.is_none_or(|file| file == "probe")
+        && config.get(TOKEN_ENDPOINT.ca_pem_setting).is_none();
     if cfg!(target_os = "linux")
-        && is_default
-        && let Some(file) = openssl_probe::probe().cert_file
+        && uses_default_certificates
+        && let Some(system_ca_file) = openssl_probe::probe().cert_file
     {
-        // A librdkafka that does not have this setting may ignore it.
-        let value = file.to_string_lossy().into();
-        config.settings.push(Property { name: as_file.into(), value, is_from_file: true });
+        config.settings.push(Property {
+            name: TOKEN_ENDPOINT.ca_file_setting.into(),
+            value: system_ca_file.to_string_lossy().into(),
+            // This lets a librdkafka that does not have the setting ignore it.
+            is_from_file: true,
+        });
     }
 }

@@ -1,245 +1,28 @@
-//! Translates the properties of the Java client into those of librdkafka.
+//! Translates the user's [`Properties`] into a [`ClientConfig`] for librdkafka.
+//!
+//! Most settings have the same name in both clients, and are copied. This module handles the
+//! exceptions, and calls the modules for JAAS login modules, key stores and the token endpoint.
 
 use std::sync::Arc;
 
 use copartition_message::Error;
 
 use crate::client_config::ClientConfig;
-use crate::properties::{Properties, Property};
+use crate::login_modules::translate_jaas_config;
+use crate::properties::{JAAS_CONFIG, Properties, Property, TOKEN_ENDPOINT_URL};
+use crate::tls;
 use crate::tls_server::BROKER;
 use crate::token::TokenCommand;
-use crate::{login_modules, tls};
 
-impl Properties {
-    /// Returns the settings with librdkafka's names, and reads the stores that they name.
-    ///
-    /// Settings for groups, commits and creating topics are left out: the file may be that of an
-    /// application, whose group must stay as it is.
-    ///
-    /// # Errors
-    ///
-    /// A login module or a store that librdkafka cannot use, with what can be done about it.
-    pub fn to_librdkafka_config(&self) -> Result<ClientConfig, Error> {
-        let token_command = self.token_command.clone();
-        let mut config = ClientConfig { token_command, ..ClientConfig::default() };
-        for (at, given) in self.entries().iter().enumerate() {
-            let mut later = self.entries().iter().skip(at + 1);
-            if !later.any(|later| later.name == given.name) {
-                self.translate(given, &mut config.settings)?;
-            }
-        }
-        if self.token_command.is_some() {
-            // The flag replaces the file's own source of tokens.
-            let is_source =
-                |name: &str| name.contains("oauthbearer") && !name.ends_with("extensions");
-            config
-                .settings
-                .retain(|it| !is_source(&it.name) && !it.name.starts_with("sasl.mechanism"));
-            config.set("sasl.mechanism", "OAUTHBEARER");
-        } else if self.needs_token() {
-            return Err(Error::new(if self.is_msk_iam() {
-                login_modules::MSK_IAM_NEEDS_TOKEN
-            } else {
-                login_modules::OAUTHBEARER_NEEDS_TOKEN
-            }));
-        }
-        if self.protocol_has("SSL") {
-            self.add_broker_stores(&mut config)?;
-            config.add_pem_key_hint();
-        }
-        if self.protocol_has("SASL") {
-            self.add_token_endpoint(&mut config)?;
-        }
-        fit_bounds(&mut config.settings);
-        Ok(config)
-    }
+const MSK_IAM_NEEDS_TOKEN: &str = "MSK IAM needs a token: keep this file, and add --token-command \
+    PROGRAM. The manual has a program for AWS's signer, under \"Amazon MSK\" in docs/logins.md";
+const OAUTHBEARER_NEEDS_TOKEN: &str = "OAUTHBEARER needs a token: set \
+    sasl.oauthbearer.token.endpoint.url to an https address, or add --token-command PROGRAM, as \
+    docs/logins.md describes";
 
-    /// Logs in with the tokens of a program. The protocol is `SASL_SSL`, unless one is given.
-    ///
-    /// # Errors
-    ///
-    /// The properties have a login that takes no token.
-    pub fn set_token_command(&mut self, command: Arc<TokenCommand>) -> Result<(), Error> {
-        if !self.is_set("security.protocol") {
-            self.add("security.protocol", "SASL_SSL");
-        }
-        let wanted = match self.mechanism().as_str() {
-            _ if !self.protocol_has("SASL") => "security.protocol=SASL_SSL",
-            "" | "OAUTHBEARER" | "AWS_MSK_IAM" => {
-                self.token_command = Some(command);
-                return Ok(());
-            }
-            _ => "sasl.mechanism=OAUTHBEARER",
-        };
-        Err(Error::new(format_args!(
-            "--token-command needs {wanted}, got another login; add -X {wanted}, or leave the flag out"
-        )))
-    }
-
-    /// Whether the login takes a token that librdkafka cannot get by itself.
-    pub fn needs_token(&self) -> bool {
-        let has_source = self.get(TOKEN_ENDPOINT_URL).is_some_and(|url| !url.starts_with("file:"))
-            || self.get("sasl.oauthbearer.method").is_some_and(|it| it != "default")
-            || self.is_set("enable.sasl.oauthbearer.unsecure.jwt")
-            || self.get(JAAS_CONFIG).is_some_and(|it| it.contains("unsecuredLoginStringClaim_sub"));
-        self.protocol_has("SASL")
-            && (self.is_msk_iam() || self.mechanism() == "OAUTHBEARER" && !has_source)
-    }
-
-    fn is_msk_iam(&self) -> bool {
-        let classes = [
-            JAAS_CONFIG,
-            "sasl.login.callback.handler.class",
-            "sasl.client.callback.handler.class",
-        ];
-        self.mechanism() == "AWS_MSK_IAM"
-            || classes
-                .into_iter()
-                .filter_map(|name| self.get(name))
-                .any(|it| it.contains(".msk.auth.iam."))
-    }
-
-    fn mechanism(&self) -> String {
-        let names = ["sasl.mechanism", "sasl.mechanisms"];
-        let last = self.entries().iter().rfind(|it| names.contains(&it.name.as_str()));
-        last.map(|it| it.value.to_ascii_uppercase()).unwrap_or_default()
-    }
-
-    /// librdkafka's own settings replace a store, so that `-X` can do that for a shared file.
-    fn add_broker_stores(&self, config: &mut ClientConfig) -> Result<(), Error> {
-        if !BROKER.settings.iter().any(|own| self.is_set(own)) {
-            config.add_truststore(self, &BROKER)?;
-        }
-        config.add_pem_trust_hint(&BROKER);
-        let has_own = self.is_set("ssl.certificate.location") || self.is_set("ssl.certificate.pem");
-        match self.get("ssl.keystore.location") {
-            Some(path) if !path.is_empty() && !has_own => config.add_keystore(self, path),
-            _ => Ok(()),
-        }
-    }
-
-    fn translate(&self, given: &Property, settings: &mut Vec<Property>) -> Result<(), Error> {
-        // kcat's prefix for topic properties. Some global ones have names that start like this too.
-        let name = given.name.strip_prefix("topic.");
-        let name = name.filter(|name| !name.starts_with("metadata.") && *name != "blacklist");
-        let name = name.unwrap_or(&given.name);
-        let mut set = |name: &str, value: &str| {
-            settings.push(Property { name: name.into(), value: value.into(), ..*given });
-        };
-        if let Some(why) = self.unresolved_reference_error(&given.name) {
-            // The file may also have the secrets of other services.
-            let is_needed = given.is_essential() && !name.contains("registry");
-            return if is_needed { Err(Error::new(why)) } else { Ok(()) };
-        }
-        match name {
-            _ if OF_THE_REGISTRY.iter().any(|start| name.starts_with(start)) => {}
-            _ if DECIDED_HERE.contains(&name) || name.starts_with("config.providers") => {}
-            "bootstrap.servers" => {
-                // Java ignores a listener's name before a server; librdkafka takes it for the protocol.
-                let servers =
-                    given.value.split(',').filter_map(|it| it.trim().rsplit("://").next());
-                set(name, &servers.collect::<Vec<_>>().join(","));
-            }
-            // An application may wait long for a full fetch, which here would look like a silent broker.
-            "fetch.min.bytes" if given.is_from_file => {}
-            "fetch.max.wait.ms" | "fetch.wait.max.ms"
-                if given.is_from_file
-                    && given.value.parse().is_ok_and(|ms: u64| ms > MOST_FETCH_WAIT_MS) => {}
-            "fetch.max.wait.ms" => set("fetch.wait.max.ms", &given.value),
-            "connections.max.idle.ms" if given.value.starts_with('-') => set(name, "0"),
-            "ssl.endpoint.identification.algorithm" if given.value.is_empty() => set(name, "none"),
-            // A template leaves it empty for a cluster without SASL, and librdkafka rejects that.
-            "sasl.mechanism" | "sasl.mechanisms" if given.value.is_empty() => {}
-            "ssl.cipher.suites" => {
-                let ciphers = tls::to_openssl_ciphers(&given.value);
-                if !ciphers.is_empty() {
-                    set(name, &ciphers);
-                }
-            }
-            JAAS_CONFIG => {
-                if self.protocol_has("SASL") {
-                    login_modules::translate_jaas_config(&given.value)?
-                        .iter()
-                        .for_each(|(name, it)| set(name, it));
-                }
-            }
-            TOKEN_ENDPOINT_URL => {
-                set(name, &given.value);
-                if self.get("sasl.oauthbearer.method").is_none() {
-                    set("sasl.oauthbearer.method", "oidc");
-                }
-            }
-            "ssl.truststore.certificates" => set("ssl.ca.pem", &tls::normalize_pem(&given.value)),
-            "ssl.keystore.certificate.chain" => {
-                set("ssl.certificate.pem", &tls::normalize_pem(&given.value))
-            }
-            "ssl.keystore.key" => set("ssl.key.pem", &tls::normalize_pem(&given.value)),
-            // The stores are read later, with all their settings.
-            "ssl.truststore.location"
-            | "ssl.truststore.password"
-            | "ssl.truststore.type"
-            | "ssl.keystore.location"
-            | "ssl.keystore.password"
-            | "ssl.keystore.type" => {}
-            "sasl.login.callback.handler.class" | "sasl.oauthbearer.header.urlencode" => {}
-            "sasl.oauthbearer.jwt.retriever.class"
-                if given.value.ends_with(".JwtBearerJwtRetriever") =>
-            {
-                set("sasl.oauthbearer.grant.type", "urn:ietf:params:oauth:grant-type:jwt-bearer");
-            }
-            "sasl.client.callback.handler.class" if self.token_command.is_some() => {}
-            _ => set(name, &given.value),
-        }
-        Ok(())
-    }
-
-    pub(crate) fn is_set(&self, name: &str) -> bool {
-        self.get(name).is_some_and(|value| !value.is_empty())
-    }
-
-    /// Java only reads its stores and logins if the protocol needs them.
-    fn protocol_has(&self, part: &str) -> bool {
-        let protocol = self.get("security.protocol").unwrap_or("plaintext").to_ascii_uppercase();
-        protocol.split('_').any(|has| has == part)
-    }
-}
-
-pub(crate) const JAAS_CONFIG: &str = "sasl.jaas.config";
-pub(crate) const TOKEN_ENDPOINT_URL: &str = "sasl.oauthbearer.token.endpoint.url";
-
-/// This is the default of both clients.
-const MOST_FETCH_WAIT_MS: u64 = 500;
-
-/// Pairs of settings, each with its default, of which librdkafka needs the first to be at most the
-/// second. Java does not. The default of `fetch.max.bytes` grows as far as needed.
-const BOUNDS: [[(&str, u64); 2]; 2] = [
-    [("message.max.bytes", 1_000_000), ("fetch.max.bytes", u64::MAX)],
-    [("reconnect.backoff.ms", 100), ("reconnect.backoff.max.ms", 10_000)],
-];
-
-/// Lowers the first setting of each pair to the second.
-fn fit_bounds(settings: &mut Vec<Property>) {
-    const LEAST_MESSAGE_BYTES: u64 = 1000;
-    for pair @ [(lower, _), (upper, _)] in BOUNDS {
-        let given = pair.map(|(name, _)| {
-            settings.iter().rfind(|it| it.name == name).and_then(|it| it.value.parse::<u64>().ok())
-        });
-        let ([low, high], [(_, low_default), (_, high_default)]) = (given, pair);
-        let high = high.unwrap_or(high_default);
-        if low.unwrap_or(low_default) > high {
-            let least = if lower == "message.max.bytes" { LEAST_MESSAGE_BYTES } else { 0 };
-            settings.retain(|setting| ![lower, upper].contains(&setting.name.as_str()));
-            settings.extend([lower, upper].map(|name| Property {
-                name: name.into(),
-                value: high.max(least).to_string(),
-                is_from_file: true,
-            }));
-        }
-    }
-}
-
-/// The settings for groups, commits and creating topics.
-const DECIDED_HERE: [&str; 16] = [
+/// The settings for consumer groups, offset commits and topic creation. Our tools choose these
+/// themselves, so the user's values are dropped.
+const TOOL_CONTROLLED_SETTINGS: [&str; 16] = [
     "allow.auto.create.topics",
     "auto.commit.enable",
     "auto.commit.interval.ms",
@@ -258,8 +41,312 @@ const DECIDED_HERE: [&str; 16] = [
     "session.timeout.ms",
 ];
 
-/// How the names of a Schema Registry's properties start. They are often in the same file.
-const OF_THE_REGISTRY: [&str; 3] = ["schema.registry.", "basic.auth.", "bearer.auth."];
+/// The name prefixes of a Schema Registry's settings, which are often in the same file.
+const SCHEMA_REGISTRY_PREFIXES: [&str; 3] = ["schema.registry.", "basic.auth.", "bearer.auth."];
+
+/// The longest fetch wait that is accepted from a file. It is the default of both clients.
+const MAX_FETCH_WAIT_MS: u64 = 500;
+
+/// Two numeric settings of which librdkafka requires `lower <= upper`. Java has no such rule.
+struct OrderedSettings {
+    lower: &'static str,
+    lower_default: u64,
+    upper: &'static str,
+    upper_default: u64,
+    /// The smallest value that is assigned to the two settings to resolve a conflict.
+    min_value: u64,
+}
+
+const ORDERED_SETTINGS: [OrderedSettings; 2] = [
+    OrderedSettings {
+        lower: "message.max.bytes",
+        lower_default: 1_000_000,
+        upper: "fetch.max.bytes",
+        // librdkafka raises the default of `fetch.max.bytes` as far as needed.
+        upper_default: u64::MAX,
+        min_value: 1000,
+    },
+    OrderedSettings {
+        lower: "reconnect.backoff.ms",
+        lower_default: 100,
+        upper: "reconnect.backoff.max.ms",
+        upper_default: 10_000,
+        min_value: 0,
+    },
+];
+
+impl Properties {
+    /// Translates the settings to librdkafka's names, and reads the key stores that they refer to.
+    ///
+    /// Settings for consumer groups, offset commits and topic creation are dropped. The file may
+    /// belong to an application, whose consumer group must not be affected.
+    ///
+    /// # Errors
+    ///
+    /// librdkafka cannot use the login module or a key store, an essential setting has an
+    /// unresolved reference, or the mechanism needs a token command and there is none.
+    pub fn to_librdkafka_config(&self) -> Result<ClientConfig, Error> {
+        let token_command = self.token_command.clone();
+        let mut config = ClientConfig { token_command, ..ClientConfig::default() };
+        for (index, entry) in self.entries().iter().enumerate() {
+            let mut later_entries = self.entries().iter().skip(index + 1);
+            let is_overridden = later_entries.any(|later| later.name == entry.name);
+            if !is_overridden {
+                self.translate_entry(entry, &mut config.settings)?;
+            }
+        }
+
+        if self.token_command.is_some() {
+            replace_token_source(&mut config);
+        } else if self.needs_token() {
+            let message =
+                if self.is_msk_iam() { MSK_IAM_NEEDS_TOKEN } else { OAUTHBEARER_NEEDS_TOKEN };
+            return Err(Error::new(message));
+        }
+
+        if self.protocol_uses("SSL") {
+            self.add_broker_stores(&mut config)?;
+            config.add_pem_key_hint();
+        }
+        if self.protocol_uses("SASL") {
+            self.add_token_endpoint(&mut config)?;
+        }
+
+        for pair in &ORDERED_SETTINGS {
+            pair.resolve_conflict(&mut config.settings);
+        }
+        Ok(config)
+    }
+
+    /// Makes the client authenticate with the tokens that `command` prints. The security protocol
+    /// becomes `SASL_SSL`, unless one is already set.
+    ///
+    /// # Errors
+    ///
+    /// The settings select a security protocol or a SASL mechanism that does not use tokens.
+    pub fn set_token_command(&mut self, command: Arc<TokenCommand>) -> Result<(), Error> {
+        if !self.is_set("security.protocol") {
+            self.add("security.protocol", "SASL_SSL");
+        }
+
+        if !self.protocol_uses("SASL") {
+            return Err(token_command_needs("security.protocol=SASL_SSL"));
+        }
+        if !matches!(self.sasl_mechanism().as_str(), "" | "OAUTHBEARER" | "AWS_MSK_IAM") {
+            return Err(token_command_needs("sasl.mechanism=OAUTHBEARER"));
+        }
+        self.token_command = Some(command);
+        Ok(())
+    }
+
+    /// Returns whether authentication needs a token that librdkafka cannot obtain by itself.
+    pub fn needs_token(&self) -> bool {
+        if !self.protocol_uses("SASL") {
+            return false;
+        }
+        self.is_msk_iam() || (self.sasl_mechanism() == "OAUTHBEARER" && !self.has_token_source())
+    }
+
+    /// Returns whether librdkafka can fetch a token from an endpoint, or create an unsecured one.
+    fn has_token_source(&self) -> bool {
+        self.get(TOKEN_ENDPOINT_URL).is_some_and(|url| !url.starts_with("file:"))
+            || self.get("sasl.oauthbearer.method").is_some_and(|method| method != "default")
+            || self.is_set("enable.sasl.oauthbearer.unsecure.jwt")
+            || self
+                .get(JAAS_CONFIG)
+                .is_some_and(|jaas| jaas.contains("unsecuredLoginStringClaim_sub"))
+    }
+
+    /// Returns whether the settings select IAM authentication of Amazon MSK, either by its
+    /// mechanism or by one of its Java classes.
+    fn is_msk_iam(&self) -> bool {
+        let class_settings = [
+            JAAS_CONFIG,
+            "sasl.login.callback.handler.class",
+            "sasl.client.callback.handler.class",
+        ];
+        let mut classes = class_settings.into_iter().filter_map(|name| self.get(name));
+        self.sasl_mechanism() == "AWS_MSK_IAM"
+            || classes.any(|class| class.contains(".msk.auth.iam."))
+    }
+
+    /// Returns the SASL mechanism in upper case, or an empty string if none is set.
+    fn sasl_mechanism(&self) -> String {
+        let aliases = ["sasl.mechanism", "sasl.mechanisms"];
+        let entry = self.entries().iter().rfind(|entry| aliases.contains(&entry.name.as_str()));
+        entry.map(|entry| entry.value.to_ascii_uppercase()).unwrap_or_default()
+    }
+
+    /// Returns whether the security protocol includes `layer`, which is `SASL` or `SSL`. Java reads
+    /// login modules and key stores only if the protocol needs them, and so do we.
+    fn protocol_uses(&self, layer: &str) -> bool {
+        let protocol = self.get("security.protocol").unwrap_or("plaintext").to_ascii_uppercase();
+        protocol.split('_').any(|part| part == layer)
+    }
+
+    /// Adds the truststore and the keystore for broker connections.
+    ///
+    /// librdkafka's own certificate settings take precedence over a store, so that `-X` can
+    /// override the store of a shared file.
+    fn add_broker_stores(&self, config: &mut ClientConfig) -> Result<(), Error> {
+        if !self.is_set(BROKER.ca_file_setting) && !self.is_set(BROKER.ca_pem_setting) {
+            config.add_truststore(self, &BROKER)?;
+        }
+        config.add_pem_trust_hint(&BROKER);
+
+        let has_librdkafka_certificate =
+            self.is_set("ssl.certificate.location") || self.is_set("ssl.certificate.pem");
+        if let Some(path) = self.get("ssl.keystore.location")
+            && !path.is_empty()
+            && !has_librdkafka_certificate
+        {
+            config.add_keystore(self, path)?;
+        }
+        Ok(())
+    }
+
+    /// Appends the librdkafka settings that correspond to one entry. There may be none or several.
+    fn translate_entry(&self, entry: &Property, settings: &mut Vec<Property>) -> Result<(), Error> {
+        let Property { value, is_from_file, .. } = entry;
+        let name = strip_kcat_topic_prefix(&entry.name);
+
+        if let Some(error) = self.unresolved_reference_error(&entry.name) {
+            // The file may also refer to the secrets of other services, which are not needed here.
+            let is_needed = entry.is_essential() && !name.contains("registry");
+            return if is_needed { Err(Error::new(error)) } else { Ok(()) };
+        }
+        if is_not_for_librdkafka(name) {
+            return Ok(());
+        }
+
+        let mut set = |name: &str, value: &str| {
+            let (name, value) = (name.into(), value.into());
+            settings.push(Property { name, value, is_from_file: *is_from_file });
+        };
+        match name {
+            "bootstrap.servers" => set(name, &strip_listener_names(value)),
+
+            // An application may wait long for a full fetch. To our tools, that would look like a
+            // broker that does not respond.
+            "fetch.min.bytes" if *is_from_file => {}
+            "fetch.max.wait.ms" | "fetch.wait.max.ms"
+                if *is_from_file && value.parse().is_ok_and(|ms: u64| ms > MAX_FETCH_WAIT_MS) => {}
+            "fetch.max.wait.ms" => set("fetch.wait.max.ms", value),
+
+            // The two clients disable these features with different values.
+            "connections.max.idle.ms" if value.starts_with('-') => set(name, "0"),
+            "ssl.endpoint.identification.algorithm" if value.is_empty() => set(name, "none"),
+
+            // A template leaves the mechanism empty for a cluster without SASL, and librdkafka
+            // rejects an empty value.
+            "sasl.mechanism" | "sasl.mechanisms" if value.is_empty() => {}
+            JAAS_CONFIG => {
+                if self.protocol_uses("SASL") {
+                    for (name, value) in translate_jaas_config(value)? {
+                        set(name, &value);
+                    }
+                }
+            }
+            TOKEN_ENDPOINT_URL => {
+                set(name, value);
+                if self.get("sasl.oauthbearer.method").is_none() {
+                    set("sasl.oauthbearer.method", "oidc");
+                }
+            }
+            "sasl.login.callback.handler.class" | "sasl.oauthbearer.header.urlencode" => {}
+            "sasl.oauthbearer.jwt.retriever.class" if value.ends_with(".JwtBearerJwtRetriever") => {
+                set("sasl.oauthbearer.grant.type", "urn:ietf:params:oauth:grant-type:jwt-bearer");
+            }
+            "sasl.client.callback.handler.class" if self.token_command.is_some() => {}
+
+            "ssl.cipher.suites" => {
+                let ciphers = tls::to_openssl_ciphers(value);
+                if !ciphers.is_empty() {
+                    set(name, &ciphers);
+                }
+            }
+            "ssl.truststore.certificates" => set("ssl.ca.pem", &tls::normalize_pem(value)),
+            "ssl.keystore.certificate.chain" => {
+                set("ssl.certificate.pem", &tls::normalize_pem(value));
+            }
+            "ssl.keystore.key" => set("ssl.key.pem", &tls::normalize_pem(value)),
+            // `add_broker_stores` translates each store later, with all of its settings together.
+            "ssl.truststore.location"
+            | "ssl.truststore.password"
+            | "ssl.truststore.type"
+            | "ssl.keystore.location"
+            | "ssl.keystore.password"
+            | "ssl.keystore.type" => {}
+
+            _ => set(name, value),
+        }
+        Ok(())
+    }
+}
+
+impl OrderedSettings {
+    /// If `lower` exceeds `upper`, assigns the value of `upper` to both, but at least `min_value`.
+    fn resolve_conflict(&self, settings: &mut Vec<Property>) {
+        let last_value = |name: &str| {
+            let setting = settings.iter().rfind(|setting| setting.name == name)?;
+            setting.value.parse::<u64>().ok()
+        };
+        let lower_value = last_value(self.lower).unwrap_or(self.lower_default);
+        let upper_value = last_value(self.upper).unwrap_or(self.upper_default);
+        if lower_value <= upper_value {
+            return;
+        }
+
+        let names = [self.lower, self.upper];
+        let value = upper_value.max(self.min_value).to_string();
+        settings.retain(|setting| !names.contains(&setting.name.as_str()));
+        for name in names {
+            settings.push(Property { name: name.into(), value: value.clone(), is_from_file: true });
+        }
+    }
+}
+
+/// Selects OAUTHBEARER and removes the file's own source of tokens, which `--token-command`
+/// replaces. The SASL extensions are kept.
+fn replace_token_source(config: &mut ClientConfig) {
+    config.settings.retain(|Property { name, .. }| {
+        let is_token_source = name.contains("oauthbearer") && !name.ends_with("extensions");
+        !is_token_source && !name.starts_with("sasl.mechanism")
+    });
+    config.set("sasl.mechanism", "OAUTHBEARER");
+}
+
+/// Returns the error for settings that cannot use `--token-command` without `required_setting`.
+fn token_command_needs(required_setting: &str) -> Error {
+    Error::new(format_args!(
+        "--token-command needs {required_setting}, got another login; add -X {required_setting}, \
+         or leave the flag out"
+    ))
+}
+
+/// Removes `topic.`, kcat's prefix for topic-level properties. The global properties
+/// `topic.metadata.*` and `topic.blacklist` keep their names.
+fn strip_kcat_topic_prefix(name: &str) -> &str {
+    match name.strip_prefix("topic.") {
+        Some(rest) if !rest.starts_with("metadata.") && rest != "blacklist" => rest,
+        _ => name,
+    }
+}
+
+/// Returns whether a setting is for a Schema Registry or a config provider, or is one that our
+/// tools choose themselves.
+fn is_not_for_librdkafka(name: &str) -> bool {
+    SCHEMA_REGISTRY_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
+        || TOOL_CONTROLLED_SETTINGS.contains(&name)
+        || name.starts_with("config.providers")
+}
+
+/// Removes `NAME://` from each bootstrap server. Java ignores such a listener name, but librdkafka
+/// would take it for the security protocol.
+fn strip_listener_names(servers: &str) -> String {
+    let addresses = servers.split(',').filter_map(|server| server.trim().rsplit("://").next());
+    addresses.collect::<Vec<_>>().join(",")
+}
 
 #[cfg(test)]
 mod tests;

@@ -1,4 +1,7 @@
-//! Tokens for OAUTHBEARER from a program of the user: `--token-command`.
+//! Obtains OAUTHBEARER tokens from the user's program, which `--token-command` names.
+//!
+//! [`TokenCommand`] caches the last token, and runs the program again when half of the token's
+//! remaining lifetime has passed. A failed or slow renewal does no harm while that token is valid.
 
 pub(crate) mod output;
 mod program;
@@ -11,63 +14,75 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use copartition_message::{Error, escape_invisible, shell_quote};
 
-use self::program::RunningProgram;
+use self::program::{RunningProgram, is_safe_to_display};
 
-/// What a suggested command has in the place of arguments that may be secret.
-const HIDDEN: &str = "...";
+/// The text that replaces possibly secret arguments when the command is shown in a report.
+const PLACEHOLDER: &str = "...";
 
-/// librdkafka looks once a second whether a token is due.
-const LEAST_PAUSE_MS: i64 = 1000;
+/// The shortest time between two runs of the program. librdkafka checks only once a second whether
+/// a token needs renewal.
+const MIN_RENEWAL_INTERVAL_MS: i64 = 1000;
 
-/// A client usually waits only this long for a renewal. librdkafka cannot close a client that
-/// waits, and Python handles no Ctrl-C while it closes one.
-const MOST_WAIT: Duration = Duration::from_secs(2);
-const POLL_EVERY: Duration = Duration::from_millis(10);
+/// How long a caller usually waits for a running program. The wait must be short: librdkafka cannot
+/// close a client that is waiting, and Python does not handle Ctrl-C while it closes a client.
+const MAX_RENEWAL_WAIT: Duration = Duration::from_secs(2);
 
-/// A program that prints a token. All clients of a process share it, and it runs again when half of the
-/// token's life is over.
+/// How often a waiting caller checks whether the program has ended.
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
+
+/// A program that prints an OAUTHBEARER token, together with the last token that it has printed.
+///
+/// All Kafka clients of a process share one instance, so the program does not run once per client.
 pub struct TokenCommand {
     program: String,
     arguments: Vec<String>,
+    /// How long one run of the program may take.
     timeout: Duration,
+    /// The current run of the program, if there is one. Lock this before `state`.
     running: Mutex<Option<RunningProgram>>,
-    state: Mutex<State>,
+    state: Mutex<TokenState>,
 }
 
-/// Times are milliseconds since 1970.
+/// The cached token, and the outcome of the last renewal. Times are milliseconds since 1970.
 #[derive(Default)]
-struct State {
+struct TokenState {
     token: String,
-    /// A broker's error may arrive after the token was replaced.
+    /// The token before `token`. A broker's error may quote it after it was replaced, so it must
+    /// still be redacted.
     previous_token: String,
-    expires_at: i64,
-    due_at: i64,
-    /// Why the last run has given no token.
-    failure: Option<String>,
+    expires_at_ms: i64,
+    /// When the program must run again.
+    renew_at_ms: i64,
+    /// The reason why the last or current run has not produced a token.
+    renewal_error: Option<String>,
 }
 
-/// A token as librdkafka takes it.
+/// A token in the form that librdkafka takes.
 pub struct Token {
-    /// The secret text.
+    /// The secret text of the token.
     pub value: String,
-    /// The end of its life for librdkafka, in milliseconds since 1970. librdkafka uses it only to ask
-    /// again after four fifths of that life, so it is set to make that happen when the program is due.
+    /// The expiry to report to librdkafka, in milliseconds since 1970. This is not the real expiry.
+    /// librdkafka uses it only to ask for a new token after four fifths of the remaining time, so it
+    /// is chosen to make that happen when the program must run again.
     pub lifetime_end_ms: i64,
 }
 
 impl TokenCommand {
-    /// Takes a program with its arguments, quoted as for a shell, and how long a run may take.
+    /// Parses a program with its arguments, quoted as for a shell. Each run of the program may take
+    /// up to `timeout`.
     ///
     /// # Errors
     ///
-    /// The text is empty, has an open quote, or has the placeholder of [`shown`](Self::shown).
-    pub fn new(text: &str, timeout: Duration) -> Result<Self, Error> {
-        let mut words = words(text).into_iter();
+    /// The command line is empty, has an unclosed quote, or contains the placeholder that
+    /// [`redact`](Self::redact) writes.
+    pub fn new(command_line: &str, timeout: Duration) -> Result<Self, Error> {
+        let mut words = split_command_line(command_line).into_iter();
         let program = words.next().ok_or(
             "--token-command must be a program and its arguments, got nothing or an open quote",
         )?;
         let arguments: Vec<_> = words.collect();
-        if program == HIDDEN || arguments.iter().any(|it| it == HIDDEN) {
+
+        if program == PLACEHOLDER || arguments.iter().any(|argument| argument == PLACEHOLDER) {
             return Err(Error::new(
                 "--token-command must have your own arguments, got ...: a report hides them, since \
                  they may be secret",
@@ -76,271 +91,333 @@ impl TokenCommand {
         Ok(Self { program, arguments, timeout, running: Mutex::default(), state: Mutex::default() })
     }
 
-    /// Returns the text for a report. It ends before the first argument that is no file, since that may
-    /// be a secret.
-    pub fn redact(text: &str) -> String {
-        let words = words(text);
-        let is_public = |(at, word): &(usize, &String)| {
-            Path::new(word).is_file() || *at == 0 && program::is_safe_to_display(word)
-        };
-        let public =
-            words.iter().enumerate().take_while(is_public).map(|(_, word)| shell_quote(word));
-        let public: Vec<_> = public.collect();
-        match public.len() {
-            0 => HIDDEN.into(),
-            count if count == words.len() => text.into(),
-            _ => format!("{} {HIDDEN}", public.join(" ")),
+    /// Returns a command line as a report may show it. From the first argument that is not an
+    /// existing file, the rest is replaced by `...`, because it may be a secret.
+    pub fn redact(command_line: &str) -> String {
+        let words = split_command_line(command_line);
+        let mut public_words = Vec::new();
+        for (index, word) in words.iter().enumerate() {
+            let is_public = Path::new(word).is_file() || (index == 0 && is_safe_to_display(word));
+            if !is_public {
+                break;
+            }
+            public_words.push(shell_quote(word));
+        }
+
+        if public_words.is_empty() {
+            PLACEHOLDER.into()
+        } else if public_words.len() == words.len() {
+            command_line.into()
+        } else {
+            format!("{} {PLACEHOLDER}", public_words.join(" "))
         }
     }
 
-    /// Returns a valid token, and runs the program first if it is due. If that fails or is slow, the last
-    /// token is used as long as it is valid. The program is stopped when `is_cancelled` returns true.
+    /// Returns a valid token, and first runs the program if a renewal is due.
+    ///
+    /// If the program fails or is slow, the cached token is returned as long as it is valid. Without
+    /// a valid token, this waits until the program ends. It kills the program as soon as
+    /// `is_cancelled` returns true.
     ///
     /// # Errors
     ///
-    /// There is no valid token. The text has nothing of the program's output.
+    /// There is no valid token, or the wait was cancelled. The error never quotes the program's
+    /// output.
     pub fn wait_for_valid_token(
         &self,
         is_cancelled: impl FnMut() -> bool,
     ) -> Result<Token, String> {
-        self.wait_for_token(is_cancelled, || self.failure().is_some())
+        let has_no_valid_token = || self.failure().is_some();
+        self.get_token(is_cancelled, has_no_valid_token)
     }
 
-    /// Is like [`token`](Self::token), but never waits long. A slow program keeps running, and a later
-    /// call gets its token.
+    /// Returns a valid token like [`wait_for_valid_token`](Self::wait_for_valid_token), but waits
+    /// for at most two seconds. A slower program keeps running, and a later call gets its token.
     ///
     /// # Errors
     ///
-    /// There is no valid token yet.
+    /// There is no valid token yet, or the wait was cancelled.
     pub fn try_get_token(&self, is_cancelled: impl FnMut() -> bool) -> Result<Token, String> {
-        self.wait_for_token(is_cancelled, || false)
+        self.get_token(is_cancelled, || false)
     }
 
-    fn wait_for_token(
+    /// Drives a due renewal, and returns the cached token. Once the program has run for
+    /// [`MAX_RENEWAL_WAIT`], this keeps waiting only while `should_keep_waiting` returns true.
+    fn get_token(
         &self,
         mut is_cancelled: impl FnMut() -> bool,
-        may_wait_longer: impl Fn() -> bool,
+        should_keep_waiting: impl Fn() -> bool,
     ) -> Result<Token, String> {
-        while let Some(elapsed) = self.advance() {
+        while let Some(run_time) = self.poll_renewal() {
             if is_cancelled() {
                 self.stop();
-                return Err(self.told("was interrupted"));
+                return Err(self.error_message("was interrupted"));
             }
-            if elapsed > MOST_WAIT && !may_wait_longer() {
+            if run_time > MAX_RENEWAL_WAIT && !should_keep_waiting() {
                 break;
             }
-            std::thread::sleep(POLL_EVERY);
+            std::thread::sleep(POLL_INTERVAL);
         }
-        if let Some(failure) = self.failure() {
-            return Err(failure);
+        if let Some(error) = self.failure() {
+            return Err(error);
         }
-        let (state, now) = (locked(&self.state), now_ms());
-        let life = (state.due_at - now).max(LEAST_PAUSE_MS / 2) * 5 / 4 + LEAST_PAUSE_MS / 2;
-        Ok(Token { value: state.token.clone(), lifetime_end_ms: now + life })
+
+        // librdkafka asks again after 4/5 of the reported lifetime, so report 5/4 of the time until
+        // the renewal. The margin makes it ask after the renewal is due, and not just before.
+        let state = lock(&self.state);
+        let now = now_ms();
+        let margin_ms = MIN_RENEWAL_INTERVAL_MS / 2;
+        let until_renewal_ms = (state.renew_at_ms - now).max(margin_ms);
+        let lifetime_ms = until_renewal_ms * 5 / 4 + margin_ms;
+        Ok(Token { value: state.token.clone(), lifetime_end_ms: now + lifetime_ms })
     }
 
-    /// Stops the program if it is running.
+    /// Kills the program if it is running.
     pub fn stop(&self) {
-        *locked(&self.running) = None;
+        *lock(&self.running) = None;
     }
 
-    /// Starts the program if it is due, and stores its result if it has ended. While it is running, this
-    /// returns the time since its start.
-    fn advance(&self) -> Option<Duration> {
-        let mut running = locked(&self.running);
+    /// Starts the program if a renewal is due, and stores its result if it has ended. Returns how
+    /// long the program has been running, or `None` if it is not running.
+    fn poll_renewal(&self) -> Option<Duration> {
+        let mut running = lock(&self.running);
         if running.is_none() {
-            let (mut state, now) = (locked(&self.state), now_ms());
-            if now < state.due_at && (state.failure.is_some() || now < state.expires_at) {
+            let mut state = lock(&self.state);
+            if !state.is_renewal_due(now_ms()) {
                 return None;
             }
-            // This is the reason if the token expires during the run.
-            state.failure.get_or_insert_with(|| self.told("has printed no new token in time"));
+            // This is reported if the cached token expires while the program is still running.
+            if state.renewal_error.is_none() {
+                state.renewal_error = Some(self.error_message("has printed no new token in time"));
+            }
             drop(state);
-            let started = RunningProgram::start(&self.program, &self.arguments);
-            *running = started.map_err(|why| self.store(Err(why))).ok();
+
+            match RunningProgram::start(&self.program, &self.arguments) {
+                Ok(program) => *running = Some(program),
+                Err(error) => self.store_result(Err(error)),
+            }
         }
-        let run = running.as_mut()?;
-        let Some(printed) = run.poll(self.timeout).transpose() else {
-            return Some(run.started_at.elapsed());
+
+        let program = running.as_mut()?;
+        let Some(result) = program.poll(self.timeout).transpose() else {
+            return Some(program.started_at.elapsed());
         };
         *running = None;
-        self.store(printed.and_then(|printed| output::parse(&printed, now_ms())));
+        self.store_result(result.and_then(|stdout| output::parse(&stdout, now_ms())));
         None
     }
 
-    fn store(&self, token: Result<(String, i64), String>) {
-        let (mut state, now) = (locked(&self.state), now_ms());
-        match token {
-            Ok((token, expires_at)) => {
+    /// Stores the result of a run, which is a token with its expiry or an error. The next run is
+    /// scheduled for when half of the cached token's remaining lifetime has passed.
+    fn store_result(&self, result: Result<(String, i64), String>) {
+        let mut state = lock(&self.state);
+        let now = now_ms();
+        match result {
+            Ok((token, expires_at_ms)) => {
                 state.previous_token = std::mem::replace(&mut state.token, token);
-                (state.expires_at, state.failure) = (expires_at, None);
+                state.expires_at_ms = expires_at_ms;
+                state.renewal_error = None;
             }
-            Err(why) => state.failure = Some(self.told(&why)),
+            Err(error) => state.renewal_error = Some(self.error_message(&error)),
         }
-        state.due_at = now + ((state.expires_at - now) / 2).max(LEAST_PAUSE_MS);
+        let remaining_lifetime_ms = state.expires_at_ms - now;
+        state.renew_at_ms = now + (remaining_lifetime_ms / 2).max(MIN_RENEWAL_INTERVAL_MS);
     }
 
-    fn told(&self, why: &str) -> String {
-        let is_public = Self::redact(&shell_quote(&self.program)) != HIDDEN;
-        format!(
-            "--token-command: {} {why}",
-            escape_invisible(if is_public { &self.program } else { "the program" })
-        )
+    /// Returns the message `--token-command: PROGRAM PROBLEM`. The program's name is omitted if it
+    /// may be a secret.
+    fn error_message(&self, problem: &str) -> String {
+        let is_name_public = Self::redact(&shell_quote(&self.program)) != PLACEHOLDER;
+        let name = if is_name_public { &self.program } else { "the program" };
+        format!("--token-command: {} {problem}", escape_invisible(name))
     }
 
-    /// Whether the token expires within some milliseconds, and its renewal has failed so far.
+    /// Returns whether the token expires within `within_ms` milliseconds, and its renewal has failed
+    /// or has not finished yet.
     pub fn is_about_to_expire(&self, within_ms: i64) -> bool {
-        let state = locked(&self.state);
-        state.failure.is_some() && state.expires_at - now_ms() < within_ms
+        let state = lock(&self.state);
+        state.renewal_error.is_some() && state.expires_at_ms - now_ms() < within_ms
     }
 
-    /// Returns why there is no valid token, if the program is the reason.
+    /// Returns the error of the last or current renewal, but only if there is no valid token.
     pub fn failure(&self) -> Option<String> {
-        let state = locked(&self.state);
-        state.failure.clone().filter(|_| now_ms() >= state.expires_at)
+        let state = lock(&self.state);
+        let has_expired = now_ms() >= state.expires_at_ms;
+        if has_expired { state.renewal_error.clone() } else { None }
     }
 
-    /// Removes the token from a message, also where librdkafka has cut it off.
+    /// Replaces the current or previous token in a message, and all text after it, with
+    /// `(the token)`. Only a token's start is searched for, because librdkafka may truncate it.
     pub(crate) fn redact_token(&self, message: &str) -> String {
-        const SHORTEST_PART: usize = 16;
-        let state = locked(&self.state);
+        const PREFIX_BYTES: usize = 16;
+
+        let state = lock(&self.state);
         let mut message = message.to_string();
         for token in [&state.token, &state.previous_token] {
-            let start = token.get(..SHORTEST_PART).unwrap_or(token);
-            let Some(at) = message.find(start).filter(|_| !start.is_empty()) else { continue };
-            message.replace_range(at.., "(the token)");
+            let prefix = token.get(..PREFIX_BYTES).unwrap_or(token);
+            if !prefix.is_empty()
+                && let Some(position) = message.find(prefix)
+            {
+                message.replace_range(position.., "(the token)");
+            }
         }
         message
     }
 }
 
-/// Splits a command line. The path of a program needs no quotes, even if it has spaces.
-fn words(text: &str) -> Vec<String> {
-    if Path::new(text).is_file() {
-        return vec![text.into()];
+impl TokenState {
+    /// Returns whether the program must run now. An expired token is renewed ahead of schedule,
+    /// unless the last run has failed.
+    fn is_renewal_due(&self, now_ms: i64) -> bool {
+        now_ms >= self.renew_at_ms || (self.renewal_error.is_none() && now_ms >= self.expires_at_ms)
     }
-    // On Windows, a backslash is a part of a path.
-    let text = if cfg!(windows) { text.replace('\\', r"\\") } else { text.into() };
-    shlex::split(&text).unwrap_or_default()
 }
 
-fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+/// Splits a command line into words as a shell does, or returns no words if a quote is not closed.
+/// The path of an existing file is one word, even if it has spaces and no quotes.
+fn split_command_line(command_line: &str) -> Vec<String> {
+    if Path::new(command_line).is_file() {
+        return vec![command_line.into()];
+    }
+    // On Windows, a backslash is a path separator and not an escape character.
+    let escaped =
+        if cfg!(windows) { command_line.replace('\\', r"\\") } else { command_line.into() };
+    shlex::split(&escaped).unwrap_or_default()
+}
+
+/// Locks a mutex, even if another thread has panicked while holding it.
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
+/// Returns the current time in milliseconds since 1970.
 fn now_ms() -> i64 {
-    let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    i64::try_from(now.as_millis()).unwrap_or_default()
+    let since_epoch = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+    i64::try_from(since_epoch.as_millis()).unwrap_or_default()
 }
 
 #[cfg(all(test, unix))]
 mod tests {
     use super::*;
 
-    fn command(text: &str) -> TokenCommand {
-        TokenCommand::new(text, Duration::from_secs(60)).expect("the text is a command")
+    fn token_command(command_line: &str) -> TokenCommand {
+        TokenCommand::new(command_line, Duration::from_secs(60)).expect("a valid command line")
     }
 
-    fn renew(command: &TokenCommand) {
-        locked(&command.state).due_at = 0;
-        while locked(&command.state).due_at == 0 {
-            assert!(command.wait_for_valid_token(|| false).is_ok());
+    /// Returns a valid token, without ever cancelling the wait.
+    #[track_caller]
+    fn valid_token(command: &TokenCommand) -> Token {
+        command.wait_for_valid_token(|| false).expect("a valid token")
+    }
+
+    /// Makes a renewal due, and waits until the program has ended.
+    fn force_renewal(command: &TokenCommand) {
+        lock(&command.state).renew_at_ms = 0;
+        while lock(&command.state).renew_at_ms == 0 {
+            valid_token(command);
         }
     }
 
     #[test]
-    fn a_token_is_kept_for_half_of_its_life_and_outlives_a_failing_program() {
+    fn a_token_is_cached_for_half_of_its_lifetime_and_survives_a_failed_renewal() {
+        // `$$` makes each run print a different token.
         let expiry = now_ms() + 1_000_000;
-        let mut command = command(&format!("sh -c 'echo token-$$ {expiry}'"));
-        let first = command.wait_for_valid_token(|| false).expect("a token");
-        assert!((400_000..=501_000).contains(&((first.lifetime_end_ms - now_ms()) * 4 / 5)));
-        assert_eq!(command.wait_for_valid_token(|| false).expect("a token").value, first.value);
+        let mut command = token_command(&format!("sh -c 'echo token-$$ {expiry}'"));
+        let first = valid_token(&command);
+        let librdkafka_renews_in_ms = (first.lifetime_end_ms - now_ms()) * 4 / 5;
+        assert!((400_000..=501_000).contains(&librdkafka_renews_in_ms));
+        assert_eq!(valid_token(&command).value, first.value);
 
-        renew(&command);
-        let second = command.wait_for_valid_token(|| false).expect("a token").value;
-        assert_ne!(second, first.value);
+        force_renewal(&command);
+        let second = valid_token(&command);
+        assert_ne!(second.value, first.value);
 
         command.program = "false".into();
-        renew(&command);
-        assert_eq!(command.wait_for_valid_token(|| false).expect("a token").value, second);
-        assert!(command.is_about_to_expire(2_000_000) && !command.is_about_to_expire(1000));
-        locked(&command.state).expires_at = 0;
-        assert!(
-            command
-                .wait_for_valid_token(|| false)
-                .is_err_and(|why| why.contains("false must succeed"))
-        );
+        force_renewal(&command);
+        assert_eq!(valid_token(&command).value, second.value);
+        assert!(command.is_about_to_expire(2_000_000));
+        assert!(!command.is_about_to_expire(1000));
+
+        lock(&command.state).expires_at_ms = 0;
+        let result = command.wait_for_valid_token(|| false);
+        assert!(result.is_err_and(|error| error.contains("false must succeed")));
     }
 
     #[test]
-    fn a_program_that_still_runs_is_the_reason_for_a_missing_token() {
-        let command = command("sleep 600");
-        let is_named = || command.failure().is_some_and(|it| it.contains("sleep has printed no"));
-        assert!(
-            command
-                .wait_for_valid_token(is_named)
-                .is_err_and(|why| why.ends_with("was interrupted"))
-        );
+    fn without_a_token_the_failure_names_the_running_program() {
+        let command = token_command("sleep 600");
+        // The wait is cancelled only once the failure has the expected text.
+        let failure_names_program =
+            || command.failure().is_some_and(|error| error.contains("sleep has printed no"));
+        let result = command.wait_for_valid_token(failure_names_program);
+        assert!(result.is_err_and(|error| error.ends_with("was interrupted")));
     }
 
     #[test]
-    fn a_renewal_that_hangs_does_not_hold_up_a_client_whose_token_is_valid() {
-        let command = command("sleep 600");
-        command.store(Ok(("old".into(), now_ms() + 1_000_000)));
-        locked(&command.state).due_at = 0;
-        assert_eq!(command.wait_for_valid_token(|| false).expect("a token").value, "old");
-        let failure = locked(&command.state).failure.clone();
-        assert!(failure.is_some_and(|why| why.contains("has printed no new token")));
+    fn a_hanging_renewal_does_not_block_a_client_with_a_valid_token() {
+        let command = token_command("sleep 600");
+        command.store_result(Ok(("old".into(), now_ms() + 1_000_000)));
+        lock(&command.state).renew_at_ms = 0;
+
+        assert_eq!(valid_token(&command).value, "old");
+        let renewal_error = lock(&command.state).renewal_error.clone();
+        assert!(renewal_error.is_some_and(|error| error.contains("has printed no new token")));
     }
 
     #[test]
-    fn a_client_that_cannot_wait_leaves_a_slow_program_running() {
-        let command = command("sleep 600");
-        assert!(
-            command.try_get_token(|| false).is_err_and(|why| why.contains("no new token in time"))
-        );
-        assert!(locked(&command.running).is_some());
+    fn try_get_token_fails_and_leaves_a_slow_program_running() {
+        let command = token_command("sleep 600");
+        let result = command.try_get_token(|| false);
+        assert!(result.is_err_and(|error| error.contains("no new token in time")));
+        assert!(lock(&command.running).is_some());
     }
 
     #[test]
-    fn a_program_gets_the_signals_that_the_calling_thread_blocks() {
-        let as_librdkafka = std::thread::spawn(|| {
-            let mut all = std::mem::MaybeUninit::uninit();
-            // SAFETY: the first call fills the set, which the second reads.
+    fn the_program_receives_signals_that_the_calling_thread_blocks() {
+        // Like librdkafka's threads, this thread blocks all signals.
+        let thread = std::thread::spawn(|| {
+            let mut all_signals = std::mem::MaybeUninit::uninit();
+            // SAFETY: `pthread_sigmask` requires an initialized signal set, and `sigfillset` has
+            // initialized `all_signals` by then. The pointer for the old mask may be null.
             unsafe {
-                libc::sigfillset(all.as_mut_ptr());
-                libc::pthread_sigmask(libc::SIG_SETMASK, all.as_ptr(), std::ptr::null_mut());
+                libc::sigfillset(all_signals.as_mut_ptr());
+                libc::pthread_sigmask(
+                    libc::SIG_SETMASK,
+                    all_signals.as_ptr(),
+                    std::ptr::null_mut(),
+                );
             }
-            command("sh -c 'kill $$'").wait_for_valid_token(|| false)
+            token_command("sh -c 'kill $$'").wait_for_valid_token(|| false)
         });
-        let ran = as_librdkafka.join().expect("the thread ends");
-        assert!(ran.is_err_and(|why| why.contains("SIGTERM")));
+        let result = thread.join().expect("the thread does not panic");
+        assert!(result.is_err_and(|error| error.contains("SIGTERM")));
     }
 
     #[test]
-    fn no_shell_reads_the_arguments() {
-        let command = command("echo '$HOME;*' 99999999999");
-        assert_eq!(command.wait_for_valid_token(|| false).expect("a token").value, "$HOME;*");
+    fn arguments_are_not_expanded_by_a_shell() {
+        let command = token_command("echo '$HOME;*' 99999999999");
+        assert_eq!(valid_token(&command).value, "$HOME;*");
     }
 
     #[test]
-    fn a_token_that_a_broker_repeats_is_removed() {
-        let command = command("echo 0123456789abcdefghijklmnop 99999999999");
-        assert!(command.wait_for_valid_token(|| false).is_ok());
+    fn a_truncated_token_in_a_message_is_redacted() {
+        let command = token_command("echo 0123456789abcdefghijklmnop 99999999999");
+        valid_token(&command);
         assert_eq!(command.redact_token("bad: 0123456789abcdefghi"), "bad: (the token)");
         assert_eq!(command.redact_token("refused"), "refused");
     }
 
     #[test]
-    fn a_report_shows_only_the_program_and_files() {
-        for (text, shown) in [
+    fn a_redacted_command_shows_only_the_program_and_files_and_cannot_be_run() {
+        for (command_line, redacted) in [
             ("python3 Cargo.toml", "python3 Cargo.toml"),
             ("python3 Cargo.toml --secret a", "python3 Cargo.toml ..."),
             ("SECRET=a ./token", "..."),
             ("echo 'a", "..."),
         ] {
-            assert_eq!(TokenCommand::redact(text), shown);
-            assert_eq!(TokenCommand::new(shown, Duration::MAX).is_ok(), shown == text);
+            assert_eq!(TokenCommand::redact(command_line), redacted);
+            let is_unchanged = redacted == command_line;
+            assert_eq!(TokenCommand::new(redacted, Duration::MAX).is_ok(), is_unchanged);
         }
     }
 }

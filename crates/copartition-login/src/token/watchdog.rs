@@ -1,4 +1,4 @@
-//! Ties the life of the token's program to that of this process.
+//! Makes sure that the token program does not outlive this process, however this process ends.
 
 use std::io::{self, PipeWriter, Write};
 use std::mem::MaybeUninit;
@@ -7,62 +7,74 @@ use std::process::{self, Child, Command, Stdio};
 use std::ptr;
 use std::sync::Arc;
 
-/// The second `read` returns when the pipe closes, which is when this process has ended.
-const SCRIPT: &str = r#"read group && { read nothing; kill -s KILL -- "-$group"; }"#;
+/// The watchdog's shell script. The first `read` receives the id of the program's process group.
+/// The second `read` returns when the pipe closes, which happens when this process ends.
+const WATCHDOG_SCRIPT: &str = r#"read group && { read nothing; kill -s KILL -- "-$group"; }"#;
 
-/// A second process, which kills the program's group if this process ends before the guard is dropped.
+/// A shell process that kills the token program's process group if this process ends before the
+/// `Watchdog` is dropped.
 ///
-/// Signal handlers cannot do this, because they belong to Python in the copy, and SIGKILL has none.
-/// Linux's `PR_SET_PDEATHSIG` would leave the program's children running.
+/// A signal handler cannot do this: in the topic copier the handlers belong to Python, and SIGKILL
+/// cannot be handled. Linux's `PR_SET_PDEATHSIG` would leave the program's children running.
 pub(super) struct Watchdog {
     shell: Child,
+    /// The write end of the shell's standard input.
     pipe: Arc<PipeWriter>,
 }
 
 impl Watchdog {
-    /// Gives the program a process group and its signals, and guards that group. On a system without a
-    /// shell, the program runs without a guard.
+    /// Starts a watchdog, and configures `program` to run under it, in a new process group and with
+    /// no signals blocked. Returns `None` on a system without `/bin/sh`, where the program runs
+    /// without a watchdog.
     pub(super) fn prepare(program: &mut Command) -> Option<Self> {
-        let guard = Self::start().ok();
-        let pipe = guard.as_ref().map(|guard| Arc::clone(&guard.pipe));
-        let in_child = move || {
-            // The child names its group itself, so that it is never running without a guard.
+        let watchdog = Self::start().ok();
+        let pipe = watchdog.as_ref().map(|watchdog| Arc::clone(&watchdog.pipe));
+        let before_exec = move || {
+            // The child sends its group id itself, so that it never runs unwatched. The id of a new
+            // process group equals the id of its first process.
             if let Some(mut pipe) = pipe.as_deref() {
                 let _ = writeln!(pipe, "{}", process::id());
             }
             unblock_signals();
             Ok(())
         };
-        // In a group of its own, a script can be stopped together with the programs that it has started.
+
+        // In its own group, a script can be killed together with the programs that it has started.
         program.process_group(0);
-        // SAFETY: the closure takes no lock and allocates nothing, so it may run after a fork.
-        unsafe { program.pre_exec(in_child) };
-        guard
+        // SAFETY: `pre_exec` requires a closure that is safe to run between fork and exec.
+        // `before_exec` takes no lock and allocates nothing: it only writes to a pipe and sets the
+        // signal mask.
+        unsafe { program.pre_exec(before_exec) };
+        watchdog
     }
 
+    /// Spawns the shell that runs [`WATCHDOG_SCRIPT`].
     fn start() -> io::Result<Self> {
         let (reader, writer) = io::pipe()?;
         let mut shell = Command::new("/bin/sh");
-        // In our own group, Ctrl-C would end the guard too.
-        shell.args(["-c", SCRIPT]).env_clear().process_group(0);
+        // The shell gets its own process group, because in ours Ctrl-C would end it too.
+        shell.args(["-c", WATCHDOG_SCRIPT]).env_clear().process_group(0);
         shell.stdin(reader).stdout(Stdio::null()).stderr(Stdio::null());
         Ok(Self { shell: shell.spawn()?, pipe: Arc::new(writer) })
     }
 }
 
 impl Drop for Watchdog {
-    /// Ends the guard before its pipe closes, because a program that succeeds may leave an agent running.
+    /// Kills the shell before its pipe closes, so that it does not kill the program's group. A
+    /// program that succeeds may leave an agent running on purpose.
     fn drop(&mut self) {
         let _ = self.shell.kill().and_then(|()| self.shell.wait());
     }
 }
 
-/// A renewal runs on a thread of librdkafka, which blocks all signals, and a child inherits that.
+/// Clears the signal mask. Tokens are renewed on a thread of librdkafka that blocks all signals, and
+/// a child process inherits that mask.
 fn unblock_signals() {
-    let mut none = MaybeUninit::uninit();
-    // SAFETY: the first call initializes the set, which the second reads.
+    let mut empty_set = MaybeUninit::uninit();
+    // SAFETY: `sigprocmask` requires an initialized signal set, and `sigemptyset` has initialized
+    // `empty_set` by then. The pointer for the old mask may be null.
     unsafe {
-        libc::sigemptyset(none.as_mut_ptr());
-        libc::sigprocmask(libc::SIG_SETMASK, none.as_ptr(), ptr::null_mut());
+        libc::sigemptyset(empty_set.as_mut_ptr());
+        libc::sigprocmask(libc::SIG_SETMASK, empty_set.as_ptr(), ptr::null_mut());
     }
 }

@@ -1,35 +1,46 @@
+//! Tests the translation from the text of a properties file to librdkafka's settings.
+
 use super::*;
 
-fn file(text: &str) -> Properties {
+const PLAIN_MODULE: &str = "org.apache.kafka.common.security.plain.PlainLoginModule";
+const OAUTH_MODULE: &str = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule";
+
+/// Returns the properties of a file with this text.
+fn parse_file(text: &str) -> Properties {
     let mut properties = Properties::default();
     properties.add_file("f", text.as_bytes()).unwrap_or_default();
     properties
 }
 
-fn told(properties: &Properties) -> Result<Vec<(String, String)>, String> {
-    let settings = properties.to_librdkafka_config().map_err(|why| why.to_string())?.settings;
-    Ok(settings.into_iter().map(|setting| (setting.name, setting.value)).collect())
+/// Returns the name and value of each librdkafka setting, or the error message.
+fn translate(properties: &Properties) -> Result<Vec<(String, String)>, String> {
+    let config = properties.to_librdkafka_config().map_err(|error| error.to_string())?;
+    Ok(config.settings.into_iter().map(|setting| (setting.name, setting.value)).collect())
 }
 
+/// Asserts that a file with this text translates to exactly these settings, in this order.
 #[track_caller]
-fn becomes(text: &str, expected: &[(&str, &str)]) {
+fn assert_translates_to(text: &str, expected: &[(&str, &str)]) {
     let expected: Vec<_> =
         expected.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect();
-    assert_eq!(told(&file(text)), Ok(expected), "{text}");
+    assert_eq!(translate(&parse_file(text)), Ok(expected), "{text}");
 }
 
+/// Asserts that the translation of a file with this text fails with an error that contains
+/// `expected`.
 #[track_caller]
-fn refused(text: &str, expected: &str) {
-    let got = told(&file(text)).err().unwrap_or_default();
-    assert!(got.contains(expected), "{text}: {got}");
+fn assert_rejected(text: &str, expected: &str) {
+    let error = translate(&parse_file(text)).err().unwrap_or_default();
+    assert!(error.contains(expected), "{text}: {error}");
 }
 
 #[test]
-fn a_given_setting_follows_the_default_that_it_replaces_under_another_name() {
+fn a_user_setting_comes_after_a_default_that_is_set_under_its_alias() {
     let defaults = [("fetch.wait.max.ms", "100"), ("fetch.message.max.bytes", "1"), ("a", "1")];
-    let given = file("fetch.max.wait.ms=7\nmax.partition.fetch.bytes=8\na=2");
-    let settings = told(&given.with_defaults(defaults.into_iter())).unwrap_or_default();
-    let lines: Vec<_> = settings.iter().map(|(name, it)| format!("{name}={it}")).collect();
+    let user_settings = parse_file("fetch.max.wait.ms=7\nmax.partition.fetch.bytes=8\na=2");
+    let settings =
+        translate(&user_settings.with_defaults(defaults.into_iter())).unwrap_or_default();
+    let lines: Vec<_> = settings.iter().map(|(name, value)| format!("{name}={value}")).collect();
     // librdkafka keeps the last value of a setting.
     let expected = [
         "fetch.wait.max.ms=100",
@@ -41,12 +52,9 @@ fn a_given_setting_follows_the_default_that_it_replaces_under_another_name() {
     assert_eq!(lines, expected);
 }
 
-const PLAIN: &str = "org.apache.kafka.common.security.plain.PlainLoginModule";
-const OAUTH: &str = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule";
-
 #[test]
-fn lines_are_names_and_values_with_comments_and_joined_lines() {
-    becomes(
+fn comments_are_skipped_and_continuation_lines_are_joined() {
+    assert_translates_to(
         "\u{feff}# a=1\r\n! b=2\r\n\r\nclient.id = x y \r\nclient.rack: r=1\nan.empty=\n\
          bootstrap.servers=a:1,\\\n   b:2\n",
         &[
@@ -60,36 +68,36 @@ fn lines_are_names_and_values_with_comments_and_joined_lines() {
 
 #[test]
 fn the_last_value_of_a_name_wins() {
-    let mut properties = file("client.id=a\nclient.rack=r\nclient.id=b\n");
+    let mut properties = parse_file("client.id=a\nclient.rack=r\nclient.id=b\n");
     properties.add("client.rack", "s");
     let expected = [("client.id", "b"), ("client.rack", "s")];
     let expected = expected.map(|(name, value)| (name.to_string(), value.to_string()));
-    assert_eq!(told(&properties), Ok(expected.to_vec()));
+    assert_eq!(translate(&properties), Ok(expected.to_vec()));
 }
 
 #[test]
-fn a_backslash_escapes_only_in_javas_files() {
-    becomes(r"ssl.key.password=a\\b\u0041", &[("ssl.key.password", r"a\\b\u0041")]);
-    becomes(
+fn a_backslash_is_an_escape_character_only_in_a_file_for_java() {
+    assert_translates_to(r"ssl.key.password=a\\b\u0041", &[("ssl.key.password", r"a\\b\u0041")]);
+    assert_translates_to(
         "key.serializer=x\nssl.key.password=a\\\\b\\u0041\\ud83d\\ude00\\t\\=",
         &[("key.serializer", "x"), ("ssl.key.password", "a\\bA😀\t=")],
     );
 }
 
 #[test]
-fn javas_other_spellings_are_read_as_java_reads_them() {
-    becomes(
+fn rare_java_syntax_is_parsed_like_java_except_in_sasl_password() {
+    assert_translates_to(
         "# C:\\users\rbootstrap.servers=PLAINTEXT\\://a\\:1, b\\:2\rclient.id \t x=y\racks 1\\",
         &[("bootstrap.servers", "a:1,b:2"), ("client.id", "x=y"), ("acks", "1")],
     );
-    becomes("sasl.password=a\\\nacks=1", &[("sasl.password", "a\\"), ("acks", "1")]);
-    becomes(r"sasl.password=a\:b", &[("sasl.password", r"a\:b")]);
+    assert_translates_to("sasl.password=a\\\nacks=1", &[("sasl.password", "a\\"), ("acks", "1")]);
+    assert_translates_to(r"sasl.password=a\:b", &[("sasl.password", r"a\:b")]);
 }
 
 /// The expected names are those of `openssl ciphers -stdname`.
 #[test]
-fn ciphers_get_the_names_of_openssl() {
-    becomes(
+fn cipher_suites_are_translated_to_openssl_names() {
+    assert_translates_to(
         "ssl.cipher.suites=TLS_AES_128_GCM_SHA256, TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384,\
          TLS_RSA_WITH_AES_128_CBC_SHA,TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
         &[(
@@ -97,21 +105,27 @@ fn ciphers_get_the_names_of_openssl() {
             "ECDHE-RSA-AES256-GCM-SHA384:AES128-SHA:ECDHE-ECDSA-CHACHA20-POLY1305",
         )],
     );
-    becomes("ssl.cipher.suites=TLS_AES_128_GCM_SHA256", &[]);
-    becomes("ssl.cipher.suites=HIGH:!aNULL", &[("ssl.cipher.suites", "HIGH:!aNULL")]);
+    assert_translates_to("ssl.cipher.suites=TLS_AES_128_GCM_SHA256", &[]);
+    assert_translates_to("ssl.cipher.suites=HIGH:!aNULL", &[("ssl.cipher.suites", "HIGH:!aNULL")]);
 }
 
 #[test]
-fn settings_for_groups_and_writing_are_left_out() {
-    let text: String =
-        DECIDED_HERE.iter().flat_map(|name| [name, "=x\n", "topic.", name, "=y\n"]).collect();
-    becomes(&text, &[]);
-    becomes("topic.consume.callback.max.messages=5", &[("consume.callback.max.messages", "5")]);
+fn settings_for_groups_commits_and_topic_creation_are_dropped() {
+    let text: String = TOOL_CONTROLLED_SETTINGS
+        .iter()
+        .flat_map(|name| [name, "=x\n", "topic.", name, "=y\n"])
+        .collect();
+    assert_translates_to(&text, &[]);
+    assert_translates_to(
+        "topic.consume.callback.max.messages=5",
+        &[("consume.callback.max.messages", "5")],
+    );
 }
 
 #[test]
-fn a_jaas_login_becomes_a_user_and_a_password() {
-    let login = |module: &str, user: &str| {
+fn plain_and_scram_login_modules_become_a_username_and_a_password() {
+    // Values are unescaped twice: first as a Java property, and then as a JAAS string.
+    let file_text = |module: &str, user: &str| {
         format!(
             "security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\n\
              sasl.jaas.config={module} required \\\n  username=\"{user}\" \\\n  \
@@ -126,18 +140,18 @@ fn a_jaas_login_becomes_a_user_and_a_password() {
             ("sasl.password", "p;= \\\""),
         ]
     };
-    becomes(&login(PLAIN, "us\\\\\"er"), &expected("us\"er"));
-    becomes(&login("a.scram.ScramLoginModule", "u"), &expected("u"));
+    assert_translates_to(&file_text(PLAIN_MODULE, "us\\\\\"er"), &expected("us\"er"));
+    assert_translates_to(&file_text("a.scram.ScramLoginModule", "u"), &expected("u"));
 }
 
 #[test]
-fn an_oauthbearer_login_becomes_a_client_at_its_token_endpoint() {
-    becomes(
+fn an_oauthbearer_login_module_becomes_oidc_or_unsecured_token_settings() {
+    assert_translates_to(
         &format!(
             "security.protocol=sasl_ssl\nsasl.mechanism=OAUTHBEARER\n\
              sasl.login.callback.handler.class=a.OAuthBearerLoginCallbackHandler\n\
              sasl.oauthbearer.token.endpoint.url=http://issuer/token\n\
-             sasl.jaas.config={OAUTH} required clientId=c clientSecret=\"s\" scope=\"a b\" \
+             sasl.jaas.config={OAUTH_MODULE} required clientId=c clientSecret=\"s\" scope=\"a b\" \
              extension_logicalCluster=lkc-1 extension_identityPoolId=p;"
         ),
         &[
@@ -151,10 +165,10 @@ fn an_oauthbearer_login_becomes_a_client_at_its_token_endpoint() {
             ("sasl.oauthbearer.extensions", "logicalCluster=lkc-1,identityPoolId=p"),
         ],
     );
-    becomes(
+    assert_translates_to(
         &format!(
             "security.protocol=SASL_PLAINTEXT\n\
-             sasl.jaas.config={OAUTH} required unsecuredLoginStringClaim_sub=\"alice\";"
+             sasl.jaas.config={OAUTH_MODULE} required unsecuredLoginStringClaim_sub=\"alice\";"
         ),
         &[
             ("security.protocol", "SASL_PLAINTEXT"),
@@ -165,39 +179,51 @@ fn an_oauthbearer_login_becomes_a_client_at_its_token_endpoint() {
 }
 
 #[test]
-fn a_login_that_cannot_be_used_is_refused_without_its_secrets() {
-    let protocol = "security.protocol=SASL_SSL\nsasl.jaas.config=";
-    let krb = "com.sun.security.auth.module.Krb5LoginModule";
-    refused(
-        &format!("{protocol}{krb} required useKeyTab=true;"),
+fn unusable_authentication_is_rejected_without_quoting_secrets() {
+    let jaas_prefix = "security.protocol=SASL_SSL\nsasl.jaas.config=";
+    let kerberos_module = "com.sun.security.auth.module.Krb5LoginModule";
+    assert_rejected(
+        &format!("{jaas_prefix}{kerberos_module} required useKeyTab=true;"),
         "got Kerberos (GSSAPI, the default of sasl.mechanism); dump the topic with `kafka-",
     );
-    refused(
-        &format!("{protocol}{PLAIN} required username=u;"),
+    assert_rejected(
+        &format!("{jaas_prefix}{PLAIN_MODULE} required username=u;"),
         "sasl.jaas.config must have the option password, got none",
     );
-    for wrong in ["required password=secret;", "secret", "required p=\"secret;", "needed p=q;"] {
-        refused(&format!("{protocol}{PLAIN} {wrong}"), "sasl.jaas.config must ");
-        let got = told(&file(&format!("{protocol}{PLAIN} {wrong}"))).err().unwrap_or_default();
-        assert!(!got.contains("secret"), "{got}");
+    for invalid_syntax in
+        ["required password=secret;", "secret", "required p=\"secret;", "needed p=q;"]
+    {
+        assert_rejected(
+            &format!("{jaas_prefix}{PLAIN_MODULE} {invalid_syntax}"),
+            "sasl.jaas.config must ",
+        );
+        let error =
+            translate(&parse_file(&format!("{jaas_prefix}{PLAIN_MODULE} {invalid_syntax}")))
+                .err()
+                .unwrap_or_default();
+        assert!(!error.contains("secret"), "{error}");
     }
-    becomes(&format!("sasl.jaas.config={krb} required;"), &[]);
-    let bearer = "security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER\n";
-    refused(bearer, "OAUTHBEARER needs a token: ");
-    let iam = "software.amazon.msk.auth.iam";
-    for login in [
-        format!("{protocol}{iam}.IAMLoginModule required;"),
+
+    // Without SASL, the login module is not used.
+    assert_translates_to(&format!("sasl.jaas.config={kerberos_module} required;"), &[]);
+
+    let oauthbearer = "security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER\n";
+    assert_rejected(oauthbearer, "OAUTHBEARER needs a token: ");
+
+    let iam_package = "software.amazon.msk.auth.iam";
+    for text in [
+        format!("{jaas_prefix}{iam_package}.IAMLoginModule required;"),
         format!(
-            "{bearer}sasl.login.callback.handler.class={iam}.IAMOAuthBearerLoginCallbackHandler"
+            "{oauthbearer}sasl.login.callback.handler.class={iam_package}.IAMOAuthBearerLoginCallbackHandler"
         ),
     ] {
-        refused(&login, "MSK IAM needs a token: keep this file, and add --token-command");
+        assert_rejected(&text, "MSK IAM needs a token: keep this file, and add --token-command");
     }
 }
 
 #[test]
-fn stores_in_pem_are_translated() {
-    becomes(
+fn pem_stores_become_librdkafka_certificate_settings() {
+    assert_translates_to(
         "security.protocol=SSL\nssl.truststore.type=PEM\nssl.truststore.location=ca.pem\n\
          ssl.truststore.password=x\nssl.keystore.type=PEM\nssl.keystore.location=me.pem\n\
          ssl.keystore.password=x\nssl.key.password=y\n\
@@ -211,7 +237,7 @@ fn stores_in_pem_are_translated() {
             ("ssl.key.location", "me.pem"),
         ],
     );
-    becomes(
+    assert_translates_to(
         "ssl.truststore.certificates=-----BEGIN CERTIFICATE----- \\\n  AB \\\n  C= \\\n  \
          -----END CERTIFICATE-----\nssl.keystore.certificate.chain=D\nssl.keystore.key=K\n",
         &[
@@ -223,16 +249,17 @@ fn stores_in_pem_are_translated() {
 }
 
 #[test]
-fn a_store_is_read_unless_it_is_replaced_or_not_needed() {
-    let trust = "security.protocol=SSL\nssl.truststore.location=t.jks\n";
-    refused(trust, "ssl.truststore.location: t.jks: ");
-    refused(
+fn a_store_is_read_unless_it_is_overridden_or_the_protocol_has_no_tls() {
+    // The files do not exist, so an error shows that a store was read.
+    let with_truststore = "security.protocol=SSL\nssl.truststore.location=t.jks\n";
+    assert_rejected(with_truststore, "ssl.truststore.location: t.jks: ");
+    assert_rejected(
         "security.protocol=SSL\nssl.keystore.location=k.jks\n",
         "ssl.keystore.location: k.jks: ",
     );
-    becomes(
-        &format!("{trust}ssl.ca.location=ca.pem"),
+    assert_translates_to(
+        &format!("{with_truststore}ssl.ca.location=ca.pem"),
         &[("security.protocol", "SSL"), ("ssl.ca.location", "ca.pem")],
     );
-    becomes("ssl.truststore.location=t.jks\nssl.keystore.location=k.jks\n", &[]);
+    assert_translates_to("ssl.truststore.location=t.jks\nssl.keystore.location=k.jks\n", &[]);
 }
