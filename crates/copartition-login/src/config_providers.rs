@@ -26,7 +26,8 @@ const DEFAULT_PROVIDERS: [(&str, &str); 4] = [
 
 /// Resolves the references of one properties file, and limits their number and total size.
 pub(crate) struct ConfigProviders {
-    /// Each provider's name, with its Java class without the package. The last entry of a name wins.
+    /// Each provider's name, with its Java class without the package. The last entry of a name
+    /// wins.
     classes: Vec<(String, String)>,
     /// The number of references that were found so far.
     reference_count: usize,

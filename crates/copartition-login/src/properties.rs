@@ -82,8 +82,8 @@ struct UnresolvedReference {
 }
 
 impl Properties {
-    /// Reads a file and adds its settings, like [`add_file`](Self::add_file). This also resolves the
-    /// references `${file:PATH:NAME}`, `${dir:PATH:FILE}` and `${env:NAME}` in its values.
+    /// Reads a file and adds its settings, like [`add_file`](Self::add_file). This also resolves
+    /// the references `${file:PATH:NAME}`, `${dir:PATH:FILE}` and `${env:NAME}` in its values.
     ///
     /// A reference that cannot be resolved is not an error yet, because the setting may not be
     /// needed. See [`unresolved_reference_error`](Self::unresolved_reference_error).

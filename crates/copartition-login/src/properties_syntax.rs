@@ -44,7 +44,8 @@ struct SplitLine<'a> {
     has_separator: bool,
 }
 
-/// Parses a properties file. Escapes are resolved only if a setting shows that the file is for Java.
+/// Parses a properties file. Escapes are resolved only if a setting shows that the file is for
+/// Java.
 ///
 /// # Errors
 ///

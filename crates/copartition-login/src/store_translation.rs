@@ -1,8 +1,8 @@
 //! Translates Java's truststore and keystore properties into librdkafka's TLS settings.
 //!
-//! librdkafka cannot read JKS, so a JKS or PKCS12 store is converted to PEM text in memory. Java and
-//! OpenSSL also use the same certificates in slightly different ways, so this module prepares hints
-//! for the cases in which only Java can connect.
+//! librdkafka cannot read JKS, so a JKS or PKCS12 store is converted to PEM text in memory. Java
+//! and OpenSSL also use the same certificates in slightly different ways, so this module prepares
+//! hints for the cases in which only Java can connect.
 
 use std::collections::HashSet;
 use std::path::Path;

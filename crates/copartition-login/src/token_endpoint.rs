@@ -30,8 +30,8 @@ impl Properties {
         Ok(())
     }
 
-    /// Adds the TLS settings for the token endpoint. Java takes them from the `ssl.*` options of the
-    /// JAAS login module. librdkafka's own `https.ca.*` settings take precedence.
+    /// Adds the TLS settings for the token endpoint. Java takes them from the `ssl.*` options of
+    /// the JAAS login module. librdkafka's own `https.ca.*` settings take precedence.
     fn add_token_endpoint_tls(&self, config: &mut ClientConfig) -> Result<(), Error> {
         let tls_options = login_modules::tls_options(self.get(JAAS_CONFIG).unwrap_or_default());
         let has_librdkafka_certificates = self.is_set(TOKEN_ENDPOINT.ca_file_setting)

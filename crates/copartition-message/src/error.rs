@@ -64,7 +64,8 @@ impl Error {
         error.into().with_context(&format!("{source}:{line}"))
     }
 
-    /// Creates an error about a whole source, such as a file or a topic, with the prefix `source: `.
+    /// Creates an error about a whole source, such as a file or a topic, with the prefix
+    /// `source: `.
     #[cold]
     pub fn in_source(source: &str, error: impl Into<Self>) -> Self {
         error.into().with_context(source)
@@ -164,7 +165,8 @@ impl Error {
         self.map_texts(|text| format!("{context}: {text}"))
     }
 
-    /// Appends a suggested fix to the message. `hint` must start with its separator, such as `"; "`.
+    /// Appends a suggested fix to the message. `hint` must start with its separator, such as
+    /// `"; "`.
     #[cold]
     pub fn with_hint(self, hint: &str) -> Self {
         self.map_texts(|text| format!("{text}{hint}"))

@@ -154,8 +154,8 @@ fn certificates_to_pem<'a>(certificates: impl Iterator<Item = &'a Vec<u8>>) -> S
 }
 
 impl KeyStoreError {
-    /// Returns the message for the user about the store at `path`, with a suggested fix. `prefix` is
-    /// the common start of the store's property names, such as `ssl.truststore`.
+    /// Returns the message for the user about the store at `path`, with a suggested fix. `prefix`
+    /// is the common start of the store's property names, such as `ssl.truststore`.
     pub fn message(&self, prefix: &str, path: &str) -> String {
         let format_requirement = format!("{path}: {prefix}.location must be JKS, PKCS12 or PEM");
         match self {

@@ -62,8 +62,8 @@ pub struct Token {
     /// The secret text of the token.
     pub value: String,
     /// The expiry to report to librdkafka, in milliseconds since 1970. This is not the real expiry.
-    /// librdkafka uses it only to ask for a new token after four fifths of the remaining time, so it
-    /// is chosen to make that happen when the program must run again.
+    /// librdkafka uses it only to ask for a new token after four fifths of the remaining time, so
+    /// it is chosen to make that happen when the program must run again.
     pub lifetime_end_ms: i64,
 }
 
@@ -115,8 +115,8 @@ impl TokenCommand {
 
     /// Returns a valid token, and first runs the program if a renewal is due.
     ///
-    /// If the program fails or is slow, the cached token is returned as long as it is valid. Without
-    /// a valid token, this waits until the program ends. It kills the program as soon as
+    /// If the program fails or is slow, the cached token is returned as long as it is valid.
+    /// Without a valid token, this waits until the program ends. It kills the program as soon as
     /// `is_cancelled` returns true.
     ///
     /// # Errors
@@ -232,8 +232,8 @@ impl TokenCommand {
         format!("--token-command: {} {problem}", escape_invisible(name))
     }
 
-    /// Returns whether the token expires within `within_ms` milliseconds, and its renewal has failed
-    /// or has not finished yet.
+    /// Returns whether the token expires within `within_ms` milliseconds, and its renewal has
+    /// failed or has not finished yet.
     pub fn is_about_to_expire(&self, within_ms: i64) -> bool {
         let state = lock(&self.state);
         state.renewal_error.is_some() && state.expires_at_ms - now_ms() < within_ms

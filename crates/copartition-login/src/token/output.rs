@@ -55,7 +55,8 @@ fn invalid_output(description: &str) -> String {
     format!("{OUTPUT_REQUIREMENT}, got {description}")
 }
 
-/// Returns the `exp` claim of a JSON Web Token, or `None` if the token is not a JWT with that claim.
+/// Returns the `exp` claim of a JSON Web Token, or `None` if the token is not a JWT with that
+/// claim.
 fn jwt_expiry(token: &str) -> Option<f64> {
     let encoded_claims = token.split('.').nth(1)?.trim_end_matches('=');
     let claims_json = BASE64_URL_SAFE_NO_PAD.decode(encoded_claims).ok()?;

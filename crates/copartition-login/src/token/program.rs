@@ -69,8 +69,8 @@ impl RunningProgram {
         })
     }
 
-    /// Returns the program's output if it has succeeded, or `None` if it is still running. This does
-    /// not block.
+    /// Returns the program's output if it has succeeded, or `None` if it is still running. This
+    /// does not block.
     ///
     /// # Errors
     ///

@@ -67,8 +67,8 @@ impl Drop for Watchdog {
     }
 }
 
-/// Clears the signal mask. Tokens are renewed on a thread of librdkafka that blocks all signals, and
-/// a child process inherits that mask.
+/// Clears the signal mask. Tokens are renewed on a thread of librdkafka that blocks all signals,
+/// and a child process inherits that mask.
 fn unblock_signals() {
     let mut empty_set = MaybeUninit::uninit();
     // SAFETY: `sigprocmask` requires an initialized signal set, and `sigemptyset` has initialized

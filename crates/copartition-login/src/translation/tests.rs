@@ -214,7 +214,8 @@ fn unusable_authentication_is_rejected_without_quoting_secrets() {
     for text in [
         format!("{jaas_prefix}{iam_package}.IAMLoginModule required;"),
         format!(
-            "{oauthbearer}sasl.login.callback.handler.class={iam_package}.IAMOAuthBearerLoginCallbackHandler"
+            "{oauthbearer}sasl.login.callback.handler.class=\
+             {iam_package}.IAMOAuthBearerLoginCallbackHandler"
         ),
     ] {
         assert_rejected(&text, "MSK IAM needs a token: keep this file, and add --token-command");
