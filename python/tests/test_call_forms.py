@@ -6,6 +6,8 @@ Unusual and invalid calls, introspection and pickling must work as for any other
 import copy
 import inspect
 import pickle
+import subprocess
+import sys
 from typing import Any
 
 import pytest
@@ -13,17 +15,24 @@ import pytest
 import copartition
 from copartition import Partitioner, partition
 
+OVERFLOW_THE_NAME_CACHE = """
+from copartition import Partitioner, partition
+
+# Batches do not use the fast path. kafkajs 1 and 2 hash differently.
+[in_v1] = Partitioner("kafkajs@1", 997).partition_batch(["user-3"])
+[in_v2] = Partitioner("kafkajs@2", 997).partition_batch(["user-3"])
+assert in_v1 != in_v2
+
+# These 3,000 names overflow the cache. The second pass finds some of them in it.
+for patch in [*range(1500), *range(1500)]:
+    assert partition("user-3", 997, f"kafkajs@1.0.{patch}") == in_v1
+    assert partition("user-3", 997, partitioner=f"kafkajs@2.0.{patch}") == in_v2
+"""
+
 
 def test_names_resolve_correctly_after_the_name_cache_is_full() -> None:
-    # Batches do not use the fast path. kafkajs 1 and 2 hash differently.
-    [in_v1] = Partitioner("kafkajs@1", 997).partition_batch(["user-3"])
-    [in_v2] = Partitioner("kafkajs@2", 997).partition_batch(["user-3"])
-    assert in_v1 != in_v2
-
-    # These 3,000 names overflow the cache. The second pass finds some of them in it.
-    for patch in [*range(1500), *range(1500)]:
-        assert partition("user-3", 997, f"kafkajs@1.0.{patch}") == in_v1
-        assert partition("user-3", 997, partitioner=f"kafkajs@2.0.{patch}") == in_v2
+    # The cache is never emptied. In this process, it would keep later tests off the fast path.
+    subprocess.run([sys.executable, "-c", OVERFLOW_THE_NAME_CACHE], check=True, timeout=120)
 
 
 @pytest.mark.parametrize(
