@@ -167,7 +167,10 @@ fn format_producer_summary() -> Result<String> {
 
 /// Returns the first `rows` rows of [`SUMMARY`] as a table.
 fn format_summary(rows: usize) -> Result<String> {
-    let mut table = String::from("\n| task | compared with | copartition |\n|---|---|---|\n");
+    let mut table = String::from(
+        "\n| task | compared with | copartition's relative speed (above 1× is faster) |\n\
+         |---|---|---|\n",
+    );
     for (task, baseline, [run, keys, call, against, size]) in SUMMARY.into_iter().take(rows) {
         let run = read_recorded_run(run)?;
         let (row, [median, ..]) = run
@@ -175,14 +178,14 @@ fn format_summary(rows: usize) -> Result<String> {
             .filter(|row| row.keys == keys && row.call == call && row.against == against)
             .find_map(|row| Some((row, *row.ratios.get(size)?)))
             .ok_or_else(|| format!("not recorded: {task}"))?;
-        let result = if row.bar.is_speedup {
-            let decimals = if median < 10.0 { 1 } else { 0 };
-            format!("is {median:.decimals$} times as fast")
-        } else {
-            let decimals = if median < 1.25 { 2 } else { 1 };
-            format!("takes {median:.decimals$} times as long")
+        // A row records either a speedup or a ratio of times. The table shows only speedups.
+        let speedup = if row.bar.is_speedup { median } else { 1.0 / median };
+        let decimals = match speedup {
+            ..1.0 => 2,
+            ..10.0 => 1,
+            _ => 0,
         };
-        table += &format!("| {task} | {baseline} | {result} |\n");
+        table += &format!("| {task} | {baseline} | {speedup:.decimals$}× |\n");
     }
     Ok(table + "\n")
 }
