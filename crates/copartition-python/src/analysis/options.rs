@@ -15,7 +15,7 @@ use crate::columns::objects::iterate_argument;
 use crate::convert::argument::Argument;
 use crate::convert::error::{input_error, to_py_err};
 use crate::convert::integer::{self, Integer};
-use crate::convert::key::{extract_optional_key, extract_required_key};
+use crate::convert::key::extract_required_key;
 use crate::convert::partition_count;
 use crate::convert::text::{extract_name, extract_str};
 
@@ -120,7 +120,7 @@ pub(super) fn extract_assigner(
         .map_err(|error| input_error(value.py(), &error))
 }
 
-/// Extracts an iterable of keys, encoded with `format`. `None` is not accepted as a key.
+/// Extracts an iterable of keys, encoded with `format`. A null key is rejected.
 pub(super) fn extract_key_set(
     value: &Bound<'_, PyAny>,
     name: &str,
@@ -130,12 +130,7 @@ pub(super) fn extract_key_set(
     for (index, key) in iterate_argument(name, value)?.enumerate() {
         let key = key?;
         let argument = Argument::Row { column: name, index: index as u64 };
-        let bytes = if format.is_some() && !key.is_none() {
-            extract_optional_key(&key, format, argument)?.unwrap_or_default()
-        } else {
-            extract_required_key(&key, None, argument)?
-        };
-        keys.insert(bytes.into_owned());
+        keys.insert(extract_required_key(&key, format, argument)?.into_owned());
     }
     Ok(keys)
 }

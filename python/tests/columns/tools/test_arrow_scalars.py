@@ -26,3 +26,10 @@ def test_a_null_scalar_is_a_null_key(arrow_type: Any, key_format: Any) -> None:
 
 def test_iterating_over_a_column_distinguishes_empty_keys_from_null_keys() -> None:
     assert [copartition.partition(key, 6) for key in pa.array(["user-3", "", None])] == [5, 3, None]
+
+
+@pytest.mark.parametrize("key_format", [None, "utf8"])
+def test_a_null_scalar_in_only_is_rejected_like_none(key_format: Any) -> None:
+    only = [pa.scalar(None, pa.string())]
+    with pytest.raises(copartition.KeyTypeError, match=r"only\[0\].*got a null"):
+        copartition.verify(["user-3", ""], [5, 3], 6, only=only, key_format=key_format)
