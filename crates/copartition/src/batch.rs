@@ -152,6 +152,7 @@ impl Partitioner {
         out: &mut [u32],
     ) -> Result<(), Error> {
         let out = output_prefix(out, keys.len())?;
+        // A rule has a reduction exactly if it has a 32-bit hash.
         let rule = self.rule().filter(|rule| rule.reduction().is_some());
         let rule = rule.ok_or_else(|| Error::no_hash(self.name()))?;
         let functions = kernel.and_then(|kernel| kernel.for_rule(rule));
@@ -194,6 +195,7 @@ impl Partitioner {
 
         for row in 0..keys.len() {
             let key = keys.get(row);
+            // Only null and empty keys can be refused. `partition` is called just for its error.
             if key.is_none_or(|key| key.is_empty()) {
                 self.partition(key.as_deref(), n).map_err(|error| error.at_row(row))?;
             }
@@ -254,6 +256,7 @@ struct PartitionOperation<'a> {
 struct KernelPlan {
     functions: RuleKernel,
     reduction: Reduction,
+    /// The partition count, prepared for computing many remainders quickly.
     divisor: Divisor,
 }
 
@@ -274,6 +277,8 @@ impl BatchOperation for PartitionOperation<'_> {
     fn compute(&self, key: Option<&[u8]>) -> i32 {
         match self.partitioner.place(key, self.n) {
             Placement::Partition(partition) => partition.cast_signed(),
+            // A refused key is not reported here. Each batch method calls `check_refused` first,
+            // and fails if the batch has such a key.
             Placement::Unassigned | Placement::Refused => UNASSIGNED,
         }
     }
@@ -290,6 +295,7 @@ impl BatchOperation for PartitionOperation<'_> {
 
     #[inline]
     fn compute_from_hashes(&self, hashes: &[u32], out: &mut [i32]) {
+        // Hashes exist only if `kernel_functions` returned `Some`, so there is always a plan.
         if let Some(KernelPlan { functions, reduction, divisor }) = self.kernel_plan {
             (functions.reduce)(reduction, divisor, hashes, out);
         }

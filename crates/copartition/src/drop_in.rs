@@ -167,7 +167,8 @@ impl DropIn {
     /// ```
     pub fn librdkafka_setting(&self) -> Option<&'static str> {
         // Two partitioners are equivalent if they have the same rule and agree on a null, an empty
-        // and a non-empty key.
+        // and a non-empty key. With the largest partition count, two different policies are
+        // unlikely to give the same partition by chance.
         let n = PartitionCount::new(PartitionCount::MAX)?;
         let probe_keys: [Option<&[u8]>; 3] = [None, Some(b""), Some(b"key")];
         let place_probes =
@@ -243,6 +244,7 @@ impl DropIn {
         let key_description = match key {
             None => "a record without a key",
             Some([]) => "an empty key",
+            // A rule leaves a non-empty key unassigned only if it hashes a `KeyPart` that is empty.
             Some(_) if self.partitioner.rule().is_some() => "a key whose part is empty",
             Some(_) => "any key",
         };

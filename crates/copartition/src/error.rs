@@ -329,8 +329,9 @@ impl Error {
         Self { row: Some(row), ..self }
     }
 
-    /// Increases the index of the offending key by `keys`, for a batch that starts at row `keys` of
-    /// a larger batch. An error without an index is returned unchanged.
+    /// Increases the index of the offending key by `keys`. Use it when the failed batch is a slice
+    /// of a larger batch, in which `keys` other keys come before it. An error without an index is
+    /// returned unchanged.
     ///
     /// ```
     /// use copartition::{Keys, PartitionCount, Partitioner};
@@ -358,10 +359,13 @@ impl Error {
     }
 }
 
-/// Truncates a user-supplied name to 80 characters and an ellipsis, to keep messages readable.
+/// The maximum number of characters of a user-supplied name that a message repeats.
+const MAX_NAME_CHARS: usize = 80;
+
+/// Truncates a name to [`MAX_NAME_CHARS`] characters and an ellipsis, to keep messages readable.
 fn truncate_name(name: &str) -> String {
     let mut characters = name.chars();
-    let mut truncated: String = characters.by_ref().take(80).collect();
+    let mut truncated: String = characters.by_ref().take(MAX_NAME_CHARS).collect();
     if characters.next().is_some() {
         truncated.push_str("...");
     }

@@ -116,6 +116,7 @@ fn find_first(key: &[u8], byte: u8) -> Option<usize> {
     for (word_index, word) in words.iter().enumerate() {
         let mask = match_mask(*word, byte);
         if mask != 0 {
+            // The lowest set bit is in the first matching byte.
             return Some(8 * word_index + mask.trailing_zeros() as usize / 8);
         }
     }
@@ -130,6 +131,7 @@ fn find_last(key: &[u8], byte: u8) -> Option<usize> {
     for (word_index, word) in words.iter().enumerate().rev() {
         let mask = match_mask(*word, byte);
         if mask != 0 {
+            // `ilog2` is the position of the highest set bit, which is in the last matching byte.
             return Some(head.len() + 8 * word_index + mask.ilog2() as usize / 8);
         }
     }

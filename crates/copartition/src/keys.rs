@@ -85,7 +85,8 @@ impl<'a> Validity<'a> {
         }
     }
 
-    /// Returns whether the key in `row` is not null.
+    /// Returns whether the key in `row` is not null. The result is meaningless if `row` is past the
+    /// end of the column.
     #[inline]
     pub fn has(&self, row: usize) -> bool {
         let bit = self.first + row;
@@ -105,6 +106,7 @@ impl<'a> Validity<'a> {
             window |= u128::from(byte) << (8 * index);
         }
 
+        // Set the bits from `row_count` upward. With 64 rows, the shift fails and none are set.
         let past_end = u64::MAX.checked_shl(row_count as u32).unwrap_or_default();
         (window >> (first_bit % 8)) as u64 | past_end
     }
@@ -414,7 +416,8 @@ impl<'a> Keys<'a> {
         self.validity.is_none_or(|validity| validity.has(row))
     }
 
-    /// Returns whether the column may contain null keys. If not, callers can skip null checks.
+    /// Returns whether the column may contain null keys, which this method's name calls missing. If
+    /// not, callers can skip null checks.
     pub const fn may_be_missing(&self) -> bool {
         let layout_can_hold_nulls = match self.layout {
             KeyLayout::Slices(_) => true,
@@ -465,7 +468,8 @@ impl fmt::Debug for Keys<'_> {
 }
 
 /// Checks that every offset is in `0 ..= bytes.len()` and at least `gap` greater than the previous
-/// one. `gap` is the length of the separator between keys, which is 0 or 1.
+/// one. `gap` is the length of the separator between keys: 1 for [`KeyLayout::Separated`], and 0
+/// for contiguous keys.
 fn check_offsets<O: Copy + Ord + Into<i64>>(
     bytes: &[u8],
     offsets: &[O],
@@ -516,6 +520,7 @@ fn slice_at_offsets<'a, O: Copy + Into<i64>>(
 pub(crate) fn resolve_view<'a>(view: &'a [u8; 16], buffers: &[&'a [u8]]) -> Option<&'a [u8]> {
     let (len, inline_bytes) = view.split_first_chunk::<4>()?;
     let len = read_view_field(len)?;
+    // A key is stored inline exactly if it fits into the view's remaining 12 bytes.
     if let Some(key) = inline_bytes.get(..len) {
         return Some(key);
     }

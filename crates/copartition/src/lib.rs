@@ -27,6 +27,9 @@
 //! if the client or its caller chooses the partition at send time, or [`Placement::Refused`] if the
 //! client would fail.
 //!
+//! Throughout the crate, `n` is a topic's partition count. A doc line that starts with `Behaviour:`
+//! names the client, version and source that an item reproduces.
+//!
 //! Everything here is a pure function of its arguments or a plain state machine: no I/O, no clock,
 //! no randomness, no global state. All of it can be called from any thread.
 //!

@@ -20,7 +20,8 @@ pub trait Topic {
     /// Returns whether a partition has a leader.
     fn is_available(&self, partition: u32) -> bool;
 
-    /// Returns a random number, or a random partition.
+    /// Returns a random number. A random partition of the topic is enough, because callers only use
+    /// the result modulo the partition count.
     fn draw(&self) -> i32;
 
     /// Returns the current time in milliseconds, on any clock.
@@ -34,9 +35,11 @@ pub trait Topic {
     fn update(&self, advance: impl Fn(&mut UnassignedTopic) -> Option<u32>) -> Option<u32>;
 }
 
-/// Returns the partition of a record, or [`NO_PARTITION`] if the record must fail.
+/// Returns the partition of a record, or [`NO_PARTITION`] if the record must fail. `partitions` is
+/// the topic's partition count, as librdkafka passes it to the callback.
 #[inline]
 pub fn partition(drop_in: DropIn, key: Option<&[u8]>, partitions: i32, topic: &impl Topic) -> i32 {
+    // A negative count becomes too large when it is cast, and is rejected like 0.
     let Some(n) = PartitionCount::new(partitions.cast_unsigned()) else { return NO_PARTITION };
     let partition = match drop_in.partitioner().place(key, n) {
         Placement::Partition(partition) => Some(partition),
@@ -95,7 +98,9 @@ fn advance_round_robin(
         saw_unavailable.set(saw_unavailable.get() || !is_available);
         is_available
     };
+    // A round robin draws no random numbers, so `|| 0` is never called.
     let partition = state.partition_where(Unassigned::RoundRobin, n, is_available, now_ms, || 0);
+    // The counter advances by 1 for the record, and by 1 more for each skipped partition.
     let has_skipped = state.counter != previous_state.counter.wrapping_add(1);
 
     // During the grace period, undo a skip and use the next partition even if it is unavailable.

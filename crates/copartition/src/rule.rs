@@ -16,10 +16,11 @@ pub enum Reduction {
     Mask,
     /// `h % n`, unsigned: librdkafka's CRC-32, platformatic.
     Unsigned,
-    /// `|i32(h) % n|`: Sarama's default. The absolute value can be taken before or after the
-    /// remainder: the partition is the same, since |MIN| is 2^31 here.
+    /// `|i32(h) % n|`: Sarama's default. This equals `|i32(h)| % n`, provided that the absolute
+    /// value of `i32::MIN` is 2^31 and does not overflow.
     Abs,
-    /// `abs(i32(h)) % n` with `abs(MIN) = 0`: Java's `Utils.abs`, used for broker-side topics.
+    /// `|i32(h)| % n`, except that `i32::MIN` gives 0: Java's `Utils.abs`, which brokers use for
+    /// their internal topics.
     JavaAbs,
 }
 
@@ -49,6 +50,7 @@ impl Reduction {
             Self::Mask => hash & 0x7fff_ffff,
             Self::Unsigned => hash,
             Self::Abs => hash.cast_signed().unsigned_abs(),
+            // The mask changes only 2^31, the absolute value of `i32::MIN`, which becomes 0.
             Self::JavaAbs => hash.cast_signed().unsigned_abs() & 0x7fff_ffff,
         }
     }

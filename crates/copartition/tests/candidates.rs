@@ -11,6 +11,7 @@ fn candidate_texts(key: &[u8]) -> Vec<String> {
 #[test]
 fn a_serialized_value_is_among_the_candidates_of_its_bytes() {
     let uuid = [0x12, 0x3e, 0x45, 0x67, 0xe8, 0x9b, 0x12, 0xd3, 0xa4, 0x56, 0, 1, 2, 3, 4, 5];
+    // A plausible window start: November 2023, in milliseconds since 1970.
     let start = 1_700_000_000_000;
     let cases: [(Vec<u8>, Candidate<'_>); 15] = [
         (key::string("né".encode_utf16()), Candidate::Utf8("né")),
@@ -50,6 +51,8 @@ fn a_serialized_value_is_among_the_candidates_of_its_bytes() {
 
 #[test]
 fn ambiguous_bytes_have_exactly_the_expected_candidates() {
+    // Each case is a key and the texts of all its candidates. A key of 2, 4 or 8 bytes is also a
+    // big-endian number: the text `42` is the bytes 0x34 0x32, and 0x3432 is 13362.
     let cases: [(&[u8], &[&str]); 16] = [
         (b"", &["utf8 "]),
         (b"user-1", &["utf8 user-1"]),
@@ -60,6 +63,7 @@ fn ambiguous_bytes_have_exactly_the_expected_candidates() {
         (b"\"\\x\"", &["utf8 \"\\x\"", "int 576485410", "float"]),
         (b"\"\\ud83dA\"", &["utf8 \"\\ud83dA\""]),
         (b"\"\\u+041\"", &["utf8 \"\\u+041\"", "long 2475982723499700514", "double"]),
+        // A single control byte is not text, and is a boolean only if it is 0 or 1.
         (&[0], &["boolean false"]),
         (&[2], &[]),
         (&[0, 0, 0, 42], &["int 42", "float"]),
@@ -74,7 +78,9 @@ fn ambiguous_bytes_have_exactly_the_expected_candidates() {
                 "schema-id-prefix-protobuf id 0, message indexes [0], 2 bytes",
             ],
         ),
-        // A window that starts before 1970 or after 2248 is not a candidate.
+        // A window that starts before 1970 or after 2248 is not a candidate. After the inner key
+        // `a`, these keys have a negative start, and the start 2^43, which is the first one too
+        // late.
         (&[b'a', 0xff, 0, 0, 0, 0, 0, 0, 0], &[]),
         (&[b'a', 0, 0, 8, 0, 0, 0, 0, 0], &[]),
         // A session that ends before its start is read as a time window, whose inner key has eight
@@ -101,6 +107,7 @@ fn ambiguous_bytes_have_exactly_the_expected_candidates() {
 
 #[test]
 fn incomplete_or_invalid_message_indexes_are_not_read() {
+    // The prefix is a zero byte and the schema ID 7 in four bytes.
     let with_schema_id = |suffix: &[u8]| [&[0, 0, 0, 0, 7], suffix].concat();
     // The bytes after the schema ID, and the expected number of schema ID candidates. The plain
     // prefix always counts, so 2 means that message indexes were read too.
@@ -140,5 +147,7 @@ fn a_candidate_form_has_the_name_of_its_key_format() {
             checked_count += 1;
         }
     }
+    // In the order of `keys`: utf8 and json; boolean; short; int and float; long and double; utf8
+    // and uuid.
     assert_eq!(checked_count, 10);
 }

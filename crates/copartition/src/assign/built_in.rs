@@ -63,7 +63,7 @@ pub struct Sticky {
 }
 
 impl Sticky {
-    /// Returns the partition, in `0 .. n`.
+    /// Returns the chosen partition.
     pub const fn partition(self) -> u32 {
         self.partition
     }
@@ -122,6 +122,8 @@ impl BuiltIn {
         }
 
         self.produced_bytes = self.produced_bytes.wrapping_add(appended_bytes);
+        // Twice the batch size causes a switch in either case. The `min` matters only if the
+        // doubling has overflowed to a negative number.
         let threshold = if enable_switch {
             self.batch_size.min(self.double_batch_size())
         } else {

@@ -40,7 +40,9 @@ pub fn java_partition_order(topic: &str, n: PartitionCount, total: u32) -> Resul
     if n.get() > MAX_PARTITIONS {
         return Err(Error::key_range("partitions", 1, MAX_PARTITIONS, n.get()));
     }
-    // This is `TopicPartition.hashCode`, followed by `HashMap`'s bit spreading.
+    // A `HashMap` iterates over its buckets in order, so sort the partitions by bucket. The hash is
+    // `TopicPartition.hashCode`, `31 * (31 + partition) + topic.hashCode()`. `HashMap` XORs its
+    // high half into its low half, and keeps the low bits as the bucket.
     let topic_hash = java_string(topic);
     let mask = hash_map_capacity(total.max(n.get())) - 1;
     let bucket = |partition: u32| {

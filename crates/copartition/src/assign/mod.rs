@@ -9,6 +9,9 @@
 //! signed 32-bit integers, like Java's `nextInt()`. The same random numbers give the same
 //! partitions, so a trace of the real client can be replayed exactly.
 //!
+//! A doc line that starts with `Behaviour:` names the client, version and source that an item
+//! reproduces.
+//!
 //! | client | assigner |
 //! |---|---|
 //! | kafka-clients up to 2.3, no key | [`RoundRobin::starting_at`] |

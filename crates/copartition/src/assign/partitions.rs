@@ -2,12 +2,12 @@
 
 use crate::PartitionCount;
 
-/// A topic's partitions as a client currently sees them: how many there are, and which are
+/// A topic's partitions as a client currently sees them: their count `n`, and which of them are
 /// *available*, meaning that they have a leader.
 ///
 /// A [`PartitionCount`] converts to all partitions, in ascending order. If the client orders them
 /// differently, pass its list to [`Partitions::available`]. For Java, that list is
-/// [`java_partition_order`](super::java_partition_order).
+/// [`java_partition_order`](fn@super::java_partition_order).
 ///
 /// ```
 /// use copartition::{PartitionCount, assign::{Partitions, RoundRobin}};
@@ -86,6 +86,8 @@ impl<'a> Partitions<'a> {
     /// If no partition is available, returns `number % n`.
     pub(super) fn choose(self, number: u32) -> u32 {
         let ids = self.available.unwrap_or_default();
+        // `ids` is empty both if all partitions are available and if none is. In both cases there
+        // is no index, and the choice is among `0 .. n`.
         let index = (number as usize).checked_rem(ids.len());
         index.and_then(|index| ids.get(index)).copied().unwrap_or(number % self.n.get())
     }
@@ -111,6 +113,7 @@ impl<'a> Partitions<'a> {
         // All of `0 .. n` are available. Use arithmetic, because `n` may be in the billions.
         match excluded {
             Some(excluded) if excluded < self.n.get() => {
+                // Choose among the other `n - 1` partitions, and step over the excluded one.
                 let index = number.checked_rem(self.n.get() - 1)?;
                 Some(if index < excluded { index } else { index + 1 })
             }

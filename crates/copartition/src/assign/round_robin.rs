@@ -6,8 +6,12 @@ use super::Partitions;
 
 /// A round-robin assigner for one topic, which returns one partition after another.
 ///
-/// The counter has 32 bits, like Java's and Go's, and wraps. Pass `n` if all partitions are
-/// available, otherwise [`Partitions::available`].
+/// The assigner keeps a counter, turns it into an index, and returns the partition at that index in
+/// the list of [`Partitions`], modulo the list's length. The counter has 32 bits, like Java's and
+/// Go's, and wraps around.
+///
+/// If all partitions are available, pass the topic's partition count to
+/// [`partition`](Self::partition). Otherwise pass [`Partitions::available`].
 ///
 /// ```
 /// use copartition::{PartitionCount, assign::RoundRobin};
@@ -24,7 +28,8 @@ pub struct RoundRobin {
     mode: CounterMode,
 }
 
-/// How a [`RoundRobin`] turns its counter into an index in the partition list.
+/// How a [`RoundRobin`] turns its counter into an index in the partition list. The index may exceed
+/// the list, because [`Partitions::choose`] takes it modulo the list's length.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum CounterMode {
     /// The index is the counter without its sign bit.
@@ -98,8 +103,9 @@ impl RoundRobin {
     /// Creates a round robin that starts at the first partition in the list and returns each
     /// partition for `size` consecutive records. A size of 0 is treated as 1.
     ///
-    /// Behaviour: segmentio/kafka-go 0.4.51 `balancer.go` (`RoundRobin`, its `ChunkSize`; `Hash`
-    /// without a key, in chunks of 1). The sign bit is kept; the counter wraps at 2^32.
+    /// Behaviour: segmentio/kafka-go 0.4.51 `balancer.go`. `size` is the `ChunkSize` field of its
+    /// `RoundRobin` balancer. Its `Hash` balancer uses a size of 1 for records without a key.
+    /// Unlike [`Self::new`], this variant uses all 32 bits of the counter, which wraps at 2^32.
     ///
     /// ```
     /// use copartition::{PartitionCount, assign::RoundRobin};
@@ -137,7 +143,11 @@ impl RoundRobin {
         Self { counter: 0, mode: CounterMode::Stepping }
     }
 
-    /// Returns the current counter, so that a caller can save the state and restore it later.
+    /// Returns the current counter, so that a caller can save the state.
+    ///
+    /// To restore the state, pass the counter to [`Self::starting_at`], or to
+    /// [`Self::resetting_at`] for a [`Self::resetting`] round robin. No constructor restores the
+    /// state of [`Self::chunks`] or [`Self::stepping`].
     ///
     /// ```
     /// use copartition::{PartitionCount, assign::RoundRobin};
@@ -152,7 +162,7 @@ impl RoundRobin {
         self.counter
     }
 
-    /// Returns the next record's partition, in `0 .. n`, and advances the counter.
+    /// Returns the next record's partition, and advances the counter.
     pub fn partition<'a>(&mut self, partitions: impl Into<Partitions<'a>>) -> u32 {
         let partitions = partitions.into();
         let index = match self.mode {
@@ -167,6 +177,7 @@ impl RoundRobin {
             CounterMode::Resetting => index + 1,
             CounterMode::Stepping => index,
         };
+        // `choose` takes the index modulo the number of partitions to choose from.
         partitions.choose(index)
     }
 }

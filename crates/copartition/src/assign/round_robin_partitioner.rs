@@ -11,7 +11,7 @@ use super::{Partitions, RoundRobin};
 /// Producers before 4.0.0 call the partitioner twice for a record that opens a new batch, which can
 /// make it skip partitions (KAFKA-9965). Each constructor models one range of versions. To get
 /// Java's exact sequence, pass the partitions in
-/// [`java_partition_order`](super::java_partition_order).
+/// [`java_partition_order`](fn@super::java_partition_order).
 ///
 /// ```
 /// use copartition::{PartitionCount, assign::RoundRobinPartitioner};
@@ -88,6 +88,7 @@ impl RoundRobinPartitioner {
 
     /// Returns the topic's next partition, in `0 .. n`, like one call of Java's `partition` method.
     pub fn partition<'a>(&mut self, topic: &str, partitions: impl Into<Partitions<'a>>) -> u32 {
+        // A saved partition is used at most once. `take` discards it even if the topic differs.
         if let NewBatchBehaviour::Repeated(saved) = &mut self.new_batch
             && let Some((saved_topic, partition)) = saved.take()
             && saved_topic == topic

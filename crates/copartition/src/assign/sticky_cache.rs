@@ -97,6 +97,7 @@ impl StickyCache {
     ) -> u32 {
         let partitions = partitions.into();
         match self.partition {
+            // Java always keeps its partition. kafka-python keeps it only while it can be chosen.
             Some(partition) if !self.is_kafka_python || partitions.has_candidate(partition) => {
                 partition
             }
@@ -157,6 +158,7 @@ impl StickyCache {
     ) -> u32 {
         let mut next_random = || to_positive(draw());
         let partition = match partitions.available_count() {
+            // With no available partition, `choose` selects among all of the topic's partitions.
             0 => partitions.choose(next_random()),
             1 => partitions.choose(0),
             _ if self.is_kafka_python => {

@@ -91,6 +91,7 @@ impl UnassignedTopic {
                 Some(partition)
             }
             Unassigned::Sticky => {
+                // More than the whole linger time can remain only if the clock was set back.
                 let remaining_ms = self.sticky_until.saturating_sub(now_ms);
                 let is_current = (1..=STICKY_LINGER_MS).contains(&remaining_ms);
                 if !is_current || !partitions.has_candidate(self.sticky) {
@@ -133,7 +134,8 @@ impl UnassignedTopic {
             return Some(first);
         }
 
-        // Search from `first`, wrapping around, and count the partitions that are skipped.
+        // Search from `first`, wrapping around. The `zip` limits the search, and pairs each
+        // partition with the number of partitions that are skipped to reach it.
         let checked_count = n.get().min(MAX_CHECKED_PARTITIONS);
         let candidates = (first..n.get()).chain(0..first).zip(0..checked_count);
         let mut available = candidates.filter(|(partition, _)| is_available(*partition));
@@ -141,6 +143,7 @@ impl UnassignedTopic {
             return Some(first);
         };
 
+        // The 1 is `partition`, which the iterator has already returned.
         let available_count = 1 + available.count();
         if available_count < checked_count.div_ceil(2) as usize {
             return Some(first);
@@ -149,6 +152,7 @@ impl UnassignedTopic {
         match unassigned {
             // Advance past the skipped partitions, or `partition` would be chosen again next.
             Unassigned::RoundRobin => self.counter = self.counter.wrapping_add(skipped),
+            // This is `Sticky`. For `Client` and `Error`, the first line has returned `None`.
             _ => self.sticky = partition,
         }
         Some(partition)
@@ -220,6 +224,7 @@ impl UnassignedTopics {
         }
         // The `entry` API would allocate the name even for known topics.
         if !self.topics.contains_key(name) {
+            // Only a round robin has a random start, so the other choices consume no random number.
             let start = if self.unassigned == Unassigned::RoundRobin { draw() } else { 0 };
             let state = UnassignedTopic::starting_at(self.unassigned, start);
             self.topics.insert(name.to_owned(), state);

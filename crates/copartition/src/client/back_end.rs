@@ -41,8 +41,9 @@ const ASSUMPTIONS: &[(&str, &str)] = &[
 const KEY_AS_JSON: &str = "this assumes the key's bytes as they are in the topic. With the format \
     json, a text gets quotes, and these are part of the key";
 
-/// Returns the note about which back end `name` implies. Returns `None` if the tool is not in
-/// [`ASSUMPTIONS`], or if `name` selects a setting explicitly.
+/// Returns the note about which back end `name` implies. `name` has the form
+/// `client[@version][:setting]`. Returns `None` if the tool is not in [`ASSUMPTIONS`], or if `name`
+/// selects a setting explicitly.
 pub(super) fn assumption(name: &str) -> Option<&'static str> {
     let (client, _, setting) = parts(name);
     if setting.is_some() {

@@ -77,6 +77,7 @@ impl Client {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub fn condition(&self) -> Option<&'static str> {
+        // aiokafka's condition applies to every client that is built on it, even by default.
         if self.partitioner == "aiokafka" {
             return Some(if self.name == "faststream.kafka" {
                 FASTSTREAM_CONDITION
@@ -84,6 +85,7 @@ impl Client {
                 AIOKAFKA_CONDITION
             });
         }
+        // The remaining conditions are about a setting that gets lost, and a default needs none.
         if self.default {
             return None;
         }

@@ -129,7 +129,8 @@ const TEMPLATE_DEFAULTS: DropInTemplate = DropInTemplate {
     can_ignore_keys: true,
 };
 
-/// The clients that have a drop-in. `test_pasted_lines.py` needs a producer for each of them.
+/// The clients that have a drop-in. The test `test_pasted_lines.py` runs this code, so a new entry
+/// also needs a producer program in that test.
 static DROP_INS: &[DropInTemplate] = &[
     DropInTemplate {
         client: "java",
@@ -324,8 +325,9 @@ const CONNECT_SETTINGS: &str = "producer.override.partitioner.class=io.github.co
 /// ```
 pub fn drop_in(client: &str, partitioner: &Partitioner) -> Option<String> {
     let is_deterministic = matches!(partitioner.keyed(), Keyed::Rule(_) | Keyed::Partition0);
-    // A drop-in always hashes the whole key, because it cannot tell from the bytes whether they
-    // start with a schema id.
+    // A drop-in sees only the record's key, so the partitioner's input must be able to equal the
+    // key. `KeyWithoutSchemaId` is excluded too, because a drop-in cannot tell from the bytes
+    // whether they start with a schema id.
     let input = partitioner.hashed_input();
     let can_hash_whole_key = input.can_be_the_key() && input != HashedInput::KeyWithoutSchemaId;
     if !is_deterministic || !can_hash_whole_key {

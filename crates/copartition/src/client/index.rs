@@ -4,6 +4,7 @@
 
 use super::{CLIENTS, Client};
 
+/// The number of hash buckets. It affects only the speed of a lookup.
 const BUCKET_COUNT: usize = 256;
 
 /// The rows `start .. end` of [`CLIENTS`].
@@ -24,7 +25,8 @@ pub(super) fn rows(client: &str) -> impl Iterator<Item = &'static Client> {
     candidates.iter().filter(move |row| row.name == client)
 }
 
-/// Hashes a name by its first byte, last byte and length, which needs no loop.
+/// Hashes a name by its first byte, last byte and length, which needs no loop. The factors only
+/// spread the names over the buckets. Collisions are harmless, because [`rows`] compares names.
 const fn bucket(name: &str) -> usize {
     match name.as_bytes() {
         [first, .., last] => {

@@ -2,7 +2,8 @@
 //!
 //! For example, librdkafka matches Java with `partitioner=murmur2_random`. The search goes through
 //! the client's rows in [`CLIENTS`](super::CLIENTS), each of which describes one setting over a
-//! range of versions.
+//! range of versions. The partitioner to match is called `like` in the public API, and `target` in
+//! the helper functions.
 
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -107,6 +108,7 @@ impl<'a> MatchingSetting<'a> {
     /// "only if". If no setting matches, returns the condition of the [`drop_in`] code.
     pub fn condition(&self) -> Option<&'static str> {
         match self.row {
+            // A default needs no setting, so there is nothing that a framework must pass on.
             Some(row) if row.default => row.condition(),
             Some(row) => row.condition().or(self.framework_condition),
             None => self.drop_in_condition(),
@@ -181,6 +183,8 @@ fn find_best_row(
 
 /// Returns the first version in which `row` matches `target`, or `None` if all known versions do.
 fn first_matching_version(row: &'static Client, target: &Partitioner) -> Option<&'static str> {
+    // A setting matches since it was introduced. So does a default that `accepts_older`, because no
+    // row describes the versions before it.
     if !row.default || row.accepts_older {
         return row.since;
     }

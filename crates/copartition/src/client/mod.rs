@@ -64,7 +64,8 @@ pub struct Client {
     pub checked: Option<(&'static str, &'static str)>,
     /// Whether versions before `since` also resolve to this row, if no other row covers them.
     accepts_older: bool,
-    /// Whether `checked` is `None` on purpose.
+    /// Whether `checked` is `None` because the code has no releases or its release is not known,
+    /// and not because the row is incomplete.
     #[doc(hidden)]
     pub is_without_versions: bool,
     /// Whether the row's versions are so old that the CLI does not warn about them for a name
@@ -73,7 +74,8 @@ pub struct Client {
     pub is_long_ago: bool,
 }
 
-/// How a row of [`CLIENTS`] was verified.
+/// How the behaviour in a row of [`CLIENTS`] is known: from running the client, or from reading its
+/// source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Known {
     /// The unmodified client was run at these versions, by a program in `tests/oracle/`.
@@ -321,6 +323,7 @@ fn split_key_part(name: &str) -> Option<(&str, &str)> {
         let word = suffix.split('+').next()?;
         let looks_like_key_part =
             word.contains('=') || word.starts_with("before") || word.starts_with("after");
+        // Without a version, a plus sign can only start a suffix, even a misspelled one.
         if looks_like_key_part || !base.contains('@') { Some((base, suffix)) } else { None }
     })
 }
@@ -329,6 +332,7 @@ fn split_key_part(name: &str) -> Option<(&str, &str)> {
 #[cold]
 pub(crate) fn unknown_partitioner(name: &str) -> Error {
     let hint = match split_key_part(name) {
+        // A valid base or an equals sign shows that the user meant to write a key part.
         Some((base, part)) if find(base).is_some() || part.contains('=') => {
             suggestion::for_key_part()
         }
@@ -409,6 +413,7 @@ pub fn parts(name: &str) -> (&str, Option<&str>, Option<&str>) {
         Some(numbers) => Some(numbers),
         None => Some(written),
     });
+    // An exact client name skips `canonical_client_name`, which scans several tables.
     let is_client = index::rows(package).next().is_some();
     let client = if is_client { package } else { canonical_client_name(package) };
     (client, version, setting)

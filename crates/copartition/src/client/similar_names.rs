@@ -86,6 +86,7 @@ fn count_typos(typed: &str, name: &str) -> Option<usize> {
 
     // So many names contain `kafka` that only the rest of the name distinguishes them.
     let both_contain_kafka = typed.contains("kafka") && name.contains("kafka");
+    // The position of the word matters too: `kafka-node` is not a misspelled `node-kafka`.
     if both_contain_kafka && typed.starts_with("kafka") != name.starts_with("kafka") {
         return None;
     }
@@ -97,8 +98,12 @@ fn count_typos(typed: &str, name: &str) -> Option<usize> {
 
     // The shorter the name, the fewer edits it takes to reach an unrelated name.
     let max_edits = match name.len() {
+        // A short name with another first letter is a different name.
         0..=5 if typed.first() != name.first() => 0,
+        // A very short name must match exactly.
         0..=3 if !both_contain_kafka => 0,
+        // A short remainder, such as the `js` of `kafkajs`, allows one edit if that looks like a
+        // slip on the keyboard.
         0..=4 if both_contain_kafka => usize::from(is_keyboard_typo(&typed, &name)),
         0..=11 => 1,
         _ => 2,
@@ -130,6 +135,8 @@ fn is_keyboard_typo(typed: &[u8], name: &[u8]) -> bool {
 fn are_adjacent_keys(left: u8, right: u8) -> bool {
     let Some((left_row, left_column)) = key_position(left) else { return false };
     let Some((right_row, right_column)) = key_position(right) else { return false };
+    // Columns count half keys. Neighbours are two columns apart in one row, or one row and one
+    // column apart. The sum also accepts keys two rows apart in one column, such as W and Z.
     left_row.abs_diff(right_row) + left_column.abs_diff(right_column) == 2
 }
 

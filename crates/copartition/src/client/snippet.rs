@@ -51,7 +51,8 @@ pub enum ModuleSystem {
 pub fn drop_in_snippets(client: &str, partitioner: &'static Partitioner) -> Vec<Snippet> {
     let client = canonical_client_name(client);
     let Some(template) = drop_in_template(client) else { return Vec::new() };
-    // `DropIn::new` replaces `Client` if the partitioner ignores keys and is round-robin or sticky.
+    // Find out whether the partitioner ignores keys and is round-robin or sticky: only then does
+    // `DropIn::new` replace `Unassigned::Client` with `RoundRobin` or `Sticky`.
     let unassigned = DropIn::new(partitioner, Unassigned::Client).unassigned();
     let is_supported = match unassigned {
         Unassigned::RoundRobin | Unassigned::Sticky => template.can_ignore_keys,
@@ -72,6 +73,7 @@ pub fn drop_in_snippets(client: &str, partitioner: &'static Partitioner) -> Vec<
     if template.is_javascript {
         Vec::from([
             snippet(Some(ModuleSystem::EsModule), template.imports, code),
+            // The short form calls `require` inline, so it needs no imports.
             snippet(Some(ModuleSystem::CommonJs), "", template.line),
         ])
     } else {

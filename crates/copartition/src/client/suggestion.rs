@@ -13,6 +13,9 @@ use super::similar_names::{find_closest, find_completions};
 use super::{CLIENTS, Client, index, parts, split_name, version};
 use crate::{Cut, KeyPart, PARTITIONERS, Partitioner};
 
+/// The maximum length in bytes of a user's version or setting that a hint repeats.
+const MAX_ECHOED_LENGTH: usize = 40;
+
 /// The hint when no known name is similar.
 const FALLBACK_HINT: &str = "name the Kafka client library that your tool uses, such as java, \
     librdkafka or sarama, or find its partitioner with `copartition probe-keys`";
@@ -94,6 +97,7 @@ fn hint_for_unknown_setting(
 
 /// Returns the hint for an invalid [`KeyPart`] suffix, which explains the syntax.
 pub(super) fn for_key_part() -> String {
+    // The space is left out of the list, because it is written as a word.
     let separators = KeyPart::SEPARATORS.iter().filter(|byte| **byte != b' ');
     let separators: String = separators.flat_map(|byte| [char::from(*byte), ' ']).collect();
     format!(
@@ -139,8 +143,9 @@ fn correct_client_name(name: &str) -> Vec<String> {
 /// Formats `client[@version][:setting]`. The version and the setting may be user input that ends up
 /// in logs, so each is included only if it is short, printable ASCII.
 fn format_name(client: &str, version: Option<&str>, setting: Option<&str>) -> String {
-    let is_safe_to_log =
-        |text: &str| text.len() <= 40 && text.bytes().all(|byte| byte.is_ascii_graphic());
+    let is_safe_to_log = |text: &str| {
+        text.len() <= MAX_ECHOED_LENGTH && text.bytes().all(|byte| byte.is_ascii_graphic())
+    };
 
     let mut name = String::from(client);
     for (separator, part) in [('@', version), (':', setting)] {

@@ -64,6 +64,7 @@ pub fn is_within(version: Option<&str>, since: Option<&str>, until: Option<&str>
 /// Returns the partial version for the newest release before `bound`. For `2.0.0` this is `1`,
 /// which means the newest 1.x.
 pub(super) fn newest_before(bound: &str) -> String {
+    // Drop trailing zero components, and decrement the last one: `2.4.0` becomes `2.3`.
     let bound = bound.trim_end_matches(".0");
     let (head, last) = bound.split_at(bound.rfind('.').map_or(0, |dot| dot + 1));
     let last = last.parse::<u32>().unwrap_or(0).saturating_sub(1);

@@ -107,6 +107,7 @@ impl VersionWarning {
         }
 
         // A partial version is ambiguous if the placement of keys changed within its releases.
+        // Policies are compared by name, because `Keyed` does not implement `PartialEq`.
         let key_policy =
             |row: &Client| row.partitioner().map(|partitioner| partitioner.keyed().to_string());
         let earlier_row = index::rows(row.name).find(|other| {

@@ -15,8 +15,14 @@ use crate::{Error, Keys, Validity};
 pub use integers::Integers;
 use integers::OutOfRange;
 
+/// The length of a UUID's text: 32 hexadecimal digits and four hyphens.
+const UUID_TEXT_LEN: usize = 36;
+
 /// Owns the converted keys of one column. Its methods fail with `key_type` for a value that is
 /// invalid in the key format.
+///
+/// Use a new store for each column, and fill it either with one `of_` method or with
+/// [`push`](Self::push). The methods share buffers and do not clear them.
 #[derive(Default)]
 pub struct KeyStore {
     /// The bytes of all keys, concatenated.
@@ -98,12 +104,13 @@ impl KeyStore {
         let mut texts = reserve(uuids.len())?;
         texts.extend(uuids.iter().copied().map(uuid));
         self.bytes = texts.into_flattened();
-        Keys::fixed(&self.bytes, 36, uuids.len())
+        Keys::fixed(&self.bytes, UUID_TEXT_LEN, uuids.len())
     }
 
     /// Returns a column of `len` null keys.
     pub fn of_nulls(&mut self, len: usize) -> Result<Keys<'_>, Error> {
         self.validity = bitmap(len, [])?;
+        // Keys of width 0 need no bytes, and the bitmap marks each of them as null.
         Keys::fixed(&[], 0, len)?.with_validity(Validity::new(&self.validity, 0, len)?)
     }
 

@@ -54,6 +54,7 @@ fn lookup(table: usize, byte: u8) -> u32 {
 /// The CRC-32 polynomial, with its bits reversed.
 const POLYNOMIAL: u32 = 0xedb8_8320;
 
+/// The number of lookup tables, which is also the number of bytes that one step processes.
 const TABLE_COUNT: usize = if cfg!(feature = "small-tables") { 1 } else { 8 };
 
 /// `TABLES[k][byte]` is what `byte` contributes to the CRC when `k` more bytes follow it.
@@ -69,6 +70,7 @@ const fn build_tables() -> [[u32; 256]; TABLE_COUNT] {
         let mut crc = byte as u32;
         let mut bit = 0;
         while bit < 8 {
+            // Multiplying by 0 or 1 applies the polynomial only if the bit shifted out is set.
             crc = (crc >> 1) ^ (POLYNOMIAL * (crc & 1));
             bit += 1;
         }

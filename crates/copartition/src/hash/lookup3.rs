@@ -33,9 +33,11 @@ pub(crate) fn lookup3_python_modulo(key: &[u8], n: PartitionCount) -> u32 {
 /// truncated to 16 bits.
 fn hash_units(mut units: impl Iterator<Item = u32> + Clone) -> i16 {
     let length = units.clone().count();
+    // All three words start as lookup3's fixed constant plus the length.
     let mut state = [0xdead_beef_u32.wrapping_add(length as u32); 3];
     for blocks_left in (0..length.div_ceil(12)).rev() {
         for word in &mut state {
+            // Add the next four units in little-endian order, or fewer at the end of the key.
             for (shift, unit) in [0, 8, 16, 24].into_iter().zip(&mut units) {
                 *word = word.wrapping_add(unit << shift);
             }
@@ -43,6 +45,7 @@ fn hash_units(mut units: impl Iterator<Item = u32> + Clone) -> i16 {
         state = if blocks_left > 0 { mix(state) } else { finalize(state) };
     }
 
+    // lookup3 calls its words `a`, `b` and `c`, and returns the last two.
     let [_, b, c] = state;
     (b ^ c) as i16
 }

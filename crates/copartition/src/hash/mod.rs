@@ -3,6 +3,9 @@
 //! Each public function takes a key and returns 32 unsigned bits. Java shows the same bits as a
 //! signed integer, so `hash as i32` gives Java's value. No function here can fail, and each accepts
 //! an empty key. A function that hashes text decodes the key's bytes in the same way as its client.
+//!
+//! A doc line that starts with `Behaviour:` names the client, version and source that an item
+//! reproduces. The seeds, multipliers and shift counts are copied from those sources.
 
 mod crc32;
 mod debezium;

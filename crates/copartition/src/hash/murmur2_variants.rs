@@ -5,6 +5,7 @@ use super::murmur2::{MULTIPLIER, SEED, finalize, mix_words, murmur2, resume};
 
 /// Returns murmur2 with seed 0 instead of Kafka's seed, as some hand-written ports compute it.
 pub(crate) fn murmur2_seed0(data: &[u8]) -> u32 {
+    // murmur2 starts from `seed ^ length`, which is just the length for seed 0.
     resume(data, data.len() as u32)
 }
 

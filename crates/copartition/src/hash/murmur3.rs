@@ -9,7 +9,8 @@ pub(crate) fn murmur3_seed0(key: &[u8]) -> u32 {
 ///
 /// Behaviour: zendesk/maxwell `MaxwellKafkaPartitioner`, `HashFunctionFactory`.
 pub(crate) fn murmur3_maxwell(key: &[u8]) -> u32 {
-    murmur3(key, 25_342)
+    const MAXWELL_SEED: u32 = 25_342;
+    murmur3(key, MAXWELL_SEED)
 }
 
 fn murmur3(key: &[u8], seed: u32) -> u32 {

@@ -8,6 +8,7 @@ use crate::PartitionCount;
 ///
 /// Behaviour: the crate seahash 4.1.0, as Materialize's Kafka sink calls it.
 pub(crate) fn seahash_modulo(key: &[u8], n: PartitionCount) -> u32 {
+    // SeaHash's default seeds.
     let mut state: [u64; 4] = [
         0x16f1_1fe8_9b0d_677c,
         0xb480_a793_d8e6_c86c,
@@ -16,6 +17,7 @@ pub(crate) fn seahash_modulo(key: &[u8], n: PartitionCount) -> u32 {
     ];
     for block in key.chunks(32) {
         for (state_word, bytes) in state.iter_mut().zip(block.chunks(8)) {
+            // Read up to eight bytes as a little-endian word.
             let key_word = bytes.iter().rfold(0, |word, byte| word << 8 | u64::from(*byte));
             *state_word = diffuse(*state_word ^ key_word);
         }
@@ -30,5 +32,6 @@ pub(crate) fn seahash_modulo(key: &[u8], n: PartitionCount) -> u32 {
 fn diffuse(word: u64) -> u64 {
     const MULTIPLIER: u64 = 0x6eed_0e9d_a4d9_4a4f;
     let product = word.wrapping_mul(MULTIPLIER);
+    // The top four bits of the product select an additional shift of 0 to 15 bits.
     (product ^ (product >> 32 >> (product >> 60))).wrapping_mul(MULTIPLIER)
 }

@@ -51,6 +51,7 @@ impl ArrowExtension {
                 // The metadata is JSON, as in `{"type_name":"hugeint"}`. Splitting at quotes is
                 // good enough, because the name is only used in the error message.
                 let metadata = String::from_utf8_lossy(metadata);
+                // After the piece `type_name` come the colon and then the value, at index 2.
                 let name = metadata.split('"').skip_while(|text| *text != "type_name").nth(2);
                 format!("one of type {:?}", name.unwrap_or("arrow.opaque"))
             }

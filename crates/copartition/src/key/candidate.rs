@@ -182,6 +182,9 @@ impl Candidate<'_> {
 
     /// Returns the value as text, without the bytes of a payload or an inner key.
     ///
+    /// For [`Self::Json`], which stores unquoted text, the text is quoted and escaped again. It
+    /// then reads as a JSON string, although its escapes may differ from those in the key.
+    ///
     /// ```
     /// use copartition::key::Candidate;
     ///
@@ -198,6 +201,7 @@ impl Candidate<'_> {
             Self::Boolean(value) => format!("{value}"),
             Self::Short(value) => format!("{value}"),
             Self::Int(value) => format!("{value}"),
+            // For floats, `Debug` keeps the `.0` and uses an exponent for extreme values.
             Self::Float(value) => format!("{value:?}"),
             Self::Long(value) => format!("{value}"),
             Self::Double(value) => format!("{value:?}"),
@@ -234,6 +238,9 @@ fn as_printable_text(key: &[u8]) -> Option<&str> {
 }
 
 /// Unquotes and unescapes a JSON string, or returns `None` if `json` is not a valid one.
+///
+/// JSON forbids all unescaped characters below U+0020, but this function checks only for tabs and
+/// line ends. `json` must come from [`as_printable_text`], which rejects the others.
 fn parse_json_string(json: &str) -> Option<String> {
     let inside = json.strip_prefix('"')?.strip_suffix('"')?;
     let mut text = String::with_capacity(inside.len());

@@ -132,6 +132,7 @@ impl KeyFormat {
     pub fn text_of_float(self, number: f64) -> Option<String> {
         match (self, float_of(number)) {
             (Self::Float, Some(rounded)) => Some(format!("{rounded:e}")),
+            // A number that is too large for `float` is kept as it is, so that `encode` rejects it.
             (Self::Float | Self::Double | Self::KafkajsNumber, _) => Some(format!("{number:e}")),
             _ => None,
         }
@@ -264,11 +265,13 @@ fn decode_base64(text: &[u8], key: &mut Vec<u8>) -> Option<()> {
         let (a, b) = (base64_digit(a)?, base64_digit(b)?);
         key.push(a << 2 | b >> 4);
         if is_last && c == b'=' && d == b'=' {
+            // Two digits encode one byte, which leaves the low four bits of `b` unused.
             return (b & 0x0f == 0).then_some(());
         }
         let c = base64_digit(c)?;
         key.push(b << 4 | c >> 2);
         if is_last && d == b'=' {
+            // Three digits encode two bytes, which leaves the low two bits of `c` unused.
             return (c & 0x03 == 0).then_some(());
         }
         key.push(c << 6 | base64_digit(d)?);

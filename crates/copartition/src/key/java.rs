@@ -101,10 +101,12 @@ pub const fn float_of(value: f64) -> Option<f32> {
     if value.is_nan() {
         // Convert the bits by hand, because an `as` cast may change a NaN's sign and payload.
         let bits = value.to_bits();
+        // The payload has 52 bits in an `f64` and 23 in an `f32`, so the low 29 are dropped.
         let payload = (bits >> 29) as u32 & 0x007f_ffff;
-        // A NaN without a payload would be infinity.
+        // With a payload of 0, the bits would mean infinity, so set the payload's highest bit.
         let payload = if payload == 0 { 0x0040_0000 } else { payload };
         let sign = (bits >> 32) as u32 & 0x8000_0000;
+        // A NaN has all eight exponent bits set.
         let exponent = 0x7f80_0000;
         return Some(f32::from_bits(sign | exponent | payload));
     }
@@ -167,6 +169,7 @@ pub fn uuid(uuid: [u8; 16]) -> [u8; 36] {
             0..10 => b'0' + digit,
             _ => b'a' + digit - 10,
         });
+    // Hyphens separate the groups of 8, 4, 4, 4 and 12 digits.
     core::array::from_fn(|index| match index {
         8 | 13 | 18 | 23 => b'-',
         _ => digits.next().unwrap_or_default(),

@@ -85,6 +85,7 @@ pub fn schema_id_prefix_protobuf_deprecated(
 /// assert_eq!(copartition::key::schema_id_header([7; 16])[..2], [1, 7]);
 /// ```
 pub fn schema_id_header(guid: [u8; 16]) -> [u8; 17] {
+    // The first byte stays 1, and the GUID overwrites the other sixteen.
     let mut header = [1; 17];
     for (slot, byte) in header.iter_mut().skip(1).zip(guid) {
         *slot = byte;
@@ -124,6 +125,7 @@ pub(super) enum VarintEncoding {
 /// `None` if the indexes are malformed.
 pub(super) fn split_indexes(bytes: &[u8], encoding: VarintEncoding) -> Option<(Vec<u32>, &[u8])> {
     let (count, mut rest) = split_varint(bytes, encoding)?;
+    // A count of 0 is the abbreviation of the path `[0]`.
     if count == 0 {
         return Some((Vec::from([0]), rest));
     }

@@ -118,6 +118,7 @@ impl<const CAPACITY: usize> ConstName<CAPACITY> {
     const fn as_str(&self) -> &str {
         match str::from_utf8(self.bytes.split_at(self.len as usize).0) {
             Ok(name) => name,
+            // A name is built only from strings and ASCII separators.
             Err(_) => unreachable!(),
         }
     }

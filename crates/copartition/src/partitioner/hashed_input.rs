@@ -1,8 +1,20 @@
 //! [`HashedInput`], which records what a client hashes to choose a partition.
 //!
-//! Most clients hash the record's key, but some tools hash other data, such as a table's name.
+//! Most clients hash the record's key. Tools that stream database changes or log events often hash
+//! other data, such as the name of the table in which a row changed. Two clients with the same hash
+//! function then still disagree, and the key alone does not determine the partition.
 
 /// The data that a client hashes to choose a partition.
+///
+/// The variants form three groups, which [`can_be_the_key`](Self::can_be_the_key) and
+/// [`can_equal`](Self::can_equal) distinguish:
+///
+/// - The key itself, or a value for which programs usually pass the key: `Key`,
+///   `KeyWithoutSchemaId` and `PartitionKey`.
+/// - Data that a user could set up to equal the key, but usually selects in order to hash something
+///   else: `Fields`.
+/// - Data that the tool takes or computes from its source, regardless of how the record's key is
+///   serialized: all other variants.
 ///
 /// [`Partitioner::place`](crate::Partitioner::place) always hashes the bytes that it is given. If
 /// the input is not the key, pass that input instead, as UTF-8 text. The policies for empty and
@@ -39,9 +51,9 @@ pub enum HashedInput {
     /// The database's name, then the values of chosen columns.
     DatabaseAndColumns,
     /// The names of the database and of the table, then the name and the value of each chosen
-    /// column.
+    /// column, as in TiCDC. Despite the variant's name, the database is included.
     TableAndColumns,
-    /// The values of chosen fields of the event.
+    /// The values of chosen fields of a log or change event, as in Beats and Debezium.
     Fields,
     /// A number that identifies the row's transaction, such as its id.
     Transaction,
@@ -69,14 +81,25 @@ impl HashedInput {
         }
     }
 
-    /// Returns whether two clients with these inputs can hash the same bytes of a record.
+    /// Returns whether two clients with these inputs are expected to hash the same bytes of a
+    /// record. If so, the same rule gives them the same partitions.
+    /// [`MatchingSetting`](crate::MatchingSetting) recommends a setting only if this is true.
+    ///
+    /// It is true for equal inputs, and for any two of `Key`, `KeyWithoutSchemaId` and
+    /// `PartitionKey`. It is false for `Fields` and `Key`, although `Fields` [can be the
+    /// key](Self::can_be_the_key): users select fields to hash something other than the key, so a
+    /// match must not be assumed.
     pub fn can_equal(self, other: Self) -> bool {
-        // `Fields` does not count as the key, because users select fields to hash something else.
-        let is_key = |input: Self| input != Self::Fields && input.can_be_the_key();
-        self == other || (is_key(self) && is_key(other))
+        let is_usually_the_key = |input: Self| input != Self::Fields && input.can_be_the_key();
+        self == other || (is_usually_the_key(self) && is_usually_the_key(other))
     }
 
-    /// Returns whether a program can use the record's key as this input.
+    /// Returns whether a program can make this input equal to the record's key, for example by
+    /// passing the key as the partition key, or by selecting the field that holds the key.
+    ///
+    /// Callers that have only a record's key use this to decide whether hashing the key can
+    /// reproduce the client's partition. For example, [`drop_in`](fn@crate::drop_in) offers no code
+    /// for a partitioner that hashes a table's name.
     pub const fn can_be_the_key(self) -> bool {
         matches!(self, Self::Key | Self::KeyWithoutSchemaId | Self::PartitionKey | Self::Fields)
     }

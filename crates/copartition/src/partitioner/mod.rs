@@ -139,6 +139,7 @@ impl Partitioner {
     /// unless this partitioner gives the same partitions as the default of Java, librdkafka or
     /// Sarama.
     pub fn by_part(&self, part: KeyPart) -> Option<&'static Self> {
+        // In `PARTITIONER_ROWS`, the generated rows directly follow those of `PARTITIONERS`.
         PARTITIONER_ROWS.get(PARTITIONERS.len() + by_part::find_row_index(self, part)?)
     }
 
@@ -155,6 +156,7 @@ impl Partitioner {
             return None;
         }
 
+        // Each rule is a static, so its address identifies it without comparing names.
         if ptr::eq(rule, &MURMUR2) {
             Some(Reduction::Mask.partition(murmur2(key), n))
         } else if ptr::eq(rule, &FNV1A_ABS) {
@@ -252,7 +254,8 @@ impl Partitioner {
                 }
                 _ => return self.partition(key, PartitionCount::ONE),
             },
-            // The other results do not depend on the count: partition 0, unassigned or refused.
+            // The other results do not depend on the count, so any count will do. They are
+            // partition 0, whose dividend is 0, unassigned or refused.
             _ => return self.partition(key, PartitionCount::ONE),
         };
         dividend.map(Some).ok_or_else(|| Error::no_hash(self.name))

@@ -13,6 +13,9 @@ pub(super) const BLOCK_LEN: usize = 64;
 const BIT_VALUES: [[u8; 8]; BLOCK_LEN / 8] = [[1, 2, 4, 8, 16, 32, 64, 128]; BLOCK_LEN / 8];
 
 /// Appends the position of each `\n` to `positions`. `bytes[0]` is at `first_position`.
+///
+/// Positions are `i32`, as [`Keys::separated`](crate::Keys::separated) takes them. The caller must
+/// ensure that the position of the last byte is at most `i32::MAX`.
 #[inline(always)]
 pub(super) fn find_line_ends(bytes: &[u8], first_position: i32, positions: &mut Vec<i32>) {
     let (blocks, remainder) = bytes.as_chunks();
@@ -26,6 +29,8 @@ pub(super) fn find_line_ends(bytes: &[u8], first_position: i32, positions: &mut 
             // Clear the lowest set bit.
             mask &= mask - 1;
         }
+        // This can exceed `i32::MAX` only past the end of `bytes`, where no newline is found and
+        // the position is not used. A plain `+` would panic there in a debug build.
         block_position = block_position.wrapping_add(BLOCK_LEN as i32);
     }
 }

@@ -94,7 +94,7 @@ impl Kernel {
 
     /// Appends the position of each `\n` in `bytes` to `found`, for use with
     /// [`Keys::separated`](crate::Keys::separated). Positions count from `first`, which is the
-    /// position of `bytes[0]`.
+    /// position of `bytes[0]`. The position of the last byte must be at most `i32::MAX`.
     pub fn line_ends(self, bytes: &[u8], first: i32, found: &mut Vec<i32>) {
         (self.line_ends)(bytes, first, found);
     }
