@@ -55,6 +55,7 @@ const IDLE_TIMEOUT_MS = 10_000
 const AUTHENTICATION_TIMEOUT_MS = 30_000
 /** The setting that holds the user's function for fetching OAuth tokens. */
 const TOKEN_PROVIDER_SETTING = 'oauthbearer_token_refresh_cb'
+/** The admin client is only asked after the producer has found no partitions for the topic. */
 const NO_RESPONSE_MESSAGE = 'the topic is missing or denied: the admin connection got no answer'
 
 /** Connects an admin client on demand, and disconnects it when it is idle. */
@@ -108,7 +109,9 @@ class ConfluentAdmin {
       const [{ partitions }] = await this.#admin.fetchTopicMetadata({ topics: [topic], timeout })
       return partitions.length
     } catch (error) {
-      // A positive code comes from a broker. librdkafka's own connection errors are negative.
+      // A positive code comes from a broker, and is the real reason. librdkafka's own connection
+      // errors are negative. If only the admin client's separate connection has failed, that says
+      // nothing about the producer, so the topic is reported as unknown instead.
       const { code } = /** @type {{ code: number }} */ (error)
       if (!this.#hasOwnConnection || code > 0) throw error
 
@@ -165,6 +168,7 @@ class ConfluentAdmin {
     // Nothing would close a connection that opens after the producer has disconnected.
     if (!client.isConnected()) throw new Error('Client is disconnected')
     if (!this.#hasOwnConnection) {
+      // This setup runs only for the first connection, and not after an idle disconnect.
       client.once('disconnected', () => this.#stop())
       // With OIDC, librdkafka fetches tokens itself. An idle `disconnect` would then block the
       // event loop of a running service until the token endpoint responds, for up to 20 seconds.

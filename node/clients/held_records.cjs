@@ -17,6 +17,7 @@ const { CODES, clientError } = require('./librdkafka_client.cjs')
 
 /** @typedef {HeldRecord & { deadline: number }} QueuedRecord */
 
+/** The held records of one producer, in one queue per topic. */
 class HeldRecords {
   #fetchCount
   #getLimits
@@ -30,7 +31,8 @@ class HeldRecords {
   /**
    * @param {(topic: string, shouldRetry: () => boolean) => Promise<unknown>} fetchCount Fetches a
    *   topic's partition count, and calls `shouldRetry` before each retry.
-   * @param {() => import('./librdkafka_client.cjs').Limits} getLimits
+   * @param {() => import('./librdkafka_client.cjs').Limits} getLimits Returns the producer's
+   *   delivery timeout and queue limits.
    */
   constructor(fetchCount, getLimits) {
     this.#fetchCount = fetchCount
@@ -71,6 +73,8 @@ class HeldRecords {
 
     this.#queues.set(topic, queue)
     const shouldRetry = () => this.#failExpired(topic, queue)
+    // When the fetch ends, the whole queue is released. After a success, every record is handed
+    // over. After an error, only the records that need the count fail.
     this.#fetchCount(topic, shouldRetry).then(
       () => this.#release(topic, queue, Infinity, () => undefined),
       (error) =>

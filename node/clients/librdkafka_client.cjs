@@ -9,6 +9,12 @@
  * @typedef {Record<string, unknown>} Config
  * @typedef {{ topics: { name: string, partitions: unknown[] }[] }} Metadata
  * @typedef {(error: unknown, metadata: Metadata) => void} MetadataCallback
+ */
+
+/**
+ * An error of the client, or one from `clientError`. `isProvisional` marks a missing-topic error
+ * that is only a guess, so the request should be retried.
+ *
  * @typedef {Error & { code?: number | string, isProvisional?: boolean }} ClientError
  */
 
@@ -80,6 +86,7 @@ function limitsOf(client) {
   /** @type {(name: string, defaultValue: number) => number} */
   const getInteger = (name, defaultValue) => parseInteger(settings.get(name)) ?? defaultValue
 
+  // A transactional producer's delivery timeout defaults to its transaction timeout.
   const isTransactional = Boolean(settings.get('transactional.id'))
   const defaultDeliveryMs = isTransactional ? getInteger('transaction.timeout.ms', 60_000) : 300_000
   return {
@@ -129,6 +136,7 @@ const clientError = (code, message, fields) => Object.assign(new Error(message),
 function parseInteger(text) {
   if (text === undefined) return undefined
   const isOctal = /^[+-]?0\d/.test(text)
+  // Without a radix, `parseInt` recognizes the prefix `0x`, but not octal.
   return isOctal ? parseInt(text, 8) : parseInt(text)
 }
 

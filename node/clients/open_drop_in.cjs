@@ -8,8 +8,10 @@ const native = require('#native')
 const { withUnassigned } = require('../runtime/deprecated.cjs')
 
 /**
- * Validates the arguments of a drop-in, and returns the result of the native `openDropIn`, which
- * starts with the drop-in's handle. The deprecated option `unkeyed` is accepted too.
+ * Validates the arguments of a drop-in, and returns the array that the native `openDropIn` returns.
+ * Its first element is the handle that identifies the drop-in in later native calls.
+ * `crates/copartition-node/src/exports/drop_in.rs` defines the others. The deprecated option
+ * `unkeyed` is accepted too.
  *
  * @param {any} partitioner The partitioner's name. The default is `java`.
  * @param {any} options

@@ -4,6 +4,10 @@
 // Caches the partition count of each topic that a producer writes to. The producer wrappers in
 // `confluent.cjs` and `node-rdkafka.cjs` need the count to choose a record's partition. Counts are
 // refreshed in the background, even while the producer is idle.
+//
+// A topic that was just created can look missing until all brokers have learned about it. The
+// "propagation time" is how long a missing topic is given to appear. It is librdkafka's setting
+// `topic.metadata.propagation.max.ms`, 30 seconds by default.
 
 const { CODES } = require('./librdkafka_client.cjs')
 
@@ -22,13 +26,18 @@ const { CODES } = require('./librdkafka_client.cjs')
 const MISSING_TOPIC_CODES = [CODES.UNKNOWN_TOPIC, CODES.LEADER_NOT_AVAILABLE]
 /** @type {unknown[]} The errors for a request to which no broker responded. */
 const NO_RESPONSE_CODES = [CODES.TIMED_OUT, CODES.TRANSPORT]
+/** The pause between two attempts of `fetch`, for which a caller is waiting. */
 const FETCH_RETRY_MS = 100
+/** The longest delay before the next background refresh, after a request got no response. */
 const REFRESH_RETRY_MS = 1_000
-// The client cannot disconnect during a request, so the long timeout is used only after a request
-// has timed out.
+// The timeouts of one request. The client cannot disconnect during a request, so the short timeout
+// is preferred. After a request has timed out, the long one is used, so that a slow cluster can
+// respond. A success keeps the long timeout, because the cluster may still need it. Any other error
+// restores the short one.
 const SHORT_TIMEOUT_MS = 1_000
 const LONG_TIMEOUT_MS = 10_000
 
+/** The partition counts of one producer's topics. */
 class PartitionCounts {
   #requestCount
   #getLimits
@@ -37,12 +46,15 @@ class PartitionCounts {
   /** @type {Promise<unknown> | undefined} The end of the queue of requests, for all topics. */
   #lastRequest
   #timeoutMs = SHORT_TIMEOUT_MS
+  /** True between `stop` and `resume`. No request is sent in that time. */
   #isStopped = false
 
   /**
    * @param {(topic: string, timeoutMs: number) => Promise<number>} requestCount Asks the brokers
    *   for a topic's partition count. The result 0 means that the topic is missing.
-   * @param {() => import('./librdkafka_client.cjs').Limits} getLimits
+   * @param {() => import('./librdkafka_client.cjs').Limits} getLimits Returns the producer's
+   *   settings, of which this class uses the refresh interval and the propagation time. It is a
+   *   function because they may be unknown until the producer connects.
    */
   constructor(requestCount, getLimits) {
     this.#requestCount = requestCount
@@ -68,7 +80,10 @@ class PartitionCounts {
    *
    * A request that gets no response is retried. Like librdkafka, this method also retries for a
    * missing topic, but only during the propagation time after the topic was first found missing.
-   * An error with `isProvisional` is retried even after that time.
+   *
+   * `confluent_admin.cjs` sets `isProvisional` on a missing-topic error that is only a guess,
+   * because its admin client may still be authenticating. Such an error is retried even after the
+   * propagation time.
    *
    * @param {string} topic
    * @param {() => boolean} shouldRetry Called before each retry, which it can prevent.
@@ -77,20 +92,23 @@ class PartitionCounts {
     const entry = this.#getOrCreateEntry(topic)
     for (;;) {
       const requestedAt = performance.now()
-      // This is called only if the topic was found missing, and records the first such time.
-      const mayStillAppear = () => {
-        entry.missingSince ??= requestedAt
-        return requestedAt - entry.missingSince < this.#getLimits().propagation
-      }
+      /** @param {number} missingSince */
+      const mayStillAppear = (missingSince) =>
+        requestedAt - missingSince < this.#getLimits().propagation
 
       try {
         const count = await this.#enqueueRequest(topic)
-        if (count > 0 || !mayStillAppear() || !shouldRetry()) return count
+        if (count > 0) return count
+
+        entry.missingSince ??= requestedAt
+        if (!mayStillAppear(entry.missingSince) || !shouldRetry()) return count
       } catch (error) {
         const { code, isProvisional } = /** @type {ClientError} */ (error)
-        const isTemporary = MISSING_TOPIC_CODES.includes(code)
-          ? mayStillAppear() || isProvisional
-          : NO_RESPONSE_CODES.includes(code)
+        let isTemporary = NO_RESPONSE_CODES.includes(code)
+        if (MISSING_TOPIC_CODES.includes(code)) {
+          entry.missingSince ??= requestedAt
+          isTemporary = mayStillAppear(entry.missingSince) || Boolean(isProvisional)
+        }
         if (!isTemporary || !shouldRetry()) throw error
       }
 
@@ -105,6 +123,7 @@ class PartitionCounts {
    */
   refresh(topic) {
     const isPending = this.#getOrCreateEntry(topic).pendingRequest !== undefined
+    // No caller waits for the result, so an error is dropped.
     if (!isPending) this.#enqueueRequest(topic).catch(() => {})
   }
 
@@ -178,13 +197,16 @@ class PartitionCounts {
       const { code } = /** @type {ClientError} */ (error)
       this.#timeoutMs = code === CODES.TIMED_OUT ? LONG_TIMEOUT_MS : SHORT_TIMEOUT_MS
       if (NO_RESPONSE_CODES.includes(code)) delayMs = Math.min(refreshIntervalMs, REFRESH_RETRY_MS)
-      // Only the error of a disconnected client has no code.
+      // The client can also be disconnected without a call of `stop`, for example through the
+      // unwrapped producer. It then fails with a plain `Error`, whereas every error from librdkafka
+      // has a code. No timer is set in that case, and `known` restarts the refreshes.
       isConnected = code !== undefined
       throw error
     } finally {
       entry.refreshAt = performance.now() + delayMs
       clearTimeout(entry.refreshTimer)
       if (isConnected && !this.#isStopped && entry.count !== undefined && delayMs < Infinity) {
+        // `unref` lets the process exit while the timer is pending.
         entry.refreshTimer = setTimeout(() => this.refresh(topic), delayMs).unref()
       }
     }

@@ -8,6 +8,9 @@
 // `identify`, `splitKeys` and `verify` have two forms. The column form starts with
 // `(keys, observed, partitions)`, where `observed` has the partition of each record. The record
 // form starts with `(records, partitions)`, so each later argument comes one position earlier.
+//
+// Most native functions take the JavaScript function `list` as their first argument, and call it to
+// convert an iterable to an array.
 
 const native = require('#native')
 const deprecated = require('./deprecated.cjs')
@@ -136,6 +139,8 @@ function splitNameAndOptions(partitioner, options) {
 function recordsToColumns(records) {
   const copies = list(records, copyRecord)
   const first = copies?.[0]
+  // If no record has the field `key`, these are probably other objects, which would otherwise all
+  // count as records with a null key. `Object()` lets `in` accept a primitive.
   if (isObject(first) && !copies?.some((record) => 'key' in Object(record))) {
     const message = `records must have a key, got one with ${Object.keys(first)}`
     throw Object.assign(new TypeError(message), { code: 'key_type' })

@@ -14,6 +14,11 @@ const { delimiter, resolve } = require('node:path')
 // variable lists the files that were tried, so that the script then moves on to the next one.
 const TRIED_VARIABLE = 'COPARTITION_COMMANDS_TRIED'
 
+/** The exit status if the CLI cannot be run. */
+const ERROR_STATUS = 2
+/** A shell reports a process that a signal has ended with this plus the signal's number. */
+const SIGNAL_STATUS_BASE = 128
+
 const cliPackageScript = findCliPackage()
 if (cliPackageScript) require(cliPackageScript)
 else runFromPath()
@@ -49,13 +54,15 @@ function runFromPath() {
   child.on('error', ({ message }) => fail(`cannot run ${executable}: ${message}`))
   child.on('exit', (status, signal) => {
     if (!signal) {
-      process.exitCode = status ?? 2
+      process.exitCode = status ?? ERROR_STATUS
       return
     }
+    // A signal has ended the CLI. Remove the forwarding handler, and end with the same signal.
     process.removeAllListeners(signal)
     process.kill(process.pid, signal)
-    // Node.js ignores SIGPIPE. It then exits with the status that a shell reports for a signal.
-    process.exitCode = 128 + require('node:os').constants.signals[signal]
+    // This process survives a signal that Node.js ignores, such as SIGPIPE. It then exits with the
+    // status that a shell would report.
+    process.exitCode = SIGNAL_STATUS_BASE + require('node:os').constants.signals[signal]
   })
 }
 
@@ -90,12 +97,12 @@ function isOtherExecutable(file) {
 }
 
 /**
- * Prints an error, and exits with status 2.
+ * Prints an error, and exits with `ERROR_STATUS`.
  *
  * @param {string} message
  * @returns {never}
  */
 function fail(message) {
   console.error(`copartition: ${message}`)
-  process.exit(2)
+  process.exit(ERROR_STATUS)
 }

@@ -9,7 +9,15 @@ const native = require('#native')
 // Captured at load time, before other code can replace it.
 const { defineProperty } = Object
 
-/** @type {Record<string, (object: any) => unknown>} Computes each deprecated field. */
+/**
+ * Computes each deprecated field from the field that replaces it.
+ *
+ * `native.deprecatedPolicy` converts the name of a null-key policy to its deprecated spelling. A
+ * strategy for unassigned records gets a prefix, so `sticky` becomes `unkeyed:sticky`. Other names,
+ * such as `refused`, stay unchanged.
+ *
+ * @type {Record<string, (object: any) => unknown>}
+ */
 const DEPRECATED_FIELDS = {
   missingKey: (object) => native.deprecatedPolicy(object.nullKey),
   missingKeyDiffers: (object) => object.nullKeyDiffers?.map(native.deprecatedPolicy) ?? null,
@@ -26,6 +34,7 @@ const DEPRECATED_FIELDS = {
  */
 function withMember(object, name) {
   const descriptor = {
+    // Without a prototype, the descriptor cannot inherit properties added to `Object.prototype`.
     __proto__: null,
     get() {
       return DEPRECATED_FIELDS[name](this)
@@ -47,7 +56,8 @@ function withUnassigned(options) {
 }
 
 /**
- * Builds the deprecated functions from the functions that replace them.
+ * Returns the deprecated functions `doctor`, `moves` and `split`, which `index.cjs` exports. It
+ * passes in their replacements: `checkConfig`, `plan` and `splitKeys`.
  *
  * @param {Record<string, (...args: any[]) => unknown>} replacements
  * @returns {Record<string, (...args: any[]) => unknown>}

@@ -15,6 +15,7 @@ const { isObject } = require('./options.cjs')
 function list(values, copyItem = copyKey) {
   if (typeof values !== 'object' || !values?.[Symbol.iterator]) return undefined
   const copies = []
+  // Unlike `push`, an assignment uses no method that other code could have replaced.
   for (const value of values) copies[copies.length] = copyItem(value)
   return copies
 }
@@ -25,6 +26,8 @@ function list(values, copyItem = copyKey) {
  * @param {any} key
  */
 function copyKey(key) {
+  // Unlike `instanceof`, the tag also identifies an array from another realm, such as a `vm`
+  // context.
   const isBytes = ArrayBuffer.isView(key) && Reflect.get(key, Symbol.toStringTag) === 'Uint8Array'
   // A detached array has length 0. It is not copied, so that the native module can reject it.
   return isBytes && key.byteLength > 0 ? new Uint8Array(/** @type {Uint8Array} */ (key)) : key

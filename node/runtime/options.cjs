@@ -32,6 +32,7 @@ function isCallback(value, position, collection) {
     return position <= collection.length && collection.startsWith(value, position)
   }
   if (!isObject(collection)) return false
+  // The collection is an iterable, or an object that has the property whose name is in `position`.
   return Symbol.iterator in collection || (!isObject(position) && position in collection)
 }
 
@@ -119,6 +120,7 @@ function withoutOptions(functions, arities) {
 function withoutStrayFormat(object, allowedName) {
   const isPlainObject = isObject(object) && !(Symbol.iterator in object)
   const names = isPlainObject ? Object.keys(object) : []
+  // The pattern matches names that start with `keyf` or `key_f`, in any case.
   const strayName = names.find((name) => /^key_?f/i.test(name) && name !== allowedName)
   if (strayName === undefined) return object
 
