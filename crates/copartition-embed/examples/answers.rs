@@ -27,7 +27,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     let canonical_names: Vec<&str> = PARTITIONERS.iter().map(Partitioner::name).collect();
     writeln!(out, "{}", canonical_names.join("\t"))?;
 
-    // Name resolution.
+    // Every name, with one fixed key. With 1000 partitions, two different rules rarely agree by
+    // chance.
     for name in collect_names()? {
         write_case(&mut out, &name, Unassigned::Client, 1000, Some(b"user-3"))?;
     }
@@ -36,25 +37,33 @@ fn main() -> Result<(), Box<dyn Error>> {
     let mut rng = fastrand::Rng::with_seed(1);
     for name in canonical_names {
         for mode in Unassigned::ALL {
+            // A null key, an empty key, a non-ASCII key, and the invalid partition count 0.
             for (count, key) in [(7, None), (7, Some("")), (7, Some("caf\u{e9}")), (0, Some("a"))] {
                 write_case(&mut out, name, mode, count, key.map(str::as_bytes))?;
             }
         }
+        // Every length over several blocks of each hash function, and a few long keys.
         for length in (1..=70).chain([127, 128, 300]) {
             let key: Vec<u8> = (0..length).map(|_| rng.u8(..)).collect();
+            // Vary the magnitude of the partition count, or nearly all random counts would be huge.
+            // Shifts of 0 to 27 bits give limits from 2^31-1 down to 15.
             let max_count = i64::from(i32::MAX) >> (length % 28);
             write_case(&mut out, name, Unassigned::Client, rng.i64(1..=max_count), Some(&key))?;
         }
     }
 
-    // The partitioners that hash only a part of the key. `?` stands for the separator.
+    // The partitioners that hash only a part of the key, such as `java+before=:`.
+    // `PARTITIONER_ROWS` starts with all of `PARTITIONERS`, and every later row is of this kind. In
+    // the patterns, `?` stands for the separator.
     for row in PARTITIONER_ROWS.iter().skip(PARTITIONERS.len()) {
-        let part = row.rule().and_then(Rule::key_part).ok_or("a row without a part")?;
+        let part =
+            row.rule().and_then(Rule::key_part).ok_or("an unlisted partitioner has no key part")?;
         for pattern in ["ab", "a?b?c", "?a", "a?"] {
             let key = pattern.replace('?', &char::from(part.separator()).to_string());
             write_case(&mut out, row.name(), Unassigned::Client, 1000, Some(key.as_bytes()))?;
         }
     }
+    // `!` is not a supported separator, so this case gives an error.
     write_case(&mut out, "java+before=!", Unassigned::Client, 1000, None)?;
     Ok(out.flush()?)
 }
@@ -105,6 +114,7 @@ fn collect_names() -> std::io::Result<BTreeSet<String>> {
     let tables_directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../copartition/src/client");
     for file in fs::read_dir(tables_directory)? {
         let source = fs::read_to_string(file?.path())?;
+        // Splitting at quotes leaves the quoted text in every second piece.
         let literals = source.lines().flat_map(|line| line.split('"').skip(1).step_by(2));
         names.extend(
             literals.filter(|literal| !literal.contains(char::is_whitespace)).map(String::from),

@@ -1,6 +1,14 @@
 //! The JSON protocol of the WebAssembly module. [`handle_request`] parses a [`Question`], runs the
 //! matching analysis of `copartition-analysis`, and serializes a [`Response`] or an
 //! [`ErrorResponse`].
+//!
+//! The JSON names are a public interface, and some differ from the terms in the Rust code. A
+//! [`Question`] is a request. In a response, `answer` is the analysis result, `verdict` is the
+//! report's headline, and `mood` is its [`Severity`].
+//!
+//! The `records` feature, which is on by default, adds the requests that read a file of records.
+//! It also adds `key` and `clients`, which read none, but are left out with them to keep the module
+//! small. Without the feature, the module has half the size.
 
 use std::error::Error;
 
@@ -59,7 +67,8 @@ pub enum Question {
     PlanTopic {
         /// The partition count after the change.
         to: Value,
-        /// How to read the topic's records.
+        /// The name of the file with the topic's records, and how to read it. The file's content is
+        /// the `records` argument of [`handle_request`].
         topic: Records,
     },
     /// Finds the partitioners that wrote a topic's records.
@@ -190,6 +199,7 @@ fn serialize_response(
     result: &impl AnalysisResult,
     by_partition: Option<Vec<ClientsOnPartition>>,
 ) -> Result<String, Box<dyn Error>> {
+    // There is no file of records that the report could name.
     let file_name = "";
     let report = result.to_report(file_name, defaults::TOP);
     Ok(serde_json::to_string(&Response { by_partition, ..Response::new(result, &report) })?)

@@ -40,7 +40,9 @@ pub enum Package {
     Go,
 }
 
-/// Which files of the packages to build. The release workflow uses each variant except `All`.
+/// Which files of the packages to build. The tests run in every case, so `Nothing` is how files
+/// from an earlier build are tested on another machine. The release workflow uses each variant
+/// except `All`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum FileSelection {
     /// The native and the portable files.
@@ -77,7 +79,9 @@ pub fn run(
     let tools_directory =
         run_step("installing zig and the tools of the tests", || install_tools(workspace))?;
     if selection == FileSelection::Nothing {
-        // The other tests only apply to the build machine, whose results are in docs/platforms.md.
+        // Only check that the packages install and work here. The other tests in `tests/dist` are
+        // for the Linux build machine: they test the test helpers, and compare that machine's
+        // results with docs/platforms.md.
         return test_packages(workspace, &tools_directory, "tests/dist/test_install.py");
     }
 
@@ -215,6 +219,8 @@ impl Package {
             }
             Self::Cli => {
                 create_archive(host, &format!("copartition-{VERSION}-{target}"), |prefix| {
+                    // The wheel and the npm package contain the same executable as the archive, so
+                    // they are packed here too. They go to `dist`, not into the archive.
                     let executable = cli::install_release(platform, host, cross, prefix)?;
                     cli::pack_wheel(host, platform, &executable, tools_directory, dist)?;
                     node::pack_cli_executable(
@@ -240,7 +246,11 @@ fn install_tools(workspace: &Workspace) -> Result<PathBuf> {
     Ok(python.parent().unwrap_or(&python).to_path_buf())
 }
 
-/// Lets `fill` populate a new directory, and packs it reproducibly as `target/dist/NAME.tar.gz`.
+/// Creates `target/dist/NAME.tar.gz`, whose only top-level entry is the directory `NAME`.
+///
+/// `fill` gets the path of that directory in a staging area, and must create it with the files to
+/// pack. The archive is reproducible: its order and owners are fixed, and all files get the time of
+/// the last commit.
 fn create_archive(workspace: &Workspace, name: &str, fill: impl FnOnce(&Path) -> Result) -> Result {
     let parent = workspace.target_path("tools/dist");
     remove_directory(&parent)?;
@@ -249,6 +259,8 @@ fn create_archive(workspace: &Workspace, name: &str, fill: impl FnOnce(&Path) ->
     let commit_time =
         capture_stdout(workspace.command("git").args(["log", "-1", "--format=@%ct"]))?;
     let archive = workspace.target_path("dist").join(format!("{name}.tar.gz"));
+    // `write` creates the archive's parent directory if it is missing, which `tar` does not do.
+    // `tar` then overwrites the empty file.
     write(&archive, "")?;
     process::run(
         workspace
@@ -283,6 +295,8 @@ fn write_sbom(workspace: &Workspace, dist: &Path) -> Result {
 
     let crates: BTreeSet<SbomCrate<'_>> = tree.lines().filter_map(SbomCrate::parse).collect();
     let mut components: Vec<Value> = crates.iter().map(SbomCrate::to_json).collect();
+    // librdkafka is a C library, so `cargo tree` does not list it. Releases link the prebuilt copy
+    // from the Go module confluent-kafka-go, so its package URL is that module's.
     components.push(json!({
         "type": "library",
         "name": "librdkafka",

@@ -37,17 +37,18 @@ impl GuardedColumn {
     pub(crate) fn new(keys: &[Option<&[u8]>], edge: Edge) -> Self {
         let data = Guarded::new(&keys.iter().flatten().copied().collect::<Vec<_>>().concat(), edge);
         let mut offsets = vec![0];
-        let mut pointers = Vec::new();
+        // The pointer and the length of each key. The pointers refer to the bytes in `data`.
+        let mut raw_keys = Vec::new();
         let mut end = 0;
         let mut bits = vec![0; (FIRST_BIT + keys.len()).div_ceil(8)];
         for (row, key) in keys.iter().enumerate() {
             let start = end;
             end += key.map_or(0, <[u8]>::len);
             offsets.push(end);
-            pointers.push(to_raw_key(key.map(|_| &data[start..end])));
+            raw_keys.push(to_raw_key(key.map(|_| &data[start..end])));
             bits[(FIRST_BIT + row) / 8] |= u8::from(key.is_some()) << ((FIRST_BIT + row) % 8);
         }
-        let (pointers, lens): (Vec<_>, Vec<_>) = pointers.into_iter().unzip();
+        let (pointers, lens): (Vec<_>, Vec<_>) = raw_keys.into_iter().unzip();
         let offsets64: Vec<i64> = offsets.into_iter().map(|end| end.try_into().unwrap()).collect();
         let offsets32: Vec<i32> = offsets64.iter().map(|&end| end.try_into().unwrap()).collect();
 
@@ -84,6 +85,7 @@ impl GuardedColumn {
         let (data, data_len) = to_raw_key(Some(&self.data));
         let (offsets32, offsets64) = (self.offsets32.as_ptr(), self.offsets64.as_ptr());
         let len = self.pointers.len();
+        // An offsets array has one more entry than there are keys.
         let mut layouts = vec![
             ("offsets32", cop_keys_offsets32(data, data_len, offsets32, len + 1)),
             ("offsets64", cop_keys_offsets64(data, data_len, offsets64, len + 1)),

@@ -74,6 +74,8 @@ fn double(env: &Env, number: Double) -> napi::Result<BufferSlice<'_>> {
 /// Returns the bytes that confluent_kafka's `DoubleSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
 fn raw_double(env: &Env, number: Double) -> napi::Result<BufferSlice<'_>> {
+    // Unlike Java's serializer in `double`, this one keeps a NaN's sign and payload. `read_double`
+    // has already normalized NaN, so from JavaScript both give the same bytes.
     BufferSlice::copy_from(env, serializer::raw_double(number.0))
 }
 
@@ -133,8 +135,13 @@ fn byte_buffer<'env>(
             None => 0,
         };
 
+        // `flips` selects the serializer of kafka-clients 3.4.0 to 3.5.1 and 3.6.0, which calls
+        // `flip()` and so sends the bytes up to the position. All other versions call `rewind()`
+        // and send the bytes up to the limit.
         let kind = if flips { ByteBufferSerializer::Flips } else { ByteBufferSerializer::Rewinds };
         let serialized = serializer::byte_buffer(&bytes, position as usize, limit as usize, kind);
+        // `serialized` is never `None`, because the ranges above ensure that
+        // `position <= limit <= length`.
         Ok(BufferSlice::copy_from(env, serialized.unwrap_or_default())?)
     })
 }

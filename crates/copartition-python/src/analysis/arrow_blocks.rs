@@ -64,6 +64,7 @@ impl ArrowBlocks {
             Err(error) if is_export_failure(py, &error) => return Ok(None),
             Err(error) => return Err(error),
         };
+        // `None` means that no column of a table is selected by name.
         let column_type = reader.column_type(None, name).map_err(|error| to_py_err(py, &error))?;
 
         // Integer keys stay integers here. The key format encodes them later.
@@ -109,6 +110,8 @@ impl ArrowBlocks {
     ///
     /// `array` must come from `self.reader`.
     unsafe fn validate(&self, array: &ArrowArray) -> Result<(), Error> {
+        // `with_integers` and `with_keys` validate the rows before they lend them to a callback, so
+        // the callbacks have nothing to do. `None` is the key format: the bytes stay unchanged.
         // SAFETY: `array` must have the schema that `column_type` was read from. That is the schema
         // of `self.reader`, from which the caller guarantees that the array comes.
         unsafe {
@@ -135,6 +138,8 @@ impl ArrowBlocks {
         rows: Range<usize>,
     ) -> PyResult<Bound<'py, PyList>> {
         let Self { column_type, name, .. } = self;
+        // `with_keys` lends the rows to a callback as byte strings, so it also serves for text. Its
+        // `None` argument is the key format: the bytes stay unchanged.
         // The outer error is about the Arrow data, and the inner error comes from Python.
         // SAFETY: `array` must have the schema that `column_type` was read from. That is the schema
         // of `self.reader`, from which the caller guarantees that the array comes.
