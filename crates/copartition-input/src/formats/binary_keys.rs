@@ -1,4 +1,7 @@
 //! Decides whether a line-based dump has raw binary keys, and whether a separator has cut one.
+//!
+//! Tools such as `kcat -f` and kafka-console-consumer escape nothing. If a byte of a binary key
+//! equals the separator or a line feed, the parser sees only the start of that key.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,26 +9,35 @@ use memchr::memmem;
 
 /// How many of the first lines decide whether the keys are binary.
 pub(super) const MAX_SAMPLED_LINES: usize = 1000;
-/// The keys are binary if at least one in this many is. Many numbers are printable by chance.
+/// The keys count as binary if at least one in this many is binary. The fraction is small because
+/// many binary integers are printable by chance.
 const MAX_KEYS_PER_BINARY_KEY: usize = 20;
-/// Text keys can have this many different control characters between their fields.
+/// Largest number of distinct control characters that text keys may use between their fields.
 const MAX_CONTROL_CHARACTERS_IN_TEXT: usize = 2;
+/// A key length counts as common if the most frequent length is at most this many times as
+/// frequent.
+const MAX_WIDTH_FREQUENCY_RATIO: usize = 10;
 
-/// What the first records of a dump with binary keys show.
+/// The typical keys and values of a dump with binary keys, learned from its first records.
 #[derive(Clone)]
 pub(super) struct BinaryKeyProfile {
-    /// The longest length that many keys have. The cut ones may be the majority.
+    /// The length of a complete key, in bytes. This is the longest common length rather than the
+    /// most frequent one, because cut keys may be the majority.
     pub(super) width: usize,
     /// The text between a key and its value.
     separator: Vec<u8>,
+    /// Whether most values end in text.
     has_text_values: bool,
     /// Whether most values contain the separator, as JSON contains commas.
-    have_values_separators: bool,
+    has_separators_in_values: bool,
 }
 
 impl BinaryKeyProfile {
-    /// Takes the keys and values of the first records. Returns `None` if the keys are text, which
-    /// includes Latin-1 and `acme\x1f17`.
+    /// Builds the profile from the keys and values of the first records. Returns `None` if the keys
+    /// are text.
+    ///
+    /// Big-endian `long`s are binary, since they start with zero bytes. Latin-1 text and
+    /// `acme\x1f17` are text.
     pub(super) fn detect(records: &[(&[u8], &[u8])], separator: &[u8]) -> Option<Self> {
         let keys = || records.iter().map(|(key, _)| *key).filter(|key| !key.is_empty());
         let control_bytes: BTreeSet<&u8> =
@@ -36,15 +48,16 @@ impl BinaryKeyProfile {
             return None;
         }
 
-        let mut widths: BTreeMap<usize, usize> = BTreeMap::new();
+        let mut counts_by_width: BTreeMap<usize, usize> = BTreeMap::new();
         for key in keys().filter(|key| is_binary(key)) {
-            *widths.entry(key.len()).or_default() += 1;
+            *counts_by_width.entry(key.len()).or_default() += 1;
         }
-        if widths.values().sum::<usize>() * MAX_KEYS_PER_BINARY_KEY < keys().count() {
+        if counts_by_width.values().sum::<usize>() * MAX_KEYS_PER_BINARY_KEY < keys().count() {
             return None;
         }
-        let max_count = *widths.values().max()?;
-        let (width, _) = widths.into_iter().rfind(|(_, count)| count * 10 >= max_count)?;
+        let max_count = *counts_by_width.values().max()?;
+        let is_common = |count: usize| count * MAX_WIDTH_FREQUENCY_RATIO >= max_count;
+        let (width, _) = counts_by_width.into_iter().rfind(|(_, count)| is_common(*count))?;
 
         let (mut text_values, mut values_with_separator) = (0, 0);
         for (_, value) in records {
@@ -57,19 +70,23 @@ impl BinaryKeyProfile {
             width,
             separator: separator.into(),
             has_text_values: text_values * 2 > records.len(),
-            have_values_separators: values_with_separator * 2 > records.len(),
+            has_separators_in_values: values_with_separator * 2 > records.len(),
         })
     }
 
-    /// Returns whether a line that is no record may have the rest of the key on the line before it.
-    /// That happens if the key has a separator and then a line end.
+    /// Returns whether `next_line`, which is not a record, may hold the rest of `key`. That happens
+    /// if the real key contains a separator and then a line feed.
     pub(super) fn may_continue_on_next_line(&self, key: &[u8], next_line: &[u8]) -> bool {
         !self.is_complete(key)
             && memmem::find(next_line, &self.separator).is_some()
             && (self.has_text_values || key.len() < self.width)
     }
 
-    /// Returns whether what was read as the value may begin with the rest of the key.
+    /// Returns whether the real key contains a separator, so that `value` may begin with the rest
+    /// of `key`.
+    ///
+    /// With 8-byte keys and tabs, the `long` 9 is cut: it is read as seven zeros, and its "value"
+    /// starts with a tab. A key that has all 8 bytes is not cut.
     pub(super) fn is_cut_at_separator(&self, key: &[u8], value: &[u8]) -> bool {
         if self.is_complete(key) {
             return false;
@@ -84,18 +101,19 @@ impl BinaryKeyProfile {
         // A text value has no binary bytes, and hardly ever a tab.
         let (start, _) = value.split_at(last_separator);
         let is_unusual =
-            self.separator == b"\t" || key.len() < self.width && !self.have_values_separators;
+            self.separator == b"\t" || key.len() < self.width && !self.has_separators_in_values;
         self.has_text_values && (is_unusual || has_control_byte(start))
     }
 
-    /// Returns whether a key is a whole `long` or UUID among others of its kind. Four bytes could also be
-    /// the leading zeros of a `long`.
+    /// Returns whether `key` is a complete `long` or UUID among keys of that length. A width of
+    /// four bytes does not count, since those could be the leading zeros of a `long`.
     fn is_complete(&self, key: &[u8]) -> bool {
         key.len() == self.width && matches!(self.width, 8 | 16)
     }
 }
 
-/// Returns whether bytes have a control character other than white space, which text in Latin-1 lacks too.
+/// Returns whether `bytes` contain an ASCII control character other than white space. Text has
+/// none, whether in UTF-8 or in Latin-1.
 pub(super) fn has_control_byte(bytes: &[u8]) -> bool {
     bytes.iter().any(is_control)
 }

@@ -1,4 +1,5 @@
-//! Reads a container chunk by chunk, on all cores where its chunks are independent.
+//! Drives a record parser over a stream, chunk by chunk, and on several threads if the chunks are
+//! independent.
 
 use std::io::{ErrorKind, Read};
 use std::mem;
@@ -11,35 +12,43 @@ use super::parser::{LineError, RecordParser};
 use super::record_builder::RecordBuilder;
 use super::worker_pool::WorkerPool;
 
-const CHUNK: usize = 128 * 1024;
+/// How many bytes are read at once, and the largest chunk that a worker thread gets.
+const CHUNK_BYTES: usize = 128 * 1024;
+/// An incomplete record below this length is parsed again as soon as one more byte has arrived.
+const MIN_LONG_RECORD_BYTES: usize = 4096;
 
-/// The records of a stream.
+/// The [`RecordSource`] for all text formats except a list of keys.
 ///
-/// A chunk for another thread is cut at a line end. If a record goes on after it, the later chunks
-/// started inside a record: their results are dropped, and the rest is read in this thread. They are also
-/// dropped if a chunk changes how later ones are read, as a new header does. So the records are the same on any number of cores.
+/// Reading starts on the calling thread. Later, chunks are cut at line feeds and parsed by worker
+/// threads. If a record continues past the end of its chunk, the later chunks started inside a
+/// record: their results are dropped, and the rest is read on the calling thread. They are also
+/// dropped if a chunk changes how later ones are read, as a new header does. So the records are the
+/// same on any number of CPUs.
 pub(super) struct ChunkedSource {
     name: String,
     input: Box<dyn Read>,
-    /// What was read and is not yet parsed.
+    /// The bytes that were read from the input and are not yet parsed.
     unread: Buffer,
+    /// Whether the input has reported its end.
     is_end: bool,
-    /// An error of the input, which comes after the records before it.
-    failure: Option<Error>,
+    /// A read error, which is returned after the records that precede it.
+    pending_error: Option<Error>,
+    /// Whether the entire input has been parsed.
     is_done: bool,
-    /// The line ends before the unread bytes.
-    line: u64,
-    container: Box<dyn RecordParser>,
-    recorder: RecordBuilder,
-    /// After how many more bytes threads are started; `None` if they are not.
-    alone_for: Option<usize>,
-    /// For how many bytes threads last paused.
-    pause: usize,
+    /// The number of line feeds before the unread bytes.
+    line_count: u64,
+    parser: Box<dyn RecordParser>,
+    builder: RecordBuilder,
+    /// How many more bytes to parse before worker threads start; `None` if no start is planned.
+    bytes_until_parallel: Option<usize>,
+    /// How many extra bytes were parsed on the calling thread after the workers last had to stop.
+    sequential_bytes: usize,
     workers: Option<WorkerPool<Job>>,
-    /// Finished jobs, whose memory is used again.
-    spare: Vec<Job>,
+    /// Finished jobs, whose buffers are reused.
+    spare_jobs: Vec<Job>,
 }
 
+/// A byte buffer whose content is `bytes[start..end]`.
 #[derive(Default)]
 struct Buffer {
     bytes: Vec<u8>,
@@ -47,23 +56,24 @@ struct Buffer {
     end: usize,
 }
 
+/// One chunk for a worker thread, with its own parser and builder, and the result of parsing it.
 struct Job {
     text: Buffer,
-    line: u64,
-    container: Box<dyn RecordParser>,
-    recorder: RecordBuilder,
+    line_count: u64,
+    parser: Box<dyn RecordParser>,
+    builder: RecordBuilder,
     batch: Batch,
-    failure: Option<LineError>,
+    pending_error: Option<LineError>,
 }
 
 impl ChunkedSource {
-    /// `line` is the number of lines before the input. Without `reads_ahead`, records are returned as
-    /// soon as they have come.
+    /// Creates a source for `input`, which is preceded by `line_count` lines. Without
+    /// `reads_ahead`, no worker threads are used, and records are returned as soon as they arrive.
     pub(super) fn new(
         name: &str,
-        (input, line): (Box<dyn Read>, u64),
-        container: Box<dyn RecordParser>,
-        recorder: RecordBuilder,
+        (input, line_count): (Box<dyn Read>, u64),
+        parser: Box<dyn RecordParser>,
+        builder: RecordBuilder,
         reads_ahead: bool,
     ) -> Self {
         Self {
@@ -71,86 +81,105 @@ impl ChunkedSource {
             input,
             unread: Buffer::default(),
             is_end: false,
-            failure: None,
+            pending_error: None,
             is_done: false,
-            line,
-            container,
-            recorder,
-            alone_for: reads_ahead.then_some(2 * CHUNK),
-            pause: CHUNK,
+            line_count,
+            parser,
+            builder,
+            bytes_until_parallel: reads_ahead.then_some(2 * CHUNK_BYTES),
+            sequential_bytes: CHUNK_BYTES,
             workers: None,
-            spare: Vec::new(),
+            spare_jobs: Vec::new(),
         }
     }
 
-    /// Reads until there are `least` unread bytes, or the input ends.
-    fn fill(&mut self, least: usize) {
+    /// Reads until there are `min_bytes` unread bytes, or the input ends or fails.
+    fn fill(&mut self, min_bytes: usize) {
         let Buffer { bytes, start, end } = &mut self.unread;
         bytes.copy_within(*start..*end, 0);
         (*start, *end) = (0, *end - *start);
-        bytes.resize(least.max(CHUNK).max(*end), 0);
-        while *end < least && !self.is_end && self.failure.is_none() {
+        bytes.resize(min_bytes.max(CHUNK_BYTES).max(*end), 0);
+        while *end < min_bytes && !self.is_end && self.pending_error.is_none() {
             match self.input.read(bytes.get_mut(*end..).unwrap_or_default()) {
                 Ok(0) => self.is_end = true,
-                Ok(read) => *end += read,
-                Err(why) if why.kind() == ErrorKind::Interrupted => {}
-                Err(why) => self.failure = Some(Error::in_source(&self.name, why)),
+                Ok(length) => *end += length,
+                Err(error) if error.kind() == ErrorKind::Interrupted => {}
+                Err(error) => self.pending_error = Some(Error::in_source(&self.name, error)),
             }
         }
     }
 
-    fn read_here(&mut self, batch: &mut Batch) -> Result<(), Error> {
+    /// Parses on the calling thread until `batch` has records or the input is done.
+    fn read_sequentially(&mut self, batch: &mut Batch) -> Result<(), Error> {
         loop {
-            let (text, mut sink) = (self.unread.text(), self.recorder.sink(batch, true));
-            let read = self.container.parse_chunk(text, self.is_end, &mut self.line, &mut sink);
-            let read = read.map_err(|(line, why)| Error::at_line(&self.name, line, why))?;
-            let left = text.len() - read;
-            self.unread.start += read;
-            self.alone_for = self.alone_for.map(|bytes| bytes.saturating_sub(read));
-            if self.is_end && left > 0 && read == 0 && batch.is_empty() {
-                let what = self.container.unterminated_item();
-                let why = format_args!("{what} must end, got the end of the input");
-                return Err(Error::at_line(&self.name, self.line + 1, why));
+            let (text, mut sink) = (self.unread.text(), self.builder.sink(batch, true));
+            let parsed =
+                self.parser.parse_chunk(text, self.is_end, &mut self.line_count, &mut sink);
+            let parsed = parsed.map_err(|(line, error)| Error::at_line(&self.name, line, error))?;
+            let remaining = text.len() - parsed;
+            self.unread.start += parsed;
+            self.bytes_until_parallel =
+                self.bytes_until_parallel.map(|bytes| bytes.saturating_sub(parsed));
+
+            if self.is_end && remaining > 0 && parsed == 0 && batch.is_empty() {
+                let item = self.parser.unterminated_item();
+                let message = format_args!("{item} must end, got the end of the input");
+                return Err(Error::at_line(&self.name, self.line_count + 1, message));
             }
-            self.is_done = self.is_end && left == 0;
+            self.is_done = self.is_end && remaining == 0;
             if self.is_done || !batch.is_empty() {
                 return Ok(());
             }
-            if let Some(why) = self.failure.take() {
-                return Err(why);
+            if let Some(error) = self.pending_error.take() {
+                return Err(error);
             }
-            if left >= MAX_LINE_BYTES {
-                let what = self.container.unterminated_item();
-                let why = format_args!("{what} must end within {MAX_LINE_BYTES} bytes, got more");
-                return Err(Error::at_line(&self.name, self.line + 1, why));
+            if remaining >= MAX_LINE_BYTES {
+                let item = self.parser.unterminated_item();
+                let message =
+                    format_args!("{item} must end within {MAX_LINE_BYTES} bytes, got more");
+                return Err(Error::at_line(&self.name, self.line_count + 1, message));
             }
+
             // A long record is parsed again only after it has doubled, which keeps the time linear.
-            self.fill(if left < 4096 { left + 1 } else { (2 * left).min(MAX_LINE_BYTES) });
+            let min_bytes = if remaining < MIN_LONG_RECORD_BYTES {
+                remaining + 1
+            } else {
+                (2 * remaining).min(MAX_LINE_BYTES)
+            };
+            self.fill(min_bytes);
         }
     }
 
-    /// Cuts the next chunk for another thread; `None` if there is no whole one.
+    /// Cuts the next chunk for a worker thread. Returns `None` if there is no complete line, or the
+    /// text must be parsed on the calling thread.
     fn next_job(&mut self) -> Option<Job> {
-        let mut job = self.spare.pop().or_else(|| {
-            let (container, recorder) = (self.container.fork()?, self.recorder.fork()?);
+        let mut job = self.spare_jobs.pop().or_else(|| {
+            let (parser, builder) = (self.parser.fork()?, self.builder.fork()?);
             let (text, batch) = (Buffer::default(), Batch::new());
-            Some(Job { text, line: 0, container, recorder, batch, failure: None })
+            Some(Job { text, line_count: 0, parser, builder, batch, pending_error: None })
         })?;
-        self.fill(CHUNK);
+
+        self.fill(CHUNK_BYTES);
         let text = self.unread.text();
-        // The rest of the buffer of a long record may have too many records for one batch.
-        let last = memchr::memrchr(b'\n', text).filter(|_| text.len() <= CHUNK)?;
-        let (whole, rest) = text.split_at(last + 1);
-        job.line = self.line;
-        self.line += memchr::memchr_iter(b'\n', whole).count() as u64;
+        // A buffer that has grown for a long record may hold too many records for one batch.
+        if text.len() > CHUNK_BYTES {
+            return None;
+        }
+        let last_line_feed = memchr::memrchr(b'\n', text)?;
+        let (complete_lines, rest) = text.split_at(last_line_feed + 1);
+        job.line_count = self.line_count;
+        self.line_count += memchr::memchr_iter(b'\n', complete_lines).count() as u64;
+
+        // The job takes over the filled buffer, so only the incomplete last line is copied.
         job.text.set(rest);
         mem::swap(&mut job.text, &mut self.unread);
-        job.text.end = last + 1;
+        job.text.end = last_line_feed + 1;
         Some(job)
     }
 
-    /// Takes the records of the oldest job; `false` if there is no job.
-    fn read_job(
+    /// Keeps the workers busy, and moves the records of the oldest job into `batch`. Returns
+    /// whether reading can continue in parallel.
+    fn read_parallel(
         &mut self,
         workers: &mut WorkerPool<Job>,
         batch: &mut Batch,
@@ -159,30 +188,40 @@ impl ChunkedSource {
             let Some(job) = self.next_job() else { break };
             workers.push(job);
         }
+
         let Some(mut job) = workers.pop() else { return Ok(false) };
         mem::swap(batch, &mut job.batch);
-        if let Some((line, why)) = job.failure.take() {
-            return Err(Error::at_line(&self.name, line, why));
+        if let Some((line, error)) = job.pending_error.take() {
+            return Err(Error::at_line(&self.name, line, error));
         }
-        let has_new_topic = self.recorder.merge(&mut job.recorder);
+        let has_new_topic = self.builder.merge(&mut job.builder);
         let has_changed =
-            has_new_topic || job.container.state_version() != self.container.state_version();
-        if job.text.text().is_empty() && job.container.fork().is_some() && !has_changed {
-            self.spare.push(job);
+            has_new_topic || job.parser.state_version() != self.parser.state_version();
+        if job.text.text().is_empty() && job.parser.fork().is_some() && !has_changed {
+            self.spare_jobs.push(job);
             return Ok(true);
         }
+
+        self.resume_sequentially(job, workers, has_changed);
+        Ok(false)
+    }
+
+    /// Discards the results of all jobs after `job`, and makes their text unread again. If the
+    /// parser's state `has_changed`, the workers are started again later.
+    fn resume_sequentially(&mut self, job: Job, workers: &mut WorkerPool<Job>, has_changed: bool) {
         let mut rest = job.text.text().to_vec();
-        while let Some(mut later) = workers.pop() {
-            later.text.start = 0;
-            rest.extend_from_slice(later.text.text());
+        while let Some(mut later_job) = workers.pop() {
+            later_job.text.start = 0;
+            rest.extend_from_slice(later_job.text.text());
         }
         rest.extend_from_slice(self.unread.text());
         self.unread.set(&rest);
-        (self.container, self.line) = (job.container, job.line);
-        // The pauses grow, so that an input that changes all the time wastes little work.
-        self.pause = self.pause.saturating_mul(2);
-        self.alone_for = has_changed.then_some(rest.len().saturating_add(self.pause));
-        Ok(false)
+        (self.parser, self.line_count) = (job.parser, job.line_count);
+
+        // The sequential stretches grow, so that an input that keeps changing wastes little work.
+        self.sequential_bytes = self.sequential_bytes.saturating_mul(2);
+        self.bytes_until_parallel =
+            has_changed.then_some(rest.len().saturating_add(self.sequential_bytes));
     }
 }
 
@@ -196,39 +235,40 @@ impl RecordSource for ChunkedSource {
         if self.is_done {
             return Ok(false);
         }
-        if self
-            .alone_for
-            .take_if(|bytes| *bytes == 0 && !self.recorder.is_collecting_first_records())
-            .is_some()
-        {
-            let forks = self.container.fork().zip(self.recorder.fork());
-            self.workers = forks.and_then(|_| WorkerPool::start(Job::work));
+
+        if self.bytes_until_parallel == Some(0) && !self.builder.is_collecting_first_records() {
+            self.bytes_until_parallel = None;
+            let forks = self.parser.fork().zip(self.builder.fork());
+            self.workers = forks.and_then(|_| WorkerPool::start(Job::parse));
         }
         if let Some(mut workers) = self.workers.take() {
-            match self.read_job(&mut workers, batch)? {
-                true => self.workers = Some(workers),
-                false => self.spare.clear(),
+            if self.read_parallel(&mut workers, batch)? {
+                self.workers = Some(workers);
+            } else {
+                self.spare_jobs.clear();
             }
             if self.workers.is_some() || !batch.is_empty() {
                 return Ok(true);
             }
         }
-        self.read_here(batch)?;
+
+        self.read_sequentially(batch)?;
         Ok(!self.is_done || !batch.is_empty())
     }
 
     fn info(&self) -> SourceInfo<'_> {
-        self.recorder.describe(&self.name, self.container.warnings())
+        self.builder.describe(&self.name, self.parser.warnings())
     }
 }
 
 impl Job {
-    fn work(&mut self) {
+    /// Parses the chunk into the job's batch. An incomplete last record stays in `text`.
+    fn parse(&mut self) {
         self.batch.clear();
-        let mut sink = self.recorder.sink(&mut self.batch, false);
-        match self.container.parse_chunk(self.text.text(), false, &mut self.line, &mut sink) {
-            Ok(read) => self.text.start += read,
-            Err(at) => self.failure = Some(at),
+        let mut sink = self.builder.sink(&mut self.batch, false);
+        match self.parser.parse_chunk(self.text.text(), false, &mut self.line_count, &mut sink) {
+            Ok(parsed) => self.text.start += parsed,
+            Err(error) => self.pending_error = Some(error),
         }
     }
 }
@@ -238,7 +278,8 @@ impl Buffer {
         self.bytes.get(self.start..self.end).unwrap_or_default()
     }
 
-    /// Keeps the length of the memory, so that it need not be filled with zeros again.
+    /// Replaces the content with `text`. The allocation keeps its length, so that it need not be
+    /// filled with zeros again.
     fn set(&mut self, text: &[u8]) {
         self.bytes.resize(self.bytes.len().max(text.len()), 0);
         if let Some(start) = self.bytes.get_mut(..text.len()) {

@@ -1,19 +1,21 @@
-//! Where the columns of a table are, if only spaces keep them apart.
+//! Finds the columns of a printed table in which only spaces separate the cells, as pandas prints
+//! it.
 //!
-//! A cell may be empty or have spaces in it, so its place in the line tells its column. Places count
-//! characters.
+//! A cell may be empty or contain spaces, so its position in the line determines its column.
+//! Positions count characters, not bytes. A *gap* is a range of positions between two columns that
+//! is blank in every row.
 
 use std::ops::Range;
 
-/// How the rows of such a table are cut into cells.
+/// Describes how the rows of a space-aligned table are split into cells.
 #[derive(Clone)]
 pub(super) struct ColumnAlignment {
-    columns: usize,
-    /// The places between the columns, which are blank in each row; `None` if the rows are not aligned.
+    column_count: usize,
+    /// The gaps between the columns; `None` if the rows are not aligned.
     gaps: Option<Vec<Range<usize>>>,
-    /// The side on which each cell is in line with its name.
+    /// The side on which each cell is aligned with its column's name, if there is such a side.
     side: Option<Side>,
-    words: Words,
+    word_rule: WordRule,
     /// Whether each row starts with an index that has no name, as in pandas.
     has_index: bool,
 }
@@ -24,132 +26,164 @@ enum Side {
     Right,
 }
 
-/// What the words of a row that is out of line say about its cells.
+/// How words map to cells in a row that cannot be split by position.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Words {
-    Nothing,
+enum WordRule {
+    /// The words do not determine the cells.
+    Unrelated,
     /// In all of the first rows, each cell is one word.
-    AreCells,
+    OneWordPerCell,
     /// It is guessed that only the last cell has several words.
-    AreFirstCells,
+    LastCellTakesRest,
 }
 
-/// Gaps are looked for in this many characters of a row.
-const WIDEST: usize = 1 << 16;
+/// How many characters of a row are searched for gaps.
+const MAX_ROW_CHARACTERS: usize = 1 << 16;
 
 impl ColumnAlignment {
     /// Takes the columns from a line such as `---  -----`.
     pub(super) fn from_border(border: &[u8]) -> Self {
-        Self::of_gaps(between(&spans(border)).collect())
+        Self::from_gaps(ranges_between(&word_ranges(border)).collect())
     }
 
-    /// Finds how rows stand below a header of single words. A key in the first column may start with a
-    /// number that is no index.
+    /// Finds how `rows` are aligned below a `header` whose names are single words.
+    ///
+    /// The cells are right-aligned or left-aligned if that splits most rows cleanly. Otherwise the
+    /// gaps are positions that are blank in every row. `is_key_first` is whether the first column
+    /// is the key, which may start with a number that is not an index.
     pub(super) fn from_header(header: &[u8], rows: &[&[u8]], is_key_first: bool) -> Self {
-        let names = spans(header);
-        let starts_with_index = |row: &&[u8]| {
-            let cell = row.get(..byte_at(row, names.first().map_or(0, |name| name.end)));
-            let cell = cell.unwrap_or_default().trim_ascii_end();
-            let digits = cell.iter().take_while(|byte| byte.is_ascii_digit()).count();
-            !cell.starts_with(b" ")
-                && (has_gap(cell) || !is_key_first && cell.get(digits) == Some(&b' '))
+        let names = word_ranges(header);
+        let has_index = has_index_column(header, &names, rows, is_key_first);
+        let word_count = names.len() + usize::from(has_index);
+        let word_rule = if rows.iter().all(|row| word_ranges(row).len() == word_count) {
+            WordRule::OneWordPerCell
+        } else {
+            WordRule::Unrelated
         };
-        let is_most = |count: usize| 2 * count > rows.len();
-        let has_index = header.starts_with(b" ")
-            && rows.iter().all(|row| !row.starts_with(b" "))
-            && is_most(rows.iter().copied().filter(starts_with_index).count());
-        let are_words =
-            rows.iter().all(|row| spans(row).len() == names.len() + usize::from(has_index));
-        let words = if are_words { Words::AreCells } else { Words::Nothing };
-        let loose = Self { columns: names.len(), gaps: None, side: None, words, has_index };
-        let rated = [Side::Right, Side::Left].map(|side| {
-            let it = Self { gaps: Some(side.gaps(&names)), side: Some(side), ..loose.clone() };
-            let is_clear = |cells: &Vec<&[u8]>| !cells.iter().any(|cell| has_gap(cell));
-            (rows.iter().filter_map(|row| it.by_place(row)).filter(is_clear).count(), it)
+        let unaligned =
+            Self { column_count: names.len(), gaps: None, side: None, word_rule, has_index };
+
+        let candidates = [Side::Right, Side::Left].map(|side| {
+            let alignment =
+                Self { gaps: Some(side.gaps(&names)), side: Some(side), ..unaligned.clone() };
+            let fitting_rows = rows.iter().filter_map(|row| alignment.split_cleanly(row)).count();
+            (fitting_rows, alignment)
         });
-        match rated.into_iter().max_by_key(|(fitting, _)| *fitting) {
-            Some((fitting, best)) if is_most(fitting) => best,
-            _ => {
-                let blank = blank_runs(rows.iter().copied().chain([header]));
-                Self { gaps: between(&names).map(|it| widest_gap(&blank, &it)).collect(), ..loose }
-            }
+        if let Some((fitting_rows, best)) =
+            candidates.into_iter().max_by_key(|(fitting_rows, _)| *fitting_rows)
+            && 2 * fitting_rows > rows.len()
+        {
+            return best;
+        }
+
+        let blank = blank_runs(rows.iter().copied().chain([header]));
+        let gaps = ranges_between(&names).map(|range| widest_gap(&blank, &range)).collect();
+        Self { gaps, ..unaligned }
+    }
+
+    /// Finds up to `max_count` columns in rows without a header. At least two spaces must separate
+    /// the columns in every row.
+    pub(super) fn from_rows<'a>(rows: impl Iterator<Item = &'a [u8]>, max_count: usize) -> Self {
+        let runs = blank_runs(rows).into_iter().filter(|run| run.len() > 1 && run.start > 0);
+        Self::from_gaps(runs.map(|run| run.end - 1..run.end).take(max_count - 1).collect())
+    }
+
+    /// Treats each word of a row as a cell, and the rest of the line as the last cell.
+    pub(super) const fn from_word_count(column_count: usize) -> Self {
+        Self {
+            column_count,
+            gaps: None,
+            side: None,
+            word_rule: WordRule::LastCellTakesRest,
+            has_index: false,
         }
     }
 
-    /// Finds the columns of rows without a header: at least two spaces stand between them in every row.
-    pub(super) fn from_rows<'a>(rows: impl Iterator<Item = &'a [u8]>, most: usize) -> Self {
-        let runs = blank_runs(rows).into_iter().filter(|run| run.len() > 1 && run.start > 0);
-        Self::of_gaps(runs.map(|run| run.end - 1..run.end).take(most - 1).collect())
-    }
-
-    /// Takes each word of a row for a cell, and the rest of the line for the last one.
-    pub(super) const fn from_word_count(columns: usize) -> Self {
-        Self { columns, gaps: None, side: None, words: Words::AreFirstCells, has_index: false }
-    }
-
-    fn of_gaps(gaps: Vec<Range<usize>>) -> Self {
-        let columns = gaps.len() + 1;
-        Self { columns, gaps: Some(gaps), side: None, words: Words::Nothing, has_index: false }
+    fn from_gaps(gaps: Vec<Range<usize>>) -> Self {
+        let column_count = gaps.len() + 1;
+        Self {
+            column_count,
+            gaps: Some(gaps),
+            side: None,
+            word_rule: WordRule::Unrelated,
+            has_index: false,
+        }
     }
 
     pub(super) const fn column_count(&self) -> usize {
-        self.columns
+        self.column_count
     }
 
-    /// Takes the widths of a later table with the same columns from its header.
+    /// Takes the column widths from the header of a later table with the same columns.
     pub(super) fn realign_to_header(&mut self, header: &[u8]) {
-        self.gaps = self.side.map(|side| side.gaps(&spans(header)));
+        self.gaps = self.side.map(|side| side.gaps(&word_ranges(header)));
     }
 
-    /// The same for its border.
+    /// Takes the column widths from the border of a later table, if it has as many columns.
     pub(super) fn realign_to_border(&mut self, border: &[u8]) {
-        let later = Self::from_border(border);
-        if later.columns == self.columns {
-            *self = later;
+        let later_alignment = Self::from_border(border);
+        if later_alignment.column_count == self.column_count {
+            *self = later_alignment;
         }
     }
 
     /// Returns the cells of a row; `None` if it is not clear where they are.
     pub(super) fn split_row<'a>(&self, row: &'a [u8]) -> Option<Vec<&'a [u8]>> {
         let rest = row.get(self.index_end(row)..)?;
-        let split = |between: &[u8], most| {
-            Some(parts(rest, between, most)).filter(|it| it.len() == self.columns)
+        let split = |separator: &[u8], max_count| {
+            let cells = split_at_most(rest, separator, max_count);
+            (cells.len() == self.column_count).then_some(cells)
         };
-        let by_gaps = || split(b"  ", self.columns + 1);
-        let cells = match self.words {
-            Words::AreFirstCells => return split(b" ", self.columns),
-            _ if row.is_ascii() => self.by_place(row).or_else(by_gaps),
-            // Tools differ in how wide they count other characters, so a cell may be out of its place.
-            _ => {
-                let is_clear = |cells: &Vec<&[u8]>| !cells.iter().any(|cell| has_gap(cell));
-                by_gaps().or_else(|| self.by_place(row).filter(is_clear))
-            }
+        if self.word_rule == WordRule::LastCellTakesRest {
+            return split(b" ", self.column_count);
+        }
+
+        let split_at_double_spaces = || split(b"  ", self.column_count + 1);
+        let cells = if row.is_ascii() {
+            self.split_by_position(row).or_else(split_at_double_spaces)
+        } else {
+            // Tools disagree about the width of other characters, so a cell may be shifted.
+            split_at_double_spaces().or_else(|| self.split_cleanly(row))
         };
-        cells.or_else(|| split(b" ", self.columns + 1).filter(|_| self.words == Words::AreCells))
+        if cells.is_none() && self.word_rule == WordRule::OneWordPerCell {
+            return split(b" ", self.column_count + 1);
+        }
+        cells
     }
 
-    fn by_place<'a>(&self, row: &'a [u8]) -> Option<Vec<&'a [u8]>> {
-        let (mut cells, mut rest, mut place) = (Vec::with_capacity(self.columns), row, 0);
+    /// Splits a row by position, but returns `None` if a cell seems to span two columns.
+    fn split_cleanly<'a>(&self, row: &'a [u8]) -> Option<Vec<&'a [u8]>> {
+        self.split_by_position(row).filter(|cells| !cells.iter().any(|cell| has_gap(cell)))
+    }
+
+    /// Splits a row at the gaps. Returns `None` if a gap is not blank, or a cell is not aligned.
+    fn split_by_position<'a>(&self, row: &'a [u8]) -> Option<Vec<&'a [u8]>> {
+        let mut cells = Vec::with_capacity(self.column_count);
+        let (mut rest, mut position) = (row, 0);
         for gap in self.gaps.as_ref()? {
-            let (cell, behind) = rest.split_at(byte_at(rest, gap.start - place));
-            let (blank, behind) = behind.split_at(gap.len().min(behind.len()));
-            blank.iter().all(|byte| *byte == b' ').then_some(())?;
+            let (cell, after) = rest.split_at(byte_index(rest, gap.start - position));
+            let (blank, after) = after.split_at(gap.len().min(after.len()));
+            if blank.iter().any(|byte| *byte != b' ') {
+                return None;
+            }
             cells.push(cell);
-            (rest, place) = (behind, gap.end);
+            (rest, position) = (after, gap.end);
         }
         cells.push(rest.trim_ascii_end());
+
         let first = cells.first_mut()?;
         *first = first.get(self.index_end(row)..)?.trim_ascii_start();
-        let in_line = |cell: &'a [u8]| match (self.side, cell, cell.trim_ascii()) {
+        let trim_if_aligned = |cell: &'a [u8]| match (self.side, cell, cell.trim_ascii()) {
             (Some(Side::Left), [b' ', ..], [_, ..]) | (Some(Side::Right), [.., b' '], [_, ..]) => {
                 None
             }
             (.., trimmed) => Some(trimmed),
         };
-        cells.into_iter().map(in_line).collect()
+        cells.into_iter().map(trim_if_aligned).collect()
     }
 
-    /// An index is a number, or any text before two spaces.
+    /// Returns the length of the row's index in bytes, or 0 if the table has no index. An index is
+    /// a number, or any text before two spaces.
     fn index_end(&self, row: &[u8]) -> usize {
         if !self.has_index {
             return 0;
@@ -163,78 +197,113 @@ impl ColumnAlignment {
 }
 
 impl Side {
+    /// Returns a gap of one character between each two names, next to the aligned side.
     fn gaps(self, names: &[Range<usize>]) -> Vec<Range<usize>> {
-        let place = |it: Range<usize>| if self == Self::Left { it.end - 1 } else { it.start };
-        between(names).map(place).map(|at| at..at + 1).collect()
+        let gap = |blank: Range<usize>| {
+            let position = if self == Self::Left { blank.end - 1 } else { blank.start };
+            position..position + 1
+        };
+        ranges_between(names).map(gap).collect()
     }
 }
 
-/// Splits a line at runs of spaces, into at most `most` parts.
-pub(super) fn split_words(line: &[u8], most: usize) -> Vec<&[u8]> {
-    parts(line, b" ", most)
+/// Returns whether the rows start with an unnamed index, as in pandas.
+///
+/// The header must be indented, and no row may be. Most rows must also have two cells up to the end
+/// of the first name: `0  user-1` does, and `user-1` does not.
+fn has_index_column(
+    header: &[u8],
+    names: &[Range<usize>],
+    rows: &[&[u8]],
+    is_key_first: bool,
+) -> bool {
+    let first_name_end = names.first().map_or(0, |name| name.end);
+    let starts_with_index = |row: &&[u8]| {
+        let cell = row.get(..byte_index(row, first_name_end)).unwrap_or_default().trim_ascii_end();
+        let digits = cell.iter().take_while(|byte| byte.is_ascii_digit()).count();
+        !cell.starts_with(b" ")
+            && (has_gap(cell) || !is_key_first && cell.get(digits) == Some(&b' '))
+    };
+    header.starts_with(b" ")
+        && rows.iter().all(|row| !row.starts_with(b" "))
+        && 2 * rows.iter().copied().filter(starts_with_index).count() > rows.len()
 }
 
-fn parts<'a>(line: &'a [u8], between: &[u8], most: usize) -> Vec<&'a [u8]> {
-    let (mut parts, mut rest) = (Vec::new(), line.trim_ascii());
+/// Splits a line at runs of spaces, into at most `max_count` words. The last takes the rest.
+pub(super) fn split_words(line: &[u8], max_count: usize) -> Vec<&[u8]> {
+    split_at_most(line, b" ", max_count)
+}
+
+/// Splits a line at `separator` into at most `max_count` cells, and skips white space before each.
+fn split_at_most<'a>(line: &'a [u8], separator: &[u8], max_count: usize) -> Vec<&'a [u8]> {
+    let mut cells = Vec::new();
+    let mut rest = line.trim_ascii();
     while !rest.is_empty() {
-        let end = memchr::memmem::find(rest, between).filter(|_| parts.len() + 1 < most);
-        let (part, behind) = rest.split_at(end.unwrap_or(rest.len()));
-        parts.push(part);
-        rest = behind.trim_ascii_start();
+        let is_last = cells.len() + 1 >= max_count;
+        let end = if is_last { None } else { memchr::memmem::find(rest, separator) };
+        let (cell, after) = rest.split_at(end.unwrap_or(rest.len()));
+        cells.push(cell);
+        rest = after.trim_ascii_start();
     }
-    parts
+    cells
 }
 
+/// Returns whether a cell contains two spaces in a row, which usually separate columns.
 fn has_gap(cell: &[u8]) -> bool {
     memchr::memmem::find(cell, b"  ").is_some()
 }
 
-/// Chooses the gap between two names. A space at the same place in each cell, as in a time, is blank in
-/// each row too, but it is narrower.
-fn widest_gap(blank: &[Range<usize>], names: &Range<usize>) -> Option<Range<usize>> {
-    let runs = || blank.iter().filter(|run| names.contains(&run.start));
-    let widest = runs().max_by_key(|run| run.len())?;
+/// Chooses the gap in the widest `blank` run that starts between two names; `None` if there is a
+/// tie. A space inside every cell, as between a date and a time, is blank in each row too, but it
+/// is narrower.
+fn widest_gap(blank: &[Range<usize>], between_names: &Range<usize>) -> Option<Range<usize>> {
+    let candidates = || blank.iter().filter(|run| between_names.contains(&run.start));
+    let widest = candidates().max_by_key(|run| run.len())?;
     // The cells of later rows may be wider, and grow away from their name's side.
-    let at = if widest.end == names.end { widest.end - 1 } else { widest.start };
-    (runs().filter(|run| run.len() == widest.len()).count() == 1).then_some(at..at + 1)
+    let index = if widest.end == between_names.end { widest.end - 1 } else { widest.start };
+    (candidates().filter(|run| run.len() == widest.len()).count() == 1).then_some(index..index + 1)
 }
 
-/// Returns the places that are blank in each line.
+/// Returns the ranges of positions that are blank in every line.
 fn blank_runs<'a>(lines: impl Iterator<Item = &'a [u8]>) -> Vec<Range<usize>> {
     let mut is_blank = Vec::new();
-    for span in lines.flat_map(spans) {
-        is_blank.resize(is_blank.len().max(span.end), true);
-        is_blank.get_mut(span).unwrap_or_default().fill(false);
+    for word in lines.flat_map(word_ranges) {
+        is_blank.resize(is_blank.len().max(word.end), true);
+        is_blank.get_mut(word).unwrap_or_default().fill(false);
     }
-    runs(is_blank.into_iter())
+    true_runs(is_blank.into_iter())
 }
 
-/// Returns the places of a line's words.
-fn spans(line: &[u8]) -> Vec<Range<usize>> {
-    runs(line.iter().filter(|byte| starts_character(**byte)).take(WIDEST).map(|byte| *byte != b' '))
+/// Returns the range of positions of each word in a line.
+fn word_ranges(line: &[u8]) -> Vec<Range<usize>> {
+    let characters = line.iter().filter(|byte| starts_character(**byte)).take(MAX_ROW_CHARACTERS);
+    true_runs(characters.map(|byte| *byte != b' '))
 }
 
-fn runs(is_inside: impl Iterator<Item = bool>) -> Vec<Range<usize>> {
+/// Returns the index ranges in which `is_inside` yields `true`.
+fn true_runs(is_inside: impl Iterator<Item = bool>) -> Vec<Range<usize>> {
     let mut runs = Vec::<Range<usize>>::new();
-    for (at, _) in is_inside.enumerate().filter(|(_, is_inside)| *is_inside) {
+    for (index, _) in is_inside.enumerate().filter(|(_, is_inside)| *is_inside) {
         match runs.last_mut() {
-            Some(last) if last.end == at => last.end += 1,
-            _ => runs.push(at..at + 1),
+            Some(last) if last.end == index => last.end += 1,
+            _ => runs.push(index..index + 1),
         }
     }
     runs
 }
 
-fn between(spans: &[Range<usize>]) -> impl Iterator<Item = Range<usize>> {
-    spans.iter().zip(spans.iter().skip(1)).map(|(one, next)| one.end..next.start)
+/// Returns the ranges that lie between consecutive `words`.
+fn ranges_between(words: &[Range<usize>]) -> impl Iterator<Item = Range<usize>> {
+    words.iter().zip(words.iter().skip(1)).map(|(range, next)| range.end..next.start)
 }
 
-/// Returns where the character at a place starts, or else the line's length.
-fn byte_at(line: &[u8], place: usize) -> usize {
+/// Returns the byte index of the character at `position`, or the line's length if it is shorter.
+fn byte_index(line: &[u8], position: usize) -> usize {
     let mut starts = line.iter().enumerate().filter(|(_, byte)| starts_character(**byte));
-    starts.nth(place).map_or(line.len(), |(at, _)| at)
+    starts.nth(position).map_or(line.len(), |(index, _)| index)
 }
 
-const fn starts_character(byte: u8) -> bool {
+/// Returns whether a byte is not a UTF-8 continuation byte.
+pub(super) const fn starts_character(byte: u8) -> bool {
     byte & 0xc0 != 0x80
 }

@@ -1,3 +1,5 @@
+//! Recognizes gzip and zstd input, and decompresses it while it is read.
+
 use std::error::Error as _;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read};
 use std::path::Path;
@@ -23,8 +25,8 @@ impl Compression {
         }
     }
 
-    pub(super) fn from_magic_bytes(start: &[u8]) -> Option<Self> {
-        match start {
+    pub(super) fn from_magic_bytes(head: &[u8]) -> Option<Self> {
+        match head {
             [0x1f, 0x8b, 0x08, ..] => Some(Self::Gzip),
             [0x28, 0xb5, 0x2f, 0xfd, ..] => Some(Self::Zstd),
             _ => None,
@@ -41,17 +43,19 @@ impl Compression {
 
 /// Decompresses an input, if it is compressed.
 ///
-/// Several members or frames in a row are one input. An incomplete one is an error, so that counts
-/// are never too small.
+/// Concatenated gzip members or zstd frames are read as one input. Truncated data is an error, so
+/// that record counts are never silently too small.
 pub(super) fn decompress(compression: Option<Compression>, input: Box<dyn Read>) -> Box<dyn Read> {
     match compression {
-        Some(Compression::Gzip) => Box::new(Whole { input: MultiGzDecoder::new(input) }),
-        Some(Compression::Zstd) => Box::new(Whole { input: ZstdFrames::new(input) }),
+        Some(Compression::Gzip) => {
+            Box::new(TruncationReporter { input: MultiGzDecoder::new(input) })
+        }
+        Some(Compression::Zstd) => Box::new(TruncationReporter { input: ZstdFrames::new(input) }),
         None => input,
     }
 }
 
-/// Returns the name without the extension of a compression.
+/// Returns a file name without its `.gz` or `.zst` extension.
 pub(crate) fn strip_compression_extension(name: &str) -> &str {
     match (Compression::from_file_name(name), name.rfind('.')) {
         (Some(_), Some(dot)) => name.get(..dot).unwrap_or(name),
@@ -59,7 +63,7 @@ pub(crate) fn strip_compression_extension(name: &str) -> &str {
     }
 }
 
-/// The frames of a `.zst` file, one after the other: the decoder itself stops after the first.
+/// Reads all frames of a `.zst` file in sequence. The decoder itself stops after the first.
 struct ZstdFrames {
     input: BufReader<Box<dyn Read>>,
     decoder: FrameDecoder,
@@ -67,18 +71,18 @@ struct ZstdFrames {
 
 impl ZstdFrames {
     /// The most memory that a frame may need: the default of the `zstd` program.
-    const LARGEST_WINDOW: u64 = 1 << 27;
+    const MAX_WINDOW_BYTES: u64 = 1 << 27;
 
     fn new(input: Box<dyn Read>) -> Self {
         let mut decoder = FrameDecoder::new();
-        decoder.set_max_window_size(Self::LARGEST_WINDOW);
+        decoder.set_max_window_size(Self::MAX_WINDOW_BYTES);
         Self { input: BufReader::new(input), decoder }
     }
 
     /// Compares the checksum of a frame that was read to its end, if it has one.
-    fn check(&self) -> io::Result<()> {
+    fn verify_checksum(&self) -> io::Result<()> {
         match self.decoder.get_checksum_from_data() {
-            Some(written) if Some(written) != self.decoder.get_calculated_checksum() => {
+            Some(stored) if Some(stored) != self.decoder.get_calculated_checksum() => {
                 Err(io::Error::new(ErrorKind::InvalidData, "zstd: the checksum does not match"))
             }
             _ => Ok(()),
@@ -86,7 +90,7 @@ impl ZstdFrames {
     }
 
     /// Starts the next frame, or skips one without data.
-    fn next_frame(&mut self) -> io::Result<()> {
+    fn start_next_frame(&mut self) -> io::Result<()> {
         match self.decoder.reset(&mut self.input) {
             Err(FrameDecoderError::ReadFrameHeaderError(ReadFrameHeaderError::SkipFrame {
                 length,
@@ -98,7 +102,7 @@ impl ZstdFrames {
                     _ => Err(ErrorKind::UnexpectedEof.into()),
                 }
             }
-            started => started.map_err(|why| of_zstd(&why)),
+            result => result.map_err(|error| to_io_error(&error)),
         }
     }
 }
@@ -107,45 +111,46 @@ impl Read for ZstdFrames {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         while self.decoder.can_collect() == 0 {
             if !self.decoder.is_finished() {
-                let one = BlockDecodingStrategy::UptoBlocks(1);
-                self.decoder.decode_blocks(&mut self.input, one).map_err(|why| of_zstd(&why))?;
+                let one_block = BlockDecodingStrategy::UptoBlocks(1);
+                self.decoder
+                    .decode_blocks(&mut self.input, one_block)
+                    .map_err(|error| to_io_error(&error))?;
                 continue;
             }
-            self.check()?;
+            self.verify_checksum()?;
             if self.input.fill_buf()?.is_empty() {
                 return Ok(0);
             }
-            self.next_frame()?;
+            self.start_next_frame()?;
         }
         self.decoder.read(buffer)
     }
 }
 
-/// The read error inside a zstd error, if there is one.
-fn of_zstd(why: &FrameDecoderError) -> io::Error {
-    let mut cause = why.source();
+/// Converts a zstd error to an I/O error, preferring the read error that caused it.
+fn to_io_error(error: &FrameDecoderError) -> io::Error {
+    let mut cause = error.source();
     while let Some(error) = cause {
         if let Some(error) = error.downcast_ref::<io::Error>() {
             return io::Error::new(error.kind(), error.to_string());
         }
         cause = error.source();
     }
-    io::Error::new(ErrorKind::InvalidData, format!("zstd: {why}"))
+    io::Error::new(ErrorKind::InvalidData, format!("zstd: {error}"))
 }
 
-/// Returns this crate's error for compressed data that ends too early.
-struct Whole<R> {
+/// Wraps a decoder, and replaces its error for truncated data with a clear message.
+struct TruncationReporter<R> {
     input: R,
 }
 
-impl<R: Read> Read for Whole<R> {
+impl<R: Read> Read for TruncationReporter<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        self.input.read(buffer).map_err(|why| match why.kind() {
+        self.input.read(buffer).map_err(|error| match error.kind() {
             io::ErrorKind::UnexpectedEof => {
-                let why = "compressed data is incomplete";
-                io::Error::new(io::ErrorKind::UnexpectedEof, why)
+                io::Error::new(io::ErrorKind::UnexpectedEof, "compressed data is incomplete")
             }
-            _ => why,
+            _ => error,
         })
     }
 }

@@ -1,3 +1,8 @@
+//! Parses the output of kafka-console-consumer.
+//!
+//! A line has tab-separated columns, such as `Partition:3`, `Offset:7`, the key and the value. The
+//! optional columns before the headers and the key are *labelled*: each starts with its name.
+
 use copartition_analysis::Error;
 use copartition_analysis::limits::MAX_LINE_BYTES;
 use copartition_analysis::parse_unsigned;
@@ -13,13 +18,13 @@ use super::row::{
 };
 use super::text_bytes::strip_carriage_return;
 
-/// The output of kafka-console-consumer with `print.key=true`, and optionally with
+/// Parses the output of kafka-console-consumer with `print.key=true`, and optionally with
 /// `print.timestamp`, `print.partition`, `print.offset` and `print.headers`.
 ///
 /// The tool escapes nothing, and prints a null key as the text `null`. With one of the first three
-/// optional settings, a line without any of these columns continues the value before it. A key with a
-/// tab or a line end is cut there, which only a binary key can show. (Tested with the output of 2.8.2,
-/// 4.1.0 and 4.4.0.)
+/// optional settings, a line without any of these columns continues the value before it. A key with
+/// a tab or a line feed is cut there, which only a binary key can show. (Tested with the output of
+/// 2.8.2, 4.1.0 and 4.4.0.)
 #[derive(Clone)]
 pub(super) struct ConsoleConsumerParser {
     columns: Columns,
@@ -27,27 +32,28 @@ pub(super) struct ConsoleConsumerParser {
     binary_keys: Option<BinaryKeyProfile>,
     /// Whether the last record was skipped, because its key is cut.
     is_after_cut_key: bool,
-    by: Option<LabelSource>,
+    group_by: Option<LabelSource>,
     headers: SeenHeaders,
-    /// The text for a null value.
-    null: Vec<u8>,
-    /// Whether a key is made of the fields of values.
+    /// The text that the tool prints for a null value.
+    null_token: Vec<u8>,
+    /// Whether the text of values is kept, because `--key-field` may name a field of the value.
     keeps_values: bool,
-    /// Whether there was a record, and the last one, whose value may continue.
+    /// Whether any record has been read.
     has_records: bool,
-    last: Option<Printed>,
+    /// The last record, which is held back because its value may continue on the next line.
+    pending: Option<PendingRecord>,
 }
 
 /// Which columns come before the key.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct Columns {
-    start: Start,
-    headers: Headers,
+    labelled: LabelledColumns,
+    headers: HeadersColumn,
 }
 
-/// Whether there are columns that start with a name.
+/// Which labelled columns a line starts with.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-struct Start {
+struct LabelledColumns {
     timestamp: bool,
     partition: bool,
     offset: bool,
@@ -55,20 +61,22 @@ struct Start {
     epoch: bool,
 }
 
+/// Whether there is a column with the record's headers before the key.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Headers {
+enum HeadersColumn {
     None,
-    Printed,
+    /// One of the first records has `NO_HEADERS` there.
+    Present,
     /// Each of the first records seems to have headers, but this is not certain.
-    Perhaps,
+    Guessed,
 }
 
 /// A record whose value may continue.
 #[derive(Clone, Default)]
-struct Printed {
+struct PendingRecord {
     line: u64,
     key: Vec<u8>,
-    /// Only kept if a key is made of its fields.
+    /// The value's text. It is only kept if the key is built from its fields.
     value: Vec<u8>,
     value_bytes: u64,
     is_null: bool,
@@ -79,46 +87,48 @@ struct Printed {
     timestamp: Option<i64>,
     partition: Option<Vec<u8>>,
     offset: Option<Vec<u8>>,
+    /// The value of the header that records are grouped by.
     header: Option<Vec<u8>>,
 }
 
 const NO_HEADERS: &[u8] = b"NO_HEADERS";
 
-/// Whether a line starts with one of the columns that only this tool prints.
+/// Returns whether a line starts with one of the labelled columns that only this tool prints.
 pub(super) fn is_record_line(line: &[u8]) -> bool {
-    let start = Start::of(line);
-    start.is_any() && start.strip(line, &mut Printed::default()).is_some()
+    let labelled = LabelledColumns::detect(line);
+    labelled.is_any() && labelled.strip(line, &mut PendingRecord::default()).is_some()
 }
 
 /// Returns the first column without a label: the headers, or the key.
 pub(super) fn first_unlabelled_column(line: &[u8]) -> Option<&[u8]> {
-    Some(cut(Start::of(line).strip(line, &mut Printed::default())?)?.0)
+    let rest = LabelledColumns::detect(line).strip(line, &mut PendingRecord::default())?;
+    split_at_tab(rest).map(|(column, _)| column)
 }
 
 impl ConsoleConsumerParser {
     /// Detects the columns from the first lines.
     pub(super) fn new<'a>(
         lines: impl Iterator<Item = &'a [u8]> + Clone,
-        fields: &ReadOptions,
+        options: &ReadOptions,
     ) -> Self {
-        let columns = Columns::of(lines.clone());
+        let columns = Columns::detect(lines.clone());
         let records: Vec<_> =
             lines.take(MAX_SAMPLED_LINES).filter_map(|line| columns.key_and_value(line)).collect();
         Self {
             columns,
             binary_keys: BinaryKeyProfile::detect(&records, b"\t"),
             is_after_cut_key: false,
-            by: fields.group_by.clone(),
+            group_by: options.group_by.clone(),
             headers: SeenHeaders::default(),
-            null: fields.null_token.clone().unwrap_or(b"null".into()),
-            keeps_values: fields.key_field.is_some(),
+            null_token: options.null_token.clone().unwrap_or(b"null".into()),
+            keeps_values: options.key_field.is_some(),
             has_records: false,
-            last: None,
+            pending: None,
         }
     }
 
     pub(super) fn has_partitions(&self) -> bool {
-        self.columns.start.partition
+        self.columns.labelled.partition
     }
 }
 
@@ -130,84 +140,100 @@ impl RecordParser for ConsoleConsumerParser {
         line: u64,
         sink: &mut dyn RowSink,
     ) -> Result<Option<Span>, LineError> {
-        parse_next_line(text, is_end, |text, _| self.push(strip_carriage_return(text), line, sink))
+        parse_next_line(text, is_end, |text, _| {
+            self.parse_line(strip_carriage_return(text), line, sink)
+        })
     }
 
     fn finish(&mut self, _line: u64, sink: &mut dyn RowSink) -> Result<(), LineError> {
-        self.end_record(sink)
+        self.flush_record(sink)
     }
 
     fn warnings(&self) -> Vec<String> {
-        let perhaps = "the text before the key's column was read as headers (print.headers)";
-        let perhaps = (self.columns.headers == Headers::Perhaps).then(|| perhaps.into());
-        let warnings =
-            perhaps.into_iter().chain(self.headers.missing_header_warning(self.by.as_ref()));
-        warnings.filter(|_| self.has_records).collect()
+        let mut warnings = Vec::new();
+        if !self.has_records {
+            return warnings;
+        }
+        if self.columns.headers == HeadersColumn::Guessed {
+            warnings.push(
+                "the text before the key's column was read as headers (print.headers)".into(),
+            );
+        }
+        warnings.extend(self.headers.missing_header_warning(self.group_by.as_ref()));
+        warnings
     }
 }
 
-const WANTED: &str = "line must be a record as kafka-console-consumer prints it with \
-                      print.key=true, a tab between its key and its value";
+const LINE_REQUIREMENT: &str = "line must be a record as kafka-console-consumer prints it with \
+                                print.key=true, a tab between its key and its value";
 const NO_TAB: &str = ", got no tab";
 
 impl Columns {
-    fn of<'a>(lines: impl Iterator<Item = &'a [u8]> + Clone) -> Self {
-        let start = Start::of(lines.clone().next().unwrap_or_default());
-        let records = lines.filter_map(|line| start.strip(line, &mut Printed::default()));
-        let (mut headers, mut all_perhaps) = (Headers::None, None);
+    /// Finds the columns of a dump from its first lines.
+    ///
+    /// Headers are guessed if every record has a colon in its first unlabelled column and two more
+    /// columns after it. `trace:7`, a key and a value qualify; only `tenant:7` and a value do not.
+    fn detect<'a>(lines: impl Iterator<Item = &'a [u8]> + Clone) -> Self {
+        let labelled = LabelledColumns::detect(lines.clone().next().unwrap_or_default());
+        let records = lines.filter_map(|line| labelled.strip(line, &mut PendingRecord::default()));
+        let (mut headers, mut all_look_like_headers) = (HeadersColumn::None, None);
         for record in records {
-            let (first, rest) = cut(record).unwrap_or_default();
+            let (first, rest) = split_at_tab(record).unwrap_or_default();
             if first == NO_HEADERS {
-                headers = Headers::Printed;
+                headers = HeadersColumn::Present;
             }
-            *all_perhaps.get_or_insert(true) &= first.contains(&b':') && rest.contains(&b'\t');
+            *all_look_like_headers.get_or_insert(true) &=
+                first.contains(&b':') && rest.contains(&b'\t');
         }
-        if headers == Headers::None && all_perhaps == Some(true) {
-            headers = Headers::Perhaps;
+        if headers == HeadersColumn::None && all_look_like_headers == Some(true) {
+            headers = HeadersColumn::Guessed;
         }
-        Self { start, headers }
+        Self { labelled, headers }
     }
 
-    /// Returns the key and the value of a record. The value is empty if the line ends inside the key.
+    /// Returns the key and the value of a record. The value is empty if the line ends inside the
+    /// key.
     fn key_and_value(self, line: &[u8]) -> Option<(&[u8], &[u8])> {
-        let mut rest = self.start.strip(line, &mut Printed::default())?;
-        if self.headers != Headers::None {
-            (_, rest) = cut(rest)?;
+        let mut rest = self.labelled.strip(line, &mut PendingRecord::default())?;
+        if self.headers != HeadersColumn::None {
+            (_, rest) = split_at_tab(rest)?;
         }
-        Some(cut(rest).unwrap_or((rest, b"")))
+        Some(split_at_tab(rest).unwrap_or((rest, b"")))
     }
 }
 
-impl Start {
-    fn of(line: &[u8]) -> Self {
-        let mut start = Self::default();
+impl LabelledColumns {
+    /// Finds the labelled columns of one line.
+    fn detect(line: &[u8]) -> Self {
+        let mut labelled = Self::default();
         let mut rest = line;
-        let mut is_next = |names: &[&[u8]]| match cut(rest) {
-            Some((column, behind)) if names.iter().any(|name| column.starts_with(name)) => {
-                rest = behind;
+        let mut is_next = |names: &[&[u8]]| match split_at_tab(rest) {
+            Some((column, after)) if names.iter().any(|name| column.starts_with(name)) => {
+                rest = after;
                 true
             }
             _ => false,
         };
-        start.timestamp = is_next(&[b"CreateTime:", b"LogAppendTime:", b"NO_TIMESTAMP"]);
-        start.partition = is_next(&[b"Partition:"]);
-        start.offset = is_next(&[b"Offset:"]);
-        start.delivery = is_next(&[b"Delivery:"]);
-        start.epoch = is_next(&[b"Epoch:"]);
-        start
+        labelled.timestamp = is_next(&[b"CreateTime:", b"LogAppendTime:", b"NO_TIMESTAMP"]);
+        labelled.partition = is_next(&[b"Partition:"]);
+        labelled.offset = is_next(&[b"Offset:"]);
+        labelled.delivery = is_next(&[b"Delivery:"]);
+        labelled.epoch = is_next(&[b"Epoch:"]);
+        labelled
     }
 
     const fn is_any(self) -> bool {
         self.timestamp || self.partition || self.offset || self.delivery || self.epoch
     }
 
-    /// Removes these columns from a record; `None` if the line does not have all of them.
-    fn strip<'a>(self, line: &'a [u8], printed: &mut Printed) -> Option<&'a [u8]> {
+    /// Stores these columns in `record`, and returns the rest of the line. Returns `None` if the
+    /// line does not have all of them.
+    fn strip<'a>(self, line: &'a [u8], record: &mut PendingRecord) -> Option<&'a [u8]> {
         let mut rest = line;
         if self.timestamp {
-            let (column, behind) = cut(rest)?;
-            rest = behind;
-            printed.timestamp = match column {
+            let (column, after) = split_at_tab(rest)?;
+            rest = after;
+            record.timestamp = match column {
                 b"NO_TIMESTAMP" => None,
                 column => {
                     let time = column
@@ -218,15 +244,15 @@ impl Start {
             };
         }
         if self.partition {
-            printed.partition = Some(named(&mut rest, b"Partition:")?);
+            record.partition = Some(take_labelled_digits(&mut rest, b"Partition:")?);
         }
         if self.offset {
-            printed.offset = Some(named(&mut rest, b"Offset:")?);
+            record.offset = Some(take_labelled_digits(&mut rest, b"Offset:")?);
         }
-        for (is_there, name) in [(self.delivery, &b"Delivery:"[..]), (self.epoch, b"Epoch:")] {
-            if is_there {
-                let (column, behind) = cut(rest)?;
-                rest = behind;
+        for (is_present, name) in [(self.delivery, &b"Delivery:"[..]), (self.epoch, b"Epoch:")] {
+            if is_present {
+                let (column, after) = split_at_tab(rest)?;
+                rest = after;
                 column.strip_prefix(name)?;
             }
         }
@@ -235,126 +261,169 @@ impl Start {
 }
 
 /// Takes the digits of a column such as `Partition:3`.
-fn named(rest: &mut &[u8], name: &[u8]) -> Option<Vec<u8>> {
-    let (column, behind) = cut(rest)?;
-    *rest = behind;
+fn take_labelled_digits(rest: &mut &[u8], name: &[u8]) -> Option<Vec<u8>> {
+    let (column, after) = split_at_tab(rest)?;
+    *rest = after;
     let digits = column.strip_prefix(name)?;
     parse_unsigned::<u64>(digits).map(|_| digits.into())
 }
 
-/// Cuts at the first tab.
-fn cut(line: &[u8]) -> Option<(&[u8], &[u8])> {
-    let at = memchr::memchr(b'\t', line)?;
-    Some((line.get(..at)?, line.get(at + 1..)?))
+/// Returns the text before and after the first tab.
+fn split_at_tab(line: &[u8]) -> Option<(&[u8], &[u8])> {
+    let index = memchr::memchr(b'\t', line)?;
+    Some((line.get(..index)?, line.get(index + 1..)?))
 }
 
 impl ConsoleConsumerParser {
-    fn push(
+    /// Parses one line, which starts a record, continues a value or is a tool message.
+    fn parse_line(
         &mut self,
         line: &[u8],
-        number: u64,
+        line_number: u64,
         sink: &mut dyn RowSink,
     ) -> Result<SpanKind, LineError> {
         if is_tool_message(line) {
             return Ok(SpanKind::Skipped(SkippedKind::Message));
         }
-        // These columns have their names in each line, so dumps with different ones may be joined.
-        let mut printed = Printed { line: number, ..Printed::default() };
-        let mut rest = self.columns.start.strip(line, &mut printed);
-        if rest.is_none_or(may_start_with_column) {
-            let (start, mut other) =
-                (Start::of(line), Printed { line: number, ..Printed::default() });
-            if let Some(after) = start.strip(line, &mut other).filter(|_| start.is_any()) {
-                (self.columns.start, printed, rest) = (start, other, Some(after));
-            }
-        }
-        let Some(rest) = rest else { return Ok(self.continue_value(line)) };
-        let columns = self.columns;
-        self.end_record(sink)?;
-        let fail = |why: String| (number, why.into());
-        let (headers, rest) = match columns.headers {
-            Headers::None => (None, rest),
-            _ => {
-                let (headers, rest) = cut(rest).ok_or_else(|| fail(WANTED.to_string() + NO_TAB))?;
-                if headers != NO_HEADERS && !headers.contains(&b':') {
-                    let wanted = "headers must be NO_HEADERS or like name:value";
-                    return Err((number, Error::invalid_value(wanted, excerpt(headers))));
-                }
-                (Some(headers), rest)
-            }
+        let Some((mut record, rest)) = self.parse_labelled_columns(line, line_number) else {
+            return Ok(self.continue_value(line));
         };
-        self.is_after_cut_key = self.binary_keys.as_ref().is_some_and(|keys| match cut(rest) {
-            Some((key, value)) => keys.is_cut_at_separator(key, value),
-            // Without a named column, the rest of the key would look like another record.
-            None => columns.start.is_any(),
-        });
+        self.flush_record(sink)?;
+
+        let at_line = |error: Error| (line_number, error);
+        let (headers, rest) = self.split_off_headers(rest).map_err(at_line)?;
+        self.is_after_cut_key = self.has_cut_key(rest);
         if self.is_after_cut_key {
             return Ok(SpanKind::Skipped(SkippedKind::CutKey));
         }
-        let Some((key, value)) = cut(rest) else {
-            let remedy = match columns.start.is_any() {
-                true => "; a key with a line end cannot be read",
-                false => "",
-            };
-            return Err(fail(format!("{WANTED}{NO_TAB}{remedy}. {DUMP_HINT}")));
-        };
+
+        let (key, value) = split_at_tab(rest).ok_or_else(|| at_line(self.missing_tab_error()))?;
         if headers.is_none() && key == NO_HEADERS {
-            return Err(fail("headers must be printed for each record or none".into()));
+            return Err(at_line("headers must be printed for each record or none".into()));
         }
         if memchr::memchr(b'\t', value).is_some() {
             if has_record_inside(rest) {
-                let wanted =
+                let requirement =
                     "line must be one record (if files were joined, one lacked its last line end)";
-                return Err((number, Error::invalid_value(wanted, excerpt(line))));
+                return Err(at_line(Error::invalid_value(requirement, excerpt(line))));
             }
-            printed.may_have_headers = key.contains(&b':');
+            record.may_have_headers = key.contains(&b':');
         }
-        let value_of = match (&self.by, headers) {
-            (Some(LabelSource::Header(_)), None) => {
-                return Err(fail(
-                    "headers must be printed (print.headers=true) to group records by them, \
-                     got none"
-                        .into(),
-                ));
-            }
-            (Some(LabelSource::Header(name)), Some(headers)) => {
-                last_header(headers, name, &mut self.headers)
-            }
-            _ => None,
-        };
-        printed.header = value_of.map(Into::into);
-        printed.key.extend_from_slice(key);
+
+        record.header = self.find_grouping_header(headers).map_err(at_line)?.map(Into::into);
+        record.key.extend_from_slice(key);
         if self.keeps_values {
-            printed.value.extend_from_slice(value);
+            record.value.extend_from_slice(value);
         }
-        printed.value_bytes = value.len() as u64;
-        printed.is_null = self.null == value;
-        printed.is_in_json = matches!(value, b"{" | b"[");
-        (self.has_records, self.last) = (true, Some(printed));
+        record.value_bytes = value.len() as u64;
+        record.is_null = self.null_token == value;
+        record.is_in_json = matches!(value, b"{" | b"[");
+        self.has_records = true;
+        self.pending = Some(record);
         Ok(SpanKind::Record)
     }
 
-    /// Adds a line to the last value. Only indented JSON shows that the line belongs there.
+    /// Starts a record from the labelled columns of a line, and returns it with the rest of the
+    /// line. Returns `None` if the line lacks these columns, and so continues a value.
+    #[inline]
+    fn parse_labelled_columns<'a>(
+        &mut self,
+        line: &'a [u8],
+        line_number: u64,
+    ) -> Option<(PendingRecord, &'a [u8])> {
+        let new_record = || PendingRecord { line: line_number, ..PendingRecord::default() };
+        let mut record = new_record();
+        let rest = self.columns.labelled.strip(line, &mut record);
+
+        // Each line has its own labels, so dumps with different columns may be concatenated.
+        if rest.is_none_or(may_start_with_column) {
+            let labelled = LabelledColumns::detect(line);
+            let mut record = new_record();
+            if labelled.is_any()
+                && let Some(rest) = labelled.strip(line, &mut record)
+            {
+                self.columns.labelled = labelled;
+                return Some((record, rest));
+            }
+        }
+        Some((record, rest?))
+    }
+
+    /// Returns the headers column, if the dump has one, and the text from the key on.
+    #[inline]
+    fn split_off_headers<'a>(&self, text: &'a [u8]) -> Result<(Option<&'a [u8]>, &'a [u8]), Error> {
+        if self.columns.headers == HeadersColumn::None {
+            return Ok((None, text));
+        }
+        let (headers, rest) =
+            split_at_tab(text).ok_or_else(|| format!("{LINE_REQUIREMENT}{NO_TAB}"))?;
+        if headers != NO_HEADERS && !headers.contains(&b':') {
+            let requirement = "headers must be NO_HEADERS or like name:value";
+            return Err(Error::invalid_value(requirement, excerpt(headers)));
+        }
+        Ok((Some(headers), rest))
+    }
+
+    /// Returns whether `key_and_value` starts with a binary key that a tab or a line feed has cut.
+    #[inline]
+    fn has_cut_key(&self, key_and_value: &[u8]) -> bool {
+        self.binary_keys.as_ref().is_some_and(|keys| match split_at_tab(key_and_value) {
+            Some((key, value)) => keys.is_cut_at_separator(key, value),
+            // Without a labelled column, the rest of the key would look like another record.
+            None => self.columns.labelled.is_any(),
+        })
+    }
+
+    #[cold]
+    fn missing_tab_error(&self) -> Error {
+        let hint = if self.columns.labelled.is_any() {
+            "; a key with a line end cannot be read"
+        } else {
+            ""
+        };
+        format!("{LINE_REQUIREMENT}{NO_TAB}{hint}. {DUMP_HINT}").into()
+    }
+
+    /// Returns the value of the header that `--by header:NAME` names, if that flag is used.
+    #[inline]
+    fn find_grouping_header<'a>(
+        &mut self,
+        headers: Option<&'a [u8]>,
+    ) -> Result<Option<&'a [u8]>, Error> {
+        let Some(LabelSource::Header(name)) = &self.group_by else { return Ok(None) };
+        let Some(headers) = headers else {
+            let message =
+                "headers must be printed (print.headers=true) to group records by them, got none";
+            return Err(message.into());
+        };
+        Ok(find_last_header(headers, name, &mut self.headers))
+    }
+
+    /// Appends a line to the pending value. The line is reported as skipped unless it is indented
+    /// JSON, since nothing else shows that it belongs to the value.
     fn continue_value(&mut self, line: &[u8]) -> SpanKind {
-        if let (Some(keys), Some(last)) = (&self.binary_keys, &self.last)
-            && !last.is_in_json
-            && keys.may_continue_on_next_line(&last.key, line)
+        if let (Some(keys), Some(pending)) = (&self.binary_keys, &self.pending)
+            && !pending.is_in_json
+            && keys.may_continue_on_next_line(&pending.key, line)
         {
-            self.last = None;
+            self.pending = None;
             self.is_after_cut_key = true;
         }
         if self.is_after_cut_key {
             return SpanKind::Skipped(SkippedKind::CutKey);
         }
-        let Some(last) = &mut self.last else { return SpanKind::Skipped(SkippedKind::Title) };
-        last.value_bytes += 1 + line.len() as u64;
-        if self.keeps_values && last.value.len() < MAX_LINE_BYTES {
-            last.value.push(b'\n');
-            last.value.extend_from_slice(line);
+
+        let Some(pending) = &mut self.pending else { return SpanKind::Skipped(SkippedKind::Title) };
+        pending.value_bytes += 1 + line.len() as u64;
+        if self.keeps_values && pending.value.len() < MAX_LINE_BYTES {
+            pending.value.push(b'\n');
+            pending.value.extend_from_slice(line);
         }
-        last.is_null = false;
-        let is_in_json = last.is_in_json && matches!(line, [b' ' | b'\t' | b'}' | b']', ..]);
-        last.is_in_json = is_in_json && matches!(line, [b' ' | b'\t', ..]);
+        pending.is_null = false;
+
+        // The lines of indented JSON start with white space, until the closing bracket ends it.
+        let is_in_json = pending.is_in_json && matches!(line, [b' ' | b'\t' | b'}' | b']', ..]);
+        pending.is_in_json = is_in_json && matches!(line, [b' ' | b'\t', ..]);
         match line {
             _ if is_in_json => SpanKind::Record,
             [] => SpanKind::Skipped(SkippedKind::Blank),
@@ -362,48 +431,58 @@ impl ConsoleConsumerParser {
         }
     }
 
-    /// Adds the last record, whose value is complete.
-    fn end_record(&mut self, sink: &mut dyn RowSink) -> Result<(), LineError> {
-        let Some(last) = self.last.take() else {
+    /// Passes the pending record, whose value is now complete, to the sink.
+    fn flush_record(&mut self, sink: &mut dyn RowSink) -> Result<(), LineError> {
+        let Some(pending) = self.pending.take() else {
             return Ok(());
         };
-        let mut row = Row::new(last.line, 0);
-        row.shape = last.may_have_headers.into();
-        row.set(KEY_SLOT, Cell::Text(&last.key));
+        let mut row = Row::new(pending.line, 0);
+        row.shape = pending.may_have_headers.into();
+        row.set(KEY_SLOT, Cell::Text(&pending.key));
         for (slot, text) in [
-            (PARTITION_SLOT, &last.partition),
-            (OFFSET_SLOT, &last.offset),
-            (LABEL_SLOT, &last.header),
+            (PARTITION_SLOT, &pending.partition),
+            (OFFSET_SLOT, &pending.offset),
+            (LABEL_SLOT, &pending.header),
         ] {
             row.set(slot, text.as_deref().map_or(Cell::Absent, Cell::Text));
         }
-        row.set(TIMESTAMP_SLOT, last.timestamp.map_or(Cell::Absent, Cell::Timestamp));
-        let value = match (last.is_null, self.keeps_values) {
+        row.set(TIMESTAMP_SLOT, pending.timestamp.map_or(Cell::Absent, Cell::Timestamp));
+        let value = match (pending.is_null, self.keeps_values) {
             (true, _) => Cell::Null,
-            (false, true) => Cell::Text(&last.value),
-            (false, false) => Cell::LengthOnly(last.value_bytes),
+            (false, true) => Cell::Text(&pending.value),
+            (false, false) => Cell::LengthOnly(pending.value_bytes),
         };
         row.set(VALUE_SLOT, value);
-        sink.add_row(&row).map_err(|why| (last.line, why))
+        sink.add_row(&row).map_err(|error| (pending.line, error))
     }
 }
 
-/// Whether a text starts with the first letter of a named column. Few keys do.
+/// Returns whether a text starts with the first letter of a labelled column. This is a fast
+/// pre-check, which few keys pass.
 fn may_start_with_column(text: &[u8]) -> bool {
     matches!(text, [b'C' | b'L' | b'N' | b'P' | b'O' | b'D' | b'E', ..])
 }
 
-/// Whether another record starts inside a text.
+/// How many occurrences of `Partition:` in a line are tried as the start of another record.
+const MAX_INNER_RECORD_STARTS: usize = 10;
+
+/// Returns whether another record starts inside a text, as happens if a file without a final line
+/// feed was concatenated with another.
 fn has_record_inside(text: &[u8]) -> bool {
-    let starts = memchr::memmem::find_iter(text, b"Partition:").take(10);
-    starts.filter_map(|at| text.get(at..)).any(is_record_line)
+    let starts = memchr::memmem::find_iter(text, b"Partition:").take(MAX_INNER_RECORD_STARTS);
+    starts.filter_map(|index| text.get(index..)).any(is_record_line)
 }
 
-fn last_header<'a>(headers: &'a [u8], name: &str, names: &mut SeenHeaders) -> Option<&'a [u8]> {
+/// Returns the value of the last header called `name` in a column such as `a:1,b:2`.
+fn find_last_header<'a>(
+    headers: &'a [u8],
+    name: &str,
+    seen_headers: &mut SeenHeaders,
+) -> Option<&'a [u8]> {
     // A value with a comma is cut there.
     headers.rsplit(|byte| *byte == b',').find_map(|header| {
-        let (of, value) = header.split_at_checked(memchr::memchr(b':', header)?)?;
-        names.observe(of, name);
-        (of == name.as_bytes()).then(|| value.get(1..)).flatten()
+        let (header_name, value) = header.split_at_checked(memchr::memchr(b':', header)?)?;
+        seen_headers.observe(header_name, name);
+        if header_name == name.as_bytes() { value.get(1..) } else { None }
     })
 }

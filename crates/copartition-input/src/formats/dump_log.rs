@@ -1,3 +1,9 @@
+//! Parses the output of kafka-dump-log, which prints the segment files of a broker.
+//!
+//! Each segment starts with a line `Dumping PATH`, whose directory names the topic and the
+//! partition. A line `baseOffset: ...` starts each batch. Each record is a line of `name: value`
+//! pairs, such as `| offset: 7 ... keySize: 2 valueSize: 1 ... key: us payload: x`.
+
 use copartition::key::KeyFormat;
 
 use copartition_analysis::Error;
@@ -14,11 +20,11 @@ use super::row::{
     VALUE_SLOT,
 };
 
-/// The output of kafka-dump-log with `--print-data-log`.
+/// Parses the output of kafka-dump-log with `--print-data-log`.
 ///
-/// The tool prints the length of each key and value, so they may have tabs, line ends and even lines
-/// like its own. It also prints how many records a batch has, which shows a dump that was cut.
-/// (Tested with the output of 2.3.1, 2.8.2, 4.1.0 and 4.4.0.)
+/// The tool prints the length of each key and value, so these may contain tabs, line feeds and even
+/// lines like the tool's own. It also prints how many records a batch has, which reveals a
+/// truncated dump. (Tested with the output of 2.3.1, 2.8.2, 4.1.0 and 4.4.0.)
 #[derive(Default)]
 pub(super) struct DumpLogParser {
     key_format: KeyFormat,
@@ -26,50 +32,62 @@ pub(super) struct DumpLogParser {
     /// The segment that is being dumped.
     segment: Option<Segment>,
     batch: Option<LogBatch>,
-    last: Option<Printed>,
-    aborted: u64,
-    unprinted: u64,
-    /// The tool's message about a segment that does not end with a whole batch.
-    invalid_bytes: Option<String>,
+    /// The last record, which is held back because its key or value may continue on the next line.
+    pending: Option<PendingRecord>,
+    aborted_transactions: u64,
+    /// How many records were skipped because an old version of the tool omitted their key.
+    unprinted_keys: u64,
+    /// The tool's message about a segment that does not end with a complete batch.
+    invalid_bytes_message: Option<String>,
 }
 
+/// A file that the tool dumps.
 struct Segment {
     partition: Option<u32>,
-    /// Whether it has records. An index has none, and neither has the text after the last segment.
+    /// Whether the file has records. An index has none, and neither has the text after the last
+    /// segment.
     has_records: bool,
 }
 
 /// A batch of records, as far as it was printed.
 struct LogBatch {
+    /// The line on which the batch starts.
     line: u64,
-    records: Option<u64>,
-    printed: u64,
+    /// How many records the batch says it has.
+    record_count: Option<u64>,
+    printed_records: u64,
     producer_id: Option<i64>,
+    /// Whether the batch holds the broker's transaction markers instead of records.
     is_control: bool,
 }
 
-/// A record whose key or value may go on in the next line.
-struct Printed {
+/// A record whose key or value may continue on the next line.
+struct PendingRecord {
     line: u64,
+    /// The text after `key: `. Once the start of the value is found, this is only the key.
     text: Vec<u8>,
     /// The value as far as it was read; `None` while the key continues.
-    value: Option<Value>,
+    value: Option<ValueProgress>,
+    /// The printed `keySize`; `None` for a null key.
     key_bytes: Option<usize>,
+    /// The printed `valueSize`; `None` for a tombstone.
     value_bytes: Option<u64>,
     /// Whether a line of the key or value looks like one of the tool's own.
-    holds_dump: bool,
-    /// Whether the key's text has the key's length; known once that many bytes were read.
+    contains_tool_lines: bool,
+    /// Whether the printed key has exactly `key_bytes` bytes. This is known once that many were
+    /// read.
     is_exact: Option<bool>,
     /// How much of the text was searched for the start of the value.
-    searched: usize,
+    searched_bytes: usize,
     producer_id: Option<i64>,
     offset: Option<i64>,
     timestamp: Option<i64>,
 }
 
-struct Value {
-    /// How much of it was printed.
-    printed: u64,
+/// How much of a value has been read. Its text is not kept.
+struct ValueProgress {
+    printed_bytes: u64,
+    /// Whether the text contains U+FFFD, so that its length may differ from `valueSize`.
     is_lossy: bool,
 }
 
@@ -81,7 +99,7 @@ impl RecordParser for DumpLogParser {
         line: u64,
         sink: &mut dyn RowSink,
     ) -> Result<Option<Span>, LineError> {
-        parse_next_line(text, is_end, |text, _| self.push(text, line, sink))
+        parse_next_line(text, is_end, |text, _| self.parse_line(text, line, sink))
     }
 
     fn finish(&mut self, _line: u64, sink: &mut dyn RowSink) -> Result<(), LineError> {
@@ -94,17 +112,22 @@ impl RecordParser for DumpLogParser {
 
     fn warnings(&self) -> Vec<String> {
         let counted = [
-            ("transactions that were aborted, whose records are counted too", self.aborted),
+            (
+                "transactions that were aborted, whose records are counted too",
+                self.aborted_transactions,
+            ),
             (
                 "records left out, since this old kafka-dump-log does not print the key of a record \
                  without a value",
-                self.unprinted,
+                self.unprinted_keys,
             ),
         ];
         let counted = counted.into_iter().filter(|(_, count)| *count > 0);
-        let printed =
-            self.invalid_bytes.iter().map(|text| format!("kafka-dump-log printed: {text}"));
-        printed.chain(counted.map(|(what, count)| format!("{what}: {count}"))).collect()
+        let messages =
+            self.invalid_bytes_message.iter().map(|text| format!("kafka-dump-log printed: {text}"));
+        messages
+            .chain(counted.map(|(description, count)| format!("{description}: {count}")))
+            .collect()
     }
 }
 
@@ -113,28 +136,28 @@ impl DumpLogParser {
         Self { key_format, ..Self::default() }
     }
 
-    fn push(
+    /// Parses one line, without its line feed.
+    fn parse_line(
         &mut self,
         line: &[u8],
-        number: u64,
+        line_number: u64,
         sink: &mut dyn RowSink,
     ) -> Result<SpanKind, LineError> {
-        let fail = |why: Error| (number, why);
-        if let Some(last) = &mut self.last
-            && last.goes_on(self.key_format)
+        let at_line = |error: Error| (line_number, error);
+        if let Some(pending) = &mut self.pending
+            && pending.is_incomplete(self.key_format)
         {
-            last.add(line, self.key_format).map_err(|why| (last.line, why))?;
+            pending.append_line(line, self.key_format).map_err(|error| (pending.line, error))?;
             return Ok(SpanKind::Record);
         }
+
         if let Some(path) = line.strip_prefix(b"Dumping ") {
             self.end_batch(sink)?;
-            return self
-                .start_segment(path.trim_ascii_end())
-                .map(|()| SpanKind::Structure)
-                .map_err(fail);
+            self.start_segment(path.trim_ascii_end()).map_err(at_line)?;
+            return Ok(SpanKind::Structure);
         }
         let Some(segment) = &self.segment else {
-            return Err(fail(Error::invalid_value(
+            return Err(at_line(Error::invalid_value(
                 "line must be what kafka-dump-log prints, which starts with Dumping and a file",
                 excerpt(line),
             )));
@@ -147,45 +170,49 @@ impl DumpLogParser {
                 classify_filler_line(line).unwrap_or(SkippedKind::Unknown),
             ));
         }
+
         if line.starts_with(b"baseOffset: ") {
             self.end_batch(sink)?;
-            self.batch = Some(LogBatch::of(line, number).map_err(fail)?);
+            self.batch = Some(LogBatch::parse(line, line_number).map_err(at_line)?);
             return Ok(SpanKind::Structure);
         }
-        if is_record(line) {
-            self.end_record(sink)?;
-            return self.start_record(line, number).map_err(fail);
+        if is_record_line(line) {
+            self.flush_record(sink)?;
+            return self.start_record(line, line_number).map_err(at_line);
         }
-        if is_summary(line) {
+        if is_summary_line(line) {
             self.end_batch(sink)?;
-            if line.starts_with(INVALID_BYTES) && self.invalid_bytes.is_none() {
-                self.invalid_bytes = Some(String::from_utf8_lossy(line).into_owned());
+            if line.starts_with(INVALID_BYTES_PREFIX) && self.invalid_bytes_message.is_none() {
+                self.invalid_bytes_message = Some(String::from_utf8_lossy(line).into_owned());
             }
             self.segment = Some(Segment { partition: None, has_records: false });
             return Ok(SpanKind::Skipped(SkippedKind::Message));
         }
+
         if let Some(kind) = classify_filler_line(line) {
             return Ok(SpanKind::Skipped(kind));
         }
-        match &self.last {
+        match &self.pending {
             // A value that was decoded or is not UTF-8 has another length than its text.
-            Some(Printed { value: Some(value), value_bytes, .. })
-                if value.is_lossy || value_bytes.is_some_and(|bytes| value.printed < bytes) =>
+            Some(PendingRecord { value: Some(value), value_bytes, .. })
+                if value.is_lossy
+                    || value_bytes.is_some_and(|bytes| value.printed_bytes < bytes) =>
             {
                 Ok(SpanKind::Skipped(SkippedKind::Continuation))
             }
-            _ => Err(fail(Error::invalid_value(
+            _ => Err(at_line(Error::invalid_value(
                 "line must be a batch or a record as kafka-dump-log prints them",
                 excerpt(line),
             ))),
         }
     }
 
+    /// Starts the segment at `path`, and checks that it belongs to the same topic as earlier ones.
     fn start_segment(&mut self, path: &[u8]) -> Result<(), Error> {
         let mut names = path.rsplit(|byte| matches!(byte, b'/' | b'\\'));
         let file = names.next().unwrap_or_default();
-        let folder = names.next().unwrap_or_default();
-        let (topic, partition) = match topic_partition(folder) {
+        let directory = names.next().unwrap_or_default();
+        let (topic, partition) = match parse_partition_directory(directory) {
             Some((topic, partition)) => (Some(topic), Some(partition)),
             None => (None, None),
         };
@@ -201,40 +228,45 @@ impl DumpLogParser {
         Ok(())
     }
 
-    fn start_record(&mut self, line: &[u8], number: u64) -> Result<SpanKind, Error> {
-        let (mut printed, mut rest) = Printed::of(line, number)?;
+    /// Parses the first line of a record, and makes it the pending record unless it is skipped.
+    fn start_record(&mut self, line: &[u8], line_number: u64) -> Result<SpanKind, Error> {
+        let (mut record, mut tail) = PendingRecord::parse(line, line_number)?;
         if let Some(batch) = &mut self.batch {
-            batch.printed += 1;
-            printed.producer_id = printed.producer_id.or(batch.producer_id);
+            batch.printed_records += 1;
+            record.producer_id = record.producer_id.or(batch.producer_id);
             if batch.is_control {
-                rest = Rest::Control;
+                tail = RecordTail::Control;
             }
         }
-        match rest {
-            Rest::Control => {
-                self.aborted += u64::from(memchr::memmem::find(line, b": ABORT ").is_some());
+
+        match tail {
+            RecordTail::Control => {
+                self.aborted_transactions +=
+                    u64::from(memchr::memmem::find(line, b": ABORT ").is_some());
                 return Ok(SpanKind::Skipped(SkippedKind::TransactionMarker));
             }
-            Rest::Key(text) => {
-                if printed.key_bytes.is_none() {
+            RecordTail::Key(text) => {
+                if record.key_bytes.is_none() {
                     return Err(Error::invalid_value(
                         "key of keySize -1 must not be printed",
                         excerpt(text),
                     ));
                 }
-                self.last = Some(printed);
-                if let Some(last) = &mut self.last {
-                    last.start(text, self.key_format)?;
+                self.pending = Some(record);
+                if let Some(pending) = &mut self.pending {
+                    pending.start_key(text, self.key_format)?;
                 }
                 return Ok(SpanKind::Record);
             }
-            Rest::Payload(text) => printed.start_value(text),
-            Rest::Nothing => {}
+            RecordTail::Payload(text) => record.start_value(text),
+            RecordTail::Empty => {}
         }
-        match printed.key_bytes {
-            None => self.last = Some(printed),
-            Some(_) if printed.value_bytes.is_none() => {
-                self.unprinted += 1;
+
+        // No key was printed, which is only correct for a null key.
+        match record.key_bytes {
+            None => self.pending = Some(record),
+            Some(_) if record.value_bytes.is_none() => {
+                self.unprinted_keys += 1;
                 return Ok(SpanKind::Skipped(SkippedKind::LostKey));
             }
             Some(_) => {
@@ -247,45 +279,51 @@ impl DumpLogParser {
         Ok(SpanKind::Record)
     }
 
-    /// Adds the last record, which is complete.
-    fn end_record(&mut self, sink: &mut dyn RowSink) -> Result<(), LineError> {
-        let Some(last) = self.last.take() else {
+    /// Passes the pending record, which must now be complete, to the sink.
+    fn flush_record(&mut self, sink: &mut dyn RowSink) -> Result<(), LineError> {
+        let Some(pending) = self.pending.take() else {
             return Ok(());
         };
-        if last.goes_on(self.key_format) || last.holds_dump && last.is_too_long() {
-            return Err((last.line, last.is_cut()));
+        if pending.is_incomplete(self.key_format)
+            || pending.contains_tool_lines && pending.is_value_too_long()
+        {
+            return Err((pending.line, pending.truncation_error()));
         }
+
         let partition = self.segment.as_ref().and_then(|segment| segment.partition);
         let numbers = [
             (PARTITION_SLOT, partition.map(i64::from)),
-            (OFFSET_SLOT, last.offset),
-            (LABEL_SLOT, last.producer_id),
+            (OFFSET_SLOT, pending.offset),
+            (LABEL_SLOT, pending.producer_id),
         ];
-        let numbers =
-            numbers.map(|(slot, number)| (slot, number.map(|it| it.to_string().into_bytes())));
-        let mut row = Row::new(last.line, 0);
-        for (slot, number) in &numbers {
-            row.set(*slot, number.as_deref().map_or(Cell::Absent, Cell::Number));
+        let numbers = numbers
+            .map(|(slot, number)| (slot, number.map(|number| number.to_string().into_bytes())));
+        let mut row = Row::new(pending.line, 0);
+        for (slot, digits) in &numbers {
+            row.set(*slot, digits.as_deref().map_or(Cell::Absent, Cell::Number));
         }
-        row.set(KEY_SLOT, last.key_bytes.map_or(Cell::Null, |_| Cell::Text(&last.text)));
-        row.set(TIMESTAMP_SLOT, last.timestamp.map_or(Cell::Absent, Cell::Timestamp));
-        row.set(VALUE_SLOT, last.value_bytes.map_or(Cell::Null, Cell::LengthOnly));
+        row.set(KEY_SLOT, pending.key_bytes.map_or(Cell::Null, |_| Cell::Text(&pending.text)));
+        row.set(TIMESTAMP_SLOT, pending.timestamp.map_or(Cell::Absent, Cell::Timestamp));
+        row.set(VALUE_SLOT, pending.value_bytes.map_or(Cell::Null, Cell::LengthOnly));
         row.set(TOPIC_SLOT, self.topic.as_deref().map_or(Cell::Absent, Cell::Text));
-        sink.add_row(&row).map_err(|why| (last.line, why))
+        sink.add_row(&row).map_err(|error| (pending.line, error))
     }
 
-    /// Ends the last record and its batch.
+    /// Flushes the pending record, and checks that all records of its batch were printed.
     fn end_batch(&mut self, sink: &mut dyn RowSink) -> Result<(), LineError> {
-        self.end_record(sink)?;
+        self.flush_record(sink)?;
         match self.batch.take() {
-            Some(LogBatch { line, records: Some(wanted), printed, .. }) if printed != wanted => {
-                let remedy = match printed {
+            Some(LogBatch { line, record_count: Some(expected), printed_records, .. })
+                if printed_records != expected =>
+            {
+                let hint = match printed_records {
                     0 => ": run kafka-dump-log with --print-data-log",
                     _ => ": the dump is cut",
                 };
                 Err((
                     line,
-                    format!("batch must have {wanted} records, got {printed}{remedy}").into(),
+                    format!("batch must have {expected} records, got {printed_records}{hint}")
+                        .into(),
                 ))
             }
             _ => Ok(()),
@@ -293,111 +331,117 @@ impl DumpLogParser {
     }
 }
 
-/// What a record's line ends with.
-enum Rest<'a> {
+/// What follows the metadata on a record's first line.
+enum RecordTail<'a> {
+    /// The text after `key: `, which may include the value.
     Key(&'a [u8]),
+    /// The text after `payload: `, in a record whose key is not printed.
     Payload(&'a [u8]),
     /// The broker's mark for the end of a transaction.
     Control,
-    Nothing,
+    Empty,
 }
 
-impl Printed {
-    /// Reads a record's line up to the key, or to the value without one.
-    fn of(line: &[u8], number: u64) -> Result<(Self, Rest<'_>), Error> {
-        let wrong = || {
+impl PendingRecord {
+    /// Parses the metadata on a record's first line, and returns the record and what follows.
+    fn parse(line: &[u8], line_number: u64) -> Result<(Self, RecordTail<'_>), Error> {
+        let invalid = || {
             Error::invalid_value(
                 "record must be printed with its offset, keySize and valueSize (without \
                  --skip-record-metadata)",
                 excerpt(line),
             )
         };
-        let mut printed = Self {
-            line: number,
+        let mut record = Self {
+            line: line_number,
             text: Vec::new(),
             value: None,
             key_bytes: None,
             value_bytes: None,
-            holds_dump: false,
+            contains_tool_lines: false,
             is_exact: None,
-            searched: 0,
+            searched_bytes: 0,
             producer_id: None,
             offset: None,
             timestamp: None,
         };
+
         let mut rest = line.strip_prefix(b"| ").unwrap_or(line);
-        let mut has_sizes = 0;
-        let end = loop {
+        let mut size_count = 0;
+        let tail = loop {
             let Some(colon) = memchr::memmem::find(rest, b": ") else {
                 match rest.trim_ascii() {
-                    b"" => break Rest::Nothing,
-                    _ => return Err(wrong()),
+                    b"" => break RecordTail::Empty,
+                    _ => return Err(invalid()),
                 }
             };
-            let (name, behind) = rest.split_at_checked(colon).ok_or_else(wrong)?;
-            let behind = behind.get(2..).unwrap_or_default();
+            let (name, after) = rest.split_at_checked(colon).ok_or_else(invalid)?;
+            let after = after.get(2..).unwrap_or_default();
             match name {
-                b"key" => break Rest::Key(behind),
-                b"payload" => break Rest::Payload(behind),
-                b"endTxnMarker" => break Rest::Control,
+                b"key" => break RecordTail::Key(after),
+                b"payload" => break RecordTail::Payload(after),
+                b"endTxnMarker" => break RecordTail::Control,
                 b"headerKeys" => {
-                    rest = behind_headers(behind).ok_or_else(wrong)?;
+                    rest = skip_header_keys(after).ok_or_else(invalid)?;
                     continue;
                 }
                 _ => {}
             }
-            let space = memchr::memchr(b' ', behind).unwrap_or(behind.len());
-            let (value, behind) = behind.split_at_checked(space).ok_or_else(wrong)?;
-            rest = behind.get(1..).unwrap_or_default();
+            let space = memchr::memchr(b' ', after).unwrap_or(after.len());
+            let (value, after) = after.split_at_checked(space).ok_or_else(invalid)?;
+            rest = after.get(1..).unwrap_or_default();
             match name {
                 b"offset" => {
-                    printed.offset = Some(parse_unsigned(value).ok_or_else(wrong)?);
+                    record.offset = Some(parse_unsigned(value).ok_or_else(invalid)?);
                 }
                 b"CreateTime" | b"LogAppendTime" => {
-                    printed.timestamp = size(value).ok_or_else(wrong)?;
+                    record.timestamp = parse_optional_number(value).ok_or_else(invalid)?;
                 }
                 b"keySize" | b"keysize" => {
-                    has_sizes += 1;
-                    printed.key_bytes = size(value).ok_or_else(wrong)?;
+                    size_count += 1;
+                    record.key_bytes = parse_optional_number(value).ok_or_else(invalid)?;
                 }
                 b"valueSize" | b"valuesize" => {
-                    has_sizes += 1;
-                    printed.value_bytes = size(value).ok_or_else(wrong)?;
+                    size_count += 1;
+                    record.value_bytes = parse_optional_number(value).ok_or_else(invalid)?;
                 }
                 b"producerId" => {
-                    printed.producer_id = size(value).ok_or_else(wrong)?;
+                    record.producer_id = parse_optional_number(value).ok_or_else(invalid)?;
                 }
                 _ => {}
             }
         };
-        if has_sizes != 2 || printed.offset.is_none() {
-            return Err(wrong());
+
+        if size_count != 2 || record.offset.is_none() {
+            return Err(invalid());
         }
-        Ok((printed, end))
+        Ok((record, tail))
     }
 
-    fn start(&mut self, text: &[u8], format: KeyFormat) -> Result<(), Error> {
+    /// Starts the key with the text after `key: `.
+    fn start_key(&mut self, text: &[u8], format: KeyFormat) -> Result<(), Error> {
         self.text.extend_from_slice(text);
-        self.take_value(format)
+        self.find_value_start(format)
     }
 
-    /// Adds a line that the key or the value goes on with.
-    fn add(&mut self, line: &[u8], format: KeyFormat) -> Result<(), Error> {
-        let printed = self.value.as_ref().map_or(self.text.len() as u64, |value| value.printed);
-        let wanted = match self.value {
+    /// Appends a line that continues the key or the value.
+    fn append_line(&mut self, line: &[u8], format: KeyFormat) -> Result<(), Error> {
+        let printed_bytes =
+            self.value.as_ref().map_or(self.text.len() as u64, |value| value.printed_bytes);
+        let expected = match self.value {
             Some(_) => self.value_bytes,
             None => self.key_bytes.map(|bytes| bytes as u64),
         };
-        if is_of_the_tool(line) {
+        if is_tool_line(line) {
             // A line like the tool's own belongs to this record only if it fits into its length.
-            if printed + 1 + line.len() as u64 > wanted.unwrap_or(0) {
-                return Err(self.is_cut());
+            if printed_bytes + 1 + line.len() as u64 > expected.unwrap_or(0) {
+                return Err(self.truncation_error());
             }
-            self.holds_dump = true;
+            self.contains_tool_lines = true;
         }
         match &mut self.value {
             Some(value) => {
-                value.printed += 1 + line.len() as u64;
+                value.printed_bytes += 1 + line.len() as u64;
                 value.is_lossy |= is_lossy(line);
                 Ok(())
             }
@@ -409,77 +453,86 @@ impl Printed {
                         format!("key must have at most {MAX_LINE_BYTES} bytes, got more").into()
                     );
                 }
-                self.take_value(format)
+                self.find_value_start(format)
             }
         }
     }
 
-    /// Finds the end of the key, once all of it is there, and starts the value.
-    fn take_value(&mut self, format: KeyFormat) -> Result<(), Error> {
-        const VALUE: &[u8] = b" payload: ";
-        let least = self.least_text(format);
-        let Some(behind) = self.text.get(least..) else {
+    /// Looks for the end of the key, once enough text has been read, and starts the value there.
+    fn find_value_start(&mut self, format: KeyFormat) -> Result<(), Error> {
+        const VALUE_LABEL: &[u8] = b" payload: ";
+        let min_key_bytes = self.min_key_text_bytes(format);
+        let Some(after) = self.text.get(min_key_bytes..) else {
             return Ok(());
         };
-        let key = self.text.get(..least).unwrap_or_default();
+        let key = self.text.get(..min_key_bytes).unwrap_or_default();
         let is_exact =
             *self.is_exact.get_or_insert_with(|| format == KeyFormat::Utf8 && !is_lossy(key));
-        // The mark has no line end, so it cannot start in a line that was searched.
-        let from = least.max(std::mem::replace(&mut self.searched, self.text.len()));
-        match self.value_bytes {
-            None if is_exact && !behind.trim_ascii().is_empty() => Err(self.is_cut()),
-            None => {
-                if is_exact {
-                    self.text.truncate(least);
+        // The label has no line feed, so it cannot start in a line that was already searched.
+        let search_start = min_key_bytes.max(self.searched_bytes);
+        self.searched_bytes = self.text.len();
+
+        if self.value_bytes.is_none() {
+            // A tombstone has no payload, so only white space may follow its key.
+            if is_exact {
+                if !after.trim_ascii().is_empty() {
+                    return Err(self.truncation_error());
                 }
+                self.text.truncate(min_key_bytes);
+            }
+            return Ok(());
+        }
+
+        let unsearched = self.text.get(search_start..).unwrap_or_default();
+        match memchr::memmem::find(unsearched, VALUE_LABEL) {
+            Some(index) if index == 0 || !is_exact => {
+                let value = self.text.split_off(search_start + index);
+                self.start_value(value.get(VALUE_LABEL.len()..).unwrap_or_default());
                 Ok(())
             }
-            Some(_) => match memchr::memmem::find(self.text.get(from..).unwrap_or_default(), VALUE)
-            {
-                Some(at) if at == 0 || !is_exact => {
-                    let value = self.text.split_off(from + at);
-                    let value = value.get(VALUE.len()..).unwrap_or_default();
-                    self.start_value(value);
-                    Ok(())
-                }
-                None if !is_exact && format == KeyFormat::Utf8 => Ok(()),
-                _ => Err(self.is_cut()),
-            },
+            // The key may continue on the next line.
+            None if !is_exact && format == KeyFormat::Utf8 => Ok(()),
+            _ => Err(self.truncation_error()),
         }
     }
 
     fn start_value(&mut self, text: &[u8]) {
-        self.value = Some(Value { printed: text.len() as u64, is_lossy: is_lossy(text) });
+        self.value =
+            Some(ValueProgress { printed_bytes: text.len() as u64, is_lossy: is_lossy(text) });
     }
 
-    /// The key's text has at least as many bytes as the key, since U+FFFD has three. The text of a
-    /// number can have any length.
-    fn least_text(&self, format: KeyFormat) -> usize {
+    /// Returns the smallest possible length of the printed key. Text has at least as many bytes as
+    /// the key, since U+FFFD takes three. A decoded number can have any length.
+    fn min_key_text_bytes(&self, format: KeyFormat) -> usize {
         match format {
             KeyFormat::Utf8 => self.key_bytes.unwrap_or(0),
             _ => 0,
         }
     }
 
-    /// Whether the next line is certainly a part of this record.
-    fn goes_on(&self, format: KeyFormat) -> bool {
+    /// Returns whether the next line is certainly a part of this record.
+    fn is_incomplete(&self, format: KeyFormat) -> bool {
         match (&self.value, self.value_bytes) {
-            (Some(value), Some(wanted)) => value.printed < wanted && format == KeyFormat::Utf8,
+            (Some(value), Some(expected)) => {
+                value.printed_bytes < expected && format == KeyFormat::Utf8
+            }
             (None, _) if self.key_bytes.is_none() => false,
-            (None, None) => self.text.len() < self.least_text(format),
+            (None, None) => self.text.len() < self.min_key_text_bytes(format),
             (None, Some(_)) => true,
             (Some(_), None) => false,
         }
     }
 
-    fn is_too_long(&self) -> bool {
+    /// Returns whether more of the value was printed than its `valueSize` allows.
+    fn is_value_too_long(&self) -> bool {
         match (&self.value, self.value_bytes) {
-            (Some(value), Some(wanted)) => value.printed > wanted && !value.is_lossy,
+            (Some(value), Some(expected)) => value.printed_bytes > expected && !value.is_lossy,
             _ => false,
         }
     }
 
-    fn is_cut(&self) -> Error {
+    /// Returns the error for a record whose text does not match its printed sizes.
+    fn truncation_error(&self) -> Error {
         let [key, value] = [self.key_bytes, self.value_bytes.map(|bytes| bytes as usize)]
             .map(|bytes| bytes.map_or("none".into(), |bytes| format!("{bytes} bytes")));
         Error::new(format_args!(
@@ -490,82 +543,87 @@ impl Printed {
 }
 
 impl LogBatch {
-    fn of(line: &[u8], number: u64) -> Result<Self, Error> {
+    /// Parses a line that starts with `baseOffset: `.
+    fn parse(line: &[u8], line_number: u64) -> Result<Self, Error> {
         let value = |name: &[u8]| {
             let mut words = line.split(|byte| *byte == b' ');
             words.by_ref().find(|word| word.strip_suffix(b":") == Some(name))?;
             words.next()
         };
         let is_control = value(b"isControl") == Some(b"true");
-        let records = match value(b"count") {
+        let record_count = match value(b"count") {
             Some(count) => Some(parse_unsigned(count).ok_or_else(|| {
                 Error::invalid_value("batch must have a count of records", excerpt(count))
             })?),
             None => None,
         };
-        let producer_id = value(b"producerId").and_then(size).flatten();
-        Ok(Self { line: number, records, printed: 0, producer_id, is_control })
+        let producer_id = value(b"producerId").and_then(parse_optional_number).flatten();
+        Ok(Self { line: line_number, record_count, printed_records: 0, producer_id, is_control })
     }
 }
 
-/// Reads a length or an id: `Some(None)` for -1, which is none.
-fn size<N: std::str::FromStr>(text: &[u8]) -> Option<Option<N>> {
+/// Parses a length, a time or an id. Returns `Some(None)` for -1, which means that there is none,
+/// and `None` for invalid text.
+fn parse_optional_number<N: std::str::FromStr>(text: &[u8]) -> Option<Option<N>> {
     match text {
         b"-1" => Some(None),
         text => parse_unsigned(text).map(Some),
     }
 }
 
-fn is_record(line: &[u8]) -> bool {
+fn is_record_line(line: &[u8]) -> bool {
     line.starts_with(b"| offset: ")
         || line.starts_with(b"offset: ")
         || line.starts_with(b"| key: ")
         || line.starts_with(b"| payload: ")
 }
 
-const INVALID_BYTES: &[u8] = b"Found ";
+/// Starts the tool's message about invalid bytes at the end of a segment.
+const INVALID_BYTES_PREFIX: &[u8] = b"Found ";
 
-fn is_of_the_tool(line: &[u8]) -> bool {
-    is_record(line) || line.starts_with(b"baseOffset: ") || line.starts_with(b"Dumping ")
+/// Returns whether a line looks like the start of a record, a batch or a segment.
+fn is_tool_line(line: &[u8]) -> bool {
+    is_record_line(line) || line.starts_with(b"baseOffset: ") || line.starts_with(b"Dumping ")
 }
 
-/// Whether the line starts the tool's summary after all records.
-fn is_summary(line: &[u8]) -> bool {
-    [&b"Mismatches in :"[..], b"Non-consecutive offsets in ", INVALID_BYTES]
+/// Returns whether a line starts the tool's summary after all records.
+fn is_summary_line(line: &[u8]) -> bool {
+    [&b"Mismatches in :"[..], b"Non-consecutive offsets in ", INVALID_BYTES_PREFIX]
         .iter()
-        .any(|start| line.starts_with(start))
+        .any(|prefix| line.starts_with(prefix))
 }
 
-/// Finds the end of the names of headers, which may hold anything.
-fn behind_headers(text: &[u8]) -> Option<&[u8]> {
+/// Returns the text after a list of header names such as `[a,b]`. The names may contain any byte,
+/// so the list ends at the first `]` that is followed by a known label or by nothing.
+fn skip_header_keys(text: &[u8]) -> Option<&[u8]> {
     let text = text.strip_prefix(b"[")?;
-    let mut ends = memchr::memchr_iter(b']', text).filter_map(|at| text.get(at + 1..));
+    let mut ends = memchr::memchr_iter(b']', text).filter_map(|index| text.get(index + 1..));
     ends.find(|rest| {
         rest.trim_ascii_start().is_empty()
             || [&b" key: "[..], b" payload: ", b" endTxnMarker: "]
                 .iter()
-                .any(|start| rest.starts_with(start))
+                .any(|prefix| rest.starts_with(prefix))
     })
     .map(|rest| rest.strip_prefix(b" ").unwrap_or(rest))
 }
 
-/// Reads a partition's folder: `TOPIC-N`, with an ending such as `.ID-future` while it is moved or
-/// deleted.
-fn topic_partition(folder: &[u8]) -> Option<(&[u8], u32)> {
-    let read = |folder: &[u8]| {
-        let dash = memchr::memrchr(b'-', folder)?;
-        Some((dash, parse_unsigned(folder.get(dash + 1..)?)?))
+/// Returns the topic and the partition of a directory name such as `orders-3`. The name has a
+/// suffix such as `.ID-future` while the partition is moved or deleted.
+fn parse_partition_directory(directory: &[u8]) -> Option<(&[u8], u32)> {
+    let find_partition = |directory: &[u8]| {
+        let dash = memchr::memrchr(b'-', directory)?;
+        Some((dash, parse_unsigned(directory.get(dash + 1..)?)?))
     };
-    let (dash, partition) = read(folder).or_else(|| {
-        let end = [&b"-delete"[..], b"-future", b"-stray"]
+    let (dash, partition) = find_partition(directory).or_else(|| {
+        let stem = [&b"-delete"[..], b"-future", b"-stray"]
             .into_iter()
-            .find_map(|end| folder.strip_suffix(end))?;
-        read(end.get(..memchr::memrchr(b'.', end)?)?)
+            .find_map(|suffix| directory.strip_suffix(suffix))?;
+        find_partition(stem.get(..memchr::memrchr(b'.', stem)?)?)
     })?;
-    Some((folder.get(..dash)?, partition))
+    Some((directory.get(..dash)?, partition))
 }
 
-/// Whether U+FFFD is in a text.
+/// Returns whether a text contains U+FFFD, which the tool prints for bytes that are not UTF-8.
 fn is_lossy(text: &[u8]) -> bool {
     memchr::memmem::find(text, "\u{fffd}".as_bytes()).is_some()
 }

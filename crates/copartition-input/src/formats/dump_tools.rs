@@ -1,5 +1,7 @@
-//! The tools that dump topics, one row each. The usual names of fields are found without a row: a row
-//! has only what is special about its tool.
+//! The known dump tools, and what is special about the output of each.
+//!
+//! Detection recognizes a tool by its field names or its line format. Conventional field names are
+//! found without an entry here (see `field_names`), so an entry lists only what is unusual.
 
 use copartition::key::KeyFormat;
 
@@ -9,72 +11,78 @@ use super::row::{
     KEY_ENCODING_SLOT, KEY_SCHEMA_SLOT, KEY_SIZE_SLOT, KEY_SLOT, RAW_KEY_SLOT, VALUE_SLOT,
 };
 
-/// The way out for every input that no option can read. New versions of Kafka deprecate `--property`, but
-/// the older ones have no other name for it.
+/// The hint for any input that no flag can make readable. New versions of Kafka deprecate
+/// `--property`, but older versions have no other name for it.
 pub(super) const DUMP_HINT: &str = "Dump the topic with `kcat -C -J -e -b BROKERS -t TOPIC`, or with \
     `kafka-console-consumer.sh --bootstrap-server BROKERS --topic TOPIC --from-beginning --timeout-ms \
     10000 --property print.key=true --property print.partition=true`";
 
 /// How a tool writes records.
 pub(super) struct DumpTool {
-    /// Its name in the note; empty if it is not known.
+    /// The tool's name in the detection note; empty if the tool is not known.
     pub(super) name: &'static str,
     pub(super) output_shape: OutputShape,
-    /// The fields that only this tool has together.
-    has: &'static [&'static str],
+    /// The field names that, taken together, identify this tool.
+    required_fields: &'static [&'static str],
     /// The fields that have unusual names, or that may be missing in all of the first records.
     pub(super) slot_names: &'static [(usize, &'static str)],
-    /// Its text for a null key, which a real key may have too.
+    /// The tool's text for a null key, which a real key may have too.
     pub(super) null_token: Option<&'static str>,
-    /// How it may write a key's bytes. The first one that can read the keys is the usual one, and the
-    /// others must be proved.
+    /// The encodings in which the tool may write keys. The first one that can decode the keys is
+    /// the default, and any other must be confirmed by a partitioner.
     pub(super) key_encodings: &'static [KeyEncoding],
-    /// Whether any program may write the same fields, so that they do not show that keys are encoded.
+    /// Whether any program may write the same fields, so that they do not show that keys are
+    /// encoded.
     pub(super) has_generic_field_names: bool,
     pub(super) key_handling: KeyHandling,
+    /// Whether the values of headers are written in base64.
     pub(super) has_base64_headers: bool,
 }
 
-/// What the records are in.
+/// The overall structure of a tool's output.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum OutputShape {
+    /// JSON objects.
     Json,
-    /// JSON objects that start with one of these members.
+    /// JSON objects that start with one of these fields.
     JsonStartingWith(&'static [&'static str]),
-    /// JSON objects in this member of a document.
+    /// JSON objects inside this field of a document.
     JsonWrappedIn(&'static str),
     /// A table that never has quotes.
     UnquotedTable,
-    /// Lines of one of these formats of `kcat -f`, each with this text.
+    /// Lines in one of these line formats. Each record's line contains the marker, the second item.
     Lines(&'static [&'static str], &'static str),
-    /// Something that no row describes.
+    /// Output that detection does not recognize through [`KNOWN_TOOLS`].
     Other,
 }
 
 /// What a tool does to keys.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum KeyHandling {
+    /// The tool writes keys without any of the changes below.
     AsText,
-    /// They are always strings, unless they were decoded.
+    /// Keys are always JSON strings, unless the tool decoded them.
     AlwaysStrings,
-    /// It parses those that are JSON.
+    /// The tool parses keys that are valid JSON, and prints the parsed value.
     ParsedAsJson,
-    /// It may decode them with a schema and print JSON, which looks like a key that was sent as JSON.
+    /// The tool may decode keys with a schema and print JSON, which looks like a key that was sent
+    /// as JSON.
     MaybeDecoded,
-    /// It writes semicolons for commas.
+    /// The tool replaces commas with semicolons.
     CommasReplaced,
-    /// It may cut long keys short, and end them with an ellipsis.
+    /// The tool may truncate long keys, and end them with an ellipsis.
     MaybeTruncated,
 }
 
 const TEXT: KeyEncoding = Format(KeyFormat::Utf8);
 const BASE64: KeyEncoding = Format(KeyFormat::Base64);
 const HEX: KeyEncoding = Format(KeyFormat::Hex);
-const IN_QUOTES: KeyEncoding = Format(KeyFormat::Json);
+const JSON_STRING: KeyEncoding = Format(KeyFormat::Json);
 pub(super) const HEX_IN_BRACKETS: KeyEncoding = Notation(&key_notation::HEX_IN_BRACKETS);
 
-/// How a printed table may have its keys. Elsewhere, brackets are not usual, and so they are left out.
-const PRINTED_TEXTS: &[KeyEncoding] = &[
+/// The key encodings of printed tables. The first, hexadecimal in brackets, is unusual anywhere
+/// else, so [`UNKNOWN`] leaves it out.
+const PRINTED_KEY_ENCODINGS: &[KeyEncoding] = &[
     HEX_IN_BRACKETS,
     TEXT,
     BASE64,
@@ -89,34 +97,35 @@ const PRINTED_TEXTS: &[KeyEncoding] = &[
     Notation(&key_notation::SPREADSHEET_FORMULA),
 ];
 
-/// Any table or JSON.
+/// The defaults, for any table or JSON whose tool is not known.
 pub(super) const UNKNOWN: DumpTool = DumpTool {
     name: "",
     output_shape: OutputShape::Other,
-    has: &[],
+    required_fields: &[],
     slot_names: &[],
     null_token: None,
-    key_encodings: PRINTED_TEXTS.split_at(1).1,
+    key_encodings: PRINTED_KEY_ENCODINGS.split_at(1).1,
     has_generic_field_names: false,
     key_handling: KeyHandling::AsText,
     has_base64_headers: false,
 };
 
+/// The defaults for a tool that writes JSON with the key in a field `key`.
 const JSON: DumpTool =
     DumpTool { output_shape: OutputShape::Json, slot_names: &[(KEY_SLOT, "key")], ..UNKNOWN };
 
 pub(super) const KCAT: DumpTool = DumpTool {
     name: "kcat -J",
-    has: &["topic", "offset", "ts"],
+    required_fields: &["topic", "offset", "ts"],
     key_encodings: &[TEXT],
     key_handling: KeyHandling::AlwaysStrings,
     ..JSON
 };
 
-/// It stands for every program that prints fields with something between them.
+/// Stands for `kcat -f` and every other program that prints fields with fixed text between them.
 pub(super) const KCAT_FORMAT: DumpTool = DumpTool { name: "kcat -f", ..UNKNOWN };
 
-/// The same for a Python program that prints keys as `b'...'`.
+/// Like [`KCAT_FORMAT`], for a Python program that prints keys as `b'...'`.
 pub(super) const PYTHON_FORMAT: DumpTool = DumpTool {
     key_encodings: &[Notation(&key_notation::INSIDE_PYTHON_BYTES), TEXT],
     ..KCAT_FORMAT
@@ -132,18 +141,21 @@ pub(super) const CONSOLE_CONSUMER: DumpTool = DumpTool {
 pub(super) const DUMP_LOG: DumpTool =
     DumpTool { name: "kafka-dump-log", key_encodings: &[TEXT], ..UNKNOWN };
 
-/// It stands for psql, MySQL, DuckDB, Spark's `show()` and others that print a table for people.
-pub(super) const PRINTED_TABLE: DumpTool =
-    DumpTool { key_encodings: PRINTED_TEXTS, key_handling: KeyHandling::MaybeTruncated, ..UNKNOWN };
+/// Stands for psql, MySQL, DuckDB, Spark's `show()` and others that print a table for people.
+pub(super) const PRINTED_TABLE: DumpTool = DumpTool {
+    key_encodings: PRINTED_KEY_ENCODINGS,
+    key_handling: KeyHandling::MaybeTruncated,
+    ..UNKNOWN
+};
 
 pub(super) const KSQLDB_NAME: &str = "ksqlDB's PRINT";
 
-/// The first row that fits is used.
+/// The tools that are recognized by their output. The first entry that matches is used.
 pub(super) static KNOWN_TOOLS: [DumpTool; 14] = [
     KCAT,
     DumpTool {
         name: "Redpanda Console",
-        has: &["partitionID", "key.encoding"],
+        required_fields: &["partitionID", "key.encoding"],
         slot_names: &[
             (KEY_SLOT, "key.payload"),
             (RAW_KEY_SLOT, "key.rawPayload"),
@@ -158,7 +170,7 @@ pub(super) static KNOWN_TOOLS: [DumpTool; 14] = [
     DumpTool {
         name: "Redpanda Console",
         output_shape: OutputShape::UnquotedTable,
-        has: &["partitionID", "key", "keySize", "valueSize"],
+        required_fields: &["partitionID", "key", "keySize", "valueSize"],
         slot_names: &[(KEY_SLOT, "key"), (KEY_SIZE_SLOT, "keySize")],
         null_token: Some(""),
         key_handling: KeyHandling::CommasReplaced,
@@ -167,7 +179,7 @@ pub(super) static KNOWN_TOOLS: [DumpTool; 14] = [
     DumpTool {
         name: "Kafbat UI",
         output_shape: OutputShape::JsonStartingWith(&["Value", "Content", "Offset"]),
-        has: &["Partition", "Offset", "Timestamp"],
+        required_fields: &["Partition", "Offset", "Timestamp"],
         slot_names: &[(KEY_SLOT, "Key")],
         key_encodings: &[TEXT, BASE64, Format(KeyFormat::Long), Format(KeyFormat::Int)],
         key_handling: KeyHandling::MaybeDecoded,
@@ -175,7 +187,7 @@ pub(super) static KNOWN_TOOLS: [DumpTool; 14] = [
     },
     DumpTool {
         name: "kafkactl",
-        has: &["Partition", "Offset", "Value"],
+        required_fields: &["Partition", "Offset", "Value"],
         slot_names: &[(KEY_SLOT, "Key")],
         key_encodings: &[Base64IfCertain, TEXT, Base64IfBinary, BASE64, HEX],
         key_handling: KeyHandling::MaybeDecoded,
@@ -183,40 +195,44 @@ pub(super) static KNOWN_TOOLS: [DumpTool; 14] = [
     },
     DumpTool {
         name: "AKHQ",
-        has: &["partition", "offset", "keySchemaId", "valueSchemaId"],
+        required_fields: &["partition", "offset", "keySchemaId", "valueSchemaId"],
         key_handling: KeyHandling::MaybeDecoded,
         ..JSON
     },
     DumpTool {
         name: "AWS Lambda",
         output_shape: OutputShape::JsonWrappedIn("records"),
-        has: &["topic", "partition", "timestampType"],
+        required_fields: &["topic", "partition", "timestampType"],
         key_encodings: &[BASE64, TEXT],
         ..JSON
     },
     DumpTool {
         name: "Spark",
         has_base64_headers: true,
-        has: &["topic", "partition", "offset", "timestampType"],
+        required_fields: &["topic", "partition", "offset", "timestampType"],
         key_encodings: &[BASE64, TEXT],
         ..JSON
     },
     DumpTool {
         name: "kaf",
         has_base64_headers: true,
-        has: &["partition", "offset", "timestamp", "key", "payload"],
+        required_fields: &["partition", "offset", "timestamp", "key", "payload"],
         null_token: Some(""),
-        key_encodings: &[TEXT, IN_QUOTES],
+        key_encodings: &[TEXT, JSON_STRING],
         key_handling: KeyHandling::ParsedAsJson,
         ..JSON
     },
     // A record without a timestamp has no `ts`.
-    DumpTool { has: &["topic", "offset", "key", "payload"], ..KCAT },
-    DumpTool { name: "rpk", has: &["topic", "partition", "offset", "timestamp"], ..JSON },
+    DumpTool { required_fields: &["topic", "offset", "key", "payload"], ..KCAT },
+    DumpTool {
+        name: "rpk",
+        required_fields: &["topic", "partition", "offset", "timestamp"],
+        ..JSON
+    },
     DumpTool {
         name: "the REST proxy",
-        has: &["topic", "partition", "offset", "key", "value"],
-        key_encodings: &[BASE64, TEXT, IN_QUOTES],
+        required_fields: &["topic", "partition", "offset", "key", "value"],
+        key_encodings: &[BASE64, TEXT, JSON_STRING],
         has_generic_field_names: true,
         key_handling: KeyHandling::ParsedAsJson,
         ..JSON
@@ -241,38 +257,46 @@ pub(super) static KNOWN_TOOLS: [DumpTool; 14] = [
 ];
 
 impl DumpTool {
-    /// Finds the tool of JSON objects with these fields, in this member of a document.
+    /// Returns the tool that writes JSON objects with these field names, or [`UNKNOWN`]. `wrapper`
+    /// is the field of the document that holds the records, if there is one.
     pub(super) fn from_json_fields(names: &[String], wrapper: Option<&str>) -> &'static Self {
-        Self::with_fields(names, |shape| match shape {
+        Self::find(names, |shape| match shape {
             OutputShape::Json => true,
-            OutputShape::JsonStartingWith(first) => {
-                names.first().is_some_and(|name| first.contains(&&**name))
+            OutputShape::JsonStartingWith(first_names) => {
+                names.first().is_some_and(|name| first_names.contains(&&**name))
             }
-            OutputShape::JsonWrappedIn(member) => wrapper == Some(member),
+            OutputShape::JsonWrappedIn(field) => wrapper == Some(field),
             _ => false,
         })
     }
 
+    /// Returns the tool that writes a table with this header, or [`UNKNOWN`].
     pub(super) fn from_table_header(header: &[String]) -> &'static Self {
-        Self::with_fields(header, |shape| shape == OutputShape::UnquotedTable)
+        Self::find(header, |shape| shape == OutputShape::UnquotedTable)
     }
 
+    /// Returns the tool's own name for the field of a slot, if its entry lists one.
     pub(super) fn field_name(&self, slot: usize) -> Option<&'static str> {
-        self.slot_names.iter().find(|(it, _)| *it == slot).map(|(_, name)| *name)
+        self.slot_names.iter().find(|(named_slot, _)| *named_slot == slot).map(|(_, name)| *name)
     }
 
-    fn with_fields(names: &[String], fits: impl Fn(OutputShape) -> bool) -> &'static Self {
-        let has = |wanted: &&str| names.iter().any(|name| name == wanted);
+    fn find(names: &[String], has_shape: impl Fn(OutputShape) -> bool) -> &'static Self {
+        let is_present = |required: &&str| names.iter().any(|name| name == required);
         KNOWN_TOOLS
             .iter()
-            .find(|tool| fits(tool.output_shape) && tool.has.iter().all(has))
+            .find(|tool| {
+                has_shape(tool.output_shape) && tool.required_fields.iter().all(is_present)
+            })
             .unwrap_or(&UNKNOWN)
     }
 }
 
-/// Whether a line is one of the messages that tools print before, between or after the records.
+/// Returns whether a line is a message that tools print before, between or after the records.
+///
+/// `Processed a total of 3 messages` is one. The same text followed by a tab is not, since it could
+/// be a key with its value.
 pub(super) fn is_tool_message(line: &[u8]) -> bool {
-    const STARTS: [&str; 8] = [
+    const PREFIXES: [&str; 8] = [
         "Option --",
         "Warning: --",
         "The consumer rebalance protocol ",
@@ -282,6 +306,6 @@ pub(super) fn is_tool_message(line: &[u8]) -> bool {
         "% Reached end of topic ",
         "% Auto-selecting ",
     ];
-    STARTS.iter().any(|start| line.starts_with(start.as_bytes())) && !line.contains(&b'\t')
+    PREFIXES.iter().any(|prefix| line.starts_with(prefix.as_bytes())) && !line.contains(&b'\t')
         || super::log_lines::is_log_line(line)
 }

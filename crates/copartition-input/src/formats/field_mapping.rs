@@ -1,4 +1,7 @@
-//! Which field of an input has what: from the options, the tool, and the usual names.
+//! Decides which field of an input fills each slot of a row.
+//!
+//! An explicit option such as `--key-field` comes first, then the dump tool's own field names, then
+//! the conventional names in `field_names`.
 
 use copartition::key::KeyFormat;
 
@@ -16,12 +19,12 @@ use super::row::{
 };
 use super::timestamp::DateOrder;
 
-/// How to make records of the fields of an input.
+/// Describes how the fields of an input become records: where each is, and how keys are written.
 #[derive(Clone)]
 pub(super) struct FieldMapping {
     pub(super) options: ReadOptions,
     pub(super) tool: &'static DumpTool,
-    /// The field of each slot.
+    /// The name of the input field that fills each slot; `None` for a slot that is not read.
     pub(super) slot_names: Vec<Option<String>>,
     pub(super) key_source: KeySource,
     pub(super) key_encoding: KeyEncoding,
@@ -31,39 +34,43 @@ pub(super) struct FieldMapping {
     pub(super) null_tokens: Vec<Vec<u8>>,
     /// Whether words such as `None` stand for a null key too.
     pub(super) has_null_words: bool,
-    /// Those of these words that were hashed like any key, each with its partition.
+    /// Null words that turned out to be real keys, each with the partition that it was hashed to.
     pub(super) hashed_null_words: Vec<(Vec<u8>, u32)>,
-    /// The options that confirm a guess of the key's place.
+    /// The flags that would make a guessed key position explicit, for error messages.
     pub(super) confirming_flags: Option<String>,
-    /// Whether keys that look like JSON count as decoded.
+    /// Whether keys that look like JSON count as lost, because the tool may have decoded them.
     pub(super) may_have_decoded_json: bool,
-    /// Whether a spreadsheet may have saved the input.
+    /// Whether the input is a table, whose keys a spreadsheet may have changed.
     pub(super) is_table: bool,
-    /// Whether only its place and its look show that a field has the topic.
+    /// Whether the topic's field was guessed from its position and its content alone.
     pub(super) is_topic_guessed: bool,
     pub(super) date_order: Option<DateOrder>,
     /// A field that probably has the records' times, if no timestamp is read.
     pub(super) likely_timestamp_field: Option<String>,
 }
 
-/// What a record's key is made of.
+/// What a record's key is built from.
+///
+/// The `All*` variants build an *event*: a list of all fields with their names, from which the
+/// analysis later chooses a key.
 #[derive(Clone)]
 pub(super) enum KeySource {
-    /// The key's slot.
+    /// The cell in `KEY_SLOT`.
     KeySlot,
-    /// The parts, with a separator between them.
+    /// The row's key fields, joined with this separator.
     JoinedFields(String),
-    /// The same for the parts of these names: `key`, and fields of the value such as `value.id`.
+    /// The named parts of a Kafka record, joined with this separator. A name is `key`, or a field
+    /// of the value such as `value.id`.
     JoinedMessageFields(Vec<String>, String),
-    /// An event: the parts with their names.
+    /// An event with every column of the row.
     AllColumns,
-    /// An event: the members of the object in the key's slot.
+    /// An event with the fields of the JSON object in `KEY_SLOT`.
     AllObjectFields,
-    /// An event: the key, and the members of the value.
+    /// An event with a Kafka record's key and the fields of its JSON value.
     AllMessageFields,
 }
 
-/// What the fields are in.
+/// What one record is in the input.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum RowKind {
     Table,
@@ -73,7 +80,8 @@ pub(super) enum RowKind {
     Parquet,
 }
 
-/// The fields to read as the key and the partition, instead of those with the usual names.
+/// The fields that detection wants to try as the key and the partition, instead of those with
+/// conventional names.
 #[derive(Clone, Copy, Default)]
 pub(super) struct FieldChoice<'a> {
     pub(super) key: Option<&'a str>,
@@ -81,190 +89,134 @@ pub(super) struct FieldChoice<'a> {
 }
 
 impl FieldMapping {
-    /// Finds the fields among those that an input `has`.
+    /// Maps the slots to the fields of an input. `row` is the kind of its rows and their field
+    /// names, and `source` is its name in errors.
     pub(super) fn from_field_names(
         source: &str,
-        has: (RowKind, &[String]),
+        row: (RowKind, &[String]),
         tool: &'static DumpTool,
-        fields: &ReadOptions,
+        options: &ReadOptions,
     ) -> Result<Self, Error> {
-        Self::from_field_choice(source, has, tool, fields, FieldChoice::default())
+        Self::from_field_choice(source, row, tool, options, FieldChoice::default())
     }
 
-    /// The same, with chosen fields where no option names one.
+    /// Like [`Self::from_field_names`], but uses the fields in `choice` where no option names one.
     pub(super) fn from_field_choice(
         source: &str,
-        (holder, has): (RowKind, &[String]),
+        (row_kind, names): (RowKind, &[String]),
         tool: &'static DumpTool,
-        fields: &ReadOptions,
+        options: &ReadOptions,
         choice: FieldChoice<'_>,
     ) -> Result<Self, Error> {
-        let given = |name: &String| field_names::resolve_explicit(has, name);
-        let chosen = |slot: usize| match slot {
-            KEY_SLOT => choice.key,
-            PARTITION_SLOT => choice.partition,
-            _ => None,
-        };
-        let usual = |slot: usize| match chosen(slot).or(tool.field_name(slot)) {
-            Some(name) => Ok(Some(name.to_string())),
-            None => field_names::find_conventional(has, slot)
-                .map_err(|why| Error::in_source(source, why)),
-        };
-        let mut names = vec![None; FIXED_SLOT_COUNT];
-        let (key, name) = match &fields.key_field {
-            None => (
-                KeySource::KeySlot,
-                Some(usual(KEY_SLOT)?.ok_or_else(|| no_key(source, has, fields))?),
-            ),
-            Some(KeyField::Single(name)) => (KeySource::KeySlot, Some(given(name))),
-            Some(KeyField::Joined(parts, separator)) => {
-                names.extend(parts.iter().map(|name| Some(given(name))));
-                (KeySource::JoinedFields(separator.clone()), None)
-            }
-            Some(KeyField::AllFields) if holder != RowKind::JsonObject => {
-                // A separator at the end of each row is no column.
-                let columns =
-                    has.iter().rposition(|name| !name.is_empty()).map_or(0, |last| last + 1);
-                names.extend(has.iter().take(columns).cloned().map(Some));
-                (KeySource::AllColumns, None)
-            }
-            Some(KeyField::AllFields) if tool.name.is_empty() => (KeySource::AllObjectFields, None),
-            Some(KeyField::AllFields) => (KeySource::AllMessageFields, usual(KEY_SLOT)?),
-        };
-        let is_of_tool = name.is_some() && name.as_deref() == tool.field_name(KEY_SLOT);
+        let resolver = FieldResolver { source, row_kind, names, tool, options, choice };
+        let key = resolver.resolve_key()?;
+
+        // What is known about a tool's keys does not apply if the key is read from another field.
         let is_printed = tool.key_handling == KeyHandling::MaybeTruncated;
-        let tool = if is_of_tool || is_printed { tool } else { &dump_tools::UNKNOWN };
-        let is_kcat = tool.name == dump_tools::KCAT.name;
-        let is_member = |path: &str| has.iter().any(|name| path.split('.').next() == Some(name));
-        for (slot, found) in names.iter_mut().enumerate().take(FIXED_SLOT_COUNT) {
-            // With a named key, other fields are only read if the command cannot do without them. So
-            // `spread --key-field` shows what another key would do.
-            let is_wanted = match slot {
-                _ if fields.key_field.is_none() => true,
-                PARTITION_SLOT => fields.purpose == ReadPurpose::KeysAndPartitions,
-                // Without partitions these are events, whose topic may be anything.
-                TOPIC_SLOT => {
-                    fields.partition_field.is_some()
-                        || usual(PARTITION_SLOT).is_ok_and(|it| it.is_some())
-                }
-                VALUE_SLOT => matches!(key, KeySource::AllMessageFields),
-                _ => slot >= KEY_SCHEMA_SLOT && is_of_tool,
-            };
-            *found = match (slot, fields.explicit_field(slot), &fields.group_by) {
-                (KEY_SLOT, ..) => name.clone(),
-                // As in a live topic, a field is one of the record's value.
-                (LABEL_SLOT, _, Some(LabelSource::Field(name))) if is_kcat && !is_member(name) => {
-                    Some(format!("payload.{name}"))
-                }
-                (_, Some(name), _) | (LABEL_SLOT, _, Some(LabelSource::Field(name))) => {
-                    Some(given(name))
-                }
-                (HEADERS_SLOT, ..) if holder != RowKind::JsonObject => None,
-                // The first records of a tool may have no headers.
-                (HEADERS_SLOT, _, by)
-                    if is_wanted || matches!(by, Some(LabelSource::Header(_))) =>
-                {
-                    let own = if tool.field_name(KEY_SLOT) == Some("Key") {
-                        "Headers"
-                    } else {
-                        "headers"
-                    };
-                    usual(slot).unwrap_or_default().or(is_of_tool.then(|| own.into()))
-                }
-                (KEY_SCHEMA_SLOT, ..) if tool.field_name(slot).is_none() => {
-                    name.as_ref().and_then(|key| {
-                        field_names::find_schema_id_field(has, key, holder == RowKind::JsonObject)
-                    })
-                }
-                (LABEL_SLOT | WEIGHT_SLOT, ..) => None,
-                (PARTITION_SLOT, ..) if is_wanted => usual(slot)?,
-                _ if is_wanted => usual(slot).unwrap_or_default(),
-                _ => None,
-            };
+        let tool = if key.is_tool_key || is_printed { tool } else { &dump_tools::UNKNOWN };
+
+        let mut slot_names = Vec::new();
+        for slot in 0..FIXED_SLOT_COUNT {
+            slot_names.push(resolver.resolve_slot(slot, &key, tool)?);
         }
-        let mut layout = Self::new(fields, tool, names, key);
-        layout.is_table = holder == RowKind::Table;
-        if layout.is_table && tool.name.is_empty() && (fields.key_field.is_none() || is_printed) {
-            layout.use_default_null_tokens();
+        slot_names.extend(key.key_fields.into_iter().map(Some));
+
+        let mut mapping = Self::new(options, tool, slot_names, key.source);
+        mapping.is_table = row_kind == RowKind::Table;
+        if mapping.is_table && tool.name.is_empty() && (options.key_field.is_none() || is_printed) {
+            mapping.use_default_null_tokens();
         }
-        layout.likely_timestamp_field =
-            field_names::find_timestamp_field(has).filter(|_| !layout.has_slot(TIMESTAMP_SLOT));
-        let format = match holder {
-            _ if is_kcat => "kcat",
+        if !mapping.has_slot(TIMESTAMP_SLOT) {
+            mapping.likely_timestamp_field = field_names::find_timestamp_field(names);
+        }
+        mapping.check_group_by(source, row_kind)?;
+        Ok(mapping)
+    }
+
+    /// Returns an error if the input lacks what `--by` groups records by.
+    fn check_group_by(&self, source: &str, row_kind: RowKind) -> Result<(), Error> {
+        let format = match row_kind {
+            _ if self.tool.name == dump_tools::KCAT.name => "kcat",
             RowKind::Table => "csv",
             RowKind::JsonObject | RowKind::JsonArray => "ndjson",
             RowKind::Parquet => "parquet",
         };
-        LabelInterner::new(fields.group_by.as_ref(), source, format, |by| match by {
+        LabelInterner::new(self.options.group_by.as_ref(), source, format, |label| match label {
             LabelSource::Field(_) => true,
-            LabelSource::Hour => layout.has_slot(TIMESTAMP_SLOT),
-            LabelSource::Header(_) => layout.has_slot(HEADERS_SLOT),
+            LabelSource::Hour => self.has_slot(TIMESTAMP_SLOT),
+            LabelSource::Header(_) => self.has_slot(HEADERS_SLOT),
             LabelSource::ProducerId => false,
         })?;
-        Ok(layout)
+        Ok(())
     }
 
-    /// The same for a format with fixed fields, in these slots. `has` is what it has for `--by`.
+    /// Creates the mapping for a format without named fields, which always fills `fixed_slots`.
+    /// `supports_label` returns whether the format has what `--by` asks for.
     pub(super) fn for_fixed_format(
         source: &str,
         format: &str,
-        (tool, slots): (&'static DumpTool, &[usize]),
-        fields: &ReadOptions,
-        has: impl FnOnce(&LabelSource) -> bool,
+        (tool, fixed_slots): (&'static DumpTool, &[usize]),
+        options: &ReadOptions,
+        supports_label: impl FnOnce(&LabelSource) -> bool,
     ) -> Result<Self, Error> {
-        if let Some(field) = fields.explicit_fields().next() {
+        if let Some(field) = options.explicit_fields().next() {
             return Err(format_has_no_fields_error(source, &format!("a field {field}"), format));
         }
-        LabelInterner::new(fields.group_by.as_ref(), source, format, has)?;
-        let key = match &fields.key_field {
+        LabelInterner::new(options.group_by.as_ref(), source, format, supports_label)?;
+
+        let key = match &options.key_field {
             None => KeySource::KeySlot,
             Some(KeyField::Single(name)) if name == "key" => KeySource::KeySlot,
             Some(KeyField::Single(name)) => {
                 KeySource::JoinedMessageFields(vec![name.clone()], String::new())
             }
-            Some(KeyField::Joined(parts, between)) => {
-                KeySource::JoinedMessageFields(parts.clone(), between.clone())
+            Some(KeyField::Joined(names, separator)) => {
+                KeySource::JoinedMessageFields(names.clone(), separator.clone())
             }
             Some(KeyField::AllFields) => KeySource::AllMessageFields,
         };
-        if let KeySource::JoinedMessageFields(parts, _) = &key
-            && let Some(name) = parts.iter().find(|it| *it != "key" && !it.starts_with("value."))
+        if let KeySource::JoinedMessageFields(names, _) = &key
+            && let Some(name) =
+                names.iter().find(|name| *name != "key" && !name.starts_with("value."))
         {
-            let why =
+            let message =
                 format_args!("key field must be key or like value.id in {format}, got {name}");
-            return Err(Error::in_source(source, why));
+            return Err(Error::in_source(source, message));
         }
-        let name = |slot| slots.contains(&slot).then(|| field_names::slot_name(slot).to_string());
-        Ok(Self::new(fields, tool, (0..FIXED_SLOT_COUNT).map(name).collect(), key))
+
+        let name =
+            |slot| fixed_slots.contains(&slot).then(|| field_names::slot_name(slot).to_string());
+        Ok(Self::new(options, tool, (0..FIXED_SLOT_COUNT).map(name).collect(), key))
     }
 
     fn new(
-        fields: &ReadOptions,
+        options: &ReadOptions,
         tool: &'static DumpTool,
-        names: Vec<Option<String>>,
-        key: KeySource,
+        slot_names: Vec<Option<String>>,
+        key_source: KeySource,
     ) -> Self {
-        let null = fields.null_token.clone().or(tool.null_token.map(Into::into));
+        let null_token = options.null_token.clone().or(tool.null_token.map(Into::into));
         Self {
-            options: fields.clone(),
+            options: options.clone(),
             tool,
-            slot_names: names,
-            key_source: key,
-            key_encoding: KeyEncoding::Format(fields.key_format),
+            slot_names,
+            key_source,
+            key_encoding: KeyEncoding::Format(options.key_format),
             has_padded_keys: false,
-            null_tokens: null.into_iter().collect(),
+            null_tokens: null_token.into_iter().collect(),
             has_null_words: false,
             hashed_null_words: Vec::new(),
             confirming_flags: None,
             may_have_decoded_json: false,
             is_table: false,
             is_topic_guessed: false,
-            date_order: fields.date_order,
+            date_order: options.date_order,
             likely_timestamp_field: None,
         }
     }
 
-    /// Takes the usual texts for a null key, where the format has none and no option names one.
+    /// Treats the default null tokens, such as `NULL`, as null keys, unless an option names the
+    /// token. This is for formats that have no null of their own.
     pub(super) fn use_default_null_tokens(&mut self) {
         if self.options.null_token.is_none() {
             self.null_tokens = DEFAULT_NULL_TOKENS.map(Into::into).into();
@@ -273,17 +225,20 @@ impl FieldMapping {
         }
     }
 
-    /// Whether a key's text stands for a null key. `partition` returns that of its record.
+    /// Returns whether a key's text stands for a null key. `partition` returns the record's
+    /// partition.
     #[inline]
     pub(super) fn is_null(&self, text: &[u8], partition: impl Fn() -> Option<u64>) -> bool {
-        let is_hashed =
-            |(word, at): &(Vec<u8>, u32)| word == text && partition() == Some((*at).into());
-        self.null_tokens.iter().any(|null| null == text)
+        let is_hashed = |(word, hashed_partition): &(Vec<u8>, u32)| {
+            word == text && partition() == Some((*hashed_partition).into())
+        };
+        self.null_tokens.iter().any(|null_token| null_token == text)
             || self.has_null_words
                 && is_null_word(text)
                 && !self.hashed_null_words.iter().any(is_hashed)
     }
 
+    /// Returns the name of the input field that fills a slot.
     #[inline]
     pub(super) fn field_name(&self, slot: usize) -> Option<&str> {
         self.slot_names.get(slot)?.as_deref()
@@ -294,16 +249,18 @@ impl FieldMapping {
         self.field_name(slot).is_some()
     }
 
-    /// Whether keys are their text, and no option says so.
+    /// Returns whether detection may choose the key encoding: the key is one field, and no option
+    /// names its format.
     pub(super) fn may_guess_key_encoding(&self) -> bool {
         matches!(self.key_source, KeySource::KeySlot) && !self.options.has_key_format()
     }
 
-    /// Decides whether the keys are the bytes that were sent. Any tool but `kcat -J` may have decoded them.
-    pub(super) fn key_bytes(&self) -> KeyFidelity {
-        let is_given = self.options.has_key_format() || self.options.exact_bytes;
+    /// Returns whether the keys are known to be the bytes that were sent. Any tool but `kcat -J`
+    /// may have decoded them.
+    pub(super) fn key_fidelity(&self) -> KeyFidelity {
+        let is_explicit = self.options.has_key_format() || self.options.exact_bytes;
         match self.key_encoding {
-            _ if is_given
+            _ if is_explicit
                 || self.has_lossless_encoding()
                 || self.tool.key_handling == KeyHandling::AlwaysStrings =>
             {
@@ -314,7 +271,7 @@ impl FieldMapping {
         }
     }
 
-    /// Whether a key's text has all its bytes, even if a schema describes them.
+    /// Returns whether a key's text preserves all its bytes, even if a schema describes them.
     pub(super) fn has_lossless_encoding(&self) -> bool {
         match self.key_encoding {
             KeyEncoding::Format(format) => matches!(format, KeyFormat::Hex | KeyFormat::Base64),
@@ -329,54 +286,201 @@ impl FieldMapping {
         if self.has_padded_keys { key_encoding::strip_padding(text) } else { text }
     }
 
-    /// Whether a tool has cut a key short to fit it into a printed table.
+    /// Returns whether a tool has truncated a key to fit it into a printed table.
     #[inline]
     pub(super) fn is_truncated(&self, text: &[u8]) -> bool {
         let has_ellipsis = || text.ends_with(b"...") || text.ends_with("…".as_bytes());
         self.tool.key_handling == KeyHandling::MaybeTruncated && has_ellipsis()
     }
 
-    /// Names the fields that no option named, such as `key in Key`.
+    /// Describes the fields that were detected rather than named by an option, such as
+    /// `key in Key`.
     pub(super) fn describe_detected_fields(&self) -> Vec<String> {
-        let is_found = |slot: &usize| match *slot {
+        let is_detected = |slot: &usize| match *slot {
             KEY_SLOT | TOPIC_SLOT => self.options.key_field.is_none(),
             slot => self.options.explicit_field(slot).is_none(),
         };
-        let found = [KEY_SLOT, PARTITION_SLOT, OFFSET_SLOT, TIMESTAMP_SLOT, VALUE_SLOT, TOPIC_SLOT]
-            .into_iter()
-            .filter(is_found);
-        let told = |slot| {
-            let (name, what) = (self.field_name(slot)?, field_names::slot_name(slot));
-            Some(if name == what { name.into() } else { format!("{what} in {name}") })
+        let detected =
+            [KEY_SLOT, PARTITION_SLOT, OFFSET_SLOT, TIMESTAMP_SLOT, VALUE_SLOT, TOPIC_SLOT]
+                .into_iter()
+                .filter(is_detected);
+        let describe = |slot| {
+            let (name, meaning) = (self.field_name(slot)?, field_names::slot_name(slot));
+            Some(if name == meaning { name.into() } else { format!("{meaning} in {name}") })
         };
-        found.filter_map(told).collect()
+        detected.filter_map(describe).collect()
     }
 }
 
-/// The error for a field of a format that has none.
-pub(super) fn format_has_no_fields_error(source: &str, what: &str, format: &str) -> Error {
-    let wanted = "input format must be csv, tsv, ndjson or parquet to have";
-    Error::in_source(source, format_args!("{wanted} {what}, got {format}"))
+/// Finds the input field for each slot, while a [`FieldMapping`] is built.
+struct FieldResolver<'a> {
+    /// The input's name in errors.
+    source: &'a str,
+    row_kind: RowKind,
+    /// The names of all fields of the input.
+    names: &'a [String],
+    tool: &'static DumpTool,
+    options: &'a ReadOptions,
+    choice: FieldChoice<'a>,
 }
 
-fn no_key(source: &str, has: &[String], fields: &ReadOptions) -> Error {
-    let has_partition = fields.partition_field.is_some()
-        || field_names::find_conventional(has, PARTITION_SLOT) != Ok(None);
-    let partition = match has_partition {
-        false => ", and --partition-field NAME for the one with the partition, if there is one",
-        true => "",
+/// The fields that a record's key is read from.
+struct ResolvedKey {
+    source: KeySource,
+    /// The field that fills `KEY_SLOT`.
+    field: Option<String>,
+    /// The fields that fill the slots from `FIXED_SLOT_COUNT` on.
+    key_fields: Vec<String>,
+    /// Whether `field` is the one in which the dump tool writes keys.
+    is_tool_key: bool,
+}
+
+impl FieldResolver<'_> {
+    fn resolve_key(&self) -> Result<ResolvedKey, Error> {
+        let mut key_fields = Vec::new();
+        let (source, field) = match &self.options.key_field {
+            None => {
+                let missing = || missing_key_error(self.source, self.names, self.options);
+                (KeySource::KeySlot, Some(self.default_field(KEY_SLOT)?.ok_or_else(missing)?))
+            }
+            Some(KeyField::Single(name)) => (KeySource::KeySlot, Some(self.explicit_field(name))),
+            Some(KeyField::Joined(names, separator)) => {
+                key_fields.extend(names.iter().map(|name| self.explicit_field(name)));
+                (KeySource::JoinedFields(separator.clone()), None)
+            }
+            Some(KeyField::AllFields) if self.row_kind != RowKind::JsonObject => {
+                // A separator at the end of each row does not add a column.
+                let last_named = self.names.iter().rposition(|name| !name.is_empty());
+                let column_count = last_named.map_or(0, |last| last + 1);
+                key_fields.extend(self.names.iter().take(column_count).cloned());
+                (KeySource::AllColumns, None)
+            }
+            Some(KeyField::AllFields) if self.tool.name.is_empty() => {
+                (KeySource::AllObjectFields, None)
+            }
+            Some(KeyField::AllFields) => {
+                (KeySource::AllMessageFields, self.default_field(KEY_SLOT)?)
+            }
+        };
+        let is_tool_key = field.is_some() && field.as_deref() == self.tool.field_name(KEY_SLOT);
+        Ok(ResolvedKey { source, field, key_fields, is_tool_key })
+    }
+
+    /// Returns the field that fills one of the fixed slots. `key_tool` is the tool whose handling
+    /// of keys applies.
+    fn resolve_slot(
+        &self,
+        slot: usize,
+        key: &ResolvedKey,
+        key_tool: &DumpTool,
+    ) -> Result<Option<String>, Error> {
+        if let Some(name) = self.options.explicit_field(slot) {
+            return Ok(Some(self.explicit_field(name)));
+        }
+
+        let is_json_object = self.row_kind == RowKind::JsonObject;
+        let is_wanted = self.is_wanted(slot, key);
+        let groups_by_header = matches!(self.options.group_by, Some(LabelSource::Header(_)));
+        Ok(match slot {
+            KEY_SLOT => key.field.clone(),
+            LABEL_SLOT => self.label_field(key_tool),
+            WEIGHT_SLOT => None,
+            HEADERS_SLOT if is_json_object && (is_wanted || groups_by_header) => {
+                // The first records of a tool may have no headers, so its name for them is assumed.
+                let is_capitalized = key_tool.field_name(KEY_SLOT) == Some("Key");
+                let assumed = if is_capitalized { "Headers" } else { "headers" };
+                let found = self.default_field(slot).unwrap_or_default();
+                found.or(key.is_tool_key.then(|| assumed.into()))
+            }
+            HEADERS_SLOT => None,
+            KEY_SCHEMA_SLOT if key_tool.field_name(slot).is_none() => {
+                key.field.as_ref().and_then(|key_field| {
+                    field_names::find_schema_id_field(self.names, key_field, is_json_object)
+                })
+            }
+            // An ambiguous partition is an error. Any other ambiguous field is not read.
+            PARTITION_SLOT if is_wanted => self.default_field(slot)?,
+            _ if is_wanted => self.default_field(slot).unwrap_or_default(),
+            _ => None,
+        })
+    }
+
+    /// Returns whether to look for the field of a slot that no option names.
+    ///
+    /// With an explicit key, other fields are only read if the subcommand cannot do without them.
+    /// That is how `spread --key-field` shows what another key would do.
+    fn is_wanted(&self, slot: usize, key: &ResolvedKey) -> bool {
+        match slot {
+            _ if self.options.key_field.is_none() => true,
+            PARTITION_SLOT => self.options.purpose == ReadPurpose::KeysAndPartitions,
+            // Rows without partitions are not a dump, so their field `topic` may mean anything.
+            TOPIC_SLOT => {
+                self.options.partition_field.is_some()
+                    || self.default_field(PARTITION_SLOT).is_ok_and(|field| field.is_some())
+            }
+            VALUE_SLOT => matches!(key.source, KeySource::AllMessageFields),
+            _ => slot >= KEY_SCHEMA_SLOT && key.is_tool_key,
+        }
+    }
+
+    /// Returns the field that `--by` names, if it names one.
+    fn label_field(&self, key_tool: &DumpTool) -> Option<String> {
+        let Some(LabelSource::Field(path)) = &self.options.group_by else { return None };
+        let is_top_level = self.names.iter().any(|name| path.split('.').next() == Some(name));
+        // In the output of kcat, as in a live topic, the name refers to a field of the value.
+        if key_tool.name == dump_tools::KCAT.name && !is_top_level {
+            return Some(format!("payload.{path}"));
+        }
+        Some(self.explicit_field(path))
+    }
+
+    /// Returns the input field that an option's `name` refers to.
+    fn explicit_field(&self, name: &str) -> String {
+        field_names::resolve_explicit(self.names, name)
+    }
+
+    /// Returns the field for a slot that no option names: detection's choice, the tool's own field,
+    /// or one with a conventional name. Two equally good conventional names are an error.
+    fn default_field(&self, slot: usize) -> Result<Option<String>, Error> {
+        let chosen = match slot {
+            KEY_SLOT => self.choice.key,
+            PARTITION_SLOT => self.choice.partition,
+            _ => None,
+        };
+        match chosen.or(self.tool.field_name(slot)) {
+            Some(name) => Ok(Some(name.to_string())),
+            None => field_names::find_conventional(self.names, slot)
+                .map_err(|message| Error::in_source(self.source, message)),
+        }
+    }
+}
+
+/// Returns the error for an option that names a field, if the format has no named fields.
+pub(super) fn format_has_no_fields_error(source: &str, description: &str, format: &str) -> Error {
+    let requirement = "input format must be csv, tsv, ndjson or parquet to have";
+    Error::in_source(source, format_args!("{requirement} {description}, got {format}"))
+}
+
+/// Returns the error for an input in which none of the field `names` is conventional for a key.
+fn missing_key_error(source: &str, names: &[String], options: &ReadOptions) -> Error {
+    let has_partition = options.partition_field.is_some()
+        || field_names::find_conventional(names, PARTITION_SLOT) != Ok(None);
+    let partition = if has_partition {
+        ""
+    } else {
+        ", and --partition-field NAME for the one with the partition, if there is one"
     };
-    let wanted = "add --key-field NAME for the field with the key";
-    let why = match has {
-        [] => Error::new(format_args!("{wanted}{partition}")),
-        [one] if fields.purpose != ReadPurpose::KeysAndPartitions => Error::invalid_value(
-            format_args!("{wanted}, or --input lines if each line is a key"),
-            format_args!("the field {one}"),
+    let hint = "add --key-field NAME for the field with the key";
+    let error = match names {
+        [] => Error::new(format_args!("{hint}{partition}")),
+        [only] if options.purpose != ReadPurpose::KeysAndPartitions => Error::invalid_value(
+            format_args!("{hint}, or --input lines if each line is a key"),
+            format_args!("the field {only}"),
         ),
-        has => Error::invalid_value(
-            format!("{wanted}{partition}"),
-            format!("the fields {}", has.join(", ")),
+        names => Error::invalid_value(
+            format!("{hint}{partition}"),
+            format!("the fields {}", names.join(", ")),
         ),
     };
-    Error::in_source(source, why)
+    Error::in_source(source, error)
 }

@@ -1,12 +1,12 @@
-//! Finds fields by their names, in any letter case and with any spaces.
+//! Finds the fields of an input by their names. Letter case, spaces and punctuation are ignored.
 
 use super::row::{
     HEADERS_SLOT, KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, TIMESTAMP_SLOT, TOPIC_SLOT, VALUE_SLOT,
     WEIGHT_SLOT,
 };
 
-/// The usual names of each slot, the best first.
-const USUAL: [(usize, &[&str]); 8] = [
+/// The conventional names of each slot in normalized form, the best first.
+const CONVENTIONAL_NAMES: [(usize, &[&str]); 8] = [
     (KEY_SLOT, &["key"]),
     (PARTITION_SLOT, &["partition", "partitionid", "partitionnumber", "partitionno"]),
     (WEIGHT_SLOT, &["weight"]),
@@ -20,88 +20,126 @@ const USUAL: [(usize, &[&str]); 8] = [
     (TOPIC_SLOT, &["topic", "topicname"]),
 ];
 
-/// What a name may have before one of those, such as `message_key` or `kafka.partition`.
+/// What may precede a conventional name, as in `message_key` or `kafka.partition`.
 const PREFIXES: [&str; 8] = ["", "kafka", "message", "record", "msg", "row", "meta", "metadata"];
 
-/// Names a slot in messages.
-pub(super) fn slot_name(slot: usize) -> &'static str {
-    usual_names(slot).first().copied().unwrap_or_default()
+/// Longer names are not normalized, and must be given exactly. A name may have 64 MiB, and is
+/// compared many times.
+const MAX_NORMALIZED_NAME_BYTES: usize = 1000;
+
+/// How well a field's name fits a slot. A smaller rank is better, and the criteria are listed by
+/// their weight.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct NameRank {
+    has_prefix: bool,
+    /// The index among the slot's conventional names.
+    name_index: usize,
+    /// Whether the name is spelled differently from the conventional one, as `Key` is.
+    is_inexact: bool,
 }
 
-/// Returns the field that an option means: the one with its exact name, or else the only similar one.
-pub(super) fn resolve_explicit(has: &[String], name: &str) -> String {
-    let wanted = plain(name);
-    let mut similar = has.iter().filter(|it| plain(it) == wanted && !wanted.is_empty());
+/// Returns a slot's name for messages, such as `partition`.
+pub(super) fn slot_name(slot: usize) -> &'static str {
+    conventional_names(slot).first().copied().unwrap_or_default()
+}
+
+/// Returns the field that an option's `name` refers to: the only one that has the same normalized
+/// name, or else `name` itself.
+pub(super) fn resolve_explicit(names: &[String], name: &str) -> String {
+    let normalized = normalize(name);
+    let mut similar = names
+        .iter()
+        .filter(|candidate| normalize(candidate) == normalized && !normalized.is_empty());
     match (similar.next(), similar.next()) {
         (Some(only), None) => only.clone(),
         _ => name.into(),
     }
 }
 
-/// Returns the field with a usual name for a slot. Two with the same one are an error.
-pub(super) fn find_conventional(has: &[String], slot: usize) -> Result<Option<String>, String> {
+/// Returns the field with the best conventional name for a slot. A tie is an error.
+///
+/// `Key` and `message_key` are conventional for the key, and `api_key` is not.
+pub(super) fn find_conventional(names: &[String], slot: usize) -> Result<Option<String>, String> {
     let rank = |name: &String| {
-        let plain = plain(name);
-        PREFIXES.iter().enumerate().find_map(|(rank, prefix)| {
-            let rest = plain.strip_prefix(prefix)?;
-            let usual = usual_names(slot).iter().position(|usual| *usual == rest)?;
-            Some((rank.min(1), usual, name != rest))
+        let normalized = normalize(name);
+        PREFIXES.iter().find_map(|prefix| {
+            let rest = normalized.strip_prefix(prefix)?;
+            let name_index = conventional_names(slot).iter().position(|known| *known == rest)?;
+            Some(NameRank { has_prefix: !prefix.is_empty(), name_index, is_inexact: name != rest })
         })
     };
-    let mut ranked: Vec<_> = has.iter().filter_map(|name| Some((rank(name)?, name))).collect();
+    let mut ranked: Vec<_> = names.iter().filter_map(|name| Some((rank(name)?, name))).collect();
     ranked.sort_by_key(|(rank, _)| *rank);
     match ranked.as_slice() {
-        [(rank, one), (next, other), ..] if rank == next && one != other => {
-            let what = slot_name(slot);
-            Err(format!("add --{what}-field NAME: the {what} may be in {one} or in {other}"))
+        [(rank, first), (next_rank, second), ..] if rank == next_rank && first != second => {
+            let meaning = slot_name(slot);
+            Err(format!(
+                "add --{meaning}-field NAME: the {meaning} may be in {first} or in {second}"
+            ))
         }
         ranked => Ok(ranked.first().map(|(_, name)| (*name).clone())),
     }
 }
 
-/// Whether a field has a usual name for a slot.
+/// Returns whether `name` is a conventional name for a slot.
 pub(super) fn is_conventional(name: &str, slot: usize) -> bool {
     find_conventional(&[name.into()], slot) != Ok(None)
 }
 
-/// Whether a text is a valid name of a topic, and no number or date.
+/// Returns whether a text is a valid topic name with at least one letter, which rules out numbers
+/// and dates.
 pub(super) fn may_be_topic(text: &[u8]) -> bool {
     text.iter().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(byte))
         && text.iter().any(u8::is_ascii_alphabetic)
 }
 
-/// Returns the field beside the key that has the id of its schema. In JSON, only later records may have it.
-pub(super) fn find_schema_id_field(has: &[String], key: &str, is_json: bool) -> Option<String> {
+/// Returns the field next to `key` that holds the id of the key's schema. In JSON the name is
+/// assumed even if it is not in `names`, since only later records may have the field.
+pub(super) fn find_schema_id_field(names: &[String], key: &str, is_json: bool) -> Option<String> {
+    if !normalize(key).ends_with("key") {
+        return None;
+    }
     let parent = key.rfind('.').and_then(|dot| key.get(..=dot)).unwrap_or_default();
-    let usual = format!("{parent}{}", if key == "Key" { "keySchemaId" } else { "key_schema_id" });
-    let is_key = plain(key).ends_with("key");
-    let found = has.iter().find(|name| plain(name) == plain(&usual)).cloned();
-    found.or(is_json.then_some(usual)).filter(|_| is_key)
+    let conventional =
+        format!("{parent}{}", if key == "Key" { "keySchemaId" } else { "key_schema_id" });
+    let found = names.iter().find(|name| normalize(name) == normalize(&conventional)).cloned();
+    found.or(is_json.then_some(conventional))
 }
 
-/// Finds a field whose name is usual for a time.
+/// Returns the first field whose name suggests a time, such as `created_at` or `orderDate`.
 pub(super) fn find_timestamp_field(names: &[String]) -> Option<String> {
-    let is_of_time = |name: &&String| {
+    let is_time_name = |name: &&String| {
         let lower = name.to_ascii_lowercase();
-        let ends = ["time", "timestamp", "date", "_at", "_ts"];
-        lower == "ts" || name.ends_with("At") || ends.iter().any(|end| lower.ends_with(end))
+        let suffixes = ["time", "timestamp", "date", "_at", "_ts"];
+        lower == "ts"
+            || name.ends_with("At")
+            || suffixes.iter().any(|suffix| lower.ends_with(suffix))
     };
-    names.iter().find(is_of_time).cloned()
+    names.iter().find(is_time_name).cloned()
 }
 
-fn usual_names(slot: usize) -> &'static [&'static str] {
-    USUAL.iter().find(|(it, _)| *it == slot).map_or(&[], |(_, names)| names)
+fn conventional_names(slot: usize) -> &'static [&'static str] {
+    CONVENTIONAL_NAMES
+        .iter()
+        .find(|(named_slot, _)| *named_slot == slot)
+        .map_or(&[], |(_, names)| names)
 }
 
-/// Leaves only the letters and digits of a name, in lower case, and no remark such as `(UTC)`.
-fn plain(name: &str) -> String {
-    // A name may have 64 MiB, and is compared many times. So long a name must be given exactly.
-    if name.len() > 1000 {
+/// Returns the letters and digits of a name in lower case, without a final remark such as `(UTC)`.
+fn normalize(name: &str) -> String {
+    if name.len() > MAX_NORMALIZED_NAME_BYTES {
         return String::new();
     }
-    // Text after the remark shows a label with its field, as in `Key (6 bytes): user-1`.
-    let is_last =
+
+    // A remark with text after it is kept: `Key (6 bytes): user-1` is a label with its value.
+    let is_final =
         |remark: &str| remark.split_once(')').is_none_or(|(_, rest)| rest.trim().is_empty());
-    let name = name.split_once(" (").filter(|(_, it)| is_last(it)).map_or(name, |(name, _)| name);
-    name.chars().filter(|it| it.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+    let name = match name.split_once(" (") {
+        Some((before, remark)) if is_final(remark) => before,
+        _ => name,
+    };
+    name.chars()
+        .filter(|character| character.is_alphanumeric())
+        .flat_map(char::to_lowercase)
+        .collect()
 }

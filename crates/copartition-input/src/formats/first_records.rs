@@ -1,101 +1,136 @@
 //! Checks a doubtful record against the first records of its input.
 //!
-//! A partition is a checksum of its key. If a rule explains the first records and also the doubtful
-//! one, then that record was read whole and from the right fields.
+//! A record is doubtful if it may be truncated, or has another shape than the first records. Its
+//! partition serves as a checksum of its key: if a partitioning rule explains the first records and
+//! also the doubtful one, then that record was read completely and from the right fields.
 
 use copartition::{PartitionCount, RULES, Rule};
 
 /// The first keys with their partitions, and the shape of the first record.
 #[derive(Clone)]
 pub(super) struct FirstRecords {
-    count: Option<PartitionCount>,
+    partition_count: Option<PartitionCount>,
     shape: Option<u8>,
+    /// How many rows have been counted towards `MAX_ROWS`.
     rows: usize,
     /// The records without a key before the first key. They are not counted as rows.
-    first_nulls: usize,
+    leading_nulls: usize,
+    /// The distinct keys of records with the first shape, each with its partition.
     keys: Vec<(Vec<u8>, u32)>,
     /// The rules that explain the keys, once they were needed. Most inputs never need them.
     rules: Option<Vec<&'static Rule>>,
 }
 
-const MOST_ROWS: usize = 200;
-/// One thread reads the first records, so the wait for a key must end.
-const MOST_FIRST_NULLS: usize = 100_000;
-const LONGEST_KEY: usize = 1024;
+/// How many rows count as the first records. They are read on one thread.
+const MAX_ROWS: usize = 200;
+/// How many records without a key may precede those rows. The limit ends the wait for a first key,
+/// during which no worker threads can start.
+const MAX_LEADING_NULLS: usize = 100_000;
+/// Longer keys are not kept.
+const MAX_KEY_BYTES: usize = 1024;
+/// By how many standard deviations a rule must explain more keys than chance would. A higher value
+/// accepts fewer rules, so more doubtful records are contradicted.
+const MIN_STANDARD_DEVIATIONS: f64 = 4.0;
+/// How many keys a rule must explain in any case, unless there are fewer keys in total.
+const MIN_EXPLAINED_KEYS: usize = 4;
 
 impl FirstRecords {
-    pub(super) fn new(count: Option<PartitionCount>) -> Self {
-        Self { count, shape: None, rows: 0, first_nulls: 0, keys: Vec::new(), rules: None }
+    pub(super) fn new(partition_count: Option<PartitionCount>) -> Self {
+        Self {
+            partition_count,
+            shape: None,
+            rows: 0,
+            leading_nulls: 0,
+            keys: Vec::new(),
+            rules: None,
+        }
     }
 
+    /// Returns whether the first records are still being collected.
     #[inline]
     pub(super) fn wants_more(&self) -> bool {
-        self.rows < MOST_ROWS
+        self.rows < MAX_ROWS
     }
 
-    /// Whether a record with a key has another shape than the first such record.
+    /// Returns whether `shape` differs from that of the first record with a key.
     #[inline]
     pub(super) fn has_different_shape(&self, shape: u8) -> bool {
         self.shape.is_some_and(|first| first != shape)
     }
 
-    /// Counts a row; `placed` is its key, its partition and its shape, if it has them.
+    /// Counts a row. `keyed_record` is its key, its partition and its shape, if it has them.
     #[cold]
-    pub(super) fn add(&mut self, placed: Option<(&[u8], u32, u8)>) {
+    pub(super) fn add(&mut self, keyed_record: Option<(&[u8], u32, u8)>) {
         self.rows += 1;
-        let Some((key, partition, shape)) = placed else { return };
+        let Some((key, partition, shape)) = keyed_record else { return };
         let is_new = self.keys.iter().all(|known| (known.1, &*known.0) != (partition, key));
         // Records of another shape must not vouch for each other.
-        if *self.shape.get_or_insert(shape) == shape && key.len() <= LONGEST_KEY && is_new {
+        if *self.shape.get_or_insert(shape) == shape && key.len() <= MAX_KEY_BYTES && is_new {
             self.keys.push((key.into(), partition));
             self.rules = None;
         }
     }
 
-    /// Counts a row that has a partition but no key.
+    /// Counts a row without a usable key, in an input that has partitions.
     pub(super) fn add_null(&mut self) {
-        match self.keys.is_empty() && self.first_nulls < MOST_FIRST_NULLS {
-            true => self.first_nulls += 1,
-            false => self.rows += 1,
+        if self.keys.is_empty() && self.leading_nulls < MAX_LEADING_NULLS {
+            self.leading_nulls += 1;
+        } else {
+            self.rows += 1;
         }
     }
 
-    /// Whether a partition's number may be the start of a larger one.
+    /// Returns whether a partition's digits may be the start of a larger partition. With 12
+    /// partitions, 1 may be the start of 10 or 11, but 2 is complete.
     pub(super) fn may_be_truncated_partition(&self, partition: u32) -> bool {
-        let least = u64::from(partition) * 10;
-        partition > 0 && self.count.is_some_and(|count| least < count.get().into())
+        let smallest_longer = u64::from(partition) * 10;
+        partition > 0
+            && self.partition_count.is_some_and(|count| smallest_longer < count.get().into())
     }
 
-    /// Whether no rule of the first records puts a key on this partition. Without a partition count or
-    /// an earlier key, nothing speaks against it.
+    /// Returns whether none of the rules that explain the first records maps `key` to `partition`.
+    /// Without a partition count or an earlier key, nothing is contradicted.
     #[cold]
     pub(super) fn contradicts(&mut self, key: &[u8], partition: u32) -> bool {
-        let Some(count) = self.count.filter(|_| !self.keys.is_empty()) else { return false };
-        let rules = self.rules.get_or_insert_with(|| rules_of(&self.keys, count));
-        !rules.iter().any(|rule| rule.partition(key, count) == partition)
+        let Some(partition_count) = self.partition_count else { return false };
+        if self.keys.is_empty() {
+            return false;
+        }
+        let rules =
+            self.rules.get_or_insert_with(|| find_explaining_rules(&self.keys, partition_count));
+        !rules.iter().any(|rule| rule.partition(key, partition_count) == partition)
     }
 }
 
-/// Returns the best rules for these keys, then the best for the rest, and so on. Related rules agree on
-/// half of all keys, so a rule gets no credit for the keys of a better one.
-fn rules_of(keys: &[(Vec<u8>, u32)], count: PartitionCount) -> Vec<&'static Rule> {
-    let explains =
-        |rule: &Rule, (key, partition): &(Vec<u8>, u32)| rule.partition(key, count) == *partition;
-    let (mut rules, mut rest) = (Vec::new(), keys.iter().collect::<Vec<_>>());
+/// Returns the rules that explain the most keys, then those that explain the most remaining keys,
+/// and so on. Related rules agree on half of all keys, so a rule gets no credit for the keys of a
+/// better one.
+fn find_explaining_rules(
+    keys: &[(Vec<u8>, u32)],
+    partition_count: PartitionCount,
+) -> Vec<&'static Rule> {
+    let explains = |rule: &Rule, (key, partition): &(Vec<u8>, u32)| {
+        rule.partition(key, partition_count) == *partition
+    };
+    let mut rules = Vec::new();
+    let mut unexplained: Vec<_> = keys.iter().collect();
     loop {
-        // Four standard deviations more than chance would give, or all of a few keys.
-        let (tried, chance) = (rest.len() as f64, 1.0 / f64::from(count.get()));
-        let beyond_chance = tried * chance + 4.0 * (tried * chance * (1.0 - chance)).sqrt();
-        let least = beyond_chance.min(tried).max(keys.len().min(4) as f64);
-        let explained = |rule| rest.iter().filter(|key| explains(rule, key)).count();
-        let rated: Vec<_> = RULES.iter().map(|rule| (explained(rule), rule)).collect();
-        let best = rated.iter().map(|(explained, _)| *explained).max().unwrap_or(0);
-        if best == 0 || (best as f64) < least {
+        // A wrong rule matches each key with this probability, so its matches are binomial.
+        let probability = 1.0 / f64::from(partition_count.get());
+        let trials = unexplained.len() as f64;
+        let standard_deviation = (trials * probability * (1.0 - probability)).sqrt();
+        let beyond_chance = trials * probability + MIN_STANDARD_DEVIATIONS * standard_deviation;
+        // If only a few keys are left, explaining all of them is enough.
+        let min_matches = beyond_chance.min(trials).max(keys.len().min(MIN_EXPLAINED_KEYS) as f64);
+
+        let count_matches = |rule| unexplained.iter().filter(|key| explains(rule, key)).count();
+        let scored: Vec<_> = RULES.iter().map(|rule| (count_matches(rule), rule)).collect();
+        let best = scored.iter().map(|(matches, _)| *matches).max().unwrap_or(0);
+        if best == 0 || (best as f64) < min_matches {
             return rules;
         }
-        rules.extend(
-            rated.iter().filter(|(explained, _)| *explained == best).map(|(_, rule)| *rule),
-        );
-        rest.retain(|key| !rules.iter().any(|rule| explains(rule, key)));
+
+        rules.extend(scored.iter().filter(|(matches, _)| *matches == best).map(|(_, rule)| *rule));
+        unexplained.retain(|key| !rules.iter().any(|rule| explains(rule, key)));
     }
 }

@@ -1,17 +1,19 @@
+//! The input formats that `--input` can name, and their file extensions.
+
 use super::compression;
 
-/// The formats of inputs.
+/// The format of a file or stream with records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum InputFormat {
     /// One key per line. An empty line is an empty key.
     Lines,
-    /// A table in any usual dialect, mostly with commas.
+    /// A delimited table in any common dialect, usually with commas.
     Csv,
-    /// The same, mostly with tabs.
+    /// A delimited table in any common dialect, usually with tabs.
     Tsv,
-    /// JSON objects: one per line, indented or in arrays. A null or missing field is a null key. If a
-    /// wanted field exists twice, that is an error.
+    /// JSON objects: one per line, indented or in arrays. A null or missing field is a null key. If
+    /// a wanted field exists twice, that is an error.
     Ndjson,
     /// The output of `kcat -J`: JSON whose keys are bytes.
     Kcat,

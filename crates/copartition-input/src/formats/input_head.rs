@@ -1,4 +1,5 @@
-//! Finds how the text of an input is encoded, and keeps its start for the detection.
+//! Decompresses and decodes an input, and keeps its first bytes (the *head*) in memory for format
+//! detection.
 
 use std::io::{self, BufRead, BufReader, Cursor, ErrorKind, Read};
 use std::mem;
@@ -11,33 +12,51 @@ use super::dump_tools::is_tool_message;
 use super::pipe::is_pause;
 use super::text_bytes::{BYTE_ORDER_MARK, strip_carriage_return, swap_line_endings};
 
-/// This much is looked at, unless the first record is longer.
-const SAMPLE: usize = 64 * 1024;
+/// The size of the head. It grows if the first record is longer.
+const HEAD_BYTES: usize = 64 * 1024;
 
-/// An input as UTF-8 or bytes, with lines that end in a line feed, and its start in memory.
+/// UTF-16 without a byte order mark is recognized by this many printable ASCII characters at its
+/// start, if the first line is not shorter.
+const MIN_UTF16_ASCII_UNITS: usize = 16;
+
+/// The first bytes of files that are not supported, and what to tell the user about each.
+const UNSUPPORTED_SIGNATURES: [(&[u8], &str); 5] = [
+    (b"\xff\xfe\0\0", "UTF-32: save it as UTF-8"),
+    (b"\0\0\xfe\xff", "UTF-32: save it as UTF-8"),
+    (b"PK\x03\x04", "a ZIP archive or a workbook: unpack it, or save it as CSV"),
+    (b"\xd0\xcf\x11\xe0", "a workbook: save it as CSV"),
+    (b"PAR1\x15", "Parquet in a stream: name the file itself, not compressed"),
+];
+
+/// An input whose head is in memory. Its text is UTF-8 or raw bytes, and its lines end in line
+/// feeds.
 pub(super) struct InputHead {
     pub(super) name: String,
+    /// The head.
     bytes: Vec<u8>,
+    /// The input after the head.
     rest: Box<dyn Read>,
-    /// Whether the start is the whole input.
+    /// Whether the head is the entire input.
     pub(super) is_entire_input: bool,
-    /// Whether the lines so far must be enough, since the next one may only come after their answers.
+    /// Whether the lines so far must suffice, because the writer may wait for their results before
+    /// it sends more.
     is_interactive: bool,
     /// Whether the lines end in carriage returns, which were swapped with line feeds.
     pub(super) has_swapped_line_endings: bool,
-    /// What was found, for the note.
+    /// The names of the decoders that were applied, such as `gzip`, for the detection note.
     pub(super) applied_decoders: Vec<&'static str>,
 }
 
 impl InputHead {
-    /// With `is_exact`, only the name can show a compression, and no byte is changed.
+    /// Reads the head of `input`. With `is_exact`, only the file name can indicate compression, and
+    /// no byte is changed.
     pub(super) fn new(
         name: &str,
         input: Box<dyn Read>,
         is_interactive: bool,
         is_exact: bool,
     ) -> Result<Self, Error> {
-        let mut start = Self {
+        let mut head = Self {
             name: name.into(),
             bytes: Vec::new(),
             rest: compression::decompress(Compression::from_file_name(name), input),
@@ -46,18 +65,18 @@ impl InputHead {
             has_swapped_line_endings: false,
             applied_decoders: Vec::new(),
         };
-        start.fill(SAMPLE)?;
+        head.fill(HEAD_BYTES)?;
         if !is_exact {
-            start.decode()?;
+            head.decode()?;
         }
-        Ok(start)
+        Ok(head)
     }
 
     pub(super) fn text(&self) -> &[u8] {
         &self.bytes
     }
 
-    /// Returns the whole lines of the start, without their line ends.
+    /// Returns the complete lines of the head, without their line endings.
     pub(super) fn lines(&self) -> impl Iterator<Item = &[u8]> + Clone {
         let lines = self.bytes.split_inclusive(|byte| *byte == b'\n');
         let lines = lines
@@ -65,112 +84,113 @@ impl InputHead {
         lines.map(strip_carriage_return)
     }
 
-    /// Doubles the start; `false` if there is no more, or the limit of a record is reached.
+    /// Doubles the head. Returns `false` if the input has ended, or the head is as long as a record
+    /// may be.
     pub(super) fn grow(&mut self) -> Result<bool, Error> {
         if self.is_entire_input || self.bytes.len() >= MAX_LINE_BYTES {
             return Ok(false);
         }
-        self.fill((2 * self.bytes.len()).clamp(SAMPLE, MAX_LINE_BYTES))?;
+        self.fill((2 * self.bytes.len()).clamp(HEAD_BYTES, MAX_LINE_BYTES))?;
         Ok(true)
     }
 
-    /// Whether more can be read without keeping an answer from a program that waits for it.
+    /// Returns whether it is safe to wait for more input, because no program is waiting for a
+    /// result.
     pub(super) const fn may_block(&self) -> bool {
         !self.is_interactive
     }
 
-    /// Leaves only the first line in the start, however much more has come already.
+    /// Shrinks the head to its first line. The other lines become unread input again.
     pub(super) fn keep_first_line(&mut self) {
         let Some(end) = memchr::memchr(b'\n', &self.bytes) else { return };
-        let later = Cursor::new(self.bytes.split_off(end + 1));
-        self.wrap_rest(|rest| Box::new(later.chain(rest)));
+        let later_lines = Cursor::new(self.bytes.split_off(end + 1));
+        self.wrap_rest(|rest| Box::new(later_lines.chain(rest)));
     }
 
-    /// Reads what comes after the start through another reader.
+    /// Wraps the input after the head in another reader.
     pub(super) fn wrap_rest(&mut self, reader: impl FnOnce(Box<dyn Read>) -> Box<dyn Read>) {
         let rest = mem::replace(&mut self.rest, Box::new(io::empty()));
-        self.rest =
-            reader(if mem::take(&mut self.is_entire_input) { Box::new(io::empty()) } else { rest });
+        let has_ended = mem::take(&mut self.is_entire_input);
+        self.rest = reader(if has_ended { Box::new(io::empty()) } else { rest });
     }
 
-    /// Waits for as much as the start of a file has, or until a pipe pauses.
+    /// Waits until the head has its usual size, or a pipe pauses.
     pub(super) fn wait_for_more(&mut self) -> Result<(), Error> {
         self.is_interactive = false;
-        if self.is_entire_input { Ok(()) } else { self.fill(SAMPLE.max(self.bytes.len())) }
+        if self.is_entire_input { Ok(()) } else { self.fill(HEAD_BYTES.max(self.bytes.len())) }
     }
 
-    /// Returns the input after its first bytes, and the number of lines in those.
-    pub(super) fn into_reader_after(self, skipped: usize) -> (Box<dyn Read>, u64) {
-        let lines = self.bytes.iter().take(skipped).filter(|byte| **byte == b'\n').count();
-        let mut start = Cursor::new(self.bytes);
-        start.set_position(skipped as u64);
+    /// Returns the input after its first `skipped_bytes`, and the number of lines in those bytes.
+    pub(super) fn into_reader_after(self, skipped_bytes: usize) -> (Box<dyn Read>, u64) {
+        let lines = self.bytes.iter().take(skipped_bytes).filter(|byte| **byte == b'\n').count();
+        let mut head = Cursor::new(self.bytes);
+        head.set_position(skipped_bytes as u64);
         // A terminal would wait for a second end of the input.
         let rest = if self.is_entire_input { Box::new(io::empty()) } else { self.rest };
-        (Box::new(start.chain(rest)), lines as u64)
+        (Box::new(head.chain(rest)), lines as u64)
     }
 
+    /// Detects compression, UTF-16, a byte order mark and carriage return line endings, in this
+    /// order, and undoes each.
     fn decode(&mut self) -> Result<(), Error> {
         if let Some(compression) = Compression::from_magic_bytes(&self.bytes) {
-            self.through(compression.name(), |it| compression::decompress(Some(compression), it))?;
+            self.apply_decoder(compression.name(), |input| {
+                compression::decompress(Some(compression), input)
+            })?;
         }
-        let refused: [(&[u8], &str); 5] = [
-            (b"\xff\xfe\0\0", "UTF-32: save it as UTF-8"),
-            (b"\0\0\xfe\xff", "UTF-32: save it as UTF-8"),
-            (b"PK\x03\x04", "a ZIP archive or a workbook: unpack it, or save it as CSV"),
-            (b"\xd0\xcf\x11\xe0", "a workbook: save it as CSV"),
-            (b"PAR1\x15", "Parquet in a stream: name the file itself, not compressed"),
-        ];
-        if let Some((_, got)) = refused.iter().find(|(start, _)| self.bytes.starts_with(start)) {
-            return Err(Error::in_source(
-                &self.name,
-                format_args!("input must be text, got {got}"),
-            ));
+        let mut signatures = UNSUPPORTED_SIGNATURES.iter();
+        if let Some((_, description)) = signatures.find(|(magic, _)| self.bytes.starts_with(magic))
+        {
+            let message = format_args!("input must be text, got {description}");
+            return Err(Error::in_source(&self.name, message));
         }
-        if let Some(unit) = utf16_order(&self.bytes) {
-            self.through("UTF-16", |it| Box::new(Utf16::new(it, unit)))?;
+        if let Some(decode_unit) = detect_utf16(&self.bytes) {
+            self.apply_decoder("UTF-16", |input| Box::new(Utf16Decoder::new(input, decode_unit)))?;
         }
         if self.bytes.starts_with(BYTE_ORDER_MARK) {
             self.bytes.drain(..BYTE_ORDER_MARK.len());
         }
-        if has_return_ends(&self.bytes) {
+        if has_carriage_return_endings(&self.bytes) {
             self.has_swapped_line_endings = true;
-            self.through("CR line ends", |it| Box::new(Swapped(it)))?;
+            self.apply_decoder("CR line ends", |input| Box::new(LineEndingSwapper(input)))?;
         }
         Ok(())
     }
 
     /// Reads the input from its start again, through a decoder.
-    fn through(
+    fn apply_decoder(
         &mut self,
         name: &'static str,
         decoder: impl FnOnce(Box<dyn Read>) -> Box<dyn Read>,
     ) -> Result<(), Error> {
-        let start = Cursor::new(mem::take(&mut self.bytes));
-        self.wrap_rest(|rest| decoder(Box::new(start.chain(rest))));
+        let head = Cursor::new(mem::take(&mut self.bytes));
+        self.wrap_rest(|rest| decoder(Box::new(head.chain(rest))));
         self.applied_decoders.push(name);
-        self.fill(SAMPLE)
+        self.fill(HEAD_BYTES)
     }
 
-    fn fill(&mut self, most: usize) -> Result<(), Error> {
+    /// Reads until the head has `max_bytes` or the input ends. An interactive input is read only up
+    /// to the first line feed or pause.
+    fn fill(&mut self, max_bytes: usize) -> Result<(), Error> {
         let mut end = self.bytes.len();
-        self.bytes.resize(most, 0);
+        self.bytes.resize(max_bytes, 0);
         while let Some(free @ [_, ..]) = self.bytes.get_mut(end..) {
             let read = match self.rest.read(free) {
-                Err(why) if is_pause(&why) => {
+                Err(error) if is_pause(&error) => {
                     self.is_interactive |=
-                        may_await_answer(self.bytes.get(..end).unwrap_or_default());
+                        may_await_response(self.bytes.get(..end).unwrap_or_default());
                     if self.is_interactive && end > 0 {
                         break;
                     }
                     continue;
                 }
-                Err(why) if why.kind() == ErrorKind::Interrupted => continue,
-                read => read.map_err(|why| Error::in_source(&self.name, why))?,
+                Err(error) if error.kind() == ErrorKind::Interrupted => continue,
+                read => read.map_err(|error| Error::in_source(&self.name, error))?,
             };
             end += read;
             self.is_entire_input = read == 0;
             if self.is_entire_input
-                || self.is_interactive && free.iter().take(read).any(|it| *it == b'\n')
+                || self.is_interactive && free.iter().take(read).any(|byte| *byte == b'\n')
             {
                 break;
             }
@@ -180,63 +200,70 @@ impl InputHead {
     }
 }
 
-/// Whether a text is whole lines, and more than what a consumer prints while it connects.
-fn may_await_answer(text: &[u8]) -> bool {
+/// Returns whether the writer of `text` may now be waiting for a result: the text is complete
+/// lines, and more than the messages that a consumer prints while it connects.
+fn may_await_response(text: &[u8]) -> bool {
     text.strip_suffix(b"\n")
         .is_some_and(|text| !text.split(|byte| *byte == b'\n').all(is_tool_message))
 }
 
-/// Whether the first line ends in a carriage return without a line feed, and most others do too.
-fn has_return_ends(text: &[u8]) -> bool {
+/// Returns whether the first line ends in a carriage return without a line feed, and most others do
+/// too. That holds for `a\rb\r`, but not for `a\r\nb\r\n`.
+fn has_carriage_return_endings(text: &[u8]) -> bool {
     let first = text.iter().position(|byte| b"\r\n".contains(byte)).unwrap_or(text.len());
     let count = |byte| memchr::memchr_iter(byte, text).count();
     let next = text.iter().skip(first).find(|byte| **byte != b'\r');
     first < text.len() && next != Some(&b'\n') && count(b'\r') > count(b'\n')
 }
 
-/// Reads two bytes as a unit of UTF-16.
-type Unit = fn([u8; 2]) -> u16;
+/// Converts two bytes to a UTF-16 code unit, in little-endian or big-endian order.
+type UnitDecoder = fn([u8; 2]) -> u16;
 
-/// Finds UTF-16 by its byte order mark, or else by a first line of ASCII.
-fn utf16_order(text: &[u8]) -> Option<Unit> {
-    [u16::from_le_bytes, u16::from_be_bytes].into_iter().find(|unit: &Unit| {
-        let mut units = text.as_chunks().0.iter().map(|pair| unit(*pair));
-        let printable = units.clone().take_while(|unit| matches!(unit, 9 | 32..127)).count();
-        units.clone().next() == Some(0xfeff)
-            || printable > 0 && matches!(units.nth(printable), Some(10 | 13))
-            || printable >= 16
+/// Returns the byte order of a text in UTF-16. It is recognized by its byte order mark, or else by
+/// a first line of ASCII.
+fn detect_utf16(text: &[u8]) -> Option<UnitDecoder> {
+    let is_printable = |unit: &u16| matches!(u8::try_from(*unit), Ok(b'\t' | b' '..=b'~'));
+    let is_line_ending = |unit: u16| matches!(u8::try_from(unit), Ok(b'\n' | b'\r'));
+    [u16::from_le_bytes, u16::from_be_bytes].into_iter().find(|decode_unit: &UnitDecoder| {
+        let mut units = text.as_chunks().0.iter().map(|pair| decode_unit(*pair));
+        let has_byte_order_mark = units.clone().next() == Some(0xfeff);
+        let printable = units.clone().take_while(is_printable).count();
+        has_byte_order_mark
+            || printable > 0 && units.nth(printable).is_some_and(is_line_ending)
+            || printable >= MIN_UTF16_ASCII_UNITS
     })
 }
 
 /// Converts UTF-16 to UTF-8. Half of a surrogate pair becomes U+FFFD, which marks a key as lost.
-struct Utf16 {
+struct Utf16Decoder {
     input: BufReader<Box<dyn Read>>,
-    unit: Unit,
+    decode_unit: UnitDecoder,
     /// The bytes of a character that is not complete yet.
     unread: Vec<u8>,
     decoded: Cursor<String>,
 }
 
-impl Utf16 {
-    fn new(input: Box<dyn Read>, unit: Unit) -> Self {
-        let input = BufReader::with_capacity(SAMPLE, input);
-        Self { input, unit, unread: Vec::new(), decoded: Cursor::default() }
+impl Utf16Decoder {
+    fn new(input: Box<dyn Read>, decode_unit: UnitDecoder) -> Self {
+        let input = BufReader::with_capacity(HEAD_BYTES, input);
+        Self { input, decode_unit, unread: Vec::new(), decoded: Cursor::default() }
     }
 }
 
-impl Read for Utf16 {
+impl Read for Utf16Decoder {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         while self.decoded.fill_buf()?.is_empty() {
-            let new = self.input.fill_buf()?;
-            let length = new.len();
+            let available = self.input.fill_buf()?;
+            let length = available.len();
             match (length, self.unread.len()) {
                 (0, 0) => return Ok(0),
                 (0, _) => return Err(io::Error::other("UTF-16 text is incomplete")),
-                _ => self.unread.extend_from_slice(new),
+                _ => self.unread.extend_from_slice(available),
             }
             self.input.consume(length);
             let mut units: Vec<u16> =
-                self.unread.as_chunks().0.iter().map(|pair| (self.unit)(*pair)).collect();
+                self.unread.as_chunks().0.iter().map(|pair| (self.decode_unit)(*pair)).collect();
+            // A final high surrogate waits for the second half of its pair.
             units.pop_if(|last| (0xd800..0xdc00).contains(last));
             self.unread.drain(..2 * units.len());
             self.decoded = Cursor::new(String::from_utf16_lossy(&units));
@@ -245,9 +272,10 @@ impl Read for Utf16 {
     }
 }
 
-struct Swapped(Box<dyn Read>);
+/// Swaps carriage returns and line feeds while it reads.
+struct LineEndingSwapper(Box<dyn Read>);
 
-impl Read for Swapped {
+impl Read for LineEndingSwapper {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let read = self.0.read(buffer)?;
         swap_line_endings(buffer.get_mut(..read).unwrap_or_default());

@@ -1,4 +1,9 @@
-//! Records as JSON objects: one per line, indented, in arrays, or in the arrays of a document.
+//! Parses records that are JSON objects: one per line, indented, in arrays, or in the arrays of a
+//! document.
+//!
+//! The helpers are in the `json_*` modules. `json_scanner` tokenizes, `json_paths` picks the wanted
+//! fields, `json_field_order` is the fast path for that, `json_document` tracks the brackets around
+//! the records, and `json_shapes` notices when the field names change.
 
 use std::sync::Arc;
 
@@ -6,7 +11,7 @@ use copartition_analysis::Error;
 use copartition_analysis::records::SkippedKind;
 
 use super::dump_tools::is_tool_message;
-use super::json_document::{DocumentState, StepResult};
+use super::json_document::{DocumentState, SpanResult};
 use super::json_field_order::FieldOrder;
 use super::json_paths::FieldPaths;
 use super::json_rows::{self, ArrayRows};
@@ -16,44 +21,49 @@ use super::parser::{LineError, RecordParser, RowSink, Span, SpanKind, excerpt, p
 use super::read_options::ReadOptions;
 use super::row::{Cell, FIXED_SLOT_COUNT, KEY_SLOT, Row};
 
-/// Reads one record after the other, so that an array may be larger than memory.
+/// The record parser for JSON. It reads one record at a time, so an array may be larger than
+/// memory.
 #[derive(Clone)]
 pub(super) struct JsonParser {
-    wanted: Arc<Wanted>,
+    wanted: Arc<WantedFields>,
     order: FieldOrder,
-    /// The member of a document that has the records: an array, or an object of arrays.
+    /// The field of a document that holds the records: an array, or an object of arrays.
     wrapper: Option<String>,
     document: DocumentState,
-    /// Whether the next piece is the first of its line.
+    /// Whether the next span is the first of its line.
     is_line_start: bool,
-    /// `None` if every object counts as a record, whatever members it has.
+    /// `None` if every object counts as a record, whatever fields it has.
     shapes: Option<Box<ShapeCache>>,
     /// The columns, if the records are arrays.
     rows: Option<ArrayRows>,
 }
 
-struct Wanted {
-    /// The field of each slot.
+/// The fields to extract from each record.
+struct WantedFields {
+    /// The dotted path of the field that fills each slot.
     names: Vec<Option<String>>,
     paths: FieldPaths,
 }
 
-impl Wanted {
+impl WantedFields {
     fn new(names: Vec<Option<String>>) -> Arc<Self> {
         let mut paths = FieldPaths::default();
         for (slot, name) in names.iter().enumerate() {
-            name.iter().for_each(|name| paths.add(name, slot));
+            if let Some(name) = name {
+                paths.add(name, slot);
+            }
         }
         Arc::new(Self { names, paths })
     }
 }
 
 impl JsonParser {
-    /// `names` has the field of each slot. If the key has none, it gets the whole record.
+    /// Creates a parser that fills each slot from the field in `names`. If the key's slot has no
+    /// field, it gets the entire record.
     pub(super) fn new(names: Vec<Option<String>>, wrapper: Option<String>) -> Self {
         let document = DocumentState::new(wrapper.as_deref(), &names);
         Self {
-            wanted: Wanted::new(names),
+            wanted: WantedFields::new(names),
             order: FieldOrder::default(),
             wrapper,
             document,
@@ -63,25 +73,27 @@ impl JsonParser {
         }
     }
 
-    /// Reads arrays as records.
+    /// Creates a parser for records that are JSON arrays.
     pub(super) fn for_array_rows(rows: ArrayRows) -> Self {
         Self { rows: Some(rows), ..Self::new(Vec::new(), None) }
     }
 
-    /// Follows fields that change their names, as far as these options allow it.
-    pub(super) fn with_shape_tracking(self, fields: &ReadOptions) -> Self {
-        Self { shapes: Some(Box::new(ShapeCache::new(self.wanted.names.clone(), fields))), ..self }
+    /// Makes the parser follow fields whose names change within the input, as far as `options`
+    /// allow it (see [`ShapeCache`]).
+    pub(super) fn with_shape_tracking(self, options: &ReadOptions) -> Self {
+        Self { shapes: Some(Box::new(ShapeCache::new(self.wanted.names.clone(), options))), ..self }
     }
 
-    /// Reads a record, or one of the things around records.
+    /// Parses the next span: a record, a piece of the document around the records, or a line to
+    /// skip.
     #[inline(always)]
-    fn step(
+    fn parse_span(
         &mut self,
         scanner: &mut JsonScanner<'_>,
         is_end: bool,
         line: u64,
         sink: &mut dyn RowSink,
-    ) -> StepResult {
+    ) -> SpanResult {
         if let Some(rows) = &self.rows {
             match scanner.rest() {
                 [b'{', ..] => return Err(ScanError::Expected(&"an array")),
@@ -91,8 +103,11 @@ impl JsonParser {
                 _ => {}
             }
         }
+
         let kind = match scanner.rest() {
-            [b'{', ..] if self.document.is_at_records() => return self.record(scanner, line, sink),
+            [b'{', ..] if self.document.is_at_records() => {
+                return self.parse_record(scanner, line, sink);
+            }
             [b' ' | b'\t' | b'\r' | b'\n', ..] => return Ok(Ok(SpanKind::Structure)),
             [b'#' | b'/', ..] => SkippedKind::Comment,
             [b'%', ..] => SkippedKind::Message,
@@ -100,10 +115,11 @@ impl JsonParser {
             | [next @ b'[', b'{' | b'"' | b'[', ..] => {
                 return self.document.parse_structure(*next, scanner, sink);
             }
-            // A log line may start with a bracket or a number too. It is only looked for at a line's start.
+            // A log line may also start with a bracket or a digit, but only at the start of a line.
             rest @ [next, ..] => {
                 let is_message = self.is_line_start && {
                     let line = peek_line(rest, is_end).ok_or(ScanError::UnexpectedEnd)?;
+                    // The indentation of a stack frame was consumed as white space.
                     is_tool_message(line) || is_tool_message(&[b"\t", line].concat())
                 };
                 if !is_message {
@@ -113,6 +129,8 @@ impl JsonParser {
             }
             [] => return Err(ScanError::UnexpectedEnd),
         };
+
+        // Skip the rest of the line.
         let rest = scanner.rest();
         scanner.position += memchr::memchr(b'\n', rest)
             .or(is_end.then_some(rest.len()))
@@ -120,65 +138,71 @@ impl JsonParser {
         Ok(Ok(SpanKind::Skipped(kind)))
     }
 
+    /// Parses the object at the start of the scanner's text, and passes it to the sink if it is a
+    /// record.
     #[inline]
-    fn record(
+    fn parse_record(
         &mut self,
         scanner: &mut JsonScanner<'_>,
         line: u64,
         sink: &mut dyn RowSink,
-    ) -> StepResult {
-        let Wanted { names, paths } = &*self.wanted;
-        let mut in_texts = Vec::new();
+    ) -> SpanResult {
+        let WantedFields { names, paths } = &*self.wanted;
+        let mut embedded_cells = Vec::new();
         let mut row = Row::new(line, names.len().saturating_sub(FIXED_SLOT_COUNT));
+
+        // Try the fast path first. It uses a scanner of its own, since it may fail midway.
         let mut object: JsonScanner<'_> = JsonScanner::new(scanner.rest());
         if self.order.try_parse(&mut object, &mut row) {
             (scanner.position, scanner.line_count, scanner.names_hash) =
                 (object.position, object.line_count, object.names_hash);
         } else {
-            let mut found = Row::new(line, row.key_fields.len());
-            paths.parse_object(scanner, &mut found, &mut in_texts)?;
+            let mut parsed_row = Row::new(line, row.key_fields.len());
+            paths.parse_object(scanner, &mut parsed_row, &mut embedded_cells)?;
             self.order.record_miss(scanner, paths);
-            row = found;
-            for (slot, found) in &in_texts {
-                row.set(*slot, found.as_cell());
+            row = parsed_row;
+            for (slot, cell) in &embedded_cells {
+                row.set(*slot, cell.as_cell());
             }
         }
         if names.first().is_none_or(Option::is_none) {
             row.set(KEY_SLOT, Cell::NestedJson(scanner.text_since(0)));
         }
+
         if let Some(shapes) = &mut self.shapes {
             let object = (scanner.text_since(0), scanner.names_hash);
-            let examined = match shapes.get(scanner.names_hash) {
+            let lookup = match shapes.get(scanner.names_hash) {
                 Some(shape) => Ok(ShapeLookup::Known(shape)),
                 None => shapes.examine(object, names, self.wrapper.as_deref()),
             };
-            match examined {
+            match lookup {
                 Ok(ShapeLookup::Known(ObjectShape::Record(shape))) => row.shape = shape,
                 Ok(ShapeLookup::Known(ObjectShape::LogLine)) => {
                     return Ok(Ok(SpanKind::Skipped(SkippedKind::Message)));
                 }
                 Ok(ShapeLookup::Renamed(names)) => {
-                    // An empty piece makes the same text come again.
-                    (self.wanted, self.order) = (Wanted::new(names), FieldOrder::default());
+                    // An empty span makes the caller pass the same text again.
+                    (self.wanted, self.order) = (WantedFields::new(names), FieldOrder::default());
                     (scanner.position, scanner.line_count) = (0, 0);
                     return Ok(Ok(SpanKind::Structure));
                 }
-                Err(why) => return Ok(Err(why)),
+                Err(error) => return Ok(Err(error)),
             }
         }
         Ok(sink.add_row(&row).map(|()| SpanKind::Record))
     }
 
+    /// Converts a scanner's error to a message that shows the text at its position.
     #[cold]
-    fn why(&self, stop: ScanError, scanner: &JsonScanner<'_>) -> Error {
+    fn describe_error(&self, scan_error: ScanError, scanner: &JsonScanner<'_>) -> Error {
         let rest = scanner.rest().split(|byte| *byte == b'\n').next().unwrap_or_default();
-        match stop {
+        match scan_error {
             ScanError::UnexpectedEnd => "JSON must be complete, got the end of the input".into(),
-            ScanError::Expected(what) if rest.is_empty() => {
-                format!("JSON must have {what} here, got the end of the line").into()
+            ScanError::Expected(expected) if rest.is_empty() => {
+                format!("JSON must have {expected} here, got the end of the line").into()
             }
-            ScanError::Expected(what) => {
-                Error::invalid_value(format_args!("JSON must have {what} here"), excerpt(rest))
+            ScanError::Expected(expected) => {
+                Error::invalid_value(format_args!("JSON must have {expected} here"), excerpt(rest))
             }
             ScanError::DuplicateField(slot) => {
                 let name = self.wanted.names.get(slot).cloned().flatten().unwrap_or_default();
@@ -202,32 +226,34 @@ impl RecordParser for JsonParser {
             return Ok(None);
         }
         let mut scanner = JsonScanner::new(text);
-        let role = match self.step(&mut scanner, is_end, line, sink) {
-            Ok(role) => role.map_err(|why| (line, why))?,
+        let kind = match self.parse_span(&mut scanner, is_end, line, sink) {
+            Ok(kind) => kind.map_err(|error| (line, error))?,
             Err(ScanError::UnexpectedEnd) if !is_end => return Ok(None),
-            Err(stop @ ScanError::Expected(_)) => {
-                return Err((line + scanner.line_count, self.why(stop, &scanner)));
+            Err(scan_error @ ScanError::Expected(_)) => {
+                return Err((line + scanner.line_count, self.describe_error(scan_error, &scanner)));
             }
-            Err(stop) => return Err((line, self.why(stop, &scanner))),
+            Err(scan_error) => return Err((line, self.describe_error(scan_error, &scanner))),
         };
-        // The white space after a piece belongs to it.
+
+        // The white space after a span belongs to it, and `peek` skips that.
         let (length, lines) = (scanner.position, scanner.line_count);
         let _ = scanner.peek();
         self.is_line_start = scanner.line_count > lines || self.is_line_start && length == 0;
-        Ok(Some(Span { kind: role, length: scanner.position, line_count: scanner.line_count }))
+        Ok(Some(Span { kind, length: scanner.position, line_count: scanner.line_count }))
     }
 
     fn finish(&mut self, line: u64, _sink: &mut dyn RowSink) -> Result<(), LineError> {
-        match self.document.is_closed() {
-            true => Ok(()),
-            false => Err((line, self.why(ScanError::UnexpectedEnd, &JsonScanner::new(b"")))),
+        if self.document.is_closed() {
+            return Ok(());
         }
+        Err((line, self.describe_error(ScanError::UnexpectedEnd, &JsonScanner::new(b""))))
     }
 
     fn fork(&self) -> Option<Box<dyn RecordParser>> {
-        self.document
-            .is_closed()
-            .then(|| Box::new(Self { is_line_start: true, ..self.clone() }) as _)
+        if !self.document.is_closed() {
+            return None;
+        }
+        Some(Box::new(Self { is_line_start: true, ..self.clone() }))
     }
 
     fn state_version(&self) -> u64 {

@@ -1,72 +1,81 @@
-//! Picks fields from a JSON object by their dotted paths.
+//! Extracts fields from a JSON object by their dotted paths, such as `key.payload`.
 
 use super::json_scanner::{JsonScanner, ScanError};
 use super::row::{Cell, OwnedCell, Row};
 
-/// The wanted members of an object, and of the objects in it.
+/// A tree of the wanted fields of an object and of the objects nested in it.
 #[derive(Clone, Default)]
 pub(super) struct FieldPaths {
-    members: Vec<Member>,
+    fields: Vec<WantedField>,
 }
 
+/// A field that is wanted itself, or that contains wanted fields.
 #[derive(Clone, Default)]
-struct Member {
+struct WantedField {
     name: Vec<u8>,
-    /// The slots that get its value.
+    /// The slots that this field's value fills.
     slots: Vec<usize>,
-    /// One of the slots that it leads to.
-    leads_to: usize,
-    inside: FieldPaths,
+    /// One of the slots that this field or a nested one fills, to name the field in errors.
+    first_slot: usize,
+    nested: FieldPaths,
 }
 
-/// Each dot of a path may be a part of a name, which doubles the ways to read the path.
-const MOST_DOTS_IN_NAMES: usize = 6;
+/// A path with more dots is only split at its first dot. Each dot may separate two names or be a
+/// part of one name, which doubles the ways to read the path.
+const MAX_AMBIGUOUS_DOTS: usize = 6;
 
 impl FieldPaths {
+    /// Makes the field at `path` fill `slot`. `a.b` matches both `{"a.b":1}` and `{"a":{"b":1}}`.
     pub(super) fn add(&mut self, path: &str, slot: usize) {
-        self.member(path, slot).slots.push(slot);
+        self.find_or_add(path, slot).slots.push(slot);
         let dots = path.match_indices('.');
-        let tried = if dots.clone().count() > MOST_DOTS_IN_NAMES { 1 } else { usize::MAX };
-        for (dot, _) in dots.take(tried) {
+        let max_splits = if dots.clone().count() > MAX_AMBIGUOUS_DOTS { 1 } else { usize::MAX };
+        for (dot, _) in dots.take(max_splits) {
             let (name, rest) = path.split_at(dot);
-            self.member(name, slot).inside.add(rest.get(1..).unwrap_or_default(), slot);
+            self.find_or_add(name, slot).nested.add(rest.get(1..).unwrap_or_default(), slot);
         }
     }
 
-    /// Returns the slots that get a member's value; `None` if fields inside that value are wanted.
+    /// Returns the slots that a top-level field fills; `None` if fields inside its value are
+    /// wanted.
     pub(super) fn slots_for_field(&self, name: &[u8]) -> Option<&[usize]> {
-        match self.members.iter().find(|member| member.name == name) {
-            Some(member) => member.inside.members.is_empty().then_some(&member.slots),
+        match self.fields.iter().find(|field| field.name == name) {
+            Some(field) => field.nested.fields.is_empty().then_some(&field.slots),
             None => Some(&[]),
         }
     }
 
-    /// Reads the object that starts at the scanner's place. The fields of an object that is written
-    /// as text, such as the payload in the output of `kcat -J`, are added to `in_texts`.
+    /// Parses the object at the scanner's position into `row`. Wanted fields of an object that is
+    /// embedded in a string, such as the payload in the output of `kcat -J`, are added to
+    /// `embedded_cells` instead, since they cannot borrow from the input.
     pub(super) fn parse_object<'a>(
         &self,
         scanner: &mut JsonScanner<'a>,
         row: &mut Row<'a>,
-        in_texts: &mut Vec<(usize, OwnedCell)>,
+        embedded_cells: &mut Vec<(usize, OwnedCell)>,
     ) -> Result<(), ScanError> {
-        let mut seen = 0_u64;
+        let mut seen_fields = 0_u64;
         scanner.scan_object(|scanner, name| {
-            let mut members = self.members.iter().zip(0..);
-            let found = members.find(|(member, _)| is_same(&member.name, name));
-            scanner.names_hash = mixed(scanner.names_hash, name, found.is_some());
-            let Some((member, at)) = found else {
+            let mut fields = self.fields.iter().zip(0..);
+            let found = fields.find(|(field, _)| bytes_equal(&field.name, name));
+            scanner.names_hash = hash_name(scanner.names_hash, name, found.is_some());
+            let Some((field, index)) = found else {
                 return scanner.scan_value(1).map(drop);
             };
-            let mark = 1_u64.checked_shl(at).unwrap_or(0);
-            if seen & mark != 0 {
-                return Err(ScanError::DuplicateField(member.leads_to));
+
+            // One bit for each of the first 64 wanted fields detects duplicates.
+            let bit = 1_u64.checked_shl(index).unwrap_or(0);
+            if seen_fields & bit != 0 {
+                return Err(ScanError::DuplicateField(field.first_slot));
             }
-            seen |= mark;
-            let cell = match member.inside.members.is_empty() {
-                true => scanner.scan_value(1)?,
-                false => member.inside.read_value(scanner, row, in_texts)?,
+            seen_fields |= bit;
+
+            let cell = if field.nested.fields.is_empty() {
+                scanner.scan_value(1)?
+            } else {
+                field.nested.parse_nested_value(scanner, row, embedded_cells)?
             };
-            for &slot in &member.slots {
+            for &slot in &field.slots {
                 if !row.get(slot).is_absent() {
                     return Err(ScanError::DuplicateField(slot));
                 }
@@ -76,53 +85,61 @@ impl FieldPaths {
         })
     }
 
+    /// Parses a value that may contain wanted fields: an object, or a string that holds an object.
     #[inline(never)]
-    fn read_value<'a>(
+    fn parse_nested_value<'a>(
         &self,
         scanner: &mut JsonScanner<'a>,
         row: &mut Row<'a>,
-        in_texts: &mut Vec<(usize, OwnedCell)>,
+        embedded_cells: &mut Vec<(usize, OwnedCell)>,
     ) -> Result<Cell<'a>, ScanError> {
         if scanner.peek()? == b'{' {
             let start = scanner.position;
-            self.parse_object(scanner, row, in_texts)?;
+            self.parse_object(scanner, row, embedded_cells)?;
             return Ok(Cell::NestedJson(scanner.text_since(start)));
         }
+
         let cell = scanner.scan_value(1)?;
         let text = cell.text().unwrap_or_default();
-        let (mut inner, mut found) = (JsonScanner::new(&text), Row::new(0, row.key_fields.len()));
-        if matches!(inner.peek(), Ok(b'{'))
-            && self.parse_object(&mut inner, &mut found, in_texts).is_ok()
+        let (mut embedded, mut embedded_row) =
+            (JsonScanner::new(&text), Row::new(0, row.key_fields.len()));
+        if matches!(embedded.peek(), Ok(b'{'))
+            && self.parse_object(&mut embedded, &mut embedded_row, embedded_cells).is_ok()
         {
             let cells = (0..super::row::FIXED_SLOT_COUNT + row.key_fields.len())
-                .map(|at| (at, found.get(at)));
+                .map(|index| (index, embedded_row.get(index)));
             let cells = cells.filter(|(_, cell)| !cell.is_absent());
-            in_texts.extend(cells.map(|(slot, cell)| (slot, cell.to_owned_cell())));
+            embedded_cells.extend(cells.map(|(slot, cell)| (slot, cell.to_owned_cell())));
         }
         Ok(cell)
     }
 
-    #[expect(clippy::indexing_slicing, reason = "the member was found or added just before")]
-    fn member(&mut self, name: &str, slot: usize) -> &mut Member {
-        let found = self.members.iter().position(|member| member.name == name.as_bytes());
-        let at = found.unwrap_or_else(|| {
-            self.members.push(Member { name: name.into(), leads_to: slot, ..Member::default() });
-            self.members.len() - 1
+    #[expect(clippy::indexing_slicing, reason = "the field was found or added just before")]
+    fn find_or_add(&mut self, name: &str, slot: usize) -> &mut WantedField {
+        let found = self.fields.iter().position(|field| field.name == name.as_bytes());
+        let index = found.unwrap_or_else(|| {
+            self.fields.push(WantedField {
+                name: name.into(),
+                first_slot: slot,
+                ..WantedField::default()
+            });
+            self.fields.len() - 1
         });
-        &mut self.members[at]
+        &mut self.fields[index]
     }
 }
 
-/// Adds a name to a hash. Its length and its ends are enough to tell sets of members apart.
+/// Mixes a field name into a hash. Its length and its first and last byte are enough to tell sets
+/// of fields apart.
 #[inline(always)]
-fn mixed(hash: u64, name: &[u8], is_wanted: bool) -> u64 {
+fn hash_name(hash: u64, name: &[u8], is_wanted: bool) -> u64 {
     let [first, last] = [name.first(), name.last()].map(|byte| byte.copied().unwrap_or(0));
     let word = u32::from_le_bytes([first, last, name.len() as u8, is_wanted.into()]);
     (hash.rotate_left(5) ^ u64::from(word)).wrapping_mul(0x9e37_79b9_7f4a_7c15)
 }
 
-/// Names are so short that a call of `memcmp` would take longer than this.
+/// Compares two names byte by byte. Names are so short that calling `memcmp` would take longer.
 #[inline(always)]
-fn is_same(one: &[u8], other: &[u8]) -> bool {
-    one.len() == other.len() && one.iter().zip(other).all(|(one, other)| one == other)
+fn bytes_equal(left: &[u8], right: &[u8]) -> bool {
+    left.len() == right.len() && left.iter().zip(right).all(|(left, right)| left == right)
 }

@@ -1,45 +1,47 @@
-//! Walks over JSON without building it.
+//! A JSON tokenizer that borrows from its input and builds no tree.
 //!
-//! `serde_json` requires UTF-8, which `kcat -J` does not guarantee. Also, a record must be read from
-//! a part of an array.
+//! `serde_json` cannot be used: it requires UTF-8, which `kcat -J` does not guarantee, and a record
+//! must be readable from a part of an array.
 
 use super::row::Cell;
 use super::{byte_search, json_string};
 
-/// A place in a JSON text.
+/// A cursor in a JSON text.
 pub(super) struct JsonScanner<'a> {
     text: &'a [u8],
     pub(super) position: usize,
-    /// The line ends before that place.
+    /// The number of line feeds before `position`.
     pub(super) line_count: u64,
-    /// A hash of the names that fields were looked for in.
+    /// A hash of the field names that `FieldPaths` has seen, which identifies the object's set of
+    /// fields.
     pub(super) names_hash: u64,
 }
 
 /// Why a value cannot be read.
 #[derive(Clone, Copy)]
 pub(super) enum ScanError {
-    /// The text ends inside it.
+    /// The text ends inside the value.
     UnexpectedEnd,
-    /// This was expected at the scanner's place.
+    /// This was expected at the scanner's position. The double reference keeps the error small.
     Expected(&'static &'static str),
-    /// The field of this slot is there twice.
+    /// The field that fills this slot occurs twice.
     DuplicateField(usize),
 }
 
-/// Deeper values could use up the stack.
-const DEEPEST: usize = 128;
+/// The deepest nesting that is accepted. Deeper values could overflow the stack.
+const MAX_DEPTH: usize = 128;
 
 impl<'a> JsonScanner<'a> {
     pub(super) fn new(text: &'a [u8]) -> Self {
         Self { text, position: 0, line_count: 0, names_hash: 0 }
     }
 
+    /// Returns the text that has not been scanned yet.
     pub(super) fn rest(&self) -> &'a [u8] {
         self.text.get(self.position..).unwrap_or_default()
     }
 
-    /// Returns the text from a place to the scanner's.
+    /// Returns the text from `start` to the scanner's position.
     #[inline]
     pub(super) fn text_since(&self, start: usize) -> &'a [u8] {
         self.text.get(start..self.position).unwrap_or_default()
@@ -58,26 +60,26 @@ impl<'a> JsonScanner<'a> {
         }
     }
 
-    /// Reads any value.
+    /// Reads any value. `depth` is the number of arrays and objects around it.
     #[inline(always)]
     pub(super) fn scan_value(&mut self, depth: usize) -> Result<Cell<'a>, ScanError> {
         match self.peek()? {
-            b'"' => self.string(),
-            b'0'..=b'9' => Ok(self.number()),
-            b'{' | b'[' => self.nested(depth),
-            _ => self.word(),
+            b'"' => self.scan_string(),
+            b'0'..=b'9' => Ok(self.scan_number()),
+            b'{' | b'[' => self.scan_nested(depth),
+            _ => self.scan_literal(),
         }
     }
 
-    /// Reads the object that starts here. `each` gets a member's name, and must read its value.
+    /// Reads the object that starts here. `visit` gets each field's name, and must read its value.
     #[inline(always)]
     pub(super) fn scan_object(
         &mut self,
-        mut each: impl FnMut(&mut Self, &[u8]) -> Result<(), ScanError>,
+        mut visit: impl FnMut(&mut Self, &[u8]) -> Result<(), ScanError>,
     ) -> Result<(), ScanError> {
         self.position += 1;
-        let mut is_more = !self.takes(b'}')?;
-        while is_more {
+        let mut has_more = !self.consume_if(b'}')?;
+        while has_more {
             let decoded;
             let name = match self.scan_field_name()? {
                 Cell::Text(name) => name,
@@ -86,57 +88,63 @@ impl<'a> JsonScanner<'a> {
                     &decoded
                 }
             };
-            each(self, name)?;
-            is_more = self.is_more(b'}')?;
+            visit(self, name)?;
+            has_more = self.consume_separator(b'}')?;
         }
         Ok(())
     }
 
-    /// Reads the array that starts here, whose elements are at this depth.
+    /// Reads the array that starts here, and passes each element to `visit`. `depth` is that of the
+    /// elements.
     pub(super) fn scan_array(
         &mut self,
         depth: usize,
-        mut each: impl FnMut(Cell<'a>),
+        mut visit: impl FnMut(Cell<'a>),
     ) -> Result<(), ScanError> {
         self.position += 1;
-        let mut is_more = !self.takes(b']')?;
-        while is_more {
-            each(self.scan_value(depth)?);
-            is_more = self.is_more(b']')?;
+        let mut has_more = !self.consume_if(b']')?;
+        while has_more {
+            visit(self.scan_value(depth)?);
+            has_more = self.consume_separator(b']')?;
         }
         Ok(())
     }
 
-    /// Reads a member's name and its colon.
+    /// Reads a field's name and its colon.
     #[inline(always)]
     pub(super) fn scan_field_name(&mut self) -> Result<Cell<'a>, ScanError> {
         if self.peek()? != b'"' {
             return Err(ScanError::Expected(&"a name in double quotes"));
         }
-        let name = self.string()?;
-        self.takes(b':')?.then_some(name).ok_or(ScanError::Expected(&"a colon"))
+        let name = self.scan_string()?;
+        if self.consume_if(b':')? { Ok(name) } else { Err(ScanError::Expected(&"a colon")) }
     }
 
+    /// Skips white space, and consumes the next byte if it is `byte`. Returns whether it was.
     #[inline(always)]
-    fn takes(&mut self, byte: u8) -> Result<bool, ScanError> {
+    fn consume_if(&mut self, byte: u8) -> Result<bool, ScanError> {
         let is_next = self.peek()? == byte;
         self.position += usize::from(is_next);
         Ok(is_next)
     }
 
+    /// Consumes a comma or the closing bracket. Returns whether another item follows.
     #[inline(always)]
-    fn is_more(&mut self, end: u8) -> Result<bool, ScanError> {
-        if self.takes(b',')? {
+    fn consume_separator(&mut self, closing_bracket: u8) -> Result<bool, ScanError> {
+        if self.consume_if(b',')? {
             return Ok(true);
         }
-        self.takes(end)?
-            .then_some(false)
-            .ok_or(ScanError::Expected(&"a comma or a closing bracket"))
+        if self.consume_if(closing_bracket)? {
+            Ok(false)
+        } else {
+            Err(ScanError::Expected(&"a comma or a closing bracket"))
+        }
     }
 
-    fn nested(&mut self, depth: usize) -> Result<Cell<'a>, ScanError> {
+    /// Reads an array or an object, and returns its text.
+    fn scan_nested(&mut self, depth: usize) -> Result<Cell<'a>, ScanError> {
         let start = self.position;
-        if depth >= DEEPEST {
+        if depth >= MAX_DEPTH {
             return Err(ScanError::Expected(&"at most 128 levels"));
         }
         if self.peek()? == b'[' {
@@ -148,42 +156,47 @@ impl<'a> JsonScanner<'a> {
     }
 
     #[inline(always)]
-    fn string(&mut self) -> Result<Cell<'a>, ScanError> {
+    fn scan_string(&mut self) -> Result<Cell<'a>, ScanError> {
         let start = self.position + 1;
         let end = byte_search::find_byte(self.text, start, [b'"', b'\\'], b' ');
         if self.text.get(end) != Some(&b'"') {
-            return self.escaped_string(start, end);
+            return self.scan_escaped_string(start, end);
         }
         self.position = end + 1;
         Ok(Cell::Text(self.text.get(start..end).unwrap_or_default()))
     }
 
-    fn escaped_string(&mut self, start: usize, mut at: usize) -> Result<Cell<'a>, ScanError> {
-        let mut length = at - start;
+    /// Continues the string that began at `start`, from the first byte that is not plain text.
+    fn scan_escaped_string(
+        &mut self,
+        start: usize,
+        mut position: usize,
+    ) -> Result<Cell<'a>, ScanError> {
+        let mut decoded_length = position - start;
         loop {
-            self.position = at;
+            self.position = position;
             match self.rest() {
                 [] | [b'\\'] => return Err(ScanError::UnexpectedEnd),
                 [b'"', ..] => break,
                 escape @ [b'\\', ..] => {
-                    let (character, written) = json_string::decode_escape(escape);
-                    length += character.len_utf8();
-                    at += written;
+                    let (character, escape_length) = json_string::decode_escape(escape);
+                    decoded_length += character.len_utf8();
+                    position += escape_length;
                 }
                 _ => return Err(ScanError::Expected(&"a closing quote")),
             }
-            let next = byte_search::find_byte(self.text, at, [b'"', b'\\'], b' ');
-            length += next - at;
-            at = next;
+            let next = byte_search::find_byte(self.text, position, [b'"', b'\\'], b' ');
+            decoded_length += next - position;
+            position = next;
         }
         let escaped = self.text_since(start);
         self.position += 1;
-        Ok(Cell::EscapedText(escaped, u32::try_from(length).unwrap_or(u32::MAX)))
+        Ok(Cell::EscapedText(escaped, u32::try_from(decoded_length).unwrap_or(u32::MAX)))
     }
 
-    /// The digits are checked where a number is used.
+    /// Reads the characters of a number. They are validated only where the number is used.
     #[inline(always)]
-    fn number(&mut self) -> Cell<'a> {
+    fn scan_number(&mut self) -> Cell<'a> {
         let start = self.position;
         self.position = byte_search::skip_digits(self.text, start);
         let rest = self.rest();
@@ -192,9 +205,10 @@ impl<'a> JsonScanner<'a> {
         Cell::Number(self.text_since(start))
     }
 
-    fn word(&mut self) -> Result<Cell<'a>, ScanError> {
-        // Python writes the last three.
-        const WORDS: [(&[u8], Cell<'_>); 6] = [
+    /// Reads a literal such as `null`, or a negative number.
+    fn scan_literal(&mut self) -> Result<Cell<'a>, ScanError> {
+        // The last three are not JSON, but Python writes them.
+        const LITERALS: [(&[u8], Cell<'_>); 6] = [
             (b"null", Cell::Null),
             (b"true", Cell::Boolean(true)),
             (b"false", Cell::Boolean(false)),
@@ -204,13 +218,15 @@ impl<'a> JsonScanner<'a> {
         ];
         let rest = self.rest();
         if let [b'-', b'0'..=b'9', ..] = rest {
-            return Ok(self.number());
+            return Ok(self.scan_number());
         }
-        if let Some((word, cell)) = WORDS.iter().find(|(word, _)| rest.starts_with(word)) {
-            self.position += word.len();
+        if let Some((literal, cell)) =
+            LITERALS.iter().find(|(literal, _)| rest.starts_with(literal))
+        {
+            self.position += literal.len();
             return Ok(*cell);
         }
-        let is_cut = WORDS.iter().any(|(word, _)| word.starts_with(rest));
-        Err(if is_cut { ScanError::UnexpectedEnd } else { ScanError::Expected(&"a value") })
+        let is_truncated = LITERALS.iter().any(|(literal, _)| literal.starts_with(rest));
+        Err(if is_truncated { ScanError::UnexpectedEnd } else { ScanError::Expected(&"a value") })
     }
 }

@@ -1,7 +1,7 @@
-//! Notices when the members of JSON records change, as in files that were joined.
+//! Notices when the fields of JSON records change, as in files that were concatenated.
 //!
-//! Several tools leave out the key's member if the key is null, so a key under another name would go
-//! unnoticed. Each new set of members is examined once, and known by its hash afterwards.
+//! Several tools omit the key's field if the key is null, so a key under another name would go
+//! unnoticed. Each new set of field names is examined once, and recognized by its hash afterwards.
 
 use copartition_analysis::Error;
 
@@ -15,20 +15,22 @@ use super::row::{
     TOPIC_SLOT, VALUE_SLOT,
 };
 
-/// The sets of members that were seen.
+/// Remembers what each set of field names means.
 #[derive(Clone)]
 pub(super) struct ShapeCache {
-    /// The field of each slot, as it was detected or given.
-    first: Vec<Option<String>>,
+    /// The field of each slot at the start of the input, as it was detected or named by an option.
+    initial_fields: Vec<Option<String>>,
     /// The slots whose field an option names.
-    named: Vec<usize>,
-    known: [Option<(u64, ObjectShape)>; KNOWN],
-    /// The members beside the key's place in records with a key, and in records without one.
-    with_key: Vec<String>,
-    without_key: Vec<String>,
+    explicit_slots: Vec<usize>,
+    /// A direct-mapped cache from the hash of an object's field names to its shape.
+    entries: [Option<(u64, ObjectShape)>; CACHE_SIZE],
+    /// The fields that were seen next to the key or at the top level, in records with a key.
+    keyed_names: Vec<String>,
+    /// The fields that were seen there in records without a key, apart from Kafka's metadata.
+    keyless_names: Vec<String>,
 }
 
-/// What the objects with the same members are.
+/// What the objects with one set of field names are.
 #[derive(Clone, Copy)]
 pub(super) enum ObjectShape {
     /// Records. The number is the same for all tools that write keys in the same way.
@@ -36,152 +38,193 @@ pub(super) enum ObjectShape {
     LogLine,
 }
 
-/// What a new set of members means.
+/// What a new set of field names means.
 pub(super) enum ShapeLookup {
     Known(ObjectShape),
     /// The record must be read again, with these fields.
     Renamed(Vec<Option<String>>),
 }
 
-const KNOWN: usize = 256;
+const CACHE_SIZE: usize = 256;
+/// How many field names of an object, or of all objects, are considered.
 pub(super) const MAX_FIELD_NAMES: usize = 1000;
 
 impl ShapeCache {
-    pub(super) fn new(first: Vec<Option<String>>, fields: &ReadOptions) -> Self {
-        let is_named = |slot: &usize| match *slot {
-            KEY_SLOT | FIXED_SLOT_COUNT.. => fields.key_field.is_some(),
-            slot => fields.explicit_field(slot).is_some(),
+    pub(super) fn new(initial_fields: Vec<Option<String>>, options: &ReadOptions) -> Self {
+        let is_explicit = |slot: &usize| match *slot {
+            KEY_SLOT | FIXED_SLOT_COUNT.. => options.key_field.is_some(),
+            slot => options.explicit_field(slot).is_some(),
         };
-        let named = (0..first.len()).filter(is_named).collect();
-        Self { first, named, known: [None; KNOWN], with_key: Vec::new(), without_key: Vec::new() }
+        let explicit_slots = (0..initial_fields.len()).filter(is_explicit).collect();
+        Self {
+            initial_fields,
+            explicit_slots,
+            entries: [None; CACHE_SIZE],
+            keyed_names: Vec::new(),
+            keyless_names: Vec::new(),
+        }
     }
 
+    /// Returns the cached shape for the hash of an object's field names.
     #[inline]
     pub(super) fn get(&self, hash: u64) -> Option<ObjectShape> {
-        let (known, shape) = (*self.known.get(place(hash))?)?;
-        (known == hash).then_some(shape)
+        let (cached_hash, shape) = (*self.entries.get(cache_index(hash))?)?;
+        (cached_hash == hash).then_some(shape)
     }
 
-    /// Grows with everything that was learned and that later records depend on.
+    /// Returns a number that grows whenever something is learned that later records depend on.
     pub(super) fn state_version(&self) -> u64 {
-        (self.with_key.len() + self.without_key.len()) as u64
+        (self.keyed_names.len() + self.keyless_names.len()) as u64
     }
 
-    /// Examines an object that was read with the fields `used`.
+    /// Examines an object whose `hash` is not cached, and that was read with `current_fields`.
     #[cold]
     pub(super) fn examine(
         &mut self,
         (object, hash): (&[u8], u64),
-        used: &[Option<String>],
+        current_fields: &[Option<String>],
         wrapper: Option<&str>,
     ) -> Result<ShapeLookup, Error> {
-        let mut has = Vec::new();
+        let mut names = Vec::new();
         for_each_field_path(Cell::NestedJson(object), "", &mut |name| {
-            has.extend((has.len() < MAX_FIELD_NAMES).then(|| name.to_string()));
+            if names.len() < MAX_FIELD_NAMES {
+                names.push(name.to_string());
+            }
         });
-        let fields: Vec<_> = (0..self.first.len()).map(|slot| self.field(slot, &has)).collect();
-        if fields != used {
-            self.known.fill(None);
+
+        let fields: Vec<_> =
+            (0..self.initial_fields.len()).map(|slot| self.resolve_field(slot, &names)).collect();
+        if fields != current_fields {
+            self.entries.fill(None);
             return Ok(ShapeLookup::Renamed(fields));
         }
-        let key =
-            fields.first().and_then(Option::as_deref).filter(|_| !self.named.contains(&KEY_SLOT));
-        let shape = match key {
-            Some(key) if !has.iter().any(|it| it == key) && is_log_line(&has) => {
+
+        let detected_key = if self.explicit_slots.contains(&KEY_SLOT) {
+            None
+        } else {
+            fields.first().and_then(Option::as_deref)
+        };
+        let shape = match detected_key {
+            Some(key) if !names.iter().any(|name| name == key) && is_log_line(&names) => {
                 ObjectShape::LogLine
             }
-            _ => {
-                if key.is_some_and(|key| !self.fits_others(key, &has)) {
-                    let wanted =
-                        inconsistent_records_message("its key in a field with a usual name");
-                    let hint = "; if this record has no key, name the key's field with --key-field";
-                    return Err(Error::invalid_value(wanted + hint, excerpt(object)));
-                }
-                let usual = DumpTool::from_json_fields(&has, wrapper).key_encodings.first();
-                ObjectShape::Record(
-                    KNOWN_TOOLS
-                        .iter()
-                        .position(|tool| tool.key_encodings.first() == usual)
-                        .unwrap_or(0) as u8,
-                )
+            Some(key) if !self.record_and_check_names(key, &names) => {
+                let requirement =
+                    inconsistent_records_message("its key in a field with a usual name");
+                let hint = "; if this record has no key, name the key's field with --key-field";
+                return Err(Error::invalid_value(requirement + hint, excerpt(object)));
             }
+            _ => ObjectShape::Record(key_encoding_class(&names, wrapper)),
         };
-        if let Some(known) = self.known.get_mut(place(hash)) {
-            *known = Some((hash, shape));
+        if let Some(entry) = self.entries.get_mut(cache_index(hash)) {
+            *entry = Some((hash, shape));
         }
         Ok(ShapeLookup::Known(shape))
     }
 
-    /// Returns the field of a slot in a record with these members.
-    fn field(&self, slot: usize, has: &[String]) -> Option<String> {
-        let first = |slot: usize| self.first.get(slot).cloned().flatten();
-        let usual = |slot| field_names::find_conventional(has, slot).ok().flatten();
-        let Some(name) = first(slot) else {
-            let is_wanted = slot == TOPIC_SLOT && first(PARTITION_SLOT).is_some();
-            return is_wanted.then(|| usual(TOPIC_SLOT)).flatten().filter(|it| !it.contains('.'));
+    /// Returns the field that fills a slot in a record with these field `names`.
+    ///
+    /// If the initial field `key` is missing, `Key` or `message_key` replaces it. A field that an
+    /// option names is only replaced by another spelling of the same name.
+    fn resolve_field(&self, slot: usize, names: &[String]) -> Option<String> {
+        let initial_field = |slot: usize| self.initial_fields.get(slot).cloned().flatten();
+        let conventional_field = |slot| field_names::find_conventional(names, slot).ok().flatten();
+        let Some(initial) = initial_field(slot) else {
+            // Later records may name their topic even if the first ones did not.
+            if slot == TOPIC_SLOT && initial_field(PARTITION_SLOT).is_some() {
+                return conventional_field(TOPIC_SLOT).filter(|name| !name.contains('.'));
+            }
+            return None;
         };
-        let similar =
-            Some(field_names::resolve_explicit(has, &name)).filter(|similar| has.contains(similar));
-        // A field with an unusual name was chosen for what it has, and no usual one stands for it.
-        let is_usual = field_names::is_conventional(&name, slot) || name.contains('.');
-        if has.contains(&name) || self.named.contains(&slot) || !is_usual {
-            return similar.filter(|_| !has.contains(&name)).or(Some(name));
+        if names.contains(&initial) {
+            return Some(initial);
         }
-        // A value may have a member `key` too, and an object is no key if its members are the fields.
-        let is_beside_partition = |other: &String| {
-            parent(other) == usual(PARTITION_SLOT).as_deref().map(parent).unwrap_or_default()
+        let respelled = field_names::resolve_explicit(names, &initial);
+        if names.contains(&respelled) {
+            return Some(respelled);
+        }
+
+        // A field with an unusual name was chosen for its content, so no conventional one replaces
+        // it.
+        let is_conventional = field_names::is_conventional(&initial, slot) || initial.contains('.');
+        if self.explicit_slots.contains(&slot) || !is_conventional {
+            return Some(initial);
+        }
+
+        // A value may have a field `key` too, so the replacement must be next to the partition. The
+        // object that used to contain the field does not replace it either.
+        let is_beside_partition = |field: &String| {
+            parent(field)
+                == conventional_field(PARTITION_SLOT).as_deref().map(parent).unwrap_or_default()
         };
-        let is_parent = |other: &String| has.iter().any(|it| parent(it) == other);
-        let other = usual(slot).filter(|other| {
-            is_beside_partition(other) && !(parent(&name) == other && is_parent(other))
-        });
-        similar.or(other).or(Some(name))
+        let is_former_parent = |field: &String| {
+            parent(&initial) == field && names.iter().any(|name| parent(name) == field)
+        };
+        let replacement = conventional_field(slot)
+            .filter(|field| is_beside_partition(field) && !is_former_parent(field));
+        replacement.or(Some(initial))
     }
 
-    /// Whether records without a key have only members that those with one have too. Any other
-    /// member may be the key.
-    fn fits_others(&mut self, key: &str, has: &[String]) -> bool {
-        let has_key = has.iter().any(|name| name == key);
-        let own = if has_key { &mut self.with_key } else { &mut self.without_key };
-        let beside = has.iter().filter(|name| [parent(key), ""].contains(&parent(name)));
-        for name in beside.filter(|name| has_key || !is_of_kafka(name)) {
-            if own.len() < MAX_FIELD_NAMES && !own.contains(name) {
-                own.push(name.clone());
+    /// Remembers an object's field `names`, and returns whether records without a key still have
+    /// only fields that records with a key have too. Any other field may be the key.
+    ///
+    /// After `{"key":"a","partition":1}`, the object `{"partition":2}` passes as a null key, but
+    /// `{"id":"b","partition":2}` does not.
+    fn record_and_check_names(&mut self, key: &str, names: &[String]) -> bool {
+        let has_key = names.iter().any(|name| name == key);
+        let seen = if has_key { &mut self.keyed_names } else { &mut self.keyless_names };
+        let siblings = names.iter().filter(|name| [parent(key), ""].contains(&parent(name)));
+        for name in siblings.filter(|name| has_key || !is_kafka_metadata(name)) {
+            if seen.len() < MAX_FIELD_NAMES && !seen.contains(name) {
+                seen.push(name.clone());
             }
         }
-        let is_open = self.with_key.is_empty() || self.with_key.len() == MAX_FIELD_NAMES;
-        is_open || self.without_key.iter().all(|name| self.with_key.contains(name))
+
+        let cannot_compare =
+            self.keyed_names.is_empty() || self.keyed_names.len() == MAX_FIELD_NAMES;
+        cannot_compare || self.keyless_names.iter().all(|name| self.keyed_names.contains(name))
     }
 }
 
-/// Calls `put` with the names of an object's members, and with the paths of their members.
-pub(super) fn for_each_field_path(object: Cell<'_>, parent: &str, put: &mut dyn FnMut(&str)) {
-    // Each member of an object repeats its name.
-    const LONGEST_PARENT: usize = 100;
+/// Returns a number for the default key encoding of the tool that writes these field `names`: the
+/// index of the first known tool with that default.
+fn key_encoding_class(names: &[String], wrapper: Option<&str>) -> u8 {
+    let default_encoding = DumpTool::from_json_fields(names, wrapper).key_encodings.first();
+    let index = KNOWN_TOOLS.iter().position(|tool| tool.key_encodings.first() == default_encoding);
+    index.unwrap_or(0) as u8
+}
+
+/// Calls `visit` with the names of an object's fields, and with the dotted paths of the fields one
+/// level below. `parent` is empty for a record.
+pub(super) fn for_each_field_path(object: Cell<'_>, parent: &str, visit: &mut dyn FnMut(&str)) {
+    // Every nested path repeats its parent's name, so a long name would multiply the memory.
+    const MAX_PARENT_BYTES: usize = 100;
     let Cell::NestedJson(text @ [b'{', ..]) = object else { return };
     let _ = JsonScanner::new(text).scan_object(|scanner, name| {
         let path = format!("{parent}{}", String::from_utf8_lossy(name));
         let value = scanner.scan_value(1)?;
-        put(&path);
-        if parent.is_empty() && path.len() <= LONGEST_PARENT {
-            for_each_field_path(value, &format!("{path}."), put);
+        visit(&path);
+        if parent.is_empty() && path.len() <= MAX_PARENT_BYTES {
+            for_each_field_path(value, &format!("{path}."), visit);
         }
         Ok(())
     });
 }
 
-/// The upper bits of a product are mixed best.
+/// Returns the cache entry for a hash. It uses the upper bits, which a multiplication mixes best.
 #[inline]
-const fn place(hash: u64) -> usize {
-    (hash >> 56) as usize % KNOWN
+const fn cache_index(hash: u64) -> usize {
+    (hash >> 56) as usize % CACHE_SIZE
 }
 
+/// Returns a dotted path without its last name; empty for a top-level field.
 fn parent(path: &str) -> &str {
     path.rsplit_once('.').map_or("", |(parent, _)| parent)
 }
 
-/// Whether a member has something that Kafka stores beside a key.
-fn is_of_kafka(name: &str) -> bool {
+/// Returns whether a field holds something that Kafka stores next to a key, such as `offset` or
+/// `leaderEpoch`. Such a field cannot be the key itself.
+fn is_kafka_metadata(name: &str) -> bool {
     let lower = name.to_ascii_lowercase();
     let words = ["schema", "size", "type", "epoch", "broker", "encoding", "error"];
     [PARTITION_SLOT, OFFSET_SLOT, TIMESTAMP_SLOT, VALUE_SLOT, TOPIC_SLOT, HEADERS_SLOT]
@@ -190,9 +233,10 @@ fn is_of_kafka(name: &str) -> bool {
         || words.iter().any(|word| lower.contains(word))
 }
 
-fn is_log_line(has: &[String]) -> bool {
-    let has_one_of = |names: [&str; 2]| {
-        has.iter().any(|it| names.iter().any(|name| it.eq_ignore_ascii_case(name)))
+/// Returns whether an object is a structured log entry, with fields such as `level` and `msg`.
+fn is_log_line(names: &[String]) -> bool {
+    let has_one_of = |candidates: [&str; 2]| {
+        names.iter().any(|name| candidates.iter().any(|other| name.eq_ignore_ascii_case(other)))
     };
     has_one_of(["level", "severity"]) && has_one_of(["msg", "message"])
 }

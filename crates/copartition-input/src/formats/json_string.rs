@@ -1,10 +1,11 @@
-//! JSON strings as bytes: kcat writes a key's bytes into a string, UTF-8 or not.
+//! Decodes JSON strings to bytes. kcat writes a key's bytes into a string even if they are not
+//! UTF-8.
 
-/// Appends the bytes of a string that is given without its quotes. Half of a surrogate pair and an
-/// unknown escape become U+FFFD, which marks a key as lost.
+/// Appends the decoded bytes of a string, which is passed without its quotes. An unpaired surrogate
+/// and an unknown escape become U+FFFD, which marks a key as lost.
 pub(super) fn decode(mut rest: &[u8], bytes: &mut Vec<u8>) {
-    while let Some(at) = memchr::memchr(b'\\', rest) {
-        let (plain, escape) = rest.split_at(at);
+    while let Some(index) = memchr::memchr(b'\\', rest) {
+        let (plain, escape) = rest.split_at(index);
         bytes.extend_from_slice(plain);
         let (character, length) = decode_escape(escape);
         bytes.extend_from_slice(character.encode_utf8(&mut [0; 4]).as_bytes());
@@ -13,19 +14,21 @@ pub(super) fn decode(mut rest: &[u8], bytes: &mut Vec<u8>) {
     bytes.extend_from_slice(rest);
 }
 
-/// Whether a text between quotes was escaped. A key such as `CORP\tom` alone does not show that.
+/// Returns whether a text between quotes was certainly escaped as JSON. It must be valid, and have
+/// an escaped quote, an escaped backslash or a `\u` escape. `a\"b` qualifies, but `CORP\tom` does
+/// not.
 pub(super) fn is_escaped(mut rest: &[u8]) -> bool {
-    let mut is_sure = false;
-    while let Some(at) = memchr::memchr2(b'\\', b'"', rest) {
-        match rest.get(at..).unwrap_or_default() {
+    let mut is_certain = false;
+    while let Some(index) = memchr::memchr2(b'\\', b'"', rest) {
+        match rest.get(index..).unwrap_or_default() {
             escape @ [b'\\', letter, after @ ..] if decode_escape(escape).1 > 1 => {
-                is_sure |= b"\"\\u".contains(letter);
+                is_certain |= b"\"\\u".contains(letter);
                 rest = after;
             }
             _ => return false,
         }
     }
-    is_sure
+    is_certain
 }
 
 /// Returns the character of the escape at the start of a text, and the escape's length.
@@ -38,14 +41,15 @@ pub(super) fn decode_escape(text: &[u8]) -> (char, usize) {
         Some(b'n') => '\n',
         Some(b'r') => '\r',
         Some(b't') => '\t',
-        _ => return by_number(text),
+        _ => return decode_unicode_escape(text),
     };
     (character, 2)
 }
 
-fn by_number(text: &[u8]) -> (char, usize) {
-    let unit = |at: usize| {
-        let mut digits = text.get(at..at + 6)?.strip_prefix(b"\\u")?.iter();
+/// Decodes `\uXXXX`, or a surrogate pair of two such escapes. Anything else becomes U+FFFD.
+fn decode_unicode_escape(text: &[u8]) -> (char, usize) {
+    let unit = |index: usize| {
+        let mut digits = text.get(index..index + 6)?.strip_prefix(b"\\u")?.iter();
         digits.try_fold(0, |unit, digit| Some(unit << 4 | char::from(*digit).to_digit(16)? as u16))
     };
     let Some(first) = unit(0) else { return (char::REPLACEMENT_CHARACTER, 1) };
@@ -60,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn strings_are_bytes_and_escapes_are_resolved() {
+    fn decode_resolves_escapes_and_keeps_invalid_utf8() {
         let cases: [(&[u8], &[u8]); 7] = [
             (b"", b""),
             (b"\xff\\u0000\xfe", b"\xff\0\xfe"),

@@ -1,4 +1,4 @@
-//! How the text of a dump stands for a key's bytes.
+//! Key encodings: how the text in a dump stands for a key's bytes.
 
 use copartition::key::KeyFormat;
 
@@ -7,27 +7,33 @@ use super::key_notation::KeyNotation;
 /// A way to write a key as text.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum KeyEncoding {
+    /// One of the formats that `--key-format` can name.
     Format(KeyFormat),
-    /// Base64 for the keys that are not UTF-8, and else the text, as kafkactl writes them.
+    /// Base64 for keys that are not UTF-8, and plain text for all others, as kafkactl writes them.
     Base64IfBinary,
-    /// The same, where it is not known whether there are such keys: `user1234` is valid base64 too.
+    /// Like `Base64IfBinary`, where it is not known whether any key is binary. `user1234` is valid
+    /// base64 too, so a key is only decoded if the result is not UTF-8, has at least four bytes and
+    /// starts with two zeros.
     Base64IfCertain,
     /// Text or base64, where the sample has no key that could show which.
     Undecided,
+    /// A program's notation for bytes, such as `b'...'`.
     Notation(&'static KeyNotation),
 }
 
 impl KeyEncoding {
-    /// Appends a key's bytes, and returns whether they are certain.
+    /// Appends the bytes that `text` stands for to `key`, and returns whether they are certain.
     #[inline]
     pub(super) fn decode_into(
         self,
         text: &[u8],
         key: &mut Vec<u8>,
     ) -> Result<bool, copartition::Error> {
-        let written = match self {
+        let result = match self {
             Self::Format(format) => format.encode(text, key),
-            Self::Base64IfBinary | Self::Base64IfCertain => return Ok(self.write_either(text, key)),
+            Self::Base64IfBinary | Self::Base64IfCertain => {
+                return Ok(self.decode_text_or_base64(text, key));
+            }
             Self::Undecided => {
                 key.extend_from_slice(text);
                 return Ok(
@@ -36,27 +42,29 @@ impl KeyEncoding {
             }
             Self::Notation(notation) => notation.decode_into(text, key),
         };
-        written.map(|()| true)
+        result.map(|()| true)
     }
 
     /// Appends a key that is text or base64, and returns whether it is certain which.
-    fn write_either(self, text: &[u8], key: &mut Vec<u8>) -> bool {
+    fn decode_text_or_base64(self, text: &[u8], key: &mut Vec<u8>) -> bool {
         let start = key.len();
         let is_decoded =
             text.len().is_multiple_of(4) && KeyFormat::Base64.encode(text, key).is_ok();
         let decoded = key.get(start..).unwrap_or_default();
         let is_binary = is_decoded && std::str::from_utf8(decoded).is_err();
         // Small numbers and schema ids start with zeros.
-        let is_sure = decoded.starts_with(&[0, 0]) && decoded.len() >= 4;
-        if is_binary && (is_sure || self == Self::Base64IfBinary) {
+        let is_certain = decoded.starts_with(&[0, 0]) && decoded.len() >= 4;
+        if is_binary && (is_certain || self == Self::Base64IfBinary) {
             return true;
         }
+
+        // The key is taken as text. That is uncertain if it has base64 padding.
         key.truncate(start);
         key.extend_from_slice(text);
         !(is_binary && text.ends_with(b"="))
     }
 
-    /// Names it in the note; `None` for plain text.
+    /// Describes the encoding for the detection note; `None` for plain text.
     pub(super) fn description(self) -> Option<String> {
         match self {
             Self::Format(KeyFormat::Utf8) | Self::Base64IfCertain | Self::Undecided => None,
@@ -67,7 +75,8 @@ impl KeyEncoding {
     }
 }
 
-/// Removes the spaces around a field. After `, `, a field's quotes are left in it, and are removed too.
+/// Removes the spaces around a field. A quoted field after `, ` still has its quotes, since the CSV
+/// parser only sees quotes at a field's start. These are removed too.
 pub(super) fn strip_padding(field: &[u8]) -> &[u8] {
     match (field, field.trim_ascii()) {
         ([b' ', ..], [b'"', inside @ .., b'"']) if !inside.contains(&b'"') => inside,
@@ -75,7 +84,7 @@ pub(super) fn strip_padding(field: &[u8]) -> &[u8] {
     }
 }
 
-/// Removes the white space outside the strings of a JSON text.
+/// Appends a JSON text to `compact`, without the white space outside its strings.
 pub(super) fn compact_json(json: &[u8], compact: &mut Vec<u8>) {
     let (mut is_in_string, mut is_escaped) = (false, false);
     compact.extend(json.iter().filter(|byte| {

@@ -1,4 +1,4 @@
-//! A list of keys, one per line.
+//! Reads the simplest input: a list of keys, one per line.
 
 use std::io::Read;
 
@@ -16,104 +16,137 @@ use super::skip_tracker::SkipTracker;
 use super::text_bytes::{BYTE_ORDER_MARK, strip_carriage_return};
 
 /// The first byte of a byte order mark.
-const MARK_START: u8 = 0xef;
+const BYTE_ORDER_MARK_START: u8 = 0xef;
 
 /// Reads lines as keys. Where it can, a batch takes the lines as they were read, without a copy.
 pub(super) struct KeyLineSource {
     name: String,
     blocks: LineBlockReader,
-    fields: ReadOptions,
-    /// The lines, if each is converted to a key.
-    texts: Batch,
+    options: ReadOptions,
+    /// The lines as they were read, if each has to be converted to a key.
+    raw_lines: Batch,
+    /// How many lines have been read.
     line: u64,
     /// What is suspicious about the first lines.
-    doubts: Vec<String>,
-    ledger: SkipTracker,
+    head_warnings: Vec<String>,
+    skip_tracker: SkipTracker,
+    /// How many keys start or end with a space.
     padded_keys: u64,
-    last_blank_lines: u64,
+    trailing_blank_lines: u64,
 }
 
 impl KeyLineSource {
+    /// Creates the source. `format_warning` is detection's warning that the lines may be something
+    /// other than keys.
     pub(super) fn new(
-        start: InputHead,
-        fields: &ReadOptions,
-        doubt: Option<String>,
+        head: InputHead,
+        options: &ReadOptions,
+        format_warning: Option<String>,
     ) -> Result<Self, Error> {
-        let name = start.name.clone();
-        let mut named =
-            fields.key_field.iter().flat_map(KeyField::names).chain(fields.explicit_fields());
-        match named.next() {
-            Some(field) => {
-                return Err(format_has_no_fields_error(
-                    &name,
-                    &format!("a field {field}"),
-                    "lines",
-                ));
-            }
-            None if fields.reads_all_fields() => {
-                return Err(format_has_no_fields_error(&name, "fields", "lines"));
-            }
-            None if fields.group_by.is_some() => {
-                let why = "one key per line has nothing for --by; name another format with --input";
-                return Err(Error::in_source(&name, why));
-            }
-            None => {}
-        }
-        let is_other_text = |line: &[u8]| {
-            std::str::from_utf8(line).is_err() && !line.iter().any(u8::is_ascii_control)
-        };
-        let not_utf8 = start.lines().any(is_other_text) && !fields.exact_bytes;
-        let not_utf8 = not_utf8.then(|| {
-            "keys that are not UTF-8 were hashed as they are; if they are text, save the file as UTF-8".into()
-        });
-        let literals = literal_warning(&start, fields);
-        let input: Box<dyn Read> = start.into_reader_after(0).0;
+        let name = head.name.clone();
+        check_options(&name, options)?;
+
+        let head_warnings = format_warning
+            .into_iter()
+            .chain(encoding_warning(&head, options))
+            .chain(literal_warning(&head, options))
+            .collect();
+        let input: Box<dyn Read> = head.into_reader_after(0).0;
         Ok(Self {
             name,
             blocks: LineBlockReader::new(input),
-            fields: fields.clone(),
-            texts: Batch::new(),
+            options: options.clone(),
+            raw_lines: Batch::new(),
             line: 0,
-            doubts: doubt.into_iter().chain(not_utf8).chain(literals).collect(),
-            ledger: SkipTracker::new(None),
+            head_warnings,
+            skip_tracker: SkipTracker::new(None),
             padded_keys: 0,
-            last_blank_lines: 0,
+            trailing_blank_lines: 0,
         })
     }
 
-    fn convert(&mut self, batch: &mut Batch) -> Result<(), Error> {
-        let Self { name, fields, texts, ledger, .. } = self;
+    /// Fills `batch` with the keys of `raw_lines`: strips line endings and byte order marks, and
+    /// applies the null token and the key format.
+    fn convert_lines(&mut self, batch: &mut Batch) -> Result<(), Error> {
+        let Self { name, options, raw_lines, skip_tracker, .. } = self;
         batch.clear();
-        for record in texts.records() {
+        for record in raw_lines.records() {
             let line = record.key.unwrap_or_default();
-            let mut text = if fields.exact_bytes { line } else { strip_carriage_return(line) };
-            if let Some(rest) = text.strip_prefix(BYTE_ORDER_MARK).filter(|_| !fields.exact_bytes) {
-                ledger.count(SkippedKind::ByteOrderMark, record.line);
+            let mut text = if options.exact_bytes { line } else { strip_carriage_return(line) };
+            if !options.exact_bytes
+                && let Some(rest) = text.strip_prefix(BYTE_ORDER_MARK)
+            {
+                skip_tracker.count(SkippedKind::ByteOrderMark, record.line);
                 text = rest;
             }
-            let is_valid = fields.null_token.as_deref() != Some(text);
-            if is_valid {
-                let written = fields.key_format.encode(text, batch.key_buffer());
-                written.map_err(|why| Error::at_line(name, record.line, why))?;
+            let has_key = options.null_token.as_deref() != Some(text);
+            if has_key {
+                let encoded = options.key_format.encode(text, batch.key_buffer());
+                encoded.map_err(|error| Error::at_line(name, record.line, error))?;
             }
-            batch.push(is_valid, None, 1, record.line, RecordMetadata::default());
+            batch.push(has_key, None, 1, record.line, RecordMetadata::default());
         }
         Ok(())
     }
+
+    /// Updates the number of blank lines at the end of the input, after `batch` has been read.
+    fn count_trailing_blank_lines(&mut self, batch: &Batch) {
+        // The text starts with the line feed before its first line.
+        let endings = batch.lines_text().iter().rev().take_while(|byte| b"\r\n".contains(byte));
+        let blank_lines = (endings.filter(|byte| **byte == b'\n').count() as u64).saturating_sub(1);
+        if blank_lines == batch.len() as u64 {
+            self.trailing_blank_lines += blank_lines;
+        } else {
+            self.trailing_blank_lines = blank_lines;
+        }
+    }
 }
 
-/// Warns if all first lines look like values that a program printed, with more than the key's own text.
-fn literal_warning(start: &InputHead, fields: &ReadOptions) -> Option<String> {
-    let addition = |line: &[u8]| match line.strip_prefix(b"-").unwrap_or(line) {
+/// Rejects options that need fields, which a list of keys does not have.
+fn check_options(name: &str, options: &ReadOptions) -> Result<(), Error> {
+    let key_fields = options.key_field.iter().flat_map(KeyField::names);
+    if let Some(field) = key_fields.chain(options.explicit_fields()).next() {
+        return Err(format_has_no_fields_error(name, &format!("a field {field}"), "lines"));
+    }
+    if options.reads_all_fields() {
+        return Err(format_has_no_fields_error(name, "fields", "lines"));
+    }
+    if options.group_by.is_some() {
+        let message = "one key per line has nothing for --by; name another format with --input";
+        return Err(Error::in_source(name, message));
+    }
+    Ok(())
+}
+
+/// Warns if one of the first lines looks like text in an encoding such as Latin-1: it is not UTF-8,
+/// but has no control characters as binary keys do.
+fn encoding_warning(head: &InputHead, options: &ReadOptions) -> Option<String> {
+    const WARNING: &str = "keys that are not UTF-8 were hashed as they are; if they are text, save \
+                           the file as UTF-8";
+    let is_legacy_text =
+        |line: &[u8]| std::str::from_utf8(line).is_err() && !line.iter().any(u8::is_ascii_control);
+    (!options.exact_bytes && head.lines().any(is_legacy_text)).then(|| WARNING.into())
+}
+
+/// Warns if all of the first lines look like literals that a program printed, such as `"user-1"`,
+/// `b'user-1'` or `7.0`. One plain key among them, such as `user-1`, prevents the warning.
+fn literal_warning(head: &InputHead, options: &ReadOptions) -> Option<String> {
+    if options.has_key_format() || options.exact_bytes {
+        return None;
+    }
+
+    let find_decoration = |line: &[u8]| match line.strip_prefix(b"-").unwrap_or(line) {
         [b'"', .., b'"'] | [b'\'', .., b'\''] => Some("quotes around them"),
         [b'b', b'"', .., b'"'] | [b'b', b'\'', .., b'\''] => Some("b'...' around them"),
-        [whole @ .., b'.', b'0'] if whole.iter().all(u8::is_ascii_digit) => Some(".0 at their end"),
+        [digits @ .., b'.', b'0'] if digits.iter().all(u8::is_ascii_digit) => {
+            Some(".0 at their end")
+        }
         _ => None,
     };
-    let is_key = |line: &&[u8]| !line.is_empty() && fields.null_token.as_deref() != Some(line);
-    let mut additions = start.lines().map(<[u8]>::trim_ascii).filter(is_key).map(addition);
-    let first = additions.next()?.filter(|_| !fields.has_key_format() && !fields.exact_bytes)?;
-    additions.all(|it| it == Some(first)).then(|| {
+    let is_key = |line: &&[u8]| !line.is_empty() && options.null_token.as_deref() != Some(line);
+    let mut decorations = head.lines().map(<[u8]>::trim_ascii).filter(is_key).map(find_decoration);
+    let first = decorations.next()??;
+    decorations.all(|decoration| decoration == Some(first)).then(|| {
         format!(
             "the lines have {first}, hashed as a part of the key; remove that, or add --key-format utf8 \
              if the keys were sent so"
@@ -131,15 +164,14 @@ impl RecordSource for KeyLineSource {
             return Ok(false);
         }
         self.line += batch.len() as u64;
+
+        // Most inputs have none of these bytes, so their lines are the keys and need no copy.
         let text = batch.lines_text();
-        let is_text = !self.fields.exact_bytes;
-        let is_plain = !is_text || memchr::memchr3(b'\r', b' ', MARK_START, text).is_none();
+        let is_text = !self.options.exact_bytes;
+        let is_plain =
+            !is_text || memchr::memchr3(b'\r', b' ', BYTE_ORDER_MARK_START, text).is_none();
         if is_text {
-            // The text starts with the line end before its first line.
-            let ends = text.iter().rev().take_while(|byte| b"\r\n".contains(byte));
-            let blank = (ends.filter(|byte| **byte == b'\n').count() as u64).saturating_sub(1);
-            let is_all = blank == batch.len() as u64;
-            self.last_blank_lines = blank + if is_all { self.last_blank_lines } else { 0 };
+            self.count_trailing_blank_lines(batch);
         }
         if !is_plain {
             let lines = batch.records().filter_map(|record| record.key);
@@ -147,19 +179,20 @@ impl RecordSource for KeyLineSource {
                 |line: &&[u8]| matches!(strip_carriage_return(line), [b' ', ..] | [.., b' ']);
             self.padded_keys += lines.filter(is_padded).count() as u64;
         }
-        if self.fields.key_format != KeyFormat::Utf8
-            || !is_plain && memchr::memchr2(b'\r', MARK_START, text).is_some()
+
+        if self.options.key_format != KeyFormat::Utf8
+            || !is_plain && memchr::memchr2(b'\r', BYTE_ORDER_MARK_START, text).is_some()
         {
-            std::mem::swap(batch, &mut self.texts);
-            self.convert(batch)?;
-        } else if let Some(null_token) = &self.fields.null_token {
+            std::mem::swap(batch, &mut self.raw_lines);
+            self.convert_lines(batch)?;
+        } else if let Some(null_token) = &self.options.null_token {
             batch.nullify_keys_equal_to(null_token);
         }
         Ok(true)
     }
 
     fn info(&self) -> SourceInfo<'_> {
-        let is_null = self.fields.null_token.as_deref() == Some(b"");
+        let are_blank_lines_null = self.options.null_token.as_deref() == Some(b"");
         let counted = [
             (
                 "keys with a space at their start or end, which is a part of the key",
@@ -167,14 +200,14 @@ impl RecordSource for KeyLineSource {
             ),
             (
                 "blank lines at the end, read as empty keys",
-                if is_null { 0 } else { self.last_blank_lines },
+                if are_blank_lines_null { 0 } else { self.trailing_blank_lines },
             ),
         ];
         let counted = counted.into_iter().filter(|(_, count)| *count > 0);
-        let counted = counted.map(|(what, count)| format!("{what}: {count}"));
-        let skipped = self.ledger.skipped().to_vec();
+        let counted = counted.map(|(description, count)| format!("{description}: {count}"));
+        let skipped = self.skip_tracker.skipped().to_vec();
         let warnings = self
-            .doubts
+            .head_warnings
             .iter()
             .cloned()
             .chain(counted)

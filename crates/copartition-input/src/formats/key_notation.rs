@@ -1,4 +1,4 @@
-//! The notations in which programs print a key, one row each.
+//! The notations in which programs print a key's bytes, such as `b'us'` or `0x7573`.
 
 use copartition::key::KeyFormat;
 
@@ -8,142 +8,144 @@ use super::row::Cell;
 /// A way to print a key's bytes.
 #[derive(PartialEq, Eq)]
 pub(super) struct KeyNotation {
-    /// What may stand before and after them.
-    ends: &'static [(&'static str, &'static str)],
-    inside: Inside,
-    /// Names it in the note.
+    /// The pairs of a prefix and a suffix that may surround the bytes.
+    delimiters: &'static [(&'static str, &'static str)],
+    content: Content,
+    /// Describes the notation in the detection note.
     pub(super) description: &'static str,
-    /// Names it in the error about a key that is written in another way.
-    wanted: &'static str,
+    /// Describes the notation in the error for a key that is written in another way.
+    requirement: &'static str,
 }
 
-/// What stands between the ends.
+/// How the bytes between the delimiters are written.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Inside {
+enum Content {
     Text,
-    WholeNumber,
+    Integer,
     Hex,
     /// Two hexadecimal digits for each byte, with spaces between the bytes.
     HexPairs,
     /// Text with `\x00` for other bytes.
     HexEscapes,
-    /// The same, and `\\`, `\'`, `\t`, `\n` and `\r`.
+    /// Text with `\x00`, `\\`, `\'`, `\t`, `\n` and `\r`.
     BackslashEscapes,
     /// Text with the escapes of JSON.
     JsonEscapes,
-    /// Text in single quotes. SQL doubles an apostrophe in it, and Python and Node.js use double quotes then.
+    /// Text in single quotes. If it contains an apostrophe, SQL doubles that, while Python and
+    /// Node.js switch to double quotes.
     SingleQuotes,
 }
 
-/// Spark's `show()`.
+/// `[75 73]`, as Spark's `show()` prints bytes.
 pub(super) const HEX_IN_BRACKETS: KeyNotation = KeyNotation {
-    ends: &[("[", "]")],
-    inside: Inside::HexPairs,
+    delimiters: &[("[", "]")],
+    content: Content::HexPairs,
     description: "keys in hexadecimal",
-    wanted: "bytes such as [75 73], as the first keys are",
+    requirement: "bytes such as [75 73], as the first keys are",
 };
 
-/// Viewers of binary data.
+/// `75 73`, as viewers of binary data print bytes.
 pub(super) const SPACED_HEX: KeyNotation = KeyNotation {
-    ends: &[("", "")],
-    inside: Inside::HexPairs,
+    delimiters: &[("", "")],
+    content: Content::HexPairs,
     description: "keys in hexadecimal",
-    wanted: "bytes such as 75 73, as the first keys are",
+    requirement: "bytes such as 75 73, as the first keys are",
 };
 
-/// psql and MySQL.
+/// `\x7573` or `0x7573`, as psql and MySQL print bytes.
 pub(super) const PREFIXED_HEX: KeyNotation = KeyNotation {
-    ends: &[("\\x", ""), ("0x", "")],
-    inside: Inside::Hex,
+    delimiters: &[("\\x", ""), ("0x", "")],
+    content: Content::Hex,
     description: "keys in hexadecimal",
-    wanted: "bytes such as \\x7573 or 0x7573, as the first keys are",
+    requirement: "bytes such as \\x7573 or 0x7573, as the first keys are",
 };
 
-/// DuckDB and Kafka's `BytesDeserializer`.
+/// `us\x00`, as DuckDB and Kafka's `BytesDeserializer` print bytes.
 pub(super) const HEX_ESCAPED: KeyNotation = KeyNotation {
-    ends: &[("", "")],
-    inside: Inside::HexEscapes,
+    delimiters: &[("", "")],
+    content: Content::HexEscapes,
     description: "keys with \\x before each byte that is not text",
-    wanted: "text with two hexadecimal digits after each \\x",
+    requirement: "text with two hexadecimal digits after each \\x",
 };
 
-/// Python's `repr`, and so pandas.
+/// `b'us'`, as Python's `repr`, and therefore pandas, prints bytes.
 pub(super) const PYTHON_BYTES: KeyNotation = KeyNotation {
-    ends: &[("b'", "'"), ("b\"", "\""), ("bytearray(b'", "')"), ("bytearray(b\"", "\")")],
-    inside: Inside::BackslashEscapes,
+    delimiters: &[("b'", "'"), ("b\"", "\""), ("bytearray(b'", "')"), ("bytearray(b\"", "\")")],
+    content: Content::BackslashEscapes,
     description: "keys as Python prints bytes",
-    wanted: "bytes such as b'us', as the first keys are",
+    requirement: "bytes such as b'us', as the first keys are",
 };
 
-/// The same, where a line format has the `b` and the quotes.
+/// The inside of [`PYTHON_BYTES`], for a line format that already has the `b` and the quotes.
 pub(super) const INSIDE_PYTHON_BYTES: KeyNotation =
-    KeyNotation { ends: &[("", "")], ..PYTHON_BYTES };
+    KeyNotation { delimiters: &[("", "")], ..PYTHON_BYTES };
 
-/// PostgreSQL's `COPY` and MySQL's `INTO OUTFILE`.
+/// `a\\b`, as PostgreSQL's `COPY` and MySQL's `INTO OUTFILE` write text.
 pub(super) const BACKSLASH_ESCAPED: KeyNotation = KeyNotation {
-    ends: &[("", "")],
-    inside: Inside::BackslashEscapes,
+    delimiters: &[("", "")],
+    content: Content::BackslashEscapes,
     description: "keys with a backslash before each backslash and tab",
-    wanted: "text with two backslashes for each one, as the first keys are",
+    requirement: "text with two backslashes for each one, as the first keys are",
 };
 
-/// pandas, for a column of whole numbers with a gap in it.
+/// `7.0`, as pandas prints a column of integers that has a missing value.
 pub(super) const INTEGER_AS_FLOAT: KeyNotation = KeyNotation {
-    ends: &[("", ".0")],
-    inside: Inside::WholeNumber,
+    delimiters: &[("", ".0")],
+    content: Content::Integer,
     description: "keys without the .0 at their end",
-    wanted: "a number such as 7.0, as the first keys are",
+    requirement: "a number such as 7.0, as the first keys are",
 };
 
-/// SQL, Python and Node.js.
+/// `'us'`, as SQL, Python and Node.js print strings.
 pub(super) const SINGLE_QUOTED: KeyNotation = KeyNotation {
-    ends: &[("", "")],
-    inside: Inside::SingleQuotes,
+    delimiters: &[("", "")],
+    content: Content::SingleQuotes,
     description: "keys without the single quotes around them",
-    wanted: "text such as 'us', as the first keys are",
+    requirement: "text such as 'us', as the first keys are",
 };
 
-/// Loggers, Go's `%q` and `JSON.stringify`.
+/// `"us"`, as loggers, Go's `%q` and `JSON.stringify` print strings.
 pub(super) const DOUBLE_QUOTED: KeyNotation = KeyNotation {
-    ends: &[("\"", "\"")],
-    inside: Inside::JsonEscapes,
+    delimiters: &[("\"", "\"")],
+    content: Content::JsonEscapes,
     description: "keys without the double quotes around them",
-    wanted: "text such as \"us\", as the first keys are",
+    requirement: "text such as \"us\", as the first keys are",
 };
 
-/// Exports that keep a spreadsheet from making numbers of texts.
+/// `="7"`, which exports use to keep a spreadsheet from converting text to a number.
 pub(super) const SPREADSHEET_FORMULA: KeyNotation = KeyNotation {
-    ends: &[("=\"", "\"")],
-    inside: Inside::Text,
+    delimiters: &[("=\"", "\"")],
+    content: Content::Text,
     description: "keys without the =\"\" around them",
-    wanted: "a formula such as =\"7\", as the first keys are",
+    requirement: "a formula such as =\"7\", as the first keys are",
 };
 
 impl KeyNotation {
     pub(super) const fn is_hex(&self) -> bool {
-        matches!(self.inside, Inside::Hex | Inside::HexPairs)
+        matches!(self.content, Content::Hex | Content::HexPairs)
     }
 
-    /// Appends a key's bytes.
+    /// Appends the bytes that `text` stands for to `key`. Text in another notation is an error.
     pub(super) fn decode_into(
         &self,
         text: &[u8],
         key: &mut Vec<u8>,
     ) -> Result<(), copartition::Error> {
-        let inside = self.ends.iter().find_map(|(before, after)| {
+        let inner = self.delimiters.iter().find_map(|(before, after)| {
             text.strip_prefix(before.as_bytes())?.strip_suffix(after.as_bytes())
         });
-        let written = inside.and_then(|inside| self.inside.write(inside, key));
-        written.ok_or_else(|| copartition::Error::key_type(self.wanted, Cell::Text(text)))
+        let decoded = inner.and_then(|inner| self.content.decode_into(inner, key));
+        decoded.ok_or_else(|| copartition::Error::key_type(self.requirement, Cell::Text(text)))
     }
 }
 
-impl Inside {
-    fn write(self, text: &[u8], key: &mut Vec<u8>) -> Option<()> {
-        let is_number = || text.strip_prefix(b"-").unwrap_or(text).iter().all(u8::is_ascii_digit);
+impl Content {
+    /// Appends the bytes that `text` stands for to `key`. Returns `None` if the text is invalid.
+    fn decode_into(self, text: &[u8], key: &mut Vec<u8>) -> Option<()> {
+        let is_integer = || text.strip_prefix(b"-").unwrap_or(text).iter().all(u8::is_ascii_digit);
         match self {
-            Self::WholeNumber if !is_number() => None,
-            Self::Text | Self::WholeNumber => {
+            Self::Integer if !is_integer() => None,
+            Self::Text | Self::Integer => {
                 key.extend_from_slice(text);
                 Some(())
             }
@@ -153,11 +155,12 @@ impl Inside {
             }
             Self::SingleQuotes => {
                 match text {
-                    [b'"', inside @ .., b'"'] if inside.contains(&b'\'') => {
-                        key.extend_from_slice(inside)
+                    [b'"', inner @ .., b'"'] if inner.contains(&b'\'') => {
+                        key.extend_from_slice(inner)
                     }
-                    [b'\'', inside @ .., b'\''] => {
-                        let runs = inside.chunk_by(|one, next| [one, next] == [&b'\''; 2]);
+                    [b'\'', inner @ .., b'\''] => {
+                        // Keep every second apostrophe of a run, since SQL doubles them.
+                        let runs = inner.chunk_by(|byte, next| [byte, next] == [&b'\''; 2]);
                         key.extend(runs.flat_map(|run| run.iter().step_by(2)));
                     }
                     _ => return None,

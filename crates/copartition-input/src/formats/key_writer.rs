@@ -1,4 +1,6 @@
-//! Writes the key of a row, and finds out whether the dump still has its bytes.
+//! Builds the key of a row, and finds out whether the dump still has the key's original bytes.
+//!
+//! If it does not, the key is *lost*, and one of the `*_REASON` constants tells the user why.
 
 use copartition::key::KeyFormat;
 
@@ -13,107 +15,119 @@ use super::row::{
     PARTITION_SLOT, RAW_KEY_SLOT, Row, VALUE_SLOT, parse_digits,
 };
 
-/// What was written.
+/// What [`write_key`] found out about a key.
 #[derive(Clone, Copy)]
 pub(super) enum KeyOutcome {
+    /// The key's bytes were written, and nothing about them is suspicious.
     Exact,
-    /// A key with a space at one of its ends.
+    /// The key was written, but starts or ends with a space.
     Padded,
-    /// A key of a table that is not UTF-8.
+    /// A table's key was written, but is not UTF-8.
     NotUtf8,
+    /// Nothing was written, since the key is null or missing.
     Null,
-    /// Nothing, since the text stands for a null key.
+    /// Nothing was written, since the key's text stands for a null key.
     NullToken,
-    /// The text of a key whose bytes are not known, and why.
+    /// Only the key's text was written, since its bytes are lost for this reason.
     Lost(&'static str),
 }
 
 pub(super) const REPLACEMENT_CHARACTER_REASON: &str = "U+FFFD stands for bytes that are not UTF-8";
 /// `kcat -J` replaces no bytes itself, but a tool such as jq may have read its output.
 pub(super) const KCAT_REPLACEMENT_CHARACTER_REASON: &str = "U+FFFD stands for bytes that are not UTF-8; if the dump is straight from kcat, a producer replaced them: add --exact-bytes";
-const DECODED: &str = "they were decoded";
-const PARSED: &str = "they were parsed as JSON";
-const PERHAPS_DECODED: &str = "they look decoded, and fit no known partitioner; if they were sent as this JSON, add --exact-bytes";
-const OTHER_LENGTH: &str = "their text has another length than the key";
-const NO_COMMAS: &str = "a semicolon may stand for a comma";
-const PERHAPS_BASE64: &str = "they may be text or base64; --key-format tells which";
-const ROUNDED: &str = "a spreadsheet has rounded them, as in 1.23E+11";
-const CUT: &str = "the printed table has cut them short; export it as CSV, or print it with show(truncate=False) in Spark or after .maxwidth 10000 in DuckDB";
-const NOT_UTF8: &str = "the table is not in UTF-8; save it as UTF-8, or add --exact-bytes";
+const DECODED_REASON: &str = "they were decoded";
+const PARSED_REASON: &str = "they were parsed as JSON";
+const MAYBE_DECODED_REASON: &str = "they look decoded, and fit no known partitioner; if they were sent as this JSON, add --exact-bytes";
+const WRONG_LENGTH_REASON: &str = "their text has another length than the key";
+const REPLACED_COMMA_REASON: &str = "a semicolon may stand for a comma";
+const MAYBE_BASE64_REASON: &str = "they may be text or base64; --key-format tells which";
+const ROUNDED_REASON: &str = "a spreadsheet has rounded them, as in 1.23E+11";
+const TRUNCATED_REASON: &str = "the printed table has cut them short; export it as CSV, or print it with show(truncate=False) in Spark or after .maxwidth 10000 in DuckDB";
+const NOT_UTF8_REASON: &str = "the table is not in UTF-8; save it as UTF-8, or add --exact-bytes";
 
-/// What a single key field may have. A whole number is its text by default, as in a CSV file.
-const KEY_WANTED: &str = "text, or fit its --key-format: a whole number for utf8, int or long, a \
-                          fraction for double, true or false for boolean";
+/// What a single key field may hold. By default an integer is hashed as its text, as in a CSV file.
+const KEY_REQUIREMENT: &str = "text, or fit its --key-format: a whole number for utf8, int or \
+                               long, a fraction for double, true or false for boolean";
 
-/// Appends the key of a row to `key`; `text` is room for its text.
+/// Appends the key of a row to `key`. `buffer` is scratch space for the key's text.
 #[inline]
 pub(super) fn write_key(
-    layout: &FieldMapping,
+    mapping: &FieldMapping,
     row: &Row<'_>,
-    text: &mut Vec<u8>,
+    buffer: &mut Vec<u8>,
     key: &mut Vec<u8>,
 ) -> Result<KeyOutcome, Error> {
-    match &layout.key_source {
-        KeySource::KeySlot => one(layout, row, text, key),
+    match &mapping.key_source {
+        KeySource::KeySlot => write_single_key(mapping, row, buffer, key),
         KeySource::JoinedFields(separator) => {
-            joined(layout, row.key_fields.iter().copied(), separator, key)
+            write_joined_key(mapping, row.key_fields.iter().copied(), separator, key)
         }
         KeySource::JoinedMessageFields(names, separator) => {
-            let mut found = vec![None; names.len()];
-            of_message(layout, row, &mut |name, value| {
-                let wanted = names.iter().zip(&mut found).filter(|(it, _)| *it == name);
-                wanted.for_each(|(_, found)| *found = value.map(<[u8]>::to_vec));
+            let mut values = vec![None; names.len()];
+            for_each_message_field(mapping, row, &mut |field_name, text| {
+                for (name, value) in names.iter().zip(&mut values) {
+                    if name == field_name {
+                        *value = text.map(<[u8]>::to_vec);
+                    }
+                }
             });
-            let parts = found.iter().map(|it| it.as_deref().map_or(Cell::Null, Cell::Text));
-            joined(layout, parts, separator, key)
+            let key_fields =
+                values.iter().map(|value| value.as_deref().map_or(Cell::Null, Cell::Text));
+            write_joined_key(mapping, key_fields, separator, key)
         }
-        _ => event(layout, row, key).map(|()| KeyOutcome::Exact),
+        _ => write_event(mapping, row, key).map(|()| KeyOutcome::Exact),
     }
 }
 
+/// Appends the key in `KEY_SLOT`, decoded with the mapping's key encoding.
 #[inline]
-fn one(
-    layout: &FieldMapping,
+fn write_single_key(
+    mapping: &FieldMapping,
     row: &Row<'_>,
-    decoded: &mut Vec<u8>,
+    buffer: &mut Vec<u8>,
     key: &mut Vec<u8>,
 ) -> Result<KeyOutcome, Error> {
     let cell = row.get(KEY_SLOT);
-    if layout.has_slot(KEY_SIZE_SLOT)
-        && let Some(written) = recovered(row, key)
+    if mapping.has_slot(KEY_SIZE_SLOT)
+        && let Some(outcome) = recover_original_key(row, key)
     {
-        return Ok(written);
+        return Ok(outcome);
     }
-    let (text, lost) = match cell {
+
+    let (text, loss_reason) = match cell {
         Cell::Absent | Cell::Null => return Ok(KeyOutcome::Null),
         Cell::Text(text) => (text, None),
-        other => text_of(layout, row, other, decoded)?,
+        other => cell_to_text(mapping, row, other, buffer)?,
     };
-    let text = layout.strip_padding(text);
-    if layout.is_null(text, || row.get(PARTITION_SLOT).parse_integer().ok()?) {
+    let text = mapping.strip_padding(text);
+    if mapping.is_null(text, || row.get(PARTITION_SLOT).parse_integer().ok()?) {
         return Ok(KeyOutcome::NullToken);
     }
+
     let start = key.len();
-    let mut written = match lost {
-        Some(why) => KeyOutcome::Lost(why),
+    let mut outcome = match loss_reason {
+        Some(reason) => KeyOutcome::Lost(reason),
         None if matches!(cell, Cell::Bytes(_)) => KeyOutcome::Exact,
-        None => look_at(layout, row, text),
+        None => check_key_text(mapping, row, text),
     };
-    let is_lost = matches!(written, KeyOutcome::Lost(_));
-    if is_lost || layout.key_encoding == KeyEncoding::Format(KeyFormat::Utf8) {
+    let is_lost = matches!(outcome, KeyOutcome::Lost(_));
+    if is_lost || mapping.key_encoding == KeyEncoding::Format(KeyFormat::Utf8) {
         key.extend_from_slice(text);
-    } else if !layout.key_encoding.decode_into(text, key)? {
-        written = KeyOutcome::Lost(PERHAPS_BASE64);
+    } else if !mapping.key_encoding.decode_into(text, key)? {
+        outcome = KeyOutcome::Lost(MAYBE_BASE64_REASON);
     }
+
     let size = row.get(KEY_SIZE_SLOT).parse_integer().unwrap_or_default();
     if size.is_some_and(|size| size != (key.len() - start) as u64) && !is_lost {
-        written = KeyOutcome::Lost(OTHER_LENGTH);
+        outcome = KeyOutcome::Lost(WRONG_LENGTH_REASON);
     }
-    Ok(if layout.options.exact_bytes { KeyOutcome::Exact } else { written })
+    Ok(if mapping.options.exact_bytes { KeyOutcome::Exact } else { outcome })
 }
 
-/// Writes a key from what a tool has beside its text.
-fn recovered(row: &Row<'_>, key: &mut Vec<u8>) -> Option<KeyOutcome> {
+/// Appends a key's original bytes, using the extra fields that tools such as Redpanda Console
+/// write: the key's size, its raw bytes, or its encoding `uint`. Returns `None` if these do not
+/// determine the key.
+fn recover_original_key(row: &Row<'_>, key: &mut Vec<u8>) -> Option<KeyOutcome> {
     let (cell, size) = (row.get(KEY_SLOT), row.get(KEY_SIZE_SLOT).text()?);
     if *size == *b"-1" {
         return Some(KeyOutcome::Null);
@@ -124,86 +138,103 @@ fn recovered(row: &Row<'_>, key: &mut Vec<u8>) -> Option<KeyOutcome> {
         key.append(&mut bytes);
         return Some(KeyOutcome::Exact);
     }
+
     let (Cell::Text(b"uint"), Cell::Number(number)) = (row.get(KEY_ENCODING_SLOT), cell) else {
         return None;
     };
-    let bytes = parse_digits(number).filter(|_| number.len() <= EXACT_DIGITS)?.to_be_bytes();
-    key.extend_from_slice(bytes.get(8_usize.checked_sub(parse_digits(&size)? as usize)?..)?);
+    if number.len() > MAX_EXACT_DIGITS {
+        return None;
+    }
+    // The key is a big-endian integer of `size` bytes.
+    let bytes = parse_digits(number)?.to_be_bytes();
+    let unused_bytes = bytes.len().checked_sub(parse_digits(&size)? as usize)?;
+    key.extend_from_slice(bytes.get(unused_bytes..)?);
     Some(KeyOutcome::Exact)
 }
 
-/// A tool that parses numbers as doubles rounds those with more digits.
-const EXACT_DIGITS: usize = 15;
+/// The most digits that survive a tool that parses numbers as doubles. Longer numbers are rounded.
+const MAX_EXACT_DIGITS: usize = 15;
 
-/// Returns the text of a key that is not plain text, and why its bytes are lost, if they are.
-fn text_of<'a>(
-    layout: &FieldMapping,
+/// Returns the text of a key cell that is not plain text, and the reason if the key's bytes are
+/// lost.
+fn cell_to_text<'a>(
+    mapping: &FieldMapping,
     row: &Row<'_>,
     cell: Cell<'a>,
-    room: &'a mut Vec<u8>,
+    buffer: &'a mut Vec<u8>,
 ) -> Result<(&'a [u8], Option<&'static str>), Error> {
     use KeyFormat::{Boolean, Double, Float, Int, KafkajsNumber, Long, Short, Utf8};
-    room.clear();
+    buffer.clear();
     match cell {
         Cell::Bytes(bytes) => return Ok((bytes, None)),
-        Cell::SchemaDecoded(text) => return Ok((text, Some(DECODED))),
-        Cell::EscapedText(escaped, _) => super::json_string::decode(escaped, room),
-        Cell::NestedJson(json) => compact_json(json, room),
-        other => room.extend_from_slice(&other.text().unwrap_or_default()),
+        Cell::SchemaDecoded(text) => return Ok((text, Some(DECODED_REASON))),
+        Cell::EscapedText(escaped, _) => super::json_string::decode(escaped, buffer),
+        Cell::NestedJson(json) => compact_json(json, buffer),
+        other => buffer.extend_from_slice(&other.text().unwrap_or_default()),
     }
-    let is_whole = room.strip_prefix(b"-").unwrap_or(room).iter().all(u8::is_ascii_digit);
-    let format = layout.options.key_format;
-    let fits = match (cell, format) {
-        (Cell::Number(_), Utf8 | Int | Long | Short) => is_whole,
+
+    let is_integer = buffer.strip_prefix(b"-").unwrap_or(buffer).iter().all(u8::is_ascii_digit);
+    let format = mapping.options.key_format;
+    let fits_format = match (cell, format) {
+        (Cell::Number(_), Utf8 | Int | Long | Short) => is_integer,
         (Cell::Number(_), Float | Double | KafkajsNumber) | (Cell::Boolean(_), Boolean) => true,
         _ => false,
     };
-    let keys = if format == Utf8 { layout.tool.key_handling } else { KeyHandling::AsText };
-    let lost = match (cell, keys) {
+    let key_handling = if format == Utf8 { mapping.tool.key_handling } else { KeyHandling::AsText };
+    let loss_reason = match (cell, key_handling) {
         (Cell::EscapedText(..), _) => None,
-        // With the length of the key that was sent, JSON without spaces is that key.
-        (Cell::NestedJson(_), _) => row.get(KEY_SIZE_SLOT).is_absent().then_some(PARSED),
-        (_, KeyHandling::AlwaysStrings) if layout.options.key_field.is_none() => Some(DECODED),
-        (_, KeyHandling::ParsedAsJson) => (!fits || room.len() > EXACT_DIGITS).then_some(PARSED),
-        _ if fits => None,
-        _ => return Err(Error::invalid_value(format_args!("key must be {KEY_WANTED}"), cell)),
+        // If the tool has the original key's size, that is later compared with the compact JSON.
+        (Cell::NestedJson(_), _) => row.get(KEY_SIZE_SLOT).is_absent().then_some(PARSED_REASON),
+        (_, KeyHandling::AlwaysStrings) if mapping.options.key_field.is_none() => {
+            Some(DECODED_REASON)
+        }
+        (_, KeyHandling::ParsedAsJson) => {
+            (!fits_format || buffer.len() > MAX_EXACT_DIGITS).then_some(PARSED_REASON)
+        }
+        _ if fits_format => None,
+        _ => return Err(Error::invalid_value(format_args!("key must be {KEY_REQUIREMENT}"), cell)),
     };
-    Ok((room, lost))
+    Ok((buffer, loss_reason))
 }
 
-/// Looks for signs that a key's text is not its bytes.
+/// Looks for signs that a key's text is not its original bytes.
+///
+/// `user-1` has none. Text with U+FFFD is lost in any format, and `1.23E+11` is lost in a table.
 #[inline]
-fn look_at(layout: &FieldMapping, row: &Row<'_>, text: &[u8]) -> KeyOutcome {
+fn check_key_text(mapping: &FieldMapping, row: &Row<'_>, text: &[u8]) -> KeyOutcome {
     let has_schema = match row.get(KEY_SCHEMA_SLOT) {
         Cell::Absent | Cell::Null | Cell::Number(b"0") | Cell::Text(b"" | b"0") => false,
-        _ => !layout.has_lossless_encoding() && layout.options.key_format != KeyFormat::Json,
+        _ => !mapping.has_lossless_encoding() && mapping.options.key_format != KeyFormat::Json,
     };
     let is_as_sent =
         matches!(row.get(KEY_ENCODING_SLOT), Cell::Absent | Cell::Text(b"text" | b"json"));
     if has_schema || !is_as_sent {
-        return KeyOutcome::Lost(DECODED);
+        return KeyOutcome::Lost(DECODED_REASON);
     }
     if !text.is_ascii() && memchr::memmem::find(text, "\u{fffd}".as_bytes()).is_some() {
-        let is_kcat = layout.tool.key_handling == KeyHandling::AlwaysStrings;
+        let is_kcat = mapping.tool.key_handling == KeyHandling::AlwaysStrings;
         return KeyOutcome::Lost(if is_kcat {
             KCAT_REPLACEMENT_CHARACTER_REASON
         } else {
             REPLACEMENT_CHARACTER_REASON
         });
     }
+
     match text {
-        [b'"' | b'{', ..] if layout.may_have_decoded_json => KeyOutcome::Lost(PERHAPS_DECODED),
-        _ if !layout.is_table => KeyOutcome::Exact,
-        _ if layout.is_truncated(text) => KeyOutcome::Lost(CUT),
-        _ if layout.tool.key_handling == KeyHandling::CommasReplaced && text.contains(&b';') => {
-            KeyOutcome::Lost(NO_COMMAS)
+        [b'"' | b'{', ..] if mapping.may_have_decoded_json => {
+            KeyOutcome::Lost(MAYBE_DECODED_REASON)
         }
-        [b'1'..=b'9', .., b'E', b'+', _, _] if is_rounded(layout, text) => {
-            KeyOutcome::Lost(ROUNDED)
+        _ if !mapping.is_table => KeyOutcome::Exact,
+        _ if mapping.is_truncated(text) => KeyOutcome::Lost(TRUNCATED_REASON),
+        _ if mapping.tool.key_handling == KeyHandling::CommasReplaced && text.contains(&b';') => {
+            KeyOutcome::Lost(REPLACED_COMMA_REASON)
+        }
+        [b'1'..=b'9', .., b'E', b'+', _, _] if is_rounded(mapping, text) => {
+            KeyOutcome::Lost(ROUNDED_REASON)
         }
         _ if !text.is_ascii() && std::str::from_utf8(text).is_err() => {
-            match layout.options.key_field {
-                None => KeyOutcome::Lost(NOT_UTF8),
+            match mapping.options.key_field {
+                None => KeyOutcome::Lost(NOT_UTF8_REASON),
                 Some(_) => KeyOutcome::NotUtf8,
             }
         }
@@ -212,76 +243,84 @@ fn look_at(layout: &FieldMapping, row: &Row<'_>, text: &[u8]) -> KeyOutcome {
     }
 }
 
-fn is_rounded(layout: &FieldMapping, text: &[u8]) -> bool {
+/// Returns whether a key is a number in scientific notation, which a spreadsheet has rounded.
+fn is_rounded(mapping: &FieldMapping, text: &[u8]) -> bool {
     let is_number = text.iter().all(|byte| byte.is_ascii_digit() || b".,E+".contains(byte));
-    is_number && layout.options.key_format == KeyFormat::Utf8
+    is_number && mapping.options.key_format == KeyFormat::Utf8
 }
 
-/// Writes several fields as one key. Fractions and booleans are refused, since languages write them
+/// Appends several fields as one key. Floats and booleans are rejected, since languages format them
 /// differently.
-fn joined<'a>(
-    layout: &FieldMapping,
-    parts: impl Iterator<Item = Cell<'a>>,
+fn write_joined_key<'a>(
+    mapping: &FieldMapping,
+    key_fields: impl Iterator<Item = Cell<'a>>,
     separator: &str,
     key: &mut Vec<u8>,
 ) -> Result<KeyOutcome, Error> {
-    let part = |cell: Cell<'a>| match cell {
+    let field_text = |cell: Cell<'a>| match cell {
+        // `I` is the start of `Infinity`.
         Cell::Number(number) if !number.iter().any(|byte| b".eEI".contains(byte)) => {
             Ok(cell.text())
         }
         Cell::Number(_) | Cell::Boolean(_) | Cell::NestedJson(_) | Cell::Timestamp(_) => {
-            let wanted = "key must be text or whole numbers if it has several fields";
-            Err(Error::invalid_value(wanted, cell))
+            let requirement = "key must be text or whole numbers if it has several fields";
+            Err(Error::invalid_value(requirement, cell))
         }
         _ => Ok(cell.text()),
     };
-    let parts = parts.map(part).collect::<Result<Vec<_>, _>>()?;
-    let parts = parts.iter().map(|part| unless_null(layout, part.as_deref()));
+    let key_fields = key_fields.map(field_text).collect::<Result<Vec<_>, _>>()?;
+    let key_fields = key_fields.iter().map(|text| unless_null(mapping, text.as_deref()));
+
     let mut text = Vec::new();
-    if !join_key(parts, separator, &mut text) {
+    if !join_key(key_fields, separator, &mut text) {
         return Ok(KeyOutcome::Null);
     }
-    layout.options.key_format.encode(&text, key)?;
+    mapping.options.key_format.encode(&text, key)?;
     Ok(KeyOutcome::Exact)
 }
 
-/// Writes all fields with their names. The weight is not a part of an event.
-fn event(layout: &FieldMapping, row: &Row<'_>, key: &mut Vec<u8>) -> Result<(), Error> {
-    let weight = layout.field_name(super::row::WEIGHT_SLOT);
-    let mut put = |name: &str, value: Option<&[u8]>| {
+/// Appends all fields with their names, as an event (see [`KeySource`]). The weight is left out.
+fn write_event(mapping: &FieldMapping, row: &Row<'_>, key: &mut Vec<u8>) -> Result<(), Error> {
+    let weight = mapping.field_name(super::row::WEIGHT_SLOT);
+    let mut visit = |name: &str, value: Option<&[u8]>| {
         if weight != Some(name) {
-            push_event_field(key, name.as_bytes(), unless_null(layout, value));
+            push_event_field(key, name.as_bytes(), unless_null(mapping, value));
         }
     };
-    match layout.key_source {
-        KeySource::AllMessageFields => of_message(layout, row, &mut put),
+    match mapping.key_source {
+        KeySource::AllMessageFields => for_each_message_field(mapping, row, &mut visit),
         KeySource::AllObjectFields => {
-            let members = serde_json::from_slice(&row.get(KEY_SLOT).text().unwrap_or_default());
-            let members =
-                members.map_err(|why| Error::invalid_value("event must be JSON in UTF-8", why))?;
-            for_each_json_field(&members, &mut put);
+            let fields = serde_json::from_slice(&row.get(KEY_SLOT).text().unwrap_or_default());
+            let fields = fields
+                .map_err(|error| Error::invalid_value("event must be JSON in UTF-8", error))?;
+            for_each_json_field(&fields, &mut visit);
         }
         _ => {
             for (name, cell) in
-                layout.slot_names.iter().skip(FIXED_SLOT_COUNT).flatten().zip(&row.key_fields)
+                mapping.slot_names.iter().skip(FIXED_SLOT_COUNT).flatten().zip(&row.key_fields)
             {
-                put(name, cell.text().as_deref());
+                visit(name, cell.text().as_deref());
             }
         }
     }
     Ok(())
 }
 
-/// Calls `put` with what could be a key in a record of Kafka: its key, and the fields of a value that
-/// is JSON.
-fn of_message(layout: &FieldMapping, row: &Row<'_>, put: &mut impl FnMut(&str, Option<&[u8]>)) {
-    put(layout.field_name(KEY_SLOT).unwrap_or_default(), row.get(KEY_SLOT).text().as_deref());
-    let value = layout.field_name(VALUE_SLOT).unwrap_or_default();
-    if let Ok(members) = serde_json::from_slice(&row.get(VALUE_SLOT).text().unwrap_or_default()) {
-        for_each_json_field(&members, &mut |name, text| put(&format!("{value}.{name}"), text));
+/// Calls `visit` with everything in a Kafka record that could serve as a key: its key, and the
+/// fields of its value if that is JSON.
+fn for_each_message_field(
+    mapping: &FieldMapping,
+    row: &Row<'_>,
+    visit: &mut impl FnMut(&str, Option<&[u8]>),
+) {
+    visit(mapping.field_name(KEY_SLOT).unwrap_or_default(), row.get(KEY_SLOT).text().as_deref());
+    let value = mapping.field_name(VALUE_SLOT).unwrap_or_default();
+    if let Ok(fields) = serde_json::from_slice(&row.get(VALUE_SLOT).text().unwrap_or_default()) {
+        for_each_json_field(&fields, &mut |name, text| visit(&format!("{value}.{name}"), text));
     }
 }
 
-fn unless_null<'a>(layout: &FieldMapping, text: Option<&'a [u8]>) -> Option<&'a [u8]> {
-    text.filter(|text| !layout.null_tokens.iter().any(|null| null == text))
+/// Returns `text`, or `None` if it is a null token.
+fn unless_null<'a>(mapping: &FieldMapping, text: Option<&'a [u8]>) -> Option<&'a [u8]> {
+    text.filter(|text| !mapping.null_tokens.iter().any(|null_token| null_token == text))
 }

@@ -1,8 +1,8 @@
-//! Recovers the bytes of the keys that ksqlDB's PRINT decoded.
+//! Recovers the bytes of the keys that ksqlDB's PRINT statement has decoded.
 //!
-//! ksqlDB prints a key in the first format that could read all keys so far, and names it in a line
-//! before. So a text of eight bytes may be printed as a number, and a longer one as a windowed key.
-//! (Source: `RecordFormatter.java` of ksqlDB.)
+//! ksqlDB prints a key in the first format that could read all keys so far, and names that format
+//! in an earlier line. So a text of eight bytes may be printed as a number, and a longer one as a
+//! windowed key. (Source: `RecordFormatter.java` of ksqlDB.)
 
 use copartition::key::KeyFormat;
 
@@ -11,26 +11,35 @@ use copartition_analysis::Error;
 use super::parser::RowSink;
 use super::row::{Cell, KEY_SLOT, Row, TIMESTAMP_SLOT, VALUE_SLOT};
 
-/// The format of the keys that follow, such as `HOPPING(KAFKA_STRING)`; `None` if an option names it.
+/// Converts the rows of ksqlDB's PRINT: its words for null, and its decoded keys.
 #[derive(Clone)]
-pub(super) struct KsqlKeyDecoder(Option<String>);
+pub(super) struct KsqlKeyDecoder {
+    /// The format of the keys that follow, such as `HOPPING(KAFKA_STRING)`. It is `None` if keys
+    /// are not recovered, because an option names their format.
+    key_format: Option<String>,
+}
 
 impl KsqlKeyDecoder {
-    pub(super) fn new(recovers: bool) -> Self {
-        Self(recovers.then(|| "KAFKA_STRING".into()))
+    pub(super) fn new(recovers_keys: bool) -> Self {
+        Self { key_format: recovers_keys.then(|| "KAFKA_STRING".into()) }
     }
 
-    /// Returns whether a line names the format of the keys or the values.
+    /// Returns whether a line names the format of the keys or the values, and remembers a key
+    /// format.
     pub(super) fn observe_format_line(&mut self, line: &[u8]) -> bool {
-        if let (Some(format), Some(formats)) = (&mut self.0, line.strip_prefix(b"Key format: ")) {
+        if let Some(format) = &mut self.key_format
+            && let Some(formats) = line.strip_prefix(b"Key format: ")
+        {
             let first = formats.split(|byte| *byte == b' ').next().unwrap_or_default();
             *format = String::from_utf8_lossy(first).into();
         }
         line.starts_with(b"Key format: ") || line.starts_with(b"Value format: ")
     }
 
+    /// Replaces the printed nulls and the printed key of a row, and passes it to the sink.
     pub(super) fn add_row(&self, row: Row<'_>, sink: &mut dyn RowSink) -> Result<(), Error> {
         let mut bytes = Vec::new();
+        // This shortens the row's lifetime, so that it can borrow `bytes`.
         let mut row: Row<'_> = row;
         for slot in [KEY_SLOT, TIMESTAMP_SLOT, VALUE_SLOT] {
             if let Cell::Text(b"<null>") = row.get(slot) {
@@ -40,8 +49,8 @@ impl KsqlKeyDecoder {
         if let Cell::Text(b"N/A") = row.get(TIMESTAMP_SLOT) {
             row.set(TIMESTAMP_SLOT, Cell::Null);
         }
-        if let (Some(format), Cell::Text(text)) = (&self.0, row.get(KEY_SLOT)) {
-            let key = match recover(format, text, &mut bytes) {
+        if let (Some(format), Cell::Text(text)) = (&self.key_format, row.get(KEY_SLOT)) {
+            let key = match recover_key(format, text, &mut bytes) {
                 Some(()) => Cell::Bytes(&bytes),
                 None => Cell::SchemaDecoded(text),
             };
@@ -51,19 +60,27 @@ impl KsqlKeyDecoder {
     }
 }
 
-fn recover(format: &str, text: &[u8], key: &mut Vec<u8>) -> Option<()> {
-    let Some((window, inner)) = format.split_once('(') else { return plain(format, text, key) };
+/// Appends the bytes of a key that was printed in `format`. Returns `None` if they cannot be
+/// recovered.
+///
+/// A windowed key is printed as `[KEY@START/END]`. Its bytes are the inner key, the end if it is a
+/// session window, and the start.
+fn recover_key(format: &str, text: &[u8], key: &mut Vec<u8>) -> Option<()> {
+    let Some((window, inner_format)) = format.split_once('(') else {
+        return encode_unwindowed(format, text, key);
+    };
     let text = text.strip_prefix(b"[")?.strip_suffix(b"]")?;
     let (text, times) = text.split_at(memchr::memrchr(b'@', text)?);
     let (start, end) = std::str::from_utf8(times.get(1..)?).ok()?.split_once('/')?;
-    plain(inner.strip_suffix(')')?, text, key)?;
+    encode_unwindowed(inner_format.strip_suffix(')')?, text, key)?;
     if window == "SESSION" {
         KeyFormat::Long.encode(end.as_bytes(), key).ok()?;
     }
     KeyFormat::Long.encode(start.as_bytes(), key).ok()
 }
 
-fn plain(format: &str, text: &[u8], key: &mut Vec<u8>) -> Option<()> {
+/// Appends the bytes of a key without a window. Returns `None` for formats that need a schema.
+fn encode_unwindowed(format: &str, text: &[u8], key: &mut Vec<u8>) -> Option<()> {
     let format = match format {
         "KAFKA_STRING" | "JSON" => KeyFormat::Utf8,
         "KAFKA_INT" => KeyFormat::Int,

@@ -1,4 +1,4 @@
-//! Records as lines that follow a format of `kcat -f`, such as `%p\t%k`.
+//! Parses lines that follow a line format in the syntax of `kcat -f`, such as `%p\t%k`.
 
 use memchr::memmem;
 
@@ -19,23 +19,27 @@ use super::row::{
 };
 use super::text_bytes::strip_carriage_return;
 
-/// The fields of a line, and the texts between them.
+/// A field's slot, if the field is read, and the literal text that follows the field.
+type Field = (Option<usize>, Vec<u8>);
+
+/// The record parser for a line format: a sequence of fields with literal text between them.
 #[derive(Clone)]
 pub(super) struct LineFormatParser {
     format: String,
-    start: Vec<u8>,
-    /// The slot of each field, if it is wanted, and the text after the field.
-    fields: Vec<(Option<usize>, Vec<u8>)>,
-    /// The field that may have any text: the value, or else the key. The others are found from the
-    /// two ends of the line.
-    widest: usize,
-    /// A byte of the text between the key and the next field, or else the field before it.
-    beside_key: u8,
-    /// The sign that ends the label after the key, if there is one. Another field would have it too.
+    /// The literal text before the first field.
+    prefix: Vec<u8>,
+    fields: Vec<Field>,
+    /// The index of the field that may contain any text: the value, or else the key. The other
+    /// fields are matched from the two ends of the line.
+    greedy_field: usize,
+    /// The first byte of the literal text after the key, or else of the text before it.
+    key_separator: u8,
+    /// The `=` or `:` that ends the label after the key, as in `%k partition=%p`. An extra labelled
+    /// field that ended up in the key would contain it too.
     label_sign: Option<u8>,
-    /// If there is one, lines without this text are not records, but continue a value.
+    /// Text that every record's line contains. Lines without it continue a value.
     marker: Option<&'static str>,
-    /// Whether the lines are a program's log, in which only those with the word `key` are records.
+    /// Whether the input is a program's log, in which only lines with a key label must be records.
     is_log: bool,
     /// The same format without the quotes around the key, which a null key does not have.
     unquoted: Option<Box<Self>>,
@@ -43,45 +47,31 @@ pub(super) struct LineFormatParser {
     has_double_quotes: bool,
     /// Whether any key may do without its quotes, as in logfmt.
     has_optional_quotes: bool,
+    /// Converts the rows if the input is the output of ksqlDB's PRINT.
     ksql: Option<KsqlKeyDecoder>,
     /// The usual length of the keys, if they are binary.
     binary_key_width: Option<usize>,
 }
 
 impl LineFormatParser {
+    /// Parses a line format. The error says what is wrong with it.
     pub(super) fn new(format: &str) -> Result<Self, String> {
-        let quoted = ["b'%k'", "'%k'", "\"%k\""].into_iter().find(|it| format.contains(it));
-        let unquoted = quoted.and_then(|it| Self::parse(&format.replace(it, "%k")).ok());
+        let quoted =
+            ["b'%k'", "'%k'", "\"%k\""].into_iter().find(|pattern| format.contains(pattern));
+        let unquoted = quoted.and_then(|pattern| Self::parse(&format.replace(pattern, "%k")).ok());
         Ok(Self { unquoted: unquoted.map(Box::new), ..Self::parse(format)? })
     }
 
+    /// Parses a line format, without the fallback for unquoted keys.
     fn parse(format: &str) -> Result<Self, String> {
-        let wrong = |what: &str| format!("line format must {what}, got {format:?}");
-        let (mut start, mut fields) = (Vec::new(), Vec::<(Option<usize>, Vec<u8>)>::new());
-        let line = format.strip_suffix("\\n").or(format.strip_suffix('\n')).unwrap_or(format);
-        let mut bytes = line.bytes();
-        while let Some(byte) = bytes.next() {
-            let next = if b"%\\".contains(&byte) { bytes.next() } else { None };
-            let text = fields.last_mut().map_or(&mut start, |(_, text)| text);
-            match (byte, next) {
-                (b'\n', _) | (b'\\', Some(b'n')) => return Err(wrong("be one line")),
-                (b'\\', Some(b't')) => text.push(b'\t'),
-                (b'%', Some(letter)) if letter != b'%' => {
-                    let slot = slot_of(letter);
-                    let slot = slot.ok_or_else(|| wrong("only have %k %K %p %o %T %t %s %S %h"))?;
-                    if fields.last().is_some_and(|(_, text)| text.is_empty()) {
-                        return Err(wrong("have text between its fields"));
-                    }
-                    fields.push((slot, Vec::new()));
-                }
-                _ => text.push(next.unwrap_or(byte)),
-            }
-        }
-        let place = |slot| fields.iter().position(|(it, _)| *it == Some(slot));
-        let key = place(KEY_SLOT).ok_or_else(|| wrong("have %k for the key"))?;
-        let widest = place(VALUE_SLOT).unwrap_or(key);
-        let beside = [key, key.wrapping_sub(1)].into_iter().filter_map(|at| fields.get(at));
-        let beside_key = beside.flat_map(|(_, text)| text).next().copied().unwrap_or(b'\t');
+        let invalid = |requirement: &str| format!("line format must {requirement}, got {format:?}");
+        let (prefix, fields) = parse_fields(format).map_err(invalid)?;
+
+        let find_field = |slot| fields.iter().position(|(field_slot, _)| *field_slot == Some(slot));
+        let key = find_field(KEY_SLOT).ok_or_else(|| invalid("have %k for the key"))?;
+        let greedy_field = find_field(VALUE_SLOT).unwrap_or(key);
+        let beside = [key, key.wrapping_sub(1)].into_iter().filter_map(|index| fields.get(index));
+        let key_separator = beside.flat_map(|(_, text)| text).next().copied().unwrap_or(b'\t');
         let label = fields.get(key).map(|(_, text)| text.trim_ascii_end());
         let label_sign = match label {
             Some([.., b'a'..=b'z' | b'A'..=b'Z', sign @ (b'=' | b':')]) => Some(*sign),
@@ -89,15 +79,15 @@ impl LineFormatParser {
         };
         Ok(Self {
             format: format.into(),
-            start,
+            prefix,
             fields,
-            widest,
-            beside_key,
+            greedy_field,
+            key_separator,
             label_sign,
             marker: None,
             is_log: false,
             unquoted: None,
-            has_double_quotes: format.split("%k").next().is_some_and(is_in_quotes),
+            has_double_quotes: format.split("%k").next().is_some_and(ends_inside_quotes),
             has_optional_quotes: format.contains("=\"%k\""),
             ksql: None,
             binary_key_width: None,
@@ -112,19 +102,21 @@ impl LineFormatParser {
         Self { marker: Some(marker), ..self }
     }
 
-    /// Skips a program's other lines, if the format has a label for the key and fits one of these lines.
+    /// Treats the input as a log, whose other lines are skipped, if the format has a key label and
+    /// a partition, and matches one of `lines`.
     pub(super) fn with_log_detection<'a>(self, mut lines: impl Iterator<Item = &'a [u8]>) -> Self {
         let is_labelled = has_key_label(self.format.as_bytes()) && self.has_slot(PARTITION_SLOT);
         Self { is_log: is_labelled && lines.any(|line| self.split(line, 0).is_some()), ..self }
     }
 
-    /// Reads ksqlDB's nulls; with `recovers` also its keys, in the format that it printed last.
-    pub(super) fn with_ksql_keys(self, recovers: bool) -> Self {
-        Self { ksql: Some(KsqlKeyDecoder::new(recovers)), ..self }
+    /// Reads ksqlDB's words for null. With `recovers_keys`, also converts its decoded keys to
+    /// bytes.
+    pub(super) fn with_ksql_keys(self, recovers_keys: bool) -> Self {
+        Self { ksql: Some(KsqlKeyDecoder::new(recovers_keys)), ..self }
     }
 
     pub(super) fn has_slot(&self, slot: usize) -> bool {
-        self.fields.iter().any(|(it, _)| *it == Some(slot))
+        self.fields.iter().any(|(field_slot, _)| *field_slot == Some(slot))
     }
 
     /// Returns whether lines of another format are expected between the records, as in a log.
@@ -133,120 +125,153 @@ impl LineFormatParser {
     }
 
     pub(super) fn starts_with_key(&self) -> bool {
-        self.start.is_empty() && matches!(self.fields.first(), Some((Some(KEY_SLOT), _)))
+        self.prefix.is_empty() && matches!(self.fields.first(), Some((Some(KEY_SLOT), _)))
     }
 
     pub(super) fn ends_with_key(&self) -> bool {
         matches!(self.fields.last(), Some((Some(KEY_SLOT), after)) if after.is_empty())
     }
 
+    /// Returns the literal text that follows `%k` in the format.
     pub(super) fn text_after_key(&self) -> &[u8] {
         let key = self.fields.iter().find(|(slot, _)| *slot == Some(KEY_SLOT));
         key.map_or(&[], |(_, after)| after)
     }
 
     /// Returns the fields of a line; `None` if it has another format.
-    pub(super) fn split<'a>(&self, line: &'a [u8], number: u64) -> Option<Row<'a>> {
-        let Some(mut row) = self.split_exactly(line, number) else {
-            let is_bare =
-                |key: &[u8]| may_be_null(key) || self.has_optional_quotes && !key.contains(&b'"');
-            let mut row = self.unquoted.as_ref()?.split_exactly(line, number)?;
-            match row.get(KEY_SLOT) {
-                Cell::Text(key) if is_bare(key) => {}
-                // Python and Node.js change to double quotes for a key with an apostrophe.
-                Cell::Text([b'"', key @ .., b'"'] | [b'b', b'"', key @ .., b'"'])
-                    if key.contains(&b'\'') =>
-                {
-                    row.set(KEY_SLOT, Cell::Text(key));
-                }
-                _ => return None,
-            }
-            return Some(row);
+    pub(super) fn split<'a>(&self, line: &'a [u8], line_number: u64) -> Option<Row<'a>> {
+        let Some(mut row) = self.split_exactly(line, line_number) else {
+            return self.split_with_other_quotes(line, line_number);
         };
         if let Cell::Text(key) = row.get(KEY_SLOT)
             && self.has_double_quotes
             && json_string::is_escaped(key)
         {
-            // Only the length of a value is ever used.
+            // The decoded length is left at 0, since it is only ever used for values.
             row.set(KEY_SLOT, Cell::EscapedText(key, 0));
         }
         Some(row)
     }
 
-    fn split_exactly<'a>(&self, line: &'a [u8], number: u64) -> Option<Row<'a>> {
-        let mut row = Row::new(number, 0);
+    /// Splits a line whose key lacks the quotes that the format has, or has other quotes.
+    fn split_with_other_quotes<'a>(&self, line: &'a [u8], line_number: u64) -> Option<Row<'a>> {
+        let may_be_unquoted =
+            |key: &[u8]| may_be_null(key) || self.has_optional_quotes && !key.contains(&b'"');
+        let mut row = self.unquoted.as_ref()?.split_exactly(line, line_number)?;
+        match row.get(KEY_SLOT) {
+            Cell::Text(key) if may_be_unquoted(key) => {}
+            // Python and Node.js switch to double quotes for a key with an apostrophe.
+            Cell::Text([b'"', key @ .., b'"'] | [b'b', b'"', key @ .., b'"'])
+                if key.contains(&b'\'') =>
+            {
+                row.set(KEY_SLOT, Cell::Text(key));
+            }
+            _ => return None,
+        }
+        Some(row)
+    }
+
+    /// Splits a line at the format's literal texts: from the left up to the greedy field, and from
+    /// the right after it. Returns `None` if a text is missing, or the partition is not a number.
+    fn split_exactly<'a>(&self, line: &'a [u8], line_number: u64) -> Option<Row<'a>> {
+        let mut row = Row::new(line_number, 0);
         let mut set = |slot: Option<usize>, text: &'a [u8]| {
-            slot.inspect(|slot| row.set(*slot, Cell::Text(text)));
+            if let Some(slot) = slot {
+                row.set(slot, Cell::Text(text));
+            }
         };
-        let rest = line.strip_prefix(&*self.start)?;
+        let rest = line.strip_prefix(&*self.prefix)?;
         let mut rest = rest.strip_suffix(&*self.fields.last()?.1)?;
-        let (left, right) = self.fields.split_at_checked(self.widest)?;
+
+        let (left, right) = self.fields.split_at_checked(self.greedy_field)?;
         for (slot, after) in left {
-            let (text, behind) = rest.split_at(memmem::find(rest, after)?);
+            let (text, remaining) = rest.split_at(memmem::find(rest, after)?);
             set(*slot, text);
-            rest = behind.get(after.len()..)?;
+            rest = remaining.get(after.len()..)?;
         }
         for ((_, before), (slot, _)) in right.iter().zip(right.iter().skip(1)).rev() {
-            let (ahead, text) = rest.split_at(memmem::rfind(rest, before)?);
+            let (remaining, text) = rest.split_at(memmem::rfind(rest, before)?);
             set(*slot, text.get(before.len()..)?);
-            rest = ahead;
+            rest = remaining;
         }
         set(right.first()?.0, rest);
+
         row.get(PARTITION_SLOT).parse_integer().is_ok().then_some(row)
     }
 
-    /// Returns whether a key has the width of the binary keys, in which a separator is a byte like any other.
+    /// Returns whether a key has the length of the binary keys, in which a separator is a byte like
+    /// any other.
     fn is_binary_key(&self, key: &[u8]) -> bool {
         self.binary_key_width == Some(key.len())
     }
 
-    /// Reads a line; `is_whole` is whether it has a line end.
+    /// Parses one line, and passes it to the sink if it is a record.
     #[inline]
-    fn add(
+    fn parse_line(
         &mut self,
         line: &[u8],
-        is_whole: bool,
-        number: u64,
+        has_line_ending: bool,
+        line_number: u64,
         sink: &mut dyn RowSink,
     ) -> Result<SpanKind, Error> {
         if self.ksql.as_mut().is_some_and(|ksql| ksql.observe_format_line(line)) {
             return Ok(SpanKind::Structure);
         }
+
         // A message such as kcat's `% Reached end ... at offset 7` may fit a format too.
         let is_message = !self.is_log && matches!(line, [b'%' | b'[', ..]) && is_tool_message(line);
-        let Some(mut row) = self.split(line, number).filter(|_| !is_message) else {
-            let is_unmarked =
-                self.marker.is_some_and(|it| memmem::find(line, it.as_bytes()).is_none());
-            let kind =
-                classify_filler_line(line).or(is_unmarked.then_some(SkippedKind::Continuation));
-            let kind =
-                kind.or((self.is_log && !has_key_label(line)).then_some(SkippedKind::Unknown));
-            let wrong = || {
-                Error::invalid_value(
-                    format!("line must have the format '{}'", self.format),
-                    excerpt(line),
-                )
-            };
-            return kind.map(SpanKind::Skipped).ok_or_else(wrong);
-        };
-        if let (Cell::Text(key), None) = (row.get(KEY_SLOT), self.marker) {
-            // Another column beside the key would become a part of it, or take its place.
-            let has_column = key.contains(&self.beside_key)
-                && !self.is_binary_key(key)
-                && self.label_sign.is_none_or(|sign| key.contains(&sign));
-            // A logger may put only some keys in quotes.
-            let is_quoted = self.is_log && matches!(key, [b'"', .., b'"']);
-            row.shape =
-                u8::from(has_column || key.starts_with(b"Offset:")) | u8::from(is_quoted) << 1;
+        if is_message {
+            return self.classify_other_line(line);
         }
-        if let (false, Some((slot, after))) = (is_whole, self.fields.last()) {
-            row.unterminated_slot = slot.filter(|_| after.is_empty()).map(|slot| slot as u8);
+        let Some(mut row) = self.split(line, line_number) else {
+            return self.classify_other_line(line);
+        };
+
+        if self.marker.is_none()
+            && let Cell::Text(key) = row.get(KEY_SLOT)
+        {
+            row.shape = self.key_shape(key);
+        }
+        if !has_line_ending
+            && let Some((slot, after)) = self.fields.last()
+            && after.is_empty()
+        {
+            row.unterminated_slot = slot.map(|slot| slot as u8);
         }
         match &self.ksql {
             Some(ksql) => ksql.add_row(row, sink)?,
             None => sink.add_row(&row)?,
         }
         Ok(SpanKind::Record)
+    }
+
+    /// Returns why a line that is not a record is skipped, or an error if it must not be skipped.
+    fn classify_other_line(&self, line: &[u8]) -> Result<SpanKind, Error> {
+        let kind = if let Some(kind) = classify_filler_line(line) {
+            kind
+        } else if self.marker.is_some_and(|marker| memmem::find(line, marker.as_bytes()).is_none())
+        {
+            SkippedKind::Continuation
+        } else if self.is_log && !has_key_label(line) {
+            SkippedKind::Unknown
+        } else {
+            let requirement = format!("line must have the format '{}'", self.format);
+            return Err(Error::invalid_value(requirement, excerpt(line)));
+        };
+        Ok(SpanKind::Skipped(kind))
+    }
+
+    /// Computes a row's shape from its key. Bit 0 is set if the key seems to include another
+    /// column, as `7\tuser-1` does under `%p\t%k`. Bit 1 is set if a logger has quoted the key.
+    #[inline]
+    fn key_shape(&self, key: &[u8]) -> u8 {
+        // Another column next to the key would become a part of it, or take its place.
+        let includes_column = key.contains(&self.key_separator)
+            && !self.is_binary_key(key)
+            && self.label_sign.is_none_or(|sign| key.contains(&sign));
+        // A logger may put only some keys in quotes.
+        let is_quoted = self.is_log && matches!(key, [b'"', .., b'"']);
+        u8::from(includes_column || key.starts_with(b"Offset:")) | u8::from(is_quoted) << 1
     }
 }
 
@@ -259,35 +284,69 @@ impl RecordParser for LineFormatParser {
         line: u64,
         sink: &mut dyn RowSink,
     ) -> Result<Option<Span>, LineError> {
-        parse_next_line(text, is_end, |text, has_end| {
-            let is_whole = has_end || text.ends_with(b"\r");
-            self.add(strip_carriage_return(text), is_whole, line, sink).map_err(|why| (line, why))
+        parse_next_line(text, is_end, |text, has_line_feed| {
+            let has_line_ending = has_line_feed || text.ends_with(b"\r");
+            self.parse_line(strip_carriage_return(text), has_line_ending, line, sink)
+                .map_err(|error| (line, error))
         })
     }
 
     fn fork(&self) -> Option<Box<dyn RecordParser>> {
-        self.ksql.is_none().then(|| Box::new(self.clone()) as _)
+        // ksqlDB's key format depends on earlier lines.
+        if self.ksql.is_some() {
+            return None;
+        }
+        Some(Box::new(self.clone()))
     }
 }
 
-/// Whether the start of a format ends inside double quotes. In a line of JSON, a skipped field may open them.
-fn is_in_quotes(start: &str) -> bool {
-    start.matches('"').count() % 2 == 1 || start.starts_with("{\"")
+/// Splits a line format into the literal text before its first field, and its fields. The error is
+/// the requirement that the format violates.
+fn parse_fields(format: &str) -> Result<(Vec<u8>, Vec<Field>), &'static str> {
+    let mut prefix = Vec::new();
+    let mut fields = Vec::<Field>::new();
+    let line = format.strip_suffix("\\n").or(format.strip_suffix('\n')).unwrap_or(format);
+    let mut bytes = line.bytes();
+    while let Some(byte) = bytes.next() {
+        let next = if b"%\\".contains(&byte) { bytes.next() } else { None };
+        let literal = fields.last_mut().map_or(&mut prefix, |(_, literal)| literal);
+        match (byte, next) {
+            (b'\n', _) | (b'\\', Some(b'n')) => return Err("be one line"),
+            (b'\\', Some(b't')) => literal.push(b'\t'),
+            (b'%', Some(letter)) if letter != b'%' => {
+                let slot = slot_for_letter(letter).ok_or("only have %k %K %p %o %T %t %s %S %h")?;
+                if fields.last().is_some_and(|(_, literal)| literal.is_empty()) {
+                    return Err("have text between its fields");
+                }
+                fields.push((slot, Vec::new()));
+            }
+            _ => literal.push(next.unwrap_or(byte)),
+        }
+    }
+    Ok((prefix, fields))
 }
 
-/// Whether a word of a text ends in `key`, as the label of a key does. `key.serializer` is another word.
+/// Returns whether the start of a format ends inside double quotes. In a line of JSON, a skipped
+/// field may open them.
+fn ends_inside_quotes(format_prefix: &str) -> bool {
+    format_prefix.matches('"').count() % 2 == 1 || format_prefix.starts_with("{\"")
+}
+
+/// Returns whether a text has a label for a key: a word that ends in `key`, followed by a space, a
+/// quote or a sign such as `=`. `messageKey=7` has one, and `key.serializer` does not.
 pub(super) fn has_key_label(text: &[u8]) -> bool {
     let mut words = text.windows(4).filter_map(<[u8]>::split_last);
     words.any(|(next, word)| word.eq_ignore_ascii_case(b"key") && b" :=\"'\\(".contains(next))
 }
 
-/// Writes a text so that a line format has it as it is.
+/// Escapes a text so that a line format matches it literally.
 pub(super) fn escape_literal(text: &str) -> String {
     text.replace('\\', "\\\\").replace('%', "%%").replace('\t', "\\t")
 }
 
-/// Returns the slot of one of kcat's letters, if its field is wanted.
-fn slot_of(letter: u8) -> Option<Option<usize>> {
+/// Returns the slot for a letter after `%`: `Some(None)` if the field is not read, and `None` if
+/// the letter is not supported.
+fn slot_for_letter(letter: u8) -> Option<Option<usize>> {
     Some(Some(match letter {
         b'k' => KEY_SLOT,
         b'K' => KEY_SIZE_SLOT,

@@ -1,9 +1,17 @@
-//! Recognises what consumers log, since stderr often goes into the same file as the records.
+//! Recognizes the lines that consumers log, since stderr often goes into the same file as the
+//! records.
 
-const LEVELS: [&[u8]; 7] = [b"TRACE", b"DEBUG", b"INFO", b"WARN", b"WARNING", b"ERROR", b"FATAL"];
+const LOG_LEVELS: [&[u8]; 7] =
+    [b"TRACE", b"DEBUG", b"INFO", b"WARN", b"WARNING", b"ERROR", b"FATAL"];
 
-/// Whether a line is in the usual format of Log4j, SLF4J, Python's logging, librdkafka or kcat, or is
-/// a part of a Java stack trace.
+/// How many words at the start of a line are searched for a log level.
+const MAX_WORDS_TO_LEVEL: usize = 8;
+
+/// Returns whether a line is in the usual format of Log4j, SLF4J, Python's logging, librdkafka or
+/// kcat, or is a part of a Java stack trace.
+///
+/// `[2026-11-30 02:10:08,123] WARN Connection lost` is a log line. A line with a tab after its
+/// start never is, since it could be a key with its value.
 #[inline]
 pub(super) fn is_log_line(line: &[u8]) -> bool {
     match line {
@@ -11,23 +19,26 @@ pub(super) fn is_log_line(line: &[u8]) -> bool {
             frame.starts_with(b"at ") && frame.contains(&b'(') && !frame.contains(&b'\t')
         }
         [b'%', b'0'..=b'7', b'|', ..] | [b'%', b' ', b'A'..=b'Z', ..] => !line.contains(&b'\t'),
-        [b'[', ..] | [b'0'..=b'9', b'0'..=b'9', b'0'..=b'9' | b':' | b'/', ..] => has_level(line),
+        [b'[', ..] | [b'0'..=b'9', b'0'..=b'9', b'0'..=b'9' | b':' | b'/', ..] => {
+            has_log_level(line)
+        }
         [b'o' | b'j' | b'C', ..] => is_exception(line),
         _ => false,
     }
 }
 
-/// Whether a level follows a time, a thread's name in brackets, or both.
-fn has_level(line: &[u8]) -> bool {
+/// Returns whether a line has a log level, preceded only by times and names in brackets.
+fn has_log_level(line: &[u8]) -> bool {
     let is_time = |word: &[u8]| {
         word.iter().any(|byte| b"-:/".contains(byte))
             && word.iter().all(|byte| byte.is_ascii_digit() || b"[]-:/.,+TZ".contains(byte))
     };
     let is_bracketed = |word: &[u8]| word.starts_with(b"[") || word.ends_with(b"]");
     let words = line.split(|byte| *byte == b' ').filter(|word| !word.is_empty());
-    for word in words.take(8) {
-        let bare = word.strip_prefix(b"[").and_then(|it| it.strip_suffix(b"]")).unwrap_or(word);
-        if LEVELS.contains(&bare) {
+    for word in words.take(MAX_WORDS_TO_LEVEL) {
+        let unbracketed =
+            word.strip_prefix(b"[").and_then(|rest| rest.strip_suffix(b"]")).unwrap_or(word);
+        if LOG_LEVELS.contains(&unbracketed) {
             return !line.contains(&b'\t');
         }
         if !is_time(word) && !is_bracketed(word) {
@@ -37,6 +48,7 @@ fn has_level(line: &[u8]) -> bool {
     false
 }
 
+/// Returns whether a line starts with the name of an exception class of Kafka or Java.
 fn is_exception(line: &[u8]) -> bool {
     let line = line.strip_prefix(b"Caused by: ").unwrap_or(line);
     let is_class = line.starts_with(b"org.apache.kafka.") || line.starts_with(b"java.");

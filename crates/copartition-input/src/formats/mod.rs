@@ -1,8 +1,14 @@
 //! Reads records from files and streams.
 //!
-//! `input_head` makes text of the bytes, and `detect` finds its container and its fields, with the help
-//! of the table in `dump_tools`. The container splits the text into rows, and `record_builder` makes records of these.
-//! `skip_tracker` counts all other text.
+//! An input passes through these steps:
+//! 1. `input_head` decompresses and decodes it, and keeps its first bytes in memory.
+//! 2. `detect` chooses a record parser and a `field_mapping`, with the help of `dump_tools`.
+//! 3. `chunked_source` feeds the text to that parser (see `parser`), which splits it into rows. The
+//!    parsers are `delimited`, `printed_table`, `json`, `line_format`, `binary_lines`,
+//!    `console_consumer` and `dump_log`.
+//! 4. `record_builder` converts the rows to records, and `skip_tracker` counts all other text.
+//!
+//! A plain list of keys (`key_lines`) and Parquet (`parquet`) have record sources of their own.
 
 mod binary_keys;
 mod binary_lines;
@@ -47,8 +53,10 @@ mod pipe;
 mod printed_table;
 mod read_options;
 mod record_builder;
+mod record_counts;
 mod record_headers;
 mod row;
+mod row_splitter;
 mod skip_tracker;
 mod special_rows;
 mod text_bytes;
@@ -73,90 +81,98 @@ pub use self::timestamp::DateOrder;
 
 /// An input that is ready to be read.
 pub struct DetectedInput {
-    /// Its records.
+    /// The input's records.
     pub source: Box<dyn RecordSource>,
-    /// The format that is nearest to what was found.
+    /// The named format that is closest to the detected one.
     pub format: InputFormat,
-    /// What was found, in one line; `None` if the options or the input's name say it all.
+    /// What was detected, in one line; `None` if the options or the input's name already say it
+    /// all.
     pub note: Option<String>,
-    /// The way out if a record turns out to have no partition. It starts with its own separator.
+    /// The hint to append to the error if a record turns out to have no partition. It starts with
+    /// its own separator.
     pub partition_hint: String,
 }
 
-/// Opens an input, and finds what `format` and `fields` leave open: its compression, its encoding, what its
-/// records are in, and their fields. `name` is its name in messages.
+/// Opens an input, and detects what `format` and `options` leave open: its compression, its text
+/// encoding, its format and its fields. `name` is the input's name in messages.
 ///
 /// # Errors
 ///
-/// An input that cannot be read, and fields that it does not have. If its reading would be a guess that the
-/// partitions do not prove, the error is of the kind `CannotTell`.
+/// Fails if the input cannot be read, or lacks a field that is needed. If the format would be a
+/// guess that the partitions do not confirm, the error is of the kind `CannotTell`.
 pub fn detect(
     format: Option<InputFormat>,
     name: &str,
     input: Box<dyn Read>,
-    fields: &ReadOptions,
+    options: &ReadOptions,
 ) -> Result<DetectedInput, Error> {
-    let said = format.or_else(|| InputFormat::from_file_name(name));
-    let may_be_lines = said.is_none_or(|format| format == InputFormat::Lines);
-    let is_table = matches!(said, Some(InputFormat::Csv | InputFormat::Tsv));
-    let is_interactive = fields.purpose == ReadPurpose::EachKey;
-    let is_exact = fields.exact_bytes && may_be_lines && fields.key_field.is_none();
-    let mut start =
-        InputHead::new(name, input, is_interactive && !is_table && !fields.is_file, is_exact)?;
-    // An input without records cannot lack what they are grouped by.
-    let is_empty = start.is_entire_input
-        && start.lines().all(|line| line == b"[]" || parser::classify_filler_line(line).is_some());
-    let fields = if is_empty { &ReadOptions { group_by: None, ..fields.clone() } } else { fields };
-    let found = detect::detect_format(&mut start, format, fields)?;
-    let note = detect::detection_note(&start, found.as_ref());
-    let Some(found) = found else {
-        let doubt = detect::key_list::format_warning(&start).filter(|_| format.is_none());
-        let source = Box::new(key_lines::KeyLineSource::new(start, fields, doubt)?);
+    let declared = format.or_else(|| InputFormat::from_file_name(name));
+    let may_be_lines = declared.is_none_or(|format| format == InputFormat::Lines);
+    let is_table = matches!(declared, Some(InputFormat::Csv | InputFormat::Tsv));
+    let is_interactive = options.purpose == ReadPurpose::EachKey;
+    let is_exact = options.exact_bytes && may_be_lines && options.key_field.is_none();
+    let mut head =
+        InputHead::new(name, input, is_interactive && !is_table && !options.is_file, is_exact)?;
+
+    // An input without records cannot lack the field that `--by` names.
+    let is_empty = head.is_entire_input
+        && head.lines().all(|line| line == b"[]" || parser::classify_filler_line(line).is_some());
+    let options =
+        if is_empty { &ReadOptions { group_by: None, ..options.clone() } } else { options };
+
+    let candidate = detect::detect_format(&mut head, format, options)?;
+    let note = detect::detection_note(&head, candidate.as_ref());
+    let Some(candidate) = candidate else {
+        let format_warning =
+            if format.is_none() { detect::key_list::format_warning(&head) } else { None };
+        let source = Box::new(key_lines::KeyLineSource::new(head, options, format_warning)?);
         let partition_hint =
             format!("; it was read as one key per line. {LINE_FORMAT_HINT}. {DUMP_HINT}");
         return Ok(DetectedInput { source, format: InputFormat::Lines, note, partition_hint });
     };
-    let partition_hint = detect::partition_hint(&mut start, format, &found);
-    let (container, mut recorder) = ((found.make_parser)(), RecordBuilder::new(found.mapping));
-    let above = start.text().get(..found.preamble_bytes).unwrap_or_default();
-    recorder
-        .skip_preamble(above, &*container)
-        .map_err(|(line, why)| Error::at_line(name, line, why))?;
+
+    let partition_hint = detect::partition_hint(&mut head, format, &candidate);
+    let parser = (candidate.make_parser)();
+    let mut builder = RecordBuilder::new(candidate.mapping);
+    let preamble = head.text().get(..candidate.preamble_bytes).unwrap_or_default();
+    builder
+        .skip_preamble(preamble, &*parser)
+        .map_err(|(line, error)| Error::at_line(name, line, error))?;
     let source = ChunkedSource::new(
         name,
-        start.into_reader_after(found.preamble_bytes),
-        container,
-        recorder,
+        head.into_reader_after(candidate.preamble_bytes),
+        parser,
+        builder,
         !is_interactive,
     );
-    Ok(DetectedInput { source: Box::new(source), format: found.format, note, partition_hint })
+    Ok(DetectedInput { source: Box::new(source), format: candidate.format, note, partition_hint })
 }
 
-/// The same for an input of a known format, without the note.
+/// Opens an input of a known format, like [`detect()`], and returns only its records.
 ///
 /// # Errors
 ///
-/// As of [`detect()`].
+/// Fails in the same cases as [`detect()`].
 pub fn open(
     format: InputFormat,
     name: &str,
     input: Box<dyn Read>,
-    fields: &ReadOptions,
+    options: &ReadOptions,
 ) -> Result<Box<dyn RecordSource>, Error> {
-    Ok(detect(Some(format), name, input, fields)?.source)
+    Ok(detect(Some(format), name, input, options)?.source)
 }
 
-/// Opens a Parquet file, whose lines in messages are its rows from 1; `name` is its name in
-/// messages.
+/// Opens a Parquet file. `name` is its name in messages, where line numbers are row numbers from 1.
 ///
 /// Columns are named by their dotted path, and must have one value per row. A key is a column of
-/// bytes, text or whole numbers, or of fractions or booleans with a key format for them.
+/// bytes, text or integers, or of floats or booleans with a key format for them.
 ///
 /// # Errors
 ///
-/// No key field, a column that does not exist or has lists, or a file that is not Parquet.
-pub fn open_parquet(name: &str, file: File, fields: &ReadOptions) -> Result<DetectedInput, Error> {
-    let source = parquet::ParquetSource::new(name, file, fields)?;
+/// Fails if there is no key field, if a column does not exist or has lists, or if the file is not
+/// Parquet.
+pub fn open_parquet(name: &str, file: File, options: &ReadOptions) -> Result<DetectedInput, Error> {
+    let source = parquet::ParquetSource::new(name, file, options)?;
     let partition_hint =
         format!("; if a column has it, name that with --partition-field. {DUMP_HINT}");
     let (note, format) = (source.detection_note(), InputFormat::Parquet);

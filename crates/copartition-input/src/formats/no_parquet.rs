@@ -1,4 +1,5 @@
-//! Replaces `parquet.rs` in a build without it. The error says how to get Parquet support.
+//! Replaces `parquet.rs` in a build without the `parquet` feature. Opening a file fails with an
+//! error that says how to get Parquet support.
 
 use std::convert::Infallible;
 use std::fs::File;
@@ -8,12 +9,13 @@ use copartition_analysis::records::{Batch, RecordSource};
 
 use super::read_options::ReadOptions;
 
+/// A source that cannot be constructed.
 pub(super) struct ParquetSource(Infallible);
 
 impl ParquetSource {
     pub(super) fn new(name: &str, _: File, _: &ReadOptions) -> Result<Self, Error> {
-        let why = "this build does not read Parquet: build it with `--features parquet`";
-        Err(Error::in_source(name, why))
+        let message = "this build does not read Parquet: build it with `--features parquet`";
+        Err(Error::in_source(name, message))
     }
 
     pub(super) fn detection_note(&self) -> Option<String> {

@@ -1,4 +1,6 @@
-//! Reads the values of a Parquet column as what they mean, not as they are stored.
+//! Reads a Parquet column, and converts its stored values to cells according to its logical type.
+//!
+//! For example, a date is stored as a number of days, and becomes the text `2026-11-30`.
 
 use std::io::Write;
 
@@ -11,37 +13,45 @@ use parquet::schema::types::ColumnDescriptor;
 
 use super::row::Cell;
 
-/// A column, and its rows that were read last.
+const SECONDS_PER_DAY: i64 = 86_400;
+
+/// A column of a Parquet file, with the rows that were decoded last.
 pub(super) struct ParquetColumn {
     pub(super) path: String,
+    /// The column's index in the file's schema.
     pub(super) index: usize,
+    /// The reader for the current row group.
     pub(super) reader: Option<ColumnReader>,
-    meaning: Meaning,
-    /// The definition level of a value; a lower level means null.
-    defined: i16,
-    levels: Vec<i16>,
-    values: Vec<Stored>,
-    /// How many of the values were returned.
-    taken: usize,
-    /// Whether the current row has a value, and the text of that value if it is not stored as text.
+    value_type: ValueType,
+    /// The definition level of a row that has a value; a lower level means null.
+    max_definition_level: i16,
+    /// The definition level of each decoded row.
+    definition_levels: Vec<i16>,
+    /// The values of the decoded rows that are not null.
+    values: Vec<StoredValue>,
+    /// How many of the values belong to the current row or an earlier one.
+    consumed_values: usize,
+    /// Whether the current row is not null.
     has_value: bool,
+    /// The text of the current value, if it is not stored as text.
     text: Vec<u8>,
 }
 
 /// A value as it is stored.
-enum Stored {
+enum StoredValue {
     Bytes(ByteArray),
-    Whole(i64),
-    Fraction(f64),
+    Integer(i64),
+    Float(f64),
     Boolean(bool),
 }
 
 /// The logical type of a column.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Meaning {
+enum ValueType {
+    /// The value is used as it is stored.
     AsStored,
     Text,
-    /// A number of this many bits without a sign.
+    /// An unsigned integer of this many bits.
     Unsigned(u32),
     /// A number with this many digits after the point.
     Decimal(u32),
@@ -54,111 +64,140 @@ enum Meaning {
 }
 
 impl ParquetColumn {
-    /// With `wants_numbers`, dates and times are the numbers that are stored.
-    pub(super) fn new(at: usize, column: &ColumnDescriptor, wants_numbers: bool) -> Self {
-        let meaning = match Meaning::of(column) {
-            Meaning::Date | Meaning::Time(_) | Meaning::Other if wants_numbers => Meaning::AsStored,
-            meaning => meaning,
+    /// Creates the column at `index`. With `wants_numbers`, dates and times are read as the numbers
+    /// that are stored.
+    pub(super) fn new(index: usize, column: &ColumnDescriptor, wants_numbers: bool) -> Self {
+        let value_type = match ValueType::from_descriptor(column) {
+            ValueType::Date | ValueType::Time(_) | ValueType::Other if wants_numbers => {
+                ValueType::AsStored
+            }
+            value_type => value_type,
         };
         Self {
             path: column.path().string(),
-            index: at,
+            index,
             reader: None,
-            meaning,
-            defined: column.max_def_level(),
-            levels: Vec::new(),
+            value_type,
+            max_definition_level: column.max_def_level(),
+            definition_levels: Vec::new(),
             values: Vec::new(),
-            taken: 0,
+            consumed_values: 0,
             has_value: false,
             text: Vec::new(),
         }
     }
 
-    /// Whether its values could be keys.
+    /// Returns whether the column's values could be keys.
     pub(super) fn can_be_key(&self) -> bool {
-        self.meaning != Meaning::Other
+        self.value_type != ValueType::Other
     }
 
-    /// Reads the next rows, and returns their number.
+    /// Decodes up to `rows` further rows, and returns how many there were.
     pub(super) fn read_rows(&mut self, rows: usize) -> Result<usize, ParquetError> {
-        let Self { reader, levels, values, taken, .. } = self;
-        levels.clear();
+        let Self { reader, definition_levels, values, consumed_values, .. } = self;
+        definition_levels.clear();
         values.clear();
-        *taken = 0;
-        let into = (rows, levels, values);
+        *consumed_values = 0;
+        let output = (rows, definition_levels, values);
         match reader {
             None => Ok(0),
-            Some(ColumnReader::BoolColumnReader(it)) => read(it, into, Stored::Boolean),
-            Some(ColumnReader::Int32ColumnReader(it)) => {
-                read(it, into, |it| Stored::Whole(it.into()))
+            Some(ColumnReader::BoolColumnReader(reader)) => {
+                read_values(reader, output, StoredValue::Boolean)
             }
-            Some(ColumnReader::Int64ColumnReader(it)) => read(it, into, Stored::Whole),
-            Some(ColumnReader::Int96ColumnReader(it)) => {
-                read(it, into, |it| Stored::Whole(it.to_millis()))
+            Some(ColumnReader::Int32ColumnReader(reader)) => {
+                read_values(reader, output, |value| StoredValue::Integer(value.into()))
             }
-            Some(ColumnReader::FloatColumnReader(it)) => {
-                read(it, into, |it| Stored::Fraction(it.into()))
+            Some(ColumnReader::Int64ColumnReader(reader)) => {
+                read_values(reader, output, StoredValue::Integer)
             }
-            Some(ColumnReader::DoubleColumnReader(it)) => read(it, into, Stored::Fraction),
-            Some(ColumnReader::ByteArrayColumnReader(it)) => read(it, into, Stored::Bytes),
-            Some(ColumnReader::FixedLenByteArrayColumnReader(it)) => {
-                read(it, into, |it| Stored::Bytes(it.into()))
+            Some(ColumnReader::Int96ColumnReader(reader)) => {
+                read_values(reader, output, |value| StoredValue::Integer(value.to_millis()))
+            }
+            Some(ColumnReader::FloatColumnReader(reader)) => {
+                read_values(reader, output, |value| StoredValue::Float(value.into()))
+            }
+            Some(ColumnReader::DoubleColumnReader(reader)) => {
+                read_values(reader, output, StoredValue::Float)
+            }
+            Some(ColumnReader::ByteArrayColumnReader(reader)) => {
+                read_values(reader, output, StoredValue::Bytes)
+            }
+            Some(ColumnReader::FixedLenByteArrayColumnReader(reader)) => {
+                read_values(reader, output, |value| StoredValue::Bytes(value.into()))
             }
         }
     }
 
-    /// Goes to a row, the one after the last.
+    /// Makes `row` the current one, and formats its value. The decoded rows must be visited in
+    /// order.
     pub(super) fn advance_to_row(&mut self, row: usize) -> Result<(), String> {
-        self.has_value = self.defined == 0 || self.levels.get(row) == Some(&self.defined);
-        self.taken += usize::from(self.has_value);
+        self.has_value = self.max_definition_level == 0
+            || self.definition_levels.get(row) == Some(&self.max_definition_level);
+        self.consumed_values += usize::from(self.has_value);
         self.text.clear();
-        let text = &mut self.text;
-        let Some(value) = self.values.get(self.taken.wrapping_sub(1)).filter(|_| self.has_value)
-        else {
+        if !self.has_value {
+            return Ok(());
+        }
+        let Some(value) = self.values.get(self.consumed_values.wrapping_sub(1)) else {
             return Ok(());
         };
+
+        let text = &mut self.text;
         // Writing to a vector cannot fail.
-        let _ = match (value, self.meaning) {
-            (Stored::Whole(number), Meaning::Unsigned(32)) => write!(text, "{}", *number as u32),
-            (Stored::Whole(number), Meaning::Unsigned(64)) => write!(text, "{}", *number as u64),
-            (Stored::Whole(number), Meaning::Decimal(scale)) => {
-                decimal((*number).into(), scale, text)
+        let _ = match (value, self.value_type) {
+            (StoredValue::Integer(number), ValueType::Unsigned(32)) => {
+                write!(text, "{}", *number as u32)
             }
-            (Stored::Bytes(bytes), Meaning::Decimal(scale)) => {
-                let wanted =
+            (StoredValue::Integer(number), ValueType::Unsigned(64)) => {
+                write!(text, "{}", *number as u64)
+            }
+            (StoredValue::Integer(number), ValueType::Decimal(scale)) => {
+                write_decimal((*number).into(), scale, text)
+            }
+            (StoredValue::Bytes(bytes), ValueType::Decimal(scale)) => {
+                let overflow_message =
                     || format!("decimal in column {} must fit in 128 bits, got more", self.path);
-                decimal(signed(bytes.data()).ok_or_else(wanted)?, scale, text)
+                write_decimal(
+                    parse_big_endian(bytes.data()).ok_or_else(overflow_message)?,
+                    scale,
+                    text,
+                )
             }
-            (Stored::Bytes(bytes), Meaning::Uuid) => {
+            (StoredValue::Bytes(bytes), ValueType::Uuid) => {
                 let bytes = bytes.data().try_into().unwrap_or_default();
                 text.write_all(&copartition::key::uuid(bytes))
             }
-            (Stored::Whole(days), Meaning::Date) => {
-                let date =
-                    DateTime::from_timestamp(days.saturating_mul(86_400), 0).unwrap_or_default();
+            (StoredValue::Integer(days), ValueType::Date) => {
+                let seconds = days.saturating_mul(SECONDS_PER_DAY);
+                let date = DateTime::from_timestamp(seconds, 0).unwrap_or_default();
                 write!(text, "{:04}-{:02}-{:02}", date.year(), date.month(), date.day())
             }
-            (Stored::Whole(_), Meaning::Time(_)) | (Stored::Bytes(_) | Stored::Boolean(_), _) => {
-                Ok(())
-            }
-            (Stored::Whole(number), _) => write!(text, "{number}"),
-            (Stored::Fraction(number), _) => write!(text, "{number:?}"),
+            (StoredValue::Integer(_), ValueType::Time(_))
+            | (StoredValue::Bytes(_) | StoredValue::Boolean(_), _) => Ok(()),
+            (StoredValue::Integer(number), _) => write!(text, "{number}"),
+            (StoredValue::Float(number), _) => write!(text, "{number:?}"),
         };
         Ok(())
     }
 
-    /// Returns the value of the row that it went to.
+    /// Returns the value of the current row.
     pub(super) fn current_cell(&self) -> Cell<'_> {
-        let value = self.values.get(self.taken.wrapping_sub(1)).filter(|_| self.has_value);
-        match (value, self.meaning) {
+        let value = if self.has_value {
+            self.values.get(self.consumed_values.wrapping_sub(1))
+        } else {
+            None
+        };
+        match (value, self.value_type) {
             (None, _) => Cell::Null,
-            (_, Meaning::Uuid | Meaning::Date | Meaning::Decimal(1..)) => Cell::Text(&self.text),
-            (Some(Stored::Whole(time)), Meaning::Time(units)) => {
-                Cell::Timestamp(time.div_euclid(units))
+            (_, ValueType::Uuid | ValueType::Date | ValueType::Decimal(1..)) => {
+                Cell::Text(&self.text)
             }
-            (Some(Stored::Boolean(flag)), _) => Cell::Boolean(*flag),
-            (Some(Stored::Bytes(text)), Meaning::Text) => Cell::Text(text.data()),
-            (Some(Stored::Bytes(bytes)), Meaning::AsStored | Meaning::Other) => {
+            (Some(StoredValue::Integer(time)), ValueType::Time(units_per_milli)) => {
+                Cell::Timestamp(time.div_euclid(units_per_milli))
+            }
+            (Some(StoredValue::Boolean(boolean)), _) => Cell::Boolean(*boolean),
+            (Some(StoredValue::Bytes(text)), ValueType::Text) => Cell::Text(text.data()),
+            (Some(StoredValue::Bytes(bytes)), ValueType::AsStored | ValueType::Other) => {
                 Cell::Bytes(bytes.data())
             }
             _ => Cell::Number(&self.text),
@@ -166,9 +205,10 @@ impl ParquetColumn {
     }
 }
 
-impl Meaning {
-    fn of(column: &ColumnDescriptor) -> Self {
-        use ConvertedType as Old;
+impl ValueType {
+    /// Determines the type from a column's logical type, or from the legacy "converted type".
+    fn from_descriptor(column: &ColumnDescriptor) -> Self {
+        use ConvertedType as Legacy;
         match (column.logical_type_ref(), column.converted_type()) {
             _ if column.physical_type() == Type::INT96 => Self::Time(1),
             (Some(LogicalType::Timestamp(time)), _) => Self::Time(match time.unit {
@@ -177,39 +217,41 @@ impl Meaning {
                 TimeUnit::NANOS => 1_000_000,
             }),
             (Some(LogicalType::Uuid), _) => Self::Uuid,
-            (_, Old::TIMESTAMP_MILLIS) => Self::Time(1),
-            (_, Old::TIMESTAMP_MICROS) => Self::Time(1000),
-            (_, Old::DECIMAL) => Self::Decimal(column.type_scale().clamp(0, 100).unsigned_abs()),
-            (_, Old::DATE) => Self::Date,
-            (_, Old::UINT_32) => Self::Unsigned(32),
-            (_, Old::UINT_64) => Self::Unsigned(64),
-            (_, Old::UTF8 | Old::ENUM | Old::JSON) => Self::Text,
-            (_, Old::TIME_MILLIS | Old::TIME_MICROS | Old::INTERVAL) => Self::Other,
+            (_, Legacy::TIMESTAMP_MILLIS) => Self::Time(1),
+            (_, Legacy::TIMESTAMP_MICROS) => Self::Time(1000),
+            (_, Legacy::DECIMAL) => Self::Decimal(column.type_scale().clamp(0, 100).unsigned_abs()),
+            (_, Legacy::DATE) => Self::Date,
+            (_, Legacy::UINT_32) => Self::Unsigned(32),
+            (_, Legacy::UINT_64) => Self::Unsigned(64),
+            (_, Legacy::UTF8 | Legacy::ENUM | Legacy::JSON) => Self::Text,
+            (_, Legacy::TIME_MILLIS | Legacy::TIME_MICROS | Legacy::INTERVAL) => Self::Other,
             (Some(LogicalType::Unknown), _) => Self::AsStored,
-            (Some(_), Old::NONE) => Self::Other,
+            (Some(_), Legacy::NONE) => Self::Other,
             _ => Self::AsStored,
         }
     }
 }
 
-fn read<T: DataType>(
+/// Decodes up to `rows` rows, appends their levels and values, and returns how many there were.
+fn read_values<T: DataType>(
     reader: &mut ColumnReaderImpl<T>,
-    (rows, levels, values): (usize, &mut Vec<i16>, &mut Vec<Stored>),
-    stored: fn(T::T) -> Stored,
+    (rows, definition_levels, values): (usize, &mut Vec<i16>, &mut Vec<StoredValue>),
+    convert: fn(T::T) -> StoredValue,
 ) -> Result<usize, ParquetError> {
     let mut typed = Vec::new();
-    let (read, _, _) = reader.read_records(rows, Some(levels), None, &mut typed)?;
-    values.extend(typed.into_iter().map(stored));
-    Ok(read)
+    let (row_count, _, _) = reader.read_records(rows, Some(definition_levels), None, &mut typed)?;
+    values.extend(typed.into_iter().map(convert));
+    Ok(row_count)
 }
 
-/// Reads a big-endian number in two's complement.
-fn signed(bytes: &[u8]) -> Option<i128> {
+/// Parses a big-endian integer in two's complement. Returns `None` if it overflows.
+fn parse_big_endian(bytes: &[u8]) -> Option<i128> {
     let sign = -i128::from(bytes.first().is_some_and(|first| *first >= 0x80));
     bytes.iter().try_fold(sign, |number, byte| number.checked_mul(256)?.checked_add((*byte).into()))
 }
 
-fn decimal(unscaled: i128, scale: u32, text: &mut Vec<u8>) -> std::io::Result<()> {
+/// Appends `unscaled` with `scale` digits after the point: 5 with a scale of 2 is `0.05`.
+fn write_decimal(unscaled: i128, scale: u32, text: &mut Vec<u8>) -> std::io::Result<()> {
     let (sign, scale) = (if unscaled < 0 { "-" } else { "" }, scale as usize);
     write!(text, "{sign}{:01$}", unscaled.unsigned_abs(), scale + 1)?;
     if scale > 0 {

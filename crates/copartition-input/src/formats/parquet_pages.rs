@@ -1,17 +1,18 @@
-//! Refuses Parquet pages that claim more values than they can hold.
+//! Rejects Parquet pages that claim more values than they can hold.
 //!
-//! The Parquet crate (60.3) allocates for the claimed number before it reads a value, and an allocation
-//! that fails ends the process.
+//! The Parquet crate (60.3) allocates memory for the claimed number before it reads a value, and a
+//! failed allocation aborts the process.
 
 use parquet::basic::Encoding;
 use parquet::column::page::{Page, PageMetadata, PageReader};
 use parquet::errors::{ParquetError, Result};
 
-/// Equal lengths take almost no bytes, so a page's size does not limit their number. Writers put up to
-/// about a million values into a page.
-const MOST_LENGTHS: u64 = 1 << 24;
+/// The most value lengths that a delta-encoded page may claim. Equal lengths take almost no bytes,
+/// so a page's size does not limit their number. Writers put up to about a million values into a
+/// page.
+const MAX_LENGTHS_PER_PAGE: u64 = 1 << 24;
 
-/// The pages of a column with one value per row.
+/// Wraps the page reader of a column with one value per row, and checks each page.
 pub(super) struct CheckedPageReader {
     pub(super) pages: Box<dyn PageReader>,
     /// The column's highest definition level.
@@ -28,6 +29,8 @@ impl CheckedPageReader {
             Encoding::DELTA_BYTE_ARRAY => 2,
             _ => return Some(()),
         };
+
+        // The values follow the repetition and definition levels.
         let level_bytes = match page {
             Page::DataPageV2 { def_levels_byte_len, rep_levels_byte_len, .. } => {
                 def_levels_byte_len.checked_add(*rep_levels_byte_len)? as usize
@@ -38,6 +41,7 @@ impl CheckedPageReader {
             }
             _ => count.checked_mul(self.max_definition_level.ilog2() as usize + 1)?.div_ceil(8),
         };
+
         let mut values = bytes.get(level_bytes..)?;
         (0..lists_of_lengths).try_for_each(|_| skip_lengths(&mut values))
     }
@@ -45,25 +49,28 @@ impl CheckedPageReader {
 
 /// Skips a list in the encoding `DELTA_BINARY_PACKED`; `None` if it is too long or malformed.
 fn skip_lengths(bytes: &mut &[u8]) -> Option<()> {
-    let (per_block, miniblocks) = (varint(bytes)?, varint(bytes)?);
-    let count = varint(bytes).filter(|count| *count <= MOST_LENGTHS)?;
-    let _first_value = varint(bytes)?;
+    let (per_block, miniblocks) = (take_varint(bytes)?, take_varint(bytes)?);
+    let count = take_varint(bytes).filter(|count| *count <= MAX_LENGTHS_PER_PAGE)?;
+    let _first_value = take_varint(bytes)?;
     let per_miniblock = per_block.checked_div(miniblocks).filter(|values| *values > 0)?;
-    let mut left = count.saturating_sub(1);
-    while left > 0 {
-        let _least_delta = varint(bytes)?;
+
+    // Each block has a minimum delta, the bit width of each miniblock, and then the miniblocks.
+    let mut remaining = count.saturating_sub(1);
+    while remaining > 0 {
+        let _min_delta = take_varint(bytes)?;
         for bits in bytes.split_off(..usize::try_from(miniblocks).ok()?)? {
-            if left > 0 {
+            if remaining > 0 {
                 let size = per_miniblock.checked_mul((*bits).into())? / 8;
                 bytes.split_off(..usize::try_from(size).ok()?)?;
-                left = left.saturating_sub(per_miniblock);
+                remaining = remaining.saturating_sub(per_miniblock);
             }
         }
     }
     Some(())
 }
 
-fn varint(bytes: &mut &[u8]) -> Option<u64> {
+/// Removes an unsigned LEB128 integer from the start of `bytes`, and returns it.
+fn take_varint(bytes: &mut &[u8]) -> Option<u64> {
     let last = bytes.iter().take(10).position(|byte| *byte < 0x80)?;
     let groups = bytes.split_off(..=last)?.iter().rev();
     Some(groups.fold(0, |number, byte| number << 7 | u64::from(byte & 0x7f)))

@@ -1,3 +1,5 @@
+//! What the user has specified about an input, mostly through the CLI's flags.
+
 use copartition::PartitionCount;
 use copartition::key::KeyFormat;
 
@@ -8,22 +10,23 @@ use super::timestamp::DateOrder;
 
 /// The options for reading an input. What they leave open is detected.
 ///
-/// Columns are named by the header, or by their numbers from 1 if there is none. JSON fields are named
-/// by their dotted path; a field with dots in its own name is found too. Parquet columns are named by
-/// their dotted path. The other formats have fixed fields.
+/// Columns are named by the header, or by their numbers from 1 if there is none. JSON fields are
+/// named by their dotted path; a field with dots in its own name is found too. Parquet columns are
+/// named by their dotted path. The other formats have fixed fields.
 #[derive(Clone, Debug, Default)]
 pub struct ReadOptions {
-    /// The key. If it is named, no other field is looked for, except a partition that the purpose needs.
+    /// The field or fields with the key. If this is set, no other field is looked for, except a
+    /// partition that the purpose needs.
     pub key_field: Option<KeyField>,
-    /// The record's partition, if the input has it.
+    /// The field with the record's partition, if the input has one.
     pub partition_field: Option<String>,
-    /// How many records a row stands for; 1 by default.
+    /// The field that says how many records a row stands for. Without it, each row is one record.
     pub weight_field: Option<String>,
-    /// The record's offset in its partition.
+    /// The field with the record's offset in its partition.
     pub offset_field: Option<String>,
-    /// Its timestamp: a number since 1970, or a date.
+    /// The field with the record's timestamp: a number since 1970, or a date.
     pub timestamp_field: Option<String>,
-    /// Its value. Only its length is used, and whether it exists.
+    /// The field with the record's value, which gives its length and whether it is a tombstone.
     pub value_field: Option<String>,
     /// What records are grouped by.
     pub group_by: Option<LabelSource>,
@@ -31,9 +34,10 @@ pub struct ReadOptions {
     pub null_token: Option<Vec<u8>>,
     /// How to convert a key's text to bytes.
     pub key_format: KeyFormat,
-    /// Whether the key format was chosen, even if it is the default.
+    /// Whether the user has chosen the key format, even if it is the default.
     pub is_key_format_explicit: bool,
-    /// Whether keys are the bytes of the input, even if these look like a Windows line end or a loss.
+    /// Whether keys are exactly the bytes of the input, even if these look like a Windows line
+    /// ending or a lost key.
     pub exact_bytes: bool,
     /// The format of each line, as for `kcat -f`.
     pub line_format: Option<String>,
@@ -43,23 +47,24 @@ pub struct ReadOptions {
     pub partition_count: Option<PartitionCount>,
     /// What the records are read for.
     pub purpose: ReadPurpose,
-    /// Whether all of the input is there, so that looking at its first lines cannot block.
+    /// Whether the entire input is available, so that reading its first lines cannot block.
     pub is_file: bool,
-    /// Whether the user was asked for lines of a key and its partition, so that these are no guess.
+    /// Whether the user was asked for lines of a key and its partition, so that this format is not
+    /// a guess.
     pub expects_key_partition_pairs: bool,
 }
 
-/// What records are read for. This decides about ambiguous lines, and about keys whose bytes are lost.
+/// What records are read for. This decides how ambiguous lines and lost keys are handled.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ReadPurpose {
-    /// Their keys. Records whose key is lost are left out.
+    /// The keys are needed. Records whose key is lost are skipped.
     #[default]
     Keys,
-    /// Their keys and partitions, so that a line cannot be a key alone.
+    /// The keys and their partitions are needed, so a line cannot be just a key.
     KeysAndPartitions,
-    /// The load of partitions. Records whose key is lost are counted too.
+    /// The load of each partition is needed. Records whose key is lost are counted too.
     PartitionLoad,
-    /// An answer for each key, as soon as it has come. A lost key is an error.
+    /// A result is printed for each key as soon as it arrives. A lost key is an error.
     EachKey,
 }
 
@@ -76,7 +81,7 @@ pub enum KeyField {
 }
 
 impl KeyField {
-    /// The fields' names; none for an event.
+    /// Returns the names of the fields; none for [`Self::AllFields`].
     pub(crate) fn names(&self) -> &[String] {
         match self {
             Self::Single(name) => std::slice::from_ref(name),
@@ -105,10 +110,12 @@ impl ReadOptions {
         }
     }
 
+    /// Returns all fields that options name, except those of the key.
     pub(super) fn explicit_fields(&self) -> impl Iterator<Item = &String> {
         (PARTITION_SLOT..=VALUE_SLOT).filter_map(|slot| self.explicit_field(slot))
     }
 
+    /// Returns whether the user has specified the key format.
     pub(super) fn has_key_format(&self) -> bool {
         self.is_key_format_explicit || self.key_format != KeyFormat::default()
     }

@@ -1,4 +1,4 @@
-//! The headers of records, for `--by header:NAME` and for dead letters.
+//! Reads the headers of Kafka records, for `--by header:NAME` and to recognize dead letters.
 
 use std::ffi::CStr;
 use std::sync::LazyLock;
@@ -13,89 +13,102 @@ use copartition_analysis::records::LabelSource;
 /// The names of the headers that were read, for the warning if the wanted one is not among them.
 #[derive(Clone, Default)]
 pub(super) struct SeenHeaders {
+    /// Whether any record had the wanted header.
     is_found: bool,
-    others: Vec<String>,
+    other_names: Vec<String>,
 }
 
-/// More names would not fit into a line.
-const MOST_NAMES: usize = 10;
-/// Kafka refuses larger records by default, and the tree of a JSON text takes many times its bytes.
-const MOST_BYTES: usize = 4 << 20;
+/// How many other names the warning lists. More would not fit into a line.
+const MAX_LISTED_NAMES: usize = 10;
+/// How many bytes of a record's headers are parsed. Kafka rejects larger records by default, and a
+/// parsed JSON tree takes many times the bytes of its text.
+const MAX_JSON_BYTES: usize = 4 << 20;
 
 impl SeenHeaders {
+    /// Notes that a record has a header called `name`.
     pub(super) fn observe(&mut self, name: &[u8], wanted: &str) {
         self.is_found |= name == wanted.as_bytes();
-        if self.is_found || self.others.len() == MOST_NAMES {
+        if self.is_found || self.other_names.len() == MAX_LISTED_NAMES {
             return;
         }
         let name = String::from_utf8_lossy(name);
-        if !self.others.iter().any(|other| *other == name) {
-            self.others.push(name.into_owned());
+        if !self.other_names.iter().any(|other| *other == name) {
+            self.other_names.push(name.into_owned());
         }
     }
 
-    /// Returns the value of the last header with this name. Tools write headers as an object, as
-    /// names and values in turn, or as one object for each.
+    /// Returns the value of the last header called `wanted`. Tools write headers in three ways:
+    /// `{"a":"1"}`, `["a","1"]`, or `[{"key":"a","value":"1"}]`.
     pub(super) fn find_last_in_json(
         &mut self,
         json: &[u8],
         wanted: &str,
         is_base64: bool,
     ) -> Option<Vec<u8>> {
-        let json = String::from_utf8_lossy(json.get(..MOST_BYTES).unwrap_or(json));
+        let json = String::from_utf8_lossy(json.get(..MAX_JSON_BYTES).unwrap_or(json));
         let headers = match serde_json::from_str(&json).ok()? {
             Value::Array(headers) => headers,
             object => vec![object],
         };
-        let (mut headers, mut found) = (headers.iter(), None);
-        let mut see = |name: &[u8], value: &Value| {
+
+        let mut headers = headers.iter();
+        let mut found = None;
+        let mut visit = |name: &[u8], value: &Value| {
             self.observe(name, wanted);
             if name == wanted.as_bytes() {
-                found = Some(bytes(value, is_base64));
+                found = Some(to_bytes(value, is_base64));
             }
         };
         while let Some(header) = headers.next() {
-            let Value::Object(members) = header else {
-                see(&bytes(header, false), headers.next()?);
+            let Value::Object(fields) = header else {
+                visit(&to_bytes(header, false), headers.next()?);
                 continue;
             };
-            let value = members.get("value").or(members.get("Value"));
-            match (members.get("key"), members.get("Key"), value) {
-                (Some(name), _, value) if members.len() == 1 + usize::from(value.is_some()) => {
-                    see(&bytes(name, false), value.unwrap_or(&Value::Null));
+            let value = fields.get("value").or(fields.get("Value"));
+            match (fields.get("key"), fields.get("Key"), value) {
+                (Some(name), _, value) if fields.len() == 1 + usize::from(value.is_some()) => {
+                    visit(&to_bytes(name, false), value.unwrap_or(&Value::Null));
                 }
-                (_, Some(name), Some(value)) => see(&bytes(name, is_base64), value),
-                _ => members.iter().for_each(|(name, value)| see(name.as_bytes(), value)),
+                (_, Some(name), Some(value)) => visit(&to_bytes(name, is_base64), value),
+                _ => fields.iter().for_each(|(name, value)| visit(name.as_bytes(), value)),
             }
         }
         found
     }
 
-    pub(super) fn missing_header_warning(&self, by: Option<&LabelSource>) -> Option<String> {
-        let Some(LabelSource::Header(wanted)) = by.filter(|_| !self.is_found) else { return None };
-        let there_are = match self.others.as_slice() {
+    /// Returns a warning if records are grouped by a header that none of them had.
+    pub(super) fn missing_header_warning(&self, group_by: Option<&LabelSource>) -> Option<String> {
+        let Some(LabelSource::Header(wanted)) = group_by else { return None };
+        if self.is_found {
+            return None;
+        }
+        let available = match self.other_names.as_slice() {
             [] => "no record has headers".into(),
-            [one] => format!("there is: {one}"),
+            [only] => format!("there is: {only}"),
             several => format!("there are: {}", several.join(", ")),
         };
-        Some(format!("no record has a header {wanted}; {there_are}"))
+        Some(format!("no record has a header {wanted}; {available}"))
     }
 }
 
-/// Whether headers say that their record had this partition in its source topic too.
+/// Returns whether a dead letter's headers say that it had this partition in its source topic too.
 pub(super) fn has_same_source_partition(json: &[u8], partition: u32, is_base64: bool) -> bool {
-    static END: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("original-partition"));
+    // Searching for the end of the header names avoids parsing the headers of most records.
+    static COMMON_SUFFIX: LazyLock<Finder<'_>> =
+        LazyLock::new(|| Finder::new("original-partition"));
+    // The header is a big-endian integer, which the dump tool may have converted to text lossily.
     let is_same = |value: Vec<u8>| {
         String::from_utf8_lossy(&value) == String::from_utf8_lossy(&partition.to_be_bytes())
     };
     let value = |name: &&CStr| {
         SeenHeaders::default().find_last_in_json(json, name.to_str().ok()?, is_base64)
     };
-    END.find(json).is_some() && SOURCE_PARTITION_HEADERS.iter().filter_map(value).any(is_same)
+    COMMON_SUFFIX.find(json).is_some()
+        && SOURCE_PARTITION_HEADERS.iter().filter_map(value).any(is_same)
 }
 
-/// A header without a value gets the label `null`.
-fn bytes(value: &Value, is_base64: bool) -> Vec<u8> {
+/// Converts a header's name or value from JSON to bytes. A null value becomes the text `null`.
+fn to_bytes(value: &Value, is_base64: bool) -> Vec<u8> {
     let mut decoded = Vec::new();
     match value {
         Value::String(text)
@@ -104,11 +117,11 @@ fn bytes(value: &Value, is_base64: bool) -> Vec<u8> {
             decoded
         }
         Value::String(text) => text.clone().into_bytes(),
-        Value::Array(all) if all.iter().all(Value::is_i64) => {
-            all.iter().filter_map(Value::as_i64).map(|byte| byte as u8).collect()
+        Value::Array(elements) if elements.iter().all(Value::is_i64) => {
+            elements.iter().filter_map(Value::as_i64).map(|byte| byte as u8).collect()
         }
         other => match other.get("payload") {
-            Some(payload) => bytes(payload, is_base64),
+            Some(payload) => to_bytes(payload, is_base64),
             None => other.to_string().into_bytes(),
         },
     }

@@ -1,17 +1,21 @@
-//! The fields of one record, as a container found them.
+//! [`Row`] and [`Cell`]: the raw fields of one record, as a record parser found them.
+//!
+//! A *slot* is the index of a cell in a row. It is fixed by the field's meaning, so the record
+//! builder finds the key in `KEY_SLOT` whichever column or JSON field it came from.
 
 use std::borrow::Cow;
 use std::fmt;
 
 use super::json_string;
 
-// The places of a record's fields in a row.
 pub(super) const KEY_SLOT: usize = 0;
 pub(super) const PARTITION_SLOT: usize = 1;
+/// How many records the row stands for.
 pub(super) const WEIGHT_SLOT: usize = 2;
 pub(super) const OFFSET_SLOT: usize = 3;
 pub(super) const TIMESTAMP_SLOT: usize = 4;
 pub(super) const VALUE_SLOT: usize = 5;
+/// What `--by` groups records by.
 pub(super) const LABEL_SLOT: usize = 6;
 pub(super) const TOPIC_SLOT: usize = 7;
 /// The id of the schema that decoded the key.
@@ -24,31 +28,33 @@ pub(super) const RAW_KEY_SLOT: usize = 10;
 pub(super) const KEY_ENCODING_SLOT: usize = 11;
 /// The record's headers, as JSON.
 pub(super) const HEADERS_SLOT: usize = 12;
-/// The places from here on are those of the parts of a key.
+/// The number of slots above. The slots from here on hold the key fields, if a key has several.
 pub(super) const FIXED_SLOT_COUNT: usize = 13;
 
-/// The wanted fields of a record.
+/// The cells of one record. They borrow from the input's text.
 #[derive(Default)]
 pub(super) struct Row<'a> {
     cells: [Cell<'a>; FIXED_SLOT_COUNT],
+    /// The cells in the slots from `FIXED_SLOT_COUNT` on.
     pub(super) key_fields: Vec<Cell<'a>>,
     /// The line where the record starts.
     pub(super) line: u64,
-    /// Differs between records that may have their key in different places or spellings, as far as
-    /// the container can see that.
+    /// A fingerprint of the record's structure. It differs between records that may have their key
+    /// in different fields or encodings, as far as the parser can see that.
     pub(super) shape: u8,
-    /// The slot whose field is ended by the end of the input, and so may be cut.
+    /// The slot whose field is ended by the end of the input, and so may be truncated.
     pub(super) unterminated_slot: Option<u8>,
 }
 
 /// The value of a field.
 #[derive(Clone, Copy, Default)]
 pub(super) enum Cell<'a> {
+    /// The record has no such field, or it is not read.
     #[default]
     Absent,
     Null,
     Text(&'a [u8]),
-    /// A JSON string with escapes, without its quotes, and the length of its text.
+    /// A JSON string with escapes, without its quotes, and its decoded length.
     EscapedText(&'a [u8], u32),
     /// Bytes that were never text.
     Bytes(&'a [u8]),
@@ -65,16 +71,28 @@ pub(super) enum Cell<'a> {
     SchemaDecoded(&'a [u8]),
 }
 
-/// A cell that outlives its record.
-pub(super) struct OwnedCell(Cell<'static>, Vec<u8>);
+/// A cell that owns its bytes, and so can outlive the text that it was parsed from.
+pub(super) struct OwnedCell {
+    /// The cell with empty bytes.
+    kind: Cell<'static>,
+    bytes: Vec<u8>,
+}
+
+/// Returns how many key fields a row needs for these slots, which are in ascending order.
+#[inline]
+pub(super) fn count_key_fields<T>(slot_columns: &[(usize, T)]) -> usize {
+    slot_columns.last().map_or(0, |(slot, _)| (slot + 1).saturating_sub(FIXED_SLOT_COUNT))
+}
 
 impl<'a> Row<'a> {
+    /// Creates a row whose cells are all absent.
     #[inline]
-    pub(super) fn new(line: u64, parts: usize) -> Self {
-        let parts = if parts == 0 { Vec::new() } else { vec![Cell::Absent; parts] };
+    pub(super) fn new(line: u64, key_field_count: usize) -> Self {
+        let key_fields =
+            if key_field_count == 0 { Vec::new() } else { vec![Cell::Absent; key_field_count] };
         Self {
             cells: [Cell::Absent; FIXED_SLOT_COUNT],
-            key_fields: parts,
+            key_fields,
             line,
             shape: 0,
             unterminated_slot: None,
@@ -92,10 +110,10 @@ impl<'a> Row<'a> {
 
     #[inline]
     pub(super) fn set(&mut self, slot: usize, cell: Cell<'a>) {
-        if let Some(place) =
+        if let Some(target) =
             self.cells.get_mut(slot).or_else(|| self.key_fields.get_mut(slot - FIXED_SLOT_COUNT))
         {
-            *place = cell;
+            *target = cell;
         }
     }
 }
@@ -116,27 +134,27 @@ impl<'a> Cell<'a> {
                 text.into()
             }
             Self::Timestamp(time) => time.to_string().into_bytes().into(),
-            Self::Boolean(flag) => flag.to_string().into_bytes().into(),
+            Self::Boolean(boolean) => boolean.to_string().into_bytes().into(),
             other => other.bytes().into(),
         })
     }
 
-    /// Reads a whole number of 0 or more. Spreadsheets and data frames write 7 as `7.0` or `"7"` too.
-    /// An empty field has no number.
+    /// Parses a non-negative integer. Returns `Ok(None)` for a null or empty field, and an error
+    /// for any other value.
     #[inline(always)]
     pub(super) fn parse_integer(self) -> Result<Option<u64>, ()> {
         match self {
             Self::Absent | Self::Null => Ok(None),
             Self::Text(text) | Self::Number(text) | Self::Bytes(text) => match parse_digits(text) {
                 Some(number) => Ok(Some(number)),
-                None => loosely_written(text),
+                None => parse_lenient_integer(text),
             },
             _ => Err(()),
         }
     }
 
     pub(super) fn to_owned_cell(self) -> OwnedCell {
-        OwnedCell(self.with(b""), self.bytes().to_vec())
+        OwnedCell { kind: self.with_bytes(b""), bytes: self.bytes().to_vec() }
     }
 
     fn bytes(self) -> &'a [u8] {
@@ -152,7 +170,7 @@ impl<'a> Cell<'a> {
     }
 
     /// Returns the same kind of cell with other bytes.
-    fn with<'b>(self, bytes: &'b [u8]) -> Cell<'b> {
+    fn with_bytes<'b>(self, bytes: &'b [u8]) -> Cell<'b> {
         match self {
             Self::Absent => Cell::Absent,
             Self::Null => Cell::Null,
@@ -161,7 +179,7 @@ impl<'a> Cell<'a> {
             Self::Bytes(_) => Cell::Bytes(bytes),
             Self::Number(_) => Cell::Number(bytes),
             Self::Timestamp(time) => Cell::Timestamp(time),
-            Self::Boolean(flag) => Cell::Boolean(flag),
+            Self::Boolean(boolean) => Cell::Boolean(boolean),
             Self::NestedJson(_) => Cell::NestedJson(bytes),
             Self::LengthOnly(length) => Cell::LengthOnly(length),
             Self::SchemaDecoded(_) => Cell::SchemaDecoded(bytes),
@@ -171,7 +189,7 @@ impl<'a> Cell<'a> {
 
 impl OwnedCell {
     pub(super) fn as_cell(&self) -> Cell<'_> {
-        self.0.with(&self.1)
+        self.kind.with_bytes(&self.bytes)
     }
 }
 
@@ -192,7 +210,7 @@ impl fmt::Display for Cell<'_> {
     }
 }
 
-/// Reads a number that has only digits.
+/// Parses a text of ASCII digits. Returns `None` if it has other bytes, is empty or overflows.
 #[inline]
 pub(super) fn parse_digits(text: &[u8]) -> Option<u64> {
     // Up to 19 digits cannot overflow.
@@ -205,22 +223,34 @@ pub(super) fn parse_digits(text: &[u8]) -> Option<u64> {
     })
 }
 
+/// Numbers in scientific notation must be below this. A larger one, such as `1.23E+05`, has
+/// probably been rounded.
+const SCIENTIFIC_NOTATION_LIMIT: f64 = 1000.0;
+
+/// Parses an integer as spreadsheets and data frames write it. `7.0`, `7,00` and `7E+00` are
+/// accepted, but `7.5` and `7.000` are not.
 #[cold]
-fn loosely_written(text: &[u8]) -> Result<Option<u64>, ()> {
+fn parse_lenient_integer(text: &[u8]) -> Result<Option<u64>, ()> {
     let text = text.trim_ascii();
     if text.is_empty() {
         return Ok(None);
     }
     if text.iter().any(|byte| b"eE".contains(byte)) {
-        // A large number such as `1.23E+05` has probably been rounded.
         let number = std::str::from_utf8(text).ok().and_then(|text| text.parse::<f64>().ok());
-        let number = number.filter(|it| (0.0..1000.0).contains(it) && it.fract() == 0.0);
+        let number = number.filter(|number| {
+            (0.0..SCIENTIFIC_NOTATION_LIMIT).contains(number) && number.fract() == 0.0
+        });
         return number.map(|number| Some(number as u64)).ok_or(());
     }
+
     let point = text.iter().position(|byte| b".,".contains(byte)).unwrap_or(text.len());
-    let (whole, fraction) = text.split_at(point);
+    let (integer, fraction) = text.split_at(point);
     let zeros = fraction.get(1..).unwrap_or_default();
     // `1.000` is one in some countries, and a thousand in others.
-    let is_whole = zeros.iter().all(|byte| *byte == b'0') && (zeros.len() != 3 || whole == b"0");
-    parse_digits(whole).filter(|_| is_whole).map(Some).ok_or(())
+    let is_integer =
+        zeros.iter().all(|byte| *byte == b'0') && (zeros.len() != 3 || integer == b"0");
+    if !is_integer {
+        return Err(());
+    }
+    parse_digits(integer).map(Some).ok_or(())
 }

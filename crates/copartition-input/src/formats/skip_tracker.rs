@@ -1,7 +1,7 @@
-//! Counts what is skipped, and refuses to skip what looks like records.
+//! Counts the text that is skipped, and rejects skipped text that looks like records.
 //!
-//! Every reader skips text through here. So a part of a joined file in another format cannot pass as
-//! a title, a comment or the rest of a value, whichever format the first part has.
+//! Every reader skips text through [`SkipTracker`]. So if files of different formats were
+//! concatenated, the later records cannot pass as a title, a comment or the rest of a value.
 
 use std::mem;
 
@@ -15,46 +15,67 @@ use super::parser::{LineError, excerpt, inconsistent_records_message};
 use super::row::{KEY_SLOT, parse_digits};
 use super::{console_consumer, field_names};
 
-/// What was skipped of an input.
+/// Counts the skipped lines of an input by their kind.
 pub(super) struct SkipTracker {
     skipped: Vec<SkippedLines>,
     /// A number below this may be a partition.
-    partitions: u64,
-    run: Run,
+    partition_limit: u64,
+    run: SkippedRun,
+    /// Scratch space for a line in lower case.
     lower_case: Vec<u8>,
 }
 
-/// The signs of records in skipped lines that follow each other.
+/// The signs of records in a run of consecutive skipped lines.
 #[derive(Default)]
-struct Run {
+struct SkippedRun {
+    /// The number of the line that would continue the run.
     next_line: u64,
-    /// The first line with a sign, and its start.
-    first: Option<(u64, Vec<u8>)>,
-    names_key: bool,
-    names_partition: bool,
-    /// How many lines were like the rows of one table. A header counts twice.
-    rows: u8,
+    /// The number and the start of the first line with a sign of a record.
+    first_suspect: Option<(u64, Vec<u8>)>,
+    has_key_label: bool,
+    has_partition_label: bool,
+    /// How many lines looked like the rows of one table. A header counts twice.
+    table_rows: u8,
     last_row: Option<TableRow>,
 }
 
-/// A line with fields.
+/// Which labels a text contains.
+struct Labels {
+    /// Whether there is one such as `key=` or `"key":`.
+    has_key: bool,
+    /// Whether there is one such as `partition=` with a digit after it.
+    has_partition: bool,
+}
+
+/// A skipped line that looks like a row of a table.
 struct TableRow {
     separator: u8,
-    /// The first field that may be a partition.
-    number: Option<usize>,
+    /// The index of the first field that may be a partition.
+    partition_column: Option<usize>,
+    /// All other fields, concatenated.
     other_fields: Vec<u8>,
 }
 
-/// One or two lines of a title or a value may look like rows by chance.
-const ROWS_OF_A_TABLE: u8 = 3;
+/// How many table rows in a run count as records. One or two lines of a title or a value may look
+/// like rows by chance.
+const MIN_TABLE_ROWS: u8 = 3;
 
-/// Fields are looked for in this many bytes of a line.
-const ROW_START: usize = 200;
+/// How many bytes at the start of a line are searched for fields.
+const MAX_EXAMINED_BYTES: usize = 200;
+
+/// If the partition count is not known, numbers below this may be partitions.
+const DEFAULT_PARTITION_LIMIT: u64 = 1 << 12;
 
 impl SkipTracker {
-    pub(super) fn new(partitions: Option<PartitionCount>) -> Self {
-        let partitions = partitions.map_or(1 << 12, |count| count.get().into());
-        Self { skipped: Vec::new(), partitions, run: Run::default(), lower_case: Vec::new() }
+    pub(super) fn new(partition_count: Option<PartitionCount>) -> Self {
+        let partition_limit =
+            partition_count.map_or(DEFAULT_PARTITION_LIMIT, |count| count.get().into());
+        Self {
+            skipped: Vec::new(),
+            partition_limit,
+            run: SkippedRun::default(),
+            lower_case: Vec::new(),
+        }
     }
 
     pub(super) fn skipped(&self) -> &[SkippedLines] {
@@ -62,10 +83,11 @@ impl SkipTracker {
     }
 
     pub(super) const fn may_be_partition(&self, number: u64) -> bool {
-        number < self.partitions
+        number < self.partition_limit
     }
 
-    /// Counts a text that starts in this line, unless it looks like records.
+    /// Counts skipped text that starts on line `line`. It is an error if the text looks like
+    /// records.
     #[cold]
     pub(super) fn check_and_count(
         &mut self,
@@ -76,119 +98,154 @@ impl SkipTracker {
         use SkippedKind::{Comment, Continuation, Message, PossibleRecord, Title, Unknown};
         let text = text.trim_ascii_end();
         if line != mem::replace(&mut self.run.next_line, line + 1) {
-            self.run = Run { next_line: line + 1, ..Run::default() };
+            self.run = SkippedRun { next_line: line + 1, ..SkippedRun::default() };
         }
-        let refused = match kind {
-            Title | PossibleRecord | Continuation | Unknown => self.first_of_records(text, line),
-            Comment | Message => (self.labels(text) == (true, true)).then(|| (line, excerpt(text))),
+
+        let rejected = match kind {
+            Title | PossibleRecord | Continuation | Unknown => self.extend_run(text, line),
+            Comment | Message => {
+                let labels = self.find_labels(text);
+                (labels.has_key && labels.has_partition).then(|| (line, excerpt(text)))
+            }
             _ => None,
         };
-        if let Some((line, got)) = refused {
+        if let Some((line, start)) = rejected {
             return Err((
                 line,
-                Error::invalid_value(inconsistent_records_message("the same format"), got),
+                Error::invalid_value(inconsistent_records_message("the same format"), start),
             ));
         }
         self.count(kind, line);
         Ok(())
     }
 
-    /// Counts something that is known to be what its kind says.
+    /// Counts skipped text without checking whether it looks like records.
     pub(super) fn count(&mut self, kind: SkippedKind, line: u64) {
         self.add(SkippedLines { kind, count: 1, first_line: line });
     }
 
-    /// Takes the counts of a ledger for later lines.
+    /// Moves the counts of a tracker for later lines into this one.
     pub(super) fn merge(&mut self, later: &mut Self) {
-        later.skipped.drain(..).for_each(|skipped| self.add(skipped));
-    }
-
-    fn add(&mut self, more: SkippedLines) {
-        match self.skipped.iter_mut().find(|skipped| skipped.kind == more.kind) {
-            Some(skipped) => skipped.count += more.count,
-            None => self.skipped.push(more),
+        for lines in later.skipped.drain(..) {
+            self.add(lines);
         }
     }
 
-    /// Adds a line to the run, and returns the run's first suspect line if the run looks like records.
-    fn first_of_records(&mut self, text: &[u8], line: u64) -> Option<(u64, Secret)> {
-        let (names_key, names_partition) = self.labels(text);
-        let start = text.get(..ROW_START).unwrap_or(text);
-        let (is_header, row) = (is_header(start), TableRow::of(start, self.partitions));
+    fn add(&mut self, lines: SkippedLines) {
+        match self.skipped.iter_mut().find(|skipped| skipped.kind == lines.kind) {
+            Some(skipped) => skipped.count += lines.count,
+            None => self.skipped.push(lines),
+        }
+    }
+
+    /// Adds a line to the run. If the run now looks like records, returns the number and an excerpt
+    /// of its first suspect line.
+    ///
+    /// The lines `a,1`, `b,2` and `c,0` look like records, and so does `key=a partition=1`. The
+    /// lines `line 1`, `line 2` and `line 3` do not.
+    fn extend_run(&mut self, text: &[u8], line: u64) -> Option<(u64, Secret)> {
+        let labels = self.find_labels(text);
+        let start = text.get(..MAX_EXAMINED_BYTES).unwrap_or(text);
+        let is_header = is_header(start);
+        let row = TableRow::parse(start, self.partition_limit);
+
         let run = &mut self.run;
-        if names_key || names_partition || is_header || row.is_some() {
-            run.first.get_or_insert_with(|| (line, start.into()));
+        if labels.has_key || labels.has_partition || is_header || row.is_some() {
+            run.first_suspect.get_or_insert_with(|| (line, start.into()));
         }
-        run.names_key |= names_key;
-        run.names_partition |= names_partition;
+        run.has_key_label |= labels.has_key;
+        run.has_partition_label |= labels.has_partition;
         if is_header {
-            (run.rows, run.last_row) = (2, None);
+            (run.table_rows, run.last_row) = (2, None);
         } else if let Some(row) = row {
             match &run.last_row {
-                Some(last) if (last.separator, last.number) != (row.separator, row.number) => {
-                    run.rows = 1;
+                Some(last)
+                    if (last.separator, last.partition_column)
+                        != (row.separator, row.partition_column) =>
+                {
+                    run.table_rows = 1;
                 }
                 // Lines such as `line 1` and `line 2` have no keys.
                 Some(last) if last.other_fields == row.other_fields => {}
-                _ => run.rows += 1,
+                _ => run.table_rows += 1,
             }
             run.last_row = Some(row);
         }
-        let is_records = run.rows >= ROWS_OF_A_TABLE
-            || run.names_key && run.names_partition
-            || names_partition && start.contains(&b'\t')
+
+        let is_records = run.table_rows >= MIN_TABLE_ROWS
+            || run.has_key_label && run.has_partition_label
+            || labels.has_partition && start.contains(&b'\t')
             || text.starts_with(b"baseOffset: ")
             || console_consumer::is_record_line(text);
-        let (line, start) = is_records.then(|| run.first.take().unwrap_or((line, start.into())))?;
+        if !is_records {
+            return None;
+        }
+        let (line, start) = run.first_suspect.take().unwrap_or((line, start.into()));
         Some((line, excerpt(&start)))
     }
 
-    /// Returns whether a text names a key, and whether it names a partition with its number.
-    fn labels(&mut self, text: &[u8]) -> (bool, bool) {
+    /// Looks for key and partition labels in any letter case, ignoring quotes and spaces after
+    /// them.
+    fn find_labels(&mut self, text: &[u8]) -> Labels {
         self.lower_case.clear();
         self.lower_case.extend(text.iter().map(u8::to_ascii_lowercase));
         let text = self.lower_case.as_slice();
-        let has = |name: &str, is_value: fn(Option<&u8>) -> bool| {
-            memmem::find_iter(text, name).any(|at| {
-                let after = text.iter().skip(at + name.len());
+        let has_label = |name: &str, is_value: fn(Option<&u8>) -> bool| {
+            memmem::find_iter(text, name).any(|index| {
+                let after = text.iter().skip(index + name.len());
                 let mut after = after.filter(|byte| !b"\"'\\ ".contains(byte));
                 matches!(after.next(), Some(b':' | b'=')) && is_value(after.next())
             })
         };
         let is_number: fn(Option<&u8>) -> bool = |first| first.is_some_and(u8::is_ascii_digit);
-        let partitions = ["partition", "partitionid", "partition_id"];
-        (has("key", |_| true), partitions.iter().any(|name| has(name, is_number)))
+        let partition_names = ["partition", "partitionid", "partition_id"];
+        Labels {
+            has_key: has_label("key", |_| true),
+            has_partition: partition_names.iter().any(|name| has_label(name, is_number)),
+        }
     }
 }
 
 impl TableRow {
-    fn of(line: &[u8], partitions: u64) -> Option<Self> {
+    /// Splits a line with the first common separator that makes it look like a table row.
+    ///
+    /// `user-1,3` is a row, since 3 may be a partition. `Dear team, hello` is not.
+    fn parse(line: &[u8], partition_limit: u64) -> Option<Self> {
         b"\t,;| :".iter().find_map(|&separator| {
             // Only tables that were printed for people have spaces around their fields.
-            let bare =
-                |field| if separator == b'|' { <[u8]>::trim_ascii(field) } else { unquoted(field) };
-            let fields: Vec<_> = line.split(|byte| *byte == separator).map(bare).collect();
+            let clean = |field| {
+                if separator == b'|' { <[u8]>::trim_ascii(field) } else { strip_quotes(field) }
+            };
+            let fields: Vec<_> = line.split(|byte| *byte == separator).map(clean).collect();
             let [first, second, rest @ ..] = fields.as_slice() else { return None };
             let is_partition =
-                |field: &&[u8]| parse_digits(field).is_some_and(|it| it < partitions);
-            let number = fields.iter().position(is_partition);
+                |field: &&[u8]| parse_digits(field).is_some_and(|number| number < partition_limit);
+            let partition_column = fields.iter().position(is_partition);
+
             let is_row = match separator {
                 _ if first.iter().chain(*second).any(u8::is_ascii_control) => false,
                 b'\t' => !first.is_empty(),
                 // Sentences, times and YAML have these too.
-                b' ' | b':' if rest.is_empty() => number.is_some() && !first.ends_with(b":"),
-                b' ' => number == Some(0) && parse_digits(second).is_some(),
+                b' ' | b':' if rest.is_empty() => {
+                    partition_column.is_some() && !first.ends_with(b":")
+                }
+                b' ' => partition_column == Some(0) && parse_digits(second).is_some(),
                 b':' => false,
-                _ => number.is_some(),
+                _ => partition_column.is_some(),
             };
-            let others = fields.iter().enumerate().filter(|(at, _)| Some(*at) != number);
+            let others =
+                fields.iter().enumerate().filter(|(index, _)| Some(*index) != partition_column);
             let other_fields = others.flat_map(|(_, field)| field.iter().copied());
-            is_row.then(|| Self { separator, number, other_fields: other_fields.collect() })
+            is_row.then(|| Self {
+                separator,
+                partition_column,
+                other_fields: other_fields.collect(),
+            })
         })
     }
 }
 
-/// Whether a line has several fields, and one of them has a usual name for the key.
+/// Returns whether a line has several fields, one of which has a conventional name for the key.
 fn is_header(line: &[u8]) -> bool {
     let fields = || line.split(|byte| b"\t,;|".contains(byte));
     let is_key =
@@ -196,6 +253,6 @@ fn is_header(line: &[u8]) -> bool {
     !line.contains(&b':') && fields().nth(1).is_some() && fields().any(is_key)
 }
 
-fn unquoted(field: &[u8]) -> &[u8] {
+fn strip_quotes(field: &[u8]) -> &[u8] {
     field.strip_prefix(b"\"").and_then(|field| field.strip_suffix(b"\"")).unwrap_or(field)
 }

@@ -1,4 +1,4 @@
-//! Recognises the rows of a table that are no records.
+//! Recognizes the rows of a delimited table that are not records, such as totals and later headers.
 
 use copartition_analysis::Error;
 
@@ -6,10 +6,10 @@ use super::field_names;
 use super::parser::inconsistent_records_message;
 use super::row::{Cell, FIXED_SLOT_COUNT, KEY_SLOT, PARTITION_SLOT, TOPIC_SLOT};
 
-/// Each wanted slot, and its column.
+/// Each slot that is read, with the index of its column, in ascending order of slots.
 pub(super) type SlotColumns = Vec<(usize, usize)>;
 
-/// Whether a field is the label of a row of sums.
+/// Returns whether a field labels a row of totals. `Total:` does, and `total-7` does not.
 #[inline]
 pub(super) fn is_total_label(field: &[u8]) -> bool {
     const LABELS: [&[u8]; 7] =
@@ -20,36 +20,41 @@ pub(super) fn is_total_label(field: &[u8]) -> bool {
         && LABELS.iter().any(|total| label.eq_ignore_ascii_case(total))
 }
 
-/// Whether a field may hold a sum. A formula that was never computed is exported as an empty field.
+/// Returns whether a field may hold a sum. A formula that was never computed is exported as an
+/// empty field.
 pub(super) fn may_be_sum(field: &[u8]) -> bool {
     matches!(field.trim_ascii(), [] | [b'=' | b'#', ..]) || field.iter().any(u8::is_ascii_digit)
 }
 
-/// Whether a line is Excel's `sep=`.
+/// Returns whether a line is Excel's directive for the separator, such as `sep=;`.
 pub(super) fn is_separator_directive(line: &[u8]) -> bool {
     let line = line.strip_prefix(b"\"").unwrap_or(line);
     line.len() <= 8 && line.get(..4).is_some_and(|start| start.eq_ignore_ascii_case(b"sep="))
 }
 
-/// Whether a field has a type, a unit or a line, as the second row of a header does.
+/// Returns whether a field is a type, a unit or an underline, as in the second row of a header.
+/// `varchar`, `(ms)` and `---` are, and `user-1` is not.
 pub(super) fn is_column_description(field: &[u8]) -> bool {
     const WORDS: &str = "bigint binary blob bool boolean bytes date datetime double f32 f64 float \
                          float64 i32 i64 int int32 int64 integer long number object str string text \
                          timestamp varchar eur usd kb mb kg km min ms sec";
     let field = String::from_utf8_lossy(field.trim_ascii());
     matches!(field.as_bytes(), [b'(', .., b')'] | [b'[', b'a'..=b'z', .., b']'])
-        || field.chars().all(|sign| "-=%$€£¥".contains(sign))
+        || field.chars().all(|character| "-=%$€£¥".contains(character))
         || WORDS.split(' ').any(|word| field.eq_ignore_ascii_case(word))
 }
 
-/// Whether a field is a spreadsheet's error, such as `#N/A`. It starts like a comment, but is in a record.
+/// Returns whether a field is a spreadsheet's error, such as `#N/A`. It starts like a comment, but
+/// is a part of a record.
 pub(super) fn is_spreadsheet_error(field: &[u8]) -> bool {
     matches!(field, b"#N/A" | [b'#', b'A'..=b'Z', .., b'!' | b'?'])
 }
 
-/// Finds the wanted columns in a later header; `None` if the row is no header.
+/// Returns the column of each of the `slots` if `row` is a new header, or `None` if it is not one.
+/// A header that lacks a needed column is an error.
 ///
-/// A record may have the name of a column as a value. So a header has two known names and no number.
+/// A record may have a column's name as a value, so a header must have two known names and no
+/// number. After `key,partition`, the row `partition,key` is a header, and `key,3` is a record.
 pub(super) fn map_slots_to_new_header(
     row: &[&[u8]],
     header: &[Vec<u8>],
@@ -58,47 +63,84 @@ pub(super) fn map_slots_to_new_header(
     if row.iter().any(|field| matches!(Cell::Text(field).parse_integer(), Ok(Some(_)))) {
         return Ok(None);
     }
-    let new: Vec<_> = row.iter().map(|field| name(field)).collect();
-    let place = |name: &String| new.iter().position(|it| it == name);
-    let same =
-        |old: &String| place(&field_names::resolve_explicit(&new, old)).filter(|_| !old.is_empty());
-    let usual = |slot| place(&field_names::find_conventional(&new, slot).ok()??);
-    let old_names = header.iter().take(MOST_COMPARED).filter_map(|old| same(&name(old)));
-    let mut known: Vec<_> =
-        old_names.chain([KEY_SLOT, PARTITION_SLOT].into_iter().filter_map(usual)).collect();
-    known.sort_unstable();
-    known.dedup();
-    if known.len() < header.len().min(2) {
+    let new_header = NewHeader { names: row.iter().map(|field| column_name(field)).collect() };
+    if new_header.count_known_columns(header) < header.len().min(MIN_KNOWN_COLUMNS) {
         return Ok(None);
     }
-    let mut found = SlotColumns::new();
-    for &(slot, column) in slots {
-        let old = name(header.get(column).map_or(&[], Vec::as_slice));
-        match same(&old)
-            .or_else(|| usual(slot).filter(|_| field_names::is_conventional(&old, slot)))
-        {
-            Some(column) => found.push((slot, column)),
+
+    let mut new_slots = SlotColumns::new();
+    for &(slot, old_column) in slots {
+        let old_name = column_name(header.get(old_column).map_or(&[], Vec::as_slice));
+        let mut column = new_header.find_by_name(&old_name);
+        if column.is_none() && field_names::is_conventional(&old_name, slot) {
+            column = new_header.find_conventional(slot);
+        }
+        match column {
+            Some(column) => new_slots.push((slot, column)),
             None if slot == TOPIC_SLOT => {}
             None => {
-                let wanted = inconsistent_records_message(&format!("a column {old}"));
-                return Err(Error::invalid_value(
-                    wanted,
-                    format_args!("the header {}", new.join(", ")),
-                ));
+                let requirement = inconsistent_records_message(&format!("a column {old_name}"));
+                let names = new_header.names.join(", ");
+                return Err(Error::invalid_value(requirement, format_args!("the header {names}")));
             }
         }
     }
-    if usual(PARTITION_SLOT).is_some() && found.iter().all(|(slot, _)| *slot != TOPIC_SLOT) {
-        // The parts of a key stay at the end.
-        let at = found.partition_point(|(slot, _)| *slot < FIXED_SLOT_COUNT);
-        usual(TOPIC_SLOT).inspect(|column| found.insert(at, (TOPIC_SLOT, *column)));
+
+    // The new header may add a column with the topic.
+    if new_header.find_conventional(PARTITION_SLOT).is_some()
+        && new_slots.iter().all(|(slot, _)| *slot != TOPIC_SLOT)
+        && let Some(column) = new_header.find_conventional(TOPIC_SLOT)
+    {
+        // The key fields stay at the end.
+        let index = new_slots.partition_point(|(slot, _)| *slot < FIXED_SLOT_COUNT);
+        new_slots.insert(index, (TOPIC_SLOT, column));
     }
-    Ok(Some(found))
+    Ok(Some(new_slots))
 }
 
-/// Each name is compared with all names of the row.
-const MOST_COMPARED: usize = 50;
+/// How many known column names make a row a header, unless the table has fewer columns.
+const MIN_KNOWN_COLUMNS: usize = 2;
 
-fn name(field: &[u8]) -> String {
+/// How many columns of the old header are looked for. Each is compared with all names of the row.
+const MAX_COMPARED_COLUMNS: usize = 50;
+
+/// A row that may be a new header.
+struct NewHeader {
+    names: Vec<String>,
+}
+
+impl NewHeader {
+    /// Counts the columns that are in `old_header`, or have a conventional name for the key or the
+    /// partition.
+    fn count_known_columns(&self, old_header: &[Vec<u8>]) -> usize {
+        let old_names =
+            old_header.iter().take(MAX_COMPARED_COLUMNS).map(|field| column_name(field));
+        let mut columns: Vec<_> = old_names.filter_map(|name| self.find_by_name(&name)).collect();
+        columns.extend(self.find_conventional(KEY_SLOT));
+        columns.extend(self.find_conventional(PARTITION_SLOT));
+        columns.sort_unstable();
+        columns.dedup();
+        columns.len()
+    }
+
+    /// Returns the column with this name, which may be spelled differently.
+    fn find_by_name(&self, name: &str) -> Option<usize> {
+        if name.is_empty() {
+            return None;
+        }
+        self.position(&field_names::resolve_explicit(&self.names, name))
+    }
+
+    /// Returns the column with a conventional name for a slot.
+    fn find_conventional(&self, slot: usize) -> Option<usize> {
+        self.position(&field_names::find_conventional(&self.names, slot).ok()??)
+    }
+
+    fn position(&self, wanted: &str) -> Option<usize> {
+        self.names.iter().position(|name| name == wanted)
+    }
+}
+
+fn column_name(field: &[u8]) -> String {
     String::from_utf8_lossy(field).trim().into()
 }

@@ -1,0 +1,106 @@
+//! The counts of suspicious keys and fields that `record_builder` keeps, and the warnings that tell
+//! the user about them.
+
+use super::dump_tools::{self, DumpTool};
+use super::field_mapping::FieldMapping;
+use super::key_writer;
+
+/// How many rows of an input were read, and how many of them were suspicious in each way.
+#[derive(Default)]
+pub(super) struct RecordCounts {
+    pub(super) rows: u64,
+    /// The rows whose key is not null.
+    pub(super) keys: u64,
+    /// The keys whose original bytes the dump has lost.
+    pub(super) lost_keys: u64,
+    pub(super) first_loss_reason: Option<&'static str>,
+    /// The keys that were read as null because their text is a null token.
+    pub(super) null_tokens: u64,
+    /// The keys that start or end with a space.
+    pub(super) padded_keys: u64,
+    pub(super) keys_not_utf8: u64,
+    /// The offsets and timestamps that could not be parsed, in fields that no option named.
+    pub(super) unreadable_fields: u64,
+    /// The line and the redacted error of the first such field.
+    pub(super) first_unreadable: Option<String>,
+    /// The records that were accepted although their key may be wrong.
+    pub(super) doubtful_records: u64,
+    pub(super) first_doubtful_line: Option<u64>,
+}
+
+impl RecordCounts {
+    /// Adds the counts of a later part of the input.
+    pub(super) fn merge(&mut self, later: Self) {
+        self.rows += later.rows;
+        self.keys += later.keys;
+        self.lost_keys += later.lost_keys;
+        self.first_loss_reason = self.first_loss_reason.or(later.first_loss_reason);
+        self.null_tokens += later.null_tokens;
+        self.padded_keys += later.padded_keys;
+        self.keys_not_utf8 += later.keys_not_utf8;
+        self.unreadable_fields += later.unreadable_fields;
+        self.first_unreadable = self.first_unreadable.take().or(later.first_unreadable);
+        self.doubtful_records += later.doubtful_records;
+        self.first_doubtful_line = self.first_doubtful_line.or(later.first_doubtful_line);
+    }
+
+    /// Returns a warning for each count that is not zero. `keeps_lost_keys` is whether records with
+    /// a lost key were kept. If they were skipped, they are reported elsewhere.
+    pub(super) fn warnings(&self, mapping: &FieldMapping, keeps_lost_keys: bool) -> Vec<String> {
+        let first_unreadable = self.first_unreadable.as_deref().unwrap_or_default();
+        let doubtful = format!(
+            "records that may be cut or have other columns, the first in line {}",
+            self.first_doubtful_line.unwrap_or_default()
+        );
+        let guessed_nulls = if mapping.options.null_token.is_none() { self.null_tokens } else { 0 };
+        let kept_lost_keys = if keeps_lost_keys { self.lost_keys } else { 0 };
+        let counted = [
+            (&*doubtful, self.doubtful_records),
+            (null_token_warning(mapping.tool), guessed_nulls),
+            (&self.kept_lost_keys_warning(), kept_lost_keys),
+            (
+                "keys with a space at their start or end, which is a part of the key",
+                self.padded_keys,
+            ),
+            ("keys that are not UTF-8, hashed as they are", self.keys_not_utf8),
+            (&format!("{first_unreadable}; such fields were not read"), self.unreadable_fields),
+        ];
+        let mut warnings = Vec::new();
+        for (description, count) in counted {
+            if count > 0 {
+                warnings.push(format!("{description}: {count}"));
+            }
+        }
+        warnings
+    }
+
+    /// Describes the lost keys whose records were kept.
+    fn kept_lost_keys_warning(&self) -> String {
+        match self.first_loss_reason.unwrap_or_default() {
+            key_writer::REPLACEMENT_CHARACTER_REASON
+            | key_writer::KCAT_REPLACEMENT_CHARACTER_REASON => String::from(
+                "keys with U+FFFD, which tools print for bytes that are not UTF-8; their \
+                 partitions are probably wrong",
+            ),
+            reason => {
+                format!("keys whose bytes the dump has lost ({reason}), counted by their text")
+            }
+        }
+    }
+}
+
+/// Describes the keys that were read as null although no option names a null token.
+fn null_token_warning(tool: &DumpTool) -> &'static str {
+    if tool.name == dump_tools::CONSOLE_CONSUMER.name {
+        return "keys printed as null, read as null keys; a key with the text null looks the \
+                same (to tell them apart, print with null.literal=X and use --null-token X)";
+    }
+    match tool.null_token {
+        Some("") => "empty keys, read as null keys; the tool writes both in the same way",
+        Some(_) => "keys printed as null, read as null keys",
+        None => {
+            "keys that are empty or a word such as NULL, read as null keys (--null-token names \
+             the only text for these)"
+        }
+    }
+}
