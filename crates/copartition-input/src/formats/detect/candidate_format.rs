@@ -1,4 +1,8 @@
-//! One way to read an input.
+//! The types that describe the possible ways to read an input.
+//!
+//! `candidates` creates a [`CandidateFormat`] for each way, and `selection` chooses among them. A
+//! candidate is *confirmed* if a known partitioner maps its keys to their recorded partitions more
+//! often than chance allows.
 
 use std::rc::Rc;
 
@@ -9,83 +13,90 @@ use crate::formats::field_mapping::FieldMapping;
 use crate::formats::input_format::InputFormat;
 use crate::formats::parser::RecordParser;
 
-/// A container of records, and its fields.
+/// One possible way to read an input: a record parser together with a field mapping.
 #[derive(Clone)]
 pub(in crate::formats) struct CandidateFormat {
     pub(in crate::formats) format: InputFormat,
-    /// What it is, in the note.
+    /// The format's name in the detection note, such as `CSV, header in line 3`.
     pub(super) description: String,
-    /// Whether the options or the file's name say as much as that.
+    /// Whether the flags or the file name already imply the description, so that the detection
+    /// note need not repeat it.
     pub(super) is_expected: bool,
-    /// The bytes before the first record.
+    /// The number of bytes before the first record, including any header.
     pub(in crate::formats) preamble_bytes: usize,
     pub(in crate::formats) mapping: FieldMapping,
-    /// Makes the container, once for the sample and once for all records.
+    /// Creates a fresh parser. Each sample needs one, and so does reading the entire input.
     pub(in crate::formats) make_parser: Rc<dyn Fn() -> Box<dyn RecordParser>>,
     pub(super) basis: CandidateBasis,
-    /// The options that ask for this reading; `None` if there are none.
+    /// The flags that select this candidate, or `None` if the candidate is not to be suggested.
     pub(super) flags: Option<SuggestedFlags>,
-    /// Whether it is a guess of the only columns that can be the key and the partition.
+    /// Whether no other pair of columns can be the key and the partition. Such a guess may be
+    /// selected on weaker evidence.
     pub(super) is_only_column_pair: bool,
-    /// Whether a key that no partitioner explains may as well have a part of its value in it.
+    /// Whether a partitioner must explain every sampled key. This is set if an unexplained key
+    /// might include part of the record's value.
     pub(super) needs_exact_fit: bool,
-    /// What explains its partitions, if it was chosen for that.
+    /// The partitioner fit that confirmed this candidate, if it was selected for that fit.
     pub(super) confirming_fit: Option<RuleFit>,
 }
 
-/// Why an input may be read in some way.
+/// The reason for considering a candidate format.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum CandidateBasis {
-    /// The options, the names of the fields or a known tool's format say so. It stands unless another
-    /// reading is proved.
+    /// Flags, field names or a known dump tool specify the candidate. It is selected unless
+    /// another candidate is confirmed.
     Declared,
-    /// It is used only if it is proved.
+    /// The candidate is a guess, which the recorded partitions must confirm.
     Guessed,
-    /// It takes another field for the key than the one named so. If it is proved, either the name is
-    /// wrong or the producer does not hash the key, and only the user knows which.
+    /// The candidate takes its key from a field other than the one named as the key. If it is
+    /// confirmed, either the name is wrong or the producer does not hash the key, and only the
+    /// user knows which.
     ContradictsNames,
 }
 
-/// The possible readings of an input, the likeliest first. Only the first one can be given.
+/// The candidate formats of an input, and what to do if none is selected.
 pub(super) struct Candidates {
+    /// The candidates, most likely first. Only the first may be declared.
     pub(super) formats: Vec<CandidateFormat>,
     pub(super) fallback: Fallback,
 }
 
-/// What follows if no reading is given or proved.
+/// The outcome of detection if no candidate is declared or confirmed.
 pub(super) enum Fallback {
-    /// The result is "cannot tell", for this reason.
+    /// Fail with "cannot tell", for this reason.
     CannotTell(&'static str),
-    /// The same, because the partitions speak against the given reading.
+    /// Fail with this "cannot tell" error: the partitions contradict the declared candidate.
     Contradicted(Error),
-    /// No field has a usual name for the key.
+    /// Fail because no field has a conventional name for the key.
     NoKeyField(Error),
+    /// Fail with this error, and suggest no flags.
     Error(Error),
-    /// Each line may be a key.
+    /// Read each line as one key, unless the lines look like records or like a document.
     KeyList,
 }
 
 impl Fallback {
+    /// The fallback for an input whose candidates are all unconfirmed guesses.
     pub(super) const UNCONFIRMED: Self = Self::CannotTell(
         "its format is a guess, and no known partitioner explains the first records beyond chance",
     );
 }
 
 impl CandidateFormat {
-    /// Makes a given reading that starts at the first byte, and needs a note.
-    pub(super) fn new<C: RecordParser + 'static>(
+    /// Creates a declared candidate that has no preamble and needs a detection note.
+    pub(super) fn new<P: RecordParser + 'static>(
         format: InputFormat,
-        what: String,
-        layout: FieldMapping,
-        container: impl Fn() -> C + 'static,
+        description: String,
+        mapping: FieldMapping,
+        make_parser: impl Fn() -> P + 'static,
     ) -> Self {
         Self {
             format,
-            description: what,
+            description,
             is_expected: false,
             preamble_bytes: 0,
-            mapping: layout,
-            make_parser: Rc::new(move || Box::new(container())),
+            mapping,
+            make_parser: Rc::new(move || Box::new(make_parser())),
             basis: CandidateBasis::Declared,
             flags: Some(SuggestedFlags::default()),
             is_only_column_pair: false,
@@ -94,14 +105,14 @@ impl CandidateFormat {
         }
     }
 
-    /// Marks it as a guess that these options ask for.
-    pub(super) fn into_guess(self, options: SuggestedFlags) -> Self {
-        Self { basis: CandidateBasis::Guessed, flags: Some(options), ..self }
+    /// Turns the candidate into a guess that the user can select with `flags`.
+    pub(super) fn into_guess(self, flags: SuggestedFlags) -> Self {
+        Self { basis: CandidateBasis::Guessed, flags: Some(flags), ..self }
     }
 }
 
 impl From<CandidateFormat> for Candidates {
-    fn from(only: CandidateFormat) -> Self {
-        Self { formats: vec![only], fallback: Fallback::UNCONFIRMED }
+    fn from(candidate: CandidateFormat) -> Self {
+        Self { formats: vec![candidate], fallback: Fallback::UNCONFIRMED }
     }
 }

@@ -1,8 +1,13 @@
-//! Lists the possible readings of an input.
+//! Lists the candidate formats of an input, which is the first step of format detection.
+//!
+//! The kinds of input are tried in this order: JSON, a format that a flag specifies, the output of
+//! a known dump tool, a table with a header, and lines without a header. The first kind that
+//! matches supplies the candidates, and `selection` then chooses among them.
 
 use copartition_analysis::Error;
 
 use super::candidate_format::{CandidateBasis, CandidateFormat, Candidates, Fallback};
+use super::columns::ColumnSplit;
 use super::delimited::{self, HeaderRow};
 use super::{
     columns, headerless, json, key_list, labelled_lines, line_format, printed_table, sample,
@@ -14,152 +19,195 @@ use crate::formats::input_head::InputHead;
 use crate::formats::parser::excerpt;
 use crate::formats::read_options::{ReadOptions, ReadPurpose};
 
-/// Lists the possible readings. An option always wins, and the file's name decides only where the content
-/// does not.
+/// Lists the candidate formats of an input, and grows `head` if it has too few records.
+///
+/// An explicit option always wins. The file name decides only where the content does not.
 pub(super) fn list_candidates(
-    start: &mut InputHead,
-    given: Option<InputFormat>,
-    fields: &ReadOptions,
+    head: &mut InputHead,
+    explicit_format: Option<InputFormat>,
+    options: &ReadOptions,
 ) -> Result<Candidates, Error> {
     use InputFormat::{ConsoleConsumer, Csv, DumpLog, Kcat, Ndjson, Parquet, Tsv};
-    let format = given.or_else(|| InputFormat::from_file_name(&start.name));
-    if format == Some(Parquet) && fields.line_format.is_none() {
-        let why = "parquet must be a file that is not compressed, got a stream";
-        return Err(Error::in_source(&start.name, why));
+    let format = explicit_format.or_else(|| InputFormat::from_file_name(&head.name));
+    if format == Some(Parquet) && options.line_format.is_none() {
+        let reason = "parquet must be a file that is not compressed, got a stream";
+        return Err(Error::in_source(&head.name, reason));
     }
-    let lines = start.text().split_inclusive(|byte| *byte == b'\n');
-    let notices = lines.take_while(|line| is_tool_message(line)).map(<[u8]>::len).sum();
-    let may_be_json = match given {
-        _ if fields.line_format.is_some() => false,
-        Some(given) => matches!(given, Ndjson | Kcat),
-        None => json::looks_like_json(start.text().get(notices..).unwrap_or_default()),
-    };
-    let is_sure = matches!(format, Some(Ndjson | Kcat));
-    let may_be_rows = fields.line_format.is_none() && (is_sure || given.is_none());
-    if may_be_rows && let Some(readings) = json::find_array_candidates(start, fields, is_sure) {
-        return Ok(readings);
-    }
-    if may_be_json
-        && let Some(mut readings) = json::find_object_candidates(start, notices, fields, is_sure)?
-    {
-        // A log in JSON may have the key and the partition inside its messages.
-        if given.is_none()
-            && fields.key_field.is_none()
-            && readings.formats.iter().all(|it| it.basis != CandidateBasis::Declared)
-        {
-            readings.formats.extend(labelled_lines::guess_candidates(start, fields));
+
+    let lines = head.text().split_inclusive(|byte| *byte == b'\n');
+    let preamble_bytes = lines.take_while(|line| is_tool_message(line)).map(<[u8]>::len).sum();
+    let is_declared_json = matches!(format, Some(Ndjson | Kcat));
+    if options.line_format.is_none() && (is_declared_json || explicit_format.is_none()) {
+        if let Some(candidates) = json::find_array_candidates(head, options, is_declared_json) {
+            return Ok(candidates);
         }
-        return Ok(readings);
+
+        let text = head.text().get(preamble_bytes..).unwrap_or_default();
+        let may_be_json = explicit_format.is_some() || json::looks_like_json(text);
+        if may_be_json
+            && let Some(mut candidates) =
+                json::find_object_candidates(head, preamble_bytes, options, is_declared_json)?
+        {
+            // A JSON log may have the key and the partition inside the text of its messages.
+            if explicit_format.is_none()
+                && options.key_field.is_none()
+                && candidates
+                    .formats
+                    .iter()
+                    .all(|candidate| candidate.basis != CandidateBasis::Declared)
+            {
+                candidates.formats.extend(labelled_lines::guess_candidates(head, options));
+            }
+            return Ok(candidates);
+        }
     }
-    sample::grow_head(start, |start| {
-        Some(start.lines().take(sample::TARGET_RECORD_COUNT).count())
-    })?;
-    match (&fields.line_format, given) {
+
+    sample::grow_head(head, |head| Some(head.lines().take(sample::TARGET_RECORD_COUNT).count()))?;
+    match (&options.line_format, explicit_format) {
         (Some(format), _) => {
-            return line_format::candidate_from_line_format(start, fields, format).map(Into::into);
+            return line_format::candidate_from_line_format(head, options, format).map(Into::into);
         }
         (_, Some(ConsoleConsumer)) => {
-            let reading = tool_output::console_consumer_candidate(start, fields)?;
-            return Ok(tool_output::candidates_without_values(start, &reading)
-                .unwrap_or_else(|| reading.into()));
+            let candidate = tool_output::console_consumer_candidate(head, options)?;
+            return Ok(tool_output::candidates_without_values(head, &candidate)
+                .unwrap_or_else(|| candidate.into()));
         }
         (_, Some(DumpLog)) => {
-            return tool_output::dump_log_candidate(start, fields).map(Into::into);
+            return tool_output::dump_log_candidate(head, options).map(Into::into);
         }
         _ => {}
     }
-    if given.is_none()
-        && let Some(readings) = tool_output::find_candidates(start, fields)?
+
+    if explicit_format.is_none()
+        && let Some(candidates) = tool_output::find_candidates(head, options)?
     {
-        return Ok(readings);
+        return Ok(candidates);
     }
-    if is_sure && let Some(readings) = json::find_object_candidates(start, notices, fields, true)? {
-        return Ok(readings);
+    if is_declared_json
+        && let Some(candidates) = json::find_object_candidates(head, preamble_bytes, options, true)?
+    {
+        return Ok(candidates);
     }
-    columns(start, format.filter(|it| matches!(it, Csv | Tsv)), fields)
+
+    let table_format = format.filter(|format| matches!(format, Csv | Tsv));
+    list_column_candidates(head, table_format, options)
 }
 
-/// Lists the readings as a table, or as lines with fields. `table` is the format that an option or the
-/// file's name has.
-fn columns(
-    start: &InputHead,
-    table: Option<InputFormat>,
-    fields: &ReadOptions,
+/// Lists the candidates that read the input as a table, or as lines with several fields.
+///
+/// `table_format` is CSV or TSV if a flag or the file name says so.
+fn list_column_candidates(
+    head: &InputHead,
+    table_format: Option<InputFormat>,
+    options: &ReadOptions,
 ) -> Result<Candidates, Error> {
-    let separator = if table == Some(InputFormat::Tsv) { b'\t' } else { b',' };
-    let needs_table = table.is_some() || fields.key_field.is_some();
-    if key_list::is_vertical_table(start) {
+    let separator = if table_format == Some(InputFormat::Tsv) { b'\t' } else { b',' };
+    let needs_table = table_format.is_some() || options.key_field.is_some();
+    if key_list::is_vertical_table(head) {
         return Ok(Candidates { formats: Vec::new(), fallback: Fallback::KeyList });
     }
-    let header = HeaderRow::find(start, separator, fields);
-    let named = header.as_ref().filter(|it| it.has_key && (needs_table || it.column_count() > 1));
-    if let Some(readings) =
-        printed_table::find_candidates(start, fields, named.map(HeaderRow::line))
+
+    // A header that names the key's column takes priority over all guesses.
+    let header = HeaderRow::find(head, separator, options);
+    let header_with_key = header
+        .as_ref()
+        .filter(|header| header.has_key && (needs_table || header.column_count() > 1));
+    if let Some(candidates) =
+        printed_table::find_candidates(head, options, header_with_key.map(HeaderRow::line))
     {
-        return Ok(readings);
+        return Ok(candidates);
     }
-    if let Some(header) = named {
-        return Ok(header.candidates(start, fields, table));
+    if let Some(header) = header_with_key {
+        return Ok(header.candidates(head, options, table_format));
     }
-    let columns = columns::find_splits(start);
-    if let Some(reading) = headerless::candidate_from_column_numbers(start, fields, &columns)? {
-        return Ok(reading.into());
+
+    let splits = columns::find_splits(head);
+    if let Some(candidate) = headerless::candidate_from_column_numbers(head, options, &splits)? {
+        return Ok(candidate.into());
     }
-    let mut all = Vec::new();
-    let mut has_records = needs_table || fields.purpose == ReadPurpose::KeysAndPartitions;
-    if fields.key_field.is_none() {
-        all = labelled_lines::guess_candidates(start, fields);
-        // A command that prints each key shows what it has read, so it needs a surer sign.
-        let is_log = !all.is_empty() && key_list::has_whitespace(start);
-        has_records |= match fields.purpose {
-            ReadPurpose::EachKey => is_log && start.may_block(),
-            _ => is_log || columns.iter().any(|it| it.has_offset_column(fields)),
-        };
-        // Labels show more than columns do, so only their formats are offered.
-        let has_labels = !all.is_empty();
-        let offered = |it: CandidateFormat| match has_labels {
-            true => CandidateFormat { flags: None, is_only_column_pair: false, ..it },
-            false => it,
-        };
-        all.extend(
-            headerless::guess_candidates(start, fields, &columns, needs_table)
-                .into_iter()
-                .map(offered),
-        );
+
+    let guesses = guess_without_header(head, options, &splits, needs_table);
+    let expects_records = needs_table
+        || options.purpose == ReadPurpose::KeysAndPartitions
+        || guesses.lines_look_like_records;
+    if !guesses.formats.is_empty() {
+        let has_records =
+            expects_records || key_list::disqualifying_record_evidence(head, options).is_some();
+        let fallback = if has_records { Fallback::UNCONFIRMED } else { Fallback::KeyList };
+        return Ok(Candidates { formats: guesses.formats, fallback });
     }
-    if !all.is_empty() {
-        has_records =
-            has_records || key_list::disqualifying_record_evidence(start, fields).is_some();
-        let otherwise = if has_records { Fallback::UNCONFIRMED } else { Fallback::KeyList };
-        return Ok(Candidates { formats: all, fallback: otherwise });
-    }
+
     if needs_table
-        && let Some(reading) = delimited::empty_table_candidate(start, separator, fields)?
+        && let Some(candidate) = delimited::empty_table_candidate(head, separator, options)?
     {
-        return Ok(reading.into());
+        return Ok(candidate.into());
     }
+
+    // All that is left is a header without a recognizable key column, or no header at all.
     match header {
-        Some(it) if needs_table || it.has_partition() && it.column_count() > 1 => {
-            Ok(it.candidates(start, fields, table))
+        Some(header) if needs_table || (header.has_partition() && header.column_count() > 1) => {
+            Ok(header.candidates(head, options, table_format))
         }
-        Some(it) if has_records && it.column_count() > 1 => {
-            Ok(Candidates { fallback: Fallback::KeyList, ..it.candidates(start, fields, table) })
-        }
+        Some(header) if expects_records && header.column_count() > 1 => Ok(Candidates {
+            fallback: Fallback::KeyList,
+            ..header.candidates(head, options, table_format)
+        }),
         _ if needs_table
-            && fields.key_field.is_none()
-            && fields.purpose == ReadPurpose::KeysAndPartitions =>
+            && options.key_field.is_none()
+            && options.purpose == ReadPurpose::KeysAndPartitions =>
         {
-            Err(Error::in_source(&start.name, key_list::missing_field_error(start, fields)))
+            Err(Error::in_source(&head.name, key_list::missing_field_error(head, options)))
         }
         _ if needs_table => {
-            let why = "first row must be a header (name columns without one by their numbers, such as \
+            let requirement = "first row must be a header (name columns without one by their numbers, such as \
                  --key-field 1; or use --input lines if each line is a key)";
             Err(Error::at_line(
-                &start.name,
+                &head.name,
                 1,
-                Error::invalid_value(why, excerpt(start.lines().next().unwrap_or_default())),
+                Error::invalid_value(requirement, excerpt(head.lines().next().unwrap_or_default())),
             ))
         }
-        _ => Ok(Candidates { formats: all, fallback: Fallback::KeyList }),
+        _ => Ok(Candidates { formats: Vec::new(), fallback: Fallback::KeyList }),
     }
+}
+
+/// The guesses for an input in which no header names the key.
+#[derive(Default)]
+struct HeaderlessGuesses {
+    formats: Vec<CandidateFormat>,
+    /// Whether labels or a column of offsets show that the lines are records rather than keys.
+    lines_look_like_records: bool,
+}
+
+/// Guesses formats from labels such as `key=`, and then from unnamed columns. There is nothing to
+/// guess if the user has named the key's field.
+fn guess_without_header(
+    head: &InputHead,
+    options: &ReadOptions,
+    splits: &[ColumnSplit],
+    needs_table: bool,
+) -> HeaderlessGuesses {
+    if options.key_field.is_some() {
+        return HeaderlessGuesses::default();
+    }
+
+    let mut formats = labelled_lines::guess_candidates(head, options);
+    let has_labels = !formats.is_empty();
+    let is_log = has_labels && key_list::has_whitespace(head);
+    let lines_look_like_records = match options.purpose {
+        // A command that prints each key shows what it has read, so rejecting its input takes
+        // stronger evidence.
+        ReadPurpose::EachKey => is_log && head.may_block(),
+        _ => is_log || splits.iter().any(|split| split.has_offset_column(options)),
+    };
+
+    for mut guess in headerless::guess_candidates(head, options, splits, needs_table) {
+        // Labels are stronger evidence than columns, so only their formats are suggested.
+        if has_labels {
+            guess.flags = None;
+            guess.is_only_column_pair = false;
+        }
+        formats.push(guess);
+    }
+    HeaderlessGuesses { formats, lines_look_like_records }
 }

@@ -1,4 +1,8 @@
-//! Splits lines without a header into columns, and tells what each column looks like.
+//! Splits lines without a header into columns, and classifies the columns.
+//!
+//! The separator is unknown, so every plausible one yields a [`ColumnSplit`]. For example,
+//! `3,acme:42` is split both at the comma and at the colon. `headerless` turns the splits into
+//! candidate formats.
 
 use std::collections::{HashMap, HashSet};
 
@@ -9,144 +13,199 @@ use crate::formats::input_head::InputHead;
 use crate::formats::read_options::{ReadOptions, ReadPurpose};
 use crate::formats::row::Cell;
 
-/// The first rows, split at one separator.
+/// The first lines of an input, split into columns in one particular way.
 pub(super) struct ColumnSplit {
+    /// The text between two columns. It is empty if the columns are aligned with spaces.
     pub(super) separator: String,
-    /// How a table has these columns; `None` unless the separator is one character.
+    /// The dialect that reads the lines as a delimited table, if the separator is a single byte.
     pub(super) dialect: Option<Dialect>,
-    /// Where the columns are, if any number of spaces keeps them apart.
+    /// The positions of the columns, if they are aligned with varying numbers of spaces.
     pub(super) alignment: Option<ColumnAlignment>,
-    /// As many as the shortest row has. The value, which is mostly last, may have separators.
+    /// The number of cells in the shortest row. Other rows may be longer, because the record's
+    /// value, which usually comes last, may contain the separator.
     pub(super) column_count: usize,
-    pub(super) rows: Vec<Vec<Vec<u8>>>,
+    pub(super) rows: Vec<Cells>,
 }
 
-const MOST_ROWS: usize = 300;
-const MOST_COLUMNS: usize = 10;
+/// The cells of one row.
+type Cells = Vec<Vec<u8>>;
 
-/// The separators of one character, the likeliest first.
+/// Maximum number of lines that are split.
+const MAX_ROWS: usize = 300;
+
+/// Maximum number of columns that are considered as the key or the partition.
+const MAX_COLUMNS: usize = 10;
+
+/// The single-character separators, most likely first.
 const SEPARATORS: &str = "\t,;|# :=~";
 
-/// What a longer separator is made of, such as `, ` or ` -> `. It is looked for in the first line.
-const SEPARATOR_PARTS: &[u8] = b"\t,;|# :=~->";
-const MOST_LONG_SEPARATORS: usize = 4;
-const LONGEST_LINE: usize = 2000;
+/// The bytes that may form a multi-character separator such as `, ` or ` -> `.
+const LONG_SEPARATOR_BYTES: &[u8] = b"\t,;|# :=~->";
 
-/// A column must go upwards this many times before it counts as offsets. Fewer steps may be chance.
-const STEPS_OF_OFFSETS: usize = 8;
+/// Maximum number of multi-character separators that are tried.
+const MAX_LONG_SEPARATORS: usize = 4;
 
-/// A greater number is no partition, unless the topic has as many.
-pub(super) const MAX_PLAUSIBLE_PARTITIONS: u64 = 1 << 12;
+/// Maximum number of bytes of the first line that are searched for multi-character separators.
+const MAX_SEARCHED_BYTES: usize = 2000;
 
-/// The console consumer's labels of columns, and their letters in a line format.
-const LABELS: [(&str, &str); 4] =
+/// Minimum number of times that a column must increase within a partition to count as offsets.
+/// Fewer increases may be a coincidence. Columns that whitespace separates need no minimum.
+const MIN_OFFSET_INCREASES: usize = 8;
+
+/// Integers from this value upwards are not taken for partitions, unless the user has specified a
+/// partition count that allows them.
+const MAX_PLAUSIBLE_PARTITIONS: u64 = 1 << 12;
+
+/// The smallest epoch timestamp in milliseconds that has 13 digits (September 2001).
+const MIN_EPOCH_MILLIS: u64 = 1_000_000_000_000;
+
+/// The number of digits of a present-day epoch timestamp in milliseconds.
+const EPOCH_MILLIS_DIGITS: usize = 13;
+
+/// The console consumer's column labels, each with its placeholder in a line format.
+const CONSOLE_LABELS: [(&str, &str); 4] =
     [("Partition:", "%p"), ("Offset:", "%o"), ("CreateTime:", "%T"), ("LogAppendTime:", "%T")];
 
-/// Splits the first lines at each separator that they have.
-pub(super) fn find_splits(start: &InputHead) -> Vec<ColumnSplit> {
-    let first = records(start).next().unwrap_or_default();
-    let runs = first.get(..LONGEST_LINE).unwrap_or(first).split(|it| !SEPARATOR_PARTS.contains(it));
+/// Splits the first lines in every plausible way: at multi-character separators, at
+/// single-character separators, and by their alignment, in that order.
+pub(super) fn find_splits(head: &InputHead) -> Vec<ColumnSplit> {
+    let first_line = record_lines(head).next().unwrap_or_default();
+    let mut separators = find_long_separators(first_line);
+    // Many keys contain a hyphen, so it counts as a separator only after a label.
+    if has_hyphen_after_label(first_line) {
+        separators.push("-".into());
+    }
+    separators.extend(SEPARATORS.chars().map(String::from));
+
+    separators
+        .iter()
+        .filter_map(|separator| ColumnSplit::from_separator(head, separator))
+        .chain(find_aligned_splits(head))
+        .collect()
+}
+
+/// Returns the distinct runs of two or more separator bytes in a line, such as ` -> ` in
+/// `user-1 -> 3`. Runs that consist only of spaces are padding, and are left out.
+fn find_long_separators(line: &[u8]) -> Vec<String> {
+    let searched = line.get(..MAX_SEARCHED_BYTES).unwrap_or(line);
     let mut separators = Vec::new();
-    let is_separator = |run: &&[u8]| run.len() > 1 && run.iter().any(|it| *it != b' ');
-    for run in runs.filter(is_separator).map(String::from_utf8_lossy) {
-        if separators.len() < MOST_LONG_SEPARATORS && !separators.contains(&run) {
-            separators.push(run);
+    for run in searched.split(|byte| !LONG_SEPARATOR_BYTES.contains(byte)) {
+        if run.len() > 1 && run.iter().any(|byte| *byte != b' ') {
+            let separator = String::from_utf8_lossy(run).into_owned();
+            if separators.len() < MAX_LONG_SEPARATORS && !separators.contains(&separator) {
+                separators.push(separator);
+            }
         }
     }
-    // Too many keys have a hyphen, unless a label shows that it is the console consumer's separator.
-    let after_label = LABELS.iter().find_map(|(label, _)| first.strip_prefix(label.as_bytes()));
-    let is_labelled =
-        after_label.and_then(|it| it.iter().find(|it| !it.is_ascii_digit())) == Some(&b'-');
-    let short = is_labelled.then_some('-').into_iter().chain(SEPARATORS.chars());
-    let separators = separators.into_iter().chain(short.map(|it| it.to_string().into()));
-    separators.filter_map(|it| ColumnSplit::new(start, &it)).chain(aligned(start)).collect()
+    separators
 }
 
-/// Splits lines that are padded with spaces: at the places that are blank in all, and into words.
-fn aligned(start: &InputHead) -> Vec<ColumnSplit> {
-    if !records(start).any(|line| memchr::memmem::find(line, b"  ").is_some()) {
+/// Returns whether the console consumer printed a line with a hyphen as its separator, as in
+/// `Partition:3-user1`.
+fn has_hyphen_after_label(line: &[u8]) -> bool {
+    let after_label =
+        CONSOLE_LABELS.iter().find_map(|(label, _)| line.strip_prefix(label.as_bytes()));
+    after_label.and_then(|rest| rest.iter().find(|byte| !byte.is_ascii_digit())) == Some(&b'-')
+}
+
+/// Splits lines that are padded with spaces in up to two ways: at the positions that are blank in
+/// every line, and into words.
+fn find_aligned_splits(head: &InputHead) -> Vec<ColumnSplit> {
+    if !record_lines(head).any(|line| memchr::memmem::find(line, b"  ").is_some()) {
         return Vec::new();
     }
-    let by_place =
-        ColumnSplit::aligned(start, ColumnAlignment::from_rows(records(start), MOST_COLUMNS));
-    // After an empty cell, each word would be in the wrong column.
-    let is_full = by_place.as_ref().is_none_or(|it| !it.rows.iter().flatten().any(Vec::is_empty));
-    let count =
-        records(start).map(|line| split_words(line, MOST_COLUMNS).len()).min().filter(|_| is_full);
-    let by_words = count
-        .and_then(|count| ColumnSplit::aligned(start, ColumnAlignment::from_word_count(count)));
-    by_place.into_iter().chain(by_words).collect()
+
+    let mut splits = Vec::new();
+    let by_position = ColumnAlignment::from_rows(record_lines(head), MAX_COLUMNS);
+    splits.extend(ColumnSplit::from_alignment(head, by_position));
+
+    // After an empty cell, each word would end up in the wrong column.
+    let has_empty_cell = splits.iter().any(|split| split.rows.iter().flatten().any(Vec::is_empty));
+    let word_counts = record_lines(head).map(|line| split_words(line, MAX_COLUMNS).len());
+    if !has_empty_cell && let Some(word_count) = word_counts.min() {
+        let by_words = ColumnAlignment::from_word_count(word_count);
+        splits.extend(ColumnSplit::from_alignment(head, by_words));
+    }
+    splits
 }
 
-/// Returns the splits whose columns can be named by their numbers, the likeliest first.
-pub(super) fn numbered_splits(all: &[ColumnSplit]) -> impl Iterator<Item = &ColumnSplit> {
-    let is_padded = |it: &ColumnSplit| {
-        it.separator == " "
-            && it
+/// Returns the splits to which a column number such as `--key-field 2` can refer, most likely
+/// first. Aligned splits are included only if every line is padded and no split is at tabs.
+pub(super) fn numbered_splits(splits: &[ColumnSplit]) -> impl Iterator<Item = &ColumnSplit> {
+    let is_padded = |split: &ColumnSplit| {
+        split.separator == " "
+            && split
                 .rows
                 .iter()
                 .all(|row| row.iter().any(|cell| cell.is_empty() || cell.trim_ascii() != cell))
     };
-    let is_aligned = all.iter().any(is_padded) && !all.iter().any(ColumnSplit::is_tab_separated);
-    let aligned = all.iter().filter(move |it| is_aligned && it.alignment.is_some());
-    aligned.chain(all.iter().filter(|it| it.dialect.is_some()))
+    let is_aligned =
+        splits.iter().any(is_padded) && !splits.iter().any(ColumnSplit::is_tab_separated);
+    let aligned = splits.iter().filter(move |split| is_aligned && split.alignment.is_some());
+    aligned.chain(splits.iter().filter(|split| split.dialect.is_some()))
 }
 
-fn records(start: &InputHead) -> impl Iterator<Item = &[u8]> + Clone {
+/// Returns the first lines of the head that are not empty, comments or tool messages.
+fn record_lines(head: &InputHead) -> impl Iterator<Item = &[u8]> + Clone {
     let is_record =
         |line: &&[u8]| !line.is_empty() && !line.starts_with(b"#") && !is_tool_message(line);
-    start.lines().filter(is_record).take(MOST_ROWS)
+    head.lines().filter(is_record).take(MAX_ROWS)
 }
 
 impl ColumnSplit {
-    fn new(start: &InputHead, separator: &str) -> Option<Self> {
-        let (lines, bytes) = (records(start), separator.as_bytes());
-        memchr::memmem::find(lines.clone().next()?, bytes)?;
-        let (dialect, mut rows) = match bytes {
-            [byte] => split_table(start, *byte).map(|(dialect, rows)| (Some(dialect), rows))?,
-            _ => (None, lines.map(|line| split_line(line, bytes)).collect()),
+    /// Splits the first lines at `separator`.
+    ///
+    /// Returns `None` unless the first line, and at least half of all lines, have several cells.
+    fn from_separator(head: &InputHead, separator: &str) -> Option<Self> {
+        let lines = record_lines(head);
+        let separator_bytes = separator.as_bytes();
+        memchr::memmem::find(lines.clone().next()?, separator_bytes)?;
+        let (dialect, mut rows) = match separator_bytes {
+            [byte] => split_table(head, *byte).map(|(dialect, rows)| (Some(dialect), rows))?,
+            _ => (None, lines.map(|line| split_line(line, separator_bytes)).collect()),
         };
-        // A last line that was cut must not decide how many columns there are.
-        let is_cut = start.is_entire_input && !start.text().ends_with(b"\n");
-        if let [first, .., before, last] = rows.as_slice()
-            && is_cut
-            && last.len() < first.len().min(before.len())
+
+        // A truncated last line must not determine the column count.
+        let is_unterminated = head.is_entire_input && !head.text().ends_with(b"\n");
+        if let [first, .., previous, last] = rows.as_slice()
+            && is_unterminated
+            && last.len() < first.len().min(previous.len())
         {
             rows.pop();
         }
-        let lines = rows.len();
-        // A few other lines are errors later, each with its number.
-        rows.first().filter(|first| first.len() > 1)?;
-        rows.retain(|row| row.len() > 1);
-        let count = rows.iter().map(Vec::len).min().filter(|_| 2 * rows.len() >= lines)?;
-        if count == 2 && dialect.is_none_or(|dialect| !dialect.has_quotes) {
-            // The key is the rest of the line.
-            let is_last = rows
-                .iter()
-                .all(|row| row.last().is_some_and(|it| parse_integer_cell(it).is_some()));
-            for row in &mut rows {
-                let (left, right) = row.split_at(if is_last { row.len() - 1 } else { 1 });
-                *row = vec![left.join(bytes), right.join(bytes)];
-            }
+
+        // Lines without the separator are ignored here. Reading the input reports them later, each
+        // with its line number.
+        let line_count = rows.len();
+        if rows.first()?.len() <= 1 {
+            return None;
         }
-        Some(Self {
-            separator: separator.into(),
-            dialect,
-            alignment: None,
-            column_count: count,
-            rows,
-        })
+        rows.retain(|row| row.len() > 1);
+        if 2 * rows.len() < line_count {
+            return None;
+        }
+
+        let column_count = rows.iter().map(Vec::len).min()?;
+        if column_count == 2 && dialect.is_none_or(|dialect| !dialect.has_quotes) {
+            merge_into_two_columns(&mut rows, separator_bytes);
+        }
+        Some(Self { separator: separator.into(), dialect, alignment: None, column_count, rows })
     }
 
-    fn aligned(start: &InputHead, alignment: ColumnAlignment) -> Option<Self> {
-        let count = Some(alignment.column_count()).filter(|count| *count > 1)?;
-        let rows = records(start).filter_map(|line| alignment.split_row(line));
+    /// Splits the first lines by their alignment. Returns `None` if there is only one column.
+    fn from_alignment(head: &InputHead, alignment: ColumnAlignment) -> Option<Self> {
+        let column_count = alignment.column_count();
+        if column_count <= 1 {
+            return None;
+        }
+
+        let rows = record_lines(head).filter_map(|line| alignment.split_row(line));
         let rows = rows.map(|row| row.into_iter().map(<[u8]>::to_vec).collect()).collect();
         Some(Self {
             separator: String::new(),
             dialect: None,
             alignment: Some(alignment),
-            column_count: count,
+            column_count,
             rows,
         })
     }
@@ -155,110 +214,148 @@ impl ColumnSplit {
         self.separator == "\t"
     }
 
-    /// Whether a column counts upwards beside a column of partitions and one of keys. A key of several
-    /// parts is not like that.
-    pub(super) fn has_offset_column(&self, fields: &ReadOptions) -> bool {
-        let distinct = |at| self.column(at).collect::<HashSet<_>>().len();
-        let least_steps = if self.separator.trim().is_empty() { 0 } else { STEPS_OF_OFFSETS };
-        let has_offsets = |partition| {
-            let others = || self.column_indexes().filter(move |at| *at != partition);
-            self.rows.len() >= distinct(partition) + least_steps
-                && others().any(|at| self.is_increasing(at, partition))
-                && others().filter(|at| distinct(*at) > 1).count() > 1
+    /// Returns whether the lines look like records with offsets, rather than like composite keys.
+    ///
+    /// That takes a column of partitions, a column that increases within each partition, and one
+    /// more column that varies. Lines such as `0 17 a`, `0 18 b` and `1 5 c` qualify. Keys such as
+    /// `1:17` and `1:18` do not, because they lack the third column.
+    pub(super) fn has_offset_column(&self, options: &ReadOptions) -> bool {
+        let distinct_count = |index| self.column(index).collect::<HashSet<_>>().len();
+        let min_increases = if self.separator.trim().is_empty() { 0 } else { MIN_OFFSET_INCREASES };
+        let has_offsets = |partition_column| {
+            let other_columns =
+                || self.column_indexes().filter(move |index| *index != partition_column);
+            self.rows.len() >= distinct_count(partition_column) + min_increases
+                && other_columns().any(|index| self.is_increasing(index, partition_column))
+                && other_columns().filter(|index| distinct_count(*index) > 1).count() > 1
         };
-        self.rows.len() > 2 && self.partition_columns(fields).into_iter().any(has_offsets)
+        self.rows.len() > 2 && self.partition_columns(options).into_iter().any(has_offsets)
     }
 
+    /// Returns whether some rows have more cells than others.
     pub(super) fn is_ragged(&self) -> bool {
         self.rows.iter().any(|row| row.len() > self.column_count)
     }
 
-    pub(super) fn column(&self, at: usize) -> impl Iterator<Item = &[u8]> {
-        self.rows.iter().filter_map(move |row| row.get(at).map(Vec::as_slice))
+    /// Returns the cells of the column with this index.
+    pub(super) fn column(&self, index: usize) -> impl Iterator<Item = &[u8]> {
+        self.rows.iter().filter_map(move |row| row.get(index).map(Vec::as_slice))
     }
 
+    /// Returns the indexes of the columns that are considered.
     pub(super) fn column_indexes(&self) -> std::ops::Range<usize> {
-        0..self.column_count.min(MOST_COLUMNS)
+        0..self.column_count.min(MAX_COLUMNS)
     }
 
-    /// Returns the label that each cell of a column starts with, and its letter.
-    pub(super) fn column_label(&self, at: usize) -> Option<(&'static str, &'static str)> {
-        let is_number = |text: &[u8]| text == b"-1" || parse_integer_cell(text).is_some();
-        let has = |label: &str| {
-            self.column(at).all(|it| it.strip_prefix(label.as_bytes()).is_some_and(is_number))
+    /// Returns the console consumer's label and its placeholder, if every cell of a column is that
+    /// label followed by an integer, such as `Offset:17`.
+    pub(super) fn column_label(&self, index: usize) -> Option<(&'static str, &'static str)> {
+        let is_integer = |text: &[u8]| text == b"-1" || parse_integer_cell(text).is_some();
+        let has_label = |label: &str| {
+            self.column(index)
+                .all(|cell| cell.strip_prefix(label.as_bytes()).is_some_and(is_integer))
         };
-        LABELS.into_iter().find(|(label, _)| has(label))
+        CONSOLE_LABELS.into_iter().find(|(label, _)| has_label(label))
     }
 
-    /// The columns that could be partitions.
-    pub(super) fn partition_columns(&self, fields: &ReadOptions) -> Vec<usize> {
-        if let Some(name) = &fields.partition_field {
-            return self.column_indexes().filter(|at| (at + 1).to_string() == *name).collect();
+    /// Returns the indexes of the columns that could hold partitions.
+    ///
+    /// That is the column that `--partition-field` names, or else the one labelled `Partition:`,
+    /// or else every column that holds only integers below the partition count.
+    pub(super) fn partition_columns(&self, options: &ReadOptions) -> Vec<usize> {
+        if let Some(name) = &options.partition_field {
+            return self
+                .column_indexes()
+                .filter(|index| (index + 1).to_string() == *name)
+                .collect();
         }
-        if let Some(at) = self
-            .column_indexes()
-            .find(|at| self.column_label(*at).is_some_and(|(_, it)| it == "%p"))
-        {
-            return vec![at];
+        if let Some(index) = self.column_indexes().find(|index| {
+            self.column_label(*index).is_some_and(|(_, placeholder)| placeholder == "%p")
+        }) {
+            return vec![index];
         }
-        let below = |most: u64| -> Vec<usize> {
-            let fits = |at: &usize| {
-                self.column(*at).all(|it| parse_integer_cell(it).is_some_and(|it| it < most))
-            };
-            self.column_indexes().filter(fits).collect()
+
+        let columns_below = |limit: u64| -> Vec<usize> {
+            let is_below =
+                |cell: &[u8]| parse_integer_cell(cell).is_some_and(|value| value < limit);
+            self.column_indexes().filter(|index| self.column(*index).all(is_below)).collect()
         };
-        let fitting = below(
-            fields.partition_count.map_or(MAX_PLAUSIBLE_PARTITIONS, |count| count.get().into()),
-        );
-        // If the count is too small, the error about a record shows that.
-        if fitting.is_empty() && fields.purpose == ReadPurpose::KeysAndPartitions {
-            below(MAX_PLAUSIBLE_PARTITIONS)
+        let columns = columns_below(partition_limit(options));
+        // The specified partition count may be too small. The error about the first record beyond
+        // that count then shows the mistake.
+        if columns.is_empty() && options.purpose == ReadPurpose::KeysAndPartitions {
+            columns_below(MAX_PLAUSIBLE_PARTITIONS)
         } else {
-            fitting
+            columns
         }
     }
 
-    /// Whether a column counts upwards in each partition, as offsets and times do.
-    pub(super) fn is_increasing(&self, at: usize, partition: usize) -> bool {
-        let mut last = HashMap::new();
-        self.column(at).zip(self.column(partition)).all(|(cell, partition)| {
-            let is_time = |it: u64| it >= 1_000_000_000_000 && cell.len() == 13;
-            parse_integer_cell(cell)
-                .is_some_and(|it| last.insert(partition, it) < Some(it) || is_time(it))
+    /// Returns whether a column increases within each partition, as offsets do.
+    ///
+    /// The cells `17`, `18` of one partition pass, and `17`, `17` do not. Epoch timestamps in
+    /// milliseconds pass in any order.
+    pub(super) fn is_increasing(&self, index: usize, partition_column: usize) -> bool {
+        let mut last_by_partition = HashMap::new();
+        self.column(index).zip(self.column(partition_column)).all(|(cell, partition)| {
+            let Some(value) = parse_integer_cell(cell) else { return false };
+            let previous = last_by_partition.insert(partition, value);
+            let is_timestamp = value >= MIN_EPOCH_MILLIS && cell.len() == EPOCH_MILLIS_DIGITS;
+            previous.is_none_or(|previous| previous < value) || is_timestamp
         })
     }
 }
 
-/// Splits the first lines as the rows of a table, with quotes if they have valid ones.
-fn split_table(start: &InputHead, separator: u8) -> Option<(Dialect, Vec<Vec<Vec<u8>>>)> {
-    let lines = records(start);
-    // kcat never quotes, and a key that is JSON may start with a quote.
-    let has_quote = |line: &[u8]| line.split(|it| *it == separator).any(|it| it.starts_with(b"\""));
+/// Returns the exclusive upper bound for an integer to be taken for a partition.
+pub(super) fn partition_limit(options: &ReadOptions) -> u64 {
+    options.partition_count.map_or(MAX_PLAUSIBLE_PARTITIONS, |count| count.get().into())
+}
+
+/// Rejoins each row into two cells, a partition and a key, since the key may contain the separator.
+///
+/// The partition is the last cell if that is an integer in every row, and the first cell otherwise.
+fn merge_into_two_columns(rows: &mut [Cells], separator: &[u8]) {
+    let is_partition_last =
+        rows.iter().all(|row| row.last().is_some_and(|cell| parse_integer_cell(cell).is_some()));
+    for row in rows {
+        let (left, right) = row.split_at(if is_partition_last { row.len() - 1 } else { 1 });
+        *row = vec![left.join(separator), right.join(separator)];
+    }
+}
+
+/// Splits the first lines as the rows of a delimited table. Quotes are honoured if the separator
+/// is a comma or a semicolon and the quoting is valid.
+fn split_table(head: &InputHead, separator: u8) -> Option<(Dialect, Vec<Cells>)> {
+    let lines = record_lines(head);
+    // kcat never adds quotes, and a JSON key may start with one.
+    let has_quote =
+        |line: &[u8]| line.split(|byte| *byte == separator).any(|cell| cell.starts_with(b"\""));
     let has_quotes = b",;".contains(&separator) && lines.clone().any(has_quote);
-    let split = |has_quotes| {
+
+    let split_lines = |has_quotes| {
         let dialect = Dialect {
             separator,
             has_quotes,
-            has_swapped_line_endings: start.has_swapped_line_endings,
+            has_swapped_line_endings: head.has_swapped_line_endings,
         };
         let mut splitter = RowSplitter::new(dialect);
-        let row = |line: &[u8]| {
+        let split_row = |line: &[u8]| {
             splitter.split(line, true).ok()?;
-            let fields = (0..splitter.field_count()).map(|at| splitter.field(line, at).to_vec());
-            Some(fields.collect::<Vec<_>>())
+            let cells =
+                (0..splitter.field_count()).map(|index| splitter.field(line, index).to_vec());
+            Some(cells.collect::<Vec<_>>())
         };
-        Some((dialect, lines.clone().map(row).collect::<Option<Vec<_>>>()?))
+        Some((dialect, lines.clone().map(split_row).collect::<Option<Vec<_>>>()?))
     };
-    split(has_quotes).or_else(|| split(false))
+    split_lines(has_quotes).or_else(|| split_lines(false))
 }
 
-/// Splits a line into its first columns, and the rest.
-fn split_line(mut line: &[u8], separator: &[u8]) -> Vec<Vec<u8>> {
+/// Splits a line into at most [`MAX_COLUMNS`] cells, followed by the rest of the line.
+fn split_line(mut line: &[u8], separator: &[u8]) -> Cells {
     let mut cells = Vec::new();
-    while let Some(at) =
-        memchr::memmem::find(line, separator).filter(|_| cells.len() < MOST_COLUMNS)
+    while cells.len() < MAX_COLUMNS
+        && let Some(position) = memchr::memmem::find(line, separator)
     {
-        let (cell, rest) = line.split_at(at);
+        let (cell, rest) = line.split_at(position);
         cells.push(cell.to_vec());
         line = rest.get(separator.len()..).unwrap_or_default();
     }
@@ -266,16 +363,19 @@ fn split_line(mut line: &[u8], separator: &[u8]) -> Vec<Vec<u8>> {
     cells
 }
 
+/// Parses a cell as a non-negative integer.
 pub(super) fn parse_integer_cell(cell: &[u8]) -> Option<u64> {
     Cell::Text(cell).parse_integer().ok()?
 }
 
-/// Whether a cell starts like `2026-11-30` or `02:10:08`.
+/// Returns whether a cell is a date or a time, such as `2026-11-30` or `02:10:08.123`.
 pub(super) fn looks_like_time(cell: &[u8]) -> bool {
     matches!(cell, [_, _, _, _, b'-', _, _, b'-', ..] | [_, _, b':', _, _, b':', ..])
         && cell.iter().all(|byte| byte.is_ascii_digit() || b"-:.,+TZ ".contains(byte))
 }
 
+/// Returns whether a cell is zero-padded like `07`, as the parts of a date are and partitions are
+/// not.
 pub(super) const fn has_leading_zero(cell: &[u8]) -> bool {
     matches!(cell, [b'0', b'0'..=b'9', ..])
 }

@@ -1,5 +1,7 @@
-//! Words the way out for an input that cannot be read as it is. An option is suggested only after the
-//! sample was read with it.
+//! Builds the error for an input whose format could not be detected, with flags that would read it.
+//!
+//! Flags are suggested only after a trial: detection runs again with them, and must yield the same
+//! keys as the guess that they stand for.
 
 use std::collections::HashSet;
 
@@ -18,13 +20,14 @@ use crate::formats::input_head::InputHead;
 use crate::formats::read_options::{ReadOptions, ReadPurpose};
 use crate::formats::record_builder::RecordBuilder;
 
-/// A message lists this many options.
-const MOST_LISTED: usize = 4;
+/// Maximum number of alternative sets of flags that a hint lists.
+const MAX_LISTED_SUGGESTIONS: usize = 4;
 
-/// Each trial is a whole detection, so their number is limited.
-const MOST_TRIED: usize = 12;
+/// Maximum number of likely guesses, and of unlikely ones, whose flags are tried. Each trial runs a
+/// complete detection.
+const MAX_TRIED_GUESSES: usize = 12;
 
-/// An input, and the options that the user has given for it.
+/// Finds flags that would read an input, in addition to those that the user has passed.
 pub(super) struct HintFinder<'a> {
     pub(super) head: &'a mut InputHead,
     pub(super) explicit_format: Option<InputFormat>,
@@ -32,66 +35,80 @@ pub(super) struct HintFinder<'a> {
 }
 
 impl HintFinder<'_> {
-    /// Makes the error for an input of which no reading is given or proved.
+    /// Creates the error for an input of which no candidate is declared or confirmed.
     pub(super) fn undetected_format_error(
         &mut self,
-        otherwise: Fallback,
+        fallback: Fallback,
         guesses: &[SampledCandidate],
     ) -> Error {
-        let is_for_verdict = self.options.purpose == ReadPurpose::KeysAndPartitions;
-        let way_out = self.suggest_flags(guesses);
+        let needs_partitions = self.options.purpose == ReadPurpose::KeysAndPartitions;
+        let hint = self.suggest_flags(guesses);
         let name = &self.head.name;
-        let (why, kind) = match otherwise {
-            Fallback::Error(why) => return why,
-            Fallback::NoKeyField(why) if way_out.is_some() || !is_for_verdict => {
-                (why, ErrorKind::Other)
+
+        let (error, kind) = match fallback {
+            Fallback::Error(error) => return error,
+            Fallback::NoKeyField(error) if hint.is_some() || !needs_partitions => {
+                (error, ErrorKind::Other)
             }
-            Fallback::CannotTell(why) if way_out.is_some() => {
-                (Error::in_source(name, format_args!("cannot tell: {why}")), ErrorKind::CannotTell)
-            }
-            Fallback::Contradicted(why) => (why, ErrorKind::CannotTell),
+            Fallback::CannotTell(reason) if hint.is_some() => (
+                Error::in_source(name, format_args!("cannot tell: {reason}")),
+                ErrorKind::CannotTell,
+            ),
+            Fallback::Contradicted(error) => (error, ErrorKind::CannotTell),
             Fallback::CannotTell(_) => {
-                let why = key_list::missing_field_error(self.head, self.options)
+                let error = key_list::missing_field_error(self.head, self.options)
                     .with_context("cannot tell");
-                return Error::in_source(name, why).with_kind(ErrorKind::CannotTell);
+                return Error::in_source(name, error).with_kind(ErrorKind::CannotTell);
             }
-            _ => {
-                return Error::in_source(
-                    name,
-                    key_list::missing_field_error(self.head, self.options),
-                );
+            Fallback::NoKeyField(_) | Fallback::KeyList => {
+                let error = key_list::missing_field_error(self.head, self.options);
+                return Error::in_source(name, error);
             }
         };
+
         let may_be_keys =
-            !is_for_verdict && self.explicit_format.is_none() && kind == ErrorKind::CannotTell;
-        with_flags_hint(why, way_out)
+            !needs_partitions && self.explicit_format.is_none() && kind == ErrorKind::CannotTell;
+        with_flags_hint(error, hint)
             .with_hint(if may_be_keys { key_list::INPUT_LINES_HINT } else { "" })
             .with_kind(kind)
     }
 
-    /// Lists the options of those guesses that can be read with them.
+    /// Returns a sentence that suggests the flags of the most plausible guesses, or `None` if no
+    /// flags pass their trial.
     pub(super) fn suggest_flags(&mut self, guesses: &[SampledCandidate]) -> Option<String> {
-        let offered = || guesses.iter().filter(|it| it.candidate.flags.is_some() && !is_padded(it));
-        // If the right guess fails only at a last line that is cut, the other ones are still wrong.
-        let most = offered().map(|it| it.record_count).max()?;
-        let is_cut = self.head.is_entire_input && !self.head.text().ends_with(b"\n");
-        if is_cut && offered().any(|it| it.is_malformed && it.record_count + 1 >= most) {
+        let suggestible = || {
+            guesses
+                .iter()
+                .filter(|guess| guess.candidate.flags.is_some() && !has_spaces_around_keys(guess))
+        };
+
+        // If the right guess fails only because the last line is truncated, the guesses that
+        // happen to accept that line are still wrong.
+        let max_records = suggestible().map(|guess| guess.record_count).max()?;
+        let is_unterminated = self.head.is_entire_input && !self.head.text().ends_with(b"\n");
+        if is_unterminated
+            && suggestible()
+                .any(|guess| guess.is_malformed && guess.record_count + 1 >= max_records)
+        {
             return None;
         }
-        let (likely, mut unlikely): (Vec<_>, Vec<_>) =
-            offered().filter(|it| !it.is_malformed).partition(|it| is_likely(it));
-        unlikely.retain(|it| it.keys.len() < selection::MAX_SAMPLED_KEYS);
-        let mut working = |guesses: Vec<&SampledCandidate>| -> Vec<SuggestedFlags> {
-            let tried = guesses.into_iter().take(MOST_TRIED).filter_map(|it| self.options_for(it));
-            tried.take(MOST_LISTED + 1).collect()
-        };
-        let options =
-            Some(working(likely)).filter(|it| !it.is_empty()).unwrap_or_else(|| working(unlikely));
-        let replaces =
-            self.explicit_format.is_some() && options.iter().any(|it| it.line_format.is_some());
-        let instead = if replaces { " instead of --input" } else { "" };
-        let more = if options.len() > MOST_LISTED { ", or the like" } else { "" };
-        let listed: Vec<_> = options.iter().take(MOST_LISTED).map(ToString::to_string).collect();
+
+        let (likely, mut unlikely): (Vec<_>, Vec<_>) = suggestible()
+            .filter(|guess| !guess.is_malformed)
+            .partition(|guess| has_plausible_keys(guess));
+        // An implausible guess is kept only while the sample is too small to rule it out.
+        unlikely.retain(|guess| guess.keys.len() < selection::MAX_SAMPLED_KEYS);
+        let mut suggestions = self.find_working_flags(&likely);
+        if suggestions.is_empty() {
+            suggestions = self.find_working_flags(&unlikely);
+        }
+
+        let replaces_input_flag = self.explicit_format.is_some()
+            && suggestions.iter().any(|flags| flags.line_format.is_some());
+        let instead = if replaces_input_flag { " instead of --input" } else { "" };
+        let more = if suggestions.len() > MAX_LISTED_SUGGESTIONS { ", or the like" } else { "" };
+        let listed: Vec<_> =
+            suggestions.iter().take(MAX_LISTED_SUGGESTIONS).map(ToString::to_string).collect();
         match listed.as_slice() {
             [] => None,
             [only] => Some(format!("If this is right, add it{instead}: {only}")),
@@ -99,72 +116,97 @@ impl HintFinder<'_> {
         }
     }
 
-    /// Returns the options with which the sample has the keys of a guess.
-    fn options_for(&mut self, guess: &SampledCandidate) -> Option<SuggestedFlags> {
-        let options =
-            guess.candidate.flags.clone().filter(|it| *it != SuggestedFlags::default())?;
-        // With a named key, a table has no null keys unless an option names their text.
-        let null_token = RecordSample::from_candidate(&guess.candidate, self.head)
-            .first_null_token(&guess.candidate.mapping);
-        let with_nulls =
-            null_token.is_some().then(|| SuggestedFlags { null_token, ..options.clone() });
-        [options].into_iter().chain(with_nulls).find(|options| {
-            let fields = options.apply_to(self.options);
-            let given = self.explicit_format.filter(|_| options.line_format.is_none());
-            let readings = candidates::list_candidates(self.head, given, &fields);
-            let Ok(Selection::Chosen(reading)) =
-                readings.map(|it| selection::select_candidate(self.head, it))
-            else {
-                return false;
-            };
-            let keys =
-                RecordSample::from_candidate(&reading, self.head).decoded_keys(&reading.mapping);
-            keys.is_some_and(|keys| {
-                keys.iter()
-                    .map(|it| &it.0)
-                    .take(selection::MAX_SAMPLED_KEYS)
-                    .eq(guess.keys.iter().map(|it| &it.0))
-            }) && self.gives_records(&reading)
-        })
+    /// Returns the flags of the first guesses that pass their trial. The result may have one entry
+    /// more than a hint lists, which shows that the list is incomplete.
+    fn find_working_flags(&mut self, guesses: &[&SampledCandidate]) -> Vec<SuggestedFlags> {
+        guesses
+            .iter()
+            .take(MAX_TRIED_GUESSES)
+            .filter_map(|guess| self.flags_for_guess(guess))
+            .take(MAX_LISTED_SUGGESTIONS + 1)
+            .collect()
     }
 
-    /// Whether the reader itself gets keys from the sample, with valid partitions if they are needed.
-    fn gives_records(&self, reading: &CandidateFormat) -> bool {
-        let (mut recorder, mut batch) = (RecordBuilder::new(reading.mapping.clone()), Batch::new());
-        let text = self.head.text().get(reading.preamble_bytes..).unwrap_or_default();
-        let mut sink = recorder.sink(&mut batch, false);
-        let read =
-            (reading.make_parser)().parse_chunk(text, self.head.is_entire_input, &mut 0, &mut sink);
+    /// Returns flags with which detection yields the keys of `guess`.
+    fn flags_for_guess(&mut self, guess: &SampledCandidate) -> Option<SuggestedFlags> {
+        let flags =
+            guess.candidate.flags.clone().filter(|flags| *flags != SuggestedFlags::default())?;
+        // With an explicit key field, a table has null keys only if `--null-token` names them.
+        let null_token = RecordSample::from_candidate(&guess.candidate, self.head)
+            .first_null_token(&guess.candidate.mapping);
+        let with_null_token =
+            null_token.is_some().then(|| SuggestedFlags { null_token, ..flags.clone() });
+        [flags].into_iter().chain(with_null_token).find(|flags| self.reproduces_guess(flags, guess))
+    }
+
+    /// Runs detection with `flags`, and returns whether it yields the keys of `guess`.
+    fn reproduces_guess(&mut self, flags: &SuggestedFlags, guess: &SampledCandidate) -> bool {
+        let options = flags.apply_to(self.options);
+        // A suggested `--line-format` replaces `--input`.
+        let explicit_format = if flags.line_format.is_some() { None } else { self.explicit_format };
+        let Ok(candidates) = candidates::list_candidates(self.head, explicit_format, &options)
+        else {
+            return false;
+        };
+        let Selection::Chosen(candidate) = selection::select_candidate(self.head, candidates)
+        else {
+            return false;
+        };
+
+        let sample = RecordSample::from_candidate(&candidate, self.head);
+        let Some(keys) = sample.decoded_keys(&candidate.mapping) else { return false };
+        let keys = keys.iter().map(|(key, _)| key).take(selection::MAX_SAMPLED_KEYS);
+        keys.eq(guess.keys.iter().map(|(key, _)| key)) && self.yields_valid_records(&candidate)
+    }
+
+    /// Returns whether the real record builder gets keys from the head, with valid partitions if
+    /// the command needs them.
+    fn yields_valid_records(&self, candidate: &CandidateFormat) -> bool {
+        let mut builder = RecordBuilder::new(candidate.mapping.clone());
+        let mut batch = Batch::new();
+        let text = self.head.text().get(candidate.preamble_bytes..).unwrap_or_default();
+        let mut sink = builder.sink(&mut batch, false);
+        let result = (candidate.make_parser)().parse_chunk(
+            text,
+            self.head.is_entire_input,
+            &mut 0,
+            &mut sink,
+        );
+
         let is_valid = |partition: Option<u32>| match partition {
             Some(partition) => {
                 self.options.partition_count.is_none_or(|count| partition < count.get())
             }
             None => self.options.purpose != ReadPurpose::KeysAndPartitions,
         };
-        read.is_ok()
+        result.is_ok()
             && batch.records().any(|record| record.key.is_some())
             && batch.records().all(|record| is_valid(record.partition))
     }
 }
 
-/// Adds options to an error. They have words of the input, so the redacted error does without them.
-pub(super) fn with_flags_hint(why: Error, way_out: Option<String>) -> Error {
-    let Some(way_out) = way_out else { return why };
-    let whole = format!("{why}. {way_out}");
-    why.with_hint(&format!(
-        ". Without --redact, this message names the option that reads it. {DUMP_HINT}"
-    ))
-    .with_unredacted_text(whole)
+/// Appends a hint from [`HintFinder::suggest_flags`] to an error.
+///
+/// The flags contain text from the input, so the redacted form of the error leaves them out.
+pub(super) fn with_flags_hint(error: Error, hint: Option<String>) -> Error {
+    let Some(hint) = hint else { return error };
+    let unredacted = format!("{error}. {hint}");
+    error
+        .with_hint(&format!(
+            ". Without --redact, this message names the option that reads it. {DUMP_HINT}"
+        ))
+        .with_unredacted_text(unredacted)
 }
 
-/// Options that leave spaces around the keys are not the right ones.
-fn is_padded(guess: &SampledCandidate) -> bool {
+/// Returns whether any key starts or ends with a space, which suggests a wrong separator.
+fn has_spaces_around_keys(guess: &SampledCandidate) -> bool {
     guess.keys.iter().any(|(key, _)| key.starts_with(b" ") || key.ends_with(b" "))
 }
 
-/// Keys mostly differ from each other, and are no pieces of JSON.
-fn is_likely(guess: &SampledCandidate) -> bool {
+/// Returns whether a guess's keys look like real keys: they are not all equal, and not all are
+/// fragments of JSON. `user-1` and `user-2` pass, but `{"id":1` and `{"id":2` do not.
+fn has_plausible_keys(guess: &SampledCandidate) -> bool {
     let keys: HashSet<_> = guess.keys.iter().map(|(key, _)| key).collect();
-    let is_whole = |key: &&Vec<u8>| key.contains(&b'{') == key.contains(&b'}');
-    keys.len() > 1 && keys.iter().any(is_whole)
+    let has_matching_braces = |key: &&Vec<u8>| key.contains(&b'{') == key.contains(&b'}');
+    keys.len() > 1 && keys.iter().any(has_matching_braces)
 }

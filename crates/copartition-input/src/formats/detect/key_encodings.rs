@@ -1,4 +1,8 @@
-//! Lists the ways in which the key's field may stand for its bytes: as text or encoded, padded or not.
+//! Expands a candidate format into one variant per plausible key encoding.
+//!
+//! The text `dXNlcg==` in a dump may be the key itself, or the base64 of `user`. Spaces around a
+//! key may be padding, or part of the key. Each choice yields different bytes, and `selection`
+//! checks which bytes a partitioner confirms.
 
 use std::collections::HashSet;
 
@@ -13,121 +17,154 @@ use crate::formats::key_encoding::KeyEncoding;
 use crate::formats::key_notation::{DOUBLE_QUOTED, SINGLE_QUOTED};
 use crate::formats::row::{KEY_SLOT, PARTITION_SLOT};
 
-/// A reading with the keys that it gives for the sample.
+/// A candidate format together with the keys that it reads from the input's head.
 #[derive(Clone)]
 pub(super) struct SampledCandidate {
     pub(super) candidate: CandidateFormat,
     pub(super) keys: SampledKeys,
-    /// How many records the sample has, also without a key.
+    /// The number of sampled records, including those without a key.
     pub(super) record_count: usize,
-    /// Whether the sample has a line that the reading refuses.
+    /// Whether the head contains a line that the candidate rejects.
     pub(super) is_malformed: bool,
 }
 
-const TEXT: KeyEncoding = KeyEncoding::Format(KeyFormat::Utf8);
+/// Keys are written as they are.
+pub(super) const TEXT: KeyEncoding = KeyEncoding::Format(KeyFormat::Utf8);
+
+/// Keys are written in base64.
 pub(super) const BASE64: KeyEncoding = KeyEncoding::Format(KeyFormat::Base64);
 
-/// Returns a reading in each spelling that gives other keys for the sample, the usual one first.
+/// Minimum number of distinct keys from which the lack of `+`, `/` and `=` counts as evidence
+/// against base64. A lower value makes plain text the default for smaller samples.
+const MIN_KEYS_TO_DOUBT_BASE64: usize = 30;
+
+/// Returns a variant of `candidate` for each combination of key encoding and padding that yields
+/// different keys for the sample. The default variant comes first, and the result is never empty.
 pub(super) fn expand_key_encodings(
-    reading: &CandidateFormat,
+    candidate: &CandidateFormat,
     sample: &RecordSample,
 ) -> Vec<SampledCandidate> {
-    let FieldMapping { options: fields, tool, has_padded_keys: is_padded, .. } = &reading.mapping;
-    let spelled = |reading, keys| SampledCandidate {
-        candidate: reading,
+    let with_keys = |candidate, keys| SampledCandidate {
+        candidate,
         keys,
         record_count: sample.len(),
         is_malformed: sample.is_malformed,
     };
-    if !matches!(reading.mapping.key_source, KeySource::KeySlot) {
-        return vec![spelled(reading.clone(), SampledKeys::new())];
+    if !matches!(candidate.mapping.key_source, KeySource::KeySlot) {
+        return vec![with_keys(candidate.clone(), SampledKeys::new())];
     }
-    let texts = texts(reading, sample);
-    let mut all = Vec::<SampledCandidate>::new();
-    for (pads, text) in
-        [*is_padded, !is_padded].iter().flat_map(|it| texts.iter().map(move |text| (*it, *text)))
-    {
-        let layout =
-            FieldMapping { key_encoding: text, has_padded_keys: pads, ..reading.mapping.clone() };
-        let Some(keys) = sample.decoded_keys(&layout) else { continue };
-        // Without a key, nothing shows that the first keys are in brackets.
-        let is_unfounded = keys.is_empty() && text == HEX_IN_BRACKETS;
-        if is_unfounded || all.iter().any(|other| other.keys == keys) {
+
+    let FieldMapping { options, tool, has_padded_keys, .. } = &candidate.mapping;
+    let encodings = list_key_encodings(candidate, sample);
+    let combinations = [*has_padded_keys, !has_padded_keys]
+        .into_iter()
+        .flat_map(|is_padded| encodings.iter().map(move |encoding| (is_padded, *encoding)));
+
+    let mut variants = Vec::<SampledCandidate>::new();
+    for (is_padded, encoding) in combinations {
+        let mapping = FieldMapping {
+            key_encoding: encoding,
+            has_padded_keys: is_padded,
+            ..candidate.mapping.clone()
+        };
+        let Some(keys) = sample.decoded_keys(&mapping) else { continue };
+        // A sample without keys is no evidence that keys are written in brackets.
+        let is_unfounded = keys.is_empty() && encoding == HEX_IN_BRACKETS;
+        if is_unfounded || variants.iter().any(|other| other.keys == keys) {
             continue;
         }
-        let is_decoding_guessed = tool.has_generic_field_names && text == BASE64 && texts.len() > 1;
-        let is_usual = all.is_empty() && (!is_decoding_guessed || keys.is_empty());
-        let basis = match reading.basis {
-            CandidateBasis::Declared if !is_usual => CandidateBasis::Guessed,
+
+        // Only the default variant of a declared candidate remains declared.
+        let is_decoding_guessed =
+            tool.has_generic_field_names && encoding == BASE64 && encodings.len() > 1;
+        let is_default = variants.is_empty() && (!is_decoding_guessed || keys.is_empty());
+        let basis = match candidate.basis {
+            CandidateBasis::Declared if !is_default => CandidateBasis::Guessed,
             basis => basis,
         };
-        let options = reading.flags.clone().and_then(|options| match text {
-            _ if pads != *is_padded => None,
-            _ if texts.len() == 1 || text != BASE64 && all.is_empty() => Some(options),
-            // Many keys can be decoded by chance. That is only suggested for a tool that encodes keys.
-            KeyEncoding::Format(format) if texts.first() == Some(&BASE64) => {
-                Some(SuggestedFlags { key_format: Some(format), ..options })
+
+        let flags = candidate.flags.clone().and_then(|flags| {
+            if is_padded != *has_padded_keys {
+                return None;
             }
-            _ => None,
+            if encodings.len() == 1 || (encoding != BASE64 && variants.is_empty()) {
+                return Some(flags);
+            }
+            // Many keys can be decoded by coincidence, so `--key-format` is suggested only if
+            // base64 is the default encoding.
+            match encoding {
+                KeyEncoding::Format(format) if encodings.first() == Some(&BASE64) => {
+                    Some(SuggestedFlags { key_format: Some(format), ..flags })
+                }
+                _ => None,
+            }
         });
-        let is_only_pair = reading.is_only_column_pair || reading.basis == CandidateBasis::Declared;
-        all.push(spelled(
-            CandidateFormat {
-                mapping: layout,
-                basis,
-                flags: options,
-                is_only_column_pair: is_only_pair,
-                ..reading.clone()
-            },
+
+        let is_only_column_pair =
+            candidate.is_only_column_pair || candidate.basis == CandidateBasis::Declared;
+        variants.push(with_keys(
+            CandidateFormat { mapping, basis, flags, is_only_column_pair, ..candidate.clone() },
             keys,
         ));
-        let is_exact = fields.exact_bytes && text == TEXT;
-        if is_exact {
+
+        if options.exact_bytes && encoding == TEXT {
             break;
         }
     }
-    if all.is_empty() {
-        // The error about the key comes when the input is read.
-        all.push(spelled(reading.clone(), SampledKeys::new()));
+
+    if variants.is_empty() {
+        // No encoding fits every key. Reading the input will report the offending key.
+        variants.push(with_keys(candidate.clone(), SampledKeys::new()));
     }
-    all
+    variants
 }
 
-/// Returns the ways in which the keys of a reading may be written, the usual one first.
-fn texts(reading: &CandidateFormat, sample: &RecordSample) -> Vec<KeyEncoding> {
-    let layout = &reading.mapping;
-    if !layout.may_guess_key_encoding() {
-        return vec![layout.key_encoding];
+/// Returns the encodings in which a candidate's keys may be written, most likely first.
+fn list_key_encodings(candidate: &CandidateFormat, sample: &RecordSample) -> Vec<KeyEncoding> {
+    let mapping = &candidate.mapping;
+    if !mapping.may_guess_key_encoding() {
+        return vec![mapping.key_encoding];
     }
-    let mut texts = layout.tool.key_encodings.to_vec();
-    if layout.tool.has_generic_field_names && is_plain(layout, sample) {
-        texts.sort_by_key(|text| *text != TEXT);
+
+    let mut encodings = mapping.tool.key_encodings.to_vec();
+    if mapping.tool.has_generic_field_names && is_base64_coincidental(mapping, sample) {
+        encodings.sort_by_key(|encoding| *encoding != TEXT);
     }
-    // A table that quotes its names, or is printed for people, has mostly added the quotes of its keys.
-    let may_quote = matches!(layout.tool.key_handling, dump_tools::KeyHandling::MaybeTruncated)
-        || layout.field_name(KEY_SLOT).is_some_and(|name| name.starts_with('\''));
-    let has_quotes = || sample.key_texts(layout).any(|(text, _)| text.starts_with(b"'"));
-    if may_quote && layout.has_slot(PARTITION_SLOT) && !layout.options.exact_bytes && has_quotes() {
-        texts.sort_by_key(|text| *text != KeyEncoding::Notation(&SINGLE_QUOTED));
+
+    // If a table quotes its column names, or is printed for people, then single quotes around its
+    // keys were probably added too.
+    let may_add_quotes =
+        matches!(mapping.tool.key_handling, dump_tools::KeyHandling::MaybeTruncated)
+            || mapping.field_name(KEY_SLOT).is_some_and(|name| name.starts_with('\''));
+    let has_quotes = || sample.key_texts(mapping).any(|(text, _)| text.starts_with(b"'"));
+    if may_add_quotes
+        && mapping.has_slot(PARTITION_SLOT)
+        && !mapping.options.exact_bytes
+        && has_quotes()
+    {
+        encodings.sort_by_key(|encoding| *encoding != KeyEncoding::Notation(&SINGLE_QUOTED));
     }
-    // Where the ends of a key are guessed, its quotes may be those of the program that printed it.
-    texts.extend(
-        (reading.basis == CandidateBasis::Guessed).then_some(KeyEncoding::Notation(&DOUBLE_QUOTED)),
-    );
-    texts
+
+    // If the key's boundaries are a guess, the program that printed it may have added quotes.
+    if candidate.basis == CandidateBasis::Guessed {
+        encodings.push(KeyEncoding::Notation(&DOUBLE_QUOTED));
+    }
+    encodings
 }
 
-/// Whether keys such as `user1234` are valid base64 only by chance. Encoded keys are text or small
-/// numbers, or some of them have the signs of base64. A tool that encodes keys also encodes values.
-fn is_plain(layout: &FieldMapping, sample: &RecordSample) -> bool {
-    const ENOUGH_KEYS: usize = 30;
-    let texts: HashSet<_> = sample.key_texts(layout).map(|(text, _)| text).collect();
-    let has_meaning = |text: &Vec<u8>| {
+/// Returns whether the keys are probably plain text, even if they happen to be valid base64.
+///
+/// `user1234` is such a key: it is alphanumeric, and decodes to neither text nor a small integer
+/// (which starts with a zero byte). `dXNlcjEy` is not, since it decodes to `user12`. There must
+/// also be enough keys, or a value that is not base64: a tool that encodes keys encodes values too.
+fn is_base64_coincidental(mapping: &FieldMapping, sample: &RecordSample) -> bool {
+    let texts: HashSet<_> = sample.key_texts(mapping).map(|(text, _)| text).collect();
+    let decodes_to_plausible_key = |text: &Vec<u8>| {
         let mut key = Vec::new();
         BASE64.decode_into(text, &mut key).is_ok()
             && (key.starts_with(&[0]) || str::from_utf8(&key).is_ok())
     };
-    (sample.has_non_base64_value || texts.len() >= ENOUGH_KEYS)
+    (sample.has_non_base64_value || texts.len() >= MIN_KEYS_TO_DOUBT_BASE64)
         && texts.iter().flatten().all(u8::is_ascii_alphanumeric)
-        && !texts.iter().all(has_meaning)
+        && !texts.iter().all(decodes_to_plausible_key)
 }

@@ -1,4 +1,10 @@
-//! Guesses the format of lines that name their fields, such as `partition=3 offset=17 key=user-1`.
+//! Guesses line formats for log lines that label their fields, such as
+//! `partition=3 offset=17 key=user-1`.
+//!
+//! A *model line* is split at its labels, and each field is replaced by its kcat placeholder, which
+//! gives `partition=%p offset=%o key=%k`. (`%t` is the topic, `%T` the timestamp, `%s` the value
+//! and `%h` any other field.) Where the key ends is uncertain, so one line yields several formats,
+//! and `selection` checks which of them a partitioner confirms.
 
 use std::borrow::Cow;
 
@@ -14,187 +20,276 @@ use crate::formats::row::{
     KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, TIMESTAMP_SLOT, TOPIC_SLOT, VALUE_SLOT,
 };
 
-/// Labels are looked for in this many bytes of a line.
-const LONGEST_LINE: usize = 2000;
+/// Maximum number of bytes of a line that are searched for labels.
+const MAX_LINE_BYTES: usize = 2000;
 
-/// A label must be in this many of the first lines. Other words are parts of a field.
-const MOST_LINES: usize = 20;
+/// Maximum number of lines that are compared. Text counts as a label only if more than half of them
+/// contain it. Other text is part of a field.
+const MAX_LINES: usize = 20;
 
-/// Each format is tried on the whole sample.
-const MOST_FORMATS: usize = 40;
+/// Maximum number of formats to guess. Each of them is tried on the entire sample.
+const MAX_FORMATS: usize = 40;
 
-/// The text before a label, its name, perhaps a size, and the text before its field. Only a usual name can
-/// do without a colon or an equals sign.
-const LABEL: &str = r#"(?i)(^|[ ,;:|\t({]+)['"]?(?:([a-z_][\w.]*)( ?\(-?\d+ bytes\))?['"]?( ?[:=] ?)|(partition|offset|key|value|payload|timestamp|topic) )"#;
+/// Matches a label such as `, key=`, `"offset": ` or `Key (6 bytes): `.
+///
+/// Group 1 is the separator before the label, group 2 its name, group 3 an optional size, and
+/// group 4 the colon or equals sign. Group 5 is a conventional name that only a space follows, as
+/// in `partition 3`.
+const LABEL_PATTERN: &str = r#"(?i)(^|[ ,;:|\t({]+)['"]?(?:([a-z_][\w.]*)( ?\(-?\d+ bytes\))?['"]?( ?[:=] ?)|(partition|offset|key|value|payload|timestamp|topic) )"#;
 
-/// A record's topic, partition and offset as Java's client prints them, and the text before its key.
-const POSITION: &str = r"^([\w.-]+)-\d+@\d+([ \t:,|]+(?:(?i)key ?[:=] ?)?)";
+/// Matches a record's position as the Java client prints it, such as `orders-3@17`. Group 1 is the
+/// topic, and group 2 the text between the offset and the key.
+const POSITION_PATTERN: &str = r"^([\w.-]+)-\d+@\d+([ \t:,|]+(?:(?i)key ?[:=] ?)?)";
 
-/// What programs print around a key.
-const AROUND_KEYS: [(&str, &str); 5] =
+/// The opening and closing text that programs print around a key.
+const KEY_DELIMITERS: [(&str, &str); 5] =
     [("b'", "'"), ("'", "'"), ("\"", "\""), ("", ""), ("[", "]")];
 
-/// What may stand between a key and a value that has no label.
-const AFTER_KEYS: [&str; 8] = [": ", ", ", " - ", " -> ", " => ", " | ", "\t", " "];
+/// The separators that may stand between a key and an unlabelled value.
+const KEY_VALUE_SEPARATORS: [&str; 8] = [": ", ", ", " - ", " -> ", " => ", " | ", "\t", " "];
 
-/// A label as a part of a line format, and the field after it in the first line.
-struct Field<'a> {
+/// One field of the model line, with the label before it.
+struct LabelledField<'a> {
+    /// The label and the separator before it, in the syntax of a line format.
     label: String,
-    letter: &'static str,
+    /// The field's placeholder in a line format, such as `%k`.
+    placeholder: &'static str,
+    /// The field's text in the model line.
     text: &'a str,
 }
 
-/// Returns the guesses: where a key ends, and which label is the key's, is not certain.
-pub(super) fn guess_candidates(start: &InputHead, fields: &ReadOptions) -> Vec<CandidateFormat> {
-    let cut = |line| String::from_utf8_lossy(<[u8]>::get(line, ..LONGEST_LINE).unwrap_or(line));
-    let first: Vec<_> = sample::record_lines(start).take(MOST_LINES).map(cut).collect();
-    // A program logs other lines too. Most lists of keys end here, before a regular expression is compiled.
-    let with_key = || start.lines().filter(|line| has_key_label(line)).map(cut);
+/// Returns a guess for each line format that the labels allow. It is uncertain which label is the
+/// key's, and where the key ends.
+pub(super) fn guess_candidates(head: &InputHead, options: &ReadOptions) -> Vec<CandidateFormat> {
+    let truncate =
+        |line| String::from_utf8_lossy(<[u8]>::get(line, ..MAX_LINE_BYTES).unwrap_or(line));
+    let first_lines: Vec<_> = sample::record_lines(head).take(MAX_LINES).map(truncate).collect();
+
+    // A program logs other lines too, so lines that mention a key and a partition are preferred.
+    let lines_with_key = || head.lines().filter(|line| has_key_label(line)).map(truncate);
     let has_partition = |line: &Cow<'_, str>| line.to_ascii_lowercase().contains("partition");
-    let mut lines: Vec<_> = with_key().filter(has_partition).take(MOST_LINES).collect();
+    let mut lines: Vec<_> = lines_with_key().filter(has_partition).take(MAX_LINES).collect();
     if lines.len() < 2 {
-        lines.clone_from(&first);
+        lines.clone_from(&first_lines);
     }
-    let mut formats = formats_with_position(&first);
-    let mut offered = formats.len();
-    // The first line may be about the program's start, or have a null key.
+
+    let mut formats = formats_from_position(&first_lines);
+    // Only the formats of the first source that yields any are suggested to the user.
+    let mut suggested_count = formats.len();
+    // The middle line is the first model, since the first line may be a startup message or have a
+    // null key. Most key lists have no key label, so no regular expression is compiled for them.
     let models = [lines.get(lines.len() / 2), lines.first(), lines.last()].into_iter().flatten();
     for model in models.filter(|line| has_key_label(line.as_bytes())) {
-        for format in formats_with_labels(model, &lines, start) {
-            if !formats.contains(&format) && formats.len() < MOST_FORMATS {
+        for format in formats_from_labels(model, &lines, head) {
+            if !formats.contains(&format) && formats.len() < MAX_FORMATS {
                 formats.push(format);
             }
         }
-        offered = if offered == 0 { formats.len() } else { offered };
+        if suggested_count == 0 {
+            suggested_count = formats.len();
+        }
     }
-    let guess = |(at, format): (usize, &String)| {
-        let guess = line_format::guess_from_line_format(start, fields, format)?;
-        let with_quotes = ["\"%k\"", "'%k'", "b'%k'"].map(|key| format.replace("%k", key));
-        let is_offered = at < offered && !with_quotes.iter().any(|it| formats.contains(it));
-        Some(CandidateFormat { flags: guess.flags.filter(|_| is_offered), ..guess })
+
+    let to_guess = |(index, format): (usize, &String)| {
+        let mut guess = line_format::guess_from_line_format(head, options, format)?;
+        let quoted_variants = ["\"%k\"", "'%k'", "b'%k'"].map(|key| format.replace("%k", key));
+        let has_quoted_variant = quoted_variants.iter().any(|variant| formats.contains(variant));
+        if index >= suggested_count || has_quoted_variant {
+            guess.flags = None;
+        }
+        Some(guess)
     };
-    formats.iter().enumerate().filter_map(guess).collect()
+    formats.iter().enumerate().filter_map(to_guess).collect()
 }
 
-/// Returns the formats of lines such as `orders-3@17 user-1`.
-fn formats_with_position(lines: &[Cow<'_, str>]) -> Vec<String> {
-    let has_sign = |first: &&Cow<'_, str>| first.contains('@') && first.contains('-');
-    let found = lines.first().filter(has_sign).and_then(|first| {
-        let (all, [topic, before]) = Regex::new(POSITION).ok()?.captures(first)?.extract();
-        Some((topic, escape_literal(before), first.get(all.len()..)?))
+/// Returns the formats for lines that start with a record's position, as `orders-3@17 user-1` does.
+fn formats_from_position(lines: &[Cow<'_, str>]) -> Vec<String> {
+    let may_match = |line: &&Cow<'_, str>| line.contains('@') && line.contains('-');
+    let found = lines.first().filter(may_match).and_then(|line| {
+        let (matched, [topic, before_key]) =
+            Regex::new(POSITION_PATTERN).ok()?.captures(line)?.extract();
+        Some((topic, escape_literal(before_key), line.get(matched.len()..)?))
     });
-    let Some((topic, before, rest)) = found else { return Vec::new() };
-    // A field ends at the first hyphen, so a name with one must be written out.
+    let Some((topic, before_key, rest)) = found else { return Vec::new() };
+
+    // A placeholder's field ends at the first hyphen, so a topic with a hyphen must be literal.
     let topic = if topic.contains('-') { topic } else { "%t" };
-    let values = AFTER_KEYS.into_iter().filter(|after| rest.contains(after));
-    let ends = [String::new()].into_iter().chain(values.map(|after| escape_literal(after) + "%s"));
-    ends.map(|end| format!("{topic}-%p@%o{before}%k{end}")).collect()
+    let separators = KEY_VALUE_SEPARATORS.into_iter().filter(|separator| rest.contains(separator));
+    let ends = [String::new()]
+        .into_iter()
+        .chain(separators.map(|separator| escape_literal(separator) + "%s"));
+    ends.map(|end| format!("{topic}-%p@%o{before_key}%k{end}")).collect()
 }
 
-fn formats_with_labels(model: &str, lines: &[Cow<'_, str>], start: &InputHead) -> Vec<String> {
-    let is_in_most =
+/// Returns the formats that the labels of the `model` line allow. A format needs a partition, an
+/// offset or a value, since a line with only a key label may itself be a key.
+fn formats_from_labels(model: &str, lines: &[Cow<'_, str>], head: &InputHead) -> Vec<String> {
+    let is_in_most_lines =
         |text: &str| 2 * lines.iter().filter(|line| line.contains(text)).count() > lines.len();
-    let found = fields_of(model, is_in_most).unwrap_or_default();
-    let keys = found.iter().enumerate().filter(|(_, field)| field.letter == "%k");
-    let rest = if found.iter().any(|field| field.letter == "%s") { "%h" } else { "%s" };
-    let formats = keys.flat_map(|(at, key)| {
-        let after_key = key.text.get(enclosed(key.text)..).unwrap_or_default();
-        let ends = AFTER_KEYS.into_iter().filter(|after| after_key.contains(after));
-        let ends = ends.map(|after| escape_literal(after) + rest);
-        // A bracket that the key has not opened closes the whole record.
-        let closing = after_key.trim_start_matches(|it| !")]}".contains(it));
-        let closing = Some(escape_literal(closing)).filter(|it| !it.is_empty());
-        // The same words in each line are the program's, as in `key user-1 sent to partition 3`.
-        let next = found.get(at + 1).map_or("", |field| &field.label);
-        let mut words = after_key.match_indices(' ').filter_map(|(at, _)| after_key.get(at..));
-        let words = words.find(|words| is_in_most(&format!("{words}{next}"))).map(escape_literal);
-        let ends: Vec<_> =
-            closing.into_iter().chain(words).chain([String::new()]).chain(ends).collect();
-        // Some loggers put only those keys in quotes that need them.
-        let is_used = |before: &str| {
-            key.text.starts_with(before)
-                || memchr::memmem::find(start.text(), format!("{}{before}", key.label).as_bytes())
-                    .is_some()
-        };
-        let around = AROUND_KEYS.into_iter().filter(|(before, _)| is_used(before));
-        let keys = around.flat_map(|(before, after)| {
-            ends.iter().map(move |end| format!("{before}%k{after}{end}"))
-        });
-        keys.map(|key| format_of(&found, at, &key, is_in_most)).collect::<Vec<_>>()
-    });
-    formats.filter(|format| ["%p", "%o", "%s"].iter().any(|it| format.contains(it))).collect()
-}
+    let fields = split_at_labels(model, is_in_most_lines).unwrap_or_default();
 
-/// Splits a line at its labels. The first field has no label if the line starts with other text.
-fn fields_of<'a>(line: &'a str, is_in_most: impl Fn(&str) -> bool) -> Option<Vec<Field<'a>>> {
-    let (mut fields, mut end) = (Vec::<Field<'a>>::new(), 0);
-    let labels: Vec<_> = Regex::new(LABEL).ok()?.captures_iter(line).collect();
-    let name = |found: &Captures<'a>| found.get(2).or(found.get(5));
-    let lead = |found: &Captures<'a>| found.get(1).map_or("", |lead| lead.as_str());
-    let known =
-        labels.iter().filter(|it| name(it).is_some_and(|it| letter_of(it.as_str()) != "%h"));
-    let separators: Vec<_> = known.map(lead).collect();
-    for found in &labels {
-        let (all, name) = (found.get(0)?, name(found)?);
-        let letter = letter_of(name.as_str());
-        // A key may have labels of its own, as `{"id":7}` and `tenant:6:user:7` do.
-        let is_apart = lead(found).contains([' ', '\t']) || separators.contains(&lead(found));
-        let is_in_key = |key: &Field<'_>| !is_apart || name.start() < end + enclosed(key.text);
-        if fields.last().is_some_and(|last| last.letter == "%k" && is_in_key(last)) {
+    let mut formats = Vec::new();
+    for (key_index, key) in fields.iter().enumerate() {
+        if key.placeholder != "%k" {
             continue;
         }
-        let label = match found.get(3) {
+        let endings = list_key_endings(&fields, key_index, key, is_in_most_lines);
+        // Some loggers quote only the keys that need it, so the entire head is searched.
+        let is_used = |opening: &str| {
+            key.text.starts_with(opening)
+                || memchr::memmem::find(head.text(), format!("{}{opening}", key.label).as_bytes())
+                    .is_some()
+        };
+        for (opening, closing) in KEY_DELIMITERS {
+            if !is_used(opening) {
+                continue;
+            }
+            for ending in &endings {
+                let key_format = format!("{opening}%k{closing}{ending}");
+                formats.push(build_line_format(&fields, key_index, &key_format, is_in_most_lines));
+            }
+        }
+    }
+    formats.retain(|format| ["%p", "%o", "%s"].iter().any(|required| format.contains(required)));
+    formats
+}
+
+/// Returns what may stand between the end of the key and the next label, as parts of a line format.
+/// `key` is the field at `key_index`.
+fn list_key_endings(
+    fields: &[LabelledField<'_>],
+    key_index: usize,
+    key: &LabelledField<'_>,
+    is_in_most_lines: impl Fn(&str) -> bool,
+) -> Vec<String> {
+    let tail = key.text.get(enclosed_length(key.text)..).unwrap_or_default();
+    let mut endings = Vec::new();
+
+    // A bracket that the key did not open closes the entire record.
+    let from_bracket = tail.trim_start_matches(|c| !")]}".contains(c));
+    if !from_bracket.is_empty() {
+        endings.push(escape_literal(from_bracket));
+    }
+
+    // Words that recur in most lines are the program's, as in `key user-1 sent to partition 3`.
+    let next_label = fields.get(key_index + 1).map_or("", |field| &field.label);
+    let fixed_words = tail
+        .match_indices(' ')
+        .filter_map(|(position, _)| tail.get(position..))
+        .find(|words| is_in_most_lines(&format!("{words}{next_label}")));
+    endings.extend(fixed_words.map(escape_literal));
+
+    // The key may extend up to the next label.
+    endings.push(String::new());
+
+    // Unlabelled text may follow the key. That is the value, unless the value has its own label.
+    let rest = if fields.iter().any(|field| field.placeholder == "%s") { "%h" } else { "%s" };
+    for separator in KEY_VALUE_SEPARATORS {
+        if tail.contains(separator) {
+            endings.push(escape_literal(separator) + rest);
+        }
+    }
+    endings
+}
+
+/// Splits a line at its labels. If the line starts with other text, the first field has no label.
+fn split_at_labels<'a>(
+    line: &'a str,
+    is_in_most_lines: impl Fn(&str) -> bool,
+) -> Option<Vec<LabelledField<'a>>> {
+    let labels: Vec<_> = Regex::new(LABEL_PATTERN).ok()?.captures_iter(line).collect();
+    let name_of = |label: &Captures<'a>| label.get(2).or(label.get(5));
+    let separator_of = |label: &Captures<'a>| label.get(1).map_or("", |text| text.as_str());
+    let is_conventional = |label: &&Captures<'a>| {
+        name_of(label).is_some_and(|name| placeholder_for_label(name.as_str()) != "%h")
+    };
+    let known_separators: Vec<_> =
+        labels.iter().filter(is_conventional).map(separator_of).collect();
+
+    let mut fields = Vec::<LabelledField<'a>>::new();
+    // The position after the last accepted label, where the current field's text starts.
+    let mut field_start = 0;
+    for captures in &labels {
+        let (matched, name) = (captures.get(0)?, name_of(captures)?);
+        let placeholder = placeholder_for_label(name.as_str());
+
+        // A key may contain labels of its own, as `{"id":7}` and `tenant:6:user:7` do.
+        let separator = separator_of(captures);
+        let is_separated = separator.contains([' ', '\t']) || known_separators.contains(&separator);
+        let is_in_key = |key: &LabelledField<'_>| {
+            !is_separated || name.start() < field_start + enclosed_length(key.text)
+        };
+        if fields.last().is_some_and(|last| last.placeholder == "%k" && is_in_key(last)) {
+            continue;
+        }
+
+        let label = match captures.get(3) {
             Some(size) => {
-                let (before, after) =
-                    (line.get(all.start()..size.start())?, line.get(size.end()..all.end())?);
+                let (before, after) = (
+                    line.get(matched.start()..size.start())?,
+                    line.get(size.end()..matched.end())?,
+                );
                 let space = if size.as_str().starts_with(' ') { " " } else { "" };
-                let size = if letter == "%k" { "%K" } else { "%S" };
+                let size = if placeholder == "%k" { "%K" } else { "%S" };
                 format!("{}{space}({size} bytes){}", escape_literal(before), escape_literal(after))
             }
-            None if is_in_most(all.as_str()) => escape_literal(all.as_str()),
+            None if is_in_most_lines(matched.as_str()) => escape_literal(matched.as_str()),
             None => continue,
         };
-        let text = line.get(end..all.start())?;
+
+        // This label ends the previous field.
+        let text = line.get(field_start..matched.start())?;
         match fields.last_mut() {
             Some(last) => last.text = text,
             None if text.is_empty() => {}
-            None => fields.push(Field { label: String::new(), letter: "%h", text }),
+            None => fields.push(LabelledField { label: String::new(), placeholder: "%h", text }),
         }
-        end = all.end();
-        fields.push(Field { label, letter, text: line.get(end..)? });
-        let has = |letter| fields.iter().any(|field| field.letter == letter);
-        // What follows may be labels inside the value.
-        if letter == "%s" && has("%k") && has("%p") && !line.get(end..)?.contains("key") {
+        field_start = matched.end();
+        fields.push(LabelledField { label, placeholder, text: line.get(field_start..)? });
+
+        let has_field = |placeholder| fields.iter().any(|field| field.placeholder == placeholder);
+        // Any further labels may be inside the value.
+        if placeholder == "%s"
+            && has_field("%k")
+            && has_field("%p")
+            && !line.get(field_start..)?.contains("key")
+        {
             break;
         }
     }
     Some(fields)
 }
 
-/// Returns where the quotes or brackets end that the first word of a text opens; 0 if there are none.
-fn enclosed(text: &str) -> usize {
+/// Returns the length of a text up to the end of the quotes or brackets that its first word opens,
+/// or 0 if there are none. That is 5 for `'a b' sent`, and 0 for `user-1 (new)`.
+fn enclosed_length(text: &str) -> usize {
     let (mut depth, mut quote, mut is_escaped) = (0_usize, None, false);
-    for (at, byte) in text.bytes().enumerate() {
+    for (index, byte) in text.bytes().enumerate() {
         let was_open = depth > 0 || quote.is_some();
         match (byte, quote) {
-            _ if std::mem::take(&mut is_escaped) => {}
+            _ if is_escaped => is_escaped = false,
             (b'\\', _) => is_escaped = true,
-            (_, Some(open)) => quote = quote.filter(|_| byte != open),
-            (b'"' | b'\'', None) if at == usize::from(text.starts_with('b')) => quote = Some(byte),
+            (_, Some(opening_quote)) if byte == opening_quote => quote = None,
+            (_, Some(_)) => {}
+            // A quote counts only at the start, or after the `b` of a Python bytes literal.
+            (b'"' | b'\'', None) if index == usize::from(text.starts_with('b')) => {
+                quote = Some(byte)
+            }
             (b'(' | b'[' | b'{', None) => depth += 1,
             (b')' | b']' | b'}', None) if was_open => depth -= 1,
             (b' ' | b'\t' | b',' | b';' | b'|', None) if !was_open => break,
             _ => {}
         }
         if was_open && depth == 0 && quote.is_none() {
-            return at + 1;
+            return index + 1;
         }
     }
     0
 }
 
-fn letter_of(name: &str) -> &'static str {
-    let letters = [
+/// Returns the placeholder for a label's name, or `%h` if it is not a conventional field name.
+fn placeholder_for_label(name: &str) -> &'static str {
+    let placeholders = [
         (KEY_SLOT, "%k"),
         (PARTITION_SLOT, "%p"),
         (OFFSET_SLOT, "%o"),
@@ -202,56 +297,81 @@ fn letter_of(name: &str) -> &'static str {
         (TOPIC_SLOT, "%t"),
         (VALUE_SLOT, "%s"),
     ];
-    let is_of = |slot| field_names::is_conventional(name, slot);
-    letters.into_iter().find(|(slot, _)| is_of(*slot)).map_or("%h", |(_, letter)| letter)
+    placeholders
+        .into_iter()
+        .find(|(slot, _)| field_names::is_conventional(name, *slot))
+        .map_or("%h", |(_, placeholder)| placeholder)
 }
 
-/// Writes the line format in which the field at `key` is the key.
-fn format_of(
-    fields: &[Field<'_>],
-    key: usize,
+/// Builds the line format in which the field at `key_index` is the key, written as `key_format`.
+fn build_line_format(
+    fields: &[LabelledField<'_>],
+    key_index: usize,
     key_format: &str,
-    is_in_most: impl Fn(&str) -> bool,
+    is_in_most_lines: impl Fn(&str) -> bool,
 ) -> String {
-    let has_partition = fields.iter().any(|field| field.letter == "%p");
+    let has_partition = fields.iter().any(|field| field.placeholder == "%p");
     let mut format = String::new();
-    for (at, field) in fields.iter().enumerate() {
+    for (index, field) in fields.iter().enumerate() {
         format += &field.label;
-        let in_brackets = with_partition(field, fields).filter(|_| !has_partition);
-        let is_early_value =
-            field.letter == "%s" && fields.iter().skip(at + 1).any(|it| it.letter == "%s");
-        let letter = match (field.letter, in_brackets.as_deref()) {
-            _ if at == key => key_format,
+
+        let topic_and_partition =
+            if has_partition { None } else { bracketed_partition_format(field, fields) };
+        // Only the last value field counts as the value. Any other repeated placeholder is used
+        // only for its first field.
+        let is_early_value = field.placeholder == "%s"
+            && fields.iter().skip(index + 1).any(|later| later.placeholder == "%s");
+        let placeholder = match (field.placeholder, topic_and_partition.as_deref()) {
+            _ if index == key_index => key_format,
             ("%t" | "%h", Some(both)) if !format.contains("%p") => both,
-            (letter, _) if letter == "%k" || is_early_value || format.contains(letter) => "%h",
-            (letter, _) => letter,
+            (placeholder, _)
+                if placeholder == "%k" || is_early_value || format.contains(placeholder) =>
+            {
+                "%h"
+            }
+            (placeholder, _) => placeholder,
         };
-        format += &match letter {
-            "%p" | "%o" => around_number(field.text, letter, &is_in_most).unwrap_or(letter.into()),
-            _ => letter.into(),
+        format += &match placeholder {
+            "%p" | "%o" => embedded_integer_format(field.text, placeholder, &is_in_most_lines)
+                .unwrap_or(placeholder.into()),
+            _ => placeholder.into(),
         };
     }
     format
 }
 
-/// Writes the format of a number with other text around it, as in `[3]`, `3}` or `3 in 12 ms`.
-fn around_number(text: &str, letter: &str, is_in_most: impl Fn(&str) -> bool) -> Option<String> {
+/// Returns the format for an integer with other text around it, such as `[%p]` for `[3]` or
+/// `%p in %h` for `3 in 12 ms`. Returns `None` if the integer starts after the second byte.
+fn embedded_integer_format(
+    text: &str,
+    placeholder: &str,
+    is_in_most_lines: impl Fn(&str) -> bool,
+) -> Option<String> {
     let (before, rest) =
-        text.split_at(text.find(|it: char| it.is_ascii_digit()).filter(|at| *at <= 1)?);
-    let after = rest.trim_start_matches(|it: char| it.is_ascii_digit());
-    let fixed = after.split(|it: char| it.is_ascii_digit()).next().filter(|it| is_in_most(it));
-    let fixed = fixed.or(after.get(..1))?;
-    let more = if fixed == after { "" } else { "%h" };
-    Some(format!("{}{letter}{}{more}", escape_literal(before.trim_start()), escape_literal(fixed)))
+        text.split_at(text.find(|c: char| c.is_ascii_digit()).filter(|index| *index <= 1)?);
+    let after = rest.trim_start_matches(|c: char| c.is_ascii_digit());
+
+    // The text up to the next digit is literal if most lines have it. Otherwise one byte is.
+    let up_to_digit = after.split(|c: char| c.is_ascii_digit()).next();
+    let literal = up_to_digit.filter(|text| is_in_most_lines(text)).or(after.get(..1))?;
+    let remainder = if literal == after { "" } else { "%h" };
+    Some(format!(
+        "{}{placeholder}{}{remainder}",
+        escape_literal(before.trim_start()),
+        escape_literal(literal)
+    ))
 }
 
-/// Writes the format of a field that has a partition after its topic, as in `orders [3]`.
-fn with_partition(field: &Field<'_>, all: &[Field<'_>]) -> Option<String> {
+/// Returns the format for a field with a partition in brackets, such as `%t [%p]` for `orders [3]`.
+fn bracketed_partition_format(
+    field: &LabelledField<'_>,
+    fields: &[LabelledField<'_>],
+) -> Option<String> {
     let (before, rest) = field.text.split_once('[')?;
     let (_, rest) = rest.split_once(']').filter(|(number, _)| number.parse::<u32>().is_ok())?;
     let name = before.trim_end();
     let is_topic = field_names::may_be_topic(name.as_bytes())
-        && (field.letter == "%t" || all.iter().all(|other| other.letter != "%t"));
-    let start = if is_topic { before.replacen(name, "%t", 1) } else { "%h".into() };
-    Some(start + if rest.is_empty() { "[%p]" } else { "[%p]%h" })
+        && (field.placeholder == "%t" || fields.iter().all(|other| other.placeholder != "%t"));
+    let prefix = if is_topic { before.replacen(name, "%t", 1) } else { "%h".into() };
+    Some(prefix + if rest.is_empty() { "[%p]" } else { "[%p]%h" })
 }

@@ -18,45 +18,48 @@ use crate::formats::row::{
     KEY_SIZE_SLOT, KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, TIMESTAMP_SLOT, TOPIC_SLOT, VALUE_SLOT,
 };
 
-/// Reads lines of a format of `kcat -f`.
+/// Creates the declared candidate for lines in a `kcat -f` format.
 pub(super) fn candidate_from_line_format(
-    start: &InputHead,
-    fields: &ReadOptions,
+    head: &InputHead,
+    options: &ReadOptions,
     format: &str,
 ) -> Result<CandidateFormat, Error> {
-    let template =
-        LineFormatParser::new(format).map_err(Error::new)?.with_log_detection(start.lines());
-    let has_null = template.has_slot(KEY_SIZE_SLOT);
-    let what = format!("lines like those of kcat -f '{format}'");
+    let parser =
+        LineFormatParser::new(format).map_err(Error::new)?.with_log_detection(head.lines());
+    let has_key_size = parser.has_slot(KEY_SIZE_SLOT);
+    let description = format!("lines like those of kcat -f '{format}'");
     let tool = if format.contains("b'%k'") {
         &dump_tools::PYTHON_FORMAT
     } else {
         &dump_tools::KCAT_FORMAT
     };
-    let mut found = candidate_from_parser(start, fields, (tool, what), template)?;
-    if !has_null {
-        found.mapping.use_default_null_tokens();
+
+    let mut candidate = candidate_from_parser(head, options, (tool, description), parser)?;
+    // The key's size (`%K`) shows which keys are null. Without it, null tokens must do that.
+    if !has_key_size {
+        candidate.mapping.use_default_null_tokens();
     }
-    Ok(found)
+    Ok(candidate)
 }
 
-/// The same for a guessed format; `None` if the options do not fit it.
+/// Creates a guessed candidate for lines in a `kcat -f` format. Returns `None` if the format is
+/// invalid or conflicts with the options.
 pub(super) fn guess_from_line_format(
-    start: &InputHead,
-    fields: &ReadOptions,
+    head: &InputHead,
+    options: &ReadOptions,
     format: &str,
 ) -> Option<CandidateFormat> {
-    let mut reading = candidate_from_line_format(start, fields, format).ok()?;
-    reading.mapping.is_topic_guessed = true;
-    Some(reading.into_guess(SuggestedFlags::from_line_format(format)))
+    let mut candidate = candidate_from_line_format(head, options, format).ok()?;
+    candidate.mapping.is_topic_guessed = true;
+    Some(candidate.into_guess(SuggestedFlags::from_line_format(format)))
 }
 
-/// Creates the candidate that reads lines with a parser of a line format, as the output of `tool`.
+/// Creates the candidate that reads lines with `parser`, as the output of `tool`.
 pub(super) fn candidate_from_parser(
-    start: &InputHead,
-    fields: &ReadOptions,
-    (tool, what): (&'static DumpTool, String),
-    template: LineFormatParser,
+    head: &InputHead,
+    options: &ReadOptions,
+    (tool, description): (&'static DumpTool, String),
+    parser: LineFormatParser,
 ) -> Result<CandidateFormat, Error> {
     let slots = [
         KEY_SLOT,
@@ -66,14 +69,22 @@ pub(super) fn candidate_from_parser(
         TIMESTAMP_SLOT,
         VALUE_SLOT,
         TOPIC_SLOT,
-    ]
-    .into_iter();
-    let slots: Vec<_> = slots.filter(|slot| template.has_slot(*slot)).collect();
-    let has = |by: &LabelSource| *by == LabelSource::Hour && template.has_slot(TIMESTAMP_SLOT);
-    let layout =
-        FieldMapping::for_fixed_format(&start.name, tool.name, (tool, &slots), fields, has)?;
-    if let Some(lines) = BinaryLineParser::detect(&template, start.text()) {
-        return Ok(CandidateFormat::new(InputFormat::Lines, what, layout, move || lines.clone()));
+    ];
+    let slots: Vec<_> = slots.into_iter().filter(|slot| parser.has_slot(*slot)).collect();
+    let supports_label =
+        |source: &LabelSource| *source == LabelSource::Hour && parser.has_slot(TIMESTAMP_SLOT);
+    let mapping = FieldMapping::for_fixed_format(
+        &head.name,
+        tool.name,
+        (tool, &slots),
+        options,
+        supports_label,
+    )?;
+
+    if let Some(binary_parser) = BinaryLineParser::detect(&parser, head.text()) {
+        return Ok(CandidateFormat::new(InputFormat::Lines, description, mapping, move || {
+            binary_parser.clone()
+        }));
     }
-    Ok(CandidateFormat::new(InputFormat::Lines, what, layout, move || template.clone()))
+    Ok(CandidateFormat::new(InputFormat::Lines, description, mapping, move || parser.clone()))
 }

@@ -1,4 +1,7 @@
-//! Finds inputs that have a part of their keys in another spelling, such as joined dumps of two tools.
+//! Detects inputs whose keys are written in two encodings, such as the concatenated dumps of a tool
+//! that writes text and a tool that writes base64.
+//!
+//! Read in one encoding, the other part would look like records from a misconfigured producer.
 
 use copartition::PartitionCount;
 use copartition_analysis::{HashedForm, RuleFit};
@@ -8,56 +11,85 @@ use crate::formats::field_mapping::FieldMapping;
 use crate::formats::key_encoding::KeyEncoding;
 use crate::formats::read_options::ReadPurpose;
 
-/// A record of the sample, with its key's text and the bytes that the layout makes of it.
-struct Placed {
+/// A sampled record that has both a key and a partition.
+struct SampledRecord {
+    /// The key as it is written in the input.
     text: Vec<u8>,
+    /// The key's bytes in the selected encoding.
     key: Vec<u8>,
     partition: u32,
 }
 
-/// Returns a spelling in which the keys are proved that no partitioner explains as the layout has them.
+/// Returns a second key encoding, with its fit, if a partitioner confirms that encoding for the
+/// keys that are unexplained in the encoding of `mapping`.
+///
+/// For example, this returns base64 if half of the keys are written like `user-1` and the others
+/// like `dXNlci0y`. It returns `None` if one partitioner explains all keys as they are.
 pub(super) fn find_second_encoding(
-    layout: &FieldMapping,
+    mapping: &FieldMapping,
     sample: &RecordSample,
 ) -> Option<(KeyEncoding, RuleFit)> {
-    if layout.options.purpose != ReadPurpose::KeysAndPartitions || !layout.may_guess_key_encoding()
+    if mapping.options.purpose != ReadPurpose::KeysAndPartitions
+        || !mapping.may_guess_key_encoding()
     {
         return None;
     }
-    let placed = sample.key_texts(layout).filter_map(|(text, partition)| {
-        Some(Placed { key: bytes(layout.key_encoding, &text)?, text, partition: partition? })
+
+    let records = sample.key_texts(mapping).filter_map(|(text, partition)| {
+        Some(SampledRecord {
+            key: decode_key(mapping.key_encoding, &text)?,
+            text,
+            partition: partition?,
+        })
     });
-    let mut placed: Vec<_> = placed.collect();
-    let is_possible = |text: &&KeyEncoding| placed.iter().any(|it| it.respelled(**text).is_some());
-    let others: Vec<_> = layout.tool.key_encodings.iter().filter(is_possible).copied().collect();
+    let mut records: Vec<_> = records.collect();
+    let changes_any_key = |encoding: &&KeyEncoding| {
+        records.iter().any(|record| record.decode_differently(**encoding).is_some())
+    };
+    let other_encodings: Vec<_> =
+        mapping.tool.key_encodings.iter().filter(changes_any_key).copied().collect();
     // Most inputs end here, before any key is hashed.
-    others.first()?;
-    let given = layout.options.partition_count;
-    let observations: Vec<_> = placed.iter().map(|it| (it.key.as_slice(), it.partition)).collect();
-    if let Some(fit) = RuleFit::find(&observations, given, 1) {
-        let last = placed.iter().map(|it| it.partition).max().filter(|_| !fit.explains_all())?;
-        let count = given.or(PartitionCount::new(last.saturating_add(1)))?;
-        placed.retain(|it| {
-            fit.rules.iter().all(|rule| rule.partition(&it.key, count) != it.partition)
+    if other_encodings.is_empty() {
+        return None;
+    }
+
+    // Set aside the records that the selected encoding already explains.
+    let explicit_count = mapping.options.partition_count;
+    let observations: Vec<_> =
+        records.iter().map(|record| (record.key.as_slice(), record.partition)).collect();
+    if let Some(fit) = RuleFit::find(&observations, explicit_count, 1) {
+        if fit.explains_all() {
+            return None;
+        }
+        let max_partition = records.iter().map(|record| record.partition).max()?;
+        let count = explicit_count.or(PartitionCount::new(max_partition.saturating_add(1)))?;
+        records.retain(|record| {
+            fit.rules.iter().all(|rule| rule.partition(&record.key, count) != record.partition)
         });
     }
-    others.iter().find_map(|&text| {
-        let keys: Vec<_> =
-            placed.iter().filter_map(|it| Some((it.respelled(text)?, it.partition))).collect();
-        let observations: Vec<_> = keys.iter().map(|(key, at)| (key.as_slice(), *at)).collect();
-        let fit = RuleFit::find(&observations, given, others.len())?;
-        (fit.hashed_form == HashedForm::WholeKey).then_some((text, fit))
+
+    other_encodings.iter().find_map(|&encoding| {
+        let keys: Vec<_> = records
+            .iter()
+            .filter_map(|record| Some((record.decode_differently(encoding)?, record.partition)))
+            .collect();
+        let observations: Vec<_> =
+            keys.iter().map(|(key, partition)| (key.as_slice(), *partition)).collect();
+        let fit = RuleFit::find(&observations, explicit_count, other_encodings.len())?;
+        (fit.hashed_form == HashedForm::WholeKey).then_some((encoding, fit))
     })
 }
 
-impl Placed {
-    /// Returns the key in another spelling, if that is possible and gives other bytes.
-    fn respelled(&self, spelling: KeyEncoding) -> Option<Vec<u8>> {
-        bytes(spelling, &self.text).filter(|key| *key != self.key)
+impl SampledRecord {
+    /// Returns the key's bytes in another encoding, if they are valid and differ from `self.key`.
+    fn decode_differently(&self, encoding: KeyEncoding) -> Option<Vec<u8>> {
+        decode_key(encoding, &self.text).filter(|key| *key != self.key)
     }
 }
 
-fn bytes(spelling: KeyEncoding, text: &[u8]) -> Option<Vec<u8>> {
+/// Decodes a key's text. Returns `None` if the key is invalid, lost or too long to be hashed.
+fn decode_key(encoding: KeyEncoding, text: &[u8]) -> Option<Vec<u8>> {
     let mut key = Vec::new();
-    (spelling.decode_into(text, &mut key).ok()? && key.len() <= MAX_KEY_BYTES).then_some(key)
+    let is_recovered = encoding.decode_into(text, &mut key).ok()?;
+    (is_recovered && key.len() <= MAX_KEY_BYTES).then_some(key)
 }

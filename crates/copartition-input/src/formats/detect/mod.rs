@@ -1,8 +1,13 @@
-//! The one step that finds how to read an input, from a sample at its start.
+//! Detects how to read an input, from its head (the first bytes, which are kept in memory).
 //!
-//! It lists the possible readings. One may be given: by the options, by the names of fields, or by the
-//! format of a known tool. The others are guesses, and `selection` decides among them all. If it cannot,
-//! `hints` finds the options that would.
+//! 1. `candidates` lists the candidate formats. At most one is *declared* by flags, field names or
+//!    a known dump tool. The others are guesses.
+//! 2. `selection` reads a sample with each candidate. It prefers a candidate that is *confirmed*,
+//!    which means that a known partitioner maps its keys to their recorded partitions.
+//! 3. If no candidate is selected, the input is either a list of keys (`key_list`) or an error, for
+//!    which `hints` finds flags that would read the input.
+//!
+//! The crate's documentation has a glossary.
 
 mod candidate_format;
 mod candidates;
@@ -13,22 +18,26 @@ mod hints;
 mod json;
 mod key_encodings;
 pub(super) mod key_list;
+mod key_list_guard;
 mod labelled_lines;
 mod line_format;
 mod mixed_encodings;
 mod named_fields;
+mod partitioner_fit;
 mod printed_table;
+mod refinement;
 mod sample;
 mod selection;
 mod suggested_flags;
 mod tool_output;
+mod unsupported_formats;
 
 use copartition_analysis::Error;
 
 pub(super) use self::candidate_format::CandidateFormat;
 use self::candidate_format::{Candidates, Fallback};
 use self::hints::HintFinder;
-use self::key_list::KeyListGuard;
+use self::key_list_guard::KeyListGuard;
 use self::sample::RecordSample;
 use self::selection::Selection;
 use super::dump_tools::DUMP_HINT;
@@ -37,173 +46,207 @@ use super::input_head::InputHead;
 use super::read_options::{ReadOptions, ReadPurpose};
 use super::row::{KEY_SLOT, PARTITION_SLOT};
 
-/// Finds the records of an input; `None` if each line is a key.
+/// Returns the format in which to read an input's records, or `None` if each line is a key.
 pub(super) fn detect_format(
-    start: &mut InputHead,
-    given: Option<InputFormat>,
-    fields: &ReadOptions,
+    head: &mut InputHead,
+    explicit_format: Option<InputFormat>,
+    options: &ReadOptions,
 ) -> Result<Option<CandidateFormat>, Error> {
-    let format = given.or_else(|| InputFormat::from_file_name(&start.name));
-    if format == Some(InputFormat::Lines) && fields.line_format.is_none() {
+    let format = explicit_format.or_else(|| InputFormat::from_file_name(&head.name));
+    if format == Some(InputFormat::Lines) && options.line_format.is_none() {
         return Ok(None);
     }
-    if !start.may_block() && !is_first_line_enough(start, given, fields) {
-        start.wait_for_more()?;
+
+    if !head.may_block() && !is_first_line_enough(head, explicit_format, options) {
+        head.wait_for_more()?;
     }
-    if given.is_none() && fields.line_format.is_none() {
-        key_list::reject_binary_formats(start)?;
+    if explicit_format.is_none() && options.line_format.is_none() {
+        unsupported_formats::reject_binary_formats(head)?;
     }
-    let mut reading = match decide(start, given, fields)? {
-        Selection::Chosen(reading) => *reading,
-        // A program that waits for the answer to its line has sent a key, whatever that looks like.
-        Selection::Undecided(Fallback::KeyList, _) if !start.may_block() => {
-            start.wrap_rest(|rest| Box::new(KeyListGuard::new(rest)));
+
+    let mut candidate = match select_with_enough_keys(head, explicit_format, options)? {
+        Selection::Chosen(candidate) => *candidate,
+        // An interactive program that waits for its line's result has sent a key, whatever that
+        // line looks like.
+        Selection::Undecided(Fallback::KeyList, _) if !head.may_block() => {
+            head.wrap_rest(|rest| Box::new(KeyListGuard::new(rest)));
             return Ok(None);
         }
         Selection::Undecided(Fallback::KeyList, _) => {
-            return check_key_list(HintFinder {
-                head: start,
-                explicit_format: given,
-                options: fields,
-            })
-            .map(|()| None);
+            check_key_list(HintFinder { head, explicit_format, options })?;
+            return Ok(None);
         }
-        Selection::Undecided(otherwise, guesses) => {
-            return Err(HintFinder { head: start, explicit_format: given, options: fields }
-                .undetected_format_error(otherwise, &guesses));
+        Selection::Undecided(fallback, guesses) => {
+            return Err(HintFinder { head, explicit_format, options }
+                .undetected_format_error(fallback, &guesses));
         }
     };
-    reading.is_expected |= fields.line_format.is_some() || given == Some(InputFormat::DumpLog);
-    Ok(Some(reading))
+    candidate.is_expected |=
+        options.line_format.is_some() || explicit_format == Some(InputFormat::DumpLog);
+    Ok(Some(candidate))
 }
 
-/// Returns the way out for a record without a partition.
+/// Returns the hint for the error about a record without a partition. The hint starts with the
+/// punctuation that joins it to that error.
 pub(super) fn partition_hint(
-    start: &mut InputHead,
-    given: Option<InputFormat>,
-    reading: &CandidateFormat,
+    head: &mut InputHead,
+    explicit_format: Option<InputFormat>,
+    candidate: &CandidateFormat,
 ) -> String {
-    let (layout, fields) = (&reading.mapping, &reading.mapping.options);
-    if reading.format == InputFormat::DumpLog {
+    let (mapping, options) = (&candidate.mapping, &candidate.mapping.options);
+    if candidate.format == InputFormat::DumpLog {
         return "; dump the files with their folders, such as orders-3/0.log".into();
     }
-    let mut way_out = None;
-    if fields.purpose == ReadPurpose::KeysAndPartitions && !layout.has_slot(PARTITION_SLOT) {
-        let all = candidates::list_candidates(start, given, fields)
-            .map(|it| it.formats)
+
+    // Another field might hold the partitions under an unconventional name.
+    let mut flags_hint = None;
+    if options.purpose == ReadPurpose::KeysAndPartitions && !mapping.has_slot(PARTITION_SLOT) {
+        let formats = candidates::list_candidates(head, explicit_format, options)
+            .map(|candidates| candidates.formats)
             .unwrap_or_default();
-        let with_key =
-            all.iter().filter(|it| it.mapping.field_name(KEY_SLOT) == layout.field_name(KEY_SLOT));
+        let with_same_key = formats
+            .iter()
+            .filter(|other| other.mapping.field_name(KEY_SLOT) == mapping.field_name(KEY_SLOT));
         let guesses: Vec<_> =
-            with_key.flat_map(|it| selection::sample_candidate(it, start)).collect();
-        way_out = HintFinder { head: start, explicit_format: given, options: fields }
-            .suggest_flags(&guesses);
+            with_same_key.flat_map(|other| selection::sample_candidate(other, head)).collect();
+        flags_hint = HintFinder { head, explicit_format, options }.suggest_flags(&guesses);
     }
-    let other_field =
-        way_out.map(|it| format!(". A field with another name may have the partitions. {it}"));
-    format!(". {DUMP_HINT}{}", other_field.unwrap_or_default())
+    let other_field_hint = flags_hint
+        .map(|hint| format!(". A field with another name may have the partitions. {hint}"));
+    format!(". {DUMP_HINT}{}", other_field_hint.unwrap_or_default())
 }
 
-/// Returns the line that tells what was found, unless the options or the file's name say it all. The output
-/// of `kcat -J` and of the console consumer needs none.
+/// Returns the detection note, a line that tells the user how the input is read. `candidate` is
+/// `None` for a key list.
+///
+/// There is no note if the flags or the file name already imply all of it, or for the plain output
+/// of `kcat -J` or the console consumer.
 pub(super) fn detection_note(
-    start: &InputHead,
-    reading: Option<&CandidateFormat>,
+    head: &InputHead,
+    candidate: Option<&CandidateFormat>,
 ) -> Option<String> {
-    let mut told: Vec<String> = start.applied_decoders.iter().map(ToString::to_string).collect();
-    let mut is_known = told.is_empty();
-    let mut what = "one key per line";
-    if let Some(reading @ CandidateFormat { format, mapping: layout, .. }) = reading {
-        let is_plain = matches!(format, InputFormat::Csv | InputFormat::Tsv | InputFormat::Ndjson);
-        let fields = layout.describe_detected_fields();
-        told.extend(
-            (is_plain && !fields.is_empty()).then(|| format!("fields: {}", fields.join(", "))),
-        );
-        told.extend(layout.has_padded_keys.then(|| "keys without the spaces around them".into()));
-        told.extend(layout.key_encoding.description().filter(|_| layout.may_guess_key_encoding()));
-        let order = layout.date_order.filter(|_| layout.options.date_order.is_none());
-        told.extend(order.map(|order| format!("--date-order {}", order.name())));
-        told.extend(
-            reading
-                .confirming_fit
-                .as_ref()
-                .map(|fit| format!("read so because {}", selection::describe_fit(fit))),
-        );
-        is_known = reading.is_expected && told.is_empty();
-        what = &reading.description;
+    let mut details: Vec<String> = head.applied_decoders.iter().map(ToString::to_string).collect();
+    details.extend(candidate.map(describe_details).unwrap_or_default());
+
+    let is_expected = candidate.is_none_or(|candidate| candidate.is_expected);
+    if (is_expected && details.is_empty()) || head.text().is_empty() {
+        return None;
     }
-    told.insert(0, format!("{}: read as {what}", start.name));
-    (!is_known && !start.text().is_empty()).then(|| told.join("; "))
+
+    let description = candidate.map_or("one key per line", |candidate| &candidate.description);
+    details.insert(0, format!("{}: read as {description}", head.name));
+    Some(details.join("; "))
 }
 
-/// Whether the first line of a pipe leaves only one reading, so that it can be answered at once. What has
-/// come after that line is not looked at: the pipe's speed must not decide.
+/// Returns a phrase for each detected property of a candidate, for the detection note.
+fn describe_details(candidate: &CandidateFormat) -> Vec<String> {
+    let CandidateFormat { format, mapping, .. } = candidate;
+    let mut details = Vec::new();
+
+    let has_named_fields =
+        matches!(format, InputFormat::Csv | InputFormat::Tsv | InputFormat::Ndjson);
+    let fields = mapping.describe_detected_fields();
+    if has_named_fields && !fields.is_empty() {
+        details.push(format!("fields: {}", fields.join(", ")));
+    }
+    if mapping.has_padded_keys {
+        details.push("keys without the spaces around them".into());
+    }
+    if mapping.may_guess_key_encoding() {
+        details.extend(mapping.key_encoding.description());
+    }
+    if mapping.options.date_order.is_none()
+        && let Some(order) = mapping.date_order
+    {
+        details.push(format!("--date-order {}", order.name()));
+    }
+    if let Some(fit) = &candidate.confirming_fit {
+        details.push(format!("read so because {}", partitioner_fit::describe_fit(fit)));
+    }
+    details
+}
+
+/// Returns whether the first line of a pipe settles the format, so that its result can be printed
+/// at once. It does for `user-1`, but not for `Orders of May`, which may be a title.
+///
+/// This shrinks the head to that line, because the result must not depend on the pipe's speed.
 fn is_first_line_enough(
-    start: &mut InputHead,
-    given: Option<InputFormat>,
-    fields: &ReadOptions,
+    head: &mut InputHead,
+    explicit_format: Option<InputFormat>,
+    options: &ReadOptions,
 ) -> bool {
-    start.keep_first_line();
-    match candidates::list_candidates(start, given, fields) {
-        Ok(Candidates { formats: all, fallback: Fallback::KeyList }) => {
-            let is_key = start.lines().next().is_some_and(key_list::is_plain_key);
-            all.is_empty()
+    head.keep_first_line();
+    match candidates::list_candidates(head, explicit_format, options) {
+        Ok(Candidates { formats, fallback: Fallback::KeyList }) => {
+            let is_key = head.lines().next().is_some_and(key_list::is_plain_key);
+            formats.is_empty()
                 && is_key
-                && key_list::reject_documents(start, fields).is_ok()
-                && key_list::find_record_evidence(start).is_none()
+                && unsupported_formats::reject_documents(head, options).is_ok()
+                && key_list::find_record_evidence(head).is_none()
         }
-        Ok(readings) => selection::is_unambiguous(start, &readings),
+        Ok(candidates) => selection::is_unambiguous(head, &candidates),
         Err(_) => false,
     }
 }
 
-/// Decides among the readings. Null keys prove nothing, so the sample grows while it has few other keys.
-fn decide(
-    start: &mut InputHead,
-    given: Option<InputFormat>,
-    fields: &ReadOptions,
+/// Lists the candidates and selects one. Null keys confirm nothing, so this repeats with a larger
+/// head for as long as the sample has too few other keys.
+fn select_with_enough_keys(
+    head: &mut InputHead,
+    explicit_format: Option<InputFormat>,
+    options: &ReadOptions,
 ) -> Result<Selection, Error> {
     loop {
-        let readings = candidates::list_candidates(start, given, fields)?;
-        let decision = selection::select_candidate(start, readings);
-        if start.is_entire_input || !start.may_block() || start.text().len() >= sample::TARGET_BYTES
-        {
-            return Ok(decision);
+        let candidates = candidates::list_candidates(head, explicit_format, options)?;
+        let outcome = selection::select_candidate(head, candidates);
+        if head.is_entire_input || !head.may_block() || head.text().len() >= sample::TARGET_BYTES {
+            return Ok(outcome);
         }
-        let lacks_keys =
-            |it: &CandidateFormat| RecordSample::from_candidate(it, start).has_too_few_keys();
-        let needs_more = match &decision {
-            Selection::Chosen(reading) => {
-                reading.mapping.may_guess_key_encoding() && lacks_keys(reading)
-            }
-            Selection::Undecided(_, guesses) => guesses.iter().any(|it| lacks_keys(&it.candidate)),
+
+        let lacks_keys = |candidate: &CandidateFormat| {
+            RecordSample::from_candidate(candidate, head).has_too_few_keys()
         };
-        if !(needs_more && start.grow()?) {
-            return Ok(decision);
+        let needs_more = match &outcome {
+            Selection::Chosen(candidate) => {
+                candidate.mapping.may_guess_key_encoding() && lacks_keys(candidate)
+            }
+            Selection::Undecided(_, guesses) => {
+                guesses.iter().any(|guess| lacks_keys(&guess.candidate))
+            }
+        };
+        if !needs_more || !head.grow()? {
+            return Ok(outcome);
         }
     }
 }
 
-/// Refuses an input that has no reading, if it is no list of keys either.
-fn check_key_list(mut hints: HintFinder<'_>) -> Result<(), Error> {
-    let (start, fields) = (&*hints.head, hints.options);
-    key_list::reject_documents(start, fields)?;
-    let Some(sign) = key_list::disqualifying_record_evidence(start, fields) else { return Ok(()) };
-    if fields.purpose == ReadPurpose::KeysAndPartitions {
-        return Err(Error::in_source(&start.name, key_list::missing_field_error(start, fields)));
-    }
-    let formats = headerless::key_only_line_formats(start).into_iter().chain(sign.line_format);
-    let guesses =
-        formats.filter_map(|format| line_format::guess_from_line_format(start, fields, &format));
-    let guesses: Vec<_> = guesses.flat_map(|it| selection::sample_candidate(&it, start)).collect();
-    let why = Error::new(format_args!(
-        "lines with {} cannot be read as one key per line",
-        sign.description
-    ));
-    let why = match hints.suggest_flags(&guesses) {
-        None => why.with_hint(&format!(". {DUMP_HINT}")),
-        way_out => hints::with_flags_hint(why, way_out),
+/// Checks that an input without a selected candidate can be read as one key per line.
+///
+/// Fails if the input is a document, or if its lines look like records.
+fn check_key_list(mut finder: HintFinder<'_>) -> Result<(), Error> {
+    let (head, options) = (&*finder.head, finder.options);
+    unsupported_formats::reject_documents(head, options)?;
+    let Some(evidence) = key_list::disqualifying_record_evidence(head, options) else {
+        return Ok(());
     };
-    let why = why.with_hint(key_list::INPUT_LINES_HINT);
-    Err(Error::in_source(&hints.head.name, why))
+    if options.purpose == ReadPurpose::KeysAndPartitions {
+        return Err(Error::in_source(&head.name, key_list::missing_field_error(head, options)));
+    }
+
+    let formats = headerless::key_only_line_formats(head).into_iter().chain(evidence.line_format);
+    let guesses =
+        formats.filter_map(|format| line_format::guess_from_line_format(head, options, &format));
+    let guesses: Vec<_> =
+        guesses.flat_map(|guess| selection::sample_candidate(&guess, head)).collect();
+
+    let error = Error::new(format_args!(
+        "lines with {} cannot be read as one key per line",
+        evidence.description
+    ));
+    let error = match finder.suggest_flags(&guesses) {
+        None => error.with_hint(&format!(". {DUMP_HINT}")),
+        hint => hints::with_flags_hint(error, hint),
+    };
+    let error = error.with_hint(key_list::INPUT_LINES_HINT);
+    Err(Error::in_source(&finder.head.name, error))
 }

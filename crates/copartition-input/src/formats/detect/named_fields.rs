@@ -1,4 +1,9 @@
-//! Lists which fields of a table or of JSON may be the key and the partition.
+//! Creates the candidate formats for inputs whose fields have names: tables with a header, and
+//! JSON.
+//!
+//! Fields with conventional names, such as `key` and `partition`, form the declared candidate.
+//! Other pairs of fields are added as guesses, so that a partitioner can confirm, for example,
+//! `user_id` and `shard`.
 
 use copartition_analysis::Error;
 
@@ -11,96 +16,118 @@ use crate::formats::row::{
     KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, TIMESTAMP_SLOT, TOPIC_SLOT, VALUE_SLOT,
 };
 
-/// This many fields are tried as the key, and as the partition.
-const MOST_FIELDS: usize = 10;
+/// Maximum number of fields that are tried as the key, and also as the partition.
+const MAX_TRIED_FIELDS: usize = 10;
 
-/// Returns the reading that the names give, and the guesses of other fields. `read` makes one reading.
+/// Returns the declared candidate for an input with these field `names`, followed by the guesses.
+///
+/// `make_candidate` creates the candidate for one choice of key and partition fields. The output of
+/// a known dump tool needs no guesses.
 pub(super) fn build_candidates(
-    has: &[String],
-    fields: &ReadOptions,
-    read: impl Fn(FieldChoice<'_>) -> Result<CandidateFormat, Error>,
+    names: &[String],
+    options: &ReadOptions,
+    make_candidate: impl Fn(FieldChoice<'_>) -> Result<CandidateFormat, Error>,
 ) -> Candidates {
-    let (mut all, otherwise) = match read(FieldChoice::default()) {
-        Ok(named) if !named.mapping.tool.name.is_empty() => return named.into(),
-        Ok(named) => (vec![named], Fallback::UNCONFIRMED),
-        // With more fields than are tried, the key may be in any of the others.
-        Err(why)
-            if fields.key_field.is_none()
-                && has.len() <= MOST_FIELDS
-                && !has.iter().any(|it| is_conventional(it, KEY_SLOT)) =>
+    let (mut formats, fallback) = match make_candidate(FieldChoice::default()) {
+        Ok(declared) if !declared.mapping.tool.name.is_empty() => return declared.into(),
+        Ok(declared) => (vec![declared], Fallback::UNCONFIRMED),
+        // With more fields than are tried, the key might be in an untried one. Suggesting flags
+        // would then mislead, so such an input gets the plain error.
+        Err(error)
+            if options.key_field.is_none()
+                && names.len() <= MAX_TRIED_FIELDS
+                && !names.iter().any(|name| is_conventional(name, KEY_SLOT)) =>
         {
-            (Vec::new(), Fallback::NoKeyField(why))
+            (Vec::new(), Fallback::NoKeyField(error))
         }
-        Err(why) => (Vec::new(), Fallback::Error(why)),
+        Err(error) => (Vec::new(), Fallback::Error(error)),
     };
-    let named = |slot| {
-        all.first().and_then(|it: &CandidateFormat| it.mapping.field_name(slot).map(String::from))
+    let declared_field = |slot| {
+        formats.first().and_then(|declared: &CandidateFormat| {
+            declared.mapping.field_name(slot).map(String::from)
+        })
     };
-    let (named_key, named_partition) = (named(KEY_SLOT), named(PARTITION_SLOT));
-    let gives_verdict = fields.purpose == ReadPurpose::KeysAndPartitions;
-    let keys =
-        candidates(has, KEY_SLOT, fields.key_field.is_some(), |_| gives_verdict || all.is_empty());
-    let partitions =
-        candidates(has, PARTITION_SLOT, fields.partition_field.is_some(), |has_usual| {
-            gives_verdict && !has_usual
-        });
-    for (key, partition) in keys.iter().flat_map(|key| partitions.iter().map(|it| (*key, *it))) {
-        let is_named_key = key.is_none_or(|key| named_key.as_deref() == Some(key));
-        let is_named_partition = partition.is_none_or(|it| named_partition.as_deref() == Some(it));
-        if is_named_key && is_named_partition || key == partition {
-            continue;
+    let declared_key = declared_field(KEY_SLOT);
+    let declared_partition = declared_field(PARTITION_SLOT);
+
+    let needs_partitions = options.purpose == ReadPurpose::KeysAndPartitions;
+    let keys = if options.key_field.is_some() {
+        vec![None]
+    } else {
+        list_fields_to_try(names, KEY_SLOT, needs_partitions || formats.is_empty())
+    };
+    let partitions = if options.partition_field.is_some() {
+        vec![None]
+    } else {
+        let has_conventional = names.iter().any(|name| is_conventional(name, PARTITION_SLOT));
+        list_fields_to_try(names, PARTITION_SLOT, needs_partitions && !has_conventional)
+    };
+
+    let declared =
+        FieldChoice { key: declared_key.as_deref(), partition: declared_partition.as_deref() };
+    for &key in &keys {
+        for &partition in &partitions {
+            formats.extend(make_guess(FieldChoice { key, partition }, declared, &make_candidate));
         }
-        let Ok(guess) = read(FieldChoice { key, partition }) else { continue };
-        let is_against =
-            named_key.is_some() && key.is_some_and(|key| !is_conventional(key, KEY_SLOT));
-        let is_found = is_named_partition
-            || named_key.is_none()
-                && partition.is_some_and(|it| is_conventional(it, PARTITION_SLOT));
-        let options = SuggestedFlags::from_field_names(
-            key.filter(|_| !is_named_key),
-            partition.filter(|_| !is_found),
-        );
-        // A field that is named for something else is used if it is proved, but not suggested.
-        let is_other = |name: &str| {
-            [OFFSET_SLOT, TIMESTAMP_SLOT, VALUE_SLOT, TOPIC_SLOT]
-                .iter()
-                .any(|it| is_conventional(name, *it))
-        };
-        let is_offered = is_against || !key.into_iter().chain(partition).any(is_other);
-        let guess = CandidateFormat {
-            basis: CandidateBasis::Guessed,
-            flags: is_offered.then_some(options),
-            ..guess
-        };
-        all.push(if is_against {
-            CandidateFormat { basis: CandidateBasis::ContradictsNames, ..guess }
-        } else {
-            guess
-        });
     }
-    if let Some((named, key)) =
-        all.first_mut().zip(named_key).filter(|_| fields.key_field.is_none())
+
+    if options.key_field.is_none()
+        && let Some(key) = declared.key
+        && let Some(candidate) = formats.first_mut()
     {
-        named.flags = Some(SuggestedFlags::from_field_names(Some(&key), None));
+        candidate.flags = Some(SuggestedFlags::from_field_names(Some(key), None));
     }
-    Candidates { formats: all, fallback: otherwise }
+    Candidates { formats, fallback }
 }
 
-/// Returns the fields to try for a slot: those with a usual name first. `None` stands for the field that an
-/// option names. `tries_others` is told whether there is a usual name.
-fn candidates(
-    has: &[String],
-    slot: usize,
-    is_given: bool,
-    tries_others: impl FnOnce(bool) -> bool,
-) -> Vec<Option<&str>> {
-    if is_given {
-        return vec![None];
+/// Creates the guess for one `choice` of fields, in which `None` stands for an explicit option.
+///
+/// Returns `None` if the choice is invalid, or repeats the `declared` candidate's fields.
+fn make_guess(
+    choice: FieldChoice<'_>,
+    declared: FieldChoice<'_>,
+    make_candidate: impl Fn(FieldChoice<'_>) -> Result<CandidateFormat, Error>,
+) -> Option<CandidateFormat> {
+    let FieldChoice { key, partition } = choice;
+    let is_declared_key = key.is_none() || key == declared.key;
+    let is_declared_partition = partition.is_none() || partition == declared.partition;
+    if (is_declared_key && is_declared_partition) || key == partition {
+        return None;
     }
-    let (mut usual, others): (Vec<_>, Vec<_>) =
-        has.iter().partition(|name| is_conventional(name, slot));
-    if tries_others(!usual.is_empty()) {
-        usual.extend(others);
+    let guess = make_candidate(choice).ok()?;
+
+    let contradicts_names =
+        declared.key.is_some() && key.is_some_and(|key| !is_conventional(key, KEY_SLOT));
+    let basis =
+        if contradicts_names { CandidateBasis::ContradictsNames } else { CandidateBasis::Guessed };
+
+    // The flags name only the fields that detection would not find by itself.
+    let is_partition_found = is_declared_partition
+        || (declared.key.is_none()
+            && partition.is_some_and(|name| is_conventional(name, PARTITION_SLOT)));
+    let flags = SuggestedFlags::from_field_names(
+        if is_declared_key { None } else { key },
+        if is_partition_found { None } else { partition },
+    );
+
+    // A field such as `offset` is used if a partitioner confirms it, but is not suggested.
+    let has_other_meaning = |name: &str| {
+        [OFFSET_SLOT, TIMESTAMP_SLOT, VALUE_SLOT, TOPIC_SLOT]
+            .iter()
+            .any(|slot| is_conventional(name, *slot))
+    };
+    let is_suggested =
+        contradicts_names || !key.into_iter().chain(partition).any(has_other_meaning);
+    Some(CandidateFormat { basis, flags: is_suggested.then_some(flags), ..guess })
+}
+
+/// Returns the fields to try for a slot, each as a value for a [`FieldChoice`]: those with a
+/// conventional name, and then all others if `includes_others` is set.
+fn list_fields_to_try(names: &[String], slot: usize, includes_others: bool) -> Vec<Option<&str>> {
+    let (mut fields, others): (Vec<_>, Vec<_>) =
+        names.iter().partition(|name| is_conventional(name, slot));
+    if includes_others {
+        fields.extend(others);
     }
-    usual.into_iter().take(MOST_FIELDS).map(|name| Some(name.as_str())).collect()
+    fields.into_iter().take(MAX_TRIED_FIELDS).map(|name| Some(name.as_str())).collect()
 }

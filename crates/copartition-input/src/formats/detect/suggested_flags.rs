@@ -1,4 +1,4 @@
-//! The options of the command that ask for one reading.
+//! The CLI flags that select one candidate format, for use in hints.
 
 use std::fmt;
 
@@ -8,7 +8,7 @@ use copartition_analysis::report::shell_quote_option;
 
 use crate::formats::read_options::{KeyField, ReadOptions};
 
-/// What a user adds to the command line. It prints as they would type it.
+/// Flags that the user can add to the command line. `Display` prints them quoted for a shell.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(super) struct SuggestedFlags {
     pub(super) line_format: Option<String>,
@@ -31,28 +31,31 @@ impl SuggestedFlags {
         }
     }
 
-    /// Returns the fields of a command that has these options too.
-    pub(super) fn apply_to(&self, fields: &ReadOptions) -> ReadOptions {
-        let (own, given) = (self.clone(), fields.clone());
+    /// Returns the options that result from adding these flags to `options`.
+    pub(super) fn apply_to(&self, options: &ReadOptions) -> ReadOptions {
+        let (flags, options) = (self.clone(), options.clone());
         ReadOptions {
-            line_format: own.line_format.or(given.line_format),
-            key_field: own.key_field.map(KeyField::Single).or(given.key_field),
-            partition_field: own.partition_field.or(given.partition_field),
-            key_format: own.key_format.unwrap_or(given.key_format),
-            is_key_format_explicit: own.key_format.is_some() || given.is_key_format_explicit,
-            null_token: own.null_token.map(Into::into).or(given.null_token),
-            ..given
+            line_format: flags.line_format.or(options.line_format),
+            key_field: flags.key_field.map(KeyField::Single).or(options.key_field),
+            partition_field: flags.partition_field.or(options.partition_field),
+            key_format: flags.key_format.unwrap_or(options.key_format),
+            is_key_format_explicit: flags.key_format.is_some() || options.is_key_format_explicit,
+            null_token: flags.null_token.map(Into::into).or(options.null_token),
+            ..options
         }
     }
 }
 
 impl fmt::Display for SuggestedFlags {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let format = self.line_format.as_ref().map(|format| {
-            // In single quotes, the backslash of a tab need not be doubled.
-            match format.starts_with('-') || format.contains(|it| it == '\'' || is_invisible(it)) {
-                true => shell_quote_option("--line-format", format),
-                false => format!("--line-format '{format}'"),
+        let line_format = self.line_format.as_ref().map(|format| {
+            let needs_escaping =
+                format.starts_with('-') || format.contains(|c| c == '\'' || is_invisible(c));
+            if needs_escaping {
+                shell_quote_option("--line-format", format)
+            } else {
+                // Inside single quotes, the backslash of `\t` need not be doubled.
+                format!("--line-format '{format}'")
             }
         });
         let others = [
@@ -63,6 +66,6 @@ impl fmt::Display for SuggestedFlags {
         ];
         let others =
             others.into_iter().filter_map(|(flag, value)| Some(shell_quote_option(flag, value?)));
-        f.write_str(&format.into_iter().chain(others).collect::<Vec<_>>().join(" "))
+        f.write_str(&line_format.into_iter().chain(others).collect::<Vec<_>>().join(" "))
     }
 }

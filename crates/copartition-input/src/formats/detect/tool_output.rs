@@ -1,4 +1,7 @@
-//! Recognises the lines that tools print.
+//! Recognizes the line-based output of known dump tools, and creates its candidate formats.
+//!
+//! kafka-console-consumer and kafka-dump-log have parsers of their own. The other tools are
+//! described by the line formats in [`KNOWN_TOOLS`].
 
 use memchr::memmem;
 
@@ -19,71 +22,90 @@ use crate::formats::line_format::LineFormatParser;
 use crate::formats::read_options::ReadOptions;
 use crate::formats::row::{KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, TIMESTAMP_SLOT, VALUE_SLOT};
 
-/// The first record is looked for in this many lines, since programs log before it.
-const MOST_LINES: usize = 100;
+/// Maximum number of lines that are searched for the first record. Tools may log before it.
+const MAX_LINES_BEFORE_RECORDS: usize = 100;
 
-/// Finds the output of a known tool.
+/// Returns the candidates for the output of a known tool, or `None` if no tool is recognized.
 pub(super) fn find_candidates(
-    start: &InputHead,
-    fields: &ReadOptions,
+    head: &InputHead,
+    options: &ReadOptions,
 ) -> Result<Option<Candidates>, Error> {
-    let mut has_notice = false;
-    for (number, line) in start.lines().take(MOST_LINES).enumerate() {
-        if number == 0 && line.starts_with(b"Dumping ") && line.ends_with(b".log") {
-            return Ok(Some(dump_log_candidate(start, fields)?.into()));
+    let mut has_option_message = false;
+    for (index, line) in head.lines().take(MAX_LINES_BEFORE_RECORDS).enumerate() {
+        if index == 0 && line.starts_with(b"Dumping ") && line.ends_with(b".log") {
+            return Ok(Some(dump_log_candidate(head, options)?.into()));
         }
-        // Only the console consumer prints this notice before a key and a tab.
+
+        // Only the console consumer prints a message that starts with `Option --` before lines
+        // with a tab.
         if console_consumer::is_record_line(line)
-            || has_notice && !is_tool_message(line) && line.contains(&b'\t')
+            || (has_option_message && !is_tool_message(line) && line.contains(&b'\t'))
         {
-            return Ok(Some(of_console_consumer(start, fields)?));
+            return Ok(Some(list_console_consumer_candidates(head, options)?));
         }
-        has_notice |= line.starts_with(b"Option --") && is_tool_message(line);
-        for tool in &KNOWN_TOOLS {
-            let OutputShape::Lines(formats, marker) = tool.output_shape else { continue };
-            let mut templates =
-                formats.iter().filter_map(|format| LineFormatParser::new(format).ok());
-            let is_marked = memmem::find(line, marker.as_bytes()).is_some();
-            if is_marked && let Some(template) = templates.find(|it| it.split(line, 0).is_some()) {
-                let template = match tool.name {
-                    dump_tools::KSQLDB_NAME => {
-                        template.with_ksql_keys(!fields.has_key_format() && !fields.exact_bytes)
-                    }
-                    _ => template,
-                };
-                let what = format!("the output of {}", tool.name);
-                let reading = candidate_from_parser(
-                    start,
-                    fields,
-                    (tool, what),
-                    template.with_marker(marker),
-                )?;
-                return Ok(Some(reading.into()));
-            }
+        has_option_message |= line.starts_with(b"Option --") && is_tool_message(line);
+
+        if let Some(candidate) = match_known_tool(head, options, line)? {
+            return Ok(Some(candidate.into()));
         }
     }
     Ok(None)
 }
 
-/// The console consumer does not label headers and keys. So a key like `acme:42` looks like a header, and
-/// headers look like the key if that was not printed.
-fn of_console_consumer(start: &InputHead, fields: &ReadOptions) -> Result<Candidates, Error> {
-    let mut reading = console_consumer_candidate(start, fields)?;
-    if let Some(readings) = candidates_without_values(start, &reading) {
-        return Ok(readings);
+/// Returns the candidate for the first known tool whose marker text and line format match `line`.
+fn match_known_tool(
+    head: &InputHead,
+    options: &ReadOptions,
+    line: &[u8],
+) -> Result<Option<CandidateFormat>, Error> {
+    for tool in &KNOWN_TOOLS {
+        let OutputShape::Lines(formats, marker) = tool.output_shape else { continue };
+        if memmem::find(line, marker.as_bytes()).is_none() {
+            continue;
+        }
+        let mut parsers = formats.iter().filter_map(|format| LineFormatParser::new(format).ok());
+        let Some(mut parser) = parsers.find(|parser| parser.split(line, 0).is_some()) else {
+            continue;
+        };
+
+        if tool.name == dump_tools::KSQLDB_NAME {
+            parser = parser.with_ksql_keys(!options.has_key_format() && !options.exact_bytes);
+        }
+        let description = format!("the output of {}", tool.name);
+        let parser = parser.with_marker(marker);
+        return candidate_from_parser(head, options, (tool, description), parser).map(Some);
     }
-    let records = || start.lines().filter(|line| console_consumer::is_record_line(line));
-    let is_doubtful = records()
-        .all(|line| console_consumer::first_unlabelled_column(line).is_some_and(is_like_headers));
-    if !is_doubtful || !reading.mapping.has_slot(PARTITION_SLOT) || fields.key_field.is_some() {
-        return Ok(reading.into());
+    Ok(None)
+}
+
+/// Returns the candidates for the console consumer's output, with guesses if the key is ambiguous.
+///
+/// The console consumer labels neither record headers nor keys. So a key such as `acme:42` looks
+/// like a header, and headers look like the key if keys were not printed.
+fn list_console_consumer_candidates(
+    head: &InputHead,
+    options: &ReadOptions,
+) -> Result<Candidates, Error> {
+    let mut candidate = console_consumer_candidate(head, options)?;
+    if let Some(candidates) = candidates_without_values(head, &candidate) {
+        return Ok(candidates);
     }
-    let sample = RecordSample::from_candidate(&reading, start);
-    let mut otherwise = Fallback::UNCONFIRMED;
-    if sample.key_cells().all(|key| key.text().is_some_and(|text| is_like_headers(&text))) {
-        (reading.basis, reading.is_only_column_pair) = (CandidateBasis::Guessed, true);
-        otherwise = Fallback::Error(selection::cannot_tell_error(
-            start,
+
+    let records = || head.lines().filter(|line| console_consumer::is_record_line(line));
+    let is_ambiguous = records().all(|line| {
+        console_consumer::first_unlabelled_column(line).is_some_and(looks_like_headers)
+    });
+    if !is_ambiguous || !candidate.mapping.has_slot(PARTITION_SLOT) || options.key_field.is_some() {
+        return Ok(candidate.into());
+    }
+
+    let sample = RecordSample::from_candidate(&candidate, head);
+    let mut fallback = Fallback::UNCONFIRMED;
+    if sample.key_cells().all(|key| key.text().is_some_and(|text| looks_like_headers(&text))) {
+        candidate.basis = CandidateBasis::Guessed;
+        candidate.is_only_column_pair = true;
+        fallback = Fallback::Error(selection::cannot_tell_error(
+            head,
             &format!(
                 "the key's column looks like headers, and no known partitioner explains it. {}; or add \
                  --input console-consumer if these are the keys",
@@ -91,78 +113,95 @@ fn of_console_consumer(start: &InputHead, fields: &ReadOptions) -> Result<Candid
             ),
         ));
     }
-    let all = [reading].into_iter().chain(between_tabs(start, fields)).collect();
-    Ok(Candidates { formats: all, fallback: otherwise })
+    let formats = [candidate].into_iter().chain(guess_tab_separated(head, options)).collect();
+    Ok(Candidates { formats, fallback })
 }
 
-/// Returns the guesses for lines of the console consumer that have a key or a value, but not both.
+/// Returns guesses for console consumer lines that have either a key or a value, but not both.
+/// Returns `None` if `candidate` can read the first record, or if the lines have no partitions.
 pub(super) fn candidates_without_values(
-    start: &InputHead,
-    reading: &CandidateFormat,
+    head: &InputHead,
+    candidate: &CandidateFormat,
 ) -> Option<Candidates> {
-    let sample = RecordSample::from_candidate(reading, start);
-    if sample.len() > 0 || !sample.is_malformed || !reading.mapping.has_slot(PARTITION_SLOT) {
+    let sample = RecordSample::from_candidate(candidate, head);
+    if sample.len() > 0 || !sample.is_malformed || !candidate.mapping.has_slot(PARTITION_SLOT) {
         return None;
     }
-    let otherwise = Fallback::CannotTell(
+
+    let fallback = Fallback::CannotTell(
         "the console consumer has printed either keys or values, and no known partitioner explains \
          them as keys. If they are values, run it again with --property print.key=true. Otherwise they \
          need a line format",
     );
-    let all = between_tabs(start, &reading.mapping.options);
-    (!all.is_empty()).then_some(Candidates { formats: all, fallback: otherwise })
+    let formats = guess_tab_separated(head, &candidate.mapping.options);
+    (!formats.is_empty()).then_some(Candidates { formats, fallback })
 }
 
-fn between_tabs(start: &InputHead, fields: &ReadOptions) -> Vec<CandidateFormat> {
-    let mut columns = columns::find_splits(start);
-    columns.retain(columns::ColumnSplit::is_tab_separated);
-    headerless::guess_candidates(start, fields, &columns, false)
+/// Returns the guesses that read the lines as unnamed tab-separated columns.
+fn guess_tab_separated(head: &InputHead, options: &ReadOptions) -> Vec<CandidateFormat> {
+    let mut splits = columns::find_splits(head);
+    splits.retain(columns::ColumnSplit::is_tab_separated);
+    headerless::guess_candidates(head, options, &splits, false)
 }
 
-/// Whether a column starts like `name:value`.
-fn is_like_headers(column: &[u8]) -> bool {
-    let is_of_name = |byte: &&u8| byte.is_ascii_alphanumeric() || b"-_.".contains(byte);
-    let length = column.iter().take_while(is_of_name).count();
-    length > 0 && column.get(length) == Some(&b':')
+/// Returns whether a column starts like a printed record header: `trace-id:7` does, and `user-1`
+/// does not.
+fn looks_like_headers(column: &[u8]) -> bool {
+    let is_name_byte = |byte: &&u8| byte.is_ascii_alphanumeric() || b"-_.".contains(byte);
+    let name_length = column.iter().take_while(is_name_byte).count();
+    name_length > 0 && column.get(name_length) == Some(&b':')
 }
 
+/// Creates the declared candidate for the output of kafka-console-consumer.
 pub(super) fn console_consumer_candidate(
-    start: &InputHead,
-    fields: &ReadOptions,
+    head: &InputHead,
+    options: &ReadOptions,
 ) -> Result<CandidateFormat, Error> {
     let format = InputFormat::ConsoleConsumer;
-    let lines = start.text().split_inclusive(|byte| *byte == b'\n');
-    let first = lines.clone().take(MOST_LINES).position(console_consumer::is_record_line);
-    let before =
-        first.unwrap_or_else(|| lines.clone().take_while(|line| is_tool_message(line)).count());
-    let skipped = lines.take(before).map(<[u8]>::len).sum();
-    let console = ConsoleConsumerParser::new(start.lines().skip(before), fields);
+    let lines = head.text().split_inclusive(|byte| *byte == b'\n');
+    let first_record =
+        lines.clone().take(MAX_LINES_BEFORE_RECORDS).position(console_consumer::is_record_line);
+    let preamble_lines = first_record
+        .unwrap_or_else(|| lines.clone().take_while(|line| is_tool_message(line)).count());
+    let preamble_bytes = lines.take(preamble_lines).map(<[u8]>::len).sum();
+    let parser = ConsoleConsumerParser::new(head.lines().skip(preamble_lines), options);
+
     let mut slots = vec![KEY_SLOT, OFFSET_SLOT, TIMESTAMP_SLOT, VALUE_SLOT];
-    slots.extend(console.has_partitions().then_some(PARTITION_SLOT));
-    let has = |by: &LabelSource| matches!(by, LabelSource::Header(_) | LabelSource::Hour);
+    if parser.has_partitions() {
+        slots.push(PARTITION_SLOT);
+    }
+    let supports_label =
+        |source: &LabelSource| matches!(source, LabelSource::Header(_) | LabelSource::Hour);
     let tool = (&dump_tools::CONSOLE_CONSUMER, slots.as_slice());
-    let is_known = start.lines().take(before).all(is_tool_message);
-    let from = if is_known { String::new() } else { format!(", from line {}", before + 1) };
-    let what = format!("the output of kafka-console-consumer{from}");
-    let layout = FieldMapping::for_fixed_format(&start.name, format.name(), tool, fields, has)?;
+    let mapping =
+        FieldMapping::for_fixed_format(&head.name, format.name(), tool, options, supports_label)?;
+
+    // If unknown text is skipped before the first record, the detection note must say so.
+    let is_expected = head.lines().take(preamble_lines).all(is_tool_message);
+    let first_line_suffix =
+        if is_expected { String::new() } else { format!(", from line {}", preamble_lines + 1) };
+    let description = format!("the output of kafka-console-consumer{first_line_suffix}");
     Ok(CandidateFormat {
-        is_expected: is_known,
-        preamble_bytes: skipped,
-        ..CandidateFormat::new(format, what, layout, move || console.clone())
+        is_expected,
+        preamble_bytes,
+        ..CandidateFormat::new(format, description, mapping, move || parser.clone())
     })
 }
 
+/// Creates the declared candidate for the output of kafka-dump-log.
 pub(super) fn dump_log_candidate(
-    start: &InputHead,
-    fields: &ReadOptions,
+    head: &InputHead,
+    options: &ReadOptions,
 ) -> Result<CandidateFormat, Error> {
-    let (format, key_format) = (InputFormat::DumpLog, fields.key_format);
-    let has = |by: &LabelSource| matches!(by, LabelSource::ProducerId | LabelSource::Hour);
+    let (format, key_format) = (InputFormat::DumpLog, options.key_format);
+    let supports_label =
+        |source: &LabelSource| matches!(source, LabelSource::ProducerId | LabelSource::Hour);
     let tool = (
         &dump_tools::DUMP_LOG,
         [KEY_SLOT, PARTITION_SLOT, OFFSET_SLOT, TIMESTAMP_SLOT, VALUE_SLOT].as_slice(),
     );
-    let layout = FieldMapping::for_fixed_format(&start.name, format.name(), tool, fields, has)?;
-    let what = "the output of kafka-dump-log".into();
-    Ok(CandidateFormat::new(format, what, layout, move || DumpLogParser::new(key_format)))
+    let mapping =
+        FieldMapping::for_fixed_format(&head.name, format.name(), tool, options, supports_label)?;
+    let description = "the output of kafka-dump-log".into();
+    Ok(CandidateFormat::new(format, description, mapping, move || DumpLogParser::new(key_format)))
 }
