@@ -1,4 +1,4 @@
-//! The settings of any configuration file, for `check-config`.
+//! The entry points that list the settings of a configuration file, for `check-config`.
 
 use std::ffi::OsStr;
 
@@ -12,13 +12,15 @@ use super::{embedded, kubernetes};
 ///
 /// # Errors
 ///
-/// As for `parse_settings`, and a file that cannot be read or is above 4 MiB.
+/// Fails if the file cannot be read or exceeds 4 MiB, and in the cases of [`parse_settings`].
 pub fn read_settings(path: &OsStr) -> Result<Vec<FileSetting>, Error> {
     parse_settings(&path.to_string_lossy(), &text_file::read_bytes(path)?)
 }
 
-/// Returns each setting of the file `name` with its place. The file has properties, JSON, YAML, TOML,
-/// INI or environment variables. A value that holds more settings is replaced by these.
+/// Returns each setting in the content of the file `name`, with its path within the file.
+///
+/// The file may hold properties, JSON, YAML, TOML, INI or environment variables. A value that
+/// contains further settings, such as a JVM's options, is replaced by those settings.
 ///
 /// ```
 /// let yaml = b"producer:\n  partitioner:\n    ignore.keys: true\n";
@@ -30,11 +32,13 @@ pub fn read_settings(path: &OsStr) -> Result<Vec<FileSetting>, Error> {
 ///
 /// # Errors
 ///
-/// Invalid syntax, with the line's number but not its text, and more than
-/// [`MAX_SETTINGS`](copartition_analysis::limits::MAX_SETTINGS).
+/// Fails if the syntax is invalid, or if there are more than
+/// [`MAX_SETTINGS`](copartition_analysis::limits::MAX_SETTINGS) settings. A syntax error has the
+/// line's number but not its text, which may contain a password.
 pub fn parse_settings(name: &str, bytes: &[u8]) -> Result<Vec<FileSetting>, Error> {
     let text = text_file::decode(bytes);
     let settings = ConfigSyntax::detect(name, &text).parse(name, &text)?;
-    let read = kubernetes::resolve_values(settings).and_then(embedded::expand_embedded_settings);
-    read.map_err(|why| Error::in_source(name, why))
+    kubernetes::resolve_values(settings)
+        .and_then(embedded::expand_embedded_settings)
+        .map_err(|error| Error::in_source(name, error))
 }

@@ -1,61 +1,90 @@
-//! The values that a manifest of Kubernetes encodes, or only refers to.
+//! Resolves values that a Kubernetes manifest encodes in base64, or refers to with `valueFrom`.
 
 use copartition::key::KeyFormat;
 use copartition_analysis::{FileSetting, PathSegment, SettingValue};
-
-use super::limits::BoundedSettings;
 use copartition_login::text_file;
 
-/// Decodes the values of Secrets, and gives each variable with `valueFrom` its value.
+use super::limits::BoundedSettings;
+
+/// The fields in which a ConfigMap, a Secret or a SealedSecret lists its entries.
+const DATA_FIELDS: [&str; 4] = ["binaryData", "data", "encryptedData", "stringData"];
+
+/// An entry of a ConfigMap or a Secret, such as `data: {partitioner: murmur2}`.
+struct DataEntry<'a> {
+    /// The path of the Kubernetes resource that has the entry.
+    resource_path: &'a [PathSegment],
+    /// The element of [`DATA_FIELDS`] that lists the entry.
+    data_field: &'a str,
+    key: &'a str,
+}
+
+/// Decodes base64 values, and adds a setting with the value of each variable that has `valueFrom`.
 pub(super) fn resolve_values(mut settings: Vec<FileSetting>) -> Result<Vec<FileSetting>, String> {
-    let values: Vec<_> = settings.iter().map(|setting| decoded(setting, &settings)).collect();
-    for (setting, value) in settings.iter_mut().zip(values) {
+    let decoded_values: Vec<_> =
+        settings.iter().map(|setting| decode_value(setting, &settings)).collect();
+    for (setting, value) in settings.iter_mut().zip(decoded_values) {
         if let Some(value) = value {
             setting.value = value;
         }
     }
-    let (mut all, mut last) = (BoundedSettings::default(), None);
+
+    let mut resolved = BoundedSettings::default();
+    let mut previous_variable = None;
     for setting in &settings {
-        let at = setting.path.iter().position(|step| step.name() == Some("valueFrom"));
-        let variable = at.and_then(|at| setting.path.get(..at));
-        if let Some(variable) = variable.filter(|_| variable != last) {
-            let value = referred(variable, &settings).unwrap_or(SettingValue::External);
-            all.push(FileSetting::new(variable.to_vec(), value))?;
+        // One `valueFrom` spans several consecutive settings. The variable is added only once.
+        let index = setting.path.iter().position(|segment| segment.name() == Some("valueFrom"));
+        let variable = index.and_then(|index| setting.path.get(..index));
+        if variable != previous_variable
+            && let Some(variable) = variable
+        {
+            let value =
+                find_referenced_value(variable, &settings).unwrap_or(SettingValue::External);
+            resolved.push(FileSetting::new(variable.to_vec(), value))?;
         }
-        last = variable;
-        all.push(setting.clone())?;
+        previous_variable = variable;
+        resolved.push(setting.clone())?;
     }
-    Ok(all.settings)
+    Ok(resolved.settings)
 }
 
-/// Whether the setting is an entry of a Secret.
-pub(super) fn is_secret_entry(setting: &FileSetting, all: &[FileSetting]) -> bool {
-    entry(setting).is_some_and(|(root, ..)| kind(root, all) == Some("Secret"))
+/// Returns whether a setting is an entry of a Secret. `settings` are all those of the file.
+pub(super) fn is_secret_entry(setting: &FileSetting, settings: &[FileSetting]) -> bool {
+    as_data_entry(setting)
+        .is_some_and(|entry| resource_kind(entry.resource_path, settings) == Some("Secret"))
 }
 
-/// Returns the place of the resource, the name of the list and the key, if the setting is an entry of a
-/// ConfigMap or a Secret.
-fn entry(setting: &FileSetting) -> Option<(&[PathSegment], &str, &str)> {
-    let (root, [list, key]) = setting.path.split_last_chunk()?;
-    let lists = ["binaryData", "data", "encryptedData", "stringData"];
-    Some((root, list.name().filter(|list| lists.contains(list))?, key.name()?))
+/// Interprets a setting as an entry of a ConfigMap or a Secret, judging only by its path.
+fn as_data_entry(setting: &FileSetting) -> Option<DataEntry<'_>> {
+    let (resource_path, [data_field, key]) = setting.path.split_last_chunk()?;
+    let data_field = data_field.name().filter(|name| DATA_FIELDS.contains(name))?;
+    Some(DataEntry { resource_path, data_field, key: key.name()? })
 }
 
-fn kind<'a>(root: &[PathSegment], all: &'a [FileSetting]) -> Option<&'a str> {
-    FileSetting::find_value(all, root, &["kind"])
+/// Returns the `kind` of the resource at a path, such as `ConfigMap`.
+fn resource_kind<'a>(
+    resource_path: &[PathSegment],
+    settings: &'a [FileSetting],
+) -> Option<&'a str> {
+    FileSetting::find_value(settings, resource_path, &["kind"])
 }
 
-/// Returns the value of a setting that is not in plain text.
-fn decoded(setting: &FileSetting, all: &[FileSetting]) -> Option<SettingValue> {
-    let ((root, list, _), written) = (entry(setting)?, setting.value_text()?);
-    // SOPS encrypts single values, and a SealedSecret all of them.
-    if list == "encryptedData" || written.starts_with("ENC[") {
+/// Returns the replacement for a value that is base64 or encrypted, or `None` for plain text.
+fn decode_value(setting: &FileSetting, settings: &[FileSetting]) -> Option<SettingValue> {
+    let DataEntry { resource_path, data_field, .. } = as_data_entry(setting)?;
+    let text = setting.value_text()?;
+    // SOPS encrypts individual values, and a SealedSecret encrypts all of them.
+    if data_field == "encryptedData" || text.starts_with("ENC[") {
         return Some(SettingValue::External);
     }
-    if list != "binaryData" && (list != "data" || kind(root, all) != Some("Secret")) {
+
+    let is_base64 = data_field == "binaryData"
+        || (data_field == "data" && resource_kind(resource_path, settings) == Some("Secret"));
+    if !is_base64 {
         return None;
     }
-    let (base64, mut bytes) = (written.replace(char::is_whitespace, ""), Vec::new());
+
+    let base64 = text.replace(char::is_whitespace, "");
+    let mut bytes = Vec::new();
     Some(match KeyFormat::Base64.encode(base64.as_bytes(), &mut bytes) {
         Ok(()) => SettingValue::Exact(text_file::decode(&bytes).into()),
         Err(_) => SettingValue::External,
@@ -63,16 +92,24 @@ fn decoded(setting: &FileSetting, all: &[FileSetting]) -> Option<SettingValue> {
 }
 
 /// Returns the value that a variable takes from a ConfigMap or a Secret in the same file.
-fn referred(variable: &[PathSegment], all: &[FileSetting]) -> Option<SettingValue> {
+fn find_referenced_value(
+    variable: &[PathSegment],
+    settings: &[FileSetting],
+) -> Option<SettingValue> {
     let kinds = [("configMapKeyRef", "ConfigMap"), ("secretKeyRef", "Secret")];
-    kinds.into_iter().find_map(|(reference, wanted)| {
-        let part = |name| FileSetting::find_value(all, variable, &["valueFrom", reference, name]);
-        let (name, key) = (part("name")?, part("key")?);
-        let is_it = |(root, _, own): (&[PathSegment], &str, &str)| {
-            own == key
-                && kind(root, all) == Some(wanted)
-                && FileSetting::find_value(all, root, &["metadata", "name"]) == Some(name)
+    kinds.into_iter().find_map(|(reference, kind)| {
+        let reference_field =
+            |name| FileSetting::find_value(settings, variable, &["valueFrom", reference, name]);
+        let (name, key) = (reference_field("name")?, reference_field("key")?);
+        let is_referenced = |entry: DataEntry<'_>| {
+            entry.key == key
+                && resource_kind(entry.resource_path, settings) == Some(kind)
+                && FileSetting::find_value(settings, entry.resource_path, &["metadata", "name"])
+                    == Some(name)
         };
-        all.iter().find(|setting| entry(setting).is_some_and(is_it)).map(|it| it.value.clone())
+        settings
+            .iter()
+            .find(|setting| as_data_entry(setting).is_some_and(is_referenced))
+            .map(|setting| setting.value.clone())
     })
 }

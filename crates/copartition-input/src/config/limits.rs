@@ -1,13 +1,18 @@
-//! The bounds that keep the settings of any file small.
+//! Limits that bound the memory and time that parsing any configuration file can take.
 
 use copartition_analysis::limits::MAX_SETTINGS;
 use copartition_analysis::{FileSetting, PathSegment};
 use copartition_login::text_file::MAX_FILE_BYTES;
 
+/// Maximum number of levels of nested lists and maps.
 pub(super) const MAX_NESTING_DEPTH: usize = 64;
-const MOST_NAME_BYTES: usize = 1024;
-/// Far more than the most settings need, with their comments.
-const MOST_SIGNS: usize = 200 * MAX_SETTINGS;
+
+/// Maximum length of a setting's full name, with one separator per path segment.
+const MAX_NAME_BYTES: usize = 1024;
+
+/// Maximum number of tokens in a file. This is far more than `MAX_SETTINGS` settings need, even
+/// with comments.
+const MAX_TOKENS: usize = 200 * MAX_SETTINGS;
 
 pub(super) fn too_many_settings_error() -> String {
     format!("file must have at most {MAX_SETTINGS} settings, got more")
@@ -17,32 +22,40 @@ pub(super) fn too_deep_error() -> String {
     format!("settings must be nested at most {MAX_NESTING_DEPTH} levels deep, got more")
 }
 
-/// Refuses a text with too many tokens before a parser sees it. The parsers take up to 200 bytes for each
-/// token, and that of YAML keeps all tokens between two brackets before it returns the first value.
+/// Rejects a text with too many tokens, before any parser sees it. Tokens are estimated by counting
+/// punctuation and whitespace.
+///
+/// The parsers need up to 200 bytes per token, and the YAML parser buffers all tokens between two
+/// brackets before it returns the first value.
 pub(super) fn check_token_count(text: &str) -> Result<(), String> {
-    // Base64 has `+` and `/`, and neither starts a token.
-    let is_sign = |pair: &&[u8]| match pair {
+    // `+` and `/` occur in base64 and never start a token. A run of spaces counts once.
+    let is_token_boundary = |pair: &&[u8]| match pair {
         [_, b'+' | b'/'] | [b' ', b' '] => false,
         [_, byte] => byte.is_ascii_punctuation() || byte.is_ascii_whitespace(),
         _ => false,
     };
-    match text.as_bytes().windows(2).filter(is_sign).nth(MOST_SIGNS) {
-        Some(_) => Err(format!("file must have at most {MOST_SIGNS} words and signs, got more")),
+    match text.as_bytes().windows(2).filter(is_token_boundary).nth(MAX_TOKENS) {
+        Some(_) => Err(format!("file must have at most {MAX_TOKENS} words and signs, got more")),
         None => Ok(()),
     }
 }
 
-/// Settings within the bounds. These hold after aliases and references are replaced by their values.
+/// A list of settings that enforces the limits on their number and total size.
+///
+/// The limits apply after aliases and references are expanded, which can multiply a file's size.
 #[derive(Default)]
 pub(super) struct BoundedSettings {
     pub(super) settings: Vec<FileSetting>,
-    bytes: usize,
+    /// The total length of all names and values.
+    total_bytes: usize,
 }
 
 impl BoundedSettings {
+    /// Appends a setting, or fails if that would exceed a limit.
     pub(super) fn push(&mut self, setting: FileSetting) -> Result<(), String> {
-        self.bytes += check_name_length(&setting.path)? + setting.value_text().map_or(0, str::len);
-        if self.bytes > MAX_FILE_BYTES {
+        self.total_bytes +=
+            check_name_length(&setting.path)? + setting.value_text().map_or(0, str::len);
+        if self.total_bytes > MAX_FILE_BYTES {
             return Err(format!("settings must have at most {MAX_FILE_BYTES} bytes, got more"));
         }
         if self.settings.len() == MAX_SETTINGS {
@@ -53,10 +66,10 @@ impl BoundedSettings {
     }
 }
 
-/// Returns the length of the name at a place.
-pub(super) fn check_name_length(place: &[PathSegment]) -> Result<usize, String> {
-    match place.iter().map(|step| 1 + step.name().map_or(0, str::len)).sum() {
-        bytes @ ..=MOST_NAME_BYTES => Ok(bytes),
-        _ => Err(format!("a setting's name must have at most {MOST_NAME_BYTES} bytes, got more")),
+/// Returns the length of the full name that a path forms, or fails if that name is too long.
+pub(super) fn check_name_length(path: &[PathSegment]) -> Result<usize, String> {
+    match path.iter().map(|segment| 1 + segment.name().map_or(0, str::len)).sum() {
+        bytes @ ..=MAX_NAME_BYTES => Ok(bytes),
+        _ => Err(format!("a setting's name must have at most {MAX_NAME_BYTES} bytes, got more")),
     }
 }

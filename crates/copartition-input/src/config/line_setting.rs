@@ -1,19 +1,23 @@
-//! The setting of one line of a file.
+//! Creates the setting for one `name=value` line, and decides whether its name is safe to print.
 
 use copartition_analysis::{FileSetting, PathSegment, SettingValue, may_be_base64_fragment};
 
-/// Makes the setting of a line in the section or document `place`. The line may be a part of a key or a
-/// password that takes several lines, and its name is then not public.
+/// Creates the setting for a line in the section or document at `path`.
+///
+/// The line may really be a fragment of a private key or password that spans several lines. So a
+/// name without a value, or one that looks like base64 (`bWFkZXVwcHc=`), is not marked as public.
+/// The name in `client.id=` is.
 pub(super) fn setting_from_line(
-    mut place: Vec<PathSegment>,
+    mut path: Vec<PathSegment>,
     name: String,
     value: SettingValue,
 ) -> FileSetting {
-    let outer = place.len();
-    place.push(PathSegment::Name(name.clone()));
-    let setting = FileSetting::new(place, value);
-    match setting.value_text().is_none_or(|value| may_be_base64_fragment(&name, value)) {
-        true => FileSetting { public_segment_count: outer, ..setting },
-        false => setting,
+    let parent_length = path.len();
+    path.push(PathSegment::Name(name.clone()));
+    let setting = FileSetting::new(path, value);
+    if setting.value_text().is_none_or(|value| may_be_base64_fragment(&name, value)) {
+        FileSetting { public_segment_count: parent_length, ..setting }
+    } else {
+        setting
     }
 }

@@ -1,4 +1,7 @@
-//! Nested settings, as JSON, YAML and TOML have them, and their places.
+//! Flattens the nested values of JSON, YAML and TOML into a list of settings.
+//!
+//! Each parser fills a [`ValueTree`]. [`ValueTree::flatten`] then turns `{"a": {"b": 1}}` into one
+//! setting with the path `a`, `b` and the value `1`.
 
 use copartition_analysis::limits::MAX_SETTINGS;
 use copartition_analysis::{FileSetting, PathSegment, SettingValue};
@@ -8,184 +11,207 @@ use super::limits::{
 };
 use super::line_setting::setting_from_line;
 
-/// A value. Its parts are places in the [`ValueTree`], so that an alias of YAML costs no memory.
+/// Maximum number of nodes in a tree, and of visits to nodes while aliases are expanded. This is
+/// far more than `MAX_SETTINGS` settings need.
+const MAX_NODES: usize = 100 * MAX_SETTINGS;
+
+/// The index of a node in its [`ValueTree`].
+pub(super) type NodeId = usize;
+
+/// One value of a file. Children are referred to by id, so that a YAML alias costs no memory.
 pub(super) enum Node {
     Null,
     Scalar(String),
-    List(Vec<usize>),
-    /// Each name is followed by its value.
-    Map(Vec<usize>),
+    List(Vec<NodeId>),
+    /// The map's entries, as alternating names and values.
+    Map(Vec<NodeId>),
 }
 
-/// The values of a file.
+/// All values of a file.
 #[derive(Default)]
 pub(super) struct ValueTree(Vec<Node>);
 
-/// Far more than the most settings need. This bound holds after aliases are replaced by their values.
-const MOST_NODES: usize = 100 * MAX_SETTINGS;
-
 impl ValueTree {
-    /// Adds a value after its parts, and returns its place.
-    pub(super) fn push(&mut self, node: Node) -> Result<usize, String> {
+    /// Adds a node whose children are already in the tree, and returns its id.
+    pub(super) fn push(&mut self, node: Node) -> Result<NodeId, String> {
         self.0.push(node);
-        if self.0.len() > MOST_NODES {
-            Err(too_many_settings_error())
-        } else {
-            Ok(self.0.len() - 1)
-        }
+        if self.0.len() > MAX_NODES { Err(too_many_settings_error()) } else { Ok(self.0.len() - 1) }
     }
 
-    /// Returns the settings of documents; `None` if one of them is only a text.
-    pub(super) fn flatten(&self, documents: &[usize]) -> Result<Option<Vec<FileSetting>>, String> {
-        let mut flat =
-            Flat { tree: self, settings: BoundedSettings::default(), place: Vec::new(), steps: 0 };
-        let documents = documents.iter().filter(|at| !matches!(self.node(**at), Node::Null));
+    /// Returns the settings below the root nodes of a file's `documents`, or `None` if any document
+    /// is a single scalar.
+    pub(super) fn flatten(&self, documents: &[NodeId]) -> Result<Option<Vec<FileSetting>>, String> {
+        let mut flattener = Flattener {
+            tree: self,
+            settings: BoundedSettings::default(),
+            path: Vec::new(),
+            visit_count: 0,
+        };
+        let documents = documents.iter().filter(|id| !matches!(self.node(**id), Node::Null));
         for (number, &document) in (1..).zip(documents) {
-            if self.text(document).is_some() {
+            if self.scalar_text(document).is_some() {
                 return Ok(None);
             }
-            flat.walk(PathSegment::Document(number), document, 0)?;
+            flattener.walk(PathSegment::Document(number), document, 0)?;
         }
-        Ok(Some(flat.settings.settings))
+        Ok(Some(flattener.settings.settings))
     }
 
-    fn node(&self, at: usize) -> &Node {
-        self.0.get(at).unwrap_or(&Node::Null)
+    fn node(&self, id: NodeId) -> &Node {
+        self.0.get(id).unwrap_or(&Node::Null)
     }
 
-    fn text(&self, at: usize) -> Option<&str> {
-        match self.node(at) {
+    fn scalar_text(&self, id: NodeId) -> Option<&str> {
+        match self.node(id) {
             Node::Scalar(text) => Some(text),
             _ => None,
         }
     }
 }
 
-struct Flat<'a> {
+/// The state of a depth-first walk that collects one setting per leaf.
+struct Flattener<'a> {
     tree: &'a ValueTree,
     settings: BoundedSettings,
-    /// The way to the value that is being read.
-    place: Vec<PathSegment>,
-    steps: usize,
+    /// The path of the node that is being visited.
+    path: Vec<PathSegment>,
+    /// The number of visits so far. An alias causes the same node to be visited repeatedly.
+    visit_count: usize,
 }
 
-impl<'a> Flat<'a> {
-    /// Adds the settings of the value `at`, which is one step further inside.
-    fn walk(&mut self, step: PathSegment, at: usize, level: usize) -> Result<(), String> {
-        self.step(level)?;
-        self.place.push(step);
-        check_name_length(&self.place)?;
-        match self.tree.node(at) {
-            Node::Null => self.add(None)?,
-            Node::Scalar(text) => self.add(Some(text))?,
-            Node::List(items) if items.is_empty() => self.add(None)?,
+impl<'a> Flattener<'a> {
+    /// Adds the settings of the node `id`, which `segment` leads to from the current path.
+    fn walk(&mut self, segment: PathSegment, id: NodeId, depth: usize) -> Result<(), String> {
+        self.count_visit(depth)?;
+        self.path.push(segment);
+        check_name_length(&self.path)?;
+
+        match self.tree.node(id) {
+            Node::Null => self.add_leaf(None)?,
+            Node::Scalar(text) => self.add_leaf(Some(text))?,
+            Node::List(items) if items.is_empty() => self.add_leaf(None)?,
             Node::List(items) => {
-                (0..).zip(items).try_for_each(|(index, at)| self.item(index, *at, level + 1))?;
+                for (index, &item) in items.iter().enumerate() {
+                    self.walk_list_item(index, item, depth + 1)?;
+                }
             }
             Node::Map(_) => {
-                let members = self.members(at, level)?;
-                if members.is_empty() {
-                    self.add(None)?;
+                let entries = self.map_entries(id, depth)?;
+                if entries.is_empty() {
+                    self.add_leaf(None)?;
                 }
-                for (name, at) in members {
-                    self.walk(PathSegment::Name(name.into()), at, level + 1)?;
+                for (name, id) in entries {
+                    self.walk(PathSegment::Name(name.into()), id, depth + 1)?;
                 }
             }
         }
-        self.place.pop();
+
+        self.path.pop();
         Ok(())
     }
 
-    /// An item may have its own name: `NAME=VALUE` among the variables of Compose, and `name` with `value`
-    /// or `valueFrom` in Kubernetes.
-    fn item(&mut self, index: usize, at: usize, level: usize) -> Result<(), String> {
-        let is_name = |name: &str| {
+    /// Adds the settings of a list item. The item is identified by its index, unless it has a name
+    /// of its own: `NAME=VALUE` in Compose's `environment`, or `name` with `value` or `valueFrom`
+    /// in Kubernetes.
+    fn walk_list_item(&mut self, index: usize, id: NodeId, depth: usize) -> Result<(), String> {
+        let is_variable_name = |name: &str| {
             !name.is_empty()
                 && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-:".contains(c))
         };
-        let is_variable =
-            matches!(self.place.last().and_then(PathSegment::name), Some("env" | "environment"));
-        if let Some(text) = self.tree.text(at).filter(|_| is_variable) {
+        let is_environment =
+            matches!(self.path.last().and_then(PathSegment::name), Some("env" | "environment"));
+        if is_environment && let Some(text) = self.tree.scalar_text(id) {
             let (name, value) = match text.split_once('=') {
                 Some((name, value)) => (name, SettingValue::Exact(value.into())),
-                // Compose passes such a variable on from its own environment.
+                // Compose takes the value of such a variable from its own environment.
                 None => (text, SettingValue::External),
             };
-            if is_name(name) {
+            if is_variable_name(name) {
                 return self.settings.push(setting_from_line(
-                    self.place.clone(),
+                    self.path.clone(),
                     name.into(),
                     value,
                 ));
             }
         }
-        if let [one, other] = self.members(at, level)?[..]
-            && let [("name" | "key", name), (kind @ ("value" | "valueFrom"), value)]
-            | [(kind @ ("value" | "valueFrom"), value), ("name" | "key", name)] = [one, other]
-            && let Some(name) = self.tree.text(name)
+
+        if let [first, second] = self.map_entries(id, depth)?[..]
+            && let [("name" | "key", name), (value_field @ ("value" | "valueFrom"), value)]
+            | [(value_field @ ("value" | "valueFrom"), value), ("name" | "key", name)] =
+                [first, second]
+            && let Some(name) = self.tree.scalar_text(name)
         {
-            if kind == "value" {
-                return self.walk(PathSegment::Name(name.into()), value, level);
+            if value_field == "value" {
+                return self.walk(PathSegment::Name(name.into()), value, depth);
             }
-            self.place.push(PathSegment::Name(name.into()));
-            self.walk(PathSegment::Name(kind.into()), value, level)?;
-            self.place.pop();
+            self.path.push(PathSegment::Name(name.into()));
+            self.walk(PathSegment::Name(value_field.into()), value, depth)?;
+            self.path.pop();
             return Ok(());
         }
-        self.walk(PathSegment::Item(index), at, level)
+
+        self.walk(PathSegment::Item(index), id, depth)
     }
 
-    /// The members of a map, with those that YAML's `<<` merges into it. Its own ones replace these.
-    fn members(&mut self, at: usize, level: usize) -> Result<Vec<(&'a str, usize)>, String> {
-        self.step(level)?;
-        let Node::Map(parts) = self.tree.node(at) else { return Ok(Vec::new()) };
-        let (mut members, mut merged) = (Vec::new(), Vec::new());
-        for [name, value] in parts.as_chunks().0 {
-            self.step(level)?;
-            match (self.tree.text(*name), self.tree.node(*value)) {
-                (Some("<<"), Node::List(maps)) => merged.push(maps.as_slice()),
-                (Some("<<"), _) => merged.push(std::slice::from_ref(value)),
-                (name, _) => members.push((name.unwrap_or("?"), *value)),
+    /// Returns the name and the value of each entry of a map, or nothing for another kind of node.
+    ///
+    /// This includes entries that YAML's `<<` merges in, unless the map has its own of that name.
+    fn map_entries(&mut self, id: NodeId, depth: usize) -> Result<Vec<(&'a str, NodeId)>, String> {
+        self.count_visit(depth)?;
+        let Node::Map(children) = self.tree.node(id) else { return Ok(Vec::new()) };
+
+        let mut entries = Vec::new();
+        let mut merged_maps = Vec::new();
+        for [name, value] in children.as_chunks().0 {
+            self.count_visit(depth)?;
+            match (self.tree.scalar_text(*name), self.tree.node(*value)) {
+                (Some("<<"), Node::List(maps)) => merged_maps.push(maps.as_slice()),
+                (Some("<<"), _) => merged_maps.push(std::slice::from_ref(value)),
+                (name, _) => entries.push((name.unwrap_or("?"), *value)),
             }
         }
-        for &map in merged.into_iter().flatten() {
-            for member in self.members(map, level + 1)? {
-                if members.len() > MAX_SETTINGS {
+
+        for &map in merged_maps.into_iter().flatten() {
+            for entry in self.map_entries(map, depth + 1)? {
+                if entries.len() > MAX_SETTINGS {
                     return Err(too_many_settings_error());
                 }
-                if members.iter().all(|(name, _)| *name != member.0) {
-                    members.push(member);
+                if entries.iter().all(|(name, _)| *name != entry.0) {
+                    entries.push(entry);
                 }
             }
         }
-        Ok(members)
+        Ok(entries)
     }
 
-    fn step(&mut self, level: usize) -> Result<(), String> {
-        self.steps += 1;
-        match (self.steps > MOST_NODES, level > MAX_NESTING_DEPTH) {
-            (true, _) => Err(too_many_settings_error()),
-            (_, true) => Err(too_deep_error()),
-            _ => Ok(()),
+    /// Counts one visit to a node, and fails if the walk has become too long or too deep.
+    fn count_visit(&mut self, depth: usize) -> Result<(), String> {
+        self.visit_count += 1;
+        if self.visit_count > MAX_NODES {
+            return Err(too_many_settings_error());
         }
+        if depth > MAX_NESTING_DEPTH {
+            return Err(too_deep_error());
+        }
+        Ok(())
     }
 
-    /// A name without a value inside a password is that password in braces, which YAML reads as a map.
-    fn add(&mut self, value: Option<&str>) -> Result<(), String> {
-        let is_password = |step: &PathSegment| {
-            let name = step.name().unwrap_or_default().to_ascii_lowercase();
+    /// Adds the setting at the current path.
+    fn add_leaf(&mut self, value: Option<&str>) -> Result<(), String> {
+        // An empty document is not a setting.
+        if self.path.len() == 1 {
+            return Ok(());
+        }
+
+        // YAML reads `password: {hunter2}` as a map with the name `hunter2` and no value. Such a
+        // name is really the password, so it must not be public.
+        let is_password = |segment: &PathSegment| {
+            let name = segment.name().unwrap_or_default().to_ascii_lowercase();
             value.is_none() && ["pass", "secret", "token"].iter().any(|word| name.contains(word))
         };
-        let public_steps =
-            self.place.iter().position(is_password).map_or(self.place.len(), |at| at + 1);
+        let public_segment_count =
+            self.path.iter().position(is_password).map_or(self.path.len(), |index| index + 1);
         let value = value.map_or(SettingValue::None, |text| SettingValue::Exact(text.into()));
-        match self.place.len() {
-            1 => Ok(()),
-            _ => self.settings.push(FileSetting {
-                path: self.place.clone(),
-                value,
-                public_segment_count: public_steps,
-            }),
-        }
+        self.settings.push(FileSetting { path: self.path.clone(), value, public_segment_count })
     }
 }

@@ -1,4 +1,5 @@
-//! Settings in YAML: Spring's `application.yml`, Compose files, manifests of Kubernetes.
+//! Parses settings in YAML, such as Spring's `application.yml`, Compose files and Kubernetes
+//! manifests.
 
 use std::collections::HashMap;
 
@@ -6,49 +7,71 @@ use copartition_analysis::{Error, FileSetting};
 use saphyr_parser::{Event, Parser, ScalarStyle};
 
 use super::limits::{MAX_NESTING_DEPTH, too_deep_error};
-use super::tree::{Node, ValueTree};
+use super::tree::{Node, NodeId, ValueTree};
 
-/// Returns the settings of the file `name`; `None` if YAML takes all of it for one text.
-pub(super) fn parse(name: &str, text: &str) -> Result<Option<Vec<FileSetting>>, Error> {
-    let (mut tree, mut anchors, mut documents) = (ValueTree::default(), HashMap::new(), Vec::new());
-    // The anchor and the parts of each list and map that has not ended yet.
-    let mut open: Vec<(usize, Vec<usize>)> = Vec::new();
+/// A list or a map whose end has not been parsed yet.
+#[derive(Default)]
+struct OpenCollection {
+    /// The parser's id for the collection's anchor (`&name`).
+    anchor: usize,
+    children: Vec<NodeId>,
+}
+
+/// Returns the settings in `text`, or `None` if YAML reads a document as a single scalar.
+/// `file_name` is used in errors.
+pub(super) fn parse(file_name: &str, text: &str) -> Result<Option<Vec<FileSetting>>, Error> {
+    let mut tree = ValueTree::default();
+    let mut anchors = HashMap::new();
+    let mut documents = Vec::new();
+    let mut open_collections = Vec::<OpenCollection>::new();
+
     for event in Parser::new_from_str(text) {
-        let (event, span) = event.map_err(|why| {
-            let line = why.marker().line() as u64;
-            Error::at_line(name, line, format_args!("file must be valid YAML: {}", why.info()))
+        let (event, span) = event.map_err(|error| {
+            let line = error.marker().line() as u64;
+            Error::at_line(
+                file_name,
+                line,
+                format_args!("file must be valid YAML: {}", error.info()),
+            )
         })?;
-        let here = |why: String| Error::at_line(name, span.start.line() as u64, why);
-        let mut add = |anchor: usize, node| {
-            let at = tree.push(node).map_err(here)?;
-            anchors.insert(anchor, at);
-            Ok::<_, Error>(at)
+        let error_at_event =
+            |error: String| Error::at_line(file_name, span.start.line() as u64, error);
+        let mut add_node = |anchor: usize, node| {
+            let id = tree.push(node).map_err(error_at_event)?;
+            anchors.insert(anchor, id);
+            Ok::<_, Error>(id)
         };
-        let at = match event {
+
+        let id = match event {
             Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
-                if open.len() == MAX_NESTING_DEPTH {
-                    return Err(here(too_deep_error()));
+                if open_collections.len() == MAX_NESTING_DEPTH {
+                    return Err(error_at_event(too_deep_error()));
                 }
-                open.push((anchor, Vec::new()));
+                open_collections.push(OpenCollection { anchor, children: Vec::new() });
                 continue;
             }
             Event::SequenceEnd | Event::MappingEnd => {
-                let (anchor, parts) = open.pop().unwrap_or_default();
+                let OpenCollection { anchor, children } =
+                    open_collections.pop().unwrap_or_default();
                 let is_map = event == Event::MappingEnd;
-                add(anchor, if is_map { Node::Map(parts) } else { Node::List(parts) })?
+                add_node(anchor, if is_map { Node::Map(children) } else { Node::List(children) })?
             }
             Event::Scalar(text, ScalarStyle::Plain, anchor, _)
                 if ["", "~", "null"].contains(&&*text) =>
             {
-                add(anchor, Node::Null)?
+                add_node(anchor, Node::Null)?
             }
-            Event::Scalar(text, _, anchor, _) => add(anchor, Node::Scalar(text.into()))?,
-            Event::Alias(anchor) => *anchors
-                .get(&anchor)
-                .ok_or_else(|| here("an alias must not be inside its own anchor".into()))?,
+            Event::Scalar(text, _, anchor, _) => add_node(anchor, Node::Scalar(text.into()))?,
+            Event::Alias(anchor) => *anchors.get(&anchor).ok_or_else(|| {
+                error_at_event("an alias must not be inside its own anchor".into())
+            })?,
             _ => continue,
         };
-        open.last_mut().map_or(&mut documents, |(_, parts)| parts).push(at);
+        match open_collections.last_mut() {
+            Some(parent) => parent.children.push(id),
+            None => documents.push(id),
+        }
     }
-    tree.flatten(&documents).map_err(|why| Error::in_source(name, why))
+
+    tree.flatten(&documents).map_err(|error| Error::in_source(file_name, error))
 }
