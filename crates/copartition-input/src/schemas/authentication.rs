@@ -1,4 +1,5 @@
-//! The login and the certificates for a registry, from the properties of Confluent's clients.
+//! Builds the HTTP authentication headers and the TLS configuration for a Schema Registry, from the
+//! properties that Confluent's clients use.
 
 use std::sync::Arc;
 
@@ -9,27 +10,30 @@ use ureq::tls::{Certificate, ClientCert, PemItem, PrivateKey, RootCerts, TlsConf
 
 use super::schema_source::read_text_file;
 
-/// Returns a property that only the registry has: with the prefix `schema.registry.`, or without.
+/// Returns a non-empty property that only the registry uses, so that the prefix `schema.registry.`
+/// is optional.
 pub(super) fn registry_property<'a>(properties: &'a Properties, name: &str) -> Option<&'a str> {
-    own(properties, name).or(properties.get(name)).filter(|value| !value.is_empty())
+    prefixed_property(properties, name).or(properties.get(name)).filter(|value| !value.is_empty())
 }
 
-/// Returns a property with that prefix. Without it, it would be the broker's.
-fn own<'a>(properties: &'a Properties, name: &str) -> Option<&'a str> {
+/// Returns a non-empty property with the prefix `schema.registry.`. This is for TLS properties,
+/// which belong to the broker if they have no prefix.
+fn prefixed_property<'a>(properties: &'a Properties, name: &str) -> Option<&'a str> {
     properties.get(&format!("schema.registry.{name}")).filter(|value| !value.is_empty())
 }
 
-/// Returns the headers that log in. `in_url` is the `USER:PASSWORD` of the URL.
+/// Returns the name and the value of each authentication header. `url_credentials` is the
+/// `USER:PASSWORD` part of the registry's URL, which takes priority over the properties.
 pub(super) fn authentication_headers(
-    in_url: Option<&str>,
+    url_credentials: Option<&str>,
     properties: &Properties,
 ) -> Result<Vec<(&'static str, String)>, String> {
-    let names = properties.entries().iter().map(|given| given.name.as_str());
-    let mut own =
+    let names = properties.entries().iter().map(|property| property.name.as_str());
+    let mut auth_names =
         names.filter(|name| name.contains("basic.auth.") || name.contains("bearer.auth."));
-    // The reference to a secret must not be sent in its place.
-    if let Some(why) = own.find_map(|name| properties.unresolved_reference_error(name)) {
-        return Err(why.into());
+    // An unresolved reference to a secret must not be sent as if it were the secret.
+    if let Some(error) = auth_names.find_map(|name| properties.unresolved_reference_error(name)) {
+        return Err(error.into());
     }
     if let Some(source) = registry_property(properties, "bearer.auth.credentials.source")
         && source != "STATIC_TOKEN"
@@ -38,14 +42,20 @@ pub(super) fn authentication_headers(
             "bearer.auth.credentials.source must be STATIC_TOKEN, with bearer.auth.token, got {source}"
         ));
     }
-    let login = match (in_url, registry_property(properties, "basic.auth.credentials.source")) {
-        (Some(login), _) => Some(percent_decode_str(login).decode_utf8_lossy().into_owned()),
-        (None, Some("SASL_INHERIT")) => Some(of_broker(properties)?),
-        (None, _) => registry_property(properties, "basic.auth.user.info").map(String::from),
-    };
-    let basic = login.map(|login| format!("Basic {}", BASE64_STANDARD.encode(login)));
+
+    let credentials =
+        match (url_credentials, registry_property(properties, "basic.auth.credentials.source")) {
+            (Some(credentials), _) => {
+                Some(percent_decode_str(credentials).decode_utf8_lossy().into_owned())
+            }
+            (None, Some("SASL_INHERIT")) => Some(broker_credentials(properties)?),
+            (None, _) => registry_property(properties, "basic.auth.user.info").map(String::from),
+        };
+    let basic =
+        credentials.map(|credentials| format!("Basic {}", BASE64_STANDARD.encode(credentials)));
     let bearer =
         registry_property(properties, "bearer.auth.token").map(|token| format!("Bearer {token}"));
+
     let header = |name| registry_property(properties, name).map(String::from);
     let headers = [
         ("Authorization", basic.or(bearer)),
@@ -55,73 +65,92 @@ pub(super) fn authentication_headers(
     Ok(headers.into_iter().filter_map(|(name, value)| Some((name, value?))).collect())
 }
 
-fn of_broker(properties: &Properties) -> Result<String, String> {
-    let config = properties.to_librdkafka_config().map_err(|why| why.to_string())?;
+/// Returns the broker's SASL credentials as `USER:PASSWORD`.
+fn broker_credentials(properties: &Properties) -> Result<String, String> {
+    let config = properties.to_librdkafka_config().map_err(|error| error.to_string())?;
     match config.get("sasl.username").zip(config.get("sasl.password")) {
         Some((user, password)) => Ok(format!("{user}:{password}")),
         None => Err("SASL_INHERIT needs the user and the password for the broker, got none".into()),
     }
 }
 
-/// Returns whom to trust, and the client's own certificate.
+/// Returns the TLS configuration: the trusted certificates, and any client certificate.
 pub(super) fn tls_config(properties: &Properties) -> Result<TlsConfig, String> {
-    let first = |names: &[&str]| names.iter().find_map(|name| own(properties, name));
+    let first_property =
+        |names: &[&str]| names.iter().find_map(|name| prefixed_property(properties, name));
     let roots = match (
-        first(&["ssl.ca.location", "ssl.truststore.location"]),
-        first(&["ssl.truststore.certificates"]),
+        first_property(&["ssl.ca.location", "ssl.truststore.location"]),
+        first_property(&["ssl.truststore.certificates"]),
     ) {
-        (Some(file), _) => trusted(file, properties)?,
-        (None, Some(text)) => in_pem(text),
+        (Some(file), _) => read_truststore(file, properties)?,
+        (None, Some(text)) => parse_certificates(text),
         (None, None) => {
-            // One authority often signs the certificates of both the brokers and the registry.
-            let of_broker = properties.get("ssl.ca.location").map(in_pem_file);
-            of_system().into_iter().chain(of_broker.into_iter().flatten()).collect()
+            // The same certificate authority often signs for both the brokers and the registry.
+            let broker_certificates =
+                properties.get("ssl.ca.location").map(read_optional_certificates);
+            system_certificates()
+                .into_iter()
+                .chain(broker_certificates.into_iter().flatten())
+                .collect()
         }
     };
-    let certificate = first(&["ssl.certificate.location", "ssl.keystore.location"]);
+
+    let certificate = first_property(&["ssl.certificate.location", "ssl.keystore.location"]);
     let certificate = certificate.map(|file| client_certificate(file, properties));
+
     #[expect(
         deprecated,
         reason = "it lacks post-quantum ciphers, but aws-lc takes minutes to build"
     )]
-    let ciphers = rustls::crypto::ring::default_provider();
+    let crypto_provider = rustls::crypto::ring::default_provider();
     Ok(TlsConfig::builder()
-        .unversioned_rustls_crypto_provider(Arc::new(ciphers))
+        .unversioned_rustls_crypto_provider(Arc::new(crypto_provider))
         .root_certs(RootCerts::new_with_certs(&roots))
         .client_cert(certificate.transpose()?.flatten())
         .build())
 }
 
-fn trusted(file: &str, properties: &Properties) -> Result<Vec<Certificate<'static>>, String> {
-    let pem = KeyStore::read(file, own(properties, "ssl.truststore.password"));
+/// Returns the trusted certificates in a truststore or PEM file.
+fn read_truststore(
+    file: &str,
+    properties: &Properties,
+) -> Result<Vec<Certificate<'static>>, String> {
+    let pem = KeyStore::read(file, prefixed_property(properties, "ssl.truststore.password"));
     let pem = pem.and_then(|store| store.trusted_certificates_pem());
-    Ok(in_pem(&pem.map_err(|why| why.message("schema.registry.ssl.truststore", file))?))
+    Ok(parse_certificates(
+        &pem.map_err(|error| error.message("schema.registry.ssl.truststore", file))?,
+    ))
 }
 
-/// Returns `None` for a keystore without a key, with which Java sends no certificate.
+/// Reads the client's certificate chain and private key from a keystore or PEM file.
+///
+/// Returns `None` for a keystore without a key, with which Java also sends no certificate.
 fn client_certificate(file: &str, properties: &Properties) -> Result<Option<ClientCert>, String> {
-    let failed = |why: KeyStoreError| why.message("schema.registry.ssl.keystore", file);
-    let password = own(properties, "ssl.keystore.password");
-    let key_file = own(properties, "ssl.key.location");
-    let store = KeyStore::read(file, password).map_err(failed)?;
-    let (chain, key) = match (store.as_pem(), store.key_entries().first(), key_file) {
+    let keystore_error = |error: KeyStoreError| error.message("schema.registry.ssl.keystore", file);
+    let password = prefixed_property(properties, "ssl.keystore.password");
+    let key_file = prefixed_property(properties, "ssl.key.location");
+    let store = KeyStore::read(file, password).map_err(keystore_error)?;
+
+    let (chain_pem, key_pem) = match (store.as_pem(), store.key_entries().first(), key_file) {
         (Some(pem), _, None) => (pem.into(), pem.into()),
-        (Some(pem), _, Some(key)) => {
-            (pem.into(), read_text_file(key.as_ref()).map_err(|why| format!("{key}: {why}"))?)
-        }
-        (None, Some(key), _) => {
-            let password = own(properties, "ssl.key.password").or(password);
-            (key.chain_pem(), key.private_key_pem(password).map_err(failed)?)
+        (Some(pem), _, Some(key_file)) => (
+            pem.into(),
+            read_text_file(key_file.as_ref()).map_err(|error| format!("{key_file}: {error}"))?,
+        ),
+        (None, Some(entry), _) => {
+            let password = prefixed_property(properties, "ssl.key.password").or(password);
+            (entry.chain_pem(), entry.private_key_pem(password).map_err(keystore_error)?)
         }
         (None, None, _) => return Ok(None),
     };
-    let key = PrivateKey::from_pem(key.as_bytes()).map_err(|_| {
+
+    let key = PrivateKey::from_pem(key_pem.as_bytes()).map_err(|_| {
         let file = key_file.unwrap_or(file);
         format!(
             "{file}: the registry's client key must be PEM without a password, got something else"
         )
     })?;
-    match in_pem(&chain).as_slice() {
+    match parse_certificates(&chain_pem).as_slice() {
         [] => {
             Err(format!("{file}: the registry's client certificate must be in this file, got none"))
         }
@@ -129,12 +158,13 @@ fn client_certificate(file: &str, properties: &Properties) -> Result<Option<Clie
     }
 }
 
-/// Returns the certificates of a file that may be missing.
-fn in_pem_file(file: &str) -> Vec<Certificate<'static>> {
-    in_pem(&read_text_file(file.as_ref()).unwrap_or_default())
+/// Returns the certificates in a PEM file, or none if the file cannot be read.
+fn read_optional_certificates(file: &str) -> Vec<Certificate<'static>> {
+    parse_certificates(&read_text_file(file.as_ref()).unwrap_or_default())
 }
 
-fn in_pem(text: &str) -> Vec<Certificate<'static>> {
+/// Returns the valid certificates in a PEM text, and ignores everything else.
+fn parse_certificates(text: &str) -> Vec<Certificate<'static>> {
     let certificate = |item| match item {
         Ok(PemItem::Certificate(certificate)) => Some(certificate),
         _ => None,
@@ -142,13 +172,15 @@ fn in_pem(text: &str) -> Vec<Certificate<'static>> {
     parse_pem(text.as_bytes()).filter_map(certificate).collect()
 }
 
+/// Returns the operating system's root certificates.
 #[cfg(not(target_os = "macos"))]
-fn of_system() -> Vec<Certificate<'static>> {
-    let found = rustls_native_certs::load_native_certs().certs;
-    found.iter().map(|certificate| Certificate::from_der(certificate).to_owned()).collect()
+fn system_certificates() -> Vec<Certificate<'static>> {
+    let certificates = rustls_native_certs::load_native_certs().certs;
+    certificates.iter().map(|certificate| Certificate::from_der(certificate).to_owned()).collect()
 }
 
+/// Returns the operating system's root certificates.
 #[cfg(target_os = "macos")]
-fn of_system() -> Vec<Certificate<'static>> {
-    in_pem_file("/etc/ssl/cert.pem")
+fn system_certificates() -> Vec<Certificate<'static>> {
+    read_optional_certificates("/etc/ssl/cert.pem")
 }

@@ -1,4 +1,4 @@
-//! Avro's binary encoding of a key.
+//! Converts keys between JSON and Avro's binary encoding. The caller handles the schema id prefix.
 
 use apache_avro::Schema;
 use apache_avro::reader::datum::GenericDatumReader;
@@ -11,25 +11,29 @@ use super::avro_leniency::{accept_any_name, add_defaults, field_default, relax_s
 use super::ordered_json::OrderedJson;
 use super::schema_source::SchemaSource;
 
+/// A parsed Avro schema.
 #[derive(Clone)]
 pub(super) struct AvroSchema {
     schema: Schema,
+    /// The schemas that define the named types to which `schema` refers.
     references: Vec<Schema>,
 }
 
 impl AvroSchema {
-    pub(super) fn parse(text: &SchemaSource) -> Result<Self, String> {
-        // A key of a few bytes may claim to have a string of gigabytes.
+    pub(super) fn parse(source: &SchemaSource) -> Result<Self, String> {
+        // A key of a few bytes may claim to contain a string of several gigabytes.
         apache_avro::util::max_allocation_bytes(MAX_HASHED_KEY_BYTES);
         accept_any_name();
-        let references = text.references.iter().map(|(_, text)| relax_schema_text(text));
+
+        let references = source.references.iter().map(|(_, text)| relax_schema_text(text));
         let references: Vec<String> = references.collect::<Result<_, _>>()?;
-        let parsed = Schema::parse_str_with_list(&relax_schema_text(&text.text)?, references);
-        let (schema, references) = parsed.map_err(|why| why.to_string())?;
+        let parsed = Schema::parse_str_with_list(&relax_schema_text(&source.text)?, references);
+        let (schema, references) = parsed.map_err(|error| error.to_string())?;
         Ok(Self { schema, references })
     }
 
-    /// Returns the name of each field of a record, and whether it lacks a default.
+    /// Returns the name of each field of a record schema, and whether the field is required, which
+    /// means that it has no default. Other schemas have no fields.
     pub(super) fn fields(&self) -> Vec<(String, bool)> {
         let Schema::Record(record) = &self.schema else { return Vec::new() };
         record
@@ -39,60 +43,73 @@ impl AvroSchema {
             .collect()
     }
 
+    /// Encodes a value, using the schema's defaults for missing fields.
     pub(super) fn encode(&self, value: &OrderedJson) -> Result<Vec<u8>, String> {
-        let told = |why: apache_avro::Error| why.to_string();
+        let to_message = |error: apache_avro::Error| error.to_string();
         let mut value = value.to_value();
-        let resolved = ResolvedSchema::new_with_schemata(self.all()).map_err(told)?;
+        let resolved = ResolvedSchema::new_with_schemata(self.all_schemas()).map_err(to_message)?;
         add_defaults(&mut value, &self.schema, resolved.get_names(), 0)?;
-        let value = Value::try_from(value).map_err(told)?;
-        let value = value.resolve_schemata(&self.schema, self.all()).map_err(told)?;
-        if has_no_fixed_order(&value) {
+        let value = Value::try_from(value).map_err(to_message)?;
+        let value = value.resolve_schemata(&self.schema, self.all_schemas()).map_err(to_message)?;
+
+        if has_unordered_map(&value) {
             return Err("a map with several entries has other bytes in each client".into());
         }
-        // Confluent's serializers write a key of the type bytes without its length.
+        // Confluent's serializers write a key of the type `bytes` without its length.
         if let (Schema::Bytes, Value::Bytes(bytes)) = (&self.schema, &value) {
             return Ok(bytes.clone());
         }
-        let writer =
-            GenericDatumWriter::builder(&self.schema).schemata(self.all()).map_err(told)?;
-        writer.build().and_then(|writer| writer.write_value_to_vec(value)).map_err(told)
+
+        let writer = GenericDatumWriter::builder(&self.schema)
+            .schemata(self.all_schemas())
+            .map_err(to_message)?;
+        writer.build().and_then(|writer| writer.write_value_to_vec(value)).map_err(to_message)
     }
 
+    /// Decodes a payload. Returns `None` unless it is exactly one value of this schema.
     pub(super) fn decode(&self, mut payload: &[u8]) -> Option<OrderedJson> {
         if matches!(self.schema, Schema::Bytes) {
             return Some(OrderedJson::Scalar(str::from_utf8(payload).ok()?.into()));
         }
-        let reader = GenericDatumReader::builder(&self.schema).writer_schemata(self.all()).ok()?;
+
+        let reader =
+            GenericDatumReader::builder(&self.schema).writer_schemata(self.all_schemas()).ok()?;
         let value = reader.build().ok()?.read_value(&mut payload).ok()?;
-        json(value).filter(|_| payload.is_empty())
+        if !payload.is_empty() {
+            return None;
+        }
+        to_ordered_json(value)
     }
 
-    fn all(&self) -> Vec<&Schema> {
+    /// Returns the referenced schemas, followed by this schema.
+    fn all_schemas(&self) -> Vec<&Schema> {
         self.references.iter().chain([&self.schema]).collect()
     }
 }
 
-fn has_no_fixed_order(value: &Value) -> bool {
+/// Returns whether a value contains a map with several entries, whose order Avro does not define.
+fn has_unordered_map(value: &Value) -> bool {
     match value {
-        Value::Map(entries) => entries.len() > 1 || entries.values().any(has_no_fixed_order),
-        Value::Record(fields) => fields.iter().any(|(_, value)| has_no_fixed_order(value)),
-        Value::Array(items) => items.iter().any(has_no_fixed_order),
-        Value::Union(_, value) => has_no_fixed_order(value),
+        Value::Map(entries) => entries.len() > 1 || entries.values().any(has_unordered_map),
+        Value::Record(fields) => fields.iter().any(|(_, value)| has_unordered_map(value)),
+        Value::Array(items) => items.iter().any(has_unordered_map),
+        Value::Union(_, value) => has_unordered_map(value),
         _ => false,
     }
 }
 
-/// The library's own conversion would sort the fields of a record.
-fn json(value: Value) -> Option<OrderedJson> {
+/// Converts an Avro value to JSON. apache-avro's own conversion would sort a record's fields.
+fn to_ordered_json(value: Value) -> Option<OrderedJson> {
     match value {
         Value::Record(fields) => {
-            let fields = fields.into_iter().map(|(name, value)| Some((name, json(value)?)));
+            let fields =
+                fields.into_iter().map(|(name, value)| Some((name, to_ordered_json(value)?)));
             fields.collect::<Option<_>>().map(OrderedJson::Object)
         }
         Value::Array(items) => {
-            items.into_iter().map(json).collect::<Option<_>>().map(OrderedJson::Array)
+            items.into_iter().map(to_ordered_json).collect::<Option<_>>().map(OrderedJson::Array)
         }
-        Value::Union(_, value) => json(*value),
+        Value::Union(_, value) => to_ordered_json(*value),
         value => value.try_into().ok().map(OrderedJson::Scalar),
     }
 }

@@ -1,4 +1,7 @@
-//! The schemas of keys, from a registry or a file.
+//! [`KeySchemas`], which encodes and decodes keys with schemas from a registry or a file.
+//!
+//! Such a key starts with the id of its schema. A registry groups schemas into *subjects* (such as
+//! `orders-key`), and subjects into *contexts*, each of which assigns its own ids.
 
 use std::collections::HashMap;
 use std::path::Path;
@@ -15,105 +18,114 @@ use super::schema_source::SchemaSource;
 use super::selector::SchemaSelector;
 use super::versions::{SchemaVersion, encode_with_versions};
 
-/// Turns values into key bytes and back.
+/// Maximum number of schema ids that are looked up for decoding. Binary keys without a schema may
+/// look as if they had any number of different ids.
+const MAX_CACHED_IDS: usize = 500;
+
+/// How long decoding stops asking the registry after a failure. Otherwise every key would wait for
+/// the registry to fail again.
+const PAUSE_AFTER_FAILURE: Duration = Duration::from_secs(60);
+
+/// Encodes values as the key bytes that a schema serializer writes, and decodes such keys to JSON.
 pub struct KeySchemas {
-    place: Mutex<Place>,
-    note: fn(&str),
+    store: Mutex<SchemaStore>,
+    /// Receives a message about each problem that is not an error.
+    warn: fn(&str),
 }
 
-enum Place {
-    /// One schema for every id.
+/// Where the schemas come from.
+enum SchemaStore {
+    /// A single schema, which is used for every id.
     File(Box<KeySchema>),
-    Registry(Box<Cached>),
+    Registry(Box<RegistryCache>),
 }
 
-/// A registry, and what it has answered.
-struct Cached {
+/// A registry client, with the schemas that it has fetched.
+struct RegistryCache {
     registry: RegistryClient,
-    /// The subjects that the keys probably have. They tell in which context an id is.
+    /// The subjects that the keys probably have. They determine the context of an id.
     subjects: Vec<String>,
-    /// `None` for an id that it does not have, or whose schema cannot be read.
+    /// The schema of each id. `None` means that the id is unknown or its schema is unusable.
     schemas: HashMap<u32, Option<KeySchema>>,
-    is_checked: bool,
-    /// When it last failed to answer.
-    failed: Option<Instant>,
-    note: fn(&str),
+    /// Whether [`KeySchemas::check_connection`] has nothing left to check.
+    is_connection_checked: bool,
+    /// When a request last failed.
+    last_failure: Option<Instant>,
+    warn: fn(&str),
 }
-
-/// The most ids that are asked for. Binary keys without a schema may look like any number of ids.
-const MOST_IDS: usize = 500;
-/// After a failure the registry is left alone for so long: each key would wait for it again.
-const PAUSE: Duration = Duration::from_secs(60);
 
 impl KeySchemas {
-    /// Prepares to ask a Schema Registry. Ids are looked up in the contexts of `subjects`, or else in
-    /// the default context. `note` gets a line about each problem that is no error.
+    /// Creates schemas that are fetched on demand from the Schema Registry at `url`.
+    ///
+    /// Ids are looked up in the contexts of `subjects`, or else in the default context. `warn`
+    /// receives a one-line message about each problem that is not an error.
     ///
     /// # Errors
     ///
-    /// An invalid URL, login or certificate.
+    /// Fails if the URL, the credentials or a certificate is invalid.
     pub fn from_registry(
         url: &str,
         properties: &Properties,
         subjects: Vec<String>,
-        note: fn(&str),
+        warn: fn(&str),
     ) -> Result<Self, String> {
         let registry = RegistryClient::new(url, properties)?;
-        let cached = Cached {
+        let cache = RegistryCache {
             registry,
             subjects,
             schemas: HashMap::new(),
-            is_checked: false,
-            failed: None,
-            note,
+            is_connection_checked: false,
+            last_failure: None,
+            warn,
         };
-        Ok(Self { place: Mutex::new(Place::Registry(Box::new(cached))), note })
+        Ok(Self { store: Mutex::new(SchemaStore::Registry(Box::new(cache))), warn })
     }
 
-    /// Reads one schema, which then stands for every id.
+    /// Reads one schema from a file, and uses it for every id.
     ///
     /// # Errors
     ///
-    /// A file that cannot be read, or is no valid schema.
-    pub fn from_file(file: &Path, note: fn(&str)) -> Result<Self, String> {
-        let schema = SchemaSource::from_file(file).and_then(|text| KeySchema::parse(&text));
-        let schema = schema.map_err(|why| format!("{}: {why}", file.display()))?;
-        Ok(Self { place: Mutex::new(Place::File(Box::new(schema))), note })
+    /// Fails if the file cannot be read or is not a valid schema.
+    pub fn from_file(file: &Path, warn: fn(&str)) -> Result<Self, String> {
+        let schema = SchemaSource::from_file(file).and_then(|source| KeySchema::parse(&source));
+        let schema = schema.map_err(|error| format!("{}: {error}", file.display()))?;
+        Ok(Self { store: Mutex::new(SchemaStore::File(Box::new(schema))), warn })
     }
 
-    /// Notes once if the registry does not answer.
+    /// Warns if the registry does not respond. Only the first call sends a request.
     pub fn check_connection(&self) {
-        if let Place::Registry(cached) = &mut *self.place()
-            && !std::mem::replace(&mut cached.is_checked, true)
-            && let Err(RegistryError::RequestFailed(why)) = cached.registry.check_connection()
+        if let SchemaStore::Registry(cache) = &mut *self.lock_store()
+            && !std::mem::replace(&mut cache.is_connection_checked, true)
+            && let Err(RegistryError::RequestFailed(error)) = cache.registry.check_connection()
         {
-            cached.fail(&why);
+            cache.record_failure(&error);
         }
     }
 
-    /// Returns the key bytes of a value under each of the schemas, the oldest first.
+    /// Encodes `text` (JSON or a plain string) with each selected schema, oldest first. `message`
+    /// names the Protobuf message, which is by default the schema's first.
     ///
     /// # Errors
     ///
-    /// Schemas that cannot be fetched or read, and a value that fits none of them.
+    /// Fails if the schemas cannot be fetched or parsed, or if the value fits none of them.
     pub fn encode_key(
         &self,
         text: &str,
-        wanted: &SchemaSelector,
+        selector: &SchemaSelector,
         message: Option<&str>,
     ) -> Result<Vec<SchemaKey>, Error> {
-        let versions = match (&mut *self.place(), wanted) {
-            (Place::File(schema), SchemaSelector::Id(id)) => {
+        let versions = match (&mut *self.lock_store(), selector) {
+            (SchemaStore::File(schema), SchemaSelector::Id(id)) => {
                 vec![SchemaVersion { id: *id, number: None, schema: KeySchema::clone(schema) }]
             }
-            (Place::File(_), SchemaSelector::Subject(_)) => Vec::new(),
-            (Place::Registry(cached), wanted) => cached.versions(wanted)?,
+            (SchemaStore::File(_), SchemaSelector::Subject(_)) => Vec::new(),
+            (SchemaStore::Registry(cache), selector) => cache.fetch_versions(selector)?,
         };
-        encode_with_versions(text, &versions, message, self.note)
+        encode_with_versions(text, &versions, message, self.warn)
     }
 
-    fn place(&self) -> MutexGuard<'_, Place> {
-        self.place.lock().unwrap_or_else(PoisonError::into_inner)
+    fn lock_store(&self) -> MutexGuard<'_, SchemaStore> {
+        self.store.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -123,99 +135,106 @@ impl KeyDecoder for KeySchemas {
             Candidate::SchemaIdPrefix { schema_id, .. } => Some(schema_id),
             _ => None,
         })?;
-        let value = match &mut *self.place() {
-            Place::File(schema) => schema.decode(key),
-            Place::Registry(cached) => cached.schema(id)?.decode(key),
+        let value = match &mut *self.lock_store() {
+            SchemaStore::File(schema) => schema.decode(key),
+            SchemaStore::Registry(cache) => cache.get_or_fetch(id)?.decode(key),
         };
         Some(value?.to_string())
     }
 }
 
-impl Cached {
-    fn versions(&mut self, wanted: &SchemaSelector) -> Result<Vec<SchemaVersion>, String> {
-        self.is_checked = true;
-        let versions = match wanted {
+impl RegistryCache {
+    /// Fetches and caches the schemas that `selector` names.
+    fn fetch_versions(&mut self, selector: &SchemaSelector) -> Result<Vec<SchemaVersion>, String> {
+        self.is_connection_checked = true;
+        let versions = match selector {
             SchemaSelector::Id(id) => {
                 let schema =
-                    KeySchema::parse(&self.text(*id).map_err(RegistryError::into_message)?);
-                let schema = schema.map_err(|why| format!("schema id {id}: {why}"))?;
+                    KeySchema::parse(&self.fetch_source(*id).map_err(RegistryError::into_message)?);
+                let schema = schema.map_err(|error| format!("schema id {id}: {error}"))?;
                 vec![SchemaVersion { id: *id, number: None, schema }]
             }
-            SchemaSelector::Subject(subject) => self.readable_versions(subject)?,
+            SchemaSelector::Subject(subject) => self.fetch_readable_versions(subject)?,
         };
-        self.schemas.extend(versions.iter().map(|it| (it.id, Some(it.schema.clone()))));
+        self.schemas
+            .extend(versions.iter().map(|version| (version.id, Some(version.schema.clone()))));
         Ok(versions)
     }
 
-    /// Returns the versions of a subject, without the old or deleted ones that cannot be read. Without
-    /// the current version the answer would be about keys that nobody writes, so that is an error.
-    fn readable_versions(&self, subject: &str) -> Result<Vec<SchemaVersion>, String> {
-        let (mut versions, mut broken) = (Vec::new(), Vec::new());
-        for SubjectVersion { id, version: number, source: text } in
-            self.registry.fetch_versions(subject).map_err(RegistryError::into_message)?
-        {
-            match text.and_then(|text| KeySchema::parse(&text)) {
+    /// Fetches the versions of a subject, and skips old or deleted ones that cannot be parsed.
+    ///
+    /// An unusable current version is an error, because the result would then describe only keys
+    /// that nobody writes any more.
+    fn fetch_readable_versions(&self, subject: &str) -> Result<Vec<SchemaVersion>, String> {
+        let fetched = self.registry.fetch_versions(subject).map_err(RegistryError::into_message)?;
+        let mut versions = Vec::new();
+        let mut unreadable = Vec::new();
+        for SubjectVersion { id, version: number, source } in fetched {
+            match source.and_then(|source| KeySchema::parse(&source)) {
                 Ok(schema) => versions.push(SchemaVersion { id, number: Some(number), schema }),
-                Err(why) => broken.push((number, format!("schema id {id}: {why}"))),
+                Err(error) => unreadable.push((number, format!("schema id {id}: {error}"))),
             }
         }
-        if broken.is_empty() {
+        if unreadable.is_empty() {
             return Ok(versions);
         }
+
         let current =
             self.registry.fetch_current_version(subject).map_err(RegistryError::into_message)?;
-        for (number, why) in broken {
+        for (number, error) in unreadable {
             if Some(number) == current || versions.is_empty() {
-                return Err(why);
+                return Err(error);
             }
-            (self.note)(&format!("{why}; version {number} of {subject} is left out"));
+            (self.warn)(&format!("{error}; version {number} of {subject} is left out"));
         }
         Ok(versions)
     }
 
-    /// Returns the schema with an id, if the contexts of all subjects agree on it: a key does not tell
-    /// which topic it is from.
-    fn text(&self, id: u32) -> Result<SchemaSource, RegistryError> {
+    /// Fetches the schema with an id, on which the contexts of all subjects must agree: a key does
+    /// not show which topic it is from.
+    fn fetch_source(&self, id: u32) -> Result<SchemaSource, RegistryError> {
         let mut subjects = self.subjects.iter().map(String::as_str);
-        let mut found = self.registry.fetch_schema(id, subjects.next());
+        let mut result = self.registry.fetch_schema(id, subjects.next());
         for subject in subjects {
-            found = match (found, self.registry.fetch_schema(id, Some(subject))) {
-                (Err(RegistryError::RequestFailed(why)), _)
-                | (_, Err(RegistryError::RequestFailed(why))) => {
-                    return Err(RegistryError::RequestFailed(why));
+            result = match (result, self.registry.fetch_schema(id, Some(subject))) {
+                (Err(RegistryError::RequestFailed(message)), _)
+                | (_, Err(RegistryError::RequestFailed(message))) => {
+                    return Err(RegistryError::RequestFailed(message));
                 }
-                (Err(RegistryError::MissingReference(why)), _)
-                | (_, Err(RegistryError::MissingReference(why))) => {
-                    return Err(RegistryError::MissingReference(why));
+                (Err(RegistryError::MissingReference(message)), _)
+                | (_, Err(RegistryError::MissingReference(message))) => {
+                    return Err(RegistryError::MissingReference(message));
                 }
-                (Ok(one), Ok(other)) if one != other => {
-                    let why = format!(
+                (Ok(first), Ok(second)) if first != second => {
+                    let message = format!(
                         "schema id {id} has different schemas in the contexts of these topics"
                     );
-                    (self.note)(&format!("{why}; its keys are shown as bytes"));
-                    return Err(RegistryError::NotFound(why));
+                    (self.warn)(&format!("{message}; its keys are shown as bytes"));
+                    return Err(RegistryError::NotFound(message));
                 }
-                (one, other) => one.or(other),
+                (first, second) => first.or(second),
             };
         }
-        found
+        result
     }
 
-    fn schema(&mut self, id: u32) -> Option<&KeySchema> {
-        let may_ask =
-            self.schemas.len() < MOST_IDS && self.failed.is_none_or(|at| at.elapsed() >= PAUSE);
-        if may_ask && !self.schemas.contains_key(&id) {
-            let told =
-                |why| (self.note)(&format!("schema id {id}: {why}; its keys are shown as bytes"));
-            let schema = match self.text(id) {
-                Ok(text) => KeySchema::parse(&text).map_err(told).ok(),
+    /// Returns the schema with an id for decoding, and fetches it if it is not cached yet.
+    fn get_or_fetch(&mut self, id: u32) -> Option<&KeySchema> {
+        let may_fetch = self.schemas.len() < MAX_CACHED_IDS
+            && self.last_failure.is_none_or(|time| time.elapsed() >= PAUSE_AFTER_FAILURE);
+        if may_fetch && !self.schemas.contains_key(&id) {
+            let warn_unusable = |error| {
+                (self.warn)(&format!("schema id {id}: {error}; its keys are shown as bytes"))
+            };
+            let schema = match self.fetch_source(id) {
+                Ok(source) => KeySchema::parse(&source).map_err(warn_unusable).ok(),
                 Err(RegistryError::NotFound(_)) => None,
-                Err(RegistryError::MissingReference(why)) => {
-                    told(why);
+                Err(RegistryError::MissingReference(error)) => {
+                    warn_unusable(error);
                     None
                 }
-                Err(RegistryError::RequestFailed(why)) => {
-                    self.fail(&why);
+                Err(RegistryError::RequestFailed(error)) => {
+                    self.record_failure(&error);
                     return None;
                 }
             };
@@ -224,9 +243,10 @@ impl Cached {
         self.schemas.get(&id)?.as_ref()
     }
 
-    fn fail(&mut self, why: &str) {
-        if self.failed.replace(Instant::now()).is_none() {
-            (self.note)(&format!("{why}; keys are shown as bytes"));
+    /// Starts the pause after a failed request. Only the first failure causes a warning.
+    fn record_failure(&mut self, message: &str) {
+        if self.last_failure.replace(Instant::now()).is_none() {
+            (self.warn)(&format!("{message}; keys are shown as bytes"));
         }
     }
 }
@@ -238,12 +258,13 @@ mod tests {
 
     use super::*;
 
-    type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
+    type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
-    static NOTES: Mutex<Vec<String>> = Mutex::new(Vec::new());
+    static WARNINGS: Mutex<Vec<String>> = Mutex::new(Vec::new());
 
-    /// What a registry answers that has the id in the context `prod`, and does not name its subject.
-    const ANSWERS: [(&str, &str); 3] = [
+    /// The request paths and response bodies of a registry that has the id 5 in the context `prod`,
+    /// and does not name the subject in its response for that id.
+    const RESPONSES: [(&str, &str); 3] = [
         (
             "/schemas/ids/5/versions?subject=orders-key&",
             r#"[{"subject":":.prod:orders-key","version":1}]"#,
@@ -259,34 +280,41 @@ mod tests {
         ),
     ];
 
-    /// Decodes a key with a registry that has these answers.
-    fn decoded(answers: &'static [(&str, &str)]) -> Outcome<Option<String>> {
+    /// Decodes a key with the schema id 5, using a local mock registry with these responses.
+    fn decode_with_mock_registry(responses: &'static [(&str, &str)]) -> TestResult<Option<String>> {
         let listener = TcpListener::bind("127.0.0.1:0")?;
         let url = format!("http://{}", listener.local_addr()?);
         std::thread::spawn(move || {
             for mut stream in listener.incoming().flatten() {
                 let lines = BufReader::new(&stream).lines().map_while(Result::ok);
                 let request: String = lines.take_while(|line| !line.is_empty()).collect();
-                let found = answers.iter().find(|(path, _)| request.contains(path));
-                let (status, body) = found.map_or((404, ""), |(_, body)| (200, body));
+                let response = responses.iter().find(|(path, _)| request.contains(path));
+                let (status, body) = response.map_or((404, ""), |(_, body)| (200, body));
                 let head = format!("HTTP/1.1 {status} -\r\nConnection: close\r\nContent-Length");
                 write!(stream, "{head}: {}\r\n\r\n{body}", body.len()).unwrap_or_default();
             }
         });
-        let note =
-            |note: &str| NOTES.lock().unwrap_or_else(PoisonError::into_inner).push(note.into());
+
+        let warn = |warning: &str| {
+            WARNINGS.lock().unwrap_or_else(PoisonError::into_inner).push(warning.into())
+        };
         let subjects = vec!["orders-key".into()];
-        let schemas = KeySchemas::from_registry(&url, &Properties::default(), subjects, note)?;
+        let schemas = KeySchemas::from_registry(&url, &Properties::default(), subjects, warn)?;
         Ok(schemas.decode(&[0, 0, 0, 0, 5, 2]))
     }
 
     #[test]
-    fn a_reference_is_found_in_the_context_of_its_id_or_else_a_note_says_why_not() -> Outcome {
-        assert_eq!(decoded(&ANSWERS)?.as_deref(), Some(r#"{"r":"US"}"#));
-        assert_eq!(decoded(&ANSWERS[1..])?, None);
-        let notes = NOTES.lock().unwrap_or_else(PoisonError::into_inner).clone();
-        let why = "version 1 of subject region does not exist, but the schema refers to it";
-        assert!(matches!(notes.as_slice(), [note] if note.contains(why)), "{notes:?}");
+    fn reference_is_resolved_in_the_context_of_its_id_or_causes_a_warning() -> TestResult {
+        assert_eq!(decode_with_mock_registry(&RESPONSES)?.as_deref(), Some(r#"{"r":"US"}"#));
+
+        // Without the first response, the context is unknown and the reference cannot be found.
+        assert_eq!(decode_with_mock_registry(&RESPONSES[1..])?, None);
+        let warnings = WARNINGS.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let expected = "version 1 of subject region does not exist, but the schema refers to it";
+        assert!(
+            matches!(warnings.as_slice(), [warning] if warning.contains(expected)),
+            "{warnings:?}"
+        );
         Ok(())
     }
 }

@@ -1,4 +1,9 @@
-//! Keys that have a schema: Avro, Protobuf or JSON Schema, from a Schema Registry or a file.
+//! Encodes and decodes keys that have an Avro, Protobuf or JSON schema, which comes from a Schema
+//! Registry or a file.
+//!
+//! [`KeySchemas`] is the entry point. `registry` fetches a schema's text, `schema` parses and
+//! applies it, and `versions` encodes one value with every version of a subject. Without the
+//! `registry` feature, `no_key_schemas.rs` replaces all of that.
 
 #[cfg(feature = "registry")]
 mod authentication;

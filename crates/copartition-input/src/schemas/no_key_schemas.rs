@@ -1,4 +1,6 @@
-//! Replaces the schemas in a build without them. The error says how to get them.
+//! The stand-in for `key_schemas.rs` in a build without the `registry` feature.
+//!
+//! It has the same signatures, and its constructors fail with a hint to enable the feature.
 
 use std::path::Path;
 
@@ -7,33 +9,34 @@ use copartition_login::Properties;
 
 use super::selector::SchemaSelector;
 
-/// Has no value, since this build cannot read schemas.
+/// A type without values, because this build cannot read schemas.
 pub enum KeySchemas {}
 
-const WHY: &str = "this build cannot read schemas: build it with `--features registry`";
+const MISSING_FEATURE_MESSAGE: &str =
+    "this build cannot read schemas: build it with `--features registry`";
 
 impl KeySchemas {
-    /// Returns an error that says how to get a build with schemas.
+    /// Always fails, with an error that names the missing feature.
     pub fn from_registry(
         _: &str,
         _: &Properties,
         _: Vec<String>,
         _: fn(&str),
     ) -> Result<Self, String> {
-        Err(WHY.into())
+        Err(MISSING_FEATURE_MESSAGE.into())
     }
 
-    /// Returns an error that says how to get a build with schemas.
+    /// Always fails, with an error that names the missing feature.
     pub fn from_file(_: &Path, _: fn(&str)) -> Result<Self, String> {
-        Err(WHY.into())
+        Err(MISSING_FEATURE_MESSAGE.into())
     }
 
-    /// Cannot be called.
+    /// Cannot be called, because no `KeySchemas` exists in this build.
     pub fn check_connection(&self) {
         match *self {}
     }
 
-    /// Cannot be called.
+    /// Cannot be called, because no `KeySchemas` exists in this build.
     pub fn encode_key(
         &self,
         _: &str,

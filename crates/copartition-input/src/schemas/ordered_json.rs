@@ -1,4 +1,6 @@
-//! JSON that keeps the order of an object's members: in a key, another order is other bytes.
+//! A JSON value that preserves the order of an object's fields.
+//!
+//! In a key, a different order means different bytes, and so possibly a different partition.
 
 use std::fmt;
 
@@ -6,6 +8,7 @@ use indexmap::IndexMap;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+/// A JSON value whose objects keep their fields in insertion order, unlike [`Value`].
 #[derive(Clone, Deserialize, Serialize)]
 #[serde(untagged)]
 pub(super) enum OrderedJson {
@@ -15,13 +18,13 @@ pub(super) enum OrderedJson {
 }
 
 impl OrderedJson {
-    /// Returns the same for libraries, which need no order.
+    /// Converts to a [`Value`], for libraries to which the order of fields does not matter.
     pub(super) fn to_value(&self) -> Value {
         serde_json::to_value(self).unwrap_or_default()
     }
 }
 
-/// Without spaces, as the serializers of Confluent's clients write it.
+/// Writes compact JSON without spaces, as the serializers of Confluent's clients do.
 impl fmt::Display for OrderedJson {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&serde_json::to_string(self).map_err(|_| fmt::Error)?)

@@ -1,4 +1,7 @@
-//! Protobuf's encoding of a key, and the indexes that name its message.
+//! Converts keys between JSON and Protobuf's binary encoding.
+//!
+//! A schema may define several messages. A key names its message by *message indexes*: `[1, 0]` is
+//! the first message nested in the schema's second message.
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use copartition::key::{Candidate, candidates};
@@ -14,48 +17,60 @@ use super::ordered_json::OrderedJson;
 use super::protobuf_built_ins;
 use super::schema_source::SchemaSource;
 
-/// A registry has no name for the schema itself.
-const NAME: &str = "copartition-key.proto";
+/// The file name under which the schema is compiled. A registry names only a schema's imports.
+const ROOT_FILE_NAME: &str = "copartition-key.proto";
 
+/// A compiled Protobuf schema.
 #[derive(Clone)]
 pub(super) struct ProtobufSchema(FileDescriptor);
 
 impl ProtobufSchema {
-    pub(super) fn parse(text: &SchemaSource) -> Result<Self, String> {
-        let own = (NAME.into(), text.text.clone());
+    /// Compiles a schema. Imports are looked up among Google's well-known types, the schema's
+    /// references, its directory and Confluent's built-in files, in that order.
+    pub(super) fn parse(source: &SchemaSource) -> Result<Self, String> {
+        let root_file = (ROOT_FILE_NAME.into(), source.text.clone());
         let mut files = ChainFileResolver::new();
         files.add(GoogleFileResolver::new());
-        files.add(Texts(text.references.iter().cloned().chain([own]).collect()));
-        if let Some(folder) = &text.import_directory {
-            files.add(IncludeFileResolver::new(folder.clone()));
+        files.add(InMemoryFiles(source.references.iter().cloned().chain([root_file]).collect()));
+        if let Some(directory) = &source.import_directory {
+            files.add(IncludeFileResolver::new(directory.clone()));
         }
-        files.add(Texts(protobuf_built_ins::files()));
+        files.add(InMemoryFiles(protobuf_built_ins::files()));
+
         let mut compiler = Compiler::with_file_resolver(files);
-        compiler.open_file(NAME).map_err(|why| why.to_string())?;
-        compiler.descriptor_pool().get_file_by_name(NAME).map(Self).ok_or("it is empty".into())
+        compiler.open_file(ROOT_FILE_NAME).map_err(|error| error.to_string())?;
+        compiler
+            .descriptor_pool()
+            .get_file_by_name(ROOT_FILE_NAME)
+            .map(Self)
+            .ok_or("it is empty".into())
     }
 
+    /// Returns the field names of the named message, or of the first message by default.
     pub(super) fn field_names(&self, message: Option<&str>) -> Vec<String> {
-        let Ok((_, message)) = self.message(message) else { return Vec::new() };
+        let Ok((_, message)) = self.find_message(message) else { return Vec::new() };
         message.fields().map(|field| field.name().into()).collect()
     }
 
-    /// Returns the indexes of the message, and its bytes.
+    /// Encodes a value as the named message, and returns the message indexes and the payload.
     pub(super) fn encode(
         &self,
         value: &OrderedJson,
         message: Option<&str>,
     ) -> Result<(Vec<u32>, Vec<u8>), String> {
-        let (indexes, message) = self.message(message)?;
+        let (indexes, message) = self.find_message(message)?;
         let message = DynamicMessage::deserialize(message, value.to_value());
-        let message = message.map_err(|why| why.to_string())?;
+        let message = message.map_err(|error| error.to_string())?;
         if message.fields().any(|(_, value)| value.as_map().is_some_and(|map| map.len() > 1)) {
             return Err("a map with several entries has other bytes in each client".into());
         }
         Ok((indexes, message.encode_to_vec()))
     }
 
-    /// Decodes key bytes with their schema id. Clients write the indexes in three ways.
+    /// Decodes a key, including its schema id prefix.
+    ///
+    /// Clients write the message indexes in three ways, and the first that yields a message without
+    /// unknown fields is used.
     pub(super) fn decode(&self, key: &[u8]) -> Option<OrderedJson> {
         candidates(key).into_iter().find_map(|candidate| {
             let (indexes, payload) = match candidate {
@@ -66,26 +81,30 @@ impl ProtobufSchema {
                 } => (message_indexes, payload),
                 _ => return None,
             };
-            let (_, message) = self.messages().into_iter().find(|(at, _)| *at == indexes)?;
+            let (_, message) = self
+                .all_messages()
+                .into_iter()
+                .find(|(message_indexes, _)| *message_indexes == indexes)?;
             let message = DynamicMessage::decode(message, payload).ok()?;
             if message.unknown_fields().next().is_some() {
                 return None;
             }
+
             let options =
                 SerializeOptions::new().stringify_64_bit_integers(false).use_proto_field_name(true);
-            let mut text = serde_json::Serializer::new(Vec::new());
-            message.serialize_with_options(&mut text, &options).ok()?;
-            serde_json::from_slice(&text.into_inner()).ok()
+            let mut serializer = serde_json::Serializer::new(Vec::new());
+            message.serialize_with_options(&mut serializer, &options).ok()?;
+            serde_json::from_slice(&serializer.into_inner()).ok()
         })
     }
 
-    /// Finds a message by its short or full name; without a name, the first one.
-    fn message(&self, name: Option<&str>) -> Result<(Vec<u32>, MessageDescriptor), String> {
-        let is_it = |it: &MessageDescriptor| {
-            name.is_none_or(|name| [it.name(), it.full_name()].contains(&name))
+    /// Finds a message and its indexes by its short or full name. The default is the first message.
+    fn find_message(&self, name: Option<&str>) -> Result<(Vec<u32>, MessageDescriptor), String> {
+        let has_name = |message: &MessageDescriptor| {
+            name.is_none_or(|name| [message.name(), message.full_name()].contains(&name))
         };
-        let messages = self.messages();
-        messages.iter().find(|(_, message)| is_it(message)).cloned().ok_or_else(|| {
+        let messages = self.all_messages();
+        messages.iter().find(|(_, message)| has_name(message)).cloned().ok_or_else(|| {
             let names: Vec<&str> = messages.iter().map(|(_, message)| message.name()).collect();
             format!(
                 "no message is called {}; there are: {}",
@@ -95,28 +114,29 @@ impl ProtobufSchema {
         })
     }
 
-    /// Returns every message with its indexes, the outer ones first.
-    fn messages(&self) -> Vec<(Vec<u32>, MessageDescriptor)> {
-        let outer = (0..).zip(self.0.messages()).map(|(at, message)| (vec![at], message));
+    /// Returns every message with its indexes, in breadth-first order.
+    fn all_messages(&self) -> Vec<(Vec<u32>, MessageDescriptor)> {
+        let outer = (0..).zip(self.0.messages()).map(|(index, message)| (vec![index], message));
         let mut messages: Vec<_> = outer.collect();
         let mut next = 0;
         while let Some((indexes, message)) = messages.get(next).cloned() {
             let inner = (0..).zip(message.child_messages());
-            messages.extend(inner.map(|(at, inner)| ([&indexes[..], &[at]].concat(), inner)));
+            messages.extend(inner.map(|(index, inner)| ([&indexes[..], &[index]].concat(), inner)));
             next += 1;
         }
         messages
     }
 }
 
-/// The names and the texts of files.
-struct Texts(Vec<(String, String)>);
+/// Resolves imports from a list of `(file name, content)` pairs.
+struct InMemoryFiles(Vec<(String, String)>);
 
-impl FileResolver for Texts {
+impl FileResolver for InMemoryFiles {
     fn open_file(&self, name: &str) -> Result<File, protox::Error> {
-        let found = self.0.iter().find(|(known, _)| known == name);
-        let (_, text) = found.ok_or_else(|| protox::Error::file_not_found(name))?;
-        // confluent-kafka registers a compiled file in base64, and some registries return it so.
+        let file = self.0.iter().find(|(file_name, _)| file_name == name);
+        let (_, text) = file.ok_or_else(|| protox::Error::file_not_found(name))?;
+
+        // confluent-kafka registers a compiled file in base64, and some registries return that.
         let compiled = BASE64_STANDARD.decode(text).ok();
         match compiled.and_then(|bytes| FileDescriptorProto::decode(&*bytes).ok()) {
             Some(file) => {

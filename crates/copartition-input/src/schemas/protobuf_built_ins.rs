@@ -1,10 +1,11 @@
-//! The Protobuf files that Confluent's clients and registry know without a reference.
+//! The Protobuf files that Confluent's clients and registry can import without a reference.
 //!
-//! A stored schema imports them, and the registry does not return them. protox has those of
-//! `google/protobuf/`. For the others only the names, numbers and types of their fields are needed, which
-//! are listed here. The broker's tests compare them with those of confluent-kafka.
+//! A stored schema may import them, but the registry does not return them. protox supplies the
+//! files in `google/protobuf/`. Of the others, only the names, numbers and types of the fields are
+//! needed, and they are listed here. The tests against a real broker compare them with
+//! confluent-kafka's.
 
-/// A file's path without `.proto`, its import from `google/protobuf/`, and its declarations.
+/// Each file's path without `.proto`, its import from `google/protobuf/`, and its declarations.
 const FILES: [(&str, Option<&str>, &str); 21] = [
     (
         "confluent/meta",
@@ -94,14 +95,15 @@ const FILES: [(&str, Option<&str>, &str); 21] = [
     ),
 ];
 
-/// Returns the name and the text of each file. Its package is named like its folder.
+/// Returns the name and the source text of each file. A file's package is named after its
+/// directory.
 pub(super) fn files() -> Vec<(String, String)> {
-    let file = |(path, import, declarations): (&str, Option<&str>, &str)| {
+    let to_file = |(path, import, declarations): (&str, Option<&str>, &str)| {
         let package = path.rsplit_once('/').unwrap_or_default().0.replace('/', ".");
         let import = import.map(|name| format!("import 'google/protobuf/{name}.proto';"));
         let import = import.unwrap_or_default();
         let text = format!("syntax = 'proto3'; package {package}; {import} {declarations}");
         (format!("{path}.proto"), text)
     };
-    FILES.map(file).into()
+    FILES.map(to_file).into()
 }

@@ -1,6 +1,10 @@
-//! Asks a Schema Registry, through Confluent's REST interface. It sends only GET requests.
+//! A read-only client for Confluent's Schema Registry REST API.
 //!
-//! ureq is enough for these few requests, and `schema_registry_converter` would add reqwest.
+//! A *subject*, such as `orders-key`, is a series of schema versions. Subjects are grouped into
+//! *contexts*, each of which assigns its own schema ids. `:.prod:orders-key` is in the context
+//! `prod`.
+//!
+//! ureq is enough for these few GET requests, and `schema_registry_converter` would add reqwest.
 
 use std::time::Duration;
 
@@ -14,34 +18,45 @@ use super::retries::RetryPolicy;
 use super::schema_source::{MAX_FILE_BYTES, SchemaLanguage, SchemaSource};
 use super::url::split_credentials;
 
-/// How long the registry may take for one answer.
-const TIMEOUT: Duration = Duration::from_secs(10);
-/// The most versions of a subject, and the most schemas that one of them refers to.
-const MOST_VERSIONS: usize = 1000;
-const MOST_REFERENCES: usize = 100;
+/// How long the registry may take to respond to one request.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 
+/// Maximum number of versions of a subject. Each of them takes one request.
+const MAX_VERSIONS: usize = 1000;
+
+/// Maximum number of schemas to which one schema refers, directly or indirectly.
+const MAX_REFERENCES: usize = 100;
+
+/// The bytes that are percent-encoded in a subject's name.
+const ESCAPED_BYTES: &percent_encoding::AsciiSet =
+    &percent_encoding::NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
+
+/// A connection to one Schema Registry.
 pub(super) struct RegistryClient {
-    /// Without a login, so that it can be printed.
+    /// The base URL, without credentials so that it can be printed.
     url: String,
     agent: Agent,
+    /// The authentication headers, which are sent with every request.
     headers: Vec<(&'static str, String)>,
     retries: RetryPolicy,
 }
 
-/// Why there is no answer, in one line that names the registry.
+/// The reason why a lookup failed. Each variant holds a one-line message that names the registry.
 pub(super) enum RegistryError {
-    /// The registry does not have what was asked for.
+    /// The registry does not have the requested item, or these credentials may not read it.
     NotFound(String),
-    /// It has the schema, but not one that the schema refers to.
+    /// The registry has the schema, but not another schema to which it refers.
     MissingReference(String),
-    /// It is down, or refuses the login.
+    /// The registry is unreachable, rejects the credentials, or sends an unusable response.
     RequestFailed(String),
 }
 
 impl RegistryError {
     pub(super) fn into_message(self) -> String {
-        let (Self::NotFound(why) | Self::MissingReference(why) | Self::RequestFailed(why)) = self;
-        why
+        let (Self::NotFound(message)
+        | Self::MissingReference(message)
+        | Self::RequestFailed(message)) = self;
+        message
     }
 }
 
@@ -49,97 +64,114 @@ impl RegistryError {
 pub(super) struct SubjectVersion {
     pub(super) id: u32,
     pub(super) version: u32,
-    /// The error says which of its references is gone.
+    /// The schema, or a message that says which of its references no longer exists.
     pub(super) source: Result<SchemaSource, String>,
 }
 
-/// The registry's answer about a schema.
+/// The registry's response to a request for a schema.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Stored {
+struct SchemaResponse {
     id: Option<u32>,
-    /// With its context. Older registries do not tell it for an id.
+    /// The subject, including its context. Older registries omit it in the response for an id.
     subject: Option<String>,
     schema: String,
     schema_type: Option<String>,
-    references: Option<Vec<Reference>>,
+    references: Option<Vec<SchemaReference>>,
 }
 
-/// A subject that has an id.
+/// One entry in the registry's list of the subjects that use a schema id.
 #[derive(Deserialize)]
-struct Owner {
+struct SubjectResponse {
     subject: String,
 }
 
+/// A schema's reference to another schema, which it imports under `name`.
 #[derive(Deserialize)]
-struct Reference {
+struct SchemaReference {
     name: String,
     subject: String,
     version: i64,
 }
 
 impl RegistryClient {
+    /// Creates a client from a URL and Confluent's client properties, without sending a request.
     pub(super) fn new(url: &str, properties: &Properties) -> Result<Self, String> {
-        let (url, login) = split_credentials(url);
+        let (url, credentials) = split_credentials(url);
         let is_encrypted = url.starts_with("https://");
-        if !is_encrypted && !url.starts_with("http://") || url.contains(',') {
+        let is_http = is_encrypted || url.starts_with("http://");
+        if !is_http || url.contains(',') {
             return Err(format!(
                 "the registry must be one URL, such as http://localhost:8081, got {url}"
             ));
         }
-        // A redirect would lead to a host that the user has not named.
+
+        // A redirect could lead to a host that the user has not named.
         let mut config = Agent::config_builder()
             .http_status_as_error(false)
             .max_redirects(0)
-            .timeout_global(Some(TIMEOUT));
+            .timeout_global(Some(REQUEST_TIMEOUT));
         if is_encrypted {
             config = config.tls_config(tls_config(properties)?);
         }
         Ok(Self {
             url: url.trim_end_matches('/').into(),
             agent: config.build().into(),
-            headers: authentication_headers(login, properties)?,
+            headers: authentication_headers(credentials, properties)?,
             retries: RetryPolicy::from_properties(properties)?,
         })
     }
 
-    /// Asks for something small, to see whether the registry answers.
+    /// Sends a small request to check that the registry responds.
     pub(super) fn check_connection(&self) -> Result<(), RegistryError> {
         self.get::<IgnoredAny>("schemas/types", "the list of schema types").map(|_| ())
     }
 
-    /// Returns the schema with an id. Each context has ids of its own, and `subject` chooses the context.
-    /// If it names none, the registry looks for the subject in all contexts.
+    /// Fetches the schema with an id, in the context that `subject` selects.
+    ///
+    /// If `subject` has no context prefix, the registry searches all contexts for that subject.
     pub(super) fn fetch_schema(
         &self,
         id: u32,
         subject: Option<&str>,
     ) -> Result<SchemaSource, RegistryError> {
-        let (path, what) = (format!("schemas/ids/{id}"), format!("schema id {id}"));
-        let Some(subject) = subject else { return self.text(self.get(&path, &what)?, "") };
-        let of_subject = format!("{path}?subject={}", escaped(subject));
-        match self.get::<Stored>(&of_subject, &format!("{what} of subject {subject}")) {
-            // A key's subject need not be named after its topic.
-            Err(RegistryError::NotFound(_)) if context_of(subject).is_none() => {
+        let path = format!("schemas/ids/{id}");
+        let description = format!("schema id {id}");
+        let Some(subject) = subject else {
+            return self.resolve_references(self.get(&path, &description)?, "");
+        };
+
+        let path_with_subject = format!("{path}?subject={}", percent_encode(subject));
+        match self.get::<SchemaResponse>(
+            &path_with_subject,
+            &format!("{description} of subject {subject}"),
+        ) {
+            // A key's subject need not be named after its topic, so the default context is tried.
+            Err(RegistryError::NotFound(_)) if parse_context(subject).is_none() => {
                 self.fetch_schema(id, None)
             }
-            stored => {
-                let mut stored = stored?;
-                let has_references = stored.references.as_ref().is_some_and(|all| !all.is_empty());
-                if has_references && stored.subject.is_none() && context_of(subject).is_none() {
-                    stored.subject = self.owner(id, subject);
+            response => {
+                let mut response = response?;
+                // References are resolved in the schema's own context, which must first be known.
+                let has_references =
+                    response.references.as_ref().is_some_and(|references| !references.is_empty());
+                if has_references && response.subject.is_none() && parse_context(subject).is_none()
+                {
+                    response.subject = self.find_subject_of_id(id, subject);
                 }
-                self.text(stored, subject)
+                self.resolve_references(response, subject)
             }
         }
     }
 
-    /// Returns a subject of the context in which the registry finds an id. Not every registry has this
-    /// request, so a failure only leaves the context unknown.
-    fn owner(&self, id: u32, subject: &str) -> Option<String> {
-        let path = format!("schemas/ids/{id}/versions?subject={}&deleted=true", escaped(subject));
-        let owners: Vec<Owner> = self.get(&path, subject).ok()?;
-        owners.into_iter().next().map(|owner| owner.subject)
+    /// Returns a subject, with its context, in which the registry finds an id.
+    ///
+    /// Not every registry supports this request, so a failure only leaves the context unknown.
+    fn find_subject_of_id(&self, id: u32, subject: &str) -> Option<String> {
+        let path =
+            format!("schemas/ids/{id}/versions?subject={}&deleted=true", percent_encode(subject));
+        let entries: Vec<SubjectResponse> = self.get(&path, subject).ok()?;
+        entries.into_iter().next().map(|entry| entry.subject)
     }
 
     /// Returns the number of a subject's newest version that is not deleted, if there is one.
@@ -147,98 +179,115 @@ impl RegistryClient {
         &self,
         subject: &str,
     ) -> Result<Option<u32>, RegistryError> {
-        match self.get::<Vec<u32>>(&format!("subjects/{}/versions", escaped(subject)), subject) {
+        let path = format!("subjects/{}/versions", percent_encode(subject));
+        match self.get::<Vec<u32>>(&path, subject) {
             Err(RegistryError::NotFound(_)) => Ok(None),
             numbers => Ok(numbers?.into_iter().max()),
         }
     }
 
-    /// Returns all versions of a subject, the oldest first. Deleted ones count too: their records stay.
+    /// Fetches all versions of a subject, oldest first. That includes deleted versions, because
+    /// their records remain in the topic.
     pub(super) fn fetch_versions(
         &self,
         subject: &str,
     ) -> Result<Vec<SubjectVersion>, RegistryError> {
-        let path = format!("subjects/{}/versions?deleted=true", escaped(subject));
+        let path = format!("subjects/{}/versions?deleted=true", percent_encode(subject));
         let mut numbers: Vec<u32> = self.get(&path, &format!("subject {subject}"))?;
-        if numbers.len() > MOST_VERSIONS {
-            let got = numbers.len();
-            return Err(self.failed(format!(
-                "{subject} must have at most {MOST_VERSIONS} versions, got {got}; use --schema-id"
+        if numbers.len() > MAX_VERSIONS {
+            let count = numbers.len();
+            return Err(self.request_failed(format!(
+                "{subject} must have at most {MAX_VERSIONS} versions, got {count}; use --schema-id"
             )));
         }
         numbers.sort_unstable();
-        let version = |number: u32| {
-            let stored = self.version(subject, number.into())?;
-            let id = stored
+
+        let fetch = |number: u32| {
+            let response = self.fetch_version(subject, number.into())?;
+            let id = response
                 .id
-                .ok_or_else(|| self.failed(format!("a version of {subject} has no id")))?;
-            let text = match self.text(stored, subject) {
-                Err(RegistryError::MissingReference(why)) => Err(why),
-                text => Ok(text?),
+                .ok_or_else(|| self.request_failed(format!("a version of {subject} has no id")))?;
+            let source = match self.resolve_references(response, subject) {
+                Err(RegistryError::MissingReference(message)) => Err(message),
+                source => Ok(source?),
             };
-            Ok(SubjectVersion { id, version: number, source: text })
+            Ok(SubjectVersion { id, version: number, source })
         };
-        numbers.into_iter().map(version).collect()
+        numbers.into_iter().map(fetch).collect()
     }
 
-    fn version(&self, subject: &str, number: i64) -> Result<Stored, RegistryError> {
-        let path = format!("subjects/{}/versions/{number}?deleted=true", escaped(subject));
+    /// Fetches one version of a subject, even if it has been deleted.
+    fn fetch_version(&self, subject: &str, number: i64) -> Result<SchemaResponse, RegistryError> {
+        let path = format!("subjects/{}/versions/{number}?deleted=true", percent_encode(subject));
         self.get(&path, &format!("version {number} of subject {subject}"))
     }
 
-    /// Fetches the references of a schema that was asked for by `subject`.
-    fn text(&self, stored: Stored, subject: &str) -> Result<SchemaSource, RegistryError> {
-        let language = match stored.schema_type.as_deref() {
+    /// Completes a schema by fetching its references. `subject` supplies their context if the
+    /// response names no subject.
+    fn resolve_references(
+        &self,
+        response: SchemaResponse,
+        subject: &str,
+    ) -> Result<SchemaSource, RegistryError> {
+        let language = match response.schema_type.as_deref() {
             Some("AVRO") => SchemaLanguage::Avro,
             Some("PROTOBUF") => SchemaLanguage::Protobuf,
             Some("JSON") => SchemaLanguage::JsonSchema,
-            // Confluent leaves the type out for Avro, and Apicurio for every version of a subject.
-            _ => SchemaLanguage::detect(&stored.schema),
+            // Confluent omits the type for Avro, and Apicurio omits it for every subject version.
+            _ => SchemaLanguage::detect(&response.schema),
         };
+
         let mut references = Vec::new();
-        let subject = stored.subject.as_deref().unwrap_or(subject);
-        self.add_references(stored.references, subject, &mut Vec::new(), &mut references)?;
-        Ok(SchemaSource { language, text: stored.schema, references, import_directory: None })
+        let subject = response.subject.as_deref().unwrap_or(subject);
+        self.add_references(response.references, subject, &mut Vec::new(), &mut references)?;
+        Ok(SchemaSource { language, text: response.schema, references, import_directory: None })
     }
 
-    /// Adds the text of each reference after those that it refers to itself. A reference that names
-    /// no context is in that of `parent`, the subject that has it.
+    /// Recursively fetches `references`, and appends each one's name and text to `texts`, after
+    /// those of the schemas on which it depends.
+    ///
+    /// A reference without a context is in the context of `parent`, the subject that refers to it.
     fn add_references(
         &self,
-        references: Option<Vec<Reference>>,
+        references: Option<Vec<SchemaReference>>,
         parent: &str,
-        asked: &mut Vec<String>,
+        requested_names: &mut Vec<String>,
         texts: &mut Vec<(String, String)>,
     ) -> Result<(), RegistryError> {
-        for Reference { name, subject, version } in references.into_iter().flatten() {
-            if asked.contains(&name) {
+        for SchemaReference { name, subject, version } in references.into_iter().flatten() {
+            if requested_names.contains(&name) {
                 continue;
             }
-            if asked.len() == MOST_REFERENCES {
-                return Err(self.failed(format!(
-                    "a schema must have at most {MOST_REFERENCES} references, got more"
+            if requested_names.len() == MAX_REFERENCES {
+                return Err(self.request_failed(format!(
+                    "a schema must have at most {MAX_REFERENCES} references, got more"
                 )));
             }
-            asked.push(name.clone());
-            let subject = match context_of(parent) {
-                Some(context) if context_of(&subject).is_none() => format!(":.{context}:{subject}"),
+            requested_names.push(name.clone());
+
+            let subject = match parse_context(parent) {
+                Some(context) if parse_context(&subject).is_none() => {
+                    format!(":.{context}:{subject}")
+                }
                 _ => subject,
             };
-            let stored = self.version(&subject, version).map_err(|refusal| match refusal {
-                RegistryError::NotFound(why) => {
-                    RegistryError::MissingReference(format!("{why}, but the schema refers to it"))
-                }
-                refusal => refusal,
+            let response = self.fetch_version(&subject, version).map_err(|error| match error {
+                RegistryError::NotFound(message) => RegistryError::MissingReference(format!(
+                    "{message}, but the schema refers to it"
+                )),
+                error => error,
             })?;
-            let subject = stored.subject.unwrap_or(subject);
-            self.add_references(stored.references, &subject, asked, texts)?;
-            texts.push((name, stored.schema));
+
+            let subject = response.subject.unwrap_or(subject);
+            self.add_references(response.references, &subject, requested_names, texts)?;
+            texts.push((name, response.schema));
         }
         Ok(())
     }
 
-    /// `what` names the thing at `path`, for the error if it is not there.
-    fn get<T: DeserializeOwned>(&self, path: &str, what: &str) -> Result<T, RegistryError> {
+    /// Sends a GET request and parses the JSON response. `description` names the requested item in
+    /// errors.
+    fn get<T: DeserializeOwned>(&self, path: &str, description: &str) -> Result<T, RegistryError> {
         let send = || {
             let mut request = self.agent.get(format!("{}/{path}", self.url));
             for (name, value) in &self.headers {
@@ -246,36 +295,44 @@ impl RegistryClient {
             }
             request.call()
         };
-        let unanswered = |why: ureq::Error| self.failed(format!("no answer: {why}"));
-        let mut response = self.retries.send(send).map_err(unanswered)?;
+        let to_transport_error =
+            |error: ureq::Error| self.request_failed(format!("no answer: {error}"));
+        let mut response = self.retries.send(send).map_err(to_transport_error)?;
+
         match response.status().as_u16() {
             200 => {
                 let body = response.body_mut().with_config().limit(MAX_FILE_BYTES).read_to_vec();
-                serde_json::from_slice(&body.map_err(unanswered)?)
-                    .map_err(|_| self.failed("the answer is not that of a Schema Registry".into()))
+                serde_json::from_slice(&body.map_err(to_transport_error)?).map_err(|_| {
+                    self.request_failed("the answer is not that of a Schema Registry".into())
+                })
             }
-            404 => Err(RegistryError::NotFound(format!("Schema Registry {}: {what} does not exist", self.url))),
-            401 => Err(self.failed("the login was refused (HTTP 401): set basic.auth.user.info=USER:PASSWORD in the file of -F".into())),
-            403 => Err(RegistryError::NotFound(format!("Schema Registry {}: this login may not read {what} (HTTP 403)", self.url))),
-            _ => Err(self.failed(format!("it answered HTTP {}", response.status()))),
+            401 => {
+                let message = "the login was refused (HTTP 401): set \
+                               basic.auth.user.info=USER:PASSWORD in the file of -F";
+                Err(self.request_failed(message.into()))
+            }
+            403 => Err(self.not_found(format!("this login may not read {description} (HTTP 403)"))),
+            404 => Err(self.not_found(format!("{description} does not exist"))),
+            _ => Err(self.request_failed(format!("it answered HTTP {}", response.status()))),
         }
     }
 
-    fn failed(&self, why: String) -> RegistryError {
-        RegistryError::RequestFailed(format!("Schema Registry {}: {why}", self.url))
+    fn not_found(&self, message: String) -> RegistryError {
+        RegistryError::NotFound(format!("Schema Registry {}: {message}", self.url))
+    }
+
+    fn request_failed(&self, message: String) -> RegistryError {
+        RegistryError::RequestFailed(format!("Schema Registry {}: {message}", self.url))
     }
 }
 
-/// Returns the context that a subject names, such as `prod` for `:.prod:orders-key`. The name of the
-/// default context is empty.
-fn context_of(subject: &str) -> Option<&str> {
+/// Returns the context that a subject names, such as `prod` for `:.prod:orders-key`, or `None` if
+/// the subject has no context prefix. The default context's name is empty.
+fn parse_context(subject: &str) -> Option<&str> {
     subject.strip_prefix(":.")?.split(':').next()
 }
 
-/// A subject as a part of a path: it may have slashes, such as the name of a Protobuf file.
-fn escaped(subject: &str) -> String {
-    percent_encoding::utf8_percent_encode(subject, ESCAPED).to_string()
+/// Encodes a subject for use in a URL. A subject may contain slashes, as Protobuf file names do.
+fn percent_encode(subject: &str) -> String {
+    percent_encoding::utf8_percent_encode(subject, ESCAPED_BYTES).to_string()
 }
-
-const ESCAPED: &percent_encoding::AsciiSet =
-    &percent_encoding::NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');

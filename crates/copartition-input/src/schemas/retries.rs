@@ -1,5 +1,7 @@
-//! When a request to a registry is repeated. The rules, properties and defaults are those of Confluent's
-//! clients (`RetryExecutor` in Java, `_RestClient` in confluent-kafka 2.16).
+//! Retries failed Schema Registry requests with exponential backoff.
+//!
+//! The rules, properties and defaults are those of Confluent's clients (`RetryExecutor` in Java,
+//! `_RestClient` in confluent-kafka 2.16).
 
 use std::hash::{BuildHasher, RandomState};
 use std::io::ErrorKind;
@@ -12,54 +14,61 @@ use ureq::http::Response;
 
 use super::authentication::registry_property;
 
-type Attempt = Result<Response<Body>, ureq::Error>;
+type RequestResult = Result<Response<Body>, ureq::Error>;
 
+/// How often, and after what waits, a request is retried.
 pub(super) struct RetryPolicy {
-    most: u32,
-    /// The longest wait before the first retry, in milliseconds. It doubles with each retry.
-    first_wait: u32,
-    longest_wait: u32,
+    max_retries: u32,
+    /// The upper bound of the random wait before the first retry. It doubles with each retry.
+    initial_wait_ms: u32,
+    /// The upper bound of any wait.
+    max_wait_ms: u32,
 }
 
 impl RetryPolicy {
+    /// Reads the policy from the client's properties. Fails if a value is not an integer.
     pub(super) fn from_properties(properties: &Properties) -> Result<Self, String> {
-        let number = |name, default| match registry_property(properties, name) {
+        let integer_property = |name, default| match registry_property(properties, name) {
             Some(text) => {
                 text.parse().map_err(|_| format!("{name} must be a whole number, got {text}"))
             }
             None => Ok(default),
         };
         Ok(Self {
-            most: number("max.retries", 3)?,
-            first_wait: number("retries.wait.ms", 1000)?,
-            longest_wait: number("retries.max.wait.ms", 20_000)?,
+            max_retries: integer_property("max.retries", 3)?,
+            initial_wait_ms: integer_property("retries.wait.ms", 1000)?,
+            max_wait_ms: integer_property("retries.max.wait.ms", 20_000)?,
         })
     }
 
-    /// Sends a request until its result is final, or no retry is left.
-    pub(super) fn send(&self, request: impl Fn() -> Attempt) -> Attempt {
-        let mut wait = self.first_wait;
-        for retry in 0..self.most {
-            let attempt = request();
-            if !is_passing(&attempt) {
-                return attempt;
+    /// Sends a request until its result is not retriable, or no retries are left.
+    pub(super) fn send(&self, request: impl Fn() -> RequestResult) -> RequestResult {
+        let mut wait_ms = self.initial_wait_ms;
+        for retry in 0..self.max_retries {
+            let result = request();
+            if !is_retriable(&result) {
+                return result;
             }
-            // A random wait keeps the clients that were refused together from coming back together.
+
+            // A random wait keeps clients that were rejected together from retrying together.
             let random = RandomState::new().hash_one(retry);
-            sleep(Duration::from_millis(random % (u64::from(wait.min(self.longest_wait)) + 1)));
-            wait = wait.saturating_mul(2);
+            let bound_ms = u64::from(wait_ms.min(self.max_wait_ms));
+            sleep(Duration::from_millis(random % (bound_ms + 1)));
+            wait_ms = wait_ms.saturating_mul(2);
         }
         request()
     }
 }
 
-/// Unlike Confluent's clients, this does not try a registry again that is down or silent: a person is
-/// waiting, and keys can be shown as bytes.
-fn is_passing(attempt: &Attempt) -> bool {
-    match attempt {
+/// Returns whether a failure is probably temporary, such as HTTP 503 or a reset connection.
+///
+/// Unlike Confluent's clients, we do not retry if the registry is down or times out: a person is
+/// waiting, and keys can be shown as bytes instead.
+fn is_retriable(result: &RequestResult) -> bool {
+    match result {
         Ok(response) => matches!(response.status().as_u16(), 408 | 429 | 500 | 502..=504),
-        Err(ureq::Error::Io(why)) => matches!(
-            why.kind(),
+        Err(ureq::Error::Io(error)) => matches!(
+            error.kind(),
             ErrorKind::ConnectionReset | ErrorKind::ConnectionAborted | ErrorKind::UnexpectedEof
         ),
         Err(_) => false,

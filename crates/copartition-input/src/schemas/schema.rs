@@ -1,4 +1,5 @@
-//! A schema in any of the three languages, and the key bytes that its serializer writes.
+//! [`KeySchema`], a parsed Avro, Protobuf or JSON schema that converts between JSON values and the
+//! key bytes that Confluent's serializers write.
 
 use copartition::key::{schema_id_prefix, schema_id_prefix_protobuf};
 use serde_json::Value;
@@ -8,39 +9,42 @@ use super::ordered_json::OrderedJson;
 use super::protobuf::ProtobufSchema;
 use super::schema_source::{SchemaLanguage, SchemaSource};
 
-/// The zero byte and the schema id.
+/// The length of a key's prefix: a zero byte and a 4-byte schema id.
 const PREFIX_BYTES: usize = 5;
 
+/// A parsed schema in any of the three languages that a registry supports.
 #[derive(Clone)]
 pub(super) enum KeySchema {
     Avro(AvroSchema),
     Protobuf(ProtobufSchema),
-    /// Its serializers write the value as it is. So only its type and its required members are checked.
+    /// A JSON Schema. Its serializers write the value unchanged, so only types and required fields
+    /// are checked.
     Json(Value),
 }
 
-/// A field of a record, a message or an object.
+/// A field of an Avro record, a Protobuf message or a JSON object.
 pub(super) struct SchemaField {
     pub(super) name: String,
-    /// Whether a value must have it.
+    /// Whether every value must have this field.
     pub(super) is_required: bool,
 }
 
 impl KeySchema {
-    pub(super) fn parse(text: &SchemaSource) -> Result<Self, String> {
-        let (language, parsed) = match text.language {
-            SchemaLanguage::Avro => ("Avro", AvroSchema::parse(text).map(Self::Avro)),
+    pub(super) fn parse(source: &SchemaSource) -> Result<Self, String> {
+        let (language, parsed) = match source.language {
+            SchemaLanguage::Avro => ("Avro", AvroSchema::parse(source).map(Self::Avro)),
             SchemaLanguage::Protobuf => {
-                ("Protobuf", ProtobufSchema::parse(text).map(Self::Protobuf))
+                ("Protobuf", ProtobufSchema::parse(source).map(Self::Protobuf))
             }
             SchemaLanguage::JsonSchema => {
-                let parsed = serde_json::from_str(&text.text).map_err(|why| why.to_string());
+                let parsed = serde_json::from_str(&source.text).map_err(|error| error.to_string());
                 ("JSON Schema", parsed.map(Self::Json))
             }
         };
-        parsed.map_err(|why| format!("not a valid schema of {language}: {why}"))
+        parsed.map_err(|error| format!("not a valid schema of {language}: {error}"))
     }
 
+    /// Returns the name of the schema's language, as results report it.
     pub(super) const fn language_name(&self) -> &'static str {
         match self {
             Self::Avro(_) => "avro",
@@ -49,7 +53,8 @@ impl KeySchema {
         }
     }
 
-    /// Returns the fields of its values; none if these have no fields, or if they are not known.
+    /// Returns the top-level fields of the schema's values. The list is empty if the values have no
+    /// fields, or if these are unknown. `message` names the Protobuf message.
     pub(super) fn fields(&self, message: Option<&str>) -> Vec<SchemaField> {
         let fields = match self {
             Self::Avro(schema) => schema.fields(),
@@ -59,14 +64,16 @@ impl KeySchema {
             Self::Json(schema) => {
                 let names =
                     schema.get("properties").and_then(Value::as_object).into_iter().flatten();
-                let is_required = |name: &str| required(schema).any(|it| it == name);
+                let is_required =
+                    |name: &str| required_fields(schema).any(|required| required == name);
                 names.map(|(name, _)| (name.clone(), is_required(name))).collect()
             }
         };
         fields.into_iter().map(|(name, is_required)| SchemaField { name, is_required }).collect()
     }
 
-    /// Returns the key bytes of a value, with the schema's id.
+    /// Encodes a value as key bytes, prefixed with the schema `id`. `message` names the Protobuf
+    /// message.
     pub(super) fn encode(
         &self,
         id: u32,
@@ -80,13 +87,13 @@ impl KeySchema {
                 Ok(schema_id_prefix_protobuf(id, &indexes, &payload))
             }
             Self::Json(schema) => {
-                check(schema, &value.to_value())?;
+                check_json_value(schema, &value.to_value())?;
                 Ok(schema_id_prefix(id, value.to_string().as_bytes()))
             }
         }
     }
 
-    /// Returns the value of key bytes with a schema id; `None` if they are not of this schema.
+    /// Decodes a key with its schema id prefix. Returns `None` if the key does not fit this schema.
     pub(super) fn decode(&self, key: &[u8]) -> Option<OrderedJson> {
         let payload = key.get(PREFIX_BYTES..)?;
         match self {
@@ -97,13 +104,15 @@ impl KeySchema {
     }
 }
 
-fn required(schema: &Value) -> impl Iterator<Item = &str> {
+/// Returns the names of the fields that a JSON Schema requires.
+fn required_fields(schema: &Value) -> impl Iterator<Item = &str> {
     schema.get("required").and_then(Value::as_array).into_iter().flatten().filter_map(Value::as_str)
 }
 
-/// Checks the types of a JSON Schema: they decide whether 42 is a number or a string.
-fn check(schema: &Value, value: &Value) -> Result<(), String> {
-    let is_of = |kind: &Value| match kind.as_str() {
+/// Checks a value against the types and required fields of a JSON Schema, and ignores all other
+/// keywords. The type decides, for example, whether `42` is written as a number or a string.
+fn check_json_value(schema: &Value, value: &Value) -> Result<(), String> {
+    let has_type = |expected_type: &Value| match expected_type.as_str() {
         Some("string") => value.is_string(),
         Some("integer") => value.is_i64() || value.is_u64(),
         Some("number") => value.is_number(),
@@ -112,17 +121,23 @@ fn check(schema: &Value, value: &Value) -> Result<(), String> {
         Some("array") => value.is_array(),
         _ => value.is_null(),
     };
-    if let Some(kind) = schema.get("type")
-        && !kind.as_array().map_or_else(|| is_of(kind), |kinds| kinds.iter().any(is_of))
+    if let Some(expected_type) = schema.get("type")
+        && !expected_type
+            .as_array()
+            .map_or_else(|| has_type(expected_type), |types| types.iter().any(has_type))
     {
-        return Err(format!("{value} is not of the type {kind}"));
+        return Err(format!("{value} is not of the type {expected_type}"));
     }
-    let Some(members) = value.as_object() else { return Ok(()) };
-    if let Some(missing) = required(schema).find(|name| !members.contains_key(*name)) {
+
+    let Some(fields) = value.as_object() else { return Ok(()) };
+    if let Some(missing) = required_fields(schema).find(|name| !fields.contains_key(*name)) {
         return Err(format!("the member {missing} is missing"));
     }
-    let property = |name: &str| schema.get("properties")?.get(name);
-    members
-        .iter()
-        .try_for_each(|(name, value)| property(name).map_or(Ok(()), |it| check(it, value)))
+
+    for (name, field_value) in fields {
+        if let Some(field_schema) = schema.get("properties").and_then(|schemas| schemas.get(name)) {
+            check_json_value(field_schema, field_value)?;
+        }
+    }
+    Ok(())
 }

@@ -1,10 +1,10 @@
-//! A schema as it is written, with the schemas that it refers to.
+//! The unparsed text of a schema and of the schemas to which it refers, from a registry or a file.
 
 use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-/// The most bytes of a schema, or of a file with certificates.
+/// Maximum size of a schema file, a PEM file or a registry's response.
 pub(super) const MAX_FILE_BYTES: u64 = 8 << 20;
 
 /// The language of a schema.
@@ -15,17 +15,19 @@ pub(super) enum SchemaLanguage {
     JsonSchema,
 }
 
+/// Everything that is needed to parse a schema.
 #[derive(PartialEq, Eq)]
 pub(super) struct SchemaSource {
     pub(super) language: SchemaLanguage,
     pub(super) text: String,
-    /// The name and the text of each schema that it refers to. Each stands after those that it needs.
+    /// The name and the text of each referenced schema. Each comes after those on which it depends.
     pub(super) references: Vec<(String, String)>,
-    /// The folder with the files that it imports.
+    /// The directory in which Protobuf imports are looked up, if the schema comes from a file.
     pub(super) import_directory: Option<PathBuf>,
 }
 
 impl SchemaSource {
+    /// Reads a schema file, whose extension determines the language.
     pub(super) fn from_file(file: &Path) -> Result<Self, String> {
         let text = read_text_file(file)?;
         let language = match file.extension().and_then(|extension| extension.to_str()) {
@@ -44,28 +46,34 @@ impl SchemaSource {
 }
 
 impl SchemaLanguage {
-    /// Tells the language by the text. A type such as `string` is in both JSON Schema and Avro: it is
-    /// Avro's unless a keyword says otherwise.
+    /// Detects a schema's language from its text. Anything that is not JSON is taken for Protobuf.
+    ///
+    /// `{"type":"string"}` is valid in both Avro and JSON Schema, and counts as Avro. It takes a
+    /// keyword such as `title`, or a type such as `object`, to count as JSON Schema.
     pub(super) fn detect(text: &str) -> Self {
         let Ok(schema) = serde_json::from_str::<serde_json::Value>(text) else {
             return Self::Protobuf;
         };
+
         let keywords = ["$schema", "$ref", "title", "properties", "oneOf", "anyOf", "allOf"];
-        let kind = schema.get("type").and_then(|kind| kind.as_str());
-        let is_json_schema = kind != Some("record")
-            && keywords.iter().any(|keyword| schema.get(keyword).is_some())
-            || matches!(kind, Some("object" | "integer" | "number"));
+        let has_keyword = keywords.iter().any(|keyword| schema.get(keyword).is_some());
+        let is_json_schema = match schema.get("type").and_then(|name| name.as_str()) {
+            Some("record") => false,
+            Some("object" | "integer" | "number") => true,
+            _ => has_keyword,
+        };
         if is_json_schema { Self::JsonSchema } else { Self::Avro }
     }
 }
 
-/// Reads a small text file.
+/// Reads a UTF-8 file of at most [`MAX_FILE_BYTES`].
 pub(super) fn read_text_file(file: &Path) -> Result<String, String> {
     let mut text = String::new();
-    let read =
-        File::open(file).and_then(|file| file.take(MAX_FILE_BYTES + 1).read_to_string(&mut text));
-    match read.map_err(|why| why.to_string())? as u64 {
-        ..=MAX_FILE_BYTES => Ok(text),
-        _ => Err(format!("file must have at most {MAX_FILE_BYTES} bytes, got more")),
+    let length = File::open(file)
+        .and_then(|file| file.take(MAX_FILE_BYTES + 1).read_to_string(&mut text))
+        .map_err(|error| error.to_string())?;
+    if length as u64 > MAX_FILE_BYTES {
+        return Err(format!("file must have at most {MAX_FILE_BYTES} bytes, got more"));
     }
+    Ok(text)
 }

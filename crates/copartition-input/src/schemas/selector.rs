@@ -1,8 +1,8 @@
-//! Names the schemas with which a value is encoded.
+//! [`SchemaSelector`], which is also available in a build without the `registry` feature.
 
-/// The schemas with which a value is encoded.
+/// Selects the schemas with which a value is encoded as a key.
 pub enum SchemaSelector {
-    /// The one with this id.
+    /// The schema with this id.
     Id(u32),
     /// Every version of this subject.
     Subject(String),

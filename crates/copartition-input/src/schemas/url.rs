@@ -1,11 +1,13 @@
-//! The login in a registry's URL, which must not be printed.
+//! Separates the credentials from a registry's URL, so that the URL can be printed.
 
-/// Returns a URL without its `USER:PASSWORD@`, and that login. Any other word stays as it is.
-pub fn split_credentials(word: &str) -> (String, Option<&str>) {
+/// Splits `https://USER:PASSWORD@host` into `https://host` and `USER:PASSWORD`.
+///
+/// A text that is not a URL with credentials is returned unchanged.
+pub fn split_credentials(text: &str) -> (String, Option<&str>) {
     let parts =
-        word.split_once("://").and_then(|(scheme, rest)| Some((scheme, rest.rsplit_once('@')?)));
+        text.split_once("://").and_then(|(scheme, rest)| Some((scheme, rest.rsplit_once('@')?)));
     match parts {
-        Some((scheme, (login, rest))) => (format!("{scheme}://{rest}"), Some(login)),
-        None => (word.into(), None),
+        Some((scheme, (credentials, rest))) => (format!("{scheme}://{rest}"), Some(credentials)),
+        None => (text.into(), None),
     }
 }

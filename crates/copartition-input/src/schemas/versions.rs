@@ -1,4 +1,6 @@
-//! Encodes a value, as people write it, under each version of its schema.
+//! Encodes a key that the user has typed with every version of its schema.
+//!
+//! Each version has its own schema id, and so yields different key bytes for the same value.
 
 use copartition_analysis::{Error, SchemaKey};
 
@@ -8,33 +10,41 @@ use super::schema::{KeySchema, SchemaField};
 /// One version of a key's schema.
 pub(super) struct SchemaVersion {
     pub(super) id: u32,
-    /// Its number in the subject, if it was found by a subject.
+    /// The version's number within its subject, if the schema was selected by subject.
     pub(super) number: Option<u32>,
     pub(super) schema: KeySchema,
 }
 
-/// Returns the key bytes of a text under each version that it fits, and gives `note` a line about each other one.
+/// Returns the key bytes of `text` for each version that it fits, and warns about the others.
 ///
-/// The text is JSON or a plain string. Each version takes the fields that it has, and its own defaults
-/// for the rest. A single value is that of the key's only field.
+/// `text` is JSON or a plain string. Each version takes the fields that it knows, and uses its own
+/// defaults for the rest. A single value fills the key's only field. `message` names the Protobuf
+/// message.
 pub(super) fn encode_with_versions(
     text: &str,
     versions: &[SchemaVersion],
     message: Option<&str>,
-    note: fn(&str),
+    warn: fn(&str),
 ) -> Result<Vec<SchemaKey>, Error> {
-    if message.is_some() && !versions.iter().any(|it| matches!(it.schema, KeySchema::Protobuf(_))) {
+    if message.is_some()
+        && !versions.iter().any(|version| matches!(version.schema, KeySchema::Protobuf(_)))
+    {
         return Err("--message is only for Protobuf, got another schema".into());
     }
-    let fields: Vec<Vec<SchemaField>> =
-        versions.iter().map(|it| it.schema.fields(message)).collect();
-    let readings = readings(text, &fields)?;
-    let (mut keys, mut unfit) = (Vec::<SchemaKey>::new(), Vec::new());
-    for (SchemaVersion { id, number, schema }, own) in versions.iter().zip(&fields) {
-        let mut tried =
-            readings.iter().map(|value| schema.encode(*id, &shaped(value, own, &fields), message));
-        let first = tried.next().unwrap_or_else(|| Err(String::new()));
-        match first.or_else(|why| tried.find(Result::is_ok).unwrap_or(Err(why))) {
+
+    let fields_by_version: Vec<Vec<SchemaField>> =
+        versions.iter().map(|version| version.schema.fields(message)).collect();
+    let interpretations = parse_key_text(text, &fields_by_version)?;
+
+    let mut keys = Vec::<SchemaKey>::new();
+    let mut failures = Vec::new();
+    for (SchemaVersion { id, number, schema }, fields) in versions.iter().zip(&fields_by_version) {
+        // The first interpretation that fits is used. If none does, the first one's error is kept.
+        let mut attempts = interpretations.iter().map(|value| {
+            schema.encode(*id, &adapt_to_version(value, fields, &fields_by_version), message)
+        });
+        let first = attempts.next().unwrap_or_else(|| Err(String::new()));
+        match first.or_else(|error| attempts.find(Result::is_ok).unwrap_or(Err(error))) {
             Ok(key) => {
                 // A schema that was deleted and registered again keeps its id.
                 keys.retain(|known| known.schema_id != *id);
@@ -45,18 +55,19 @@ pub(super) fn encode_with_versions(
                     key,
                 });
             }
-            Err(why) => unfit.push((id, why)),
+            Err(error) => failures.push((id, error)),
         }
     }
-    match unfit.last() {
-        Some((id, why)) if keys.is_empty() => Err(Error::invalid_value(
+
+    match failures.last() {
+        Some((id, error)) if keys.is_empty() => Err(Error::invalid_value(
             format!("the key must fit its schema (id {id})"),
-            format!("{text}: {why}"),
+            format!("{text}: {error}"),
         )),
         None if keys.is_empty() => Err("the key's schema must have a version, got none".into()),
         _ => {
-            for (id, _) in unfit {
-                note(&format!(
+            for (id, _) in failures {
+                warn(&format!(
                     "schema id {id} is left out, since the key does not fit it; --schema-id {id} tells why"
                 ));
             }
@@ -65,48 +76,66 @@ pub(super) fn encode_with_versions(
     }
 }
 
-/// Returns what a text may mean, the likeliest first: 42 is a number, or else a string.
-fn readings(text: &str, fields: &[Vec<SchemaField>]) -> Result<Vec<OrderedJson>, Error> {
+/// Returns the values that a text may stand for, most likely first. For example, `42` is a number,
+/// or else a string.
+///
+/// Fails for an object with a field that no version has, and for invalid JSON that starts with `{`.
+fn parse_key_text(
+    text: &str,
+    fields_by_version: &[Vec<SchemaField>],
+) -> Result<Vec<OrderedJson>, Error> {
     let string = OrderedJson::Scalar(text.into());
     match serde_json::from_str(text) {
-        Ok(OrderedJson::Object(members)) if fields.iter().any(|fields| !fields.is_empty()) => {
-            // A misspelled field would silently get its default.
-            let known = || fields.iter().flatten().map(|field| field.name.as_str());
-            if let Some(unknown) = members.keys().find(|name| known().all(|it| it != *name)) {
-                let mut known: Vec<&str> = known().collect();
-                known.sort_unstable();
-                known.dedup();
-                let known = known.join(", ");
+        Ok(OrderedJson::Object(object))
+            if fields_by_version.iter().any(|fields| !fields.is_empty()) =>
+        {
+            // A misspelled field would otherwise be dropped, and the real one would get its
+            // default.
+            let known_names =
+                || fields_by_version.iter().flatten().map(|field| field.name.as_str());
+            if let Some(unknown) =
+                object.keys().find(|name| known_names().all(|known| known != *name))
+            {
+                let mut known_names: Vec<&str> = known_names().collect();
+                known_names.sort_unstable();
+                known_names.dedup();
+                let known_names = known_names.join(", ");
                 return Err(Error::invalid_value(
-                    format!("the key's fields must be among {known}"),
+                    format!("the key's fields must be among {known_names}"),
                     unknown,
                 ));
             }
-            Ok(vec![OrderedJson::Object(members)])
+            Ok(vec![OrderedJson::Object(object)])
         }
         Ok(value) => Ok(vec![value, string]),
-        Err(why) if text.starts_with('{') => {
-            let wanted = "a key in braces must be JSON, such as '{\"id\":42}'";
-            Err(Error::invalid_value(wanted, format_args!("{text}: {why}")))
+        Err(error) if text.starts_with('{') => {
+            let requirement = "a key in braces must be JSON, such as '{\"id\":42}'";
+            Err(Error::invalid_value(requirement, format_args!("{text}: {error}")))
         }
         Err(_) => Ok(vec![string]),
     }
 }
 
-/// Gives a value the shape of a version with the fields `own`.
-fn shaped(value: &OrderedJson, own: &[SchemaField], all: &[Vec<SchemaField>]) -> OrderedJson {
-    let has = |name: &str| own.iter().any(|field| field.name == name);
+/// Adapts a value to the schema version that has these `fields`.
+///
+/// An object loses the fields that the version lacks. Any other value, such as `42`, is wrapped as
+/// `{"id":42}` if `id` is the single field of this version, or of another and also exists here.
+fn adapt_to_version(
+    value: &OrderedJson,
+    fields: &[SchemaField],
+    fields_by_version: &[Vec<SchemaField>],
+) -> OrderedJson {
+    let has_field = |name: &str| fields.iter().any(|field| field.name == name);
     match value {
-        _ if own.is_empty() => value.clone(),
-        OrderedJson::Object(members) => {
-            let members = members.iter().filter(|(name, _)| has(name));
-            OrderedJson::Object(
-                members.map(|(name, value)| (name.clone(), value.clone())).collect(),
-            )
+        _ if fields.is_empty() => value.clone(),
+        OrderedJson::Object(object) => {
+            let kept = object.iter().filter(|(name, _)| has_field(name));
+            OrderedJson::Object(kept.map(|(name, value)| (name.clone(), value.clone())).collect())
         }
         _ => {
-            let versions = std::iter::once(own).chain(all.iter().map(Vec::as_slice));
-            match versions.filter_map(only_field).find(|name| has(name)) {
+            let versions =
+                std::iter::once(fields).chain(fields_by_version.iter().map(Vec::as_slice));
+            match versions.filter_map(single_value_field).find(|name| has_field(name)) {
                 Some(name) => {
                     OrderedJson::Object([(name.into(), value.clone())].into_iter().collect())
                 }
@@ -116,8 +145,11 @@ fn shaped(value: &OrderedJson, own: &[SchemaField], all: &[Vec<SchemaField>]) ->
     }
 }
 
-/// Returns the only field, or the only one that is required.
-fn only_field(fields: &[SchemaField]) -> Option<&str> {
-    let mut wanted = fields.iter().filter(|field| field.is_required || fields.len() == 1);
-    wanted.next().filter(|_| wanted.next().is_none()).map(|field| field.name.as_str())
+/// Returns the field that a single value fills: the only field, or else the only required one.
+fn single_value_field(fields: &[SchemaField]) -> Option<&str> {
+    let mut eligible = fields.iter().filter(|field| field.is_required || fields.len() == 1);
+    match (eligible.next(), eligible.next()) {
+        (Some(field), None) => Some(&field.name),
+        _ => None,
+    }
 }
