@@ -11,13 +11,13 @@ use copartition_analysis::{
     self as analysis, KeyDisplayFormat, SchemaKey, defaults, parse_unsigned,
 };
 
-use crate::failure::Outcome;
-use crate::page::Html;
-use crate::schemas::{Schemas, Subject, needs_a_value};
-use crate::stderr::note;
+use crate::error::CliResult;
+use crate::html_page::HtmlArg;
+use crate::schemas::{SchemaSelectorArgs, SchemaSourceArgs, schema_flag_error};
+use crate::stderr::print_note;
 
 #[derive(Args)]
-pub(crate) struct Key {
+pub(crate) struct KeyArgs {
     /// The key
     #[arg(allow_negative_numbers = true, required_unless_present = "no_key")]
     key: Option<OsString>,
@@ -27,12 +27,12 @@ pub(crate) struct Key {
     #[command(flatten)]
     pub(crate) format: KeyFormatArg,
     #[command(flatten)]
-    subject: Subject,
+    subject: SchemaSelectorArgs,
 }
 
-impl Key {
+impl KeyArgs {
     /// The key as it was given; nothing for `--no-key`.
-    pub(crate) const fn texts(&self) -> &[OsString] {
+    pub(crate) const fn raw_keys(&self) -> &[OsString] {
         self.key.as_slice()
     }
 
@@ -42,7 +42,7 @@ impl Key {
     }
 
     /// The key's bytes; `None` for `--no-key`.
-    pub(crate) fn bytes(&self) -> Result<Option<Vec<u8>>, Error> {
+    pub(crate) fn to_bytes(&self) -> Result<Option<Vec<u8>>, Error> {
         let Some(text) = &self.key else {
             return Ok(None);
         };
@@ -52,23 +52,25 @@ impl Key {
     }
 
     /// The key's bytes under each version of its schema, the oldest first; `None` without a schema.
-    pub(crate) fn versions(
+    pub(crate) fn encode_with_schema(
         &self,
-        shown: &Shown,
+        shown: &KeyDisplayArgs,
         topic: Option<&str>,
-    ) -> Outcome<Option<Vec<SchemaKey>>> {
+    ) -> CliResult<Option<Vec<SchemaKey>>> {
         let versions = match self.key.as_ref().filter(|_| !self.is_stdin()) {
-            Some(text) => shown.schemas.keys(text, self.format.key_format, &self.subject, topic)?,
+            Some(text) => {
+                shown.schemas.encode_key(text, self.format.key_format, &self.subject, topic)?
+            }
             None => None,
         };
-        match self.subject.flag() {
-            Some(flag) if versions.is_none() => Err(needs_a_value(flag)),
+        match self.subject.first_specified_flag() {
+            Some(flag) if versions.is_none() => Err(schema_flag_error(flag)),
             _ => Ok(versions),
         }
     }
 
     /// The arguments for another command about the same key, with these other options.
-    pub(crate) fn arguments(&self, redact: bool, options: &str) -> String {
+    pub(crate) fn to_cli_arguments(&self, redact: bool, options: &str) -> String {
         let key = match &self.key {
             None => return format!("--no-key {options}"),
             Some(_) if redact => "KEY".into(),
@@ -90,50 +92,50 @@ pub(crate) struct KeyFormatArg {
     /// How to convert the text to key bytes: numbers are big-endian, uuid is Java's 36 characters
     /// and uuid-bytes 16 bytes; json only quotes the text, so pass JSON that is already serialized as
     /// utf8; see `copartition key`
-    #[arg(long, value_name = "FORMAT", default_value = "utf8", value_parser = named(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
+    #[arg(long, value_name = "FORMAT", default_value = "utf8", value_parser = name_parser(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
     pub(crate) key_format: KeyFormat,
 }
 
 #[derive(Args)]
-pub(crate) struct Count {
+pub(crate) struct PartitionCountArg {
     /// The topic's partition count
     #[arg(short = 'n', long, value_name = "N", allow_negative_numbers = true)]
     partitions: String,
 }
 
-impl Count {
+impl PartitionCountArg {
     /// The argument, for another command with the same one.
-    pub(crate) fn argument(&self) -> String {
+    pub(crate) fn to_cli_argument(&self) -> String {
         format!("-n {}", shell_quote(&self.partitions))
     }
 
-    pub(crate) fn get(&self) -> Result<PartitionCount, Error> {
-        partition_count(&self.partitions)
+    pub(crate) fn parse(&self) -> Result<PartitionCount, Error> {
+        parse_partition_count(&self.partitions)
     }
 }
 
 #[derive(Args)]
-pub(crate) struct Partitioner {
+pub(crate) struct PartitionerArg {
     /// The partitioner, such as java, librdkafka:murmur2 or kafkajs@1; see `copartition clients`
     /// [default: java]
     #[arg(short = 'P', long = "partitioner", value_name = "NAME")]
     name: Option<String>,
 }
 
-impl Partitioner {
+impl PartitionerArg {
     pub(crate) fn resolve(&self) -> Result<Resolved, Error> {
         resolve_with_note(self.name.as_deref().unwrap_or(defaults::PARTITIONER))
     }
 
     /// The partitioner, if one was named.
-    pub(crate) fn given(&self) -> Result<Option<Resolved>, Error> {
+    pub(crate) fn resolve_explicit(&self) -> Result<Option<Resolved>, Error> {
         self.name.as_deref().map(resolve_with_note).transpose()
     }
 
     /// Prints what the name was resolved to, if one was given.
-    pub(crate) fn say(&self, resolved: &Resolved, form: Form) {
+    pub(crate) fn print_notes(&self, resolved: &Resolved, form: OutputFormat) {
         if let Some(given) = &self.name {
-            say(given, resolved, form);
+            print_resolution_notes(given, resolved, form);
         }
     }
 }
@@ -143,29 +145,29 @@ impl Partitioner {
 pub(crate) fn resolve_with_note(name: &str) -> Result<Resolved, Error> {
     let resolved = resolve(name)?;
     if let Some(text) = analysis::hashed_input_note(resolved.partitioner) {
-        note(&text);
+        print_note(&text);
     }
     Ok(resolved)
 }
 
 /// Prints on stderr what a given name was resolved to, beside a table, and in every form a doubt about
 /// its version.
-pub(crate) fn say(given: &str, resolved: &Resolved, form: Form) {
-    if form == Form::Table {
-        say_row(given, resolved);
+pub(crate) fn print_resolution_notes(given: &str, resolved: &Resolved, form: OutputFormat) {
+    if form == OutputFormat::Table {
+        print_resolved_name(given, resolved);
     }
-    say_version_note(resolved);
+    print_version_note(resolved);
 }
 
 /// Prints on stderr why the result may be wrong for a name.
-pub(crate) fn say_version_note(resolved: &Resolved) {
+pub(crate) fn print_version_note(resolved: &Resolved) {
     if let Some(version_note) = resolved.version_note {
-        note(&version_note.to_string());
+        print_note(&version_note.to_string());
     }
 }
 
 /// Prints the row that a name stands for, unless all versions of its client use this rule.
-pub(crate) fn say_row(given: &str, resolved: &Resolved) {
+pub(crate) fn print_resolved_name(given: &str, resolved: &Resolved) {
     let Some(client) = resolved.client else {
         return;
     };
@@ -174,15 +176,19 @@ pub(crate) fn say_row(given: &str, resolved: &Resolved) {
         true => client.to_string(),
         false => format!("{name} ({client})"),
     };
-    match retired(given, client, resolved) {
-        Some(other) => note(&format!("using {taken}; {other} puts keys on other partitions")),
-        None if given != name => note(&format!("using {taken}")),
+    match find_version_with_other_rule(given, client, resolved) {
+        Some(other) => print_note(&format!("using {taken}; {other} puts keys on other partitions")),
+        None if given != name => print_note(&format!("using {taken}")),
         None => {}
     }
 }
 
 /// Names the earlier version in which this name meant another rule.
-fn retired(given: &str, client: &Client, resolved: &Resolved) -> Option<String> {
+fn find_version_with_other_rule(
+    given: &str,
+    client: &Client,
+    resolved: &Resolved,
+) -> Option<String> {
     if given.contains('@') {
         return None;
     }
@@ -199,76 +205,76 @@ fn retired(given: &str, client: &Client, resolved: &Resolved) -> Option<String> 
 }
 
 #[derive(Clone, Copy, Args)]
-pub(crate) struct Format {
+pub(crate) struct FormatArg {
     /// How to print
-    #[arg(long, value_enum, default_value_t = Form::Table)]
-    pub(crate) format: Form,
+    #[arg(long, value_enum, default_value_t = OutputFormat::Table)]
+    pub(crate) format: OutputFormat,
 }
 
 /// How an answer is printed.
 #[derive(Args)]
-pub(crate) struct Printed {
+pub(crate) struct ReportArgs {
     #[command(flatten)]
-    pub(crate) format: Format,
+    pub(crate) format: FormatArg,
     /// Print the details too, such as the totals
     #[arg(long)]
     pub(crate) details: bool,
     /// How many keys to list; --format ndjson and csv list all split keys
-    #[arg(long, value_name = "N", default_value_t = defaults::TOP, value_parser = top)]
+    #[arg(long, value_name = "N", default_value_t = defaults::TOP, value_parser = parse_non_negative)]
     pub(crate) top: usize,
     #[command(flatten)]
-    pub(crate) html: Html,
+    pub(crate) html: HtmlArg,
     #[command(flatten)]
-    pub(crate) shown: Shown,
+    pub(crate) display: KeyDisplayArgs,
 }
 
-impl Printed {
+impl ReportArgs {
     /// How a short answer is printed: there is no list to cut.
-    pub(crate) fn of_key(format: &Format, html: &Html, shown: &Shown) -> Self {
+    pub(crate) fn without_list(format: &FormatArg, html: &HtmlArg, shown: &KeyDisplayArgs) -> Self {
         let (format, html, shown) = (*format, html.clone(), shown.clone());
-        Self { format, details: false, top: usize::MAX, html, shown }
+        Self { format, details: false, top: usize::MAX, html, display: shown }
     }
 }
 
 /// How an answer that is not about a topic is printed.
 #[derive(Args)]
-pub(crate) struct Plain {
+pub(crate) struct BasicReportArgs {
     #[command(flatten)]
-    pub(crate) format: Format,
+    pub(crate) format: FormatArg,
     /// Print the details too
     #[arg(long)]
     details: bool,
     #[command(flatten)]
-    html: Html,
+    html: HtmlArg,
 }
 
-impl Plain {
+impl BasicReportArgs {
     /// The same for an answer that shows no key of a topic.
-    pub(crate) fn printed(&self) -> Printed {
-        Printed {
+    pub(crate) fn to_report_args(&self) -> ReportArgs {
+        ReportArgs {
             format: self.format,
             details: self.details,
             top: usize::MAX,
             html: self.html.clone(),
-            shown: Shown::default(),
+            display: KeyDisplayArgs::default(),
         }
     }
 }
 
 #[derive(Clone, Default, Args)]
-pub(crate) struct Shown {
+pub(crate) struct KeyDisplayArgs {
     /// How keys are shown; JSON always has the bytes in hexadecimal
-    #[arg(long, value_name = "HOW", default_value = "auto", value_parser = named(KeyDisplayFormat::ALL.map(KeyDisplayFormat::name), KeyDisplayFormat::from_name))]
+    #[arg(long, value_name = "HOW", default_value = "auto", value_parser = name_parser(KeyDisplayFormat::ALL.map(KeyDisplayFormat::name), KeyDisplayFormat::from_name))]
     pub(crate) show_key: KeyDisplayFormat,
     /// Show a short digest instead of each key
     #[arg(long, action = ArgAction::SetTrue)]
     pub(crate) redact: bool,
     #[command(flatten)]
-    pub(crate) schemas: Schemas,
+    pub(crate) schemas: SchemaSourceArgs,
 }
 
-impl Shown {
-    pub(crate) fn get(&self) -> analysis::KeyDisplay {
+impl KeyDisplayArgs {
+    pub(crate) fn to_key_display(&self) -> analysis::KeyDisplay {
         let is_decoded = self.show_key == KeyDisplayFormat::Auto && !self.redact;
         let decoder = is_decoded.then(|| self.schemas.decoder()).flatten();
         let show_key = decoder.map_or(self.show_key, KeyDisplayFormat::Decoded);
@@ -278,7 +284,7 @@ impl Shown {
 
 /// How output is printed.
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub(crate) enum Form {
+pub(crate) enum OutputFormat {
     /// For people
     Table,
     /// One document
@@ -290,24 +296,24 @@ pub(crate) enum Form {
 }
 
 /// A count is read as text, so that the core makes the error if it is not a number.
-pub(crate) fn partition_count(text: &str) -> Result<PartitionCount, Error> {
+pub(crate) fn parse_partition_count(text: &str) -> Result<PartitionCount, Error> {
     match parse_unsigned::<i64>(text.as_bytes()) {
         Some(count) => PartitionCount::try_from(count),
         None => Err(Error::partition_count(text)),
     }
 }
 
-pub(crate) fn top(text: &str) -> Result<usize, &'static str> {
+pub(crate) fn parse_non_negative(text: &str) -> Result<usize, &'static str> {
     parse_unsigned(text.as_bytes()).ok_or("must be a whole number of 0 or more")
 }
 
-pub(crate) fn at_least_one(text: &str) -> Result<usize, &'static str> {
+pub(crate) fn parse_positive(text: &str) -> Result<usize, &'static str> {
     let number = parse_unsigned(text.as_bytes()).filter(|number| *number > 0);
     number.ok_or("must be a whole number of 1 or more")
 }
 
 /// Reads one of the names that the other crates have.
-pub(crate) fn named<T: Clone + Send + Sync + 'static, const N: usize>(
+pub(crate) fn name_parser<T: Clone + Send + Sync + 'static, const N: usize>(
     names: [&'static str; N],
     find: fn(&str) -> Option<T>,
 ) -> impl TypedValueParser<Value = T> {

@@ -8,10 +8,10 @@ use copartition_analysis::report::shell_quote;
 use copartition_analysis::{AnalysisResult, CheckConfigOptions, ErrorKind, FileSetting, defaults};
 use copartition_input::read_settings;
 
-use crate::args::Plain;
-use crate::failure::{Failure, Outcome};
-use crate::output::Out;
-use crate::stderr::note;
+use crate::args::BasicReportArgs;
+use crate::error::{CliError, CliResult};
+use crate::output::Output;
+use crate::stderr::print_note;
 
 /// Show what a client's configuration does, and which settings have no effect.
 ///
@@ -20,7 +20,7 @@ use crate::stderr::note;
 /// decides, or a setting is not understood. Otherwise it is 1 when a setting is ignored, refused or deprecated.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct CheckConfig {
+pub(crate) struct CheckConfigArgs {
     /// The client, perhaps with a version, such as java@3.9.1; see `copartition clients`
     pub(crate) client: String,
     /// Its settings, such as partitioner=murmur2_random; if two contradict, the last one is used
@@ -33,50 +33,50 @@ pub(crate) struct CheckConfig {
     #[arg(long, value_name = "NAME", default_value = defaults::PARTITIONER)]
     pub(crate) like: String,
     #[command(flatten)]
-    pub(crate) printed: Plain,
+    pub(crate) report: BasicReportArgs,
 }
 
-pub(crate) fn run(args: &CheckConfig, out: &mut Out) -> Outcome {
+pub(crate) fn run(args: &CheckConfigArgs, out: &mut Output) -> CliResult {
     let options = CheckConfigOptions {
         settings: args.settings.clone(),
         target_partitioner: Some(args.like.clone()),
     };
     let checked = options.run_with_file(&args.client, &file(args)?)?;
     for text in checked.version_note.iter().chain(&checked.like_version_note) {
-        note(text);
+        print_note(text);
     }
     // A known setting may have no value, such as a block of Beats.
     let is_name = |text: &&String| !text.contains(['=', ':', ' ']);
     let unknown = |text: &&String| is_name(text) && checked.not_known.contains(*text);
     match (1..).zip(&args.settings).find(|(_, text)| unknown(text)) {
         Some((number, text)) => Err(no_setting(number, text)),
-        None => out.plain_answer(&args.printed, &checked),
+        None => out.print_basic_result(&args.report, &checked),
     }
 }
 
 /// The error for a word that is not a setting. It is shown only if it names a file, since it may be a
 /// password behind a space.
-fn no_setting(number: usize, word: &str) -> Failure {
+fn no_setting(number: usize, word: &str) -> CliError {
     let got = match Path::new(word).is_file() {
         true => format!(
             "{word}, which is a file: use -F for a configuration file; copy the settings of a program"
         ),
         false => "one word; for a file use -F".into(),
     };
-    Failure::Error(format!(
+    CliError::Message(format!(
         "setting {number} must be NAME=VALUE, such as partitioner=murmur2_random, got {got}"
     ))
 }
 
 /// The settings of the file, if there is one.
-fn file(args: &CheckConfig) -> Outcome<Vec<FileSetting>> {
+fn file(args: &CheckConfigArgs) -> CliResult<Vec<FileSetting>> {
     let Some(file) = &args.properties else { return Ok(Vec::new()) };
     let settings = read_settings(file).map_err(|why| match why.kind() {
         ErrorKind::NotProperties => why.with_hint(&as_arguments(&args.client)),
         _ => why,
     })?;
     if settings.is_empty() {
-        note(&format!("{}: the file has no settings", file.to_string_lossy()));
+        print_note(&format!("{}: the file has no settings", file.to_string_lossy()));
     }
     Ok(settings)
 }

@@ -8,10 +8,10 @@ use copartition_analysis::report::shell_quote_path;
 use copartition_analysis::{Analysis, AnalysisResult, ChooseKeyOptions};
 use copartition_input::InputFormat;
 
-use crate::args::{Printed, named, partition_count};
-use crate::failure::Outcome;
-use crate::input::{Reading, Skips, Wanted, name_of};
-use crate::output::Out;
+use crate::args::{ReportArgs, name_parser, parse_partition_count};
+use crate::error::CliResult;
+use crate::input::{FileArgs, ReadRequirements, SkipLog, describe_files};
+use crate::output::Output;
 
 /// Compare the fields of events as keys, and show which one is good.
 ///
@@ -21,7 +21,7 @@ use crate::output::Out;
 /// for good and for poor keys, and 3 with too few events.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct ChooseKey {
+pub(crate) struct ChooseKeyArgs {
     /// The files with the events: CSV, TSV, NDJSON or Parquet; `-` is stdin
     #[arg(value_name = "FILE", required = true)]
     files: Vec<OsString>,
@@ -37,7 +37,7 @@ pub(crate) struct ChooseKey {
     #[arg(short = 'n', long, value_name = "N", allow_negative_numbers = true)]
     partitions: Option<String>,
     /// The input's format [default: detected]
-    #[arg(long, value_name = "FORMAT", value_parser = named(InputFormat::ALL.map(InputFormat::name), InputFormat::from_name))]
+    #[arg(long, value_name = "FORMAT", value_parser = name_parser(InputFormat::ALL.map(InputFormat::name), InputFormat::from_name))]
     input: Option<InputFormat>,
     /// The field with the number of records that a row stands for
     #[arg(long, value_name = "FIELD")]
@@ -46,33 +46,33 @@ pub(crate) struct ChooseKey {
     #[arg(long, value_name = "TOKEN")]
     null_token: Option<OsString>,
     #[command(flatten)]
-    pub(crate) printed: Printed,
+    pub(crate) report: ReportArgs,
 }
 
-pub(crate) fn run(args: &ChooseKey, out: &mut Out) -> Outcome {
-    let page = args.printed.html.open()?;
+pub(crate) fn run(args: &ChooseKeyArgs, out: &mut Output) -> CliResult {
+    let page = args.report.html.open()?;
     let options = ChooseKeyOptions {
-        partitions: args.partitions.as_deref().map(partition_count).transpose()?,
+        partitions: args.partitions.as_deref().map(parse_partition_count).transpose()?,
         keys: args.key.iter().map(|key| key.split(',').map(Into::into).collect()).collect(),
         entity: args.entity.clone(),
-        key_display: args.printed.shown.get(),
+        key_display: args.report.display.to_key_display(),
     };
     let mut analysis = options.start()?;
     let reading =
-        Reading::of_events(args.input, args.weight_field.clone(), args.null_token.clone());
-    let mut skips = Skips::default();
+        FileArgs::for_events(args.input, args.weight_field.clone(), args.null_token.clone());
+    let mut skips = SkipLog::default();
     for file in &args.files {
-        reading.read(file, &Wanted::default(), &mut |source| {
+        reading.read(file, &ReadRequirements::default(), &mut |source| {
             analysis.read_source(source).map(|()| skips.add(source))
         })?;
     }
     let answer = analysis.finish()?;
     let files = args.files.iter().map(|file| shell_quote_path(&file.to_string_lossy()));
     let words = files.chain([format!("-n {}", answer.partitions)]);
-    let words = words.chain(reading.arguments(args.printed.shown.redact));
+    let words = words.chain(reading.arguments(args.report.display.redact));
     let input = words.collect::<Vec<_>>().join(" ");
-    let report = |most| answer.to_report(&name_of(&args.files), most).with_input(&input);
-    out.answer_for(&args.printed, page, (&answer, &skips), &Coverage::default(), &report)
+    let report = |most| answer.to_report(&describe_files(&args.files), most).with_input(&input);
+    out.print_result_with(&args.report, page, (&answer, &skips), &Coverage::default(), &report)
 }
 
 const EXAMPLES: &str = r"Examples:

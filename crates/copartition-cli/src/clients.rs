@@ -3,9 +3,9 @@
 use clap::Args;
 use copartition_analysis::list_clients;
 
-use crate::args::Plain;
-use crate::failure::Outcome;
-use crate::output::Out;
+use crate::args::BasicReportArgs;
+use crate::error::CliResult;
+use crate::output::Output;
 
 /// List every client: what each of its settings does.
 ///
@@ -13,13 +13,13 @@ use crate::output::Out;
 /// versions, how all this is known, and every partitioner with its other names.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct Clients {
+pub(crate) struct ClientsArgs {
     #[command(flatten)]
-    pub(crate) printed: Plain,
+    pub(crate) report: BasicReportArgs,
 }
 
-pub(crate) fn run(args: &Clients, out: &mut Out) -> Outcome {
-    out.plain_answer(&args.printed, &list_clients())
+pub(crate) fn run(args: &ClientsArgs, out: &mut Output) -> CliResult {
+    out.print_basic_result(&args.report, &list_clients())
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -6,85 +6,85 @@ use std::fmt::Write;
 use clap::builder::styling::Styles;
 use clap::{Parser, Subcommand};
 
-use crate::args::{Plain, Shown};
-use crate::check_config::CheckConfig;
-use crate::choose_key::ChooseKey;
-use crate::clients::Clients;
-use crate::compare::Compare;
-use crate::completions::Completions;
-use crate::explain::Explain;
-use crate::find::Find;
-use crate::group::Group;
-use crate::identify::Identify;
-use crate::key_forms::KeyForms;
-use crate::keys_for::{KeysFor, ProbeKeys};
-use crate::man::Man;
-use crate::place::Place;
-use crate::plan::Plan;
-use crate::scan::Scan;
-use crate::schemas::Schemas;
+use crate::args::{BasicReportArgs, KeyDisplayArgs};
+use crate::check_config::CheckConfigArgs;
+use crate::choose_key::ChooseKeyArgs;
+use crate::clients::ClientsArgs;
+use crate::compare::CompareArgs;
+use crate::completions::CompletionsArgs;
+use crate::explain::ExplainArgs;
+use crate::find::FindArgs;
+use crate::group::GroupArgs;
+use crate::identify::IdentifyArgs;
+use crate::key_forms::KeyFormsArgs;
+use crate::keys_for::{KeysForArgs, ProbeKeysArgs};
+use crate::man::ManArgs;
+use crate::place::PlaceArgs;
+use crate::plan::PlanArgs;
+use crate::scan::ScanArgs;
+use crate::schemas::SchemaSourceArgs;
 use crate::secret::Operands;
-use crate::settings::Settings;
-use crate::split_keys::SplitKeys;
-use crate::spread::Spread;
-use crate::verify::Verify;
-use crate::watch::Watch;
-use crate::where_key::Where;
+use crate::settings::SettingsArgs;
+use crate::split_keys::SplitKeysArgs;
+use crate::spread::SpreadArgs;
+use crate::verify::VerifyArgs;
+use crate::watch::WatchArgs;
+use crate::where_key::WhereArgs;
 
 /// Find the Kafka partition that each client gives a key, and what that means for a topic.
 /// Read-only: no command ever writes to a topic.
 ///
 /// Exit status: 0 fine, 1 a difference was found, 2 an error, 3 cannot tell (no data).
 #[derive(Parser)]
-#[command(name = "copartition", version, max_term_width = 100, help_template = help())]
-pub(crate) struct Arguments {
+#[command(name = "copartition", version, max_term_width = 100, help_template = help_template())]
+pub(crate) struct Cli {
     #[command(subcommand)]
     pub(crate) command: Command,
 }
 
 #[derive(Subcommand)]
 pub(crate) enum Command {
-    Where(Where),
-    Explain(Explain),
-    Key(KeyForms),
-    Place(Place),
-    Spread(Spread),
-    Scan(Scan),
-    Identify(Identify),
-    SplitKeys(SplitKeys),
-    Verify(Verify),
-    Watch(Watch),
-    KeysFor(KeysFor),
-    ProbeKeys(ProbeKeys),
-    Compare(Compare),
-    ChooseKey(ChooseKey),
-    Plan(Plan),
-    Group(Group),
-    Clients(Clients),
+    Where(WhereArgs),
+    Explain(ExplainArgs),
+    Key(KeyFormsArgs),
+    Place(PlaceArgs),
+    Spread(SpreadArgs),
+    Scan(ScanArgs),
+    Identify(IdentifyArgs),
+    SplitKeys(SplitKeysArgs),
+    Verify(VerifyArgs),
+    Watch(WatchArgs),
+    KeysFor(KeysForArgs),
+    ProbeKeys(ProbeKeysArgs),
+    Compare(CompareArgs),
+    ChooseKey(ChooseKeyArgs),
+    Plan(PlanArgs),
+    Group(GroupArgs),
+    Clients(ClientsArgs),
     #[command(skip)]
-    Partitioners(Plain),
-    Settings(Settings),
-    CheckConfig(CheckConfig),
-    Find(Find),
-    Completions(Completions),
-    Man(Man),
+    Partitioners(BasicReportArgs),
+    Settings(SettingsArgs),
+    CheckConfig(CheckConfigArgs),
+    Find(FindArgs),
+    Completions(CompletionsArgs),
+    Man(ManArgs),
 }
 
-impl Arguments {
+impl Cli {
     /// Whether keys must not be shown, also not in errors.
-    pub(crate) fn redacts(&self) -> bool {
+    pub(crate) fn is_redacted(&self) -> bool {
         match &self.command {
             Command::Key(args) => args.redact,
-            _ => self.shown().is_some_and(|shown| shown.redact),
+            _ => self.key_display_args().is_some_and(|shown| shown.redact),
         }
     }
 
     /// The keys and settings among the arguments.
     pub(crate) fn operands(&self) -> Operands<'_> {
         let keys = match &self.command {
-            Command::Where(args) => args.key.texts(),
-            Command::Explain(args) => args.key.texts(),
-            Command::Find(args) => args.key.texts(),
+            Command::Where(args) => args.key.raw_keys(),
+            Command::Explain(args) => args.key.raw_keys(),
+            Command::Find(args) => args.key.raw_keys(),
             Command::Key(args) => &args.texts,
             Command::CheckConfig(args) => {
                 return Operands { settings: &args.settings, ..Operands::default() };
@@ -95,28 +95,28 @@ impl Arguments {
     }
 
     /// Where the schemas of keys are, for a command that shows keys.
-    pub(crate) fn schemas(&self) -> Option<&Schemas> {
+    pub(crate) fn schemas(&self) -> Option<&SchemaSourceArgs> {
         match &self.command {
             Command::Key(args) => Some(&args.schemas),
-            _ => self.shown().map(|shown| &shown.schemas),
+            _ => self.key_display_args().map(|shown| &shown.schemas),
         }
     }
 
-    fn shown(&self) -> Option<&Shown> {
+    fn key_display_args(&self) -> Option<&KeyDisplayArgs> {
         match &self.command {
-            Command::Where(args) => Some(&args.shown),
-            Command::Find(args) => Some(&args.printed.shown),
-            Command::Explain(args) => Some(&args.shown),
-            Command::Place(args) => Some(&args.shown),
-            Command::Spread(args) => Some(&args.printed.shown),
-            Command::Scan(args) => Some(&args.printed.shown),
-            Command::Identify(args) => Some(&args.printed.shown),
-            Command::SplitKeys(args) => Some(&args.printed.shown),
-            Command::Verify(args) => Some(&args.printed.shown),
-            Command::Watch(args) => Some(&args.shown),
-            Command::Compare(args) => Some(&args.printed.shown),
-            Command::ChooseKey(args) => Some(&args.printed.shown),
-            Command::Plan(args) => Some(&args.printed.shown),
+            Command::Where(args) => Some(&args.display),
+            Command::Find(args) => Some(&args.report.display),
+            Command::Explain(args) => Some(&args.display),
+            Command::Place(args) => Some(&args.display),
+            Command::Spread(args) => Some(&args.report.display),
+            Command::Scan(args) => Some(&args.report.display),
+            Command::Identify(args) => Some(&args.report.display),
+            Command::SplitKeys(args) => Some(&args.report.display),
+            Command::Verify(args) => Some(&args.report.display),
+            Command::Watch(args) => Some(&args.display),
+            Command::Compare(args) => Some(&args.report.display),
+            Command::ChooseKey(args) => Some(&args.report.display),
+            Command::Plan(args) => Some(&args.report.display),
             Command::Key(_)
             | Command::KeysFor(_)
             | Command::ProbeKeys(_)
@@ -154,7 +154,7 @@ const SYMPTOMS: [(&str, &str); 5] = [
 ];
 
 /// Returns the template of the help: clap has no groups of commands.
-fn help() -> String {
+fn help_template() -> String {
     let commands = Command::augment_subcommands(clap::Command::new("copartition"));
     let (header, literal) = (*Styles::styled().get_header(), *Styles::styled().get_literal());
     let mut help = String::from("{about-with-newline}\n{usage-heading} {usage}\n");

@@ -4,10 +4,10 @@ use clap::Args;
 use copartition_analysis::records::Coverage;
 use copartition_analysis::{AnalysisResult, CompareOptions, TopicToCompare};
 
-use crate::args::Printed;
-use crate::failure::Outcome;
-use crate::input::{Inputs, Skips};
-use crate::output::Out;
+use crate::args::ReportArgs;
+use crate::error::CliResult;
+use crate::input::{MultipleInputArgs, SkipLog};
+use crate::output::Output;
 
 /// Check whether topics are co-partitioned: whether each key is on the same partition of all.
 ///
@@ -17,27 +17,27 @@ use crate::output::Out;
 /// that these may be on the same partitions by chance.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct Compare {
+pub(crate) struct CompareArgs {
     #[command(flatten)]
-    pub(crate) inputs: Inputs,
+    pub(crate) inputs: MultipleInputArgs,
     #[command(flatten)]
-    pub(crate) printed: Printed,
+    pub(crate) report: ReportArgs,
     /// Only a deprecated flag sets it.
     #[arg(skip)]
     pub(crate) max_keys: Option<usize>,
 }
 
-pub(crate) fn run(args: &Compare, out: &mut Out) -> Outcome {
-    let page = args.printed.html.open()?;
+pub(crate) fn run(args: &CompareArgs, out: &mut Output) -> CliResult {
+    let page = args.report.html.open()?;
     let options = CompareOptions {
-        top: Some(args.printed.top),
+        top: Some(args.report.top),
         key_memory: Some(args.inputs.key_memory()),
         max_keys: args.max_keys,
-        key_display: args.printed.shown.get(),
+        key_display: args.report.display.to_key_display(),
     };
-    let (mut topics, mut skips) = (Vec::new(), Skips::default());
+    let (mut topics, mut skips) = (Vec::new(), SkipLog::default());
     let mut coverage = Coverage { is_comparison: true, ..Coverage::default() };
-    for input in args.inputs.open(args.printed.shown.redact)? {
+    for input in args.inputs.open(args.report.display.redact)? {
         let mut topic = TopicToCompare {
             input: input.given.clone(),
             cli_arguments: input.arguments.clone(),
@@ -57,7 +57,7 @@ pub(crate) fn run(args: &Compare, out: &mut Out) -> Outcome {
     let compared = options.run(&topics)?;
     // Each topic has a name and arguments of its own.
     let report = |most| compared.to_report("", most);
-    out.answer_for(&args.printed, page, (&compared, &skips), &coverage, &report)
+    out.print_result_with(&args.report, page, (&compared, &skips), &coverage, &report)
 }
 
 const EXAMPLES: &str = r#"Examples:

@@ -5,22 +5,22 @@ use std::process::ExitCode;
 use clap::{Args, Command};
 use clap_complete::Shell;
 
-use crate::failure::Outcome;
-use crate::output::Out;
+use crate::error::CliResult;
+use crate::output::Output;
 
 /// Print the script that completes commands, flags and names in a shell.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct Completions {
+pub(crate) struct CompletionsArgs {
     /// The shell that reads the script
     pub(crate) shell: Shell,
 }
 
-pub(crate) fn run(args: &Completions, mut command: Command, out: &mut Out) -> Outcome {
+pub(crate) fn run(args: &CompletionsArgs, mut command: Command, out: &mut Output) -> CliResult {
     // Written to memory first, since clap_complete panics if a write fails.
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut command, "copartition", &mut script);
-    out.bytes(&script)?;
+    out.write_bytes(&script)?;
     Ok(ExitCode::SUCCESS)
 }
 

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use copartition_analysis::escape_invisible;
 
 /// Returns the text with hidden characters escaped, and with `'` before a formula.
-pub(crate) fn guarded(text: &str) -> Cow<'_, str> {
+pub(crate) fn escape_cell(text: &str) -> Cow<'_, str> {
     let text = escape_invisible(text);
     // Where the decimal mark is a comma, a spreadsheet starts a new cell at each semicolon.
     if is_negative_number(&text) || !text.split(';').any(is_formula) {

@@ -9,34 +9,33 @@ use copartition::{CLIENTS, Client, PARTITIONERS, Partitioner};
 use copartition_analysis::{AnalysisResult, SCHEMA_VERSION, defaults, deprecated, list_clients};
 use serde::Serialize;
 
-use crate::args::{Form, Plain, at_least_one};
-use crate::commands::{Arguments, Command};
-use crate::failure::Outcome;
-use crate::keys_for::ProbeKeys;
-use crate::output::Out;
+use crate::args::{BasicReportArgs, OutputFormat, parse_positive};
+use crate::commands::{Cli, Command};
+use crate::error::CliResult;
+use crate::keys_for::ProbeKeysArgs;
+use crate::output::Output;
 
 /// Reads the arguments, in their current or their deprecated spelling.
 pub(crate) fn parse(
     command: clap::Command,
     given: &[OsString],
-) -> Result<(Arguments, ArgMatches), clap::Error> {
+) -> Result<(Cli, ArgMatches), clap::Error> {
     let is_moves = given.get(1).is_some_and(|command| command == "moves");
     let mut command = with_old_names(command, is_moves);
     let matches = command.try_get_matches_from_mut(given)?;
     if let Some(("partitioners", own)) = matches.subcommand() {
-        let command = Command::Partitioners(Plain::from_arg_matches(own)?);
-        return Ok((Arguments { command }, matches));
+        let command = Command::Partitioners(BasicReportArgs::from_arg_matches(own)?);
+        return Ok((Cli { command }, matches));
     }
-    let mut arguments =
-        Arguments::from_arg_matches(&matches).map_err(|why| why.format(&mut command))?;
+    let mut arguments = Cli::from_arg_matches(&matches).map_err(|why| why.format(&mut command))?;
     let Some((_, own)) = matches.subcommand() else { return Ok((arguments, matches)) };
     match &mut arguments.command {
         Command::SplitKeys(args) => args.max_keys = own.get_one("most-keys").copied(),
         Command::Compare(args) => args.max_keys = own.get_one("most-keys").copied(),
         Command::KeysFor(_) if own.get_flag("probe") => {
-            let mut args = ProbeKeys::from_arg_matches(own)?;
-            if args.printed.format.format == Form::Table {
-                args.printed.format.format = Form::Ndjson;
+            let mut args = ProbeKeysArgs::from_arg_matches(own)?;
+            if args.report.format.format == OutputFormat::Table {
+                args.report.format.format = OutputFormat::Ndjson;
             }
             arguments.command = Command::ProbeKeys(args);
         }
@@ -47,7 +46,7 @@ pub(crate) fn parse(
 
 fn with_old_names(command: clap::Command, is_moves: bool) -> clap::Command {
     let hidden = |name| Arg::new(name).long(name).hide(true);
-    let most_keys = hidden("most-keys").value_parser(at_least_one);
+    let most_keys = hidden("most-keys").value_parser(parse_positive);
     let probe = hidden("probe").action(ArgAction::SetTrue);
     let probe = probe.conflicts_with_all(["name", "partition", "each", "prefix"]);
     command
@@ -62,7 +61,7 @@ fn with_old_names(command: clap::Command, is_moves: bool) -> clap::Command {
             false => it.alias("moves"),
         })
         .subcommand(
-            Plain::augment_args(clap::Command::new("partitioners").hide(true))
+            BasicReportArgs::augment_args(clap::Command::new("partitioners").hide(true))
                 .about("List the partitioners. Deprecated: use `clients`"),
         )
 }
@@ -105,24 +104,31 @@ struct Setting {
 }
 
 /// `copartition partitioners`, which `clients` replaced.
-pub(crate) fn partitioners(args: &Plain, out: &mut Out) -> Outcome {
+pub(crate) fn partitioners(args: &BasicReportArgs, out: &mut Output) -> CliResult {
     let rows = PARTITIONERS.iter().map(row);
     match args.format.format {
-        Form::Table => {
-            out.report(&list_clients().to_report("", 0), true)?;
+        OutputFormat::Table => {
+            out.write_report(&list_clients().to_report("", 0), true)?;
         }
-        Form::Json => {
+        OutputFormat::Json => {
             let content = Table { partitioners: rows.collect() };
-            out.json(&Document { schema: SCHEMA_VERSION, content })?;
+            out.write_json(&Document { schema: SCHEMA_VERSION, content })?;
         }
-        Form::Ndjson => {
+        OutputFormat::Ndjson => {
             for content in rows {
-                out.ndjson(&Document { schema: SCHEMA_VERSION, content })?;
+                out.write_ndjson(&Document { schema: SCHEMA_VERSION, content })?;
             }
         }
-        Form::Csv => {
-            out.csv([["partitioner", "keyed", "empty_key", "missing_key", "aliases", "clients"]])?;
-            out.csv(rows.map(|row| {
+        OutputFormat::Csv => {
+            out.write_csv([[
+                "partitioner",
+                "keyed",
+                "empty_key",
+                "missing_key",
+                "aliases",
+                "clients",
+            ]])?;
+            out.write_csv(rows.map(|row| {
                 let clients: Vec<_> = users(row.partitioner).map(ToString::to_string).collect();
                 let (aliases, clients) = (row.aliases.join("; "), clients.join("; "));
                 [

@@ -3,11 +3,11 @@
 use clap::Args;
 use copartition_analysis::{ExplainOptions, key_hex};
 
-use crate::args::{Count, Format, Key, Printed, Shown};
-use crate::failure::{Failure, Outcome};
-use crate::output::Out;
-use crate::page::Html;
-use crate::schemas::Login;
+use crate::args::{FormatArg, KeyArgs, KeyDisplayArgs, PartitionCountArg, ReportArgs};
+use crate::error::{CliError, CliResult};
+use crate::html_page::HtmlArg;
+use crate::output::Output;
+use crate::schemas::RegistryPropertyArgs;
 
 /// Show the partition that each client gives a key.
 ///
@@ -15,42 +15,48 @@ use crate::schemas::Login;
 /// star marks the default of a current client.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct Explain {
+pub(crate) struct ExplainArgs {
     #[command(flatten)]
-    pub(crate) key: Key,
+    pub(crate) key: KeyArgs,
     /// Show every setting and version, including retired ones, and what they do with empty and null
     /// keys
     #[arg(long)]
     pub(crate) all: bool,
     #[command(flatten)]
-    pub(crate) count: Count,
+    pub(crate) count: PartitionCountArg,
     #[command(flatten)]
-    pub(crate) format: Format,
+    pub(crate) format: FormatArg,
     #[command(flatten)]
-    pub(crate) html: Html,
+    pub(crate) html: HtmlArg,
     #[command(flatten)]
-    pub(crate) shown: Shown,
+    pub(crate) display: KeyDisplayArgs,
     #[command(flatten)]
-    login: Login,
+    registry_properties: RegistryPropertyArgs,
 }
 
-pub(crate) fn run(args: &Explain, out: &mut Out) -> Outcome {
+pub(crate) fn run(args: &ExplainArgs, out: &mut Output) -> CliResult {
     if args.key.is_stdin() {
-        return Err(Failure::Error("explain takes one key, got - for stdin".into()));
+        return Err(CliError::Message("explain takes one key, got - for stdin".into()));
     }
-    let newest = args.key.versions(&args.shown, None)?.and_then(|mut versions| versions.pop());
+    let newest =
+        args.key.encode_with_schema(&args.display, None)?.and_then(|mut versions| versions.pop());
     let (key, again) = match newest {
         Some(newest) => {
-            let hex = if args.shown.redact { "KEY".into() } else { key_hex(&newest.key) };
-            (Some(newest.key), format!("{hex} --key-format hex {}", args.count.argument()))
+            let hex = if args.display.redact { "KEY".into() } else { key_hex(&newest.key) };
+            (Some(newest.key), format!("{hex} --key-format hex {}", args.count.to_cli_argument()))
         }
-        None => (args.key.bytes()?, args.key.arguments(args.shown.redact, &args.count.argument())),
+        None => (
+            args.key.to_bytes()?,
+            args.key.to_cli_arguments(args.display.redact, &args.count.to_cli_argument()),
+        ),
     };
-    let options = ExplainOptions { all: args.all, key_display: args.shown.get() };
-    let explained = options.run(key.as_deref(), args.count.get()?);
-    let printed =
-        Printed { details: args.all, ..Printed::of_key(&args.format, &args.html, &args.shown) };
-    out.answer_about(&printed, printed.html.open()?, &explained, "", &again)
+    let options = ExplainOptions { all: args.all, key_display: args.display.to_key_display() };
+    let explained = options.run(key.as_deref(), args.count.parse()?);
+    let printed = ReportArgs {
+        details: args.all,
+        ..ReportArgs::without_list(&args.format, &args.html, &args.display)
+    };
+    out.print_named_result(&printed, printed.html.open()?, &explained, "", &again)
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -5,11 +5,11 @@ use copartition_analysis::limits::MAX_LISTED_RECORDS;
 use copartition_analysis::records::{RecordFilter, RecordSource};
 use copartition_analysis::{self as analysis, AnalysisResult, CsvTable, FindOptions};
 
-use crate::args::{Form, Key, Partitioner, Printed};
-use crate::failure::{Failure, Outcome};
-use crate::input::{Broker, Skips};
-use crate::output::Out;
-use crate::stderr::note;
+use crate::args::{KeyArgs, OutputFormat, PartitionerArg, ReportArgs};
+use crate::error::{CliError, CliResult};
+use crate::input::{BrokerArgs, SkipLog};
+use crate::output::Output;
+use crate::stderr::print_note;
 
 /// Find the records of a key in a live topic.
 ///
@@ -19,9 +19,9 @@ use crate::stderr::note;
 /// found.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct Find {
+pub(crate) struct FindArgs {
     #[command(flatten)]
-    pub(crate) key: Key,
+    pub(crate) key: KeyArgs,
     /// The topic
     #[arg(short = 't', long, value_name = "NAME")]
     pub(crate) topic: String,
@@ -29,28 +29,29 @@ pub(crate) struct Find {
     #[arg(long)]
     pub(crate) all_partitions: bool,
     #[command(flatten)]
-    pub(crate) broker: Broker,
+    pub(crate) broker: BrokerArgs,
     #[command(flatten)]
-    pub(crate) partitioner: Partitioner,
+    pub(crate) partitioner: PartitionerArg,
     #[command(flatten)]
-    pub(crate) printed: Printed,
+    pub(crate) report: ReportArgs,
 }
 
-pub(crate) fn run(args: &Find, out: &mut Out) -> Outcome {
+pub(crate) fn run(args: &FindArgs, out: &mut Output) -> CliResult {
     if args.key.is_stdin() {
-        return Err(Failure::Error("find takes one key, got - for stdin".into()));
+        return Err(CliError::Message("find takes one key, got - for stdin".into()));
     }
-    let page = args.printed.html.open()?;
-    let form = args.printed.format.format;
-    let key = args.key.bytes()?;
-    let versions = args.key.versions(&args.printed.shown, Some(&args.topic))?;
+    let page = args.report.html.open()?;
+    let form = args.report.format.format;
+    let key = args.key.to_bytes()?;
+    let versions = args.key.encode_with_schema(&args.report.display, Some(&args.topic))?;
     let resolved = args.partitioner.resolve()?;
-    args.partitioner.say(&resolved, form);
+    args.partitioner.print_notes(&resolved, form);
     let mut topic = args.broker.open(&args.topic, None, None, &RecordFilter::default())?;
-    let is_printed_at_once = page.is_none() && matches!(form, Form::Ndjson | Form::Csv);
+    let is_printed_at_once =
+        page.is_none() && matches!(form, OutputFormat::Ndjson | OutputFormat::Csv);
     let top = match form {
         _ if is_printed_at_once => Some(0),
-        Form::Table if page.is_none() => Some(args.printed.top),
+        OutputFormat::Table if page.is_none() => Some(args.report.top),
         _ => None,
     };
     let options = FindOptions {
@@ -58,44 +59,46 @@ pub(crate) fn run(args: &Find, out: &mut Out) -> Outcome {
         partitioner: Some(resolved),
         all_partitions: args.all_partitions,
         top,
-        key_display: args.printed.shown.get(),
+        key_display: args.report.display.to_key_display(),
     };
     let mut find = match &versions {
         Some(versions) => options.start_with_versions(versions, topic.partition_count())?,
         None => options.start(key.as_deref(), topic.partition_count())?,
     };
     let mut has_header = false;
-    let mut each = |find: &analysis::Find| -> Outcome<()> {
+    let mut each = |find: &analysis::Find| -> CliResult<()> {
         if !is_printed_at_once {
             return Ok(());
         }
-        if form == Form::Csv {
+        if form == OutputFormat::Csv {
             let CsvTable { header, rows } = find.to_csv();
             if !std::mem::replace(&mut has_header, true) {
-                out.csv([header])?;
+                out.write_csv([header])?;
             }
-            out.csv(rows)?;
+            out.write_csv(rows)?;
         } else {
             find.write_rows(out)?;
         }
         out.flush()
     };
     for is_wanted in find.read_passes() {
-        topic.only(is_wanted);
+        topic.select_partitions(is_wanted);
         find.read_source(&mut topic, &mut each)?;
     }
     let coverage = topic.info().coverage();
     if is_printed_at_once {
         let report = find.to_report(&args.topic, 0).with_coverage(&coverage);
-        return out.exit(coverage.adjust_status(find.status()), &report, form);
+        return out.finish(coverage.adjust_status(find.status()), &report, form);
     }
     if find.records.len() == MAX_LISTED_RECORDS {
         let most = MAX_LISTED_RECORDS;
-        note(&format!("only the first {most} records are listed; --format ndjson prints all"));
+        print_note(&format!(
+            "only the first {most} records are listed; --format ndjson prints all"
+        ));
     }
     let input = args.broker.arguments(&args.topic, None).join(" ");
     let report = |most| find.to_report(&args.topic, most).with_input(&input);
-    out.answer_for(&args.printed, page, (&find, &Skips::default()), &coverage, &report)
+    out.print_result_with(&args.report, page, (&find, &SkipLog::default()), &coverage, &report)
 }
 
 const EXAMPLES: &str = r"Example, with a broker at localhost:9092:

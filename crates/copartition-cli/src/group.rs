@@ -5,11 +5,11 @@ use copartition::{Error, PartitionCount};
 use copartition_analysis::GroupOptions;
 use copartition_input::find_coordinator;
 
-use crate::args::{Format, Printed, Shown, partition_count};
-use crate::failure::Outcome;
-use crate::input::Connection;
-use crate::output::Out;
-use crate::page::Html;
+use crate::args::{FormatArg, KeyDisplayArgs, ReportArgs, parse_partition_count};
+use crate::error::CliResult;
+use crate::html_page::HtmlArg;
+use crate::input::ConnectionArgs;
+use crate::output::Output;
 
 /// Print the partition of __consumer_offsets that holds a consumer group.
 ///
@@ -19,35 +19,35 @@ use crate::page::Html;
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 #[command(group(ArgGroup::new("topic").args(["name"])))]
-pub(crate) struct Group {
+pub(crate) struct GroupArgs {
     /// The group's name
     pub(crate) name: String,
     /// The partition count of __consumer_offsets [default: 50, or the broker's own]
     #[arg(short = 'n', long, value_name = "N", allow_negative_numbers = true)]
     partitions: Option<String>,
     #[command(flatten)]
-    pub(crate) connection: Connection,
+    pub(crate) connection: ConnectionArgs,
     #[command(flatten)]
-    pub(crate) format: Format,
+    pub(crate) format: FormatArg,
     #[command(flatten)]
-    pub(crate) html: Html,
+    pub(crate) html: HtmlArg,
 }
 
-impl Group {
+impl GroupArgs {
     pub(crate) fn count(&self) -> Result<Option<PartitionCount>, Error> {
-        self.partitions.as_deref().map(partition_count).transpose()
+        self.partitions.as_deref().map(parse_partition_count).transpose()
     }
 }
 
-pub(crate) fn run(args: &Group, out: &mut Out) -> Outcome {
+pub(crate) fn run(args: &GroupArgs, out: &mut Output) -> CliResult {
     let mut options = GroupOptions { partitions: args.count()?, coordinator: None };
-    let printed = Printed::of_key(&args.format, &args.html, &Shown::default());
+    let printed = ReportArgs::without_list(&args.format, &args.html, &KeyDisplayArgs::default());
     let page = printed.html.open()?;
     if args.connection.is_asked() {
         let (properties, timeout) = (args.connection.properties(None)?, args.connection.timeout);
         options.coordinator = Some(find_coordinator(&args.name, &properties, timeout)?);
     }
-    out.answer_about(&printed, page, &options.run(&args.name), "", "")
+    out.print_named_result(&printed, page, &options.run(&args.name), "", "")
 }
 
 const EXAMPLES: &str = r"Examples:

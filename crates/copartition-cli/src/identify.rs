@@ -7,11 +7,11 @@ use copartition_analysis::records::LabelSource;
 use copartition_analysis::report::shell_quote_option;
 use copartition_analysis::{Analysis, IdentifyOptions};
 
-use crate::args::Printed;
-use crate::failure::Outcome;
-use crate::input::Input;
-use crate::output::Out;
-use crate::stderr::note;
+use crate::args::ReportArgs;
+use crate::error::CliResult;
+use crate::input::InputArgs;
+use crate::output::Output;
+use crate::stderr::print_note;
 
 /// Find out which partitioners wrote a topic, and which settings make all producers agree.
 ///
@@ -23,9 +23,9 @@ use crate::stderr::note;
 #[command(after_help = EXAMPLES)]
 // The report has no list of keys.
 #[command(mut_arg("top", |arg| arg.hide(true)), mut_arg("show_key", |arg| arg.hide(true)))]
-pub(crate) struct Identify {
+pub(crate) struct IdentifyArgs {
     #[command(flatten)]
-    pub(crate) input: Input,
+    pub(crate) input: InputArgs,
     /// Show the partitioners of each header:NAME, field:NAME, hour (UTC) or producer-id (in the output
     /// of kafka-dump-log); or offset: which part of the log each partitioner wrote
     #[arg(long, value_name = "WHAT")]
@@ -34,7 +34,7 @@ pub(crate) struct Identify {
     #[arg(long)]
     pub(crate) all: bool,
     #[command(flatten)]
-    pub(crate) printed: Printed,
+    pub(crate) report: ReportArgs,
 }
 
 /// What the shares of a mixture are grouped by.
@@ -59,29 +59,29 @@ impl FromStr for GroupBy {
     }
 }
 
-pub(crate) fn run(args: &Identify, out: &mut Out) -> Outcome {
+pub(crate) fn run(args: &IdentifyArgs, out: &mut Output) -> CliResult {
     let label = match &args.by {
         Some(GroupBy::Label(by)) => Some(by.clone()),
         Some(GroupBy::Offset) | None => None,
     };
     let has_values = matches!(label, Some(LabelSource::Header(_) | LabelSource::Field(_)));
-    let page = args.printed.html.open()?;
-    let input = args.input.open_by(label)?;
+    let page = args.report.html.open()?;
+    let input = args.input.open_with_label(label)?;
     let options = IdentifyOptions {
         key_memory: Some(args.input.key_memory()),
         all: args.all,
         by_offset: args.by == Some(GroupBy::Offset),
-        redact_labels: has_values && args.printed.shown.redact,
-        key_display: args.printed.shown.get(),
+        redact_labels: has_values && args.report.display.redact,
+        key_display: args.report.display.to_key_display(),
     };
-    let mut analysis = options.start(input.count())?;
+    let mut analysis = options.start(input.partition_count())?;
     let read = input.read(|source| analysis.read_source(source))?;
     let answer = analysis.finish()?;
     if let Some(field) = answer.suggested_time_field() {
         let field = shell_quote_option("--timestamp-field", field);
-        note(&format!("to see when each partitioner wrote, add {field}"));
+        print_note(&format!("to see when each partitioner wrote, add {field}"));
     }
-    out.answer(&args.printed, page, &answer, &read)
+    out.print_input_result(&args.report, page, &answer, &read)
 }
 
 const EXAMPLES: &str = r#"Examples:

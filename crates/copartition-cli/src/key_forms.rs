@@ -8,25 +8,29 @@ use copartition::key::KeyFormat;
 use copartition::{Error, PartitionCount};
 use copartition_analysis::{KeyOptions, KeyWrapping};
 
-use crate::args::{Format, Partitioner, Printed, Shown, named, partition_count};
-use crate::failure::{Failure, Outcome};
-use crate::output::Out;
-use crate::page::Html;
-use crate::schemas::{Login, Schemas, Subject, needs_a_value};
+use crate::args::{
+    FormatArg, KeyDisplayArgs, PartitionerArg, ReportArgs, name_parser, parse_partition_count,
+};
+use crate::error::{CliError, CliResult};
+use crate::html_page::HtmlArg;
+use crate::output::Output;
+use crate::schemas::{
+    RegistryPropertyArgs, SchemaSelectorArgs, SchemaSourceArgs, schema_flag_error,
+};
 
 /// Show the key bytes that each serializer writes for a value, and their partition.
 ///
 /// For bytes (`--as hex` or `base64`), it lists all possible values.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-#[command(mut_arg("schema_id", |arg| arg.help(SCHEMA_ID)))]
-#[command(mut_arg("subject", |arg| arg.help(SUBJECT)))]
-pub(crate) struct KeyForms {
+#[command(mut_arg("schema_id", |arg| arg.help(SCHEMA_ID_HELP)))]
+#[command(mut_arg("subject", |arg| arg.help(SUBJECT_HELP)))]
+pub(crate) struct KeyFormsArgs {
     /// The keys
     #[arg(required = true, value_name = "TEXT", allow_negative_numbers = true)]
     pub(crate) texts: Vec<OsString>,
     /// How to convert the text to key bytes, like --key-format of other commands
-    #[arg(long = "as", value_name = "FORMAT", default_value = "utf8", value_parser = named(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
+    #[arg(long = "as", value_name = "FORMAT", default_value = "utf8", value_parser = name_parser(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
     pub(crate) key_format: KeyFormat,
     /// With a schema id: the path to the Protobuf message in its file, such as 0 or 2,1
     #[arg(long, value_name = "INDEXES", value_delimiter = ',', requires = "schema_id", conflicts_with_all = ["schema_registry", "key_schema"], value_parser = value_parser!(u32).range(..=2_147_483_647))]
@@ -41,31 +45,31 @@ pub(crate) struct KeyForms {
     #[arg(short = 'n', long, value_name = "N", allow_negative_numbers = true)]
     partitions: Option<String>,
     #[command(flatten)]
-    pub(crate) partitioner: Partitioner,
+    pub(crate) partitioner: PartitionerArg,
     #[command(flatten)]
-    pub(crate) format: Format,
+    pub(crate) format: FormatArg,
     #[command(flatten)]
-    pub(crate) html: Html,
+    pub(crate) html: HtmlArg,
     /// Show a short digest instead of each key
     #[arg(long)]
     pub(crate) redact: bool,
     #[command(flatten)]
-    pub(crate) schemas: Schemas,
+    pub(crate) schemas: SchemaSourceArgs,
     #[command(flatten)]
-    subject: Subject,
+    subject: SchemaSelectorArgs,
     #[command(flatten)]
-    login: Login,
+    registry_properties: RegistryPropertyArgs,
 }
 
-const SCHEMA_ID: &str = "The id of the key's schema. Without a registry or a schema file: adds what Avro \
+const SCHEMA_ID_HELP: &str = "The id of the key's schema. Without a registry or a schema file: adds what Avro \
                          and JSON Schema write for a string or a number; the bytes of any other \
                          payload are given with --as hex";
-const SUBJECT: &str = "The subject of the key's schema in the registry, such as orders-key: shows the \
+const SUBJECT_HELP: &str = "The subject of the key's schema in the registry, such as orders-key: shows the \
                        bytes of the value under each version";
 
-impl KeyForms {
+impl KeyFormsArgs {
     pub(crate) fn count(&self) -> Result<Option<PartitionCount>, Error> {
-        self.partitions.as_deref().map(partition_count).transpose()
+        self.partitions.as_deref().map(parse_partition_count).transpose()
     }
 
     pub(crate) fn wrapping(&self) -> KeyWrapping {
@@ -78,36 +82,41 @@ impl KeyForms {
     }
 }
 
-pub(crate) fn run(args: &KeyForms, out: &mut Out) -> Outcome {
+pub(crate) fn run(args: &KeyFormsArgs, out: &mut Output) -> CliResult {
     if args.texts.iter().any(|text| text == "-") {
-        return Err(Failure::Error("key takes texts, got - for stdin".into()));
+        return Err(CliError::Message("key takes texts, got - for stdin".into()));
     }
     let (resolved, partitions) = (args.partitioner.resolve()?, args.count()?);
-    let shown = Shown { redact: args.redact, schemas: args.schemas.clone(), ..Shown::default() };
+    let shown = KeyDisplayArgs {
+        redact: args.redact,
+        schemas: args.schemas.clone(),
+        ..KeyDisplayArgs::default()
+    };
     let mut encoded = Vec::new();
     for text in &args.texts {
-        let versions = args.schemas.keys(text, args.key_format, &args.subject, None)?;
+        let versions = args.schemas.encode_key(text, args.key_format, &args.subject, None)?;
         encoded.extend(versions.map(|versions| (text.as_encoded_bytes(), versions)));
     }
     // A schema id alone wraps the key.
-    if let Some(flag) = args.subject.flag().filter(|it| encoded.is_empty() && *it != "--schema-id")
+    if let Some(flag) =
+        args.subject.first_specified_flag().filter(|it| encoded.is_empty() && *it != "--schema-id")
     {
-        return Err(needs_a_value(flag));
+        return Err(schema_flag_error(flag));
     }
     let options = KeyOptions {
         partitioner: Some(resolved),
         partitions,
         key_format: args.key_format,
         wrapping: args.wrapping(),
-        key_display: shown.get(),
+        key_display: shown.to_key_display(),
     };
     let answer = match encoded.is_empty() {
         true => options.run(args.texts.iter().map(|text| text.as_encoded_bytes()))?,
         false => options.run_with_versions(&encoded)?,
     };
-    args.partitioner.say(&resolved, args.format.format);
-    let printed = Printed::of_key(&args.format, &args.html, &shown);
-    out.answer_about(&printed, printed.html.open()?, &answer, "", "")
+    args.partitioner.print_notes(&resolved, args.format.format);
+    let printed = ReportArgs::without_list(&args.format, &args.html, &shown);
+    out.print_named_result(&printed, printed.html.open()?, &answer, "", "")
 }
 
 const EXAMPLES: &str = r"Examples:

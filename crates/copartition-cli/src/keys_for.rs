@@ -4,9 +4,9 @@
 use clap::Args;
 use copartition_analysis::{KeysForOptions, defaults, make_probe_keys};
 
-use crate::args::{Count, Partitioner, Plain, at_least_one};
-use crate::failure::Outcome;
-use crate::output::Out;
+use crate::args::{BasicReportArgs, PartitionCountArg, PartitionerArg, parse_positive};
+use crate::error::CliResult;
+use crate::output::Output;
 
 /// Make keys that go to given partitions.
 ///
@@ -14,22 +14,22 @@ use crate::output::Out;
 /// ignores keys.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct KeysFor {
+pub(crate) struct KeysForArgs {
     #[command(flatten)]
-    pub(crate) count: Count,
+    pub(crate) count: PartitionCountArg,
     #[command(flatten)]
-    pub(crate) partitioner: Partitioner,
+    pub(crate) partitioner: PartitionerArg,
     /// A partition to make keys for; may be given more than once [default: all]
     #[arg(long, value_name = "N")]
     pub(crate) partition: Vec<u32>,
     /// How many keys for each partition
-    #[arg(long, value_name = "N", default_value_t = defaults::KEYS_PER_PARTITION, value_parser = at_least_one)]
+    #[arg(long, value_name = "N", default_value_t = defaults::KEYS_PER_PARTITION, value_parser = parse_positive)]
     pub(crate) each: usize,
     /// What each key starts with; a number follows
     #[arg(long, value_name = "TEXT", default_value = defaults::KEY_PREFIX)]
     pub(crate) prefix: String,
     #[command(flatten)]
-    pub(crate) printed: Plain,
+    pub(crate) report: BasicReportArgs,
 }
 
 /// Make keys that show which partitioner a service has.
@@ -38,15 +38,15 @@ pub(crate) struct KeysFor {
 /// `verify --keys` with this output.
 #[derive(Args)]
 #[command(after_help = PROBE_EXAMPLES, mut_arg("format", |arg| arg.default_value("ndjson")))]
-pub(crate) struct ProbeKeys {
+pub(crate) struct ProbeKeysArgs {
     #[command(flatten)]
-    pub(crate) count: Count,
+    pub(crate) count: PartitionCountArg,
     #[command(flatten)]
-    pub(crate) printed: Plain,
+    pub(crate) report: BasicReportArgs,
 }
 
-pub(crate) fn run(args: &KeysFor, out: &mut Out) -> Outcome {
-    let n = args.count.get()?;
+pub(crate) fn run(args: &KeysForArgs, out: &mut Output) -> CliResult {
+    let n = args.count.parse()?;
     let resolved = args.partitioner.resolve()?;
     let options = KeysForOptions {
         partitioner: Some(resolved),
@@ -55,12 +55,12 @@ pub(crate) fn run(args: &KeysFor, out: &mut Out) -> Outcome {
         prefix: Some(args.prefix.clone()),
     };
     let answer = options.run(n)?;
-    args.partitioner.say(&resolved, args.printed.format.format);
-    out.plain_answer(&args.printed, &answer)
+    args.partitioner.print_notes(&resolved, args.report.format.format);
+    out.print_basic_result(&args.report, &answer)
 }
 
-pub(crate) fn probe(args: &ProbeKeys, out: &mut Out) -> Outcome {
-    out.plain_answer(&args.printed, &make_probe_keys(args.count.get()?))
+pub(crate) fn run_probe_keys(args: &ProbeKeysArgs, out: &mut Output) -> CliResult {
+    out.print_basic_result(&args.report, &make_probe_keys(args.count.parse()?))
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -11,17 +11,17 @@ mod compare;
 mod completions;
 mod csv_cell;
 mod deprecated;
+mod error;
 mod explain;
-mod failure;
 mod find;
 mod group;
+mod html_page;
 mod identify;
 mod input;
 mod key_forms;
 mod keys_for;
 mod man;
 mod output;
-mod page;
 mod place;
 mod placements;
 mod plan;
@@ -48,23 +48,24 @@ use clap::{Arg, ArgMatches, CommandFactory};
 use copartition_analysis::escape_invisible;
 use copartition_input::Properties;
 
-use crate::commands::{Arguments, Command};
-use crate::failure::{Failure, Outcome};
+use crate::commands::{Cli, Command};
+use crate::error::{CliError, CliResult};
 use crate::input::{has_default_broker, read_properties};
-use crate::output::Out;
+use crate::output::Output;
 
 /// Does what the arguments say, the first of which is the name of the program. `out` gets the answer;
 /// notes and errors are on stderr.
 pub fn run(given: &[OsString], out: Box<dyn Write>, has_color: bool) -> ExitCode {
     let (arguments, matches) = match parse(given).or_else(|why| with_a_topic(why, given)) {
         Ok(parsed) => parsed,
-        Err(why) => return misused(&secret::without_passwords(with_better_tip(why, given)), given),
+        Err(why) => return misused(&secret::redact_clap_error(with_better_tip(why, given)), given),
     };
     let words = given.get(1..).unwrap_or_default();
-    let command_line = secret::without_secrets(words, &arguments.operands(), arguments.redacts());
-    let mut out = Out::new(out, has_color, command_line);
-    let opened = secret::refuse_misplaced(given, &matches, parser).and_then(|()| {
-        page::refuse_input_as_page(&matches, parser)?;
+    let command_line =
+        secret::redact_command_line(words, &arguments.operands(), arguments.is_redacted());
+    let mut out = Output::new(out, has_color, command_line);
+    let opened = secret::reject_misplaced_property(given, &matches, parser).and_then(|()| {
+        html_page::reject_input_as_page(&matches, parser)?;
         let schemas = arguments.schemas();
         schemas.map_or(Ok(()), |schemas| schemas.open(subjects(&matches), || properties(&matches)))
     });
@@ -80,7 +81,7 @@ pub fn run(given: &[OsString], out: Box<dyn Write>, has_color: bool) -> ExitCode
         Command::Verify(args) => verify::run(args, &mut out),
         Command::Watch(args) => watch::run(args, &mut out),
         Command::KeysFor(args) => keys_for::run(args, &mut out),
-        Command::ProbeKeys(args) => keys_for::probe(args, &mut out),
+        Command::ProbeKeys(args) => keys_for::run_probe_keys(args, &mut out),
         Command::Compare(args) => compare::run(args, &mut out),
         Command::ChooseKey(args) => choose_key::run(args, &mut out),
         Command::Plan(args) => plan::run(args, &mut out),
@@ -90,33 +91,33 @@ pub fn run(given: &[OsString], out: Box<dyn Write>, has_color: bool) -> ExitCode
         Command::Settings(args) => settings::run(args, &mut out),
         Command::CheckConfig(args) => check_config::run(args, &mut out),
         Command::Find(args) => find::run(args, &mut out),
-        Command::Completions(args) => completions::run(args, Arguments::command(), &mut out),
-        Command::Man(args) => man::run(args, Arguments::command(), &mut out),
+        Command::Completions(args) => completions::run(args, Cli::command(), &mut out),
+        Command::Man(args) => man::run(args, Cli::command(), &mut out),
     });
     let done = done.and_then(|exit| out.flush().map(|()| exit));
-    let cannot_tell = matches!(&done, Err(Failure::Analysis(why)) if why.kind() == copartition_analysis::ErrorKind::CannotTell);
+    let cannot_tell = matches!(&done, Err(CliError::Analysis(why)) if why.kind() == copartition_analysis::ErrorKind::CannotTell);
     let text = match done {
         Ok(exit) => return exit,
         // The reader of stdout is gone.
-        Err(Failure::Closed) => return ExitCode::SUCCESS,
-        Err(Failure::Error(text)) => text,
-        Err(Failure::Analysis(why)) if arguments.redacts() => why.redacted().into(),
-        Err(Failure::Analysis(why)) => why.to_string(),
+        Err(CliError::StdoutClosed) => return ExitCode::SUCCESS,
+        Err(CliError::Message(text)) => text,
+        Err(CliError::Analysis(why)) if arguments.is_redacted() => why.redacted().into(),
+        Err(CliError::Analysis(why)) => why.to_string(),
     };
     // The output before the error comes first.
     let _ = out.flush();
-    stderr::note(&text);
+    stderr::print_note(&text);
     ExitCode::from(if cannot_tell { 3 } else { 2 })
 }
 
 /// Returns the parser of the arguments, which knows every command and flag.
 pub fn parser() -> clap::Command {
-    Arguments::command()
+    Cli::command()
 }
 
 /// Reads the arguments. `-X` and `-F` need a topic, unless they are for a registry.
-fn parse(given: &[OsString]) -> Result<(Arguments, ArgMatches), clap::Error> {
-    let mut command = Arguments::command();
+fn parse(given: &[OsString]) -> Result<(Cli, ArgMatches), clap::Error> {
+    let mut command = Cli::command();
     if given.iter().any(|word| word.as_encoded_bytes().starts_with(b"--schema-registry")) {
         let alone = |arg: Arg| match arg.get_id().as_str() {
             "property" | "command_config" => arg.requires(Resettable::Reset),
@@ -128,7 +129,7 @@ fn parse(given: &[OsString]) -> Result<(Arguments, ArgMatches), clap::Error> {
 }
 
 /// Reads the properties of `-F` and `-X`, wherever the command has these flags.
-fn properties(matches: &ArgMatches) -> Outcome<Properties> {
+fn properties(matches: &ArgMatches) -> CliResult<Properties> {
     let matches = matches.subcommand().map_or(matches, |(_, matches)| matches);
     let file = matches.try_get_one::<OsString>("command_config").ok().flatten();
     let pairs = matches.try_get_many::<String>("property").ok().flatten();
@@ -149,10 +150,7 @@ fn subjects(matches: &ArgMatches) -> Vec<String> {
 
 /// Reads the arguments again with `-t` in front of a word that names no file, if a topic is missing or the
 /// partition count, which only files need: `copartition identify orders`.
-fn with_a_topic(
-    why: clap::Error,
-    given: &[OsString],
-) -> Result<(Arguments, ArgMatches), clap::Error> {
+fn with_a_topic(why: clap::Error, given: &[OsString]) -> Result<(Cli, ArgMatches), clap::Error> {
     let is_missing = |flag: &str| match why.get(ContextKind::InvalidArg) {
         Some(ContextValue::Strings(missing)) => missing.iter().any(|it| it.starts_with(flag)),
         _ => false,
@@ -198,7 +196,7 @@ fn with_better_tip(mut why: clap::Error, all: &[OsString]) -> clap::Error {
     if given.starts_with("--") {
         why.remove(ContextKind::Suggested);
     }
-    let arguments = Arguments::command();
+    let arguments = Cli::command();
     let command = all.get(1).and_then(|name| arguments.find_subcommand(name));
     let has_count =
         command.is_some_and(|it| it.get_arguments().any(|it| it.get_short() == Some('n')));
@@ -219,7 +217,7 @@ fn misused(why: &clap::Error, given: &[OsString]) -> ExitCode {
         let _ = why.print();
     } else if is(|given| given.starts_with("--redact")) {
         let what = why.kind().as_str().unwrap_or("the arguments are not understood");
-        stderr::note(&format!("{what} (not shown because of --redact)"));
+        stderr::print_note(&format!("{what} (not shown because of --redact)"));
     } else if is(|given| escape_invisible(given) != given) {
         let text = why.render().to_string();
         text.lines().for_each(|line| eprintln!("{}", escape_invisible(line)));

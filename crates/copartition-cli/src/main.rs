@@ -11,7 +11,7 @@ use std::process::ExitCode;
 use libmimalloc_sys as _;
 
 fn main() -> ExitCode {
-    out_of_memory::spare_addresses();
+    out_of_memory::limit_malloc_arenas();
     let stdout = io::stdout().lock();
     let refused = |name, is: fn(&str) -> bool| std::env::var(name).is_ok_and(|value| is(&value));
     let has_color = stdout.is_terminal()

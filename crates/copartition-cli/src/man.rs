@@ -5,20 +5,20 @@ use std::process::ExitCode;
 use clap::{Args, Command};
 use clap_mangen::roff::{Roff, roman};
 
-use crate::failure::{Failure, Outcome};
-use crate::output::Out;
+use crate::error::{CliError, CliResult};
+use crate::output::Output;
 
 /// Print the manual page of copartition, or of one of its commands.
 ///
 /// A command's page is named like `copartition-where`.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct Man {
+pub(crate) struct ManArgs {
     /// The command; without it, the page that lists all commands
     pub(crate) command: Option<String>,
 }
 
-pub(crate) fn run(args: &Man, command: Command, out: &mut Out) -> Outcome {
+pub(crate) fn run(args: &ManArgs, command: Command, out: &mut Output) -> CliResult {
     let mut all = command.disable_help_subcommand(true);
     // clap only sets the names of the pages in `build`.
     all.build();
@@ -26,15 +26,15 @@ pub(crate) fn run(args: &Man, command: Command, out: &mut Out) -> Outcome {
         None => &all,
         Some(name) => all.find_subcommand(name).ok_or_else(|| {
             let names: Vec<&str> = all.get_subcommands().map(Command::get_name).collect();
-            Failure::Error(format!("command must be one of {}, got {name:?}", names.join(", ")))
+            CliError::Message(format!("command must be one of {}, got {name:?}", names.join(", ")))
         })?,
     };
-    out.bytes(&page(command)?)?;
+    out.write_bytes(&page(command)?)?;
     Ok(ExitCode::SUCCESS)
 }
 
 /// The page in roff.
-fn page(command: &Command) -> Outcome<Vec<u8>> {
+fn page(command: &Command) -> CliResult<Vec<u8>> {
     let man = clap_mangen::Man::new(command.clone())
         // If the date were empty, the next field would take its place.
         .date("\"\"")

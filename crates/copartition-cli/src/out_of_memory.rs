@@ -5,7 +5,7 @@ use std::io::{self, Write};
 
 /// glibc reserves 64 MiB of addresses for each thread that allocates. If addresses are limited, as by
 /// `ulimit -v`, all threads share one area instead.
-pub(crate) fn spare_addresses() {
+pub(crate) fn limit_malloc_arenas() {
     #[cfg(all(target_os = "linux", target_env = "gnu"))]
     {
         let mut limit = libc::rlimit { rlim_cur: libc::RLIM_INFINITY, rlim_max: 0 };
@@ -20,13 +20,13 @@ pub(crate) fn spare_addresses() {
 }
 
 /// The system's allocator, which ends the process when there is no memory.
-struct OrEnd;
+struct ExitOnOomAllocator;
 
 #[global_allocator]
-static ALLOCATOR: OrEnd = OrEnd;
+static ALLOCATOR: ExitOnOomAllocator = ExitOnOomAllocator;
 
 // SAFETY: every call goes to the system's allocator with the same arguments.
-unsafe impl GlobalAlloc for OrEnd {
+unsafe impl GlobalAlloc for ExitOnOomAllocator {
     #[inline]
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         // SAFETY: the caller guarantees it; the same below.

@@ -9,12 +9,12 @@ use copartition_analysis::report::{Report, TerminalOptions};
 use copartition_analysis::{AnalysisResult, CsvTable, RowSink, Status, is_invisible};
 use serde::Serialize;
 
-use crate::args::{Form, Plain, Printed};
-use crate::csv_cell::guarded;
-use crate::failure::{Failure, Outcome};
-use crate::input::{Skips, WasRead};
-use crate::page::Page;
-use crate::stderr::note;
+use crate::args::{BasicReportArgs, OutputFormat, ReportArgs};
+use crate::csv_cell::escape_cell;
+use crate::error::{CliError, CliResult};
+use crate::html_page::PageFile;
+use crate::input::{ReadSummary, SkipLog};
+use crate::stderr::print_note;
 
 /// A line of `--format ndjson`, with its type.
 #[derive(Serialize)]
@@ -28,15 +28,15 @@ struct JsonRow<T> {
 /// The width of text if it is not known from a terminal.
 const WIDTH: usize = 100;
 
-impl RowSink for Out {
-    type Error = Failure;
+impl RowSink for Output {
+    type Error = CliError;
 
-    fn write_row(&mut self, row: &'static str, part: &impl Serialize) -> Outcome<()> {
-        self.ndjson(&JsonRow { schema: SCHEMA_VERSION, row, content: part })
+    fn write_row(&mut self, row: &'static str, part: &impl Serialize) -> CliResult<()> {
+        self.write_ndjson(&JsonRow { schema: SCHEMA_VERSION, row, content: part })
     }
 
-    fn write_standalone(&mut self, answer: &impl Serialize) -> Outcome<()> {
-        self.ndjson(answer)
+    fn write_standalone(&mut self, answer: &impl Serialize) -> CliResult<()> {
+        self.write_ndjson(answer)
     }
 }
 
@@ -72,156 +72,170 @@ impl<W: Write> Write for VisibleJson<W> {
 struct WithSkipped<'a, A> {
     #[serde(flatten)]
     answer: &'a A,
-    skipped: &'a Skips,
+    skipped: &'a SkipLog,
 }
 
 /// Where the answer goes: standard output.
-pub(crate) struct Out {
+pub(crate) struct Output {
     writer: BufWriter<Box<dyn Write>>,
     has_color: bool,
     /// The command without its secrets, for a page.
     command: String,
 }
 
-impl Out {
+impl Output {
     pub(crate) fn new(out: Box<dyn Write>, has_color: bool, command: String) -> Self {
         Self { writer: BufWriter::with_capacity(64 * 1024, out), has_color, command }
     }
 
-    pub(crate) fn flush(&mut self) -> Outcome<()> {
+    pub(crate) fn flush(&mut self) -> CliResult<()> {
         Ok(self.writer.flush()?)
     }
 
     /// Writes one line.
-    pub(crate) fn line(&mut self, text: impl std::fmt::Display) -> Outcome<()> {
+    pub(crate) fn write_line(&mut self, text: impl std::fmt::Display) -> CliResult<()> {
         Ok(writeln!(self.writer, "{text}")?)
     }
 
     /// Writes a text that ends its own lines.
-    pub(crate) fn bytes(&mut self, text: &[u8]) -> Outcome<()> {
+    pub(crate) fn write_bytes(&mut self, text: &[u8]) -> CliResult<()> {
         Ok(self.writer.write_all(text)?)
     }
 
     /// Writes one document over several lines.
-    pub(crate) fn json(&mut self, value: &impl Serialize) -> Outcome<()> {
+    pub(crate) fn write_json(&mut self, value: &impl Serialize) -> CliResult<()> {
         serde_json::to_writer_pretty(VisibleJson(&mut self.writer), value)?;
-        self.line("")
+        self.write_line("")
     }
 
     /// Writes one object on one line.
-    pub(crate) fn ndjson(&mut self, value: &impl Serialize) -> Outcome<()> {
+    pub(crate) fn write_ndjson(&mut self, value: &impl Serialize) -> CliResult<()> {
         serde_json::to_writer(VisibleJson(&mut self.writer), value)?;
-        self.line("")
+        self.write_line("")
     }
 
     /// Prints an answer in the chosen format, writes its page, and returns the exit status.
-    pub(crate) fn answer(
+    pub(crate) fn print_input_result(
         &mut self,
-        args: &Printed,
-        page: Option<Page>,
+        args: &ReportArgs,
+        page: Option<PageFile>,
         answer: &impl AnalysisResult,
-        read: &WasRead<'_>,
-    ) -> Outcome {
-        let (name, arguments) = (read.input.name(), read.input.arguments(args.shown.redact));
-        self.answer_for(args, page, (answer, &read.skips), &read.coverage, &|most| {
+        read: &ReadSummary<'_>,
+    ) -> CliResult {
+        let (name, arguments) =
+            (read.input.name(), read.input.to_cli_arguments(args.display.redact));
+        self.print_result_with(args, page, (answer, &read.skips), &read.coverage, &|most| {
             answer.to_report(&name, most).with_input(&arguments)
         })
         .map(|exit| read.exit(exit))
     }
 
     /// The same for an input with this name. `arguments` are those with which a command reads it.
-    pub(crate) fn answer_about(
+    pub(crate) fn print_named_result(
         &mut self,
-        args: &Printed,
-        page: Option<Page>,
+        args: &ReportArgs,
+        page: Option<PageFile>,
         answer: &impl AnalysisResult,
         name: &str,
         arguments: &str,
-    ) -> Outcome {
-        self.answer_for(args, page, (answer, &Skips::default()), &Coverage::default(), &|most| {
-            answer.to_report(name, most).with_input(arguments)
-        })
+    ) -> CliResult {
+        self.print_result_with(
+            args,
+            page,
+            (answer, &SkipLog::default()),
+            &Coverage::default(),
+            &|most| answer.to_report(name, most).with_input(arguments),
+        )
     }
 
     /// `report` makes the answer's report with at most so many keys.
-    pub(crate) fn answer_for(
+    pub(crate) fn print_result_with(
         &mut self,
-        args: &Printed,
-        page: Option<Page>,
-        (answer, skips): (&impl AnalysisResult, &Skips),
+        args: &ReportArgs,
+        page: Option<PageFile>,
+        (answer, skips): (&impl AnalysisResult, &SkipLog),
         coverage: &Coverage,
         report: &dyn Fn(usize) -> Report,
-    ) -> Outcome {
+    ) -> CliResult {
         let report = |most| report(most).with_coverage(coverage);
         let shown = report(args.top);
         let printed = self.print(args, answer, skips, &shown);
         // After a long input, a full disk must not take both.
         let written = page.map_or(Ok(()), |page| page.write(report(usize::MAX), &self.command));
         printed.and(written)?;
-        self.exit(coverage.adjust_status(answer.status()), &shown, args.format.format)
+        self.finish(coverage.adjust_status(answer.status()), &shown, args.format.format)
     }
 
     /// Prints an answer in the chosen format.
     fn print(
         &mut self,
-        args: &Printed,
+        args: &ReportArgs,
         answer: &impl AnalysisResult,
-        skipped: &Skips,
+        skipped: &SkipLog,
         report: &Report,
-    ) -> Outcome<()> {
+    ) -> CliResult<()> {
         match args.format.format {
-            Form::Table => {
-                self.report(report, args.details)?;
+            OutputFormat::Table => {
+                self.write_report(report, args.details)?;
             }
-            Form::Json if skipped.is_empty() => self.json(answer)?,
-            Form::Json => self.json(&WithSkipped { answer, skipped })?,
-            Form::Ndjson => answer.write_rows(self)?,
-            Form::Csv => {
+            OutputFormat::Json if skipped.is_empty() => self.write_json(answer)?,
+            OutputFormat::Json => self.write_json(&WithSkipped { answer, skipped })?,
+            OutputFormat::Ndjson => answer.write_rows(self)?,
+            OutputFormat::Csv => {
                 let CsvTable { header, rows } = answer.to_csv();
-                self.csv([header])?;
-                self.csv(rows)?;
+                self.write_csv([header])?;
+                self.write_csv(rows)?;
             }
         }
         self.flush()
     }
 
     /// Writes a report as text, and returns how many lines it has.
-    pub(crate) fn report(&mut self, report: &Report, with_details: bool) -> Outcome<usize> {
+    pub(crate) fn write_report(&mut self, report: &Report, with_details: bool) -> CliResult<usize> {
         let width = terminal_size::terminal_size().map_or(WIDTH, |(width, _)| width.0.into());
         let text = report.to_text(TerminalOptions {
             width,
             has_color: self.has_color,
             show_details: with_details,
         });
-        self.bytes(text.as_bytes())?;
+        self.write_bytes(text.as_bytes())?;
         Ok(text.lines().count())
     }
 
     /// Returns the exit status of an answer. If the output is for programs, the reason for a
     /// missing answer is printed on stderr.
-    pub(crate) fn exit(&mut self, status: Status, report: &Report, form: Form) -> Outcome {
-        if status == Status::Unknown && form != Form::Table {
+    pub(crate) fn finish(
+        &mut self,
+        status: Status,
+        report: &Report,
+        form: OutputFormat,
+    ) -> CliResult {
+        if status == Status::Unknown && form != OutputFormat::Table {
             self.flush()?;
-            note(report.headline());
+            print_note(report.headline());
         }
         Ok(ExitCode::from(status.exit_code()))
     }
 
     /// Prints an answer that is not about a topic.
-    pub(crate) fn plain_answer(&mut self, args: &Plain, answer: &impl AnalysisResult) -> Outcome {
-        let args = args.printed();
-        self.answer_about(&args, args.html.open()?, answer, "", "")
+    pub(crate) fn print_basic_result(
+        &mut self,
+        args: &BasicReportArgs,
+        answer: &impl AnalysisResult,
+    ) -> CliResult {
+        let args = args.to_report_args();
+        self.print_named_result(&args, args.html.open()?, answer, "", "")
     }
 
     /// Writes CSV rows. All CSV output comes through here, so that each cell is guarded.
-    pub(crate) fn csv<R: IntoIterator<Item: AsRef<str>>>(
+    pub(crate) fn write_csv<R: IntoIterator<Item: AsRef<str>>>(
         &mut self,
         rows: impl IntoIterator<Item = R>,
-    ) -> Outcome<()> {
+    ) -> CliResult<()> {
         let mut writer = csv::Writer::from_writer(&mut self.writer);
         for row in rows {
             for cell in row {
-                writer.write_field(guarded(cell.as_ref()).as_bytes())?;
+                writer.write_field(escape_cell(cell.as_ref()).as_bytes())?;
             }
             writer.write_record(None::<&[u8]>)?;
         }

@@ -7,11 +7,11 @@ use copartition::{HashedInput, Placement, UNASSIGNED};
 use copartition_analysis::records::{Batch, RecordSource};
 use copartition_input::ReadPurpose;
 
-use crate::args::{Format, Partitioner, Shown};
-use crate::failure::{Failure, Outcome};
-use crate::input::Input;
-use crate::output::Out;
-use crate::placements::{Answers, Question};
+use crate::args::{FormatArg, KeyDisplayArgs, PartitionerArg};
+use crate::error::{CliError, CliResult};
+use crate::input::InputArgs;
+use crate::output::Output;
+use crate::placements::{KeyPlacer, PlacementPrinter};
 
 /// Print the partition of each key in a file, one per line, in the order of the file.
 ///
@@ -20,23 +20,27 @@ use crate::placements::{Answers, Question};
 /// error, and the partitions before it are printed.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct Place {
+pub(crate) struct PlaceArgs {
     #[command(flatten)]
-    pub(crate) input: Input,
+    pub(crate) input: InputArgs,
     #[command(flatten)]
-    pub(crate) partitioner: Partitioner,
+    pub(crate) partitioner: PartitionerArg,
     #[command(flatten)]
-    pub(crate) format: Format,
+    pub(crate) format: FormatArg,
     #[command(flatten)]
-    pub(crate) shown: Shown,
+    pub(crate) display: KeyDisplayArgs,
 }
 
-pub(crate) fn run(args: &Place, out: &mut Out) -> Outcome {
+pub(crate) fn run(args: &PlaceArgs, out: &mut Output) -> CliResult {
     let resolved = args.partitioner.resolve()?;
-    let input = args.input.open()?.read_for(ReadPurpose::EachKey);
-    args.partitioner.say(&resolved, args.format.format);
-    let question = Question { resolved, partitions: input.count(), shown: args.shown.get() };
-    let mut answers = Answers::start(&question, args.format.format, out)?;
+    let input = args.input.open()?.with_purpose(ReadPurpose::EachKey);
+    args.partitioner.print_notes(&resolved, args.format.format);
+    let question = KeyPlacer {
+        resolved,
+        partitions: input.partition_count(),
+        shown: args.display.to_key_display(),
+    };
+    let mut answers = PlacementPrinter::start(&question, args.format.format, out)?;
     let read = input.read(|source| place(source, &question, &mut answers, out))?;
     answers.end(out)?;
     Ok(read.exit(ExitCode::SUCCESS))
@@ -45,10 +49,10 @@ pub(crate) fn run(args: &Place, out: &mut Out) -> Outcome {
 /// Prints the results so far before it waits for more input.
 fn place(
     source: &mut dyn RecordSource,
-    question: &Question,
-    answers: &mut Answers<'_>,
-    out: &mut Out,
-) -> Outcome<()> {
+    question: &KeyPlacer,
+    answers: &mut PlacementPrinter<'_>,
+    out: &mut Output,
+) -> CliResult<()> {
     let (partitioner, n) = (question.partitioner(), question.partitions);
     let (mut batch, mut partitions) = (Batch::new(), Vec::new());
     loop {
@@ -71,16 +75,16 @@ fn place(
 fn one_by_one(
     source: &dyn RecordSource,
     batch: &Batch,
-    question: &Question,
-    answers: &mut Answers<'_>,
-    out: &mut Out,
-) -> Outcome<()> {
+    question: &KeyPlacer,
+    answers: &mut PlacementPrinter<'_>,
+    out: &mut Output,
+) -> CliResult<()> {
     for record in batch.records() {
         let place = || source.location(record.line);
         let placement = question.place(record.key).map_err(|why| why.with_context(&place()))?;
         if placement == Placement::Refused {
             let refused = question.partitioner().partition(record.key, question.partitions);
-            refused.map_err(|why| Failure::Error(format!("{}: {why}", place())))?;
+            refused.map_err(|why| CliError::Message(format!("{}: {why}", place())))?;
         }
         answers.print(record.key, placement, out)?;
     }

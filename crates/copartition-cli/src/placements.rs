@@ -4,18 +4,18 @@ use copartition::{PartitionCount, Partitioner, Placement, Resolved, UNASSIGNED};
 use copartition_analysis::records::Batch;
 use copartition_analysis::{Error, KeyDisplay, WhereKey, locate_key, place_record, placement_kind};
 
-use crate::args::Form;
-use crate::failure::Outcome;
-use crate::output::Out;
+use crate::args::OutputFormat;
+use crate::error::CliResult;
+use crate::output::Output;
 
 /// The part of the question that is the same for all keys.
-pub(crate) struct Question {
+pub(crate) struct KeyPlacer {
     pub(crate) resolved: Resolved,
     pub(crate) partitions: PartitionCount,
     pub(crate) shown: KeyDisplay,
 }
 
-impl Question {
+impl KeyPlacer {
     pub(crate) fn partitioner(&self) -> &'static Partitioner {
         self.resolved.partitioner
     }
@@ -31,17 +31,21 @@ impl Question {
 }
 
 /// Prints the placements of many keys, one after the other.
-pub(crate) struct Answers<'a> {
-    question: &'a Question,
-    form: Form,
+pub(crate) struct PlacementPrinter<'a> {
+    question: &'a KeyPlacer,
+    form: OutputFormat,
     rows: u64,
 }
 
-impl<'a> Answers<'a> {
+impl<'a> PlacementPrinter<'a> {
     /// Prints the text before all rows.
-    pub(crate) fn start(question: &'a Question, form: Form, out: &mut Out) -> Outcome<Self> {
-        if form == Form::Csv {
-            out.csv([WhereKey::csv_columns(&question.shown)])?;
+    pub(crate) fn start(
+        question: &'a KeyPlacer,
+        form: OutputFormat,
+        out: &mut Output,
+    ) -> CliResult<Self> {
+        if form == OutputFormat::Csv {
+            out.write_csv([WhereKey::csv_columns(&question.shown)])?;
         }
         Ok(Self { question, form, rows: 0 })
     }
@@ -51,18 +55,18 @@ impl<'a> Answers<'a> {
         &mut self,
         key: Option<&[u8]>,
         placement: Placement,
-        out: &mut Out,
-    ) -> Outcome<()> {
+        out: &mut Output,
+    ) -> CliResult<()> {
         match self.form {
-            Form::Table => match placement {
-                Placement::Partition(partition) => out.line(partition)?,
-                placement => out.line(placement_kind(placement))?,
+            OutputFormat::Table => match placement {
+                Placement::Partition(partition) => out.write_line(partition)?,
+                placement => out.write_line(placement_kind(placement))?,
             },
-            Form::Ndjson => out.ndjson(&self.question.answer(key))?,
-            Form::Csv => out.csv([self.question.answer(key).csv_cells()])?,
-            Form::Json => {
-                out.line(if self.rows == 0 { "[" } else { "," })?;
-                out.json(&self.question.answer(key))?;
+            OutputFormat::Ndjson => out.write_ndjson(&self.question.answer(key))?,
+            OutputFormat::Csv => out.write_csv([self.question.answer(key).csv_cells()])?,
+            OutputFormat::Json => {
+                out.write_line(if self.rows == 0 { "[" } else { "," })?;
+                out.write_json(&self.question.answer(key))?;
             }
         }
         self.rows += 1;
@@ -74,9 +78,9 @@ impl<'a> Answers<'a> {
         &mut self,
         batch: &Batch,
         partitions: &[i32],
-        out: &mut Out,
-    ) -> Outcome<()> {
-        if self.form != Form::Table {
+        out: &mut Output,
+    ) -> CliResult<()> {
+        if self.form != OutputFormat::Table {
             for (record, &partition) in batch.records().zip(partitions) {
                 let partition = u32::try_from(partition).map(Placement::Partition);
                 self.print(record.key, partition.unwrap_or(Placement::Unassigned), out)?;
@@ -93,14 +97,14 @@ impl<'a> Answers<'a> {
             text.push(b'\n');
         }
         self.rows += partitions.len() as u64;
-        out.bytes(&text)
+        out.write_bytes(&text)
     }
 
     /// Prints the text after all rows.
-    pub(crate) fn end(self, out: &mut Out) -> Outcome<()> {
+    pub(crate) fn end(self, out: &mut Output) -> CliResult<()> {
         match self.form {
-            Form::Json => out.line(if self.rows == 0 { "[]" } else { "]" }),
-            Form::Table | Form::Ndjson | Form::Csv => Ok(()),
+            OutputFormat::Json => out.write_line(if self.rows == 0 { "[]" } else { "]" }),
+            OutputFormat::Table | OutputFormat::Ndjson | OutputFormat::Csv => Ok(()),
         }
     }
 }

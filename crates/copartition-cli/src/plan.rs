@@ -6,10 +6,12 @@ use copartition_analysis::records::Coverage;
 use copartition_analysis::{Analysis, PlanOptions};
 use copartition_input::ReadPurpose;
 
-use crate::args::{Partitioner, Printed, partition_count, resolve_with_note, say};
-use crate::failure::{Failure, Outcome};
-use crate::input::{Input, Skips, WasRead};
-use crate::output::Out;
+use crate::args::{
+    PartitionerArg, ReportArgs, parse_partition_count, print_resolution_notes, resolve_with_note,
+};
+use crate::error::{CliError, CliResult};
+use crate::input::{InputArgs, ReadSummary, SkipLog};
+use crate::output::Output;
 
 /// Plan a change of a topic's partition count or of its partitioner: what moves, and a checklist.
 ///
@@ -20,11 +22,11 @@ use crate::output::Out;
 /// the partitioner puts them.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct Plan {
+pub(crate) struct PlanArgs {
     #[command(flatten)]
-    pub(crate) input: Input,
+    pub(crate) input: InputArgs,
     #[command(flatten)]
-    pub(crate) partitioner: Partitioner,
+    pub(crate) partitioner: PartitionerArg,
     /// The partition count after the change [default: the one before]
     #[arg(
         long,
@@ -37,47 +39,56 @@ pub(crate) struct Plan {
     #[arg(long, value_name = "NAME")]
     pub(crate) to_partitioner: Option<String>,
     #[command(flatten)]
-    pub(crate) printed: Printed,
+    pub(crate) report: ReportArgs,
 }
 
-impl Plan {
+impl PlanArgs {
     /// The partition count after the change, if it changes.
     pub(crate) fn to(&self) -> Result<Option<PartitionCount>, Error> {
-        self.to.as_deref().map(partition_count).transpose()
+        self.to.as_deref().map(parse_partition_count).transpose()
     }
 }
 
-pub(crate) fn run(args: &Plan, out: &mut Out) -> Outcome {
+pub(crate) fn run(args: &PlanArgs, out: &mut Output) -> CliResult {
     let options = PlanOptions {
-        partitioner: args.partitioner.given()?,
+        partitioner: args.partitioner.resolve_explicit()?,
         to_partitioner: args.to_partitioner.as_deref().map(resolve_with_note).transpose()?,
         to_partitions: args.to()?,
         key_memory: Some(args.input.key_memory()),
-        key_display: args.printed.shown.get(),
+        key_display: args.report.display.to_key_display(),
     };
-    let form = args.printed.format.format;
+    let form = args.report.format.format;
     if let Some(from) = &options.partitioner {
-        args.partitioner.say(from, form);
+        args.partitioner.print_notes(from, form);
     }
     if let (Some(name), Some(to)) = (&args.to_partitioner, &options.to_partitioner) {
-        say(name, to, form);
+        print_resolution_notes(name, to, form);
     }
-    let page = args.printed.html.open()?;
-    if !args.input.is_asked() {
+    let page = args.report.html.open()?;
+    if !args.input.is_specified() {
         // clap requires the count without a topic.
-        let count = args.input.given_count()?.ok_or(Failure::Error(String::new()))?;
-        let read =
-            WasRead { input: &args.input, coverage: Coverage::default(), skips: Skips::default() };
-        return out.answer(&args.printed, page, &options.run_without_records(count)?, &read);
+        let count =
+            args.input.explicit_partition_count()?.ok_or(CliError::Message(String::new()))?;
+        let read = ReadSummary {
+            input: &args.input,
+            coverage: Coverage::default(),
+            skips: SkipLog::default(),
+        };
+        return out.print_input_result(
+            &args.report,
+            page,
+            &options.run_without_records(count)?,
+            &read,
+        );
     }
-    let input = args.input.open()?.read_for(ReadPurpose::Keys);
-    let mut analysis = options.start(input.count())?;
+    let input = args.input.open()?.with_purpose(ReadPurpose::Keys);
+    let mut analysis = options.start(input.partition_count())?;
     let read = input.read(|source| analysis.read_source(source))?;
     let plan = analysis.finish()?;
     if plan.needs_more_memory() {
-        args.input.say_full();
+        args.input.print_memory_limit_note();
     }
-    out.answer(&args.printed, page, &plan, &read)
+    out.print_input_result(&args.report, page, &plan, &read)
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -31,7 +31,7 @@ impl Progress {
     }
 
     /// Sets how much is read.
-    pub(crate) fn is_at(&mut self, read: u64) {
+    pub(crate) fn set_position(&mut self, read: u64) {
         if let Some(target) = self.target.take_if(|_| self.bar.elapsed() >= DELAY) {
             self.bar.set_draw_target(target);
         }
@@ -40,22 +40,22 @@ impl Progress {
 }
 
 /// Reads a file, and shows the progress.
-pub(crate) struct ReadFile<R> {
+pub(crate) struct ProgressReader<R> {
     input: R,
     progress: Progress,
 }
 
-impl<R> ReadFile<R> {
+impl<R> ProgressReader<R> {
     /// `length` is the file's, 0 where it is not known.
     pub(crate) fn new(name: &str, length: u64, input: R) -> Self {
         Self { input, progress: Progress::new(name, length) }
     }
 }
 
-impl<R: Read> Read for ReadFile<R> {
+impl<R: Read> Read for ProgressReader<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let read = self.input.read(buffer)?;
-        self.progress.is_at(self.progress.bar.position() + read as u64);
+        self.progress.set_position(self.progress.bar.position() + read as u64);
         Ok(read)
     }
 }
@@ -69,12 +69,12 @@ mod tests {
     use super::*;
 
     /// A file of 100 bytes that has been read for this long, and its terminal.
-    fn file(length: u64, elapsed: Duration) -> (ReadFile<&'static [u8]>, InMemoryTerm) {
+    fn file(length: u64, elapsed: Duration) -> (ProgressReader<&'static [u8]>, InMemoryTerm) {
         let terminal = InMemoryTerm::new(5, 80);
         let target = ProgressDrawTarget::term_like(Box::new(terminal.clone()));
         let Progress { bar, target } = Progress::with_target("a\x1bb", length, target);
         let progress = Progress { bar: bar.with_elapsed(elapsed), target };
-        (ReadFile { input: &[b'x'; 100], progress }, terminal)
+        (ProgressReader { input: &[b'x'; 100], progress }, terminal)
     }
 
     #[test]

@@ -9,12 +9,12 @@ use copartition_analysis::report::shell_quote_option;
 use copartition_analysis::{ScanOptions, defaults, parse_timestamp_or_age};
 use copartition_input::{FailedTopic, MultiTopicSampler, SampleRequest};
 
-use crate::args::{Printed, at_least_one};
-use crate::failure::Outcome;
-use crate::input::{Connection, stopped_by_ctrl_c};
-use crate::output::Out;
+use crate::args::{ReportArgs, parse_positive};
+use crate::error::CliResult;
+use crate::input::{ConnectionArgs, ctrl_c_flag};
+use crate::output::Output;
 use crate::progress::Progress;
-use crate::stderr::note;
+use crate::stderr::print_note;
 
 /// Find the topics of a cluster that have a problem, each judged by its own partitioner.
 ///
@@ -26,7 +26,7 @@ use crate::stderr::note;
 #[command(after_help = EXAMPLES)]
 #[command(mut_args(for_all))]
 #[command(mut_arg("top", |arg| arg.help("How many unread topics, notices and hints to list")))]
-pub(crate) struct Scan {
+pub(crate) struct ScanArgs {
     /// A topic, or a regular expression for whole names such as 'payments.*'; may be given several times
     /// [default: all topics]
     #[arg(id = "topic", short = 't', long, value_name = "NAME")]
@@ -36,7 +36,7 @@ pub(crate) struct Scan {
     #[arg(long, value_name = "NAME")]
     exclude: Vec<String>,
     /// Read at most this many records of each topic, evenly from its partitions
-    #[arg(long, value_name = "N", value_parser = at_least_one)]
+    #[arg(long, value_name = "N", value_parser = parse_positive)]
     #[arg(default_value_t = defaults::SCAN_SAMPLE_RECORDS as usize)]
     sample: usize,
     /// Read only the records since a time: 1h (an hour ago; or 90s, 30m, 2d), or like 2026-11-30 or
@@ -44,9 +44,9 @@ pub(crate) struct Scan {
     #[arg(long, value_name = "TIME")]
     since: Option<String>,
     #[command(flatten)]
-    connection: Connection,
+    connection: ConnectionArgs,
     #[command(flatten)]
-    pub(crate) printed: Printed,
+    pub(crate) report: ReportArgs,
 }
 
 /// Lets the flags of the connection stand without a topic.
@@ -54,8 +54,8 @@ fn for_all(arg: Arg) -> Arg {
     arg.requires(Resettable::Reset)
 }
 
-pub(crate) fn run(args: &Scan, out: &mut Out) -> Outcome {
-    let page = args.printed.html.open()?;
+pub(crate) fn run(args: &ScanArgs, out: &mut Output) -> CliResult {
+    let page = args.report.html.open()?;
     let (sample, since) =
         (args.sample as u64, args.since.as_deref().map(parse_timestamp_or_age).transpose()?);
     let properties = args.connection.properties(None)?;
@@ -68,21 +68,21 @@ pub(crate) fn run(args: &Scan, out: &mut Out) -> Outcome {
         since,
         timeout: args.connection.timeout,
     };
-    let stopped = stopped_by_ctrl_c();
+    let stopped = ctrl_c_flag();
     let topics = MultiTopicSampler::open(request, stopped)?;
     if !topics.ignored_properties().is_empty() {
         let ignored = topics.ignored_properties().join(", ");
-        note(&format!("ignored properties, which librdkafka does not have: {ignored}"));
+        print_note(&format!("ignored properties, which librdkafka does not have: {ignored}"));
     }
     let all = topics.remaining_topics();
-    note(&format!("{servers}: {all} {}", if all == 1 { "topic" } else { "topics" }));
+    print_note(&format!("{servers}: {all} {}", if all == 1 { "topic" } else { "topics" }));
     let mut arguments = args.connection.cluster_arguments();
     arguments.extend(args.since.iter().map(|since| shell_quote_option("--since", since)));
     let options = ScanOptions {
         sample: Some(sample),
         since,
         cli_arguments: arguments.join(" "),
-        key_display: args.printed.shown.get(),
+        key_display: args.report.display.to_key_display(),
     };
     let mut scan = options.start(all);
     let mut progress = Progress::new(&servers, all as u64);
@@ -91,10 +91,10 @@ pub(crate) fn run(args: &Scan, out: &mut Out) -> Outcome {
             Ok(mut sample) => scan.add_topic(&mut sample),
             Err(FailedTopic { name, error: why }) => scan.add_unreadable_topic(&name, &why),
         }
-        progress.is_at(done);
+        progress.set_position(done);
     }
     drop(progress);
-    let exit = out.answer_about(&args.printed, page, &scan.finish(), &servers, "")?;
+    let exit = out.print_named_result(&args.report, page, &scan.finish(), &servers, "")?;
     Ok(if stopped.load(Ordering::Relaxed) { ExitCode::from(130) } else { exit })
 }
 

@@ -8,21 +8,21 @@ use copartition::key::KeyFormat;
 use copartition_analysis::{KeyDecoderRef, SchemaKey, is_raw_bytes_format};
 use copartition_input::{KeySchemas, Properties, SchemaSelector};
 
-use crate::failure::{Failure, Outcome};
-use crate::stderr::note;
+use crate::error::{CliError, CliResult};
+use crate::stderr::print_note;
 
 /// Set at each flag: a heading for all would also apply to the flags that follow.
-const SCHEMAS: &str = "Keys with a schema";
+const HELP_HEADING: &str = "Keys with a schema";
 
 /// Where the schemas of keys are.
 #[derive(Args, Clone, Default)]
-pub(crate) struct Schemas {
+pub(crate) struct SchemaSourceArgs {
     /// Read the keys' schemas from this Schema Registry, and show keys decoded. Login and TLS are
     /// properties of -F and -X, such as basic.auth.user.info and schema.registry.ssl.ca.location
-    #[arg(help_heading = SCHEMAS, long, value_name = "URL")]
+    #[arg(help_heading = HELP_HEADING, long, value_name = "URL")]
     schema_registry: Option<String>,
     /// The same with a schema file: .avsc (Avro), .proto (Protobuf) or .json (JSON Schema)
-    #[arg(help_heading = SCHEMAS, long, value_name = "FILE", conflicts_with = "schema_registry")]
+    #[arg(help_heading = HELP_HEADING, long, value_name = "FILE", conflicts_with = "schema_registry")]
     key_schema: Option<OsString>,
     #[arg(skip)]
     opened: OnceCell<&'static KeySchemas>,
@@ -30,34 +30,34 @@ pub(crate) struct Schemas {
 
 /// Which schemas turn a value into key bytes.
 #[derive(Args)]
-pub(crate) struct Subject {
+pub(crate) struct SchemaSelectorArgs {
     /// The subject of the key's schema in the registry: the key is its value, such as 42 or
     /// '{"id":42}', under each version [default: TOPIC-key]
-    #[arg(help_heading = SCHEMAS, long, value_name = "NAME", requires = "schema_registry")]
+    #[arg(help_heading = HELP_HEADING, long, value_name = "NAME", requires = "schema_registry")]
     subject: Option<String>,
     /// The id of the key's schema: only this version of the registry, or the id of the schema file
-    #[arg(help_heading = SCHEMAS, long, value_name = "ID")]
+    #[arg(help_heading = HELP_HEADING, long, value_name = "ID")]
     pub(crate) schema_id: Option<u32>,
     /// The key's Protobuf message [default: the first one of the schema]
-    #[arg(help_heading = SCHEMAS, long, value_name = "NAME")]
+    #[arg(help_heading = HELP_HEADING, long, value_name = "NAME")]
     message: Option<String>,
 }
 
-/// The properties for a registry, in a command that connects to no broker. [`Schemas::open`] gets them
+/// The properties for a registry, in a command that connects to no broker. [`SchemaSourceArgs::open`] gets them
 /// by the ids that they have in the other commands.
 #[derive(Args)]
-pub(crate) struct Login {
+pub(crate) struct RegistryPropertyArgs {
     /// A property for the registry. For a password use -F: other users can see the arguments of a
     /// command
-    #[arg(help_heading = SCHEMAS, short = 'X', value_name = "NAME=VALUE", requires = "schema_registry")]
+    #[arg(help_heading = HELP_HEADING, short = 'X', value_name = "NAME=VALUE", requires = "schema_registry")]
     property: Vec<String>,
     /// A file with such properties [default: kcat's, which is $KCAT_CONFIG or ~/.config/kcat.conf]
-    #[arg(help_heading = SCHEMAS, short = 'F', long, value_name = "FILE", requires = "schema_registry")]
+    #[arg(help_heading = HELP_HEADING, short = 'F', long, value_name = "FILE", requires = "schema_registry")]
     command_config: Option<OsString>,
 }
 
-impl Schemas {
-    pub(crate) fn is_given(&self) -> bool {
+impl SchemaSourceArgs {
+    pub(crate) fn is_specified(&self) -> bool {
         self.schema_registry.is_some() || self.key_schema.is_some()
     }
 
@@ -66,15 +66,15 @@ impl Schemas {
     pub(crate) fn open(
         &self,
         subjects: Vec<String>,
-        properties: impl FnOnce() -> Outcome<Properties>,
-    ) -> Outcome<()> {
+        properties: impl FnOnce() -> CliResult<Properties>,
+    ) -> CliResult<()> {
         let schemas = match (&self.schema_registry, &self.key_schema) {
-            (Some(url), _) => KeySchemas::from_registry(url, &properties()?, subjects, note),
-            (None, Some(file)) => KeySchemas::from_file(file.as_ref(), note),
+            (Some(url), _) => KeySchemas::from_registry(url, &properties()?, subjects, print_note),
+            (None, Some(file)) => KeySchemas::from_file(file.as_ref(), print_note),
             (None, None) => return Ok(()),
         };
         // Every key of an answer refers to them, until the command ends.
-        let schemas = Box::leak(Box::new(schemas.map_err(Failure::Error)?));
+        let schemas = Box::leak(Box::new(schemas.map_err(CliError::Message)?));
         self.opened.get_or_init(|| schemas);
         Ok(())
     }
@@ -89,17 +89,17 @@ impl Schemas {
 
     /// Returns the key bytes of a value under each version of its schema, the oldest first. `None` if
     /// there are no schemas, or if the text spells the bytes themselves.
-    pub(crate) fn keys(
+    pub(crate) fn encode_key(
         &self,
         text: &OsStr,
         format: KeyFormat,
-        subject: &Subject,
+        subject: &SchemaSelectorArgs,
         topic: Option<&str>,
-    ) -> Outcome<Option<Vec<SchemaKey>>> {
+    ) -> CliResult<Option<Vec<SchemaKey>>> {
         let Some(schemas) = self.opened.get().filter(|_| !is_raw_bytes_format(format)) else {
             return Ok(None);
         };
-        let refused = |why: String| Err(Failure::Error(why));
+        let refused = |why: String| Err(CliError::Message(why));
         if format != KeyFormat::Utf8 {
             let name = format.name();
             return refused(format!(
@@ -131,13 +131,13 @@ impl Schemas {
         schemas
             .encode_key(text, &wanted, subject.message.as_deref())
             .map(Some)
-            .map_err(Failure::Analysis)
+            .map_err(CliError::Analysis)
     }
 }
 
-impl Subject {
+impl SchemaSelectorArgs {
     /// Returns a flag that was given, and that only works with schemas.
-    pub(crate) fn flag(&self) -> Option<&'static str> {
+    pub(crate) fn first_specified_flag(&self) -> Option<&'static str> {
         [
             ("--subject", self.subject.is_some()),
             ("--message", self.message.is_some()),
@@ -149,8 +149,8 @@ impl Subject {
 }
 
 /// The error for a flag of [`Subject`] where no value is encoded.
-pub(crate) fn needs_a_value(flag: &str) -> Failure {
-    Failure::Error(format!(
+pub(crate) fn schema_flag_error(flag: &str) -> CliError {
+    CliError::Message(format!(
         "{flag} needs --schema-registry or --key-schema, and a value such as 42 as the key"
     ))
 }

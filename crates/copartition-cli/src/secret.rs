@@ -10,8 +10,8 @@ use copartition_analysis::may_be_base64_fragment;
 use copartition_analysis::report::{shell_quote, shell_quote_option};
 use copartition_input::{TokenCommand, split_credentials};
 
-use crate::failure::{Failure, Outcome};
-use crate::page::names_input_file;
+use crate::error::{CliError, CliResult};
+use crate::html_page::is_input_file_arg;
 
 const TOKEN_COMMAND: &str = "--token-command";
 
@@ -23,7 +23,11 @@ pub(crate) struct Operands<'a> {
 }
 
 /// Returns the command, quoted for a shell, without its secrets. `given` has only the arguments.
-pub(crate) fn without_secrets(given: &[OsString], operands: &Operands<'_>, redact: bool) -> String {
+pub(crate) fn redact_command_line(
+    given: &[OsString],
+    operands: &Operands<'_>,
+    redact: bool,
+) -> String {
     let mut words = vec!["copartition".to_string()];
     let mut hides_next = false;
     for given in given {
@@ -32,14 +36,14 @@ pub(crate) fn without_secrets(given: &[OsString], operands: &Operands<'_>, redac
             _ if redact && operands.keys.contains(&given.as_os_str()) => "KEY".into(),
             _ if operands.settings.iter().any(|it| *it == word) => hidden(&word),
             _ if hides_next && words.last().is_some_and(|flag| flag == "-X") => {
-                shown_property(&word)
+                redact_property(&word)
             }
             _ if words.last().is_some_and(|flag| flag == TOKEN_COMMAND) => {
                 shell_quote(&TokenCommand::redact(&word))
             }
             _ if hides_next => hidden(&word),
             Some("") => "-X".into(),
-            Some(property) => format!("-X{}", shown_property(property)),
+            Some(property) => format!("-X{}", redact_property(property)),
             // A null token is a part of the keys: do not show it.
             None if redact && word.starts_with("--null-token=") => "--null-token=...".into(),
             None => match word.split_once('=') {
@@ -87,7 +91,7 @@ fn is_public(name: &str, value: &str) -> bool {
 }
 
 /// The argument of `-X`, without its value if that may be secret.
-pub(crate) fn shown_property(property: &str) -> String {
+pub(crate) fn redact_property(property: &str) -> String {
     match property.trim_start_matches('=').split_once('=') {
         Some((name, value)) if is_public(name, value) => format!("{name}={value}"),
         _ => hidden(property),
@@ -108,7 +112,7 @@ fn hidden(property: &str) -> String {
 }
 
 /// clap repeats a word that it does not expect, and that may be a property whose `-X` was forgotten.
-pub(crate) fn without_passwords(mut why: clap::Error) -> clap::Error {
+pub(crate) fn redact_clap_error(mut why: clap::Error) -> clap::Error {
     let kind = match why.kind() {
         ErrorKind::UnknownArgument => ContextKind::InvalidArg,
         ErrorKind::InvalidSubcommand => ContextKind::InvalidSubcommand,
@@ -125,11 +129,11 @@ pub(crate) fn without_passwords(mut why: clap::Error) -> clap::Error {
 }
 
 /// Refuses a property in the place of a client, a partitioner or a file, whose error would repeat it.
-pub(crate) fn refuse_misplaced(
+pub(crate) fn reject_misplaced_property(
     given: &[OsString],
     matches: &ArgMatches,
     parser: fn() -> Command,
-) -> Outcome<()> {
+) -> CliResult<()> {
     let has_pair = given.iter().any(|word| word.as_encoded_bytes().contains(&b'='));
     let Some((name, matches)) = matches.subcommand().filter(|_| has_pair) else { return Ok(()) };
     let parser = parser();
@@ -137,7 +141,7 @@ pub(crate) fn refuse_misplaced(
         let id = arg.get_id().as_str();
         let is_name = ["client", "like"].contains(&id)
             || arg.get_long().is_some_and(|flag| flag.ends_with("partitioner"));
-        let is_input = names_input_file(arg);
+        let is_input = is_input_file_arg(arg);
         for value in matches.try_get_raw(id).ok().flatten().into_iter().flatten() {
             let word = value.to_string_lossy();
             let Some((property, _)) = word.split_once('=') else { continue };
@@ -152,7 +156,7 @@ pub(crate) fn refuse_misplaced(
             };
             let (flag, got) = (arg.get_long(), hidden(&word));
             let place = flag.map_or("the argument".into(), |flag| format!("--{flag}"));
-            return Err(Failure::Error(format!(
+            return Err(CliError::Message(format!(
                 "{place} must be {wanted}, got the setting {got}; see `copartition {name} --help`"
             )));
         }
@@ -173,7 +177,7 @@ mod tests {
     use super::*;
 
     fn shown(given: &[&str], redact: bool) -> String {
-        without_secrets(
+        redact_command_line(
             &given.iter().map(OsString::from).collect::<Vec<_>>(),
             &Operands::default(),
             redact,

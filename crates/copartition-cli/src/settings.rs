@@ -4,10 +4,10 @@ use clap::Args;
 use copartition::resolve;
 use copartition_analysis::{defaults, find_matching_settings};
 
-use crate::args::{Form, Plain, say_row};
-use crate::failure::Outcome;
-use crate::output::Out;
-use crate::stderr::note;
+use crate::args::{BasicReportArgs, OutputFormat, print_resolved_name};
+use crate::error::CliResult;
+use crate::output::Output;
+use crate::stderr::print_note;
 
 /// Print the setting that makes a client match another one.
 ///
@@ -15,25 +15,29 @@ use crate::stderr::note;
 /// the line that installs copartition's partitioner.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct Settings {
+pub(crate) struct SettingsArgs {
     /// The client to configure, perhaps with a version (kafkajs@1); see `copartition clients`
     pub(crate) client: String,
     /// The client or partitioner to match: any name that -P takes elsewhere
     #[arg(long, value_name = "NAME", default_value = defaults::PARTITIONER)]
     pub(crate) like: String,
     #[command(flatten)]
-    pub(crate) printed: Plain,
+    pub(crate) report: BasicReportArgs,
 }
 
-pub(crate) fn run(args: &Settings, out: &mut Out) -> Outcome {
+pub(crate) fn run(args: &SettingsArgs, out: &mut Output) -> CliResult {
     let answer = find_matching_settings(&args.client, &args.like)?;
     // The table has these notes beside the advice.
-    if args.printed.format.format == Form::Table {
-        say_row(&args.like, &resolve(&args.like)?);
+    if args.report.format.format == OutputFormat::Table {
+        print_resolved_name(&args.like, &resolve(&args.like)?);
     } else {
-        answer.version_note.iter().chain(&answer.like_version_note).for_each(|text| note(text));
+        answer
+            .version_note
+            .iter()
+            .chain(&answer.like_version_note)
+            .for_each(|text| print_note(text));
     }
-    out.plain_answer(&args.printed, &answer)
+    out.print_basic_result(&args.report, &answer)
 }
 
 const EXAMPLES: &str = r#"Examples:

@@ -3,10 +3,10 @@
 use clap::Args;
 use copartition_analysis::{Analysis, SplitKeysOptions};
 
-use crate::args::Printed;
-use crate::failure::Outcome;
-use crate::input::Input;
-use crate::output::Out;
+use crate::args::ReportArgs;
+use crate::error::CliResult;
+use crate::input::InputArgs;
+use crate::output::Output;
 
 /// Find the keys that are on more than one partition. No partitioner needs to be known.
 ///
@@ -14,31 +14,31 @@ use crate::output::Out;
 /// value on each partition. The exit status is 1 when there is one, and 3 when there are no keys.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct SplitKeys {
+pub(crate) struct SplitKeysArgs {
     #[command(flatten)]
-    pub(crate) input: Input,
+    pub(crate) input: InputArgs,
     #[command(flatten)]
-    pub(crate) printed: Printed,
+    pub(crate) report: ReportArgs,
     /// Only a deprecated flag sets it.
     #[arg(skip)]
     pub(crate) max_keys: Option<usize>,
 }
 
-pub(crate) fn run(args: &SplitKeys, out: &mut Out) -> Outcome {
-    let page = args.printed.html.open()?;
+pub(crate) fn run(args: &SplitKeysArgs, out: &mut Output) -> CliResult {
+    let page = args.report.html.open()?;
     let input = args.input.open()?;
     let options = SplitKeysOptions {
         key_memory: Some(args.input.key_memory()),
         max_keys: args.max_keys,
-        key_display: args.printed.shown.get(),
+        key_display: args.report.display.to_key_display(),
     };
-    let mut analysis = options.start(input.count())?;
+    let mut analysis = options.start(input.partition_count())?;
     let read = input.read(|source| analysis.read_source(source))?;
     let found = analysis.finish()?;
     if found.needs_more_memory() {
-        args.input.say_full();
+        args.input.print_memory_limit_note();
     }
-    out.answer(&args.printed, page, &found, &read)
+    out.print_input_result(&args.report, page, &found, &read)
 }
 
 const EXAMPLES: &str = r#"Examples:

@@ -4,11 +4,11 @@ use clap::Args;
 use copartition_analysis::{Analysis, SimulatedAssigner, SpreadOptions, defaults};
 use copartition_input::ReadPurpose;
 
-use crate::args::{Partitioner, Printed};
-use crate::failure::{Failure, Outcome};
-use crate::input::Input;
-use crate::output::Out;
-use crate::stderr::note;
+use crate::args::{PartitionerArg, ReportArgs};
+use crate::error::{CliError, CliResult};
+use crate::input::InputArgs;
+use crate::output::Output;
+use crate::stderr::print_note;
 
 /// Show how even the load of the partitions is, and why it is not: hot keys, null keys, too few keys.
 ///
@@ -17,11 +17,11 @@ use crate::stderr::note;
 /// partition.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct Spread {
+pub(crate) struct SpreadArgs {
     #[command(flatten)]
-    pub(crate) input: Input,
+    pub(crate) input: InputArgs,
     #[command(flatten)]
-    pub(crate) partitioner: Partitioner,
+    pub(crate) partitioner: PartitionerArg,
     /// What to do with records whose partition the client chooses when it sends: apart (count them
     /// separately), round-robin, sticky:RECORDS_PER_BATCH (kafka-clients 2.4 to 3.2) or
     /// builtin:BYTES (3.3 and later; a record adds its key's bytes and 7)
@@ -34,43 +34,43 @@ pub(crate) struct Spread {
     #[arg(long, conflicts_with = "top")]
     pub(crate) counts_only: bool,
     #[command(flatten)]
-    pub(crate) printed: Printed,
+    pub(crate) report: ReportArgs,
 }
 
-pub(crate) fn run(args: &Spread, out: &mut Out) -> Outcome {
+pub(crate) fn run(args: &SpreadArgs, out: &mut Output) -> CliResult {
     let resolved = args.partitioner.resolve()?;
-    let page = args.printed.html.open()?;
-    if args.input.is_sample_of_records() {
-        return Err(Failure::Error(
+    let page = args.report.html.open()?;
+    if args.input.is_record_sample() {
+        return Err(CliError::Message(
             "--sample reads the same number from each partition, so that any load looks even: use \
              --since, or --sample-keys 1%"
                 .into(),
         ));
     }
-    let input = args.input.open()?.read_for(ReadPurpose::PartitionLoad);
-    args.partitioner.say(&resolved, args.printed.format.format);
+    let input = args.input.open()?.with_purpose(ReadPurpose::PartitionLoad);
+    args.partitioner.print_notes(&resolved, args.report.format.format);
     let options = SpreadOptions {
         partitioner: Some(resolved),
         unassigned: Some(args.unassigned),
         seed: Some(args.seed),
-        top: Some(args.printed.top),
+        top: Some(args.report.top),
         key_memory: Some(args.input.key_memory()),
-        key_display: args.printed.shown.get(),
+        key_display: args.report.display.to_key_display(),
     };
     if args.counts_only {
-        let mut analysis = options.start_counts_only(input.count())?;
+        let mut analysis = options.start_counts_only(input.partition_count())?;
         let read = input.read(|source| analysis.read_source(source))?;
-        return out.answer(&args.printed, page, &analysis.finish()?, &read);
+        return out.print_input_result(&args.report, page, &analysis.finish()?, &read);
     }
-    let mut analysis = options.start(input.count())?;
+    let mut analysis = options.start(input.partition_count())?;
     let read = input.read(|source| analysis.read_source(source))?;
     for (key, records) in analysis.null_like_keys() {
-        note(&format!(
+        print_note(&format!(
             "records whose key is the text {key}: {records}; if that stands for a null key, use \
              --null-token {key}"
         ));
     }
-    out.answer(&args.printed, page, &analysis.finish()?, &read)
+    out.print_input_result(&args.report, page, &analysis.finish()?, &read)
 }
 
 const EXAMPLES: &str = r"Examples:

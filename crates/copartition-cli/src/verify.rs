@@ -10,11 +10,11 @@ use copartition_analysis::records::Batch;
 use copartition_analysis::{Analysis, MismatchLimit, VerifyOptions};
 use copartition_input::{DetectedInput, InputFormat, ReadOptions, ReadPurpose, detect};
 
-use crate::args::{Form, Partitioner, Printed, top};
-use crate::failure::{Failure, Outcome};
-use crate::input::Input;
-use crate::output::Out;
-use crate::stderr::note;
+use crate::args::{OutputFormat, PartitionerArg, ReportArgs, parse_non_negative};
+use crate::error::{CliError, CliResult};
+use crate::input::InputArgs;
+use crate::output::Output;
+use crate::stderr::print_note;
 
 /// Check whether every record is on the partition where a partitioner puts it.
 ///
@@ -25,16 +25,16 @@ use crate::stderr::note;
 #[command(mut_arg("top", |arg| arg
     .help("How many wrong records to list; with --format csv and ndjson a million by default")
     .default_value_ifs(["csv", "ndjson"].map(|form| ("format", form, "1000000")))))]
-pub(crate) struct Verify {
+pub(crate) struct VerifyArgs {
     #[command(flatten)]
-    pub(crate) input: Input,
+    pub(crate) input: InputArgs,
     #[command(flatten)]
-    pub(crate) partitioner: Partitioner,
+    pub(crate) partitioner: PartitionerArg,
     /// How many records may be on a wrong partition: a number, or a share such as 0.5%
     #[arg(long, value_name = "N|P%", default_value_t)]
     pub(crate) max_mismatch: MismatchLimit,
     /// How many distinct keys must be checked [default: those of --keys, or 1]
-    #[arg(long, value_name = "N", value_parser = top)]
+    #[arg(long, value_name = "N", value_parser = parse_non_negative)]
     pub(crate) min_keys: Option<usize>,
     /// The partition counts that the topic had, as 12,24@TIME: a record must be right with the
     /// count of its time; without a time, with any of them
@@ -44,11 +44,11 @@ pub(crate) struct Verify {
     #[arg(long, value_name = "FILE")]
     pub(crate) keys: Option<OsString>,
     #[command(flatten)]
-    pub(crate) printed: Printed,
+    pub(crate) report: ReportArgs,
 }
 
-pub(crate) fn run(args: &Verify, out: &mut Out) -> Outcome {
-    let page = args.printed.html.open()?;
+pub(crate) fn run(args: &VerifyArgs, out: &mut Output) -> CliResult {
+    let page = args.report.html.open()?;
     let resolved = args.partitioner.resolve()?;
     let only = args.keys.as_deref().map(keys_of).transpose()?;
     let input = args.input.open()?;
@@ -59,27 +59,31 @@ pub(crate) fn run(args: &Verify, out: &mut Out) -> Outcome {
         only_keys: only,
         max_mismatch: Some(args.max_mismatch),
         min_keys: args.min_keys,
-        top: Some(args.printed.top),
-        key_display: args.printed.shown.get(),
+        top: Some(args.report.top),
+        key_display: args.report.display.to_key_display(),
     };
-    let mut analysis = options.start(input.count())?;
-    args.partitioner.say(&resolved, args.printed.format.format);
+    let mut analysis = options.start(input.partition_count())?;
+    args.partitioner.print_notes(&resolved, args.report.format.format);
     let read = input.read(|source| analysis.read_source(source))?;
     let answer = analysis.finish()?;
-    if answer.is_list_truncated && matches!(args.printed.format.format, Form::Csv | Form::Ndjson) {
+    if answer.is_list_truncated
+        && matches!(args.report.format.format, OutputFormat::Csv | OutputFormat::Ndjson)
+    {
         let (listed, wrong) = (answer.mismatches.len(), answer.totals.wrong_records);
-        note(&format!("only {listed} of {wrong} wrong records are listed; --top sets the number"));
+        print_note(&format!(
+            "only {listed} of {wrong} wrong records are listed; --top sets the number"
+        ));
     }
-    out.answer(&args.printed, page, &answer, &read)
+    out.print_input_result(&args.report, page, &answer, &read)
 }
 
 /// What a key needs in a set, beside its bytes.
 const BESIDE_A_KEY: usize = 64;
 
 /// The keys in a file: the field `key` of NDJSON, or the lines.
-fn keys_of(path: &OsStr) -> Outcome<HashSet<Vec<u8>>> {
+fn keys_of(path: &OsStr) -> CliResult<HashSet<Vec<u8>>> {
     let name = path.to_string_lossy();
-    let file = File::open(path).map_err(|why| Failure::Error(format!("{name}: {why}")))?;
+    let file = File::open(path).map_err(|why| CliError::Message(format!("{name}: {why}")))?;
     let format = InputFormat::from_file_name(&name);
     let fields = ReadOptions {
         key_field: format.map(|_| "key".into()),
@@ -100,10 +104,10 @@ fn keys_of(path: &OsStr) -> Outcome<HashSet<Vec<u8>>> {
         if bytes > DEFAULT_KEY_MEMORY {
             let most = DEFAULT_KEY_MEMORY >> 20;
             let why = format!("{name}: the keys must fit in {most} MiB of memory, got more");
-            return Err(Failure::Error(why));
+            return Err(CliError::Message(why));
         }
     }
-    detected.into_iter().chain(source.info().warnings).for_each(|line| note(&line));
+    detected.into_iter().chain(source.info().warnings).for_each(|line| print_note(&line));
     Ok(keys)
 }
 

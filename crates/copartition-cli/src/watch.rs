@@ -23,12 +23,12 @@ use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_shutdown};
 
 use self::metrics::Metrics;
-use self::topic::Topic;
-use crate::args::{Shown, resolve_with_note, say_row, say_version_note};
-use crate::failure::{Failure, Outcome};
-use crate::input::Connection;
-use crate::output::Out;
-use crate::stderr::note;
+use self::topic::TopicState;
+use crate::args::{KeyDisplayArgs, print_resolved_name, print_version_note, resolve_with_note};
+use crate::error::{CliError, CliResult};
+use crate::input::ConnectionArgs;
+use crate::output::Output;
+use crate::stderr::print_note;
 
 /// Watch live topics: who puts records on a wrong partition, from now on, with metrics for Prometheus.
 ///
@@ -36,7 +36,7 @@ use crate::stderr::note;
 /// partitions are added or a topic is created again, joins no consumer group, and ends with status 0 on Ctrl-C and SIGTERM.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct Watch {
+pub(crate) struct WatchArgs {
     /// A topic, or a regular expression for whole names such as 'payments.*'; may be given several times
     #[arg(id = "topic", short = 't', long, value_name = "NAME", required = true)]
     topics: Vec<String>,
@@ -58,16 +58,16 @@ pub(crate) struct Watch {
     #[arg(long, value_name = "HOST:PORT")]
     listen: Option<SocketAddr>,
     /// How to print findings
-    #[arg(long, value_enum, default_value_t = Form::Table)]
-    format: Form,
+    #[arg(long, value_enum, default_value_t = WatchFormat::Table)]
+    format: WatchFormat,
     #[command(flatten)]
-    connection: Connection,
+    connection: ConnectionArgs,
     #[command(flatten)]
-    pub(crate) shown: Shown,
+    pub(crate) display: KeyDisplayArgs,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum Form {
+enum WatchFormat {
     /// For people
     Table,
     /// One object per line
@@ -85,13 +85,13 @@ const LOOK: Duration = Duration::from_secs(30);
 /// So many of a topic's recent records are enough to find its own partitioner.
 const RECORDS_TO_LEARN: u32 = 2000;
 
-pub(crate) fn run(args: &Watch, out: &mut Out) -> Outcome {
+pub(crate) fn run(args: &WatchArgs, out: &mut Output) -> CliResult {
     let is_by_own = args.partitioner == "auto";
     let resolved =
         resolve_with_note(if is_by_own { defaults::PARTITIONER } else { &args.partitioner })?;
     if !is_by_own {
-        say_row(&args.partitioner, &resolved);
-        say_version_note(&resolved);
+        print_resolved_name(&args.partitioner, &resolved);
+        print_version_note(&resolved);
     }
     let since = args.since.as_deref().map(parse_timestamp_or_age).transpose()?;
     let mut followed = TopicFollower::open(FollowRequest {
@@ -104,23 +104,23 @@ pub(crate) fn run(args: &Watch, out: &mut Out) -> Outcome {
     let metrics = args.listen.map(Metrics::serve).transpose()?;
     let ignored = followed.ignored_properties();
     if !ignored.is_empty() {
-        note(&format!(
+        print_note(&format!(
             "ignored properties, which librdkafka does not have: {}",
             ignored.join(", ")
         ));
     }
     let most_keys = MOST_KEYS / followed.topics_mut().len().max(1);
-    let shown = args.shown.get();
-    let mut topics: Vec<Topic> = Vec::new();
+    let shown = args.display.to_key_display();
+    let mut topics: Vec<TopicState> = Vec::new();
     let mut screen = Screen::new(out, args);
     let (ended, mut batch, mut earlier) = (ended()?, Batch::new(), Batch::new());
-    let [mut tick, mut check_all, mut look] = [TICK, CHECK_ALL, LOOK].map(Every::new);
+    let [mut tick, mut check_all, mut look] = [TICK, CHECK_ALL, LOOK].map(Interval::new);
     while !ended.load(Ordering::Relaxed) {
         for topic in followed.topics_mut().iter().skip(topics.len()) {
             let (name, count) = (topic.name(), topic.partition_count());
-            note(&format!("{name}: {} partitions now", count.get()));
+            print_note(&format!("{name}: {} partitions now", count.get()));
             let watch = Watched::new(name, resolved, count, most_keys, &shown);
-            topics.push(Topic::new(if is_by_own {
+            topics.push(TopicState::new(if is_by_own {
                 watch.with_inferred_partitioner()
             } else {
                 watch
@@ -170,12 +170,12 @@ pub(crate) fn run(args: &Watch, out: &mut Out) -> Outcome {
 }
 
 /// Tells when something is due again.
-struct Every {
+struct Interval {
     pause: Duration,
     since: Instant,
 }
 
-impl Every {
+impl Interval {
     fn new(pause: Duration) -> Self {
         Self { pause, since: Instant::now() }
     }
@@ -192,57 +192,57 @@ impl Every {
 
 /// Prints findings, and under them the state of the topics.
 struct Screen<'a> {
-    out: &'a mut Out,
-    args: &'a Watch,
+    out: &'a mut Output,
+    args: &'a WatchArgs,
     is_terminal: bool,
     /// How many lines the state has that is shown now.
     lines: usize,
 }
 
 impl<'a> Screen<'a> {
-    fn new(out: &'a mut Out, args: &'a Watch) -> Self {
+    fn new(out: &'a mut Output, args: &'a WatchArgs) -> Self {
         Self { out, args, is_terminal: io::stdout().is_terminal(), lines: 0 }
     }
 
-    fn finding(&mut self, finding: &WatchFinding) -> Outcome<()> {
+    fn finding(&mut self, finding: &WatchFinding) -> CliResult<()> {
         self.clear()?;
         match self.args.format {
-            Form::Ndjson => self.out.ndjson(finding)?,
-            Form::Table => {
+            WatchFormat::Ndjson => self.out.write_ndjson(finding)?,
+            WatchFormat::Table => {
                 let input = self.args.connection.arguments(&finding.topic, None).join(" ");
-                self.out.report(&finding.to_report().with_input(input), false)?;
-                self.out.line("")?;
+                self.out.write_report(&finding.to_report().with_input(input), false)?;
+                self.out.write_line("")?;
             }
         }
         self.out.flush()
     }
 
     /// Replaces the state on a terminal.
-    fn state(&mut self, topics: &[Topic]) -> Outcome<()> {
-        if self.args.format == Form::Table && self.is_terminal {
+    fn state(&mut self, topics: &[TopicState]) -> CliResult<()> {
+        if self.args.format == WatchFormat::Table && self.is_terminal {
             self.clear()?;
-            self.lines = self.out.report(&report(topics), false)?;
+            self.lines = self.out.write_report(&report(topics), false)?;
         }
         self.out.flush()
     }
 
-    fn end(&mut self, topics: &[Topic]) -> Outcome<()> {
+    fn end(&mut self, topics: &[TopicState]) -> CliResult<()> {
         self.clear()?;
-        if self.args.format == Form::Table {
-            self.out.report(&report(topics), false)?;
+        if self.args.format == WatchFormat::Table {
+            self.out.write_report(&report(topics), false)?;
         }
         self.out.flush()
     }
 
-    fn clear(&mut self) -> Outcome<()> {
+    fn clear(&mut self) -> CliResult<()> {
         match std::mem::take(&mut self.lines) {
             0 => Ok(()),
-            lines => self.out.bytes(format!("\x1b[{lines}A\x1b[J").as_bytes()),
+            lines => self.out.write_bytes(format!("\x1b[{lines}A\x1b[J").as_bytes()),
         }
     }
 }
 
-fn report(topics: &[Topic]) -> Report {
+fn report(topics: &[TopicState]) -> Report {
     let topics = topics.iter().map(|topic| WatchedTopic {
         watch: &topic.watch,
         records_per_second: topic.per_second,
@@ -253,12 +253,12 @@ fn report(topics: &[Topic]) -> Report {
 }
 
 /// Set by Ctrl-C and SIGTERM. The second Ctrl-C ends the process at once.
-fn ended() -> Outcome<Arc<AtomicBool>> {
+fn ended() -> CliResult<Arc<AtomicBool>> {
     let ended = Arc::new(AtomicBool::new(false));
     let registered = register_conditional_shutdown(SIGINT, 130, Arc::clone(&ended))
         .and_then(|_| register(SIGINT, Arc::clone(&ended)))
         .and_then(|_| register(SIGTERM, Arc::clone(&ended)));
-    registered.map_err(|why| Failure::Error(format!("signals: {why}")))?;
+    registered.map_err(|why| CliError::Message(format!("signals: {why}")))?;
     Ok(ended)
 }
 

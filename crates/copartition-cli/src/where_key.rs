@@ -12,13 +12,16 @@ use copartition_analysis::{
 };
 use copartition_input::{InputFormat, ReadOptions, ReadPurpose, open};
 
-use crate::args::{Form, Format, Key, Partitioner, Printed, Shown, partition_count};
-use crate::failure::{Failure, Outcome};
-use crate::output::Out;
-use crate::page::Html;
-use crate::placements::{Answers, Question};
-use crate::schemas::Login;
-use crate::stderr::note;
+use crate::args::{
+    FormatArg, KeyArgs, KeyDisplayArgs, OutputFormat, PartitionerArg, ReportArgs,
+    parse_partition_count,
+};
+use crate::error::{CliError, CliResult};
+use crate::html_page::HtmlArg;
+use crate::output::Output;
+use crate::placements::{KeyPlacer, PlacementPrinter};
+use crate::schemas::RegistryPropertyArgs;
+use crate::stderr::print_note;
 
 /// Print the partition of a key.
 ///
@@ -27,9 +30,9 @@ use crate::stderr::note;
 /// `refused` where the client returns an error (then the exit status is 2).
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct Where {
+pub(crate) struct WhereArgs {
     #[command(flatten)]
-    pub(crate) key: Key,
+    pub(crate) key: KeyArgs,
     /// Only with `-` as the key: the line that stands for a null key
     #[arg(long, value_name = "TOKEN")]
     pub(crate) null_token: Option<OsString>,
@@ -63,24 +66,24 @@ pub(crate) struct Where {
     )]
     pub(crate) bootstrap_server: String,
     #[command(flatten)]
-    pub(crate) partitioner: Partitioner,
+    pub(crate) partitioner: PartitionerArg,
     #[command(flatten)]
-    pub(crate) format: Format,
+    pub(crate) format: FormatArg,
     #[command(flatten)]
-    pub(crate) html: Html,
+    pub(crate) html: HtmlArg,
     #[command(flatten)]
-    pub(crate) shown: Shown,
+    pub(crate) display: KeyDisplayArgs,
     #[command(flatten)]
-    login: Login,
+    registry_properties: RegistryPropertyArgs,
 }
 
-impl Where {
+impl WhereArgs {
     /// The partition counts of the topic, the oldest first.
-    pub(crate) fn history(&self) -> Outcome<Vec<PartitionCountPeriod>> {
+    pub(crate) fn history(&self) -> CliResult<Vec<PartitionCountPeriod>> {
         match (&self.history, &self.partitions) {
             (Some(history), _) => Ok(PartitionCountPeriod::parse_history(history)?),
             (None, Some(count)) => Ok(vec![PartitionCountPeriod {
-                partition_count: partition_count(count)?,
+                partition_count: parse_partition_count(count)?,
                 until: None,
             }]),
             // clap requires one of them.
@@ -90,36 +93,39 @@ impl Where {
 
     /// Whether the answer has more than the partition.
     pub(crate) fn asks_more(&self) -> bool {
-        self.history.is_some() || self.topic.is_some() || self.html.is_given()
+        self.history.is_some() || self.topic.is_some() || self.html.is_specified()
     }
 }
 
-pub(crate) fn run(args: &Where, out: &mut Out) -> Outcome {
+pub(crate) fn run(args: &WhereArgs, out: &mut Output) -> CliResult {
     let history = args.history()?;
     let partitions = history.last().map(|era| era.partition_count);
     let partitions = partitions.ok_or_else(|| copartition::Error::partition_count(""))?;
-    let versions = args.key.versions(&args.shown, args.topic.as_deref())?;
-    let question =
-        Question { resolved: args.partitioner.resolve()?, partitions, shown: args.shown.get() };
-    let is_table = args.format.format == Form::Table;
-    args.partitioner.say(&question.resolved, args.format.format);
+    let versions = args.key.encode_with_schema(&args.display, args.topic.as_deref())?;
+    let question = KeyPlacer {
+        resolved: args.partitioner.resolve()?,
+        partitions,
+        shown: args.display.to_key_display(),
+    };
+    let is_table = args.format.format == OutputFormat::Table;
+    args.partitioner.print_notes(&question.resolved, args.format.format);
     if args.key.is_stdin() {
         if args.asks_more() {
-            return Err(Failure::Error(
+            return Err(CliError::Message(
                 "--history, --topic and --html take one key, got - for stdin".into(),
             ));
         }
-        if args.shown.schemas.is_given() && !is_raw_bytes_format(args.key.format.key_format) {
-            return Err(Failure::Error("a schema encodes one key, got - for stdin".into()));
+        if args.display.schemas.is_specified() && !is_raw_bytes_format(args.key.format.key_format) {
+            return Err(CliError::Message("a schema encodes one key, got - for stdin".into()));
         }
         return answer_stdin(args, &question, out);
     }
     if args.null_token.is_some() {
-        return Err(Failure::Error(
+        return Err(CliError::Message(
             "--null-token needs - as the key, which reads keys from stdin, got another key".into(),
         ));
     }
-    let key = args.key.bytes()?;
+    let key = args.key.to_bytes()?;
     let key = key.as_deref();
     let options = WhereOptions {
         partitioner: Some(question.resolved),
@@ -133,21 +139,21 @@ pub(crate) fn run(args: &Where, out: &mut Out) -> Outcome {
         None => options.run(key, partitions)?,
     };
     if args.topic.is_some() && answer.commands.is_empty() {
-        note("no command: such a record can be on any partition");
+        print_note("no command: such a record can be on any partition");
     }
     let by = question.resolved.partitioner;
-    key.and_then(|key| delivery_note(by, key, partitions)).into_iter().for_each(note);
+    key.and_then(|key| delivery_note(by, key, partitions)).into_iter().for_each(print_note);
     // Prints warnings: a shell or a program may have changed the key.
     let is_text = args.key.format.key_format == KeyFormat::Utf8 && versions.is_none();
-    if is_table && is_text && !args.shown.redact {
-        key_notes(key.unwrap_or_default()).iter().for_each(|odd| note(odd));
+    if is_table && is_text && !args.display.redact {
+        key_notes(key.unwrap_or_default()).iter().for_each(|odd| print_note(odd));
     }
-    let printed = Printed::of_key(&args.format, &args.html, &args.shown);
-    out.answer_about(&printed, printed.html.open()?, &answer, "", "")
+    let printed = ReportArgs::without_list(&args.format, &args.html, &args.display);
+    out.print_named_result(&printed, printed.html.open()?, &answer, "", "")
 }
 
 /// Answers each line at once.
-fn answer_stdin(args: &Where, question: &Question, out: &mut Out) -> Outcome {
+fn answer_stdin(args: &WhereArgs, question: &KeyPlacer, out: &mut Output) -> CliResult {
     let fields = ReadOptions {
         null_token: args.null_token.as_ref().map(|token| token.as_encoded_bytes().to_vec()),
         key_format: args.key.format.key_format,
@@ -158,7 +164,7 @@ fn answer_stdin(args: &Where, question: &Question, out: &mut Out) -> Outcome {
     let stdin = Box::new(std::io::stdin().lock());
     let mut source = open(InputFormat::Lines, "stdin", stdin, &fields)?;
     let mut batch = Batch::new();
-    let mut answers = Answers::start(question, args.format.format, out)?;
+    let mut answers = PlacementPrinter::start(question, args.format.format, out)?;
     let mut refused = None;
     loop {
         let more = source.read(&mut batch);
@@ -182,14 +188,14 @@ fn answer_stdin(args: &Where, question: &Question, out: &mut Out) -> Outcome {
         }
     }
     answers.end(out)?;
-    source.info().warnings.iter().for_each(|warning| note(warning));
+    source.info().warnings.iter().for_each(|warning| print_note(warning));
     match refused {
         None => Ok(ExitCode::SUCCESS),
         Some((line, key)) => {
             out.flush()?;
             let why = question.partitioner().partition(key.as_deref(), question.partitions);
             if let Err(why) = why {
-                note(&format!("stdin:{line}: {why}"));
+                print_note(&format!("stdin:{line}: {why}"));
             }
             Ok(ExitCode::from(2))
         }

@@ -8,7 +8,7 @@ use signal_hook::flag::{register, register_conditional_shutdown};
 
 /// Makes the first Ctrl-C end the reading, so that there is an answer about what was read. The second one
 /// ends the process.
-pub(crate) fn stopped_by_ctrl_c() -> &'static AtomicBool {
+pub(crate) fn ctrl_c_flag() -> &'static AtomicBool {
     static STOPPED: LazyLock<Arc<AtomicBool>> = LazyLock::new(|| {
         let stopped = Arc::new(AtomicBool::new(false));
         // Without a handler, Ctrl-C ends the process as ever.

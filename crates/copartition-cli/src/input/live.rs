@@ -11,20 +11,20 @@ use copartition_analysis::records::{Batch, LabelSource, RecordFilter, RecordSour
 use copartition_analysis::report::shell_quote_option;
 use copartition_input::{OffsetRange, Properties, TokenCommand, TopicReader, TopicRequest};
 
-use crate::failure::Outcome;
+use crate::error::CliResult;
 use crate::progress::Progress;
-use crate::secret::shown_property;
-use crate::stderr::note;
+use crate::secret::redact_property;
+use crate::stderr::print_note;
 
 /// Set at each flag: a heading for all would also apply to the flags that follow.
-const LIVE: &str = "Live topic";
+const HELP_HEADING: &str = "Live topic";
 
 /// A topic on a broker, with the flags of kcat and of Kafka's own tools.
 #[derive(Args)]
-pub(super) struct Live {
+pub(super) struct LiveTopicArgs {
     /// The topic to read, up to its current end. Read-only: joins no group, commits nothing
     #[arg(
-        help_heading = LIVE,
+        help_heading = HELP_HEADING,
         short = 't',
         long,
         value_name = "NAME",
@@ -32,18 +32,18 @@ pub(super) struct Live {
     )]
     topic: Option<String>,
     #[command(flatten)]
-    pub(super) broker: Broker,
+    pub(super) broker: BrokerArgs,
 }
 
 /// How to read topics. Its flags need an argument, or a group of arguments, with the id `topic`.
 #[derive(Args)]
-pub(crate) struct Broker {
+pub(crate) struct BrokerArgs {
     #[command(flatten)]
-    connection: Connection,
+    connection: ConnectionArgs,
     /// Where to start in each partition: beginning, end, an offset, -N for the last N, group:NAME for
     /// what a consumer group has not read yet, s@TIME; or where to stop: e@TIME. Times are as for --since [default: beginning]
     #[arg(
-        help_heading = LIVE,
+        help_heading = HELP_HEADING,
         short = 'o',
         long,
         value_name = "OFFSET",
@@ -53,37 +53,37 @@ pub(crate) struct Broker {
     offset: Vec<String>,
     /// Which records of transactions to read; read_committed waits 5 seconds for open transactions,
     /// and stops at the first one that stays open
-    #[arg(help_heading = LIVE, long, value_enum, value_name = "LEVEL", requires = "topic")]
+    #[arg(help_heading = HELP_HEADING, long, value_enum, value_name = "LEVEL", requires = "topic")]
     isolation: Option<Isolation>,
     /// Read at most this many records, evenly from the partitions
-    #[arg(help_heading = LIVE, long, value_name = "N", value_parser = sample, requires = "topic")]
+    #[arg(help_heading = HELP_HEADING, long, value_name = "N", value_parser = parse_positive_u64, requires = "topic")]
     sample: Option<u64>,
 }
 
 /// How to connect to a cluster. Its flags need an argument with the id `topic`.
 #[derive(Args)]
-pub(crate) struct Connection {
+pub(crate) struct ConnectionArgs {
     /// The bootstrap servers, as HOST:PORT,...
-    #[arg(help_heading = LIVE, short = 'b', long, value_name = "BROKERS", requires = "topic")]
+    #[arg(help_heading = HELP_HEADING, short = 'b', long, value_name = "BROKERS", requires = "topic")]
     bootstrap_server: Option<String>,
     /// A property of librdkafka's or the Java client's configuration. For a password use -F: other
     /// users can see the arguments of a command
-    #[arg(help_heading = LIVE, short = 'X', value_name = "NAME=VALUE", requires = "topic")]
+    #[arg(help_heading = HELP_HEADING, short = 'X', value_name = "NAME=VALUE", requires = "topic")]
     property: Vec<String>,
     /// A file with such properties [default: kcat's, which is $KCAT_CONFIG or ~/.config/kcat.conf]
-    #[arg(help_heading = LIVE, short = 'F', long, value_name = "FILE", requires = "topic")]
+    #[arg(help_heading = HELP_HEADING, short = 'F', long, value_name = "FILE", requires = "topic")]
     command_config: Option<OsString>,
     /// Log in with OAUTHBEARER, as Amazon MSK's IAM needs. PROGRAM may have arguments, and runs without a
     /// shell. It prints a token, a space, and the expiry in seconds or milliseconds since 1970
-    #[arg(help_heading = LIVE, long, value_name = "PROGRAM", requires = "topic")]
+    #[arg(help_heading = HELP_HEADING, long, value_name = "PROGRAM", requires = "topic")]
     token_command: Option<String>,
     /// How many seconds a broker or --token-command may take to answer
     #[arg(
-        help_heading = LIVE,
+        help_heading = HELP_HEADING,
         long,
         value_name = "SECONDS",
         default_value = "10",
-        value_parser = seconds
+        value_parser = parse_seconds
     )]
     pub(crate) timeout: Duration,
 }
@@ -97,8 +97,8 @@ enum Isolation {
     Uncommitted,
 }
 
-impl Live {
-    /// As for [`Broker::arguments`].
+impl LiveTopicArgs {
+    /// As for [`BrokerArgs::arguments`].
     pub(super) fn arguments(&self) -> Vec<String> {
         self.topic.iter().flat_map(|topic| self.broker.arguments(topic, None)).collect()
     }
@@ -117,18 +117,18 @@ impl Live {
         given: Option<PartitionCount>,
         by: Option<LabelSource>,
         part: &RecordFilter,
-    ) -> Outcome<Option<ReadTopic>> {
+    ) -> CliResult<Option<LiveTopic>> {
         let open = |name: &String| self.broker.open_by(name, None, given, by, part);
         self.topic.as_ref().map(open).transpose()
     }
 }
 
-impl Broker {
+impl BrokerArgs {
     pub(super) fn is_sample(&self) -> bool {
         self.sample.is_some()
     }
 
-    /// As for [`Connection::arguments`].
+    /// As for [`ConnectionArgs::arguments`].
     pub(crate) fn arguments(&self, topic: &str, config: Option<&OsString>) -> Vec<String> {
         self.connection.arguments(topic, config)
     }
@@ -141,7 +141,7 @@ impl Broker {
         config: Option<&OsString>,
         given: Option<PartitionCount>,
         part: &RecordFilter,
-    ) -> Outcome<ReadTopic> {
+    ) -> CliResult<LiveTopic> {
         self.open_by(name, config, given, None, part)
     }
 
@@ -153,7 +153,7 @@ impl Broker {
         given: Option<PartitionCount>,
         by: Option<LabelSource>,
         part: &RecordFilter,
-    ) -> Outcome<ReadTopic> {
+    ) -> CliResult<LiveTopic> {
         let mut request = TopicRequest { group_by: by, ..self.request(name, config)? };
         request.offsets.check_period(part.since, part.until)?;
         request.offsets = request.offsets.with_default_start(part.since);
@@ -161,29 +161,32 @@ impl Broker {
         let ignored = topic.ignored_properties();
         if !ignored.is_empty() {
             let ignored = ignored.join(", ");
-            note(&format!("ignored properties, which librdkafka does not have: {ignored}"));
+            print_note(&format!("ignored properties, which librdkafka does not have: {ignored}"));
         }
         let now = topic.partition_count();
         let count = now.get();
         let partitions = if count == 1 { "partition" } else { "partitions" };
-        note(&match given.filter(|given| *given != now) {
+        print_note(&match given.filter(|given| *given != now) {
             Some(given) => {
                 format!("{name}: {count} {partitions} now, but read as one with {}", given.get())
             }
             None => format!("{name}: {count} {partitions} now"),
         });
         if let Some(most) = self.sample {
-            note(&format!(
+            print_note(&format!(
                 "{name}: a sample of at most {most} records, evenly from the partitions"
             ));
         }
         if let Some(hidden) = topic.info().hidden_offsets {
-            note(&format!("{name}: an open transaction hides {} of its offsets", hidden.count));
+            print_note(&format!(
+                "{name}: an open transaction hides {} of its offsets",
+                hidden.count
+            ));
         }
-        Ok(ReadTopic::new(topic))
+        Ok(LiveTopic::new(topic))
     }
 
-    fn request(&self, topic: &str, config: Option<&OsString>) -> Outcome<TopicRequest> {
+    fn request(&self, topic: &str, config: Option<&OsString>) -> CliResult<TopicRequest> {
         let mut properties = self.connection.properties(config)?;
         if let Some(isolation) = self.isolation {
             let level = isolation.to_possible_value();
@@ -200,7 +203,7 @@ impl Broker {
     }
 }
 
-impl Connection {
+impl ConnectionArgs {
     /// Whether to ask a cluster, if no other argument decides that.
     pub(crate) fn is_asked(&self) -> bool {
         self.bootstrap_server.is_some()
@@ -221,7 +224,7 @@ impl Connection {
     }
 
     fn flags(&self, topic: Option<&str>, config: Option<&OsString>) -> Vec<String> {
-        let Connection { bootstrap_server, property, command_config, .. } = self;
+        let ConnectionArgs { bootstrap_server, property, command_config, .. } = self;
         let server = bootstrap_server.as_deref().filter(|_| config.is_none());
         let file = config.or(command_config.as_ref()).map(|file| file.to_string_lossy());
         let token = self.token_command_for(config).map(TokenCommand::redact);
@@ -232,12 +235,13 @@ impl Connection {
             ("-t", topic),
         ];
         let flags = flags.map(|(flag, value)| Some(shell_quote_option(flag, value?)));
-        let properties = property.iter().map(|property| format!("-X {}", shown_property(property)));
+        let properties =
+            property.iter().map(|property| format!("-X {}", redact_property(property)));
         flags.into_iter().flatten().chain(properties).collect()
     }
 
     /// Reads the properties; `config` replaces `--command-config`.
-    pub(crate) fn properties(&self, config: Option<&OsString>) -> Outcome<Properties> {
+    pub(crate) fn properties(&self, config: Option<&OsString>) -> CliResult<Properties> {
         let mut properties =
             read_properties(config.or(self.command_config.as_ref()), &self.property)?;
         if let Some(servers) = self.bootstrap_server.as_ref().filter(|_| config.is_none()) {
@@ -263,7 +267,7 @@ impl Connection {
 pub(crate) fn read_properties<'a>(
     file: Option<&OsString>,
     pairs: impl IntoIterator<Item = &'a String>,
-) -> Outcome<Properties> {
+) -> CliResult<Properties> {
     let mut properties = of_rpk();
     if let Some(file) = file.cloned().or_else(kcat_config).filter(|file| !file.is_empty()) {
         properties.read_file(&file)?;
@@ -321,13 +325,13 @@ pub(crate) fn has_default_broker() -> bool {
 }
 
 /// A live topic that shows its progress.
-pub(crate) struct ReadTopic {
+pub(crate) struct LiveTopic {
     topic: TopicReader,
     length: u64,
     progress: Progress,
 }
 
-impl ReadTopic {
+impl LiveTopic {
     fn new(topic: TopicReader) -> Self {
         let length = topic.remaining_offsets();
         let progress = Progress::new(topic.name(), length);
@@ -339,21 +343,21 @@ impl ReadTopic {
     }
 
     /// Reads only some of the partitions from now on.
-    pub(crate) fn only(&mut self, is_wanted: impl Fn(u32) -> bool) {
+    pub(crate) fn select_partitions(&mut self, is_wanted: impl Fn(u32) -> bool) {
         self.topic.select_partitions(is_wanted);
         self.length = self.topic.remaining_offsets();
         self.progress = Progress::new(self.topic.name(), self.length);
     }
 }
 
-impl RecordSource for ReadTopic {
+impl RecordSource for LiveTopic {
     fn name(&self) -> &str {
         self.topic.name()
     }
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
         let read = self.topic.read(batch)?;
-        self.progress.is_at(self.length - self.topic.remaining_offsets());
+        self.progress.set_position(self.length - self.topic.remaining_offsets());
         Ok(read)
     }
 
@@ -366,11 +370,11 @@ impl RecordSource for ReadTopic {
     }
 }
 
-fn sample(text: &str) -> Result<u64, &'static str> {
+fn parse_positive_u64(text: &str) -> Result<u64, &'static str> {
     let least = |number: &u64| *number > 0;
     parse_unsigned(text.as_bytes()).filter(least).ok_or("must be a whole number of 1 or more")
 }
 
-fn seconds(text: &str) -> Result<Duration, &'static str> {
-    sample(text).map(Duration::from_secs)
+fn parse_seconds(text: &str) -> Result<Duration, &'static str> {
+    parse_positive_u64(text).map(Duration::from_secs)
 }

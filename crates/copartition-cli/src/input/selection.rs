@@ -6,11 +6,11 @@ use copartition_analysis::records::{KeySample, RecordFilter};
 use copartition_analysis::report::shell_quote_option;
 use copartition_analysis::{Error, check_period, parse_timestamp_or_age, parse_unsigned};
 
-use crate::stderr::note;
+use crate::stderr::print_note;
 
 /// Which records to read, and how many keys to keep.
 #[derive(Args)]
-pub(super) struct Selection {
+pub(super) struct SelectionArgs {
     /// Only the records since a time: 1h (an hour ago; or 90s, 30m, 2d), or like 2026-11-30 or
     /// 2026-11-30T02:10 in UTC, or in milliseconds since 1970
     #[arg(long, value_name = "TIME")]
@@ -24,12 +24,12 @@ pub(super) struct Selection {
     sample_keys: Option<KeySample>,
     /// The most memory for keys, such as 64M or 2G. If they need more, a sample of them is kept, each
     /// with all its records [default: 256M, or 64M for live topics and for identify]
-    #[arg(long, value_name = "SIZE", value_parser = memory)]
+    #[arg(long, value_name = "SIZE", value_parser = parse_memory_size)]
     key_memory: Option<usize>,
 }
 
 /// Reads a number of bytes; K, M and G are the powers of 1024, also as `MiB`, `Mi`, `MB` or `m`.
-fn memory(text: &str) -> Result<usize, &'static str> {
+fn parse_memory_size(text: &str) -> Result<usize, &'static str> {
     let (number, unit) = text.split_at(text.bytes().take_while(u8::is_ascii_digit).count());
     let power = match unit.trim_start().to_ascii_lowercase().as_str() {
         "" | "b" => Some(0),
@@ -43,10 +43,10 @@ fn memory(text: &str) -> Result<usize, &'static str> {
     bytes.ok_or("must be a number of bytes, such as 64M or 2G")
 }
 
-impl Selection {
+impl SelectionArgs {
     pub(super) fn say(&self) {
         if let Some(share) = self.sample_keys {
-            note(&format!("a sample: {share} of the keys, each with all its records"));
+            print_note(&format!("a sample: {share} of the keys, each with all its records"));
         }
     }
 
@@ -62,7 +62,7 @@ impl Selection {
             bytes if bytes.is_multiple_of(1 << 20) => format!("{} MiB", bytes >> 20),
             bytes => format!("{bytes} bytes"),
         };
-        note(&format!(
+        print_note(&format!(
             "{name}: the keys need more than {most}, so only a sample of them was kept, each with all \
              its records; --key-memory changes this limit"
         ));

@@ -19,8 +19,8 @@ use prometheus_client::metrics::counter::ConstCounter;
 use prometheus_client::metrics::gauge::ConstGauge;
 use prometheus_client::registry::Registry;
 
-use super::topic::Topic;
-use crate::failure::{Failure, Outcome};
+use super::topic::TopicState;
+use crate::error::{CliError, CliResult};
 
 /// What the last request for metrics would be answered with.
 #[derive(Clone, Debug, Default)]
@@ -43,10 +43,10 @@ const MOST_TIME: Duration = Duration::from_secs(2);
 
 impl Metrics {
     /// Answers requests from now on, in a thread of its own.
-    pub(super) fn serve(address: SocketAddr) -> Outcome<Self> {
+    pub(super) fn serve(address: SocketAddr) -> CliResult<Self> {
         let requests = TcpListener::bind(address);
         let requests =
-            requests.map_err(|why| Failure::Error(format!("--listen {address}: {why}")))?;
+            requests.map_err(|why| CliError::Message(format!("--listen {address}: {why}")))?;
         let metrics = Self::default();
         let mut registry = Registry::with_prefix("copartition");
         registry.register_collector(Box::new(metrics.clone()));
@@ -59,7 +59,7 @@ impl Metrics {
         Ok(metrics)
     }
 
-    pub(super) fn set(&self, topics: &[Topic]) {
+    pub(super) fn set(&self, topics: &[TopicState]) {
         let topics = topics.iter().map(|topic| OfTopic {
             topic: topic.watch.topic().into(),
             partitions: topic.watch.partition_count().get(),

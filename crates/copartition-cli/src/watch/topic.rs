@@ -5,9 +5,9 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use copartition_analysis::{TopicWatcher, WatchFinding};
 use copartition_input::FollowedTopic;
 
-use crate::stderr::note;
+use crate::stderr::print_note;
 
-pub(super) struct Topic {
+pub(super) struct TopicState {
     pub(super) watch: TopicWatcher,
     records: u64,
     pub(super) per_second: u64,
@@ -18,7 +18,7 @@ pub(super) struct Topic {
     is_doubt_told: bool,
 }
 
-impl Topic {
+impl TopicState {
     pub(super) fn new(watch: TopicWatcher) -> Self {
         Self {
             watch,
@@ -42,19 +42,21 @@ impl Topic {
             if !live.has_warm_up_records()
                 && let Some(own) = self.watch.try_infer_partitioner()
             {
-                note(&format!("{name}: expecting {own}, which identify finds in its records"));
+                print_note(&format!(
+                    "{name}: expecting {own}, which identify finds in its records"
+                ));
             }
             findings.extend(self.watch.evaluate(count, now));
         }
         if let Some(why) = self.watch.inconclusive_reason().filter(|_| !self.is_doubt_told) {
-            note(&format!("{name}: {why}"));
+            print_note(&format!("{name}: {why}"));
             self.is_doubt_told = true;
         }
         (self.behind, self.is_readable) = (live.lag(), live.is_readable());
         let trouble = live.read_error().filter(|_| self.is_readable.is_some());
         match (&self.trouble, &trouble, self.is_readable) {
-            (None, Some(why), _) => note(&format!("{name}: {why}; trying again")),
-            (Some(_), None, Some(_)) => note(&format!("{name}: reading again")),
+            (None, Some(why), _) => print_note(&format!("{name}: {why}; trying again")),
+            (Some(_), None, Some(_)) => print_note(&format!("{name}: reading again")),
             _ => {}
         }
         self.trouble = trouble;

@@ -11,17 +11,17 @@ use clap::{ArgMatches, Args, Command};
 use copartition_analysis::format_timestamp;
 use copartition_analysis::report::Report;
 
-use crate::failure::{Failure, Outcome};
+use crate::error::{CliError, CliResult};
 
 #[derive(Args, Clone, Default)]
-pub(crate) struct Html {
+pub(crate) struct HtmlArg {
     /// Also write the answer as an HTML page: a single file that works offline and on a phone
     #[arg(id = "html", long = "html", value_name = "FILE")]
     file: Option<OsString>,
 }
 
 /// A page that can be written.
-pub(crate) struct Page {
+pub(crate) struct PageFile {
     given: OsString,
     file: PathBuf,
     /// The temporary name of the unfinished page: in the same folder, since a file can only be
@@ -29,17 +29,17 @@ pub(crate) struct Page {
     unfinished: PathBuf,
 }
 
-impl Html {
-    pub(crate) fn is_given(&self) -> bool {
+impl HtmlArg {
+    pub(crate) fn is_specified(&self) -> bool {
         self.file.is_some()
     }
 
     /// Checks that the page can be written, before a long input is read; `None` without `--html`.
-    pub(crate) fn open(&self) -> Outcome<Option<Page>> {
+    pub(crate) fn open(&self) -> CliResult<Option<PageFile>> {
         let Some(given) = &self.file else { return Ok(None) };
         // If it is a link, its target is replaced and not the link.
         let file = fs::canonicalize(given).unwrap_or_else(|_| given.into());
-        let wanted = |what| Err(Failure::Error(format!("{what}, got {}", given.display())));
+        let wanted = |what| Err(CliError::Message(format!("{what}, got {}", given.display())));
         let folder = file.parent().filter(|folder| !folder.as_os_str().is_empty());
         if folder.is_some_and(|folder| !folder.is_dir()) {
             return wanted("the folder for the page must exist");
@@ -56,13 +56,13 @@ impl Html {
         create(&unfinished)
             .and_then(|_| fs::remove_file(&unfinished))
             .map_err(|why| failed(given, &why))?;
-        Ok(Some(Page { given: given.clone(), file, unfinished }))
+        Ok(Some(PageFile { given: given.clone(), file, unfinished }))
     }
 }
 
-impl Page {
+impl PageFile {
     /// Writes the page, whole or not at all; `command` is the one that made it.
-    pub(crate) fn write(&self, report: Report, command: &str) -> Outcome<()> {
+    pub(crate) fn write(&self, report: Report, command: &str) -> CliResult<()> {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         let now = format_timestamp(i64::try_from(now.as_millis()).unwrap_or(i64::MAX));
         let report = report.with_command(command).with_note(format!("Made {now}"));
@@ -85,7 +85,7 @@ impl Page {
 }
 
 /// Refuses a page that would replace a file which the command reads.
-pub(crate) fn refuse_input_as_page(matches: &ArgMatches, parser: fn() -> Command) -> Outcome<()> {
+pub(crate) fn reject_input_as_page(matches: &ArgMatches, parser: fn() -> Command) -> CliResult<()> {
     let Some((name, matches)) = matches.subcommand() else { return Ok(()) };
     let Ok(Some(given)) = matches.try_get_one::<OsString>("html") else { return Ok(()) };
     let Some(page) = fs::canonicalize(given).ok().filter(|page| page.is_file()) else {
@@ -94,14 +94,14 @@ pub(crate) fn refuse_input_as_page(matches: &ArgMatches, parser: fn() -> Command
     let parser = parser();
     let args = parser.find_subcommand(name).into_iter().flat_map(Command::get_arguments);
     let files = args
-        .filter(|arg| names_input_file(arg))
+        .filter(|arg| is_input_file_arg(arg))
         .filter_map(|arg| matches.try_get_raw(arg.get_id().as_str()).ok()?);
     let configs = matches.try_get_many::<(String, OsString)>("config").ok().flatten();
     let configs = configs.into_iter().flatten().map(|(_, file)| file.as_os_str());
     // On Linux, this link leads to the file that the shell has opened as stdin.
     let mut inputs = files.flatten().chain(configs).chain([OsStr::new("/dev/stdin")]);
     if inputs.any(|input| fs::canonicalize(input).is_ok_and(|input| input == page)) {
-        return Err(Failure::Error(format!(
+        return Err(CliError::Message(format!(
             "the page must not replace an input, got {}; give --html another file name",
             given.display()
         )));
@@ -118,12 +118,12 @@ fn create(file: &Path) -> io::Result<File> {
     options.open(file)
 }
 
-fn failed(given: &OsStr, why: &io::Error) -> Failure {
-    Failure::Error(format!("{}: {why}", given.display()))
+fn failed(given: &OsStr, why: &io::Error) -> CliError {
+    CliError::Message(format!("{}: {why}", given.display()))
 }
 
 /// Whether the values of an argument are files that the command reads.
-pub(crate) fn names_input_file(arg: &clap::Arg) -> bool {
+pub(crate) fn is_input_file_arg(arg: &clap::Arg) -> bool {
     let mut kinds = arg.get_value_names().into_iter().flatten();
     arg.get_id() != "html" && kinds.any(|kind| kind == "FILE" || kind == "INPUT")
 }

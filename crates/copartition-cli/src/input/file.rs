@@ -14,14 +14,14 @@ use copartition_input::{
     DateOrder, DetectedInput, InputFormat, KeyField, PipeReader, ReadOptions, ReadPurpose, detect,
 };
 
-use crate::args::named;
-use crate::failure::{Failure, Outcome};
-use crate::progress::ReadFile;
-use crate::stderr::note;
+use crate::args::name_parser;
+use crate::error::{CliError, CliResult};
+use crate::progress::ProgressReader;
+use crate::stderr::print_note;
 
 /// What a command wants of a file.
 #[derive(Clone, Default)]
-pub(crate) struct Wanted {
+pub(crate) struct ReadRequirements {
     pub(crate) purpose: ReadPurpose,
     pub(crate) partitions: Option<PartitionCount>,
     pub(crate) by: Option<LabelSource>,
@@ -29,10 +29,10 @@ pub(crate) struct Wanted {
 
 /// How to read records from files.
 #[derive(Args, Default)]
-pub(crate) struct Reading {
+pub(crate) struct FileArgs {
     /// The input's format [default: detected; tables, JSON, lists of keys and the dumps of the usual
     /// tools are recognised]
-    #[arg(long, value_name = "FORMAT", value_parser = named(InputFormat::ALL.map(InputFormat::name), InputFormat::from_name))]
+    #[arg(long, value_name = "FORMAT", value_parser = name_parser(InputFormat::ALL.map(InputFormat::name), InputFormat::from_name))]
     input: Option<InputFormat>,
     /// The format of each line, as for kcat -f: such as '%p\t%k' for a partition, a tab and a key
     #[arg(long, value_name = "FORMAT", conflicts_with = "input")]
@@ -59,7 +59,7 @@ pub(crate) struct Reading {
     #[arg(long, value_name = "FIELD")]
     timestamp_field: Option<String>,
     /// Whether 01/02/2026 has the day or the month first [default: as the first dates show]
-    #[arg(long, value_name = "ORDER", value_parser = named(DateOrder::ALL.map(DateOrder::name), DateOrder::from_name))]
+    #[arg(long, value_name = "ORDER", value_parser = name_parser(DateOrder::ALL.map(DateOrder::name), DateOrder::from_name))]
     date_order: Option<DateOrder>,
     /// The field with its value, to find tombstones and sizes
     #[arg(long, value_name = "FIELD")]
@@ -69,7 +69,7 @@ pub(crate) struct Reading {
     null_token: Option<OsString>,
     /// How to convert the text to key bytes: numbers are big-endian, uuid is Java's 36 characters
     /// and uuid-bytes 16 bytes; see `copartition key` [default: utf8, or as the tool of a dump writes keys]
-    #[arg(long, value_name = "FORMAT", value_parser = named(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
+    #[arg(long, value_name = "FORMAT", value_parser = name_parser(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
     key_format: Option<KeyFormat>,
     /// Hash keys as the file has them: with the carriage returns and the byte order mark of a list
     /// of keys, and even if a tool seems to have changed them
@@ -80,9 +80,9 @@ pub(crate) struct Reading {
     is_events: bool,
 }
 
-impl Reading {
+impl FileArgs {
     /// Reads events with all their fields.
-    pub(crate) fn of_events(
+    pub(crate) fn for_events(
         input: Option<InputFormat>,
         weight_field: Option<String>,
         null_token: Option<OsString>,
@@ -142,11 +142,11 @@ impl Reading {
         .find_map(|(flag, is_given)| is_given.then_some(flag))
     }
 
-    fn key(&self) -> Outcome<Option<KeyField>> {
+    fn key(&self) -> CliResult<Option<KeyField>> {
         match (self.key_field.as_slice(), &self.key_field_separator) {
             ([], None) => Ok(self.is_events.then_some(KeyField::AllFields)),
             ([one], None) => Ok(Some(KeyField::Single(one.clone()))),
-            (few @ ([] | [_]), Some(_)) => Err(Failure::Error(format!(
+            (few @ ([] | [_]), Some(_)) => Err(CliError::Message(format!(
                 "--key-field must be given twice or more for --key-field-separator, got {}",
                 few.len()
             ))),
@@ -157,7 +157,7 @@ impl Reading {
         }
     }
 
-    fn file(&self, path: &OsString, wanted: &Wanted) -> Outcome<DetectedInput> {
+    fn file(&self, path: &OsString, wanted: &ReadRequirements) -> CliResult<DetectedInput> {
         let fields = ReadOptions {
             key_field: self.key()?,
             partition_field: self.partition_field.clone(),
@@ -177,7 +177,7 @@ impl Reading {
             ..ReadOptions::default()
         };
         let name = path.to_string_lossy();
-        let fail = |why: io::Error| Failure::Error(format!("{name}: {why}"));
+        let fail = |why: io::Error| CliError::Message(format!("{name}: {why}"));
         if name == "-" {
             // Someone who types keys waits for each answer, whatever the first key looks like.
             let is_typed = wanted.purpose == ReadPurpose::EachKey && io::stdin().is_terminal();
@@ -204,7 +204,7 @@ impl Reading {
         Ok(detect(
             self.input,
             &name,
-            Box::new(ReadFile::new(&name, metadata.len(), file)),
+            Box::new(ProgressReader::new(&name, metadata.len(), file)),
             &fields,
         )?)
     }
@@ -213,22 +213,22 @@ impl Reading {
     pub(crate) fn read<E>(
         &self,
         path: &OsString,
-        wanted: &Wanted,
+        wanted: &ReadRequirements,
         each: &mut impl FnMut(&mut dyn RecordSource) -> Result<(), E>,
-    ) -> Outcome<()>
+    ) -> CliResult<()>
     where
-        Failure: From<E>,
+        CliError: From<E>,
     {
         let DetectedInput { mut source, note: detected, partition_hint, .. } =
             self.file(path, wanted)?;
-        detected.inspect(|detected| note(detected));
+        detected.inspect(|detected| print_note(detected));
         let read = each(source.as_mut());
-        let warn = || source.info().warnings.iter().for_each(|warning| note(warning));
-        read.map_err(|why| match Failure::from(why) {
-            Failure::Analysis(why) if why.kind() == ErrorKind::MissingPartition => {
+        let warn = || source.info().warnings.iter().for_each(|warning| print_note(warning));
+        read.map_err(|why| match CliError::from(why) {
+            CliError::Analysis(why) if why.kind() == ErrorKind::MissingPartition => {
                 why.with_hint(&partition_hint).into()
             }
-            Failure::Analysis(why) if why.kind() == ErrorKind::MissingTimestamp => {
+            CliError::Analysis(why) if why.kind() == ErrorKind::MissingTimestamp => {
                 // A warning names the cause if the times could not be read.
                 warn();
                 why.with_hint("; name its field with --timestamp-field").into()
@@ -262,8 +262,8 @@ fn starts_like_parquet(file: &mut File) -> io::Result<bool> {
     Ok(start == b"PAR1\x15")
 }
 
-pub(super) fn of_files_only(flag: &str) -> Failure {
-    Failure::Error(format!(
+pub(super) fn files_only_error(flag: &str) -> CliError {
+    CliError::Message(format!(
         "{flag} is only for files: a live topic has its own keys and partitions"
     ))
 }

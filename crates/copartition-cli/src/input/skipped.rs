@@ -4,7 +4,7 @@ use copartition_analysis::records::{RecordSource, SkippedLines};
 
 /// What was skipped in the files of a command.
 #[derive(Default, Serialize)]
-pub(crate) struct Skips(Vec<SkippedIn>);
+pub(crate) struct SkipLog(Vec<SkippedIn>);
 
 #[derive(Serialize)]
 struct SkippedIn {
@@ -13,7 +13,7 @@ struct SkippedIn {
     skipped: SkippedLines,
 }
 
-impl Skips {
+impl SkipLog {
     /// Adds what a source has skipped, after it was read.
     pub(crate) fn add(&mut self, source: &dyn RecordSource) {
         let named = |skipped| SkippedIn { input: source.name().into(), skipped };

@@ -11,17 +11,17 @@ use copartition_analysis::report::shell_quote_path;
 use copartition_analysis::{self as analysis, escape_invisible};
 use copartition_input::ReadPurpose;
 
-use super::file_names::file_name;
+use super::file::{FileArgs, ReadRequirements, files_only_error};
+use super::file_names::display_file_name;
 use super::live;
-use super::reading::{Reading, Wanted, of_files_only};
-use super::selection::Selection;
-use crate::args::partition_count;
-use crate::failure::{Failure, Outcome};
+use super::selection::SelectionArgs;
+use crate::args::parse_partition_count;
+use crate::error::{CliError, CliResult};
 
 /// The inputs of a command that reads two or more.
 #[derive(Args)]
 #[command(group = ArgGroup::new("topic").args(["topics", "config"]).multiple(true))]
-pub(crate) struct Inputs {
+pub(crate) struct MultipleInputArgs {
     /// The files, each with the records of one topic; `-` is stdin. With --config NAME=FILE,
     /// NAME:TOPIC is a live topic
     #[arg(value_name = "INPUT")]
@@ -37,9 +37,9 @@ pub(crate) struct Inputs {
     )]
     partitions: Vec<String>,
     #[command(flatten)]
-    reading: Reading,
+    file: FileArgs,
     #[command(flatten)]
-    selection: Selection,
+    selection: SelectionArgs,
     /// A live topic of the broker that the flags below name; may be given more than once, and comes
     /// after the inputs
     #[arg(
@@ -51,14 +51,14 @@ pub(crate) struct Inputs {
     )]
     topics: Vec<String>,
     /// A file of properties for the inputs that start with NAME and a colon, instead of -b and -F
-    #[arg(long, value_name = "NAME=FILE", value_parser = config, help_heading = "Live topic")]
+    #[arg(long, value_name = "NAME=FILE", value_parser = parse_config, help_heading = "Live topic")]
     config: Vec<(String, OsString)>,
     #[command(flatten)]
-    broker: live::Broker,
+    broker: live::BrokerArgs,
 }
 
 /// One of several inputs, ready to be read.
-pub(crate) struct OneInput<'a> {
+pub(crate) struct ComparedInput<'a> {
     /// The input as it was given.
     pub(crate) given: String,
     /// The input's name in answers: the file's name without folders, unless another one has the
@@ -72,8 +72,8 @@ pub(crate) struct OneInput<'a> {
 }
 
 enum From<'a> {
-    File(&'a OsString, &'a Reading),
-    Topic(Box<live::ReadTopic>),
+    File(&'a OsString, &'a FileArgs),
+    Topic(Box<live::LiveTopic>),
 }
 
 /// An input's name, and its kind.
@@ -82,7 +82,7 @@ enum Asked<'a> {
     Topic { name: String, topic: &'a str, config: Option<&'a OsString> },
 }
 
-impl Inputs {
+impl MultipleInputArgs {
     /// The most memory for the keys of each input, in bytes.
     pub(crate) fn key_memory(&self) -> usize {
         let asked = self.asked().unwrap_or_default();
@@ -92,29 +92,31 @@ impl Inputs {
 
     /// Prints that the keys of an input needed more.
     pub(crate) fn say_full(&self, name: &str) {
-        Selection::say_full(name, self.key_memory());
+        SelectionArgs::say_full(name, self.key_memory());
     }
 
     /// Connects to the live topics. Files are opened later, one by one. `redact` is whether no key
     /// may be shown.
-    pub(crate) fn open(&self, redact: bool) -> Outcome<Vec<OneInput<'_>>> {
+    pub(crate) fn open(&self, redact: bool) -> CliResult<Vec<ComparedInput<'_>>> {
         let asked = self.asked()?;
         let inputs = asked.len();
         if inputs < 2 {
-            return Err(Failure::Error(format!("at least two inputs must be given, got {inputs}")));
+            return Err(CliError::Message(format!(
+                "at least two inputs must be given, got {inputs}"
+            )));
         }
-        let counts = self.partitions.iter().map(|count| partition_count(count));
+        let counts = self.partitions.iter().map(|count| parse_partition_count(count));
         let counts = counts.collect::<Result<Vec<_>, _>>()?;
         let has_files = asked.iter().any(|asked| matches!(asked, Asked::File(_)));
-        if let Some(flag) = self.reading.flag().filter(|_| !has_files) {
-            return Err(of_files_only(flag));
+        if let Some(flag) = self.file.flag().filter(|_| !has_files) {
+            return Err(files_only_error(flag));
         }
         let (of_files, of_each) = match counts.as_slice() {
             [] => (None, None),
             [one] if has_files => (Some(*one), None),
             all if all.len() == inputs => (None, Some(all)),
             all => {
-                return Err(Failure::Error(format!(
+                return Err(CliError::Message(format!(
                     "partition counts must be one for all files or one for each of the {inputs} \
                      inputs, got {}",
                     all.len()
@@ -123,14 +125,14 @@ impl Inputs {
         };
         self.selection.say();
         let part = self.selection.part()?;
-        let mut opened: Vec<OneInput<'_>> = asked
+        let mut opened: Vec<ComparedInput<'_>> = asked
             .into_iter()
             .enumerate()
             .map(|(place, asked)| {
                 let own = of_each.and_then(|counts| counts.get(place)).copied();
                 self.open_one(asked, own, of_files, part, redact)
             })
-            .collect::<Outcome<_>>()?;
+            .collect::<CliResult<_>>()?;
         let names: Vec<String> = opened.iter().map(|one| one.name.clone()).collect();
         for one in &mut opened {
             if names.iter().filter(|name| **name == one.name).count() > 1 {
@@ -140,7 +142,7 @@ impl Inputs {
         Ok(opened)
     }
 
-    fn asked(&self) -> Outcome<Vec<Asked<'_>>> {
+    fn asked(&self) -> CliResult<Vec<Asked<'_>>> {
         let inputs = self.inputs.iter().map(|input| {
             let topic = input.to_str().and_then(|text| text.split_once(':'));
             let config = topic.and_then(|(name, topic)| {
@@ -167,7 +169,7 @@ impl Inputs {
                 })
         });
         if let Some((name, _)) = unused {
-            return Err(Failure::Error(format!(
+            return Err(CliError::Message(format!(
                 "an input must be {name}:TOPIC for --config {name}, got none"
             )));
         }
@@ -181,32 +183,32 @@ impl Inputs {
         of_files: Option<PartitionCount>,
         part: RecordFilter,
         redact: bool,
-    ) -> Outcome<OneInput<'a>> {
+    ) -> CliResult<ComparedInput<'a>> {
         match asked {
             Asked::File(path) => {
                 let given = escape_invisible(&path.to_string_lossy()).into_owned();
-                let name = file_name(path);
+                let name = display_file_name(path);
                 if let Some((config, _)) =
                     given.split_once(':').filter(|_| !Path::new(path).exists())
                 {
-                    return Err(Failure::Error(format!(
+                    return Err(CliError::Message(format!(
                         "{given}: no such file, and no --config {config}=FILE that would make it a \
                          topic"
                     )));
                 }
                 let Some(count) = own.or(of_files) else {
-                    return Err(Failure::Error(format!(
+                    return Err(CliError::Message(format!(
                         "{given}: the partition count of a file must be given with -n, got none: \
                          `kafka-topics.sh --describe` prints it (-n 12, or -n 12,6 for two files)"
                     )));
                 };
                 let words =
                     [shell_quote_path(&path.to_string_lossy()), format!("-n {}", count.get())];
-                let words = words.into_iter().chain(self.reading.arguments(redact));
+                let words = words.into_iter().chain(self.file.arguments(redact));
                 let words = words.chain(self.selection.arguments());
                 let arguments = words.collect::<Vec<_>>().join(" ");
-                let from = From::File(path, &self.reading);
-                Ok(OneInput { given, name, arguments, count, from, part })
+                let from = From::File(path, &self.file);
+                Ok(ComparedInput { given, name, arguments, count, from, part })
             }
             Asked::Topic { name, topic, config } => {
                 let own_count = own.map(|count| format!("-n {}", count.get()));
@@ -218,13 +220,13 @@ impl Inputs {
                 let given = escape_invisible(&name).into_owned();
                 let name = given.clone();
                 let from = From::Topic(Box::new(topic));
-                Ok(OneInput { given, name, arguments, count, from, part })
+                Ok(ComparedInput { given, name, arguments, count, from, part })
             }
         }
     }
 }
 
-impl OneInput<'_> {
+impl ComparedInput<'_> {
     /// Its partition count: the given one, or that of the live topic.
     pub(crate) fn count(&self) -> PartitionCount {
         self.count
@@ -234,9 +236,9 @@ impl OneInput<'_> {
     pub(crate) fn read(
         self,
         mut each: impl FnMut(&mut dyn RecordSource) -> Result<(), analysis::Error>,
-    ) -> Outcome<()> {
+    ) -> CliResult<()> {
         let part = self.part;
-        let wanted = Wanted {
+        let wanted = ReadRequirements {
             purpose: ReadPurpose::KeysAndPartitions,
             partitions: Some(self.count),
             by: None,
@@ -249,7 +251,7 @@ impl OneInput<'_> {
     }
 }
 
-fn config(text: &str) -> Result<(String, OsString), &'static str> {
+fn parse_config(text: &str) -> Result<(String, OsString), &'static str> {
     match text.split_once('=') {
         Some((name, file)) if !name.is_empty() && !file.is_empty() => {
             Ok((name.into(), file.into()))
