@@ -1,4 +1,7 @@
-//! The arguments that commands share, so that they have the same names everywhere.
+//! Argument groups that several commands share, so that a flag has one name and one help text.
+//!
+//! A command includes a group with `#[command(flatten)]`. clap turns the names and doc comments of
+//! the other fields into flags and help text, so changing them changes the CLI.
 
 use std::ffi::OsString;
 
@@ -8,7 +11,7 @@ use copartition::key::KeyFormat;
 use copartition::{CLIENTS, Client, Error, PartitionCount, Resolved, resolve};
 use copartition_analysis::report::shell_quote;
 use copartition_analysis::{
-    self as analysis, KeyDisplayFormat, SchemaKey, defaults, parse_unsigned,
+    KeyDisplay, KeyDisplayFormat, SchemaKey, defaults, hashed_input_note, parse_unsigned,
 };
 
 use crate::error::CliResult;
@@ -16,6 +19,7 @@ use crate::html_page::HtmlArg;
 use crate::schemas::{SchemaSelectorArgs, SchemaSourceArgs, schema_flag_error};
 use crate::stderr::print_note;
 
+/// One key on the command line, with the flags that say how to convert it to bytes.
 #[derive(Args)]
 pub(crate) struct KeyArgs {
     /// The key
@@ -27,21 +31,21 @@ pub(crate) struct KeyArgs {
     #[command(flatten)]
     pub(crate) format: KeyFormatArg,
     #[command(flatten)]
-    subject: SchemaSelectorArgs,
+    schema_selector: SchemaSelectorArgs,
 }
 
 impl KeyArgs {
-    /// The key as it was given; nothing for `--no-key`.
+    /// Returns the key as the user typed it, in a slice that is empty for `--no-key`.
     pub(crate) const fn raw_keys(&self) -> &[OsString] {
         self.key.as_slice()
     }
 
-    /// Whether keys are to be read from stdin.
+    /// Returns whether the key is `-`, which means that keys are read from stdin.
     pub(crate) fn is_stdin(&self) -> bool {
         self.key.as_ref().is_some_and(|key| key == "-")
     }
 
-    /// The key's bytes; `None` for `--no-key`.
+    /// Converts the key to bytes according to `--key-format`. Returns `None` for `--no-key`.
     pub(crate) fn to_bytes(&self) -> Result<Option<Vec<u8>>, Error> {
         let Some(text) = &self.key else {
             return Ok(None);
@@ -51,42 +55,48 @@ impl KeyArgs {
         Ok(Some(key))
     }
 
-    /// The key's bytes under each version of its schema, the oldest first; `None` without a schema.
+    /// Encodes the key with each version of its schema, oldest first. Returns `None` if no schema
+    /// applies to the key, in which case a flag that selects a schema is an error.
     pub(crate) fn encode_with_schema(
         &self,
-        shown: &KeyDisplayArgs,
+        schemas: &SchemaSourceArgs,
         topic: Option<&str>,
     ) -> CliResult<Option<Vec<SchemaKey>>> {
-        let versions = match self.key.as_ref().filter(|_| !self.is_stdin()) {
-            Some(text) => {
-                shown.schemas.encode_key(text, self.format.key_format, &self.subject, topic)?
+        let versions = match &self.key {
+            Some(text) if !self.is_stdin() => {
+                schemas.encode_key(text, self.format.key_format, &self.schema_selector, topic)?
             }
-            None => None,
+            _ => None,
         };
-        match self.subject.first_specified_flag() {
-            Some(flag) if versions.is_none() => Err(schema_flag_error(flag)),
-            _ => Ok(versions),
+        if versions.is_none()
+            && let Some(flag) = self.schema_selector.first_specified_flag()
+        {
+            return Err(schema_flag_error(flag));
         }
+        Ok(versions)
     }
 
-    /// The arguments for another command about the same key, with these other options.
-    pub(crate) fn to_cli_arguments(&self, redact: bool, options: &str) -> String {
+    /// Formats the key and `other_flags` as the arguments of a suggested command. With `redact`,
+    /// the placeholder `KEY` replaces the key.
+    pub(crate) fn to_cli_arguments(&self, redact: bool, other_flags: &str) -> String {
         let key = match &self.key {
-            None => return format!("--no-key {options}"),
+            None => return format!("--no-key {other_flags}"),
             Some(_) if redact => "KEY".into(),
             Some(key) => key.to_string_lossy(),
         };
-        let options = match self.format.key_format {
-            KeyFormat::Utf8 => options.into(),
-            format => format!("--key-format {} {options}", format.name()),
+        let flags = match self.format.key_format {
+            KeyFormat::Utf8 => other_flags.into(),
+            format => format!("--key-format {} {other_flags}", format.name()),
         };
-        match key.starts_with('-') {
-            true => format!("{options} -- {}", shell_quote(&key)),
-            false => format!("{} {options}", shell_quote(&key)),
+        if key.starts_with('-') {
+            format!("{flags} -- {}", shell_quote(&key))
+        } else {
+            format!("{} {flags}", shell_quote(&key))
         }
     }
 }
 
+/// The `--key-format` flag for keys on the command line.
 #[derive(Args, Default)]
 pub(crate) struct KeyFormatArg {
     /// How to convert the text to key bytes: numbers are big-endian, uuid is Java's 36 characters
@@ -96,6 +106,7 @@ pub(crate) struct KeyFormatArg {
     pub(crate) key_format: KeyFormat,
 }
 
+/// A required `-n` flag.
 #[derive(Args)]
 pub(crate) struct PartitionCountArg {
     /// The topic's partition count
@@ -104,7 +115,7 @@ pub(crate) struct PartitionCountArg {
 }
 
 impl PartitionCountArg {
-    /// The argument, for another command with the same one.
+    /// Formats the flag for a suggested command, such as `-n 12`.
     pub(crate) fn to_cli_argument(&self) -> String {
         format!("-n {}", shell_quote(&self.partitions))
     }
@@ -114,6 +125,7 @@ impl PartitionCountArg {
     }
 }
 
+/// The `-P` flag.
 #[derive(Args)]
 pub(crate) struct PartitionerArg {
     /// The partitioner, such as java, librdkafka:murmur2 or kafkajs@1; see `copartition clients`
@@ -123,87 +135,96 @@ pub(crate) struct PartitionerArg {
 }
 
 impl PartitionerArg {
+    /// Looks up the partitioner of `-P`, or the default partitioner if the flag is absent.
     pub(crate) fn resolve(&self) -> Result<Resolved, Error> {
         resolve_with_note(self.name.as_deref().unwrap_or(defaults::PARTITIONER))
     }
 
-    /// The partitioner, if one was named.
+    /// Looks up the partitioner of `-P`. Returns `None` if the flag is absent.
     pub(crate) fn resolve_explicit(&self) -> Result<Option<Resolved>, Error> {
         self.name.as_deref().map(resolve_with_note).transpose()
     }
 
-    /// Prints what the name was resolved to, if one was given.
-    pub(crate) fn print_notes(&self, resolved: &Resolved, form: OutputFormat) {
-        if let Some(given) = &self.name {
-            print_resolution_notes(given, resolved, form);
+    /// Calls [`print_resolution_notes`] for the name in `-P`, unless the flag is absent.
+    pub(crate) fn print_notes(&self, resolved: &Resolved, format: OutputFormat) {
+        if let Some(name) = &self.name {
+            print_resolution_notes(name, resolved, format);
         }
     }
 }
 
-/// Finds the partitioner that keys are placed with. If it hashes something else than the key, a note says
-/// so in every output format.
+/// Looks up a partitioner by name. Prints a note, in every output format, if the partitioner hashes
+/// something other than the record's key.
 pub(crate) fn resolve_with_note(name: &str) -> Result<Resolved, Error> {
     let resolved = resolve(name)?;
-    if let Some(text) = analysis::hashed_input_note(resolved.partitioner) {
-        print_note(&text);
+    if let Some(note) = hashed_input_note(resolved.partitioner) {
+        print_note(&note);
     }
     Ok(resolved)
 }
 
-/// Prints on stderr what a given name was resolved to, beside a table, and in every form a doubt about
-/// its version.
-pub(crate) fn print_resolution_notes(given: &str, resolved: &Resolved, form: OutputFormat) {
-    if form == OutputFormat::Table {
-        print_resolved_name(given, resolved);
+/// Prints on stderr how a partitioner's name was resolved. The resolved name is printed only with
+/// table output, and a warning about the client's version with every format.
+pub(crate) fn print_resolution_notes(typed_name: &str, resolved: &Resolved, format: OutputFormat) {
+    if format == OutputFormat::Table {
+        print_resolved_name(typed_name, resolved);
     }
     print_version_note(resolved);
 }
 
-/// Prints on stderr why the result may be wrong for a name.
+/// Prints a warning if the client version in a partitioner's name makes the result uncertain.
 pub(crate) fn print_version_note(resolved: &Resolved) {
     if let Some(version_note) = resolved.version_note {
         print_note(&version_note.to_string());
     }
 }
 
-/// Prints the row that a name stands for, unless all versions of its client use this rule.
-pub(crate) fn print_resolved_name(given: &str, resolved: &Resolved) {
+/// Prints which client and partitioner `typed_name` stands for. Prints nothing if that is the
+/// partitioner's own name, and no earlier version of the client used another rule.
+pub(crate) fn print_resolved_name(typed_name: &str, resolved: &Resolved) {
     let Some(client) = resolved.client else {
         return;
     };
     let name = resolved.partitioner.name();
-    let taken = match given == name {
-        true => client.to_string(),
-        false => format!("{name} ({client})"),
-    };
-    match find_version_with_other_rule(given, client, resolved) {
-        Some(other) => print_note(&format!("using {taken}; {other} puts keys on other partitions")),
-        None if given != name => print_note(&format!("using {taken}")),
-        None => {}
+    let description =
+        if typed_name == name { client.to_string() } else { format!("{name} ({client})") };
+
+    if let Some(other) = find_version_with_other_rule(typed_name, client, resolved) {
+        print_note(&format!("using {description}; {other} puts keys on other partitions"));
+    } else if typed_name != name {
+        print_note(&format!("using {description}"));
     }
 }
 
-/// Names the earlier version in which this name meant another rule.
+/// Returns the full name of an earlier version of `client` in which `typed_name` meant another
+/// rule. For example, the default partitioner of `kafkajs` changed after version 1.
+///
+/// Returns `None` if the name already has a version, as `kafkajs@2` has.
 fn find_version_with_other_rule(
-    given: &str,
+    typed_name: &str,
     client: &Client,
     resolved: &Resolved,
 ) -> Option<String> {
-    if given.contains('@') {
+    if typed_name.contains('@') {
         return None;
     }
+    let is_earlier_version =
+        |row: &Client| row.name == client.name && row.until.is_some() && !row.is_long_ago;
+    // A client's name without a setting stands for the client's default.
+    let matches_typed_name = |row: &Client| {
+        if typed_name == client.name { row.default } else { row.setting == client.setting }
+    };
     let rule = resolved.partitioner.keyed().to_string();
-    let rows = CLIENTS.iter().filter(|row| {
-        row.name == client.name
-            && row.until.is_some()
-            && !row.is_long_ago
-            && if given == client.name { row.default } else { row.setting == client.setting }
-    });
-    rows.filter(|row| row.partitioner().is_some_and(|it| it.keyed().to_string() != rule))
+    let has_other_rule =
+        |row: &Client| row.partitioner().is_some_and(|other| other.keyed().to_string() != rule);
+
+    CLIENTS
+        .iter()
+        .find(|row| is_earlier_version(row) && matches_typed_name(row) && has_other_rule(row))
         .map(Client::full_name)
-        .next()
 }
 
+/// The `--format` flag.
 #[derive(Clone, Copy, Args)]
 pub(crate) struct FormatArg {
     /// How to print
@@ -211,11 +232,11 @@ pub(crate) struct FormatArg {
     pub(crate) format: OutputFormat,
 }
 
-/// How an answer is printed.
+/// The flags that control how a result with a list of keys is printed.
 #[derive(Args)]
 pub(crate) struct ReportArgs {
     #[command(flatten)]
-    pub(crate) format: FormatArg,
+    format: FormatArg,
     /// Print the details too, such as the totals
     #[arg(long)]
     pub(crate) details: bool,
@@ -229,18 +250,32 @@ pub(crate) struct ReportArgs {
 }
 
 impl ReportArgs {
-    /// How a short answer is printed: there is no list to cut.
-    pub(crate) fn without_list(format: &FormatArg, html: &HtmlArg, shown: &KeyDisplayArgs) -> Self {
-        let (format, html, shown) = (*format, html.clone(), shown.clone());
-        Self { format, details: false, top: usize::MAX, html, display: shown }
+    /// Builds the print settings of a command that has no list to shorten, and so has neither
+    /// `--top` nor `--details`.
+    pub(crate) fn without_list(
+        format: &FormatArg,
+        html: &HtmlArg,
+        display: &KeyDisplayArgs,
+    ) -> Self {
+        Self {
+            format: *format,
+            details: false,
+            top: usize::MAX,
+            html: html.clone(),
+            display: display.clone(),
+        }
+    }
+
+    pub(crate) fn format(&self) -> OutputFormat {
+        self.format.format
     }
 }
 
-/// How an answer that is not about a topic is printed.
+/// The flags that control how a result without user keys, such as the list of clients, is printed.
 #[derive(Args)]
 pub(crate) struct BasicReportArgs {
     #[command(flatten)]
-    pub(crate) format: FormatArg,
+    format: FormatArg,
     /// Print the details too
     #[arg(long)]
     details: bool,
@@ -249,7 +284,7 @@ pub(crate) struct BasicReportArgs {
 }
 
 impl BasicReportArgs {
-    /// The same for an answer that shows no key of a topic.
+    /// Converts the flags to [`ReportArgs`] with unlimited lists and the default key display.
     pub(crate) fn to_report_args(&self) -> ReportArgs {
         ReportArgs {
             format: self.format,
@@ -259,8 +294,17 @@ impl BasicReportArgs {
             display: KeyDisplayArgs::default(),
         }
     }
+
+    pub(crate) fn format(&self) -> OutputFormat {
+        self.format.format
+    }
+
+    pub(crate) fn set_format(&mut self, format: OutputFormat) {
+        self.format.format = format;
+    }
 }
 
+/// The flags that control how keys appear in the output.
 #[derive(Clone, Default, Args)]
 pub(crate) struct KeyDisplayArgs {
     /// How keys are shown; JSON always has the bytes in hexadecimal
@@ -274,15 +318,22 @@ pub(crate) struct KeyDisplayArgs {
 }
 
 impl KeyDisplayArgs {
-    pub(crate) fn to_key_display(&self) -> analysis::KeyDisplay {
-        let is_decoded = self.show_key == KeyDisplayFormat::Auto && !self.redact;
-        let decoder = is_decoded.then(|| self.schemas.decoder()).flatten();
-        let show_key = decoder.map_or(self.show_key, KeyDisplayFormat::Decoded);
-        analysis::KeyDisplay { format: show_key, redact: self.redact }
+    /// Converts the flags to a [`KeyDisplay`]. With `--show-key auto` and without `--redact`, keys
+    /// are decoded with their schemas if there are any. That may connect to the Schema Registry.
+    pub(crate) fn to_key_display(&self) -> KeyDisplay {
+        let format = if self.show_key == KeyDisplayFormat::Auto
+            && !self.redact
+            && let Some(decoder) = self.schemas.decoder()
+        {
+            KeyDisplayFormat::Decoded(decoder)
+        } else {
+            self.show_key
+        };
+        KeyDisplay { format, redact: self.redact }
     }
 }
 
-/// How output is printed.
+/// The values of `--format`.
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(crate) enum OutputFormat {
     /// For people
@@ -295,7 +346,8 @@ pub(crate) enum OutputFormat {
     Csv,
 }
 
-/// A count is read as text, so that the core makes the error if it is not a number.
+/// Parses a partition count. clap stores counts as text, so that an invalid count gets the core
+/// library's error message and not clap's.
 pub(crate) fn parse_partition_count(text: &str) -> Result<PartitionCount, Error> {
     match parse_unsigned::<i64>(text.as_bytes()) {
         Some(count) => PartitionCount::try_from(count),
@@ -303,19 +355,22 @@ pub(crate) fn parse_partition_count(text: &str) -> Result<PartitionCount, Error>
     }
 }
 
+/// Parses an integer of 0 or more, for clap's `value_parser`.
 pub(crate) fn parse_non_negative(text: &str) -> Result<usize, &'static str> {
     parse_unsigned(text.as_bytes()).ok_or("must be a whole number of 0 or more")
 }
 
+/// Parses an integer of 1 or more, for clap's `value_parser`.
 pub(crate) fn parse_positive(text: &str) -> Result<usize, &'static str> {
     let number = parse_unsigned(text.as_bytes()).filter(|number| *number > 0);
     number.ok_or("must be a whole number of 1 or more")
 }
 
-/// Reads one of the names that the other crates have.
+/// Returns a `value_parser` for an enum of another crate, which cannot derive [`ValueEnum`]. The
+/// parser accepts `names`, and converts them with `from_name`.
 pub(crate) fn name_parser<T: Clone + Send + Sync + 'static, const N: usize>(
     names: [&'static str; N],
-    find: fn(&str) -> Option<T>,
+    from_name: fn(&str) -> Option<T>,
 ) -> impl TypedValueParser<Value = T> {
-    PossibleValuesParser::new(names).try_map(move |name| find(&name).ok_or("no such name"))
+    PossibleValuesParser::new(names).try_map(move |name| from_name(&name).ok_or("no such name"))
 }

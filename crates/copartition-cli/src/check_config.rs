@@ -1,9 +1,11 @@
-//! `copartition check-config`: what a client's configuration does.
+//! `copartition check-config`: shows which partitioner a client's settings select, and which of
+//! the settings have no effect.
 
 use std::ffi::OsString;
 use std::path::Path;
 
 use clap::Args;
+use copartition::Client;
 use copartition_analysis::report::shell_quote;
 use copartition_analysis::{AnalysisResult, CheckConfigOptions, ErrorKind, FileSetting, defaults};
 use copartition_input::read_settings;
@@ -36,44 +38,51 @@ pub(crate) struct CheckConfigArgs {
     pub(crate) report: BasicReportArgs,
 }
 
-pub(crate) fn run(args: &CheckConfigArgs, out: &mut Output) -> CliResult {
+pub(crate) fn run(args: &CheckConfigArgs, output: &mut Output) -> CliResult {
     let options = CheckConfigOptions {
         settings: args.settings.clone(),
         target_partitioner: Some(args.like.clone()),
     };
-    let checked = options.run_with_file(&args.client, &file(args)?)?;
-    for text in checked.version_note.iter().chain(&checked.like_version_note) {
-        print_note(text);
+    let result = options.run_with_file(&args.client, &read_file_settings(args)?)?;
+    for note in result.version_note.iter().chain(&result.like_version_note) {
+        print_note(note);
     }
-    // A known setting may have no value, such as a block of Beats.
-    let is_name = |text: &&String| !text.contains(['=', ':', ' ']);
-    let unknown = |text: &&String| is_name(text) && checked.not_known.contains(*text);
-    match (1..).zip(&args.settings).find(|(_, text)| unknown(text)) {
-        Some((number, text)) => Err(no_setting(number, text)),
-        None => out.print_basic_result(&args.report, &checked),
+
+    // A name without a value is an error only if the name is unknown. Some known settings have no
+    // value, such as a block in a Beats configuration.
+    for (position, setting) in (1..).zip(&args.settings) {
+        let is_bare_name = !setting.contains(['=', ':', ' ']);
+        if is_bare_name && result.not_known.contains(setting) {
+            return Err(not_a_setting_error(position, setting));
+        }
     }
+    output.print_basic_result(&args.report, &result)
 }
 
-/// The error for a word that is not a setting. It is shown only if it names a file, since it may be a
-/// password behind a space.
-fn no_setting(number: usize, word: &str) -> CliError {
-    let got = match Path::new(word).is_file() {
-        true => format!(
-            "{word}, which is a file: use -F for a configuration file; copy the settings of a program"
-        ),
-        false => "one word; for a file use -F".into(),
+/// Returns the error for an argument that is not `NAME=VALUE`. `position` counts from 1.
+///
+/// The error repeats the argument only if it names a file. Anything else may be a password that a
+/// stray space has separated from its setting.
+fn not_a_setting_error(position: usize, argument: &str) -> CliError {
+    let actual = if Path::new(argument).is_file() {
+        format!(
+            "{argument}, which is a file: use -F for a configuration file; copy the settings of a \
+             program"
+        )
+    } else {
+        "one word; for a file use -F".into()
     };
     CliError::Message(format!(
-        "setting {number} must be NAME=VALUE, such as partitioner=murmur2_random, got {got}"
+        "setting {position} must be NAME=VALUE, such as partitioner=murmur2_random, got {actual}"
     ))
 }
 
-/// The settings of the file, if there is one.
-fn file(args: &CheckConfigArgs) -> CliResult<Vec<FileSetting>> {
+/// Reads the settings in the file of `-F`. Returns no settings if the flag is absent.
+fn read_file_settings(args: &CheckConfigArgs) -> CliResult<Vec<FileSetting>> {
     let Some(file) = &args.properties else { return Ok(Vec::new()) };
-    let settings = read_settings(file).map_err(|why| match why.kind() {
-        ErrorKind::NotProperties => why.with_hint(&as_arguments(&args.client)),
-        _ => why,
+    let settings = read_settings(file).map_err(|error| match error.kind() {
+        ErrorKind::NotProperties => error.with_hint(&unsupported_format_hint(&args.client)),
+        _ => error,
     })?;
     if settings.is_empty() {
         print_note(&format!("{}: the file has no settings", file.to_string_lossy()));
@@ -81,9 +90,10 @@ fn file(args: &CheckConfigArgs) -> CliResult<Vec<FileSetting>> {
     Ok(settings)
 }
 
-/// The way out for a file in a format that is not read.
-fn as_arguments(client: &str) -> String {
-    let example = example(client).map(|it| format!(", such as `copartition check-config {it}`"));
+/// Returns the hint for a file in an unsupported format: pass the settings as arguments.
+fn unsupported_format_hint(client: &str) -> String {
+    let example = find_example_arguments(client)
+        .map(|arguments| format!(", such as `copartition check-config {arguments}`"));
     format!(
         "; -F reads properties, JSON, YAML, TOML, INI and .env, but no programs and no other formats, \
          such as Logstash's. Give the producer's settings as NAME=VALUE instead{}, or none if it has no \
@@ -92,22 +102,24 @@ fn as_arguments(client: &str) -> String {
     )
 }
 
-/// Returns a client with one of its settings, in a spelling that is known to choose that partitioner.
-fn example(client: &str) -> Option<String> {
+/// Returns example arguments for `check-config`: the client's name, and a setting that selects one
+/// of its non-default partitioners.
+fn find_example_arguments(client: &str) -> Option<String> {
     let mut rows =
         copartition::client_rows(client).ok()?.filter(|row| row.is_current() && !row.default);
     rows.find_map(|row| {
-        let works = |setting: &String| {
-            let options =
-                CheckConfigOptions { settings: vec![setting.clone()], target_partitioner: None };
-            let checked = options.run_with_file(row.name, &[]);
-            checked.is_ok_and(|it| {
-                it.partitioner == Some(row.partitioner) && it.status().exit_code() == 0
-            })
-        };
-        let setting =
-            [format!("partitioner={}", row.setting), row.written.into()].into_iter().find(works)?;
+        let spellings = [format!("partitioner={}", row.setting), row.written.into()];
+        let setting = spellings.into_iter().find(|setting| selects_partitioner(setting, row))?;
         Some(format!("{} {}", row.name, shell_quote(&setting)))
+    })
+}
+
+/// Returns whether `check-config` accepts `setting`, and finds that it selects the partitioner of
+/// `row` in the client table.
+fn selects_partitioner(setting: &str, row: &Client) -> bool {
+    let options = CheckConfigOptions { settings: vec![setting.into()], target_partitioner: None };
+    options.run_with_file(row.name, &[]).is_ok_and(|result| {
+        result.partitioner == Some(row.partitioner) && result.status().exit_code() == 0
     })
 }
 

@@ -1,16 +1,16 @@
-//! `copartition choose-key`: which field, or which fields together, make a good key.
+//! `copartition choose-key`: reads a file of events, and rates each field or combination of fields
+//! as a record key.
 
 use std::ffi::OsString;
 
 use clap::Args;
-use copartition_analysis::records::Coverage;
 use copartition_analysis::report::shell_quote_path;
 use copartition_analysis::{Analysis, AnalysisResult, ChooseKeyOptions};
 use copartition_input::InputFormat;
 
 use crate::args::{ReportArgs, name_parser, parse_partition_count};
 use crate::error::CliResult;
-use crate::input::{FileArgs, ReadRequirements, SkipLog, describe_files};
+use crate::input::{FileArgs, ReadRequirements, ReadSummary, describe_files};
 use crate::output::Output;
 
 /// Compare the fields of events as keys, and show which one is good.
@@ -49,7 +49,7 @@ pub(crate) struct ChooseKeyArgs {
     pub(crate) report: ReportArgs,
 }
 
-pub(crate) fn run(args: &ChooseKeyArgs, out: &mut Output) -> CliResult {
+pub(crate) fn run(args: &ChooseKeyArgs, output: &mut Output) -> CliResult {
     let page = args.report.html.open()?;
     let options = ChooseKeyOptions {
         partitions: args.partitions.as_deref().map(parse_partition_count).transpose()?,
@@ -58,21 +58,27 @@ pub(crate) fn run(args: &ChooseKeyArgs, out: &mut Output) -> CliResult {
         key_display: args.report.display.to_key_display(),
     };
     let mut analysis = options.start()?;
-    let reading =
+
+    let file_args =
         FileArgs::for_events(args.input, args.weight_field.clone(), args.null_token.clone());
-    let mut skips = SkipLog::default();
+    let mut summary = ReadSummary::default();
     for file in &args.files {
-        reading.read(file, &ReadRequirements::default(), &mut |source| {
-            analysis.read_source(source).map(|()| skips.add(source))
+        file_args.read(file, &ReadRequirements::default(), &mut |source| {
+            analysis.read_source(source).map(|()| summary.skip_log.add(source))
         })?;
     }
-    let answer = analysis.finish()?;
-    let files = args.files.iter().map(|file| shell_quote_path(&file.to_string_lossy()));
-    let words = files.chain([format!("-n {}", answer.partitions)]);
-    let words = words.chain(reading.arguments(args.report.display.redact));
-    let input = words.collect::<Vec<_>>().join(" ");
-    let report = |most| answer.to_report(&describe_files(&args.files), most).with_input(&input);
-    out.print_result_with(&args.report, page, (&answer, &skips), &Coverage::default(), &report)
+    let result = analysis.finish()?;
+
+    // The report suggests a `spread` command that reads the same files.
+    let mut arguments: Vec<String> =
+        args.files.iter().map(|file| shell_quote_path(&file.to_string_lossy())).collect();
+    arguments.push(format!("-n {}", result.partitions));
+    arguments.extend(file_args.to_cli_arguments(args.report.display.redact));
+    let arguments = arguments.join(" ");
+
+    let make_report =
+        |max_rows| result.to_report(&describe_files(&args.files), max_rows).with_input(&arguments);
+    output.print_result_with(&args.report, page, &result, &summary, &make_report)
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -1,4 +1,4 @@
-//! `copartition clients`: the catalogue of clients, their settings and all partitioners.
+//! `copartition clients`: lists the known clients, their settings and all partitioners.
 
 use clap::Args;
 use copartition_analysis::list_clients;
@@ -18,8 +18,8 @@ pub(crate) struct ClientsArgs {
     pub(crate) report: BasicReportArgs,
 }
 
-pub(crate) fn run(args: &ClientsArgs, out: &mut Output) -> CliResult {
-    out.print_basic_result(&args.report, &list_clients())
+pub(crate) fn run(args: &ClientsArgs, output: &mut Output) -> CliResult {
+    output.print_basic_result(&args.report, &list_clients())
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -1,4 +1,4 @@
-//! All commands, and the help, which groups them by purpose.
+//! The top-level clap parser: the list of commands, and the help that groups them by purpose.
 
 use std::ffi::OsString;
 use std::fmt::Write;
@@ -23,7 +23,7 @@ use crate::place::PlaceArgs;
 use crate::plan::PlanArgs;
 use crate::scan::ScanArgs;
 use crate::schemas::SchemaSourceArgs;
-use crate::secret::Operands;
+use crate::secret::SensitiveOperands;
 use crate::settings::SettingsArgs;
 use crate::split_keys::SplitKeysArgs;
 use crate::spread::SpreadArgs;
@@ -42,6 +42,8 @@ pub(crate) struct Cli {
     pub(crate) command: Command,
 }
 
+// A command's help text is the doc comment of its arguments struct. A doc comment on a variant
+// would replace it.
 #[derive(Subcommand)]
 pub(crate) enum Command {
     Where(WhereArgs),
@@ -61,6 +63,7 @@ pub(crate) enum Command {
     Plan(PlanArgs),
     Group(GroupArgs),
     Clients(ClientsArgs),
+    // This command is deprecated. Only `deprecated::parse` creates it.
     #[command(skip)]
     Partitioners(BasicReportArgs),
     Settings(SettingsArgs),
@@ -71,34 +74,34 @@ pub(crate) enum Command {
 }
 
 impl Cli {
-    /// Whether keys must not be shown, also not in errors.
+    /// Returns whether `--redact` is set, which hides keys in results and in errors.
     pub(crate) fn is_redacted(&self) -> bool {
         match &self.command {
             Command::Key(args) => args.redact,
-            _ => self.key_display_args().is_some_and(|shown| shown.redact),
+            _ => self.key_display_args().is_some_and(|display| display.redact),
         }
     }
 
-    /// The keys and settings among the arguments.
-    pub(crate) fn operands(&self) -> Operands<'_> {
+    /// Returns the positional arguments that are keys or client settings.
+    pub(crate) fn sensitive_operands(&self) -> SensitiveOperands<'_> {
         let keys = match &self.command {
             Command::Where(args) => args.key.raw_keys(),
             Command::Explain(args) => args.key.raw_keys(),
             Command::Find(args) => args.key.raw_keys(),
             Command::Key(args) => &args.texts,
             Command::CheckConfig(args) => {
-                return Operands { settings: &args.settings, ..Operands::default() };
+                return SensitiveOperands { keys: Vec::new(), settings: &args.settings };
             }
             _ => &[],
         };
-        Operands { keys: keys.iter().map(OsString::as_os_str).collect(), settings: &[] }
+        SensitiveOperands { keys: keys.iter().map(OsString::as_os_str).collect(), settings: &[] }
     }
 
-    /// Where the schemas of keys are, for a command that shows keys.
+    /// Returns the flags that name a Schema Registry or a schema file, if the command has them.
     pub(crate) fn schemas(&self) -> Option<&SchemaSourceArgs> {
         match &self.command {
             Command::Key(args) => Some(&args.schemas),
-            _ => self.key_display_args().map(|shown| &shown.schemas),
+            _ => self.key_display_args().map(|display| &display.schemas),
         }
     }
 
@@ -131,7 +134,7 @@ impl Cli {
     }
 }
 
-/// Every command, in its group.
+/// The headings of the top-level help, each with the commands that are listed under it.
 const GROUPS: [(&str, &[&str]); 6] = [
     ("Ask about a key", &["where", "explain", "key"]),
     (
@@ -144,7 +147,7 @@ const GROUPS: [(&str, &[&str]); 6] = [
     ("Other", &["group", "completions", "man"]),
 ];
 
-/// What people see, and the command that tells why.
+/// The rows under "Where to start" in the help: a symptom, and the command that finds its cause.
 const SYMPTOMS: [(&str, &str); 5] = [
     ("You do not know which topics are affected", "scan"),
     ("The records of a key are in the wrong order", "identify"),
@@ -153,17 +156,21 @@ const SYMPTOMS: [(&str, &str); 5] = [
     ("Deleted records come back", "split-keys"),
 ];
 
-/// Returns the template of the help: clap has no groups of commands.
+/// Builds the template of the top-level help. clap cannot group subcommands under headings, so the
+/// template lists them itself.
 fn help_template() -> String {
     let commands = Command::augment_subcommands(clap::Command::new("copartition"));
-    let (header, literal) = (*Styles::styled().get_header(), *Styles::styled().get_literal());
+    // `{header}` switches the style on, and `{header:#}` switches it off.
+    let header = *Styles::styled().get_header();
+    let literal = *Styles::styled().get_literal();
     let mut help = String::from("{about-with-newline}\n{usage-heading} {usage}\n");
+
+    // Writing to a `String` cannot fail, so the results are ignored.
     let _ = writeln!(help, "\n{header}Where to start:{header:#}");
     for (symptom, name) in SYMPTOMS {
         let _ = writeln!(help, "  {symptom:44}  {literal}{name}{literal:#}");
     }
     for (group, names) in GROUPS {
-        // Writing to a String cannot fail.
         let _ = writeln!(help, "\n{header}{group}:{header:#}");
         for name in names {
             let about = commands.find_subcommand(name).and_then(clap::Command::get_about);

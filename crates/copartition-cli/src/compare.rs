@@ -1,12 +1,11 @@
-//! `copartition compare`: whether topics are co-partitioned.
+//! `copartition compare`: checks whether two or more topics are co-partitioned.
 
 use clap::Args;
-use copartition_analysis::records::Coverage;
 use copartition_analysis::{AnalysisResult, CompareOptions, TopicToCompare};
 
 use crate::args::ReportArgs;
 use crate::error::CliResult;
-use crate::input::{MultipleInputArgs, SkipLog};
+use crate::input::{MultipleInputArgs, ReadSummary};
 use crate::output::Output;
 
 /// Check whether topics are co-partitioned: whether each key is on the same partition of all.
@@ -22,12 +21,12 @@ pub(crate) struct CompareArgs {
     pub(crate) inputs: MultipleInputArgs,
     #[command(flatten)]
     pub(crate) report: ReportArgs,
-    /// Only a deprecated flag sets it.
+    /// The value of the deprecated flag `--most-keys`, which [`crate::deprecated::parse`] sets.
     #[arg(skip)]
     pub(crate) max_keys: Option<usize>,
 }
 
-pub(crate) fn run(args: &CompareArgs, out: &mut Output) -> CliResult {
+pub(crate) fn run(args: &CompareArgs, output: &mut Output) -> CliResult {
     let page = args.report.html.open()?;
     let options = CompareOptions {
         top: Some(args.report.top),
@@ -35,29 +34,32 @@ pub(crate) fn run(args: &CompareArgs, out: &mut Output) -> CliResult {
         max_keys: args.max_keys,
         key_display: args.report.display.to_key_display(),
     };
-    let (mut topics, mut skips) = (Vec::new(), SkipLog::default());
-    let mut coverage = Coverage { is_comparison: true, ..Coverage::default() };
+
+    let mut topics = Vec::new();
+    let mut summary = ReadSummary::default();
+    summary.coverage.is_comparison = true;
     for input in args.inputs.open(args.report.display.redact)? {
         let mut topic = TopicToCompare {
-            input: input.given.clone(),
-            cli_arguments: input.arguments.clone(),
-            ..options.new_topic(input.name.clone(), input.count())
+            input: input.full_name.clone(),
+            cli_arguments: input.cli_arguments.clone(),
+            ..options.new_topic(input.name.clone(), input.partition_count())
         };
         input.read(|source| {
             topic.read_source(source)?;
-            skips.add(source);
-            coverage.merge(source.info().coverage());
+            summary.skip_log.add(source);
+            summary.coverage.merge(source.info().coverage());
             Ok(())
         })?;
         if topic.needs_more_memory() {
-            args.inputs.say_full(&topic.name);
+            args.inputs.print_memory_limit_note(&topic.name);
         }
         topics.push(topic);
     }
-    let compared = options.run(&topics)?;
-    // Each topic has a name and arguments of its own.
-    let report = |most| compared.to_report("", most);
-    out.print_result_with(&args.report, page, (&compared, &skips), &coverage, &report)
+
+    let result = options.run(&topics)?;
+    // The report needs no input name or arguments, because each topic carries its own.
+    let make_report = |max_rows| result.to_report("", max_rows);
+    output.print_result_with(&args.report, page, &result, &summary, &make_report)
 }
 
 const EXAMPLES: &str = r#"Examples:

@@ -1,4 +1,4 @@
-//! `copartition completions`: the script that completes its command line in a shell.
+//! `copartition completions`: prints the tab completion script for a shell.
 
 use std::process::ExitCode;
 
@@ -16,11 +16,11 @@ pub(crate) struct CompletionsArgs {
     pub(crate) shell: Shell,
 }
 
-pub(crate) fn run(args: &CompletionsArgs, mut command: Command, out: &mut Output) -> CliResult {
-    // Written to memory first, since clap_complete panics if a write fails.
+pub(crate) fn run(args: &CompletionsArgs, mut parser: Command, output: &mut Output) -> CliResult {
+    // The script goes to a buffer first, because clap_complete panics if a write fails.
     let mut script = Vec::new();
-    clap_complete::generate(args.shell, &mut command, "copartition", &mut script);
-    out.write_bytes(&script)?;
+    clap_complete::generate(args.shell, &mut parser, "copartition", &mut script);
+    output.write_bytes(&script)?;
     Ok(ExitCode::SUCCESS)
 }
 

@@ -1,5 +1,15 @@
-//! The deprecated commands and flags, which scripts still use. Only the parser has them: the help,
-//! the manual and the completions do not.
+//! Deprecated commands and flags, which existing scripts still use.
+//!
+//! They are added to the parser just before it runs, so the help, the manual pages and the
+//! completions do not list them.
+//!
+//! | deprecated | replacement |
+//! |---|---|
+//! | `split`, `doctor`, `moves` | `split-keys`, `check-config`, `plan` |
+//! | `partitioners` | `clients` |
+//! | `keys-for --probe` | `probe-keys` |
+//! | `--most-keys` | `--key-memory` |
+//! | `spread --unkeyed` | `spread --unassigned` |
 
 use std::ffi::OsString;
 use std::process::ExitCode;
@@ -15,86 +25,111 @@ use crate::error::CliResult;
 use crate::keys_for::ProbeKeysArgs;
 use crate::output::Output;
 
-/// Reads the arguments, in their current or their deprecated spelling.
+/// Parses the command line with `parser`, accepting deprecated names as well as current ones.
 pub(crate) fn parse(
-    command: clap::Command,
-    given: &[OsString],
+    parser: clap::Command,
+    argv: &[OsString],
 ) -> Result<(Cli, ArgMatches), clap::Error> {
-    let is_moves = given.get(1).is_some_and(|command| command == "moves");
-    let mut command = with_old_names(command, is_moves);
-    let matches = command.try_get_matches_from_mut(given)?;
-    if let Some(("partitioners", own)) = matches.subcommand() {
-        let command = Command::Partitioners(BasicReportArgs::from_arg_matches(own)?);
+    let is_moves_command = argv.get(1).is_some_and(|command| command == "moves");
+    let mut parser = add_deprecated_names(parser, is_moves_command);
+    let matches = parser.try_get_matches_from_mut(argv)?;
+
+    if let Some(("partitioners", sub_matches)) = matches.subcommand() {
+        let command = Command::Partitioners(BasicReportArgs::from_arg_matches(sub_matches)?);
         return Ok((Cli { command }, matches));
     }
-    let mut arguments = Cli::from_arg_matches(&matches).map_err(|why| why.format(&mut command))?;
-    let Some((_, own)) = matches.subcommand() else { return Ok((arguments, matches)) };
-    match &mut arguments.command {
-        Command::SplitKeys(args) => args.max_keys = own.get_one("most-keys").copied(),
-        Command::Compare(args) => args.max_keys = own.get_one("most-keys").copied(),
-        Command::KeysFor(_) if own.get_flag("probe") => {
-            let mut args = ProbeKeysArgs::from_arg_matches(own)?;
-            if args.report.format.format == OutputFormat::Table {
-                args.report.format.format = OutputFormat::Ndjson;
+
+    let mut cli = Cli::from_arg_matches(&matches).map_err(|error| error.format(&mut parser))?;
+    if let Some((_, sub_matches)) = matches.subcommand() {
+        apply_deprecated_flags(&mut cli.command, sub_matches)?;
+    }
+    Ok((cli, matches))
+}
+
+/// Updates a parsed command with the deprecated flags, which its derived parser does not read.
+fn apply_deprecated_flags(command: &mut Command, matches: &ArgMatches) -> Result<(), clap::Error> {
+    match command {
+        Command::SplitKeys(args) => args.max_keys = matches.get_one("most-keys").copied(),
+        Command::Compare(args) => args.max_keys = matches.get_one("most-keys").copied(),
+        Command::KeysFor(_) if matches.get_flag("probe") => {
+            let mut args = ProbeKeysArgs::from_arg_matches(matches)?;
+            // `keys-for` prints a table by default, but `probe-keys` prints NDJSON.
+            if args.report.format() == OutputFormat::Table {
+                args.report.set_format(OutputFormat::Ndjson);
             }
-            arguments.command = Command::ProbeKeys(args);
+            *command = Command::ProbeKeys(args);
         }
         _ => {}
     }
-    Ok((arguments, matches))
+    Ok(())
 }
 
-fn with_old_names(command: clap::Command, is_moves: bool) -> clap::Command {
-    let hidden = |name| Arg::new(name).long(name).hide(true);
-    let most_keys = hidden("most-keys").value_parser(parse_positive);
-    let probe = hidden("probe").action(ArgAction::SetTrue);
-    let probe = probe.conflicts_with_all(["name", "partition", "each", "prefix"]);
-    command
-        .mut_subcommand("split-keys", |it| it.alias("split").arg(&most_keys))
-        .mut_subcommand("compare", |it| it.arg(&most_keys))
-        .mut_subcommand("check-config", |it| it.alias("doctor"))
-        .mut_subcommand("keys-for", |it| it.arg(probe))
-        .mut_subcommand("spread", |it| it.mut_args(with_old_flag))
-        .mut_subcommand("plan", |it| match is_moves {
-            // `plan` finds the partitioner in the records, and `moves` does not.
-            true => it.alias("moves").mut_arg("name", |it| it.default_value(defaults::PARTITIONER)),
-            false => it.alias("moves"),
+fn add_deprecated_names(parser: clap::Command, is_moves_command: bool) -> clap::Command {
+    let hidden_flag = |name| Arg::new(name).long(name).hide(true);
+    let most_keys = hidden_flag("most-keys").value_parser(parse_positive);
+    // "name" is the id of `--partitioner`.
+    let probe = hidden_flag("probe").action(ArgAction::SetTrue).conflicts_with_all([
+        "name",
+        "partition",
+        "each",
+        "prefix",
+    ]);
+    let partitioners = BasicReportArgs::augment_args(clap::Command::new("partitioners").hide(true))
+        .about("List the partitioners. Deprecated: use `clients`");
+
+    parser
+        .mut_subcommand("split-keys", |command| command.alias("split").arg(&most_keys))
+        .mut_subcommand("compare", |command| command.arg(&most_keys))
+        .mut_subcommand("check-config", |command| command.alias("doctor"))
+        .mut_subcommand("keys-for", |command| command.arg(probe))
+        .mut_subcommand("spread", |command| command.mut_args(add_unkeyed_alias))
+        .mut_subcommand("plan", |command| {
+            let command = command.alias("moves");
+            // Without `-P`, `plan` infers the partitioner from the records, while `moves` assumes
+            // the default partitioner.
+            if is_moves_command {
+                command.mut_arg("name", |arg| arg.default_value(defaults::PARTITIONER))
+            } else {
+                command
+            }
         })
-        .subcommand(
-            BasicReportArgs::augment_args(clap::Command::new("partitioners").hide(true))
-                .about("List the partitioners. Deprecated: use `clients`"),
-        )
+        .subcommand(partitioners)
 }
 
-/// `mut_arg` would move the flag to the end of the help.
-fn with_old_flag(flag: Arg) -> Arg {
-    if flag.get_id() == "unassigned" { flag.alias("unkeyed") } else { flag }
+/// Adds the alias `--unkeyed` to `--unassigned`, and returns other arguments unchanged. This is
+/// passed to `mut_args`, because `mut_arg` would move the flag to the end of the help.
+fn add_unkeyed_alias(arg: Arg) -> Arg {
+    if arg.get_id() == "unassigned" { arg.alias("unkeyed") } else { arg }
 }
 
+/// A JSON object with the schema version in front of the fields of `content`.
 #[derive(Serialize)]
-struct Document<T> {
+struct Versioned<T> {
     schema: u32,
     #[serde(flatten)]
     content: T,
 }
 
+/// The JSON document of the `partitioners` command.
 #[derive(Serialize)]
-struct Table {
-    partitioners: Vec<Row>,
+struct PartitionerList {
+    partitioners: Vec<PartitionerRow>,
 }
 
+/// One partitioner in the output of the `partitioners` command.
 #[derive(Serialize)]
-struct Row {
+struct PartitionerRow {
     partitioner: &'static str,
     keyed: String,
     empty_key: String,
     missing_key: String,
     aliases: &'static [&'static str],
-    clients: Vec<Setting>,
+    clients: Vec<ClientSetting>,
 }
 
+/// A client's setting that selects a partitioner. The fields are copied from a [`Client`].
 #[derive(Serialize)]
-struct Setting {
+struct ClientSetting {
     client: &'static str,
     since: Option<&'static str>,
     until: Option<&'static str>,
@@ -103,67 +138,68 @@ struct Setting {
     default: bool,
 }
 
-/// `copartition partitioners`, which `clients` replaced.
-pub(crate) fn partitioners(args: &BasicReportArgs, out: &mut Output) -> CliResult {
-    let rows = PARTITIONERS.iter().map(row);
-    match args.format.format {
+/// Runs `copartition partitioners`. The table is that of `clients`, but the formats for scripts
+/// have their own layout, with one row per partitioner.
+pub(crate) fn run_partitioners(args: &BasicReportArgs, output: &mut Output) -> CliResult {
+    let rows = PARTITIONERS.iter().map(PartitionerRow::new);
+    match args.format() {
         OutputFormat::Table => {
-            out.write_report(&list_clients().to_report("", 0), true)?;
+            output.write_report(&list_clients().to_report("", 0), true)?;
         }
         OutputFormat::Json => {
-            let content = Table { partitioners: rows.collect() };
-            out.write_json(&Document { schema: SCHEMA_VERSION, content })?;
+            let content = PartitionerList { partitioners: rows.collect() };
+            output.write_json(&Versioned { schema: SCHEMA_VERSION, content })?;
         }
         OutputFormat::Ndjson => {
             for content in rows {
-                out.write_ndjson(&Document { schema: SCHEMA_VERSION, content })?;
+                output.write_ndjson(&Versioned { schema: SCHEMA_VERSION, content })?;
             }
         }
         OutputFormat::Csv => {
-            out.write_csv([[
-                "partitioner",
-                "keyed",
-                "empty_key",
-                "missing_key",
-                "aliases",
-                "clients",
-            ]])?;
-            out.write_csv(rows.map(|row| {
-                let clients: Vec<_> = users(row.partitioner).map(ToString::to_string).collect();
-                let (aliases, clients) = (row.aliases.join("; "), clients.join("; "));
-                [
-                    row.partitioner.into(),
-                    row.keyed,
-                    row.empty_key,
-                    row.missing_key,
-                    aliases,
-                    clients,
-                ]
-            }))?;
+            output.write_csv([PartitionerRow::CSV_HEADER])?;
+            output.write_csv(rows.map(PartitionerRow::into_csv_cells))?;
         }
     }
     Ok(ExitCode::SUCCESS)
 }
 
-fn users(partitioner: &str) -> impl Iterator<Item = &'static Client> {
-    CLIENTS.iter().filter(move |client| client.partitioner == partitioner)
+impl PartitionerRow {
+    const CSV_HEADER: [&str; 6] =
+        ["partitioner", "keyed", "empty_key", "missing_key", "aliases", "clients"];
+
+    fn new(partitioner: &Partitioner) -> Self {
+        let clients = clients_using(partitioner.name()).map(|client| ClientSetting {
+            client: client.name,
+            since: client.since,
+            until: client.until,
+            setting: client.setting_name(),
+            written: client.written,
+            default: client.default,
+        });
+        Self {
+            partitioner: partitioner.name(),
+            keyed: partitioner.keyed().to_string(),
+            empty_key: deprecated::policy(&partitioner.empty_key().to_string()),
+            missing_key: deprecated::policy(&partitioner.null_key().to_string()),
+            aliases: partitioner.aliases(),
+            clients: clients.collect(),
+        }
+    }
+
+    fn into_csv_cells(self) -> [String; 6] {
+        let clients: Vec<_> = clients_using(self.partitioner).map(ToString::to_string).collect();
+        [
+            self.partitioner.into(),
+            self.keyed,
+            self.empty_key,
+            self.missing_key,
+            self.aliases.join("; "),
+            clients.join("; "),
+        ]
+    }
 }
 
-fn row(partitioner: &Partitioner) -> Row {
-    let clients = users(partitioner.name()).map(|client| Setting {
-        client: client.name,
-        since: client.since,
-        until: client.until,
-        setting: client.setting_name(),
-        written: client.written,
-        default: client.default,
-    });
-    Row {
-        partitioner: partitioner.name(),
-        keyed: partitioner.keyed().to_string(),
-        empty_key: deprecated::policy(&partitioner.empty_key().to_string()),
-        missing_key: deprecated::policy(&partitioner.null_key().to_string()),
-        aliases: partitioner.aliases(),
-        clients: clients.collect(),
-    }
+/// Returns the rows of the client table that use the partitioner with this name.
+fn clients_using(partitioner: &str) -> impl Iterator<Item = &'static Client> {
+    CLIENTS.iter().filter(move |client| client.partitioner == partitioner)
 }

@@ -1,4 +1,4 @@
-//! `copartition explain`: what every client does with a key.
+//! `copartition explain`: shows the partition that each known client chooses for one key.
 
 use clap::Args;
 use copartition_analysis::{ExplainOptions, key_hex};
@@ -34,29 +34,29 @@ pub(crate) struct ExplainArgs {
     registry_properties: RegistryPropertyArgs,
 }
 
-pub(crate) fn run(args: &ExplainArgs, out: &mut Output) -> CliResult {
+pub(crate) fn run(args: &ExplainArgs, output: &mut Output) -> CliResult {
     if args.key.is_stdin() {
         return Err(CliError::Message("explain takes one key, got - for stdin".into()));
     }
-    let newest =
-        args.key.encode_with_schema(&args.display, None)?.and_then(|mut versions| versions.pop());
-    let (key, again) = match newest {
+
+    // A key with a schema is encoded with the newest version. `arguments` names the same key bytes
+    // for the command that the report suggests.
+    let versions = args.key.encode_with_schema(&args.display.schemas, None)?;
+    let count_flag = args.count.to_cli_argument();
+    let (key, arguments) = match versions.and_then(|mut versions| versions.pop()) {
         Some(newest) => {
             let hex = if args.display.redact { "KEY".into() } else { key_hex(&newest.key) };
-            (Some(newest.key), format!("{hex} --key-format hex {}", args.count.to_cli_argument()))
+            (Some(newest.key), format!("{hex} --key-format hex {count_flag}"))
         }
-        None => (
-            args.key.to_bytes()?,
-            args.key.to_cli_arguments(args.display.redact, &args.count.to_cli_argument()),
-        ),
+        None => (args.key.to_bytes()?, args.key.to_cli_arguments(args.display.redact, &count_flag)),
     };
+
     let options = ExplainOptions { all: args.all, key_display: args.display.to_key_display() };
-    let explained = options.run(key.as_deref(), args.count.parse()?);
-    let printed = ReportArgs {
-        details: args.all,
-        ..ReportArgs::without_list(&args.format, &args.html, &args.display)
-    };
-    out.print_named_result(&printed, printed.html.open()?, &explained, "", &again)
+    let result = options.run(key.as_deref(), args.count.parse()?);
+
+    let mut report = ReportArgs::without_list(&args.format, &args.html, &args.display);
+    report.details = args.all;
+    output.print_named_result(&report, report.html.open()?, &result, "", &arguments)
 }
 
 const EXAMPLES: &str = r"Examples:

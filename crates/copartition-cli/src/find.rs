@@ -1,13 +1,13 @@
-//! `copartition find`: the records of a key in a live topic.
+//! `copartition find`: reads a live topic, and lists the records that have one key.
 
 use clap::Args;
 use copartition_analysis::limits::MAX_LISTED_RECORDS;
 use copartition_analysis::records::{RecordFilter, RecordSource};
-use copartition_analysis::{self as analysis, AnalysisResult, CsvTable, FindOptions};
+use copartition_analysis::{AnalysisResult, CsvTable, Find, FindOptions};
 
 use crate::args::{KeyArgs, OutputFormat, PartitionerArg, ReportArgs};
 use crate::error::{CliError, CliResult};
-use crate::input::{BrokerArgs, SkipLog};
+use crate::input::{BrokerArgs, ReadSummary};
 use crate::output::Output;
 use crate::stderr::print_note;
 
@@ -36,23 +36,27 @@ pub(crate) struct FindArgs {
     pub(crate) report: ReportArgs,
 }
 
-pub(crate) fn run(args: &FindArgs, out: &mut Output) -> CliResult {
+pub(crate) fn run(args: &FindArgs, output: &mut Output) -> CliResult {
     if args.key.is_stdin() {
         return Err(CliError::Message("find takes one key, got - for stdin".into()));
     }
     let page = args.report.html.open()?;
-    let form = args.report.format.format;
+    let format = args.report.format();
     let key = args.key.to_bytes()?;
-    let versions = args.key.encode_with_schema(&args.report.display, Some(&args.topic))?;
+    let versions = args.key.encode_with_schema(&args.report.display.schemas, Some(&args.topic))?;
     let resolved = args.partitioner.resolve()?;
-    args.partitioner.print_notes(&resolved, form);
-    let mut topic = args.broker.open(&args.topic, None, None, &RecordFilter::default())?;
-    let is_printed_at_once =
-        page.is_none() && matches!(form, OutputFormat::Ndjson | OutputFormat::Csv);
-    let top = match form {
-        _ if is_printed_at_once => Some(0),
-        OutputFormat::Table if page.is_none() => Some(args.report.top),
-        _ => None,
+    args.partitioner.print_notes(&resolved, format);
+    let mut topic = args.broker.open(&args.topic, None, None, None, &RecordFilter::default())?;
+
+    // NDJSON and CSV rows are printed as they are found, so the search need not keep them. An HTML
+    // page and a JSON document are written at the end, and are not limited by `--top`.
+    let is_streaming = page.is_none() && matches!(format, OutputFormat::Ndjson | OutputFormat::Csv);
+    let top = if is_streaming {
+        Some(0)
+    } else if format == OutputFormat::Table && page.is_none() {
+        Some(args.report.top)
+    } else {
+        None
     };
     let options = FindOptions {
         topic: args.topic.clone(),
@@ -61,44 +65,48 @@ pub(crate) fn run(args: &FindArgs, out: &mut Output) -> CliResult {
         top,
         key_display: args.report.display.to_key_display(),
     };
-    let mut find = match &versions {
+    let mut search = match &versions {
         Some(versions) => options.start_with_versions(versions, topic.partition_count())?,
         None => options.start(key.as_deref(), topic.partition_count())?,
     };
-    let mut has_header = false;
-    let mut each = |find: &analysis::Find| -> CliResult<()> {
-        if !is_printed_at_once {
+
+    let mut is_header_written = false;
+    let mut on_new_records = |search: &Find| -> CliResult<()> {
+        if !is_streaming {
             return Ok(());
         }
-        if form == OutputFormat::Csv {
-            let CsvTable { header, rows } = find.to_csv();
-            if !std::mem::replace(&mut has_header, true) {
-                out.write_csv([header])?;
+        if format == OutputFormat::Csv {
+            let CsvTable { header, rows } = search.to_csv();
+            if !is_header_written {
+                is_header_written = true;
+                output.write_csv([header])?;
             }
-            out.write_csv(rows)?;
+            output.write_csv(rows)?;
         } else {
-            find.write_rows(out)?;
+            search.write_rows(output)?;
         }
-        out.flush()
+        output.flush()
     };
-    for is_wanted in find.read_passes() {
-        topic.select_partitions(is_wanted);
-        find.read_source(&mut topic, &mut each)?;
+    // The first pass reads the key's own partition, and `--all-partitions` adds the others.
+    for is_in_pass in search.read_passes() {
+        topic.select_partitions(is_in_pass);
+        search.read_source(&mut topic, &mut on_new_records)?;
     }
+
     let coverage = topic.info().coverage();
-    if is_printed_at_once {
-        let report = find.to_report(&args.topic, 0).with_coverage(&coverage);
-        return out.finish(coverage.adjust_status(find.status()), &report, form);
+    if is_streaming {
+        let report = search.to_report(&args.topic, 0).with_coverage(&coverage);
+        return output.finish(coverage.adjust_status(search.status()), &report, format);
     }
-    if find.records.len() == MAX_LISTED_RECORDS {
-        let most = MAX_LISTED_RECORDS;
+    if search.records.len() == MAX_LISTED_RECORDS {
         print_note(&format!(
-            "only the first {most} records are listed; --format ndjson prints all"
+            "only the first {MAX_LISTED_RECORDS} records are listed; --format ndjson prints all"
         ));
     }
-    let input = args.broker.arguments(&args.topic, None).join(" ");
-    let report = |most| find.to_report(&args.topic, most).with_input(&input);
-    out.print_result_with(&args.report, page, (&find, &SkipLog::default()), &coverage, &report)
+    let arguments = args.broker.to_cli_arguments(&args.topic, None).join(" ");
+    let make_report = |max_rows| search.to_report(&args.topic, max_rows).with_input(&arguments);
+    let summary = ReadSummary { coverage, ..ReadSummary::default() };
+    output.print_result_with(&args.report, page, &search, &summary, &make_report)
 }
 
 const EXAMPLES: &str = r"Example, with a broker at localhost:9092:

@@ -1,7 +1,6 @@
-//! `copartition group`: where a broker keeps a consumer group.
+//! `copartition group`: prints the partition of `__consumer_offsets` that stores a consumer group.
 
 use clap::{ArgGroup, Args};
-use copartition::{Error, PartitionCount};
 use copartition_analysis::GroupOptions;
 use copartition_input::find_coordinator;
 
@@ -18,6 +17,7 @@ use crate::output::Output;
 /// broker must lead the partition; otherwise the exit status is 1.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
+// The connection flags require an argument with the id `topic`. The group's name stands in for it.
 #[command(group(ArgGroup::new("topic").args(["name"])))]
 pub(crate) struct GroupArgs {
     /// The group's name
@@ -33,21 +33,19 @@ pub(crate) struct GroupArgs {
     pub(crate) html: HtmlArg,
 }
 
-impl GroupArgs {
-    pub(crate) fn count(&self) -> Result<Option<PartitionCount>, Error> {
-        self.partitions.as_deref().map(parse_partition_count).transpose()
-    }
-}
+pub(crate) fn run(args: &GroupArgs, output: &mut Output) -> CliResult {
+    let partitions = args.partitions.as_deref().map(parse_partition_count).transpose()?;
+    let report = ReportArgs::without_list(&args.format, &args.html, &KeyDisplayArgs::default());
+    let page = report.html.open()?;
 
-pub(crate) fn run(args: &GroupArgs, out: &mut Output) -> CliResult {
-    let mut options = GroupOptions { partitions: args.count()?, coordinator: None };
-    let printed = ReportArgs::without_list(&args.format, &args.html, &KeyDisplayArgs::default());
-    let page = printed.html.open()?;
-    if args.connection.is_asked() {
-        let (properties, timeout) = (args.connection.properties(None)?, args.connection.timeout);
-        options.coordinator = Some(find_coordinator(&args.name, &properties, timeout)?);
-    }
-    out.print_named_result(&printed, page, &options.run(&args.name), "", "")
+    let coordinator = if args.connection.is_specified() {
+        let properties = args.connection.load_properties(None)?;
+        Some(find_coordinator(&args.name, &properties, args.connection.timeout)?)
+    } else {
+        None
+    };
+    let result = GroupOptions { partitions, coordinator }.run(&args.name);
+    output.print_named_result(&report, page, &result, "", "")
 }
 
 const EXAMPLES: &str = r"Examples:

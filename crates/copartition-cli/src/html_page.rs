@@ -1,4 +1,7 @@
-//! The page of `--html`, and its file.
+//! The `--html` flag, which writes a command's report to an HTML file.
+//!
+//! The file is checked before the input is read, and replaced atomically at the end. The analysis
+//! crate renders the HTML.
 
 use std::ffi::{OsStr, OsString};
 use std::fs::{self, File};
@@ -13,6 +16,7 @@ use copartition_analysis::report::Report;
 
 use crate::error::{CliError, CliResult};
 
+/// The `--html` flag.
 #[derive(Args, Clone, Default)]
 pub(crate) struct HtmlArg {
     /// Also write the answer as an HTML page: a single file that works offline and on a phone
@@ -20,110 +24,134 @@ pub(crate) struct HtmlArg {
     file: Option<OsString>,
 }
 
-/// A page that can be written.
-pub(crate) struct PageFile {
-    given: OsString,
-    file: PathBuf,
-    /// The temporary name of the unfinished page: in the same folder, since a file can only be
-    /// renamed within one disk.
-    unfinished: PathBuf,
-}
-
 impl HtmlArg {
     pub(crate) fn is_specified(&self) -> bool {
         self.file.is_some()
     }
 
-    /// Checks that the page can be written, before a long input is read; `None` without `--html`.
+    /// Checks that the page can be written. Returns `None` without `--html`.
+    ///
+    /// Commands call this before they read their input, so that a wrong path fails at once.
     pub(crate) fn open(&self) -> CliResult<Option<PageFile>> {
-        let Some(given) = &self.file else { return Ok(None) };
-        // If it is a link, its target is replaced and not the link.
-        let file = fs::canonicalize(given).unwrap_or_else(|_| given.into());
-        let wanted = |what| Err(CliError::Message(format!("{what}, got {}", given.display())));
-        let folder = file.parent().filter(|folder| !folder.as_os_str().is_empty());
-        if folder.is_some_and(|folder| !folder.is_dir()) {
-            return wanted("the folder for the page must exist");
+        let Some(typed_path) = &self.file else { return Ok(None) };
+        // Symbolic links are resolved, so that the page replaces a link's target and not the link.
+        let path = fs::canonicalize(typed_path).unwrap_or_else(|_| typed_path.into());
+
+        let invalid_path = |requirement: &str| {
+            CliError::Message(format!("{requirement}, got {}", typed_path.display()))
+        };
+        if let Some(directory) = path.parent()
+            && !directory.as_os_str().is_empty()
+            && !directory.is_dir()
+        {
+            return Err(invalid_path("the folder for the page must exist"));
         }
-        // A folder or a device must not be replaced.
-        if file.file_name().is_none() || fs::metadata(&file).is_ok_and(|file| !file.is_file()) {
-            return wanted("the page must be a file");
+        // The page must not replace a directory or a device.
+        let is_special_file = || fs::metadata(&path).is_ok_and(|metadata| !metadata.is_file());
+        if path.file_name().is_none() || is_special_file() {
+            return Err(invalid_path("the page must be a file"));
         }
-        // Not the process id: in a container that is always the same, and a page that a killed run has
-        // left would block all others.
-        let unfinished = format!(".copartition-{:016x}.unfinished", RandomState::new().hash_one(0));
-        let unfinished = file.with_file_name(unfinished);
-        // Removed again, so that nothing is left if the command is stopped.
-        create(&unfinished)
-            .and_then(|_| fs::remove_file(&unfinished))
-            .map_err(|why| failed(given, &why))?;
-        Ok(Some(PageFile { given: given.clone(), file, unfinished }))
+
+        // The name is random and not the process id. That id is the same for every run in a
+        // container, so a file left behind by a killed run would block all later runs.
+        let random = RandomState::new().hash_one(0);
+        let temporary_path = path.with_file_name(format!(".copartition-{random:016x}.unfinished"));
+        // The trial file is removed at once, so that nothing is left if the command is stopped.
+        create_private_file(&temporary_path)
+            .and_then(|_| fs::remove_file(&temporary_path))
+            .map_err(|error| file_error(typed_path, &error))?;
+        Ok(Some(PageFile { typed_path: typed_path.clone(), path, temporary_path }))
     }
+}
+
+/// The destination of an HTML page, after [`HtmlArg::open`] has checked it.
+pub(crate) struct PageFile {
+    /// The path as the user typed it, for error messages.
+    typed_path: OsString,
+    path: PathBuf,
+    /// Where the page is written before it is renamed to `path`. Both are in the same directory,
+    /// because a file can only be renamed within one file system.
+    temporary_path: PathBuf,
 }
 
 impl PageFile {
-    /// Writes the page, whole or not at all; `command` is the one that made it.
-    pub(crate) fn write(&self, report: Report, command: &str) -> CliResult<()> {
+    /// Writes `report` as a page that also shows `command_line` and the current time. If writing
+    /// fails, an existing file stays unchanged.
+    pub(crate) fn write(&self, report: Report, command_line: &str) -> CliResult<()> {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         let now = format_timestamp(i64::try_from(now.as_millis()).unwrap_or(i64::MAX));
-        let report = report.with_command(command).with_note(format!("Made {now}"));
-        let written = self.put(report.to_html_page().as_bytes());
-        written.map_err(|why| {
-            let _ = fs::remove_file(&self.unfinished);
-            failed(&self.given, &why)
+        let report = report.with_command(command_line).with_note(format!("Made {now}"));
+        self.write_atomically(report.to_html_page().as_bytes()).map_err(|error| {
+            let _ = fs::remove_file(&self.temporary_path);
+            file_error(&self.typed_path, &error)
         })
     }
 
-    fn put(&self, page: &[u8]) -> io::Result<()> {
-        let mut file = create(&self.unfinished)?;
-        if let Ok(before) = fs::metadata(&self.file) {
-            file.set_permissions(before.permissions())?;
+    /// Writes `html` to the temporary file, and renames that. The permissions of an existing page
+    /// are kept.
+    fn write_atomically(&self, html: &[u8]) -> io::Result<()> {
+        let mut file = create_private_file(&self.temporary_path)?;
+        if let Ok(existing) = fs::metadata(&self.path) {
+            file.set_permissions(existing.permissions())?;
         }
-        file.write_all(page)?;
+        file.write_all(html)?;
         file.sync_all()?;
-        fs::rename(&self.unfinished, &self.file)
+        fs::rename(&self.temporary_path, &self.path)
     }
 }
 
-/// Refuses a page that would replace a file which the command reads.
-pub(crate) fn reject_input_as_page(matches: &ArgMatches, parser: fn() -> Command) -> CliResult<()> {
-    let Some((name, matches)) = matches.subcommand() else { return Ok(()) };
-    let Ok(Some(given)) = matches.try_get_one::<OsString>("html") else { return Ok(()) };
-    let Some(page) = fs::canonicalize(given).ok().filter(|page| page.is_file()) else {
+/// Fails if the page of `--html` would replace a file that the command reads.
+///
+/// `make_parser` builds the clap parser, and is only called if the page's file already exists.
+pub(crate) fn reject_input_as_page(
+    matches: &ArgMatches,
+    make_parser: fn() -> Command,
+) -> CliResult<()> {
+    let Some((command_name, matches)) = matches.subcommand() else { return Ok(()) };
+    let Ok(Some(typed_path)) = matches.try_get_one::<OsString>("html") else { return Ok(()) };
+    let Some(page) = fs::canonicalize(typed_path).ok().filter(|page| page.is_file()) else {
         return Ok(());
     };
-    let parser = parser();
-    let args = parser.find_subcommand(name).into_iter().flat_map(Command::get_arguments);
-    let files = args
-        .filter(|arg| is_input_file_arg(arg))
-        .filter_map(|arg| matches.try_get_raw(arg.get_id().as_str()).ok()?);
-    let configs = matches.try_get_many::<(String, OsString)>("config").ok().flatten();
-    let configs = configs.into_iter().flatten().map(|(_, file)| file.as_os_str());
-    // On Linux, this link leads to the file that the shell has opened as stdin.
-    let mut inputs = files.flatten().chain(configs).chain([OsStr::new("/dev/stdin")]);
-    if inputs.any(|input| fs::canonicalize(input).is_ok_and(|input| input == page)) {
+
+    let parser = make_parser();
+    let args = parser.find_subcommand(command_name).into_iter().flat_map(Command::get_arguments);
+    let mut inputs: Vec<&OsStr> = Vec::new();
+    for arg in args.filter(|arg| is_input_file_arg(arg)) {
+        if let Ok(Some(files)) = matches.try_get_raw(arg.get_id().as_str()) {
+            inputs.extend(files);
+        }
+    }
+    if let Ok(Some(cluster_configs)) = matches.try_get_many::<(String, OsString)>("config") {
+        inputs.extend(cluster_configs.map(|(_, file)| file.as_os_str()));
+    }
+    // On Linux, this link leads to the file that the shell has redirected to stdin.
+    inputs.push(OsStr::new("/dev/stdin"));
+
+    if inputs.iter().any(|input| fs::canonicalize(input).is_ok_and(|input| input == page)) {
         return Err(CliError::Message(format!(
             "the page must not replace an input, got {}; give --html another file name",
-            given.display()
+            typed_path.display()
         )));
     }
     Ok(())
 }
 
-/// Creates a file that only its owner can read, since a page has keys.
-fn create(file: &Path) -> io::Result<File> {
+/// Returns whether the values of `arg` are files that the command reads, judging by its value name
+/// in the help.
+pub(crate) fn is_input_file_arg(arg: &clap::Arg) -> bool {
+    let mut value_names = arg.get_value_names().into_iter().flatten();
+    arg.get_id() != "html" && value_names.any(|name| name == "FILE" || name == "INPUT")
+}
+
+/// Creates a new file. On Unix, only its owner can read it, because a page contains keys.
+fn create_private_file(path: &Path) -> io::Result<File> {
     let mut options = File::options();
     options.write(true).create_new(true);
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    options.open(file)
+    options.open(path)
 }
 
-fn failed(given: &OsStr, why: &io::Error) -> CliError {
-    CliError::Message(format!("{}: {why}", given.display()))
-}
-
-/// Whether the values of an argument are files that the command reads.
-pub(crate) fn is_input_file_arg(arg: &clap::Arg) -> bool {
-    let mut kinds = arg.get_value_names().into_iter().flatten();
-    arg.get_id() != "html" && kinds.any(|kind| kind == "FILE" || kind == "INPUT")
+fn file_error(path: &OsStr, error: &io::Error) -> CliError {
+    CliError::Message(format!("{}: {error}", path.display()))
 }

@@ -1,4 +1,4 @@
-//! `copartition identify`: which partitioners wrote a topic.
+//! `copartition identify`: infers from a topic's records which partitioners wrote them.
 
 use std::str::FromStr;
 
@@ -21,7 +21,7 @@ use crate::stderr::print_note;
 /// 3 when there are too few keys.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-// The report has no list of keys.
+// These two flags are hidden because the report has no list of keys.
 #[command(mut_arg("top", |arg| arg.hide(true)), mut_arg("show_key", |arg| arg.hide(true)))]
 pub(crate) struct IdentifyArgs {
     #[command(flatten)]
@@ -37,12 +37,12 @@ pub(crate) struct IdentifyArgs {
     pub(crate) report: ReportArgs,
 }
 
-/// What the shares of a mixture are grouped by.
+/// The value of `--by`, which says how the report breaks down each partitioner's records.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum GroupBy {
-    /// The records' label.
+    /// By a value that is read from each record, such as a header or the hour.
     Label(LabelSource),
-    /// Their place in the log.
+    /// By the records' offsets in their partitions.
     Offset,
 }
 
@@ -59,29 +59,32 @@ impl FromStr for GroupBy {
     }
 }
 
-pub(crate) fn run(args: &IdentifyArgs, out: &mut Output) -> CliResult {
+pub(crate) fn run(args: &IdentifyArgs, output: &mut Output) -> CliResult {
     let label = match &args.by {
-        Some(GroupBy::Label(by)) => Some(by.clone()),
+        Some(GroupBy::Label(label)) => Some(label.clone()),
         Some(GroupBy::Offset) | None => None,
     };
-    let has_values = matches!(label, Some(LabelSource::Header(_) | LabelSource::Field(_)));
+    // A header or a field may be as sensitive as a key, unlike an hour or a producer id.
+    let is_label_user_data = matches!(label, Some(LabelSource::Header(_) | LabelSource::Field(_)));
     let page = args.report.html.open()?;
     let input = args.input.open_with_label(label)?;
+
     let options = IdentifyOptions {
         key_memory: Some(args.input.key_memory()),
         all: args.all,
         by_offset: args.by == Some(GroupBy::Offset),
-        redact_labels: has_values && args.report.display.redact,
+        redact_labels: is_label_user_data && args.report.display.redact,
         key_display: args.report.display.to_key_display(),
     };
     let mut analysis = options.start(input.partition_count())?;
-    let read = input.read(|source| analysis.read_source(source))?;
-    let answer = analysis.finish()?;
-    if let Some(field) = answer.suggested_time_field() {
-        let field = shell_quote_option("--timestamp-field", field);
-        print_note(&format!("to see when each partitioner wrote, add {field}"));
+    let summary = input.read(|source| analysis.read_source(source))?;
+    let result = analysis.finish()?;
+
+    if let Some(field) = result.suggested_time_field() {
+        let flag = shell_quote_option("--timestamp-field", field);
+        print_note(&format!("to see when each partitioner wrote, add {flag}"));
     }
-    out.print_input_result(&args.report, page, &answer, &read)
+    output.print_input_result(&args.report, page, &result, &args.input, &summary)
 }
 
 const EXAMPLES: &str = r#"Examples:

@@ -1,10 +1,16 @@
-//! Where records come from: files, or a live topic.
+//! The input of the commands that read records: either files or a live topic.
+//!
+//! A command flattens [`InputArgs`] into its arguments, calls [`InputArgs::open`] to learn the
+//! partition count, and passes its analysis to [`OpenInput::read`]. `compare` reads several topics,
+//! and uses [`MultipleInputArgs`] instead. The `copartition-input` crate does the parsing and talks
+//! to the brokers.
 
 mod file;
 mod file_names;
 mod interrupt;
 mod live;
 mod multiple;
+mod properties;
 mod selection;
 mod skipped;
 
@@ -23,14 +29,16 @@ use self::file::files_only_error;
 pub(crate) use self::file::{FileArgs, ReadRequirements};
 pub(crate) use self::file_names::describe_files;
 pub(crate) use self::interrupt::ctrl_c_flag;
-pub(crate) use self::live::{BrokerArgs, ConnectionArgs, has_default_broker, read_properties};
+pub(crate) use self::live::{BrokerArgs, ConnectionArgs, print_ignored_properties};
+use self::live::{LiveTopic, LiveTopicArgs};
 pub(crate) use self::multiple::MultipleInputArgs;
-use self::selection::SelectionArgs;
+pub(crate) use self::properties::{has_default_broker, read_properties};
+use self::selection::{SelectionArgs, print_memory_limit_note};
 pub(crate) use self::skipped::SkipLog;
 use crate::args::parse_partition_count;
-use crate::error::{CliError, CliResult};
+use crate::error::{CliError, CliResult, EXIT_INTERRUPTED};
 
-/// The input of every command that reads records.
+/// The arguments that name the records of one topic, in files or on a broker.
 #[derive(Args)]
 pub(crate) struct InputArgs {
     /// The files to read as one input; `-` is stdin
@@ -45,181 +53,202 @@ pub(crate) struct InputArgs {
     #[command(flatten)]
     selection: SelectionArgs,
     #[command(flatten)]
-    live: live::LiveTopicArgs,
-}
-
-/// An input after it was read.
-pub(crate) struct ReadSummary<'a> {
-    pub(crate) input: &'a InputArgs,
-    pub(crate) coverage: Coverage,
-    pub(crate) skips: SkipLog,
-}
-
-impl ReadSummary<'_> {
-    /// The exit status of a command whose own one is `exit`.
-    pub(crate) fn exit(&self, exit: ExitCode) -> ExitCode {
-        if self.coverage.is_interrupted { ExitCode::from(130) } else { exit }
-    }
-}
-
-static NEVER: AtomicBool = AtomicBool::new(false);
-
-/// An input that is ready to be read.
-pub(crate) struct OpenInput<'a> {
-    input: &'a InputArgs,
-    count: PartitionCount,
-    by: Option<LabelSource>,
-    purpose: ReadPurpose,
-    part: RecordFilter,
-    topic: Option<live::LiveTopic>,
+    live: LiveTopicArgs,
 }
 
 impl InputArgs {
-    /// Connects to a live topic. Files are opened later, one by one.
+    /// Validates the arguments, and connects if they name a live topic. Files are opened later, one
+    /// at a time, by [`OpenInput::read`].
     pub(crate) fn open(&self) -> CliResult<OpenInput<'_>> {
         self.open_with_label(None)
     }
 
-    /// The same, with what records are grouped by.
-    pub(crate) fn open_with_label(&self, by: Option<LabelSource>) -> CliResult<OpenInput<'_>> {
+    /// Opens the input like [`open`](Self::open), and also reads from each record the label by
+    /// which `identify --by` groups records.
+    pub(crate) fn open_with_label(&self, label: Option<LabelSource>) -> CliResult<OpenInput<'_>> {
         if !self.is_specified() {
-            return Err(CliError::Message(NOTHING_TO_READ.into()));
+            return Err(CliError::Message(
+                "a file, - for stdin, or a topic must be given, got none".into(),
+            ));
         }
-        let given = self.explicit_partition_count()?;
-        self.selection.say();
-        if self.live.is_asked() {
-            let file = (!self.files.is_empty()).then_some("FILE");
-            if let Some(flag) = file.or(self.file.flag()) {
+        let explicit_count = self.explicit_partition_count()?;
+        self.selection.print_sample_note();
+        if self.live.is_specified() {
+            if !self.files.is_empty() {
+                return Err(files_only_error("FILE"));
+            }
+            if let Some(flag) = self.file.first_specified_flag() {
                 return Err(files_only_error(flag));
             }
         }
-        let (part, purpose) = (self.selection.part()?, ReadPurpose::KeysAndPartitions);
-        if let Some(topic) = self.live.open(given, by.clone(), &part)? {
-            let count = given.unwrap_or(topic.partition_count());
-            return Ok(OpenInput { input: self, count, by, purpose, part, topic: Some(topic) });
-        }
-        // clap requires the count for files.
-        let count = given.ok_or_else(|| copartition::Error::partition_count(""))?;
-        Ok(OpenInput { input: self, count, by, purpose, part, topic: None })
+
+        let filter = self.selection.to_filter()?;
+        let topic = self.live.open(explicit_count, label.clone(), &filter)?;
+        let partition_count = match &topic {
+            Some(topic) => explicit_count.unwrap_or(topic.partition_count()),
+            // clap requires `-n` for files, so this error is only a fallback.
+            None => explicit_count.ok_or_else(|| copartition::Error::partition_count(""))?,
+        };
+        let purpose = ReadPurpose::KeysAndPartitions;
+        Ok(OpenInput { args: self, partition_count, label, purpose, filter, topic })
     }
 
-    /// Whether there is anything to read.
+    /// Returns whether the arguments name a file or a live topic.
     pub(crate) fn is_specified(&self) -> bool {
-        if self.live.is_asked() {
-            return true;
-        }
-        !self.files.is_empty()
+        self.live.is_specified() || !self.files.is_empty()
     }
 
-    /// The partition count that was given.
+    /// Parses `-n`. Returns `None` if the flag is absent.
     pub(crate) fn explicit_partition_count(
         &self,
     ) -> Result<Option<PartitionCount>, copartition::Error> {
         self.partitions.as_deref().map(parse_partition_count).transpose()
     }
 
-    /// Whether the same number of records is read from each partition.
+    /// Returns whether `--sample` is set, which reads equally many records from each partition.
     pub(crate) fn is_record_sample(&self) -> bool {
-        self.live.broker.is_sample()
+        self.live.broker.is_record_sample()
     }
 
-    /// The most memory for keys, in bytes.
+    /// Returns the memory limit for keys, in bytes.
     pub(crate) fn key_memory(&self) -> usize {
-        self.selection.key_memory(self.live.is_asked().into())
+        let live_topic_count = usize::from(self.live.is_specified());
+        self.selection.key_memory(live_topic_count)
     }
 
-    /// Prints that the keys needed more.
+    /// Prints that the keys exceeded the memory limit, so that only a sample of them was kept.
     pub(crate) fn print_memory_limit_note(&self) {
-        SelectionArgs::say_full(&self.name(), self.key_memory());
+        print_memory_limit_note(&self.name(), self.key_memory());
     }
 
-    /// The input's name in a page: the names of its files, or of its topic.
+    /// Returns the input's name for a report: the name of the topic, or the names of the files.
     pub(crate) fn name(&self) -> String {
-        if let Some(topic) = self.live.topic() {
-            return topic.into();
+        match self.live.topic() {
+            Some(topic) => topic.into(),
+            None => describe_files(&self.files),
         }
-        describe_files(&self.files)
     }
 
-    /// The arguments with which another command reads the same input; `redact` is whether no key
-    /// may be shown.
+    /// Formats the arguments with which a suggested command reads the same input. With `redact`,
+    /// they contain no key.
     pub(crate) fn to_cli_arguments(&self, redact: bool) -> String {
-        let files = self.files.iter().map(|file| shell_quote_path(&file.to_string_lossy()));
-        let count = self.partitions.iter().map(|count| format!("-n {}", shell_quote(count)));
-        let words = self.live.arguments().into_iter().chain(files).chain(count);
-        let words = words.chain(self.file.arguments(redact)).chain(self.selection.arguments());
-        words.collect::<Vec<_>>().join(" ")
+        let mut arguments = self.live.to_cli_arguments();
+        arguments.extend(self.files.iter().map(|file| shell_quote_path(&file.to_string_lossy())));
+        if let Some(count) = &self.partitions {
+            arguments.push(format!("-n {}", shell_quote(count)));
+        }
+        arguments.extend(self.file.to_cli_arguments(redact));
+        arguments.extend(self.selection.to_cli_arguments());
+        arguments.join(" ")
     }
 }
 
-/// Several files are one input, so that they must be of one topic.
-fn two_topics(files: &[OsString], [first, other]: [&str; 2]) -> CliError {
+/// An input whose arguments are valid and whose partition count is known.
+pub(crate) struct OpenInput<'a> {
+    args: &'a InputArgs,
+    partition_count: PartitionCount,
+    label: Option<LabelSource>,
+    purpose: ReadPurpose,
+    filter: RecordFilter,
+    /// The connected topic, or `None` if the input is files.
+    topic: Option<LiveTopic>,
+}
+
+impl OpenInput<'_> {
+    /// Returns the value of `-n`, or else the live topic's partition count.
+    pub(crate) fn partition_count(&self) -> PartitionCount {
+        self.partition_count
+    }
+
+    /// Sets what the command needs from a file. By default, that is keys and their partitions.
+    pub(crate) fn with_purpose(self, purpose: ReadPurpose) -> Self {
+        Self { purpose, ..self }
+    }
+
+    /// Returns the time of `--since`, in milliseconds since 1970.
+    pub(crate) fn since(&self) -> Option<i64> {
+        self.filter.since
+    }
+
+    /// Calls `consume` with the live topic or with each file in turn, and prints the files'
+    /// warnings. `consume` sees only the selected records, and its source ends early on Ctrl-C.
+    pub(crate) fn read<E>(
+        self,
+        mut consume: impl FnMut(&mut dyn RecordSource) -> Result<(), E>,
+    ) -> CliResult<ReadSummary>
+    where
+        CliError: From<E>,
+    {
+        static NEVER_SET: AtomicBool = AtomicBool::new(false);
+
+        // A read from a terminal blocks until the user types, so it would not notice a stop flag.
+        // Ctrl-C therefore keeps its default action, and ends the process.
+        let args = self.args;
+        let is_interactive = args.files.iter().any(|file| file == "-") && io::stdin().is_terminal();
+        let stop_flag = if is_interactive { &NEVER_SET } else { ctrl_c_flag() };
+        let filter = RecordFilter { stop_flag: Some(stop_flag), ..self.filter };
+
+        let mut coverage = Coverage::default();
+        let mut skip_log = SkipLog::default();
+        let mut consume_filtered = |source: &mut dyn RecordSource| {
+            filter.apply(source, |filtered| {
+                consume(filtered).map(|()| coverage.merge(filtered.info().coverage()))
+            })
+        };
+        if let Some(mut topic) = self.topic {
+            consume_filtered(&mut topic)?;
+            return Ok(ReadSummary { coverage, skip_log });
+        }
+
+        let requirements = ReadRequirements {
+            purpose: self.purpose,
+            partition_count: Some(self.partition_count),
+            label: self.label,
+        };
+        // Some dumps name their topic. All files that do must name the same one.
+        let mut first_topic: Option<String> = None;
+        for path in &args.files {
+            let mut file_topic = None;
+            args.file.read(path, &requirements, &mut |source: &mut dyn RecordSource| {
+                let result = consume_filtered(source);
+                skip_log.add(source);
+                file_topic = source.info().topic.map(String::from);
+                result
+            })?;
+            match (&first_topic, file_topic) {
+                (Some(first), Some(other)) if *first != other => {
+                    return Err(mixed_topics_error(&args.files, first, &other));
+                }
+                (None, file_topic) => first_topic = file_topic,
+                _ => {}
+            }
+        }
+        Ok(ReadSummary { coverage, skip_log })
+    }
+}
+
+/// Describes what was left out when an input was read. The default value means that nothing was.
+#[derive(Default)]
+pub(crate) struct ReadSummary {
+    /// Which records were not read, for example because of a filter or Ctrl-C.
+    pub(crate) coverage: Coverage,
+    /// The lines of files that were not records.
+    pub(crate) skip_log: SkipLog,
+}
+
+impl ReadSummary {
+    /// Returns [`EXIT_INTERRUPTED`] if Ctrl-C stopped the reading, and `exit_code` otherwise.
+    pub(crate) fn adjust_exit_code(&self, exit_code: ExitCode) -> ExitCode {
+        if self.coverage.is_interrupted { ExitCode::from(EXIT_INTERRUPTED) } else { exit_code }
+    }
+}
+
+/// Returns the error for files that were to be read as one topic, but name two different topics.
+fn mixed_topics_error(files: &[OsString], first: &str, other: &str) -> CliError {
     let files = files.iter().map(|file| shell_quote_path(&file.to_string_lossy()));
     let files = files.collect::<Vec<_>>().join(" ");
     CliError::Message(format!(
         "the files must be of one topic, got {first} and {other}: give the files of one topic, or \
          compare the topics with `copartition compare {files} -n N,N`"
     ))
-}
-
-const NOTHING_TO_READ: &str = "a file, - for stdin, or a topic must be given, got none";
-
-impl<'a> OpenInput<'a> {
-    /// The topic's partition count: the given one, or that of the live topic.
-    pub(crate) fn partition_count(&self) -> PartitionCount {
-        self.count
-    }
-
-    /// Sets what the records are read for, if the command does not need their partitions.
-    pub(crate) fn with_purpose(self, purpose: ReadPurpose) -> Self {
-        Self { purpose, ..self }
-    }
-
-    /// The time from which records are read, if one was given.
-    pub(crate) fn since(&self) -> Option<i64> {
-        self.part.since
-    }
-
-    /// Returns the sources one by one, and prints warnings about them.
-    pub(crate) fn read<E>(
-        self,
-        mut each: impl FnMut(&mut dyn RecordSource) -> Result<(), E>,
-    ) -> CliResult<ReadSummary<'a>>
-    where
-        CliError: From<E>,
-    {
-        let Self { input, part, .. } = self;
-        // Nobody else ends a stdin that is typed.
-        let is_typed = input.files.iter().any(|file| file == "-") && io::stdin().is_terminal();
-        let stopped = if is_typed { &NEVER } else { ctrl_c_flag() };
-        let part = RecordFilter { stop_flag: Some(stopped), ..part };
-        let (mut coverage, mut skips) = (Coverage::default(), SkipLog::default());
-        let mut each = |source: &mut dyn RecordSource| {
-            part.apply(source, |part| each(part).map(|()| coverage.merge(part.info().coverage())))
-        };
-        if let Some(mut topic) = self.topic {
-            each(&mut topic)?;
-            return Ok(ReadSummary { input, coverage, skips });
-        }
-        let wanted =
-            ReadRequirements { purpose: self.purpose, partitions: Some(self.count), by: self.by };
-        let mut first: Option<String> = None;
-        for path in &input.files {
-            let mut topic = None;
-            input.file.read(path, &wanted, &mut |source: &mut dyn RecordSource| {
-                let done = each(source);
-                skips.add(source);
-                topic = source.info().topic.map(String::from);
-                done
-            })?;
-            match (&first, topic) {
-                (Some(first), Some(topic)) if *first != topic => {
-                    return Err(two_topics(&input.files, [first, &topic]));
-                }
-                (None, topic) => first = topic,
-                _ => {}
-            }
-        }
-        Ok(ReadSummary { input, coverage, skips })
-    }
 }

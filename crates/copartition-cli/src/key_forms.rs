@@ -1,11 +1,10 @@
-//! `copartition key`: the bytes of a value in each serializer, their partitions, and the possible
-//! values of bytes.
+//! `copartition key`: shows the bytes and the partition that each serializer gives a value. For raw
+//! bytes, it shows which values they could be.
 
 use std::ffi::OsString;
 
 use clap::{Args, value_parser};
 use copartition::key::KeyFormat;
-use copartition::{Error, PartitionCount};
 use copartition_analysis::{KeyOptions, KeyWrapping};
 
 use crate::args::{
@@ -56,25 +55,22 @@ pub(crate) struct KeyFormsArgs {
     #[command(flatten)]
     pub(crate) schemas: SchemaSourceArgs,
     #[command(flatten)]
-    subject: SchemaSelectorArgs,
+    schema_selector: SchemaSelectorArgs,
     #[command(flatten)]
     registry_properties: RegistryPropertyArgs,
 }
 
-const SCHEMA_ID_HELP: &str = "The id of the key's schema. Without a registry or a schema file: adds what Avro \
-                         and JSON Schema write for a string or a number; the bytes of any other \
-                         payload are given with --as hex";
-const SUBJECT_HELP: &str = "The subject of the key's schema in the registry, such as orders-key: shows the \
-                       bytes of the value under each version";
+const SCHEMA_ID_HELP: &str = "The id of the key's schema. Without a registry or a schema file: \
+    adds what Avro and JSON Schema write for a string or a number; the bytes of any other payload \
+    are given with --as hex";
+const SUBJECT_HELP: &str = "The subject of the key's schema in the registry, such as orders-key: \
+    shows the bytes of the value under each version";
 
 impl KeyFormsArgs {
-    pub(crate) fn count(&self) -> Result<Option<PartitionCount>, Error> {
-        self.partitions.as_deref().map(parse_partition_count).transpose()
-    }
-
-    pub(crate) fn wrapping(&self) -> KeyWrapping {
+    /// Returns what to add around the key's bytes: a schema id prefix or a Kafka Streams window.
+    fn to_wrapping(&self) -> KeyWrapping {
         KeyWrapping {
-            schema_id: self.subject.schema_id,
+            schema_id: self.schema_selector.schema_id,
             message_indexes: self.message_indexes.clone(),
             window_start: self.window_start,
             window_end: self.window_end,
@@ -82,41 +78,50 @@ impl KeyFormsArgs {
     }
 }
 
-pub(crate) fn run(args: &KeyFormsArgs, out: &mut Output) -> CliResult {
+pub(crate) fn run(args: &KeyFormsArgs, output: &mut Output) -> CliResult {
     if args.texts.iter().any(|text| text == "-") {
         return Err(CliError::Message("key takes texts, got - for stdin".into()));
     }
-    let (resolved, partitions) = (args.partitioner.resolve()?, args.count()?);
-    let shown = KeyDisplayArgs {
+    let resolved = args.partitioner.resolve()?;
+    let partitions = args.partitions.as_deref().map(parse_partition_count).transpose()?;
+    let display = KeyDisplayArgs {
         redact: args.redact,
         schemas: args.schemas.clone(),
         ..KeyDisplayArgs::default()
     };
-    let mut encoded = Vec::new();
+
+    // If a schema applies, this holds each text with its key bytes under every schema version.
+    let mut encoded_keys = Vec::new();
     for text in &args.texts {
-        let versions = args.schemas.encode_key(text, args.key_format, &args.subject, None)?;
-        encoded.extend(versions.map(|versions| (text.as_encoded_bytes(), versions)));
+        let selector = &args.schema_selector;
+        if let Some(versions) = args.schemas.encode_key(text, args.key_format, selector, None)? {
+            encoded_keys.push((text.as_encoded_bytes(), versions));
+        }
     }
-    // A schema id alone wraps the key.
-    if let Some(flag) =
-        args.subject.first_specified_flag().filter(|it| encoded.is_empty() && *it != "--schema-id")
+    // `--schema-id` also works without a schema: it then only adds the schema id prefix.
+    if encoded_keys.is_empty()
+        && let Some(flag) = args.schema_selector.first_specified_flag()
+        && flag != "--schema-id"
     {
         return Err(schema_flag_error(flag));
     }
+
     let options = KeyOptions {
         partitioner: Some(resolved),
         partitions,
         key_format: args.key_format,
-        wrapping: args.wrapping(),
-        key_display: shown.to_key_display(),
+        wrapping: args.to_wrapping(),
+        key_display: display.to_key_display(),
     };
-    let answer = match encoded.is_empty() {
-        true => options.run(args.texts.iter().map(|text| text.as_encoded_bytes()))?,
-        false => options.run_with_versions(&encoded)?,
+    let result = if encoded_keys.is_empty() {
+        options.run(args.texts.iter().map(|text| text.as_encoded_bytes()))?
+    } else {
+        options.run_with_versions(&encoded_keys)?
     };
+
     args.partitioner.print_notes(&resolved, args.format.format);
-    let printed = ReportArgs::without_list(&args.format, &args.html, &shown);
-    out.print_named_result(&printed, printed.html.open()?, &answer, "", "")
+    let report = ReportArgs::without_list(&args.format, &args.html, &display);
+    output.print_named_result(&report, report.html.open()?, &result, "", "")
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -1,5 +1,5 @@
-//! `copartition keys-for` and `probe-keys`: keys for given partitions, and keys that tell partitioners
-//! apart.
+//! Two commands that generate keys for tests. `copartition keys-for` finds keys that land on chosen
+//! partitions, and `copartition probe-keys` finds keys on which partitioners disagree.
 
 use clap::Args;
 use copartition_analysis::{KeysForOptions, defaults, make_probe_keys};
@@ -45,8 +45,8 @@ pub(crate) struct ProbeKeysArgs {
     pub(crate) report: BasicReportArgs,
 }
 
-pub(crate) fn run(args: &KeysForArgs, out: &mut Output) -> CliResult {
-    let n = args.count.parse()?;
+pub(crate) fn run(args: &KeysForArgs, output: &mut Output) -> CliResult {
+    let partition_count = args.count.parse()?;
     let resolved = args.partitioner.resolve()?;
     let options = KeysForOptions {
         partitioner: Some(resolved),
@@ -54,13 +54,13 @@ pub(crate) fn run(args: &KeysForArgs, out: &mut Output) -> CliResult {
         keys_per_partition: Some(args.each),
         prefix: Some(args.prefix.clone()),
     };
-    let answer = options.run(n)?;
-    args.partitioner.print_notes(&resolved, args.report.format.format);
-    out.print_basic_result(&args.report, &answer)
+    let result = options.run(partition_count)?;
+    args.partitioner.print_notes(&resolved, args.report.format());
+    output.print_basic_result(&args.report, &result)
 }
 
-pub(crate) fn run_probe_keys(args: &ProbeKeysArgs, out: &mut Output) -> CliResult {
-    out.print_basic_result(&args.report, &make_probe_keys(args.count.parse()?))
+pub(crate) fn run_probe_keys(args: &ProbeKeysArgs, output: &mut Output) -> CliResult {
+    output.print_basic_result(&args.report, &make_probe_keys(args.count.parse()?))
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -1,6 +1,26 @@
-//! The `copartition` command: it reads arguments, calls the other crates, and prints.
+//! The `copartition` CLI. It parses arguments, calls the other crates, and prints their results.
+//! It is a library, so that a fuzz target can call [`run`].
 //!
-//! A library, so that a fuzz target can call it.
+//! # How a command runs
+//!
+//! 1. `parse` turns the command line into one of the commands in `commands`.
+//! 2. The command's own module, such as `verify`, converts its flags to the options of
+//!    `copartition-analysis`. Flags that several commands share are in `args` and `schemas`.
+//! 3. If the command needs records, `input` reads them from files or from a live topic.
+//! 4. `output` prints the result on stdout, and `html_page` writes the page of `--html`.
+//!
+//! The doc comments on a command's arguments struct and on its fields are its `--help` text. Tests
+//! run the examples in its `EXAMPLES` constant.
+//!
+//! # Glossary
+//!
+//! - A **result** is what an analysis returns. It can be printed as JSON, NDJSON or CSV.
+//! - A **report** is a result laid out for people, as terminal text or as an HTML **page**.
+//! - A **note** is a line on stderr, so that it does not disturb a script that reads stdout.
+//! - A **suggested command** is a next step that a report prints. The `to_cli_arguments` methods
+//!   format the user's flags for it, so that it can be pasted.
+//! - To **redact** is to hide sensitive text. Passwords are always redacted, and keys are redacted
+//!   with `--redact`.
 
 mod args;
 mod check_config;
@@ -22,6 +42,7 @@ mod key_forms;
 mod keys_for;
 mod man;
 mod output;
+mod parse;
 mod place;
 mod placements;
 mod plan;
@@ -39,106 +60,107 @@ mod where_key;
 
 use std::ffi::OsString;
 use std::io::Write;
-use std::path::Path;
 use std::process::ExitCode;
 
-use clap::builder::{Resettable, StyledStr};
-use clap::error::{ContextKind, ContextValue, ErrorKind};
-use clap::{Arg, ArgMatches, CommandFactory};
-use copartition_analysis::escape_invisible;
+use clap::{ArgMatches, CommandFactory};
+use copartition_analysis::ErrorKind;
 use copartition_input::Properties;
 
 use crate::commands::{Cli, Command};
-use crate::error::{CliError, CliResult};
-use crate::input::{has_default_broker, read_properties};
+use crate::error::{CliError, CliResult, EXIT_ERROR, EXIT_INCONCLUSIVE};
+use crate::input::read_properties;
 use crate::output::Output;
+use crate::stderr::print_note;
 
-/// Does what the arguments say, the first of which is the name of the program. `out` gets the answer;
-/// notes and errors are on stderr.
-pub fn run(given: &[OsString], out: Box<dyn Write>, has_color: bool) -> ExitCode {
-    let (arguments, matches) = match parse(given).or_else(|why| with_a_topic(why, given)) {
+/// Runs the CLI, and returns its exit status. `argv` starts with the program's name.
+///
+/// Results are written to `stdout`. Notes and errors go to the process's stderr.
+pub fn run(argv: &[OsString], stdout: Box<dyn Write>, has_color: bool) -> ExitCode {
+    let (cli, matches) = match parse::parse_command_line(argv) {
         Ok(parsed) => parsed,
-        Err(why) => return misused(&secret::redact_clap_error(with_better_tip(why, given)), given),
+        Err(error) => return parse::print_help_or_usage_error(error, argv),
     };
-    let words = given.get(1..).unwrap_or_default();
+    let arguments = argv.get(1..).unwrap_or_default();
     let command_line =
-        secret::redact_command_line(words, &arguments.operands(), arguments.is_redacted());
-    let mut out = Output::new(out, has_color, command_line);
-    let opened = secret::reject_misplaced_property(given, &matches, parser).and_then(|()| {
-        html_page::reject_input_as_page(&matches, parser)?;
-        let schemas = arguments.schemas();
-        schemas.map_or(Ok(()), |schemas| schemas.open(subjects(&matches), || properties(&matches)))
-    });
-    let done = opened.and_then(|()| match &arguments.command {
-        Command::Where(args) => where_key::run(args, &mut out),
-        Command::Explain(args) => explain::run(args, &mut out),
-        Command::Key(args) => key_forms::run(args, &mut out),
-        Command::Place(args) => place::run(args, &mut out),
-        Command::Spread(args) => spread::run(args, &mut out),
-        Command::Scan(args) => scan::run(args, &mut out),
-        Command::Identify(args) => identify::run(args, &mut out),
-        Command::SplitKeys(args) => split_keys::run(args, &mut out),
-        Command::Verify(args) => verify::run(args, &mut out),
-        Command::Watch(args) => watch::run(args, &mut out),
-        Command::KeysFor(args) => keys_for::run(args, &mut out),
-        Command::ProbeKeys(args) => keys_for::run_probe_keys(args, &mut out),
-        Command::Compare(args) => compare::run(args, &mut out),
-        Command::ChooseKey(args) => choose_key::run(args, &mut out),
-        Command::Plan(args) => plan::run(args, &mut out),
-        Command::Group(args) => group::run(args, &mut out),
-        Command::Clients(args) => clients::run(args, &mut out),
-        Command::Partitioners(args) => deprecated::partitioners(args, &mut out),
-        Command::Settings(args) => settings::run(args, &mut out),
-        Command::CheckConfig(args) => check_config::run(args, &mut out),
-        Command::Find(args) => find::run(args, &mut out),
-        Command::Completions(args) => completions::run(args, Cli::command(), &mut out),
-        Command::Man(args) => man::run(args, Cli::command(), &mut out),
-    });
-    let done = done.and_then(|exit| out.flush().map(|()| exit));
-    let cannot_tell = matches!(&done, Err(CliError::Analysis(why)) if why.kind() == copartition_analysis::ErrorKind::CannotTell);
-    let text = match done {
-        Ok(exit) => return exit,
-        // The reader of stdout is gone.
+        secret::redact_command_line(arguments, &cli.sensitive_operands(), cli.is_redacted());
+    let mut output = Output::new(stdout, has_color, command_line);
+
+    let (message, exit_code) = match execute(&cli, &matches, argv, &mut output) {
+        Ok(exit_code) => return exit_code,
         Err(CliError::StdoutClosed) => return ExitCode::SUCCESS,
-        Err(CliError::Message(text)) => text,
-        Err(CliError::Analysis(why)) if arguments.is_redacted() => why.redacted().into(),
-        Err(CliError::Analysis(why)) => why.to_string(),
+        Err(CliError::Message(message)) => (message, EXIT_ERROR),
+        Err(CliError::Analysis(error)) => {
+            let exit_code =
+                if error.kind() == ErrorKind::CannotTell { EXIT_INCONCLUSIVE } else { EXIT_ERROR };
+            let message =
+                if cli.is_redacted() { error.redacted().into() } else { error.to_string() };
+            (message, exit_code)
+        }
     };
-    // The output before the error comes first.
-    let _ = out.flush();
-    stderr::print_note(&text);
-    ExitCode::from(if cannot_tell { 3 } else { 2 })
+    // Flush first, so that the error appears after any output that was written before it.
+    let _ = output.flush();
+    print_note(&message);
+    ExitCode::from(exit_code)
 }
 
-/// Returns the parser of the arguments, which knows every command and flag.
+/// Returns the clap parser, which describes every command and flag that is not deprecated.
 pub fn parser() -> clap::Command {
     Cli::command()
 }
 
-/// Reads the arguments. `-X` and `-F` need a topic, unless they are for a registry.
-fn parse(given: &[OsString]) -> Result<(Cli, ArgMatches), clap::Error> {
-    let mut command = Cli::command();
-    if given.iter().any(|word| word.as_encoded_bytes().starts_with(b"--schema-registry")) {
-        let alone = |arg: Arg| match arg.get_id().as_str() {
-            "property" | "command_config" => arg.requires(Resettable::Reset),
-            _ => arg,
-        };
-        command = command.mut_subcommands(|command| command.mut_args(alone));
+/// Does the checks and the setup that all commands share, and then runs the command.
+fn execute(cli: &Cli, matches: &ArgMatches, argv: &[OsString], output: &mut Output) -> CliResult {
+    secret::reject_misplaced_property(argv, matches, parser)?;
+    html_page::reject_input_as_page(matches, parser)?;
+    if let Some(schemas) = cli.schemas() {
+        let sub_matches = matches.subcommand().map_or(matches, |(_, sub_matches)| sub_matches);
+        schemas.open(key_subjects(sub_matches), || read_registry_properties(sub_matches))?;
     }
-    deprecated::parse(command, given)
+
+    let exit_code = dispatch(&cli.command, output)?;
+    output.flush()?;
+    Ok(exit_code)
 }
 
-/// Reads the properties of `-F` and `-X`, wherever the command has these flags.
-fn properties(matches: &ArgMatches) -> CliResult<Properties> {
-    let matches = matches.subcommand().map_or(matches, |(_, matches)| matches);
+fn dispatch(command: &Command, output: &mut Output) -> CliResult {
+    match command {
+        Command::Where(args) => where_key::run(args, output),
+        Command::Explain(args) => explain::run(args, output),
+        Command::Key(args) => key_forms::run(args, output),
+        Command::Place(args) => place::run(args, output),
+        Command::Spread(args) => spread::run(args, output),
+        Command::Scan(args) => scan::run(args, output),
+        Command::Identify(args) => identify::run(args, output),
+        Command::SplitKeys(args) => split_keys::run(args, output),
+        Command::Verify(args) => verify::run(args, output),
+        Command::Watch(args) => watch::run(args, output),
+        Command::KeysFor(args) => keys_for::run(args, output),
+        Command::ProbeKeys(args) => keys_for::run_probe_keys(args, output),
+        Command::Compare(args) => compare::run(args, output),
+        Command::ChooseKey(args) => choose_key::run(args, output),
+        Command::Plan(args) => plan::run(args, output),
+        Command::Group(args) => group::run(args, output),
+        Command::Clients(args) => clients::run(args, output),
+        Command::Partitioners(args) => deprecated::run_partitioners(args, output),
+        Command::Settings(args) => settings::run(args, output),
+        Command::CheckConfig(args) => check_config::run(args, output),
+        Command::Find(args) => find::run(args, output),
+        Command::Completions(args) => completions::run(args, parser(), output),
+        Command::Man(args) => man::run(args, parser(), output),
+    }
+}
+
+/// Reads the properties of `-F` and `-X` for the Schema Registry. The flags are looked up by their
+/// ids, because commands declare them in different argument groups.
+fn read_registry_properties(matches: &ArgMatches) -> CliResult<Properties> {
     let file = matches.try_get_one::<OsString>("command_config").ok().flatten();
     let pairs = matches.try_get_many::<String>("property").ok().flatten();
     read_properties(file, pairs.into_iter().flatten())
 }
 
-/// Returns the subject of `--subject`, or else that of each topic's keys.
-fn subjects(matches: &ArgMatches) -> Vec<String> {
-    let matches = matches.subcommand().map_or(matches, |(_, matches)| matches);
+/// Returns the registry subjects of the keys: the value of `--subject`, or else `TOPIC-key` for
+/// each topic.
+fn key_subjects(matches: &ArgMatches) -> Vec<String> {
     let values = |id| matches.try_get_many::<String>(id).ok().flatten().into_iter().flatten();
     match values("subject").next() {
         Some(subject) => vec![subject.clone()],
@@ -146,83 +168,4 @@ fn subjects(matches: &ArgMatches) -> Vec<String> {
             values("topic").chain(values("topics")).map(|topic| format!("{topic}-key")).collect()
         }
     }
-}
-
-/// Reads the arguments again with `-t` in front of a word that names no file, if a topic is missing or the
-/// partition count, which only files need: `copartition identify orders`.
-fn with_a_topic(why: clap::Error, given: &[OsString]) -> Result<(Cli, ArgMatches), clap::Error> {
-    let is_missing = |flag: &str| match why.get(ContextKind::InvalidArg) {
-        Some(ContextValue::Strings(missing)) => missing.iter().any(|it| it.starts_with(flag)),
-        _ => false,
-    };
-    let is_for_a_topic =
-        is_missing("--topic") || is_missing("--partitions") && has_default_broker();
-    let topics = (2..given.len()).filter(|at| {
-        let word = given.get(*at).map(|word| word.to_string_lossy()).unwrap_or_default();
-        let is_name = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
-        is_for_a_topic
-            && !word.starts_with('-')
-            && word.bytes().all(is_name)
-            && !Path::new(&*word).exists()
-    });
-    let mut parsed = topics.filter_map(|at| {
-        let (before, after) = given.split_at_checked(at)?;
-        parse(&[before, &["-t".into()], after].concat()).ok()
-    });
-    parsed.next().ok_or(why)
-}
-
-/// clap's tip for an unknown argument is how to pass it as a value. Only a key such as -x is meant so;
-/// a whole number is probably the partition count.
-fn with_better_tip(mut why: clap::Error, all: &[OsString]) -> clap::Error {
-    if let Some(ContextValue::Strings(missing)) = why.get(ContextKind::InvalidArg) {
-        let tips = [
-            ("--partitions", "the partition count is what `kafka-topics.sh --describe` prints"),
-            ("--to", "--to is the partition count after the change; or use --to-partitioner"),
-        ];
-        let is_missing = |flag| missing.iter().any(|it| it.split(' ').next() == Some(flag));
-        let tips = tips.into_iter().filter(|(flag, _)| is_missing(*flag));
-        let tips: Vec<StyledStr> = tips.map(|(_, tip)| tip.into()).collect();
-        if !tips.is_empty() {
-            why.insert(ContextKind::Suggested, ContextValue::StyledStrs(tips));
-        }
-        return why;
-    }
-    let Some(ContextValue::String(given)) = why.get(ContextKind::InvalidArg) else { return why };
-    let given = given.clone();
-    if why.kind() != ErrorKind::UnknownArgument {
-        return why;
-    }
-    if given.starts_with("--") {
-        why.remove(ContextKind::Suggested);
-    }
-    let arguments = Cli::command();
-    let command = all.get(1).and_then(|name| arguments.find_subcommand(name));
-    let has_count =
-        command.is_some_and(|it| it.get_arguments().any(|it| it.get_short() == Some('n')));
-    if has_count && given.bytes().all(|byte| byte.is_ascii_digit()) {
-        let tip = StyledStr::from(format!("for {given} partitions, use '-n {given}'"));
-        why.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip]));
-    }
-    why
-}
-
-/// Prints the help, or what is wrong with the arguments.
-///
-/// clap repeats invalid arguments in its message, and one of them may be a key.
-fn misused(why: &clap::Error, given: &[OsString]) -> ExitCode {
-    let is = |what: fn(&str) -> bool| given.iter().any(|given| what(&given.to_string_lossy()));
-    if !why.use_stderr() {
-        // For help, a failed write is ignored: the reader may be gone.
-        let _ = why.print();
-    } else if is(|given| given.starts_with("--redact")) {
-        let what = why.kind().as_str().unwrap_or("the arguments are not understood");
-        stderr::print_note(&format!("{what} (not shown because of --redact)"));
-    } else if is(|given| escape_invisible(given) != given) {
-        let text = why.render().to_string();
-        text.lines().for_each(|line| eprintln!("{}", escape_invisible(line)));
-    } else {
-        let _ = why.print();
-    }
-    ExitCode::from(u8::try_from(why.exit_code()).unwrap_or(2))
 }

@@ -1,4 +1,4 @@
-//! The program `copartition`.
+//! The `copartition` executable. It sets up the process, and calls [`copartition_cli::run`].
 
 mod out_of_memory;
 
@@ -6,25 +6,30 @@ use std::io::{self, IsTerminal, Write};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::process::ExitCode;
 
-// Replaces `malloc`, also for librdkafka, which calls it for each record. musl's own is slow with threads.
+// mimalloc replaces musl's `malloc`, which is slow with threads. That also speeds up librdkafka,
+// which allocates for each record.
 #[cfg(target_env = "musl")]
 use libmimalloc_sys as _;
 
 fn main() -> ExitCode {
     out_of_memory::limit_malloc_arenas();
     let stdout = io::stdout().lock();
-    let refused = |name, is: fn(&str) -> bool| std::env::var(name).is_ok_and(|value| is(&value));
-    let has_color = stdout.is_terminal()
-        && !refused("NO_COLOR", |value| !value.is_empty())
-        && !refused("TERM", |value| value == "dumb");
-    let given: Vec<_> = std::env::args_os().collect();
-    let run = || copartition_cli::run(&given, Box::new(stdout), has_color);
+    let has_color = stdout.is_terminal() && !is_color_disabled();
+    let argv: Vec<_> = std::env::args_os().collect();
+
+    let run = || copartition_cli::run(&argv, Box::new(stdout), has_color);
     catch_unwind(AssertUnwindSafe(run)).unwrap_or_else(|_| {
-        // Rust's own message is before it.
+        // The panic hook has already printed the panic's message.
         let _ = writeln!(
             io::stderr(),
             "copartition: this is a defect of copartition: please report it"
         );
         ExitCode::from(2)
     })
+}
+
+/// Returns whether the environment asks for output without colors.
+fn is_color_disabled() -> bool {
+    std::env::var("NO_COLOR").is_ok_and(|value| !value.is_empty())
+        || std::env::var("TERM").is_ok_and(|value| value == "dumb")
 }

@@ -1,4 +1,4 @@
-//! `copartition man`: the manual pages, made from the help.
+//! `copartition man`: generates manual pages from the help texts.
 
 use std::process::ExitCode;
 
@@ -18,25 +18,25 @@ pub(crate) struct ManArgs {
     pub(crate) command: Option<String>,
 }
 
-pub(crate) fn run(args: &ManArgs, command: Command, out: &mut Output) -> CliResult {
-    let mut all = command.disable_help_subcommand(true);
-    // clap only sets the names of the pages in `build`.
-    all.build();
+pub(crate) fn run(args: &ManArgs, parser: Command, output: &mut Output) -> CliResult {
+    let mut root = parser.disable_help_subcommand(true);
+    // `build` sets the display names, such as `copartition-where`, that the pages use.
+    root.build();
     let command = match &args.command {
-        None => &all,
-        Some(name) => all.find_subcommand(name).ok_or_else(|| {
-            let names: Vec<&str> = all.get_subcommands().map(Command::get_name).collect();
+        None => &root,
+        Some(name) => root.find_subcommand(name).ok_or_else(|| {
+            let names: Vec<&str> = root.get_subcommands().map(Command::get_name).collect();
             CliError::Message(format!("command must be one of {}, got {name:?}", names.join(", ")))
         })?,
     };
-    out.write_bytes(&page(command)?)?;
+    output.write_bytes(&render_page(command)?)?;
     Ok(ExitCode::SUCCESS)
 }
 
-/// The page in roff.
-fn page(command: &Command) -> CliResult<Vec<u8>> {
+/// Renders a command's manual page in roff.
+fn render_page(command: &Command) -> CliResult<Vec<u8>> {
     let man = clap_mangen::Man::new(command.clone())
-        // If the date were empty, the next field would take its place.
+        // The empty date needs quotes, or roff would read the next field as the date.
         .date("\"\"")
         .source(concat!("copartition ", env!("CARGO_PKG_VERSION")))
         .manual("copartition");
@@ -50,14 +50,15 @@ fn page(command: &Command) -> CliResult<Vec<u8>> {
         man.render_subcommands_section(&mut page)?;
     }
     if let Some(text) = command.get_after_help() {
-        examples(&text.to_string()).to_writer(&mut page)?;
+        examples_section(&text.to_string()).to_writer(&mut page)?;
     }
     Ok(page)
 }
 
-/// The examples, without line wrapping.
-fn examples(text: &str) -> Roff {
+/// Converts the examples of a help text to a section whose lines are not wrapped.
+fn examples_section(text: &str) -> Roff {
     let mut section = Roff::new();
+    // `.SH` starts a section. `.nf` switches line filling off, and `.fi` switches it on again.
     section.control("SH", ["EXAMPLES"]).control("nf", []);
     for line in text.lines().filter(|line| *line != "Examples:") {
         section.text([roman(line.strip_prefix("  ").unwrap_or(line))]);

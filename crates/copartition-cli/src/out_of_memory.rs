@@ -1,15 +1,19 @@
-//! What happens when the system gives no more memory: the reason and exit status 2, not an abort.
+//! Keeps the CLI usable under a memory limit. A failed allocation prints a hint and exits with
+//! status 2, where Rust would abort the process.
 
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::io::{self, Write};
 
-/// glibc reserves 64 MiB of addresses for each thread that allocates. If addresses are limited, as by
-/// `ulimit -v`, all threads share one area instead.
+/// Makes all threads share one malloc arena if the address space is limited, as by `ulimit -v`.
+///
+/// glibc otherwise reserves 64 MiB of address space for each thread that allocates. Call this
+/// before any other thread starts.
 pub(crate) fn limit_malloc_arenas() {
     #[cfg(all(target_os = "linux", target_env = "gnu"))]
     {
         let mut limit = libc::rlimit { rlim_cur: libc::RLIM_INFINITY, rlim_max: 0 };
-        // SAFETY: the pointer is to a limit of this function, and no other thread runs yet.
+        // SAFETY: `getrlimit` needs a pointer to a writable `rlimit`, and `limit` is such a local.
+        // `mallopt` must not race with other threads, and `main` calls this before any exist.
         unsafe {
             libc::getrlimit(libc::RLIMIT_AS, &raw mut limit);
             if limit.rlim_cur != libc::RLIM_INFINITY {
@@ -19,51 +23,55 @@ pub(crate) fn limit_malloc_arenas() {
     }
 }
 
-/// The system's allocator, which ends the process when there is no memory.
+/// The system allocator, except that a failed allocation exits the process.
 struct ExitOnOomAllocator;
 
 #[global_allocator]
 static ALLOCATOR: ExitOnOomAllocator = ExitOnOomAllocator;
 
-// SAFETY: every call goes to the system's allocator with the same arguments.
+// SAFETY: an allocator must return blocks that fit the layout, and must not unwind. Every method
+// forwards its arguments to `System`, and then either returns that result or exits the process.
 unsafe impl GlobalAlloc for ExitOnOomAllocator {
     #[inline]
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        // SAFETY: the caller guarantees it; the same below.
-        or_end(unsafe { System.alloc(layout) })
+        // SAFETY: the caller guarantees that `layout` has a non-zero size.
+        exit_if_null(unsafe { System.alloc(layout) })
     }
 
     #[inline]
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
-        // SAFETY: as above.
-        or_end(unsafe { System.alloc_zeroed(layout) })
+        // SAFETY: the caller guarantees that `layout` has a non-zero size.
+        exit_if_null(unsafe { System.alloc_zeroed(layout) })
     }
 
     #[inline]
-    unsafe fn realloc(&self, memory: *mut u8, layout: Layout, size: usize) -> *mut u8 {
-        // SAFETY: as above.
-        or_end(unsafe { System.realloc(memory, layout, size) })
+    unsafe fn realloc(&self, block: *mut u8, layout: Layout, new_size: usize) -> *mut u8 {
+        // SAFETY: the caller guarantees that this allocator, and therefore `System`, allocated
+        // `block` with `layout`, and that `new_size` is non-zero and does not overflow `isize`.
+        exit_if_null(unsafe { System.realloc(block, layout, new_size) })
     }
 
     #[inline]
-    unsafe fn dealloc(&self, memory: *mut u8, layout: Layout) {
-        // SAFETY: as above.
-        unsafe { System.dealloc(memory, layout) }
+    unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
+        // SAFETY: the caller guarantees that this allocator, and therefore `System`, allocated
+        // `block` with `layout`.
+        unsafe { System.dealloc(block, layout) }
     }
 }
 
 #[inline]
-fn or_end(memory: *mut u8) -> *mut u8 {
-    if memory.is_null() {
-        end();
+fn exit_if_null(block: *mut u8) -> *mut u8 {
+    if block.is_null() {
+        exit_out_of_memory();
     }
-    memory
+    block
 }
 
-/// Needs no memory itself.
+/// Prints the error and exits. This function must not allocate.
 #[cold]
-fn end() -> ! {
-    let why = b"copartition: there is not enough memory: keep fewer keys with --key-memory 64M\n";
-    let _ = io::stderr().write_all(why);
+fn exit_out_of_memory() -> ! {
+    let message =
+        b"copartition: there is not enough memory: keep fewer keys with --key-memory 64M\n";
+    let _ = io::stderr().write_all(message);
     std::process::exit(2)
 }

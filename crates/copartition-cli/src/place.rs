@@ -1,4 +1,4 @@
-//! `copartition place`: a partition for each key of a file.
+//! `copartition place`: prints the partition of each key in a file or stream.
 
 use std::process::ExitCode;
 
@@ -31,62 +31,73 @@ pub(crate) struct PlaceArgs {
     pub(crate) display: KeyDisplayArgs,
 }
 
-pub(crate) fn run(args: &PlaceArgs, out: &mut Output) -> CliResult {
+pub(crate) fn run(args: &PlaceArgs, output: &mut Output) -> CliResult {
     let resolved = args.partitioner.resolve()?;
     let input = args.input.open()?.with_purpose(ReadPurpose::EachKey);
     args.partitioner.print_notes(&resolved, args.format.format);
-    let question = KeyPlacer {
+    let placer = KeyPlacer {
         resolved,
-        partitions: input.partition_count(),
-        shown: args.display.to_key_display(),
+        partition_count: input.partition_count(),
+        key_display: args.display.to_key_display(),
     };
-    let mut answers = PlacementPrinter::start(&question, args.format.format, out)?;
-    let read = input.read(|source| place(source, &question, &mut answers, out))?;
-    answers.end(out)?;
-    Ok(read.exit(ExitCode::SUCCESS))
+
+    let mut printer = PlacementPrinter::start(&placer, args.format.format, output)?;
+    let summary = input.read(|source| place_all(source, &placer, &mut printer, output))?;
+    printer.finish(output)?;
+    Ok(summary.adjust_exit_code(ExitCode::SUCCESS))
 }
 
-/// Prints the results so far before it waits for more input.
-fn place(
+/// Prints the placement of every record in `source`. The output is flushed after each batch,
+/// because the writer of a pipe may wait for it.
+fn place_all(
     source: &mut dyn RecordSource,
-    question: &KeyPlacer,
-    answers: &mut PlacementPrinter<'_>,
-    out: &mut Output,
+    placer: &KeyPlacer,
+    printer: &mut PlacementPrinter<'_>,
+    output: &mut Output,
 ) -> CliResult<()> {
-    let (partitioner, n) = (question.partitioner(), question.partitions);
-    let (mut batch, mut partitions) = (Batch::new(), Vec::new());
+    let partitioner = placer.partitioner();
+    let hashes_whole_key = partitioner.hashed_input() == HashedInput::Key;
+    let mut batch = Batch::new();
+    let mut partitions = Vec::new();
     loop {
-        let more = source.read(&mut batch);
+        // A read error is returned only after the records before it are printed.
+        let has_more = source.read(&mut batch);
         partitions.resize(batch.len(), UNASSIGNED);
         let keys = batch.keys()?;
-        let is_by_key = partitioner.hashed_input() == HashedInput::Key;
-        match is_by_key && partitioner.place_batch(&keys, n, &mut partitions).is_ok() {
-            true => answers.print_batch(&batch, &partitions, out)?,
-            // An error has its line, and comes after the results before it.
-            false => one_by_one(source, &batch, question, answers, out)?,
+        if hashes_whole_key
+            && partitioner.place_batch(&keys, placer.partition_count, &mut partitions).is_ok()
+        {
+            printer.print_batch(&batch, &partitions, output)?;
+        } else {
+            place_one_by_one(source, &batch, placer, printer, output)?;
         }
-        out.flush()?;
-        if !more? {
+        output.flush()?;
+        if !has_more? {
             return Ok(());
         }
     }
 }
 
-fn one_by_one(
+/// Places and prints each record of a batch separately. This is slower than `place_batch`, but it
+/// can extract the hashed part of a key, and an error names its line and follows earlier results.
+fn place_one_by_one(
     source: &dyn RecordSource,
     batch: &Batch,
-    question: &KeyPlacer,
-    answers: &mut PlacementPrinter<'_>,
-    out: &mut Output,
+    placer: &KeyPlacer,
+    printer: &mut PlacementPrinter<'_>,
+    output: &mut Output,
 ) -> CliResult<()> {
     for record in batch.records() {
-        let place = || source.location(record.line);
-        let placement = question.place(record.key).map_err(|why| why.with_context(&place()))?;
-        if placement == Placement::Refused {
-            let refused = question.partitioner().partition(record.key, question.partitions);
-            refused.map_err(|why| CliError::Message(format!("{}: {why}", place())))?;
+        let location = || source.location(record.line);
+        let placement =
+            placer.place(record.key).map_err(|error| error.with_context(&location()))?;
+        // `partition` returns the client's reason for refusing the key.
+        if placement == Placement::Refused
+            && let Err(error) = placer.partitioner().partition(record.key, placer.partition_count)
+        {
+            return Err(CliError::Message(format!("{}: {error}", location())));
         }
-        answers.print(record.key, placement, out)?;
+        printer.print(record.key, placement, output)?;
     }
     Ok(())
 }

@@ -1,4 +1,7 @@
-//! Placements of keys, as `where` and `place` print them.
+//! Computes and prints the placements of a stream of keys, for `where -` and `place`.
+//!
+//! A [`Placement`] is what a client does with a key: it picks a partition, leaves the record
+//! unassigned until it is sent, or refuses the record.
 
 use copartition::{PartitionCount, Partitioner, Placement, Resolved, UNASSIGNED};
 use copartition_analysis::records::Batch;
@@ -8,11 +11,11 @@ use crate::args::OutputFormat;
 use crate::error::CliResult;
 use crate::output::Output;
 
-/// The part of the question that is the same for all keys.
+/// Places keys with one partitioner and one partition count.
 pub(crate) struct KeyPlacer {
     pub(crate) resolved: Resolved,
-    pub(crate) partitions: PartitionCount,
-    pub(crate) shown: KeyDisplay,
+    pub(crate) partition_count: PartitionCount,
+    pub(crate) key_display: KeyDisplay,
 }
 
 impl KeyPlacer {
@@ -20,90 +23,97 @@ impl KeyPlacer {
         self.resolved.partitioner
     }
 
-    /// Places a record by its key; an error if that does not contain what the partitioner hashes.
+    /// Places a record by its key. Fails if the partitioner hashes something that the key does not
+    /// contain.
     pub(crate) fn place(&self, key: Option<&[u8]>) -> Result<Placement, Error> {
-        place_record(self.partitioner(), key, self.partitions)
+        place_record(self.partitioner(), key, self.partition_count)
     }
 
-    fn answer(&self, key: Option<&[u8]>) -> WhereKey {
-        locate_key(&self.resolved, self.partitions, key, &self.shown)
+    /// Returns the placement with the details that JSON and CSV show, such as the key's hash.
+    fn locate(&self, key: Option<&[u8]>) -> WhereKey {
+        locate_key(&self.resolved, self.partition_count, key, &self.key_display)
     }
 }
 
-/// Prints the placements of many keys, one after the other.
+/// Prints one row per key, without keeping the rows in memory.
 pub(crate) struct PlacementPrinter<'a> {
-    question: &'a KeyPlacer,
-    form: OutputFormat,
-    rows: u64,
+    placer: &'a KeyPlacer,
+    format: OutputFormat,
+    rows_printed: u64,
 }
 
 impl<'a> PlacementPrinter<'a> {
-    /// Prints the text before all rows.
+    /// Creates a printer, and prints the header if the format is CSV.
     pub(crate) fn start(
-        question: &'a KeyPlacer,
-        form: OutputFormat,
-        out: &mut Output,
+        placer: &'a KeyPlacer,
+        format: OutputFormat,
+        output: &mut Output,
     ) -> CliResult<Self> {
-        if form == OutputFormat::Csv {
-            out.write_csv([WhereKey::csv_columns(&question.shown)])?;
+        if format == OutputFormat::Csv {
+            output.write_csv([WhereKey::csv_columns(&placer.key_display)])?;
         }
-        Ok(Self { question, form, rows: 0 })
+        Ok(Self { placer, format, rows_printed: 0 })
     }
 
-    /// Prints where one key goes; as text, one word per line.
+    /// Prints the row of one key. In the table format, that is only the partition or one word.
     pub(crate) fn print(
         &mut self,
         key: Option<&[u8]>,
         placement: Placement,
-        out: &mut Output,
+        output: &mut Output,
     ) -> CliResult<()> {
-        match self.form {
+        match self.format {
             OutputFormat::Table => match placement {
-                Placement::Partition(partition) => out.write_line(partition)?,
-                placement => out.write_line(placement_kind(placement))?,
+                Placement::Partition(partition) => output.write_line(partition)?,
+                placement => output.write_line(placement_kind(placement))?,
             },
-            OutputFormat::Ndjson => out.write_ndjson(&self.question.answer(key))?,
-            OutputFormat::Csv => out.write_csv([self.question.answer(key).csv_cells()])?,
+            OutputFormat::Ndjson => output.write_ndjson(&self.placer.locate(key))?,
+            OutputFormat::Csv => output.write_csv([self.placer.locate(key).csv_cells()])?,
             OutputFormat::Json => {
-                out.write_line(if self.rows == 0 { "[" } else { "," })?;
-                out.write_json(&self.question.answer(key))?;
+                output.write_line(if self.rows_printed == 0 { "[" } else { "," })?;
+                output.write_json(&self.placer.locate(key))?;
             }
         }
-        self.rows += 1;
+        self.rows_printed += 1;
         Ok(())
     }
 
-    /// Prints where the keys of a batch go.
+    /// Prints the rows of a batch. `partitions` has each record's partition, or [`UNASSIGNED`].
     pub(crate) fn print_batch(
         &mut self,
         batch: &Batch,
         partitions: &[i32],
-        out: &mut Output,
+        output: &mut Output,
     ) -> CliResult<()> {
-        if self.form != OutputFormat::Table {
+        if self.format != OutputFormat::Table {
             for (record, &partition) in batch.records().zip(partitions) {
-                let partition = u32::try_from(partition).map(Placement::Partition);
-                self.print(record.key, partition.unwrap_or(Placement::Unassigned), out)?;
+                let placement =
+                    u32::try_from(partition).map_or(Placement::Unassigned, Placement::Partition);
+                self.print(record.key, placement, output)?;
             }
             return Ok(());
         }
-        let (mut text, mut number) =
-            (Vec::with_capacity(4 * partitions.len()), itoa::Buffer::new());
+
+        // For speed, the whole batch is formatted into one buffer, without `std::fmt`.
+        let mut text = Vec::with_capacity(4 * partitions.len());
+        let mut digits = itoa::Buffer::new();
         for &partition in partitions {
             text.extend_from_slice(match partition {
                 UNASSIGNED => placement_kind(Placement::Unassigned).as_bytes(),
-                partition => number.format(partition).as_bytes(),
+                partition => digits.format(partition).as_bytes(),
             });
             text.push(b'\n');
         }
-        self.rows += partitions.len() as u64;
-        out.write_bytes(&text)
+        self.rows_printed += partitions.len() as u64;
+        output.write_bytes(&text)
     }
 
-    /// Prints the text after all rows.
-    pub(crate) fn end(self, out: &mut Output) -> CliResult<()> {
-        match self.form {
-            OutputFormat::Json => out.write_line(if self.rows == 0 { "[]" } else { "]" }),
+    /// Closes the array if the format is JSON.
+    pub(crate) fn finish(self, output: &mut Output) -> CliResult<()> {
+        match self.format {
+            OutputFormat::Json => {
+                output.write_line(if self.rows_printed == 0 { "[]" } else { "]" })
+            }
             OutputFormat::Table | OutputFormat::Ndjson | OutputFormat::Csv => Ok(()),
         }
     }

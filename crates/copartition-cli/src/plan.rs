@@ -1,8 +1,6 @@
-//! `copartition plan`: what moves when a partition count or a partitioner changes.
+//! `copartition plan`: shows which keys move if a topic's partition count or partitioner changes.
 
 use clap::Args;
-use copartition::{Error, PartitionCount};
-use copartition_analysis::records::Coverage;
 use copartition_analysis::{Analysis, PlanOptions};
 use copartition_input::ReadPurpose;
 
@@ -10,7 +8,7 @@ use crate::args::{
     PartitionerArg, ReportArgs, parse_partition_count, print_resolution_notes, resolve_with_note,
 };
 use crate::error::{CliError, CliResult};
-use crate::input::{InputArgs, ReadSummary, SkipLog};
+use crate::input::{InputArgs, ReadSummary};
 use crate::output::Output;
 
 /// Plan a change of a topic's partition count or of its partitioner: what moves, and a checklist.
@@ -42,53 +40,41 @@ pub(crate) struct PlanArgs {
     pub(crate) report: ReportArgs,
 }
 
-impl PlanArgs {
-    /// The partition count after the change, if it changes.
-    pub(crate) fn to(&self) -> Result<Option<PartitionCount>, Error> {
-        self.to.as_deref().map(parse_partition_count).transpose()
-    }
-}
-
-pub(crate) fn run(args: &PlanArgs, out: &mut Output) -> CliResult {
+pub(crate) fn run(args: &PlanArgs, output: &mut Output) -> CliResult {
     let options = PlanOptions {
         partitioner: args.partitioner.resolve_explicit()?,
         to_partitioner: args.to_partitioner.as_deref().map(resolve_with_note).transpose()?,
-        to_partitions: args.to()?,
+        to_partitions: args.to.as_deref().map(parse_partition_count).transpose()?,
         key_memory: Some(args.input.key_memory()),
         key_display: args.report.display.to_key_display(),
     };
-    let form = args.report.format.format;
-    if let Some(from) = &options.partitioner {
-        args.partitioner.print_notes(from, form);
+    let format = args.report.format();
+    if let Some(resolved) = &options.partitioner {
+        args.partitioner.print_notes(resolved, format);
     }
-    if let (Some(name), Some(to)) = (&args.to_partitioner, &options.to_partitioner) {
-        print_resolution_notes(name, to, form);
+    if let (Some(name), Some(resolved)) = (&args.to_partitioner, &options.to_partitioner) {
+        print_resolution_notes(name, resolved, format);
     }
     let page = args.report.html.open()?;
+
+    // Without records, the result is the expected fraction of all possible keys that move.
     if !args.input.is_specified() {
-        // clap requires the count without a topic.
-        let count =
+        // clap requires `-n` if there is no topic, so the error is never returned.
+        let partition_count =
             args.input.explicit_partition_count()?.ok_or(CliError::Message(String::new()))?;
-        let read = ReadSummary {
-            input: &args.input,
-            coverage: Coverage::default(),
-            skips: SkipLog::default(),
-        };
-        return out.print_input_result(
-            &args.report,
-            page,
-            &options.run_without_records(count)?,
-            &read,
-        );
+        let result = options.run_without_records(partition_count)?;
+        let summary = ReadSummary::default();
+        return output.print_input_result(&args.report, page, &result, &args.input, &summary);
     }
+
     let input = args.input.open()?.with_purpose(ReadPurpose::Keys);
     let mut analysis = options.start(input.partition_count())?;
-    let read = input.read(|source| analysis.read_source(source))?;
-    let plan = analysis.finish()?;
-    if plan.needs_more_memory() {
+    let summary = input.read(|source| analysis.read_source(source))?;
+    let result = analysis.finish()?;
+    if result.needs_more_memory() {
         args.input.print_memory_limit_note();
     }
-    out.print_input_result(&args.report, page, &plan, &read)
+    output.print_input_result(&args.report, page, &result, &args.input, &summary)
 }
 
 const EXAMPLES: &str = r"Examples:

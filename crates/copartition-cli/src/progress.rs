@@ -1,4 +1,4 @@
-//! Shows on a terminal how far an input is read.
+//! A progress line on stderr, shown while a large input is read.
 
 use std::io::{self, Read};
 use std::time::Duration;
@@ -6,18 +6,20 @@ use std::time::Duration;
 use copartition_analysis::escape_invisible;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
-/// Most inputs are read in less time, and a line would only flicker.
+/// How long to wait before the line appears. Most inputs are read sooner, and a line for them would
+/// only flicker.
 const DELAY: Duration = Duration::from_secs(1);
 
-/// Shows how far an input is read, after the first second. The line is removed in the end.
+/// A progress line that appears after [`DELAY`], and is removed when this value is dropped.
 pub(crate) struct Progress {
     bar: ProgressBar,
-    /// Where the bar is drawn after the delay.
-    target: Option<ProgressDrawTarget>,
+    /// Where the bar will be drawn. It is `None` once the bar is visible, or if it never will be.
+    pending_target: Option<ProgressDrawTarget>,
 }
 
 impl Progress {
-    /// Prints on stderr if that is a terminal; `length` is 0 if it is not known.
+    /// Creates a progress line for the input `name`, whose size in any unit is `length`. Nothing is
+    /// shown if stderr is not a terminal, or if `length` is 0, which means that it is unknown.
     pub(crate) fn new(name: &str, length: u64) -> Self {
         Self::with_target(name, length, ProgressDrawTarget::stderr_with_hz(5))
     }
@@ -27,36 +29,36 @@ impl Progress {
         let bar = ProgressBar::with_draw_target(Some(length), ProgressDrawTarget::hidden())
             .with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()))
             .with_message(escape_invisible(name).into_owned());
-        Self { bar, target: (length > 0).then_some(target) }
+        Self { bar, pending_target: (length > 0).then_some(target) }
     }
 
-    /// Sets how much is read.
-    pub(crate) fn set_position(&mut self, read: u64) {
-        if let Some(target) = self.target.take_if(|_| self.bar.elapsed() >= DELAY) {
+    /// Sets how much has been read, in the unit of the length.
+    pub(crate) fn set_position(&mut self, position: u64) {
+        if let Some(target) = self.pending_target.take_if(|_| self.bar.elapsed() >= DELAY) {
             self.bar.set_draw_target(target);
         }
-        self.bar.set_position(read);
+        self.bar.set_position(position);
     }
 }
 
-/// Reads a file, and shows the progress.
+/// A reader that shows how many of its bytes have been read.
 pub(crate) struct ProgressReader<R> {
-    input: R,
+    inner: R,
     progress: Progress,
 }
 
 impl<R> ProgressReader<R> {
-    /// `length` is the file's, 0 where it is not known.
-    pub(crate) fn new(name: &str, length: u64, input: R) -> Self {
-        Self { input, progress: Progress::new(name, length) }
+    /// Wraps `inner`, which has `length` bytes. A length of 0 means that it is unknown.
+    pub(crate) fn new(name: &str, length: u64, inner: R) -> Self {
+        Self { inner, progress: Progress::new(name, length) }
     }
 }
 
 impl<R: Read> Read for ProgressReader<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let read = self.input.read(buffer)?;
-        self.progress.set_position(self.progress.bar.position() + read as u64);
-        Ok(read)
+        let bytes_read = self.inner.read(buffer)?;
+        self.progress.set_position(self.progress.bar.position() + bytes_read as u64);
+        Ok(bytes_read)
     }
 }
 
@@ -68,18 +70,22 @@ mod tests {
 
     use super::*;
 
-    /// A file of 100 bytes that has been read for this long, and its terminal.
-    fn file(length: u64, elapsed: Duration) -> (ProgressReader<&'static [u8]>, InMemoryTerm) {
+    /// Returns a reader of 100 bytes and the terminal that it draws on. The reader is told that it
+    /// has `length` bytes, and that `elapsed` has passed. Its name has an escape character.
+    fn reader_with_terminal(
+        length: u64,
+        elapsed: Duration,
+    ) -> (ProgressReader<&'static [u8]>, InMemoryTerm) {
         let terminal = InMemoryTerm::new(5, 80);
         let target = ProgressDrawTarget::term_like(Box::new(terminal.clone()));
-        let Progress { bar, target } = Progress::with_target("a\x1bb", length, target);
-        let progress = Progress { bar: bar.with_elapsed(elapsed), target };
-        (ProgressReader { input: &[b'x'; 100], progress }, terminal)
+        let Progress { bar, pending_target } = Progress::with_target("a\x1bb", length, target);
+        let progress = Progress { bar: bar.with_elapsed(elapsed), pending_target };
+        (ProgressReader { inner: &[b'x'; 100], progress }, terminal)
     }
 
     #[test]
-    fn progress_is_shown_on_a_terminal_and_removed() -> io::Result<()> {
-        let (mut file, terminal) = file(100, DELAY);
+    fn progress_is_shown_after_the_delay_and_removed_on_drop() -> io::Result<()> {
+        let (mut file, terminal) = reader_with_terminal(100, DELAY);
         for percent in [25, 50, 75, 100] {
             file.read_exact(&mut [0; 25])?;
             let line = terminal.contents();
@@ -92,17 +98,18 @@ mod tests {
     }
 
     #[test]
-    fn progress_needs_time_a_terminal_and_a_length() -> io::Result<()> {
-        let (mut early, terminal) = file(100, Duration::ZERO);
+    fn progress_is_hidden_before_the_delay_or_without_a_length_or_terminal() -> io::Result<()> {
+        let (mut early, terminal) = reader_with_terminal(100, Duration::ZERO);
         early.read_exact(&mut [0; 25])?;
         // A busy machine may stop this test for longer than the delay.
         assert!(terminal.contents().is_empty() || early.progress.bar.elapsed() >= DELAY);
 
-        let (mut without_length, terminal) = file(0, DELAY);
+        let (mut without_length, terminal) = reader_with_terminal(0, DELAY);
         without_length.read_exact(&mut [0; 25])?;
         assert_eq!(terminal.contents(), "");
 
-        let is_hidden = Progress::new("a", 100).target.is_some_and(|target| target.is_hidden());
+        let progress = Progress::new("a", 100);
+        let is_hidden = progress.pending_target.is_some_and(|target| target.is_hidden());
         assert!(is_hidden || io::stderr().is_terminal());
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! `copartition scan`: which topics of a cluster have a problem.
+//! `copartition scan`: samples the topics of a cluster, and lists those that have a problem.
 
 use std::process::ExitCode;
 use std::sync::atomic::Ordering;
@@ -10,8 +10,8 @@ use copartition_analysis::{ScanOptions, defaults, parse_timestamp_or_age};
 use copartition_input::{FailedTopic, MultiTopicSampler, SampleRequest};
 
 use crate::args::{ReportArgs, parse_positive};
-use crate::error::CliResult;
-use crate::input::{ConnectionArgs, ctrl_c_flag};
+use crate::error::{CliResult, EXIT_INTERRUPTED};
+use crate::input::{ConnectionArgs, ctrl_c_flag, print_ignored_properties};
 use crate::output::Output;
 use crate::progress::Progress;
 use crate::stderr::print_note;
@@ -24,7 +24,7 @@ use crate::stderr::print_note;
 /// be read or none has enough keys.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-#[command(mut_args(for_all))]
+#[command(mut_args(clear_requirements))]
 #[command(mut_arg("top", |arg| arg.help("How many unread topics, notices and hints to list")))]
 pub(crate) struct ScanArgs {
     /// A topic, or a regular expression for whole names such as 'payments.*'; may be given several times
@@ -49,53 +49,63 @@ pub(crate) struct ScanArgs {
     pub(crate) report: ReportArgs,
 }
 
-/// Lets the flags of the connection stand without a topic.
-fn for_all(arg: Arg) -> Arg {
+/// Removes what `arg` requires. The connection flags normally require `-t`, but `scan` reads all
+/// topics without it.
+fn clear_requirements(arg: Arg) -> Arg {
     arg.requires(Resettable::Reset)
 }
 
-pub(crate) fn run(args: &ScanArgs, out: &mut Output) -> CliResult {
+pub(crate) fn run(args: &ScanArgs, output: &mut Output) -> CliResult {
     let page = args.report.html.open()?;
-    let (sample, since) =
-        (args.sample as u64, args.since.as_deref().map(parse_timestamp_or_age).transpose()?);
-    let properties = args.connection.properties(None)?;
+    let max_records = args.sample as u64;
+    let since = args.since.as_deref().map(parse_timestamp_or_age).transpose()?;
+    let properties = args.connection.load_properties(None)?;
     let servers = properties.get("bootstrap.servers").unwrap_or_default().to_string();
+
     let request = SampleRequest {
         topics: args.topics.clone(),
         excluded: args.exclude.clone(),
         properties,
-        max_records: sample,
+        max_records,
         since,
         timeout: args.connection.timeout,
     };
-    let stopped = ctrl_c_flag();
-    let topics = MultiTopicSampler::open(request, stopped)?;
-    if !topics.ignored_properties().is_empty() {
-        let ignored = topics.ignored_properties().join(", ");
-        print_note(&format!("ignored properties, which librdkafka does not have: {ignored}"));
+    let stop_flag = ctrl_c_flag();
+    let sampler = MultiTopicSampler::open(request, stop_flag)?;
+    print_ignored_properties(sampler.ignored_properties());
+    let topic_count = sampler.remaining_topics();
+    let noun = if topic_count == 1 { "topic" } else { "topics" };
+    print_note(&format!("{servers}: {topic_count} {noun}"));
+
+    // The report suggests commands for single topics, which need these flags too.
+    let mut arguments = args.connection.to_cli_arguments(None, None);
+    if let Some(since) = &args.since {
+        arguments.push(shell_quote_option("--since", since));
     }
-    let all = topics.remaining_topics();
-    print_note(&format!("{servers}: {all} {}", if all == 1 { "topic" } else { "topics" }));
-    let mut arguments = args.connection.cluster_arguments();
-    arguments.extend(args.since.iter().map(|since| shell_quote_option("--since", since)));
     let options = ScanOptions {
-        sample: Some(sample),
+        sample: Some(max_records),
         since,
         cli_arguments: arguments.join(" "),
         key_display: args.report.display.to_key_display(),
     };
-    let mut scan = options.start(all);
-    let mut progress = Progress::new(&servers, all as u64);
-    for (done, topic) in (1..).zip(topics) {
+
+    let mut scan = options.start(topic_count);
+    let mut progress = Progress::new(&servers, topic_count as u64);
+    for (topics_done, topic) in (1..).zip(sampler) {
         match topic {
             Ok(mut sample) => scan.add_topic(&mut sample),
-            Err(FailedTopic { name, error: why }) => scan.add_unreadable_topic(&name, &why),
+            Err(FailedTopic { name, error }) => scan.add_unreadable_topic(&name, &error),
         }
-        progress.set_position(done);
+        progress.set_position(topics_done);
     }
+    // Remove the progress line before the report is printed.
     drop(progress);
-    let exit = out.print_named_result(&args.report, page, &scan.finish(), &servers, "")?;
-    Ok(if stopped.load(Ordering::Relaxed) { ExitCode::from(130) } else { exit })
+
+    let exit_code = output.print_named_result(&args.report, page, &scan.finish(), &servers, "")?;
+    if stop_flag.load(Ordering::Relaxed) {
+        return Ok(ExitCode::from(EXIT_INTERRUPTED));
+    }
+    Ok(exit_code)
 }
 
 const EXAMPLES: &str = r"Examples, with a broker at localhost:9092:

@@ -1,4 +1,7 @@
-//! Keys that have a schema: the flags that name a Schema Registry or a schema file.
+//! The flags for keys that have an Avro, Protobuf or JSON schema.
+//!
+//! With a Schema Registry or a schema file, the CLI can decode keys for display, and encode a value
+//! such as `42` to the key bytes that a producer would write.
 
 use std::cell::OnceCell;
 use std::ffi::{OsStr, OsString};
@@ -11,10 +14,11 @@ use copartition_input::{KeySchemas, Properties, SchemaSelector};
 use crate::error::{CliError, CliResult};
 use crate::stderr::print_note;
 
-/// Set at each flag: a heading for all would also apply to the flags that follow.
+/// The heading of these flags in the help. It is set on each flag, because a heading on the struct
+/// would also apply to the flags that follow the struct.
 const HELP_HEADING: &str = "Keys with a schema";
 
-/// Where the schemas of keys are.
+/// The flags that say where the schemas of keys come from.
 #[derive(Args, Clone, Default)]
 pub(crate) struct SchemaSourceArgs {
     /// Read the keys' schemas from this Schema Registry, and show keys decoded. Login and TLS are
@@ -24,11 +28,12 @@ pub(crate) struct SchemaSourceArgs {
     /// The same with a schema file: .avsc (Avro), .proto (Protobuf) or .json (JSON Schema)
     #[arg(help_heading = HELP_HEADING, long, value_name = "FILE", conflicts_with = "schema_registry")]
     key_schema: Option<OsString>,
+    /// The schemas, once [`open`](Self::open) has loaded them.
     #[arg(skip)]
     opened: OnceCell<&'static KeySchemas>,
 }
 
-/// Which schemas turn a value into key bytes.
+/// The flags that select the schema with which a value is encoded.
 #[derive(Args)]
 pub(crate) struct SchemaSelectorArgs {
     /// The subject of the key's schema in the registry: the key is its value, such as 42 or
@@ -43,8 +48,9 @@ pub(crate) struct SchemaSelectorArgs {
     message: Option<String>,
 }
 
-/// The properties for a registry, in a command that connects to no broker. [`SchemaSourceArgs::open`] gets them
-/// by the ids that they have in the other commands.
+/// The flags `-X` and `-F` for commands that connect to a registry but not to a broker.
+// No code reads these fields. `read_registry_properties` in `lib.rs` looks the flags up by their
+// ids, which must equal those in `ConnectionArgs`.
 #[derive(Args)]
 pub(crate) struct RegistryPropertyArgs {
     /// A property for the registry. For a password use -F: other users can see the arguments of a
@@ -57,86 +63,104 @@ pub(crate) struct RegistryPropertyArgs {
 }
 
 impl SchemaSourceArgs {
+    /// Returns whether `--schema-registry` or `--key-schema` is set.
     pub(crate) fn is_specified(&self) -> bool {
         self.schema_registry.is_some() || self.key_schema.is_some()
     }
 
-    /// Reads the schema file, or the registry's properties. Connects to nothing yet. `subjects` tell
-    /// in which contexts of the registry the ids are.
+    /// Reads the schema file, or prepares the registry's client without connecting yet.
+    ///
+    /// `subjects` are the keys' subjects, which show in which of the registry's contexts a schema
+    /// id is looked up. `load_properties` is only called for a registry.
     pub(crate) fn open(
         &self,
         subjects: Vec<String>,
-        properties: impl FnOnce() -> CliResult<Properties>,
+        load_properties: impl FnOnce() -> CliResult<Properties>,
     ) -> CliResult<()> {
         let schemas = match (&self.schema_registry, &self.key_schema) {
-            (Some(url), _) => KeySchemas::from_registry(url, &properties()?, subjects, print_note),
+            (Some(url), _) => {
+                KeySchemas::from_registry(url, &load_properties()?, subjects, print_note)
+            }
             (None, Some(file)) => KeySchemas::from_file(file.as_ref(), print_note),
             (None, None) => return Ok(()),
         };
-        // Every key of an answer refers to them, until the command ends.
+        // The schemas are leaked, because every key in a result refers to them until the CLI exits.
         let schemas = Box::leak(Box::new(schemas.map_err(CliError::Message)?));
         self.opened.get_or_init(|| schemas);
         Ok(())
     }
 
-    /// Returns what decodes keys. If the registry does not answer, that is printed, and keys are shown
-    /// as bytes.
+    /// Returns the decoder for keys, or `None` if there are no schemas. If the registry does not
+    /// respond, a note says so, and keys are shown as bytes.
     pub(crate) fn decoder(&self) -> Option<KeyDecoderRef> {
         let schemas: &'static KeySchemas = self.opened.get()?;
         schemas.check_connection();
         Some(KeyDecoderRef(schemas))
     }
 
-    /// Returns the key bytes of a value under each version of its schema, the oldest first. `None` if
-    /// there are no schemas, or if the text spells the bytes themselves.
+    /// Encodes the value `text` with each selected version of its schema, oldest first.
+    ///
+    /// Returns `None` if there are no schemas, or if `format` is hex or base64, where the text
+    /// already is the key's bytes.
     pub(crate) fn encode_key(
         &self,
         text: &OsStr,
         format: KeyFormat,
-        subject: &SchemaSelectorArgs,
+        selector_args: &SchemaSelectorArgs,
         topic: Option<&str>,
     ) -> CliResult<Option<Vec<SchemaKey>>> {
-        let Some(schemas) = self.opened.get().filter(|_| !is_raw_bytes_format(format)) else {
+        let Some(schemas) = self.opened.get() else { return Ok(None) };
+        if is_raw_bytes_format(format) {
             return Ok(None);
-        };
-        let refused = |why: String| Err(CliError::Message(why));
+        }
         if format != KeyFormat::Utf8 {
-            let name = format.name();
-            return refused(format!(
-                "with a schema, key format must be utf8, hex or base64, got {name}"
-            ));
+            return Err(CliError::Message(format!(
+                "with a schema, key format must be utf8, hex or base64, got {}",
+                format.name()
+            )));
         }
         let Some(text) = text.to_str() else {
-            return refused("with a schema, the key must be UTF-8, got other bytes".into());
+            return Err(CliError::Message(
+                "with a schema, the key must be UTF-8, got other bytes".into(),
+            ));
         };
-        let wanted = match (subject.schema_id, &subject.subject, topic) {
-            (Some(id), ..) => SchemaSelector::Id(id),
-            _ if self.key_schema.is_some() => {
-                return refused(
-                    "the schema's id is a part of the key bytes: add --schema-id ID. `copartition key \
-                     BYTES --as hex` shows the id in a key of the topic"
-                        .into(),
-                );
-            }
-            (_, Some(subject), _) => SchemaSelector::Subject(subject.clone()),
-            (_, None, Some(topic)) => SchemaSelector::Subject(format!("{topic}-key")),
-            (None, None, None) => {
-                return refused(
-                    "the key's schema must be named, such as --subject orders-key or --schema-id 7, \
-                     got none"
-                        .into(),
-                );
-            }
-        };
-        schemas
-            .encode_key(text, &wanted, subject.message.as_deref())
-            .map(Some)
-            .map_err(CliError::Analysis)
+
+        let selector = self.select_schema(selector_args, topic)?;
+        let versions = schemas.encode_key(text, &selector, selector_args.message.as_deref())?;
+        Ok(Some(versions))
+    }
+
+    /// Selects a schema by `--schema-id`, or else by `--subject`, or else by the topic's default
+    /// subject. A schema file has no subjects, so it needs the id.
+    fn select_schema(
+        &self,
+        args: &SchemaSelectorArgs,
+        topic: Option<&str>,
+    ) -> CliResult<SchemaSelector> {
+        if let Some(id) = args.schema_id {
+            return Ok(SchemaSelector::Id(id));
+        }
+        if self.key_schema.is_some() {
+            return Err(CliError::Message(
+                "the schema's id is a part of the key bytes: add --schema-id ID. `copartition key \
+                 BYTES --as hex` shows the id in a key of the topic"
+                    .into(),
+            ));
+        }
+        match (&args.subject, topic) {
+            (Some(subject), _) => Ok(SchemaSelector::Subject(subject.clone())),
+            (None, Some(topic)) => Ok(SchemaSelector::Subject(format!("{topic}-key"))),
+            (None, None) => Err(CliError::Message(
+                "the key's schema must be named, such as --subject orders-key or --schema-id 7, \
+                 got none"
+                    .into(),
+            )),
+        }
     }
 }
 
 impl SchemaSelectorArgs {
-    /// Returns a flag that was given, and that only works with schemas.
+    /// Returns the first of these flags that is set, for [`schema_flag_error`].
     pub(crate) fn first_specified_flag(&self) -> Option<&'static str> {
         [
             ("--subject", self.subject.is_some()),
@@ -144,11 +168,11 @@ impl SchemaSelectorArgs {
             ("--schema-id", self.schema_id.is_some()),
         ]
         .into_iter()
-        .find_map(|(flag, is_given)| is_given.then_some(flag))
+        .find_map(|(flag, is_set)| is_set.then_some(flag))
     }
 }
 
-/// The error for a flag of [`Subject`] where no value is encoded.
+/// Returns the error for a flag of [`SchemaSelectorArgs`] that is set although no value is encoded.
 pub(crate) fn schema_flag_error(flag: &str) -> CliError {
     CliError::Message(format!(
         "{flag} needs --schema-registry or --key-schema, and a value such as 42 as the key"

@@ -1,10 +1,14 @@
-//! Keeps passwords, and keys under `--redact`, out of the arguments that are repeated.
+//! Removes secrets from command-line arguments before the CLI repeats them.
+//!
+//! Arguments are repeated in three places: an HTML page shows the command line, reports suggest
+//! further commands, and errors quote invalid arguments. Passwords are always removed there, and
+//! keys are removed under `--redact`.
 
 use std::ffi::{OsStr, OsString};
 use std::path::Path;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
-use clap::{ArgMatches, Command};
+use clap::{Arg, ArgMatches, Command};
 use copartition::{KeyPart, Partitioner};
 use copartition_analysis::may_be_base64_fragment;
 use copartition_analysis::report::{shell_quote, shell_quote_option};
@@ -13,53 +17,10 @@ use copartition_input::{TokenCommand, split_credentials};
 use crate::error::{CliError, CliResult};
 use crate::html_page::is_input_file_arg;
 
-const TOKEN_COMMAND: &str = "--token-command";
+const TOKEN_COMMAND_FLAG: &str = "--token-command";
 
-/// The arguments of a command that may be secret, although no flag in front of them says so.
-#[derive(Default)]
-pub(crate) struct Operands<'a> {
-    pub(crate) keys: Vec<&'a OsStr>,
-    pub(crate) settings: &'a [String],
-}
-
-/// Returns the command, quoted for a shell, without its secrets. `given` has only the arguments.
-pub(crate) fn redact_command_line(
-    given: &[OsString],
-    operands: &Operands<'_>,
-    redact: bool,
-) -> String {
-    let mut words = vec!["copartition".to_string()];
-    let mut hides_next = false;
-    for given in given {
-        let word = given.to_string_lossy();
-        let shown = match word.strip_prefix("-X") {
-            _ if redact && operands.keys.contains(&given.as_os_str()) => "KEY".into(),
-            _ if operands.settings.iter().any(|it| *it == word) => hidden(&word),
-            _ if hides_next && words.last().is_some_and(|flag| flag == "-X") => {
-                redact_property(&word)
-            }
-            _ if words.last().is_some_and(|flag| flag == TOKEN_COMMAND) => {
-                shell_quote(&TokenCommand::redact(&word))
-            }
-            _ if hides_next => hidden(&word),
-            Some("") => "-X".into(),
-            Some(property) => format!("-X{}", redact_property(property)),
-            // A null token is a part of the keys: do not show it.
-            None if redact && word.starts_with("--null-token=") => "--null-token=...".into(),
-            None => match word.split_once('=') {
-                Some((TOKEN_COMMAND, text)) => {
-                    shell_quote_option(TOKEN_COMMAND, &TokenCommand::redact(text))
-                }
-                _ => shell_quote(&split_credentials(&word).0),
-            },
-        };
-        hides_next = !hides_next && (word == "-X" || redact && word == "--null-token");
-        words.push(shown);
-    }
-    words.join(" ")
-}
-
-/// The properties whose values are never secret. Any other one may be, also by a misspelled name.
+/// The client properties whose values are never secret. This is an allowlist, because a password
+/// may also follow a misspelled name.
 const PUBLIC_PROPERTIES: [&str; 16] = [
     "api.version.request",
     "bootstrap.servers",
@@ -78,28 +39,102 @@ const PUBLIC_PROPERTIES: [&str; 16] = [
     "security.protocol",
     "ssl.endpoint.identification.algorithm",
 ];
-/// The same by the end of the name: times, sizes, counts and paths.
-const PUBLIC_ENDINGS: [&str; 5] = [".ms", ".bytes", ".kbytes", ".retries", ".location"];
 
-/// Whether a value may be shown. One with other characters may have a second property or a login in it.
-fn is_public(name: &str, value: &str) -> bool {
-    (PUBLIC_PROPERTIES.contains(&name) || PUBLIC_ENDINGS.iter().any(|end| name.ends_with(end)))
-        && name
-            .chars()
-            .chain(value.chars())
-            .all(|c| c.is_ascii_alphanumeric() || "._-/:,".contains(c))
+/// The name endings of further properties that are never secret: times, sizes, counts and paths.
+const PUBLIC_SUFFIXES: [&str; 5] = [".ms", ".bytes", ".kbytes", ".retries", ".location"];
+
+/// The positional arguments that may be secret. No flag precedes them, so only the parsed command
+/// knows which arguments they are.
+#[derive(Default)]
+pub(crate) struct SensitiveOperands<'a> {
+    /// The record keys, which are hidden under `--redact`.
+    pub(crate) keys: Vec<&'a OsStr>,
+    /// The client settings of `check-config`, whose values are always hidden.
+    pub(crate) settings: &'a [String],
 }
 
-/// The argument of `-X`, without its value if that may be secret.
-pub(crate) fn redact_property(property: &str) -> String {
-    match property.trim_start_matches('=').split_once('=') {
-        Some((name, value)) if is_public(name, value) => format!("{name}={value}"),
-        _ => hidden(property),
+/// Formats the command line, quoted for a shell and without secrets. `arguments` does not include
+/// the program's name, and `redact_keys` is the value of `--redact`.
+pub(crate) fn redact_command_line(
+    arguments: &[OsString],
+    operands: &SensitiveOperands<'_>,
+    redact_keys: bool,
+) -> String {
+    let mut words = vec!["copartition".to_string()];
+    let mut is_secret_value = false;
+    for raw_argument in arguments {
+        let argument = raw_argument.to_string_lossy();
+        let previous_word = words.last().map_or("", String::as_str);
+        let word = if redact_keys && operands.keys.contains(&raw_argument.as_os_str()) {
+            "KEY".into()
+        } else if operands.settings.iter().any(|setting| *setting == argument) {
+            hide_value(&argument)
+        } else if is_secret_value && previous_word == "-X" {
+            redact_property(&argument)
+        } else if previous_word == TOKEN_COMMAND_FLAG {
+            shell_quote(&TokenCommand::redact(&argument))
+        } else if is_secret_value {
+            hide_value(&argument)
+        } else {
+            redact_single_argument(&argument, redact_keys)
+        };
+        words.push(word);
+
+        // The null token occurs among the keys, so `--redact` hides it too. A flag's value is never
+        // a flag itself, even in `-X -X`.
+        let is_secret_flag = argument == "-X" || (redact_keys && argument == "--null-token");
+        is_secret_value = is_secret_flag && !is_secret_value;
+    }
+    words.join(" ")
+}
+
+/// Redacts and quotes an argument that is not the value of a sensitive flag. It may still contain a
+/// secret, as `-Xsasl.password=a` or a URL with credentials does.
+fn redact_single_argument(argument: &str, redact_keys: bool) -> String {
+    if argument == "-X" {
+        return argument.into();
+    }
+    if let Some(property) = argument.strip_prefix("-X") {
+        return format!("-X{}", redact_property(property));
+    }
+    match argument.split_once('=') {
+        Some(("--null-token", _)) if redact_keys => "--null-token=...".into(),
+        Some((TOKEN_COMMAND_FLAG, command)) => {
+            shell_quote_option(TOKEN_COMMAND_FLAG, &TokenCommand::redact(command))
+        }
+        _ => {
+            let (without_credentials, _) = split_credentials(argument);
+            shell_quote(&without_credentials)
+        }
     }
 }
 
-/// The name of a property without its value.
-fn hidden(property: &str) -> String {
+/// Returns the `NAME=VALUE` of `-X`, with the value hidden unless it is known to be public.
+pub(crate) fn redact_property(property: &str) -> String {
+    // The leading `=` comes from the spelling `-X=NAME=VALUE`.
+    match property.trim_start_matches('=').split_once('=') {
+        Some((name, value)) if is_public(name, value) => format!("{name}={value}"),
+        _ => hide_value(property),
+    }
+}
+
+/// Returns whether a property's value may be shown.
+///
+/// `isolation.level=read_uncommitted` may be shown. `client.id=a,sasl.password=b` may not, despite
+/// its public name: characters such as `=` and `@` can belong to a second property or to
+/// credentials.
+fn is_public(name: &str, value: &str) -> bool {
+    let has_public_name = PUBLIC_PROPERTIES.contains(&name)
+        || PUBLIC_SUFFIXES.iter().any(|suffix| name.ends_with(suffix));
+    let is_harmless = |c: char| c.is_ascii_alphanumeric() || "._-/:,".contains(c);
+    has_public_name && name.chars().all(is_harmless) && value.chars().all(is_harmless)
+}
+
+/// Turns `NAME=VALUE` into `NAME=...`.
+///
+/// Returns only `...` if there is no `=`, or if the name could be a secret itself. For example,
+/// `bWFkZXVwcHc=` looks like a name with an empty value, but is base64.
+fn hide_value(property: &str) -> String {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
     match property.trim_start_matches('=').split_once('=') {
         Some((name, value))
@@ -111,62 +146,85 @@ fn hidden(property: &str) -> String {
     }
 }
 
-/// clap repeats a word that it does not expect, and that may be a property whose `-X` was forgotten.
-pub(crate) fn redact_clap_error(mut why: clap::Error) -> clap::Error {
-    let kind = match why.kind() {
+/// Removes passwords from a usage error. clap quotes an argument that it does not expect, and that
+/// may be a URL with credentials or a property whose `-X` was forgotten.
+pub(crate) fn redact_clap_error(mut error: clap::Error) -> clap::Error {
+    let context_kind = match error.kind() {
         ErrorKind::UnknownArgument => ContextKind::InvalidArg,
         ErrorKind::InvalidSubcommand => ContextKind::InvalidSubcommand,
         _ => ContextKind::InvalidValue,
     };
-    if let Some(ContextValue::String(word)) = why.get(kind) {
-        let word = split_credentials(word).0;
-        why.insert(
-            kind,
-            ContextValue::String(if word.contains('=') { hidden(&word) } else { word }),
-        );
+    if let Some(ContextValue::String(argument)) = error.get(context_kind) {
+        let (argument, _credentials) = split_credentials(argument);
+        let redacted = if argument.contains('=') { hide_value(&argument) } else { argument };
+        error.insert(context_kind, ContextValue::String(redacted));
     }
-    why
+    error
 }
 
-/// Refuses a property in the place of a client, a partitioner or a file, whose error would repeat it.
+/// Fails if a property such as `sasl.password=a` was passed where a client, a partitioner or a file
+/// belongs. The usual error for an unknown name or a missing file would quote the password.
+///
+/// `make_parser` builds the clap parser, and is only called if an argument contains `=`.
 pub(crate) fn reject_misplaced_property(
-    given: &[OsString],
+    argv: &[OsString],
     matches: &ArgMatches,
-    parser: fn() -> Command,
+    make_parser: fn() -> Command,
 ) -> CliResult<()> {
-    let has_pair = given.iter().any(|word| word.as_encoded_bytes().contains(&b'='));
-    let Some((name, matches)) = matches.subcommand().filter(|_| has_pair) else { return Ok(()) };
-    let parser = parser();
-    for arg in parser.find_subcommand(name).into_iter().flat_map(Command::get_arguments) {
-        let id = arg.get_id().as_str();
-        let is_name = ["client", "like"].contains(&id)
-            || arg.get_long().is_some_and(|flag| flag.ends_with("partitioner"));
-        let is_input = is_input_file_arg(arg);
-        for value in matches.try_get_raw(id).ok().flatten().into_iter().flatten() {
-            let word = value.to_string_lossy();
-            let Some((property, _)) = word.split_once('=') else { continue };
-            // Folders of records have names such as `day=1`.
-            let is_property = !property.contains(['/', '\\'])
-                && (property.contains('.') || arg.get_short() == Some('F'));
-            let wanted = match is_name {
-                true if names_key_part(property) => continue,
-                true => "the name of a client or a partitioner",
-                false if is_input && is_property && !Path::new(value).exists() => "a file",
-                false => continue,
-            };
-            let (flag, got) = (arg.get_long(), hidden(&word));
-            let place = flag.map_or("the argument".into(), |flag| format!("--{flag}"));
-            return Err(CliError::Message(format!(
-                "{place} must be {wanted}, got the setting {got}; see `copartition {name} --help`"
-            )));
+    if !argv.iter().any(|argument| argument.as_encoded_bytes().contains(&b'=')) {
+        return Ok(());
+    }
+    let Some((command_name, matches)) = matches.subcommand() else { return Ok(()) };
+
+    let parser = make_parser();
+    for arg in parser.find_subcommand(command_name).into_iter().flat_map(Command::get_arguments) {
+        let Ok(Some(values)) = matches.try_get_raw(arg.get_id().as_str()) else { continue };
+        for value in values {
+            if let Some(requirement) = requirement_broken_by_property(arg, value) {
+                let subject =
+                    arg.get_long().map_or("the argument".into(), |flag| format!("--{flag}"));
+                let setting = hide_value(&value.to_string_lossy());
+                return Err(CliError::Message(format!(
+                    "{subject} must be {requirement}, got the setting {setting}; see `copartition \
+                     {command_name} --help`"
+                )));
+            }
         }
     }
     Ok(())
 }
 
-/// Whether the text before an equals sign is meant as in `java+before=:`, perhaps with one half misspelled.
-/// The plus sign alone does not show that, because a password in base64 can have both signs.
-fn names_key_part(text: &str) -> bool {
+/// If `value` looks like a misplaced property, returns what `arg` expects instead.
+///
+/// As a file, `sasl.password=a` is misplaced unless such a file exists. `day=1` and `a.b/day=1` are
+/// not, because data directories have such names. For `-F`, a name without a dot counts too.
+fn requirement_broken_by_property(arg: &Arg, value: &OsStr) -> Option<&'static str> {
+    let text = value.to_string_lossy();
+    let (name, _) = text.split_once('=')?;
+
+    let expects_partitioner = ["client", "like"].contains(&arg.get_id().as_str())
+        || arg.get_long().is_some_and(|flag| flag.ends_with("partitioner"));
+    if expects_partitioner {
+        if is_key_part_syntax(name) {
+            return None;
+        }
+        return Some("the name of a client or a partitioner");
+    }
+
+    let is_property_name =
+        !name.contains(['/', '\\']) && (name.contains('.') || arg.get_short() == Some('F'));
+    if is_input_file_arg(arg) && is_property_name && !Path::new(value).exists() {
+        return Some("a file");
+    }
+    None
+}
+
+/// Returns whether the text before an `=` is meant as a partitioner that hashes a part of the key,
+/// as in `java+before=:`.
+///
+/// One of the two names around the `+` must be known, so the other may be misspelled. A `+` is not
+/// enough, because a password in base64, such as `ab+cd=`, can contain both signs.
+fn is_key_part_syntax(text: &str) -> bool {
     text.rsplit_once('+').is_some_and(|(client, cut)| {
         Partitioner::find(client).is_some() || KeyPart::all().any(|part| part.cut().name() == cut)
     })
@@ -176,17 +234,14 @@ fn names_key_part(text: &str) -> bool {
 mod tests {
     use super::*;
 
-    fn shown(given: &[&str], redact: bool) -> String {
-        redact_command_line(
-            &given.iter().map(OsString::from).collect::<Vec<_>>(),
-            &Operands::default(),
-            redact,
-        )
+    fn format_redacted(arguments: &[&str], redact_keys: bool) -> String {
+        let arguments: Vec<_> = arguments.iter().map(OsString::from).collect();
+        redact_command_line(&arguments, &SensitiveOperands::default(), redact_keys)
     }
 
     #[test]
-    fn a_shown_command_can_be_pasted_and_has_no_value_that_may_be_secret() {
-        for (given, expected) in [
+    fn command_line_is_shell_quoted_and_has_no_secret_values() {
+        for (arguments, expected) in [
             (
                 &["split-keys", "my file's", "-n", "6"][..],
                 r#"copartition split-keys "my file's" -n 6"#,
@@ -216,18 +271,18 @@ mod tests {
                 "copartition split-keys --null-token none 'a$b'",
             ),
         ] {
-            assert_eq!(shown(given, false), expected);
+            assert_eq!(format_redacted(arguments, false), expected);
         }
     }
 
     #[test]
-    fn a_redacted_command_has_no_null_token() {
-        for given in [
+    fn redact_flag_hides_the_null_token() {
+        for arguments in [
             &["split-keys", "--null-token", "user-1", "a.csv"][..],
             &["split-keys", "--null-token=user-1", "a.csv"],
         ] {
-            let shown = shown(given, true);
-            assert!(!shown.contains("user-1") && shown.ends_with("a.csv"), "{shown}");
+            let line = format_redacted(arguments, true);
+            assert!(!line.contains("user-1") && line.ends_with("a.csv"), "{line}");
         }
     }
 }

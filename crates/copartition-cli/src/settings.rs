@@ -1,4 +1,4 @@
-//! `copartition settings`: the setting that makes one client match another.
+//! `copartition settings`: prints the setting that makes one client partition keys like another.
 
 use clap::Args;
 use copartition::resolve;
@@ -25,19 +25,17 @@ pub(crate) struct SettingsArgs {
     pub(crate) report: BasicReportArgs,
 }
 
-pub(crate) fn run(args: &SettingsArgs, out: &mut Output) -> CliResult {
-    let answer = find_matching_settings(&args.client, &args.like)?;
-    // The table has these notes beside the advice.
-    if args.report.format.format == OutputFormat::Table {
+pub(crate) fn run(args: &SettingsArgs, output: &mut Output) -> CliResult {
+    let result = find_matching_settings(&args.client, &args.like)?;
+    if args.report.format() == OutputFormat::Table {
         print_resolved_name(&args.like, &resolve(&args.like)?);
     } else {
-        answer
-            .version_note
-            .iter()
-            .chain(&answer.like_version_note)
-            .for_each(|text| print_note(text));
+        // Only the table shows the warnings about versions itself.
+        for note in result.version_note.iter().chain(&result.like_version_note) {
+            print_note(note);
+        }
     }
-    out.print_basic_result(&args.report, &answer)
+    output.print_basic_result(&args.report, &result)
 }
 
 const EXAMPLES: &str = r#"Examples:

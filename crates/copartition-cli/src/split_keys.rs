@@ -1,4 +1,4 @@
-//! `copartition split-keys`: the keys that are on more than one partition.
+//! `copartition split-keys`: lists the keys that have records on more than one partition.
 
 use clap::Args;
 use copartition_analysis::{Analysis, SplitKeysOptions};
@@ -19,12 +19,12 @@ pub(crate) struct SplitKeysArgs {
     pub(crate) input: InputArgs,
     #[command(flatten)]
     pub(crate) report: ReportArgs,
-    /// Only a deprecated flag sets it.
+    /// The value of the deprecated flag `--most-keys`, which [`crate::deprecated::parse`] sets.
     #[arg(skip)]
     pub(crate) max_keys: Option<usize>,
 }
 
-pub(crate) fn run(args: &SplitKeysArgs, out: &mut Output) -> CliResult {
+pub(crate) fn run(args: &SplitKeysArgs, output: &mut Output) -> CliResult {
     let page = args.report.html.open()?;
     let input = args.input.open()?;
     let options = SplitKeysOptions {
@@ -32,13 +32,15 @@ pub(crate) fn run(args: &SplitKeysArgs, out: &mut Output) -> CliResult {
         max_keys: args.max_keys,
         key_display: args.report.display.to_key_display(),
     };
+
     let mut analysis = options.start(input.partition_count())?;
-    let read = input.read(|source| analysis.read_source(source))?;
-    let found = analysis.finish()?;
-    if found.needs_more_memory() {
+    let summary = input.read(|source| analysis.read_source(source))?;
+    let result = analysis.finish()?;
+
+    if result.needs_more_memory() {
         args.input.print_memory_limit_note();
     }
-    out.print_input_result(&args.report, page, &found, &read)
+    output.print_input_result(&args.report, page, &result, &args.input, &summary)
 }
 
 const EXAMPLES: &str = r#"Examples:

@@ -1,4 +1,5 @@
-//! `copartition spread`: how even the load of the partitions is, and why.
+//! `copartition spread`: shows how evenly records are spread over the partitions, and the cause of
+//! any skew.
 
 use clap::Args;
 use copartition_analysis::{Analysis, SimulatedAssigner, SpreadOptions, defaults};
@@ -37,7 +38,7 @@ pub(crate) struct SpreadArgs {
     pub(crate) report: ReportArgs,
 }
 
-pub(crate) fn run(args: &SpreadArgs, out: &mut Output) -> CliResult {
+pub(crate) fn run(args: &SpreadArgs, output: &mut Output) -> CliResult {
     let resolved = args.partitioner.resolve()?;
     let page = args.report.html.open()?;
     if args.input.is_record_sample() {
@@ -48,7 +49,7 @@ pub(crate) fn run(args: &SpreadArgs, out: &mut Output) -> CliResult {
         ));
     }
     let input = args.input.open()?.with_purpose(ReadPurpose::PartitionLoad);
-    args.partitioner.print_notes(&resolved, args.report.format.format);
+    args.partitioner.print_notes(&resolved, args.report.format());
     let options = SpreadOptions {
         partitioner: Some(resolved),
         unassigned: Some(args.unassigned),
@@ -57,20 +58,25 @@ pub(crate) fn run(args: &SpreadArgs, out: &mut Output) -> CliResult {
         key_memory: Some(args.input.key_memory()),
         key_display: args.report.display.to_key_display(),
     };
+
     if args.counts_only {
         let mut analysis = options.start_counts_only(input.partition_count())?;
-        let read = input.read(|source| analysis.read_source(source))?;
-        return out.print_input_result(&args.report, page, &analysis.finish()?, &read);
+        let summary = input.read(|source| analysis.read_source(source))?;
+        let result = analysis.finish()?;
+        return output.print_input_result(&args.report, page, &result, &args.input, &summary);
     }
+
     let mut analysis = options.start(input.partition_count())?;
-    let read = input.read(|source| analysis.read_source(source))?;
+    let summary = input.read(|source| analysis.read_source(source))?;
+    // A dump may write null keys as a text such as `NULL`, which would look like a hot key.
     for (key, records) in analysis.null_like_keys() {
         print_note(&format!(
             "records whose key is the text {key}: {records}; if that stands for a null key, use \
              --null-token {key}"
         ));
     }
-    out.print_input_result(&args.report, page, &analysis.finish()?, &read)
+    let result = analysis.finish()?;
+    output.print_input_result(&args.report, page, &result, &args.input, &summary)
 }
 
 const EXAMPLES: &str = r"Examples:

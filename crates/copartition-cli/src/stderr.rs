@@ -1,17 +1,19 @@
-//! Notes and errors on stderr.
+//! Prints notes and errors on stderr, where they do not mix with the results on stdout.
 
 use std::io::{self, Write};
 
 use copartition_analysis::escape_invisible;
 
-/// An error may repeat a whole line of the input.
+/// The number of characters after which a note is truncated. An error may quote a whole line of the
+/// input, which can be very long.
 const MAX_NOTE_CHARS: usize = 2000;
 
-/// Writes a line on stderr. If that is closed, the line is dropped.
+/// Prints `copartition: TEXT` on stderr, with invisible characters escaped. If stderr is closed,
+/// the line is dropped.
 pub(crate) fn print_note(text: &str) {
-    let (text, more) = match text.char_indices().nth(MAX_NOTE_CHARS) {
+    let (text, ellipsis) = match text.char_indices().nth(MAX_NOTE_CHARS) {
         Some((end, _)) => (text.get(..end).unwrap_or_default(), "…"),
         None => (text, ""),
     };
-    let _ = writeln!(io::stderr(), "copartition: {}{more}", escape_invisible(text));
+    let _ = writeln!(io::stderr(), "copartition: {}{ellipsis}", escape_invisible(text));
 }

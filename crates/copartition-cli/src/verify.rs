@@ -1,4 +1,5 @@
-//! `copartition verify`: whether records are where a partitioner puts them.
+//! `copartition verify`: checks that every record is on the partition that a chosen partitioner
+//! gives its key.
 
 use std::collections::HashSet;
 use std::ffi::{OsStr, OsString};
@@ -16,6 +17,9 @@ use crate::input::InputArgs;
 use crate::output::Output;
 use crate::stderr::print_note;
 
+/// The estimated memory that a key of `--keys` needs in a `HashSet`, in addition to its own bytes.
+const KEY_OVERHEAD_BYTES: usize = 64;
+
 /// Check whether every record is on the partition where a partitioner puts it.
 ///
 /// For CI, cron and after a change of producers. The exit status is 1 when more records are on a wrong
@@ -24,7 +28,7 @@ use crate::stderr::print_note;
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("top", |arg| arg
     .help("How many wrong records to list; with --format csv and ndjson a million by default")
-    .default_value_ifs(["csv", "ndjson"].map(|form| ("format", form, "1000000")))))]
+    .default_value_ifs(["csv", "ndjson"].map(|format| ("format", format, "1000000")))))]
 pub(crate) struct VerifyArgs {
     #[command(flatten)]
     pub(crate) input: InputArgs,
@@ -47,67 +51,74 @@ pub(crate) struct VerifyArgs {
     pub(crate) report: ReportArgs,
 }
 
-pub(crate) fn run(args: &VerifyArgs, out: &mut Output) -> CliResult {
+pub(crate) fn run(args: &VerifyArgs, output: &mut Output) -> CliResult {
     let page = args.report.html.open()?;
     let resolved = args.partitioner.resolve()?;
-    let only = args.keys.as_deref().map(keys_of).transpose()?;
+    let only_keys = args.keys.as_deref().map(read_key_set).transpose()?;
     let input = args.input.open()?;
     let options = VerifyOptions {
         partitioner: Some(resolved),
         history: args.history.clone(),
         since: input.since(),
-        only_keys: only,
+        only_keys,
         max_mismatch: Some(args.max_mismatch),
         min_keys: args.min_keys,
         top: Some(args.report.top),
         key_display: args.report.display.to_key_display(),
     };
+
+    let format = args.report.format();
     let mut analysis = options.start(input.partition_count())?;
-    args.partitioner.print_notes(&resolved, args.report.format.format);
-    let read = input.read(|source| analysis.read_source(source))?;
-    let answer = analysis.finish()?;
-    if answer.is_list_truncated
-        && matches!(args.report.format.format, OutputFormat::Csv | OutputFormat::Ndjson)
-    {
-        let (listed, wrong) = (answer.mismatches.len(), answer.totals.wrong_records);
+    args.partitioner.print_notes(&resolved, format);
+    let summary = input.read(|source| analysis.read_source(source))?;
+    let result = analysis.finish()?;
+
+    if result.is_list_truncated && matches!(format, OutputFormat::Csv | OutputFormat::Ndjson) {
         print_note(&format!(
-            "only {listed} of {wrong} wrong records are listed; --top sets the number"
+            "only {} of {} wrong records are listed; --top sets the number",
+            result.mismatches.len(),
+            result.totals.wrong_records
         ));
     }
-    out.print_input_result(&args.report, page, &answer, &read)
+    output.print_input_result(&args.report, page, &result, &args.input, &summary)
 }
 
-/// What a key needs in a set, beside its bytes.
-const BESIDE_A_KEY: usize = 64;
-
-/// The keys in a file: the field `key` of NDJSON, or the lines.
-fn keys_of(path: &OsStr) -> CliResult<HashSet<Vec<u8>>> {
+/// Reads the distinct keys in the file of `--keys`, such as the NDJSON that `probe-keys` prints or
+/// one key per line. Fails if they need more than [`DEFAULT_KEY_MEMORY`].
+fn read_key_set(path: &OsStr) -> CliResult<HashSet<Vec<u8>>> {
     let name = path.to_string_lossy();
-    let file = File::open(path).map_err(|why| CliError::Message(format!("{name}: {why}")))?;
-    let format = InputFormat::from_file_name(&name);
-    let fields = ReadOptions {
-        key_field: format.map(|_| "key".into()),
+    let file = File::open(path).map_err(|error| CliError::Message(format!("{name}: {error}")))?;
+    // If the file's extension names a format with fields, the keys are in the field `key`.
+    let has_fields = InputFormat::from_file_name(&name).is_some();
+    let options = ReadOptions {
+        key_field: has_fields.then(|| "key".into()),
         purpose: ReadPurpose::EachKey,
         is_file: true,
         ..ReadOptions::default()
     };
-    let DetectedInput { mut source, note: detected, .. } =
-        detect(None, &name, Box::new(file), &fields)?;
-    let (mut batch, mut keys, mut bytes) = (Batch::new(), HashSet::new(), 0);
+    let DetectedInput { mut source, note, .. } = detect(None, &name, Box::new(file), &options)?;
+
+    let mut batch = Batch::new();
+    let mut keys = HashSet::new();
+    let mut used_bytes = 0;
     while source.read(&mut batch)? {
         for key in batch.records().filter_map(|record| record.key) {
             if !keys.contains(key) {
-                bytes += key.len() + BESIDE_A_KEY;
+                used_bytes += key.len() + KEY_OVERHEAD_BYTES;
                 keys.insert(key.to_vec());
             }
         }
-        if bytes > DEFAULT_KEY_MEMORY {
-            let most = DEFAULT_KEY_MEMORY >> 20;
-            let why = format!("{name}: the keys must fit in {most} MiB of memory, got more");
-            return Err(CliError::Message(why));
+        if used_bytes > DEFAULT_KEY_MEMORY {
+            let limit_mib = DEFAULT_KEY_MEMORY >> 20;
+            return Err(CliError::Message(format!(
+                "{name}: the keys must fit in {limit_mib} MiB of memory, got more"
+            )));
         }
     }
-    detected.into_iter().chain(source.info().warnings).for_each(|line| print_note(&line));
+
+    for line in note.into_iter().chain(source.info().warnings) {
+        print_note(&line);
+    }
     Ok(keys)
 }
 

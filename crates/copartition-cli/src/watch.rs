@@ -1,9 +1,15 @@
-//! `copartition watch`: what happens in topics from now on.
+//! `copartition watch`: follows live topics, and reports misplaced records as they arrive.
+//!
+//! One loop drives two kinds of object. A [`TopicFollower`] reads new records from the brokers, and
+//! a [`TopicWatcher`] for each topic collects them in a backlog. About once a second, the loop
+//! refreshes the topics' metadata, and only then evaluates the backlogs. That order keeps records
+//! from being judged by an outdated partition count. `screen` prints the findings, and `metrics`
+//! serves the totals to Prometheus.
 
 mod metrics;
+mod screen;
 mod topic;
 
-use std::io::{self, IsTerminal};
 use std::net::SocketAddr;
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -11,24 +17,36 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use clap::{Args, ValueEnum};
+use clap::Args;
+use copartition::PartitionCount;
 use copartition_analysis::records::Batch;
-use copartition_analysis::report::Report;
-use copartition_analysis::{
-    TopicWatcher as Watched, WatchFinding, WatchedTopic, defaults, parse_timestamp_or_age,
-    watch_status_report,
-};
+use copartition_analysis::{TopicWatcher, defaults, parse_timestamp_or_age};
 use copartition_input::{FollowRequest, TopicFollower};
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_shutdown};
 
 use self::metrics::Metrics;
+use self::screen::{Screen, WatchFormat};
 use self::topic::TopicState;
 use crate::args::{KeyDisplayArgs, print_resolved_name, print_version_note, resolve_with_note};
-use crate::error::{CliError, CliResult};
-use crate::input::ConnectionArgs;
+use crate::error::{CliError, CliResult, EXIT_INCONCLUSIVE, EXIT_INTERRUPTED};
+use crate::input::{ConnectionArgs, print_ignored_properties};
 use crate::output::Output;
 use crate::stderr::print_note;
+
+/// The number of keys that are remembered to detect split keys. It is divided equally among the
+/// topics that exist at the start.
+const MAX_TRACKED_KEYS: usize = 1_000_000;
+/// How often new records are evaluated, and the status on the terminal is redrawn.
+const EVALUATION_INTERVAL: Duration = Duration::from_secs(1);
+/// How often the metadata of all topics is refreshed, including those without new records.
+const FULL_REFRESH_INTERVAL: Duration = Duration::from_secs(5);
+/// How often the cluster is searched for new topics that match a pattern.
+const DISCOVERY_INTERVAL: Duration = Duration::from_secs(30);
+/// How long the loop sleeps when no topic has new records.
+const IDLE_SLEEP: Duration = Duration::from_millis(20);
+/// With `-P auto`, the number of a topic's recent records that are read to infer its partitioner.
+const WARM_UP_RECORDS: u32 = 2000;
 
 /// Watch live topics: who puts records on a wrong partition, from now on, with metrics for Prometheus.
 ///
@@ -66,200 +84,167 @@ pub(crate) struct WatchArgs {
     pub(crate) display: KeyDisplayArgs,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum WatchFormat {
-    /// For people
-    Table,
-    /// One object per line
-    Ndjson,
-}
-
-/// How many keys are kept to find split ones, for all topics together.
-const MOST_KEYS: usize = 1_000_000;
-/// How often topics are judged.
-const TICK: Duration = Duration::from_secs(1);
-/// How often the topics without new records are checked too.
-const CHECK_ALL: Duration = Duration::from_secs(5);
-/// How often new topics are looked for.
-const LOOK: Duration = Duration::from_secs(30);
-/// So many of a topic's recent records are enough to find its own partitioner.
-const RECORDS_TO_LEARN: u32 = 2000;
-
-pub(crate) fn run(args: &WatchArgs, out: &mut Output) -> CliResult {
-    let is_by_own = args.partitioner == "auto";
-    let resolved =
-        resolve_with_note(if is_by_own { defaults::PARTITIONER } else { &args.partitioner })?;
-    if !is_by_own {
+pub(crate) fn run(args: &WatchArgs, output: &mut Output) -> CliResult {
+    let infers_partitioner = args.partitioner == "auto";
+    let name = if infers_partitioner { defaults::PARTITIONER } else { &args.partitioner };
+    let resolved = resolve_with_note(name)?;
+    if !infers_partitioner {
         print_resolved_name(&args.partitioner, &resolved);
         print_version_note(&resolved);
     }
+
     let since = args.since.as_deref().map(parse_timestamp_or_age).transpose()?;
-    let mut followed = TopicFollower::open(FollowRequest {
+    let mut follower = TopicFollower::open(FollowRequest {
         topics: args.topics.clone(),
-        properties: args.connection.properties(None)?,
+        properties: args.connection.load_properties(None)?,
         since,
-        warm_up_records: if is_by_own { RECORDS_TO_LEARN } else { 0 },
+        warm_up_records: if infers_partitioner { WARM_UP_RECORDS } else { 0 },
         timeout: args.connection.timeout,
     })?;
     let metrics = args.listen.map(Metrics::serve).transpose()?;
-    let ignored = followed.ignored_properties();
-    if !ignored.is_empty() {
-        print_note(&format!(
-            "ignored properties, which librdkafka does not have: {}",
-            ignored.join(", ")
-        ));
+    print_ignored_properties(follower.ignored_properties());
+
+    let max_keys_per_topic = MAX_TRACKED_KEYS / follower.topics_mut().len().max(1);
+    let key_display = args.display.to_key_display();
+    let make_watcher = |name: &str, partition_count| {
+        let watcher =
+            TopicWatcher::new(name, resolved, partition_count, max_keys_per_topic, &key_display);
+        if infers_partitioner { watcher.with_inferred_partitioner() } else { watcher }
+    };
+
+    let mut screen = Screen::new(output, args.format, &args.connection);
+    let states = watch_until_stopped(&mut follower, make_watcher, &mut screen, metrics.as_ref())?;
+    screen.print_final_status(&states)?;
+
+    if states.iter().any(|state| state.watcher.inconclusive_reason().is_some()) {
+        return Ok(ExitCode::from(EXIT_INCONCLUSIVE));
     }
-    let most_keys = MOST_KEYS / followed.topics_mut().len().max(1);
-    let shown = args.display.to_key_display();
-    let mut topics: Vec<TopicState> = Vec::new();
-    let mut screen = Screen::new(out, args);
-    let (ended, mut batch, mut earlier) = (ended()?, Batch::new(), Batch::new());
-    let [mut tick, mut check_all, mut look] = [TICK, CHECK_ALL, LOOK].map(Interval::new);
-    while !ended.load(Ordering::Relaxed) {
-        for topic in followed.topics_mut().iter().skip(topics.len()) {
-            let (name, count) = (topic.name(), topic.partition_count());
-            print_note(&format!("{name}: {} partitions now", count.get()));
-            let watch = Watched::new(name, resolved, count, most_keys, &shown);
-            topics.push(TopicState::new(if is_by_own {
-                watch.with_inferred_partitioner()
-            } else {
-                watch
-            }));
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Reads and evaluates records until Ctrl-C or SIGTERM. Returns the final state of each topic.
+fn watch_until_stopped(
+    follower: &mut TopicFollower,
+    make_watcher: impl Fn(&str, PartitionCount) -> TopicWatcher,
+    screen: &mut Screen<'_>,
+    metrics: Option<&Metrics>,
+) -> CliResult<Vec<TopicState>> {
+    let stop_flag = register_stop_signals()?;
+    // `states[i]` belongs to the follower's topic `i`. The follower only ever appends topics.
+    let mut states: Vec<TopicState> = Vec::new();
+    let mut batch = Batch::new();
+    let mut warm_up_batch = Batch::new();
+    let mut evaluation = Interval::new(EVALUATION_INTERVAL);
+    let mut full_refresh = Interval::new(FULL_REFRESH_INTERVAL);
+    let mut discovery = Interval::new(DISCOVERY_INTERVAL);
+
+    while !stop_flag.load(Ordering::Relaxed) {
+        for new_topic in follower.topics_mut().iter().skip(states.len()) {
+            let (name, partition_count) = (new_topic.name(), new_topic.partition_count());
+            print_note(&format!("{name}: {} partitions now", partition_count.get()));
+            states.push(TopicState::new(make_watcher(name, partition_count)));
         }
-        let (mut is_idle, mut is_full) = (true, false);
-        let pairs = followed.topics_mut().iter_mut().zip(&mut topics);
-        // A topic that is still full could not be checked, and waits until it can.
-        for (live, topic) in pairs.filter(|(_, topic)| !topic.watch.is_backlog_full()) {
-            live.read(&mut batch, &mut earlier);
-            topic.watch.add_history(&earlier);
-            topic.watch.add_batch(&batch);
-            is_idle &= batch.is_empty() && earlier.is_empty();
-            is_full |= topic.watch.is_backlog_full();
-        }
-        let is_due = tick.is_due();
-        if !is_due && !is_full {
-            if is_idle {
-                sleep(Duration::from_millis(20));
+
+        // Keep reading until an evaluation is due, or a full backlog needs one early.
+        let poll = poll_topics(follower, &mut states, &mut batch, &mut warm_up_batch);
+        let is_evaluation_due = evaluation.is_due();
+        if !is_evaluation_due && !poll.has_filled_backlog {
+            if !poll.has_records {
+                sleep(IDLE_SLEEP);
             }
             continue;
         }
-        if look.is_due() {
-            followed.find_new_topics();
-            look.restart();
+
+        if discovery.is_due() {
+            follower.find_new_topics();
+            discovery.restart();
         }
-        let is_all = check_all.is_due();
-        followed.refresh(is_all)?;
-        if is_all {
-            check_all.restart();
+        let is_full_refresh = full_refresh.is_due();
+        follower.refresh(is_full_refresh)?;
+        if is_full_refresh {
+            full_refresh.restart();
         }
-        for (live, topic) in followed.topics_mut().iter_mut().zip(&mut topics) {
-            topic.judge(live).iter().try_for_each(|finding| screen.finding(finding))?;
+
+        for (topic, state) in follower.topics_mut().iter_mut().zip(&mut states) {
+            for finding in state.evaluate(topic) {
+                screen.print_finding(&finding)?;
+            }
         }
-        if is_due {
-            let seconds = tick.restart().as_secs_f64();
-            topics.iter_mut().for_each(|topic| topic.tick(seconds));
-            screen.state(&topics)?;
+        if is_evaluation_due {
+            let elapsed = evaluation.restart();
+            for state in &mut states {
+                state.update_rate(elapsed);
+            }
+            screen.redraw_status(&states)?;
         }
-        if let Some(metrics) = &metrics {
-            metrics.set(&topics);
+        if let Some(metrics) = metrics {
+            metrics.update(&states);
         }
     }
-    screen.end(&topics)?;
-    let cannot_tell = topics.iter().any(|topic| topic.watch.inconclusive_reason().is_some());
-    Ok(if cannot_tell { ExitCode::from(3) } else { ExitCode::SUCCESS })
+    Ok(states)
 }
 
-/// Tells when something is due again.
+/// What happened during one call of [`poll_topics`].
+#[derive(Default)]
+struct PollOutcome {
+    /// Whether any topic had records.
+    has_records: bool,
+    /// Whether the new records have filled a topic's backlog.
+    has_filled_backlog: bool,
+}
+
+/// Reads one batch from each topic into its watcher. The two batches are reusable buffers.
+fn poll_topics(
+    follower: &mut TopicFollower,
+    states: &mut [TopicState],
+    batch: &mut Batch,
+    warm_up_batch: &mut Batch,
+) -> PollOutcome {
+    let mut outcome = PollOutcome::default();
+    for (topic, state) in follower.topics_mut().iter_mut().zip(states) {
+        // If the backlog is still full, the topic's metadata could not be refreshed. Reading pauses
+        // until that succeeds.
+        if state.watcher.is_backlog_full() {
+            continue;
+        }
+        topic.read(batch, warm_up_batch);
+        state.watcher.add_history(warm_up_batch);
+        state.watcher.add_batch(batch);
+        outcome.has_records |= !batch.is_empty() || !warm_up_batch.is_empty();
+        outcome.has_filled_backlog |= state.watcher.is_backlog_full();
+    }
+    outcome
+}
+
+/// A timer for a periodic task.
 struct Interval {
-    pause: Duration,
-    since: Instant,
+    period: Duration,
+    started: Instant,
 }
 
 impl Interval {
-    fn new(pause: Duration) -> Self {
-        Self { pause, since: Instant::now() }
+    fn new(period: Duration) -> Self {
+        Self { period, started: Instant::now() }
     }
 
     fn is_due(&self) -> bool {
-        self.since.elapsed() >= self.pause
+        self.started.elapsed() >= self.period
     }
 
-    /// Starts the next pause, and returns how long the last one took.
+    /// Starts the next period, and returns how long the previous one actually lasted.
     fn restart(&mut self) -> Duration {
-        std::mem::replace(&mut self.since, Instant::now()).elapsed()
+        std::mem::replace(&mut self.started, Instant::now()).elapsed()
     }
 }
 
-/// Prints findings, and under them the state of the topics.
-struct Screen<'a> {
-    out: &'a mut Output,
-    args: &'a WatchArgs,
-    is_terminal: bool,
-    /// How many lines the state has that is shown now.
-    lines: usize,
-}
-
-impl<'a> Screen<'a> {
-    fn new(out: &'a mut Output, args: &'a WatchArgs) -> Self {
-        Self { out, args, is_terminal: io::stdout().is_terminal(), lines: 0 }
-    }
-
-    fn finding(&mut self, finding: &WatchFinding) -> CliResult<()> {
-        self.clear()?;
-        match self.args.format {
-            WatchFormat::Ndjson => self.out.write_ndjson(finding)?,
-            WatchFormat::Table => {
-                let input = self.args.connection.arguments(&finding.topic, None).join(" ");
-                self.out.write_report(&finding.to_report().with_input(input), false)?;
-                self.out.write_line("")?;
-            }
-        }
-        self.out.flush()
-    }
-
-    /// Replaces the state on a terminal.
-    fn state(&mut self, topics: &[TopicState]) -> CliResult<()> {
-        if self.args.format == WatchFormat::Table && self.is_terminal {
-            self.clear()?;
-            self.lines = self.out.write_report(&report(topics), false)?;
-        }
-        self.out.flush()
-    }
-
-    fn end(&mut self, topics: &[TopicState]) -> CliResult<()> {
-        self.clear()?;
-        if self.args.format == WatchFormat::Table {
-            self.out.write_report(&report(topics), false)?;
-        }
-        self.out.flush()
-    }
-
-    fn clear(&mut self) -> CliResult<()> {
-        match std::mem::take(&mut self.lines) {
-            0 => Ok(()),
-            lines => self.out.write_bytes(format!("\x1b[{lines}A\x1b[J").as_bytes()),
-        }
-    }
-}
-
-fn report(topics: &[TopicState]) -> Report {
-    let topics = topics.iter().map(|topic| WatchedTopic {
-        watch: &topic.watch,
-        records_per_second: topic.per_second,
-        lag: topic.behind,
-        read_error: topic.trouble.as_deref(),
-    });
-    watch_status_report(&topics.collect::<Vec<_>>())
-}
-
-/// Set by Ctrl-C and SIGTERM. The second Ctrl-C ends the process at once.
-fn ended() -> CliResult<Arc<AtomicBool>> {
-    let ended = Arc::new(AtomicBool::new(false));
-    let registered = register_conditional_shutdown(SIGINT, 130, Arc::clone(&ended))
-        .and_then(|_| register(SIGINT, Arc::clone(&ended)))
-        .and_then(|_| register(SIGTERM, Arc::clone(&ended)));
-    registered.map_err(|why| CliError::Message(format!("signals: {why}")))?;
-    Ok(ended)
+/// Returns a flag that Ctrl-C and SIGTERM set. A second Ctrl-C ends the process at once.
+fn register_stop_signals() -> CliResult<Arc<AtomicBool>> {
+    let flag = Arc::new(AtomicBool::new(false));
+    register_conditional_shutdown(SIGINT, EXIT_INTERRUPTED.into(), Arc::clone(&flag))
+        .and_then(|_| register(SIGINT, Arc::clone(&flag)))
+        .and_then(|_| register(SIGTERM, Arc::clone(&flag)))
+        .map_err(|error| CliError::Message(format!("signals: {error}")))?;
+    Ok(flag)
 }
 
 const EXAMPLES: &str = r"Examples:

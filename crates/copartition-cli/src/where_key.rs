@@ -1,4 +1,4 @@
-//! `copartition where`: the partition of a key.
+//! `copartition where`: prints the partition of one key, or of each key on stdin.
 
 use std::ffi::OsString;
 use std::process::ExitCode;
@@ -16,7 +16,7 @@ use crate::args::{
     FormatArg, KeyArgs, KeyDisplayArgs, OutputFormat, PartitionerArg, ReportArgs,
     parse_partition_count,
 };
-use crate::error::{CliError, CliResult};
+use crate::error::{CliError, CliResult, EXIT_ERROR};
 use crate::html_page::HtmlArg;
 use crate::output::Output;
 use crate::placements::{KeyPlacer, PlacementPrinter};
@@ -78,83 +78,100 @@ pub(crate) struct WhereArgs {
 }
 
 impl WhereArgs {
-    /// The partition counts of the topic, the oldest first.
-    pub(crate) fn history(&self) -> CliResult<Vec<PartitionCountPeriod>> {
+    /// Returns the topic's partition counts, oldest first: those of `--history`, or that of `-n`.
+    fn parse_history(&self) -> CliResult<Vec<PartitionCountPeriod>> {
         match (&self.history, &self.partitions) {
             (Some(history), _) => Ok(PartitionCountPeriod::parse_history(history)?),
             (None, Some(count)) => Ok(vec![PartitionCountPeriod {
                 partition_count: parse_partition_count(count)?,
                 until: None,
             }]),
-            // clap requires one of them.
+            // This cannot happen, because clap requires one of the two flags.
             (None, None) => Ok(Vec::new()),
         }
     }
 
-    /// Whether the answer has more than the partition.
-    pub(crate) fn asks_more(&self) -> bool {
-        self.history.is_some() || self.topic.is_some() || self.html.is_specified()
-    }
-}
-
-pub(crate) fn run(args: &WhereArgs, out: &mut Output) -> CliResult {
-    let history = args.history()?;
-    let partitions = history.last().map(|era| era.partition_count);
-    let partitions = partitions.ok_or_else(|| copartition::Error::partition_count(""))?;
-    let versions = args.key.encode_with_schema(&args.display, args.topic.as_deref())?;
-    let question = KeyPlacer {
-        resolved: args.partitioner.resolve()?,
-        partitions,
-        shown: args.display.to_key_display(),
-    };
-    let is_table = args.format.format == OutputFormat::Table;
-    args.partitioner.print_notes(&question.resolved, args.format.format);
-    if args.key.is_stdin() {
-        if args.asks_more() {
+    /// Fails if a flag is set that needs a single key, although keys are read from stdin.
+    fn reject_single_key_flags(&self) -> CliResult<()> {
+        if self.history.is_some() || self.topic.is_some() || self.html.is_specified() {
             return Err(CliError::Message(
                 "--history, --topic and --html take one key, got - for stdin".into(),
             ));
         }
-        if args.display.schemas.is_specified() && !is_raw_bytes_format(args.key.format.key_format) {
+        if self.display.schemas.is_specified() && !is_raw_bytes_format(self.key.format.key_format) {
             return Err(CliError::Message("a schema encodes one key, got - for stdin".into()));
         }
-        return answer_stdin(args, &question, out);
+        Ok(())
+    }
+}
+
+pub(crate) fn run(args: &WhereArgs, output: &mut Output) -> CliResult {
+    let history = args.parse_history()?;
+    let current_period = history.last().ok_or_else(|| copartition::Error::partition_count(""))?;
+    let partition_count = current_period.partition_count;
+    let versions = args.key.encode_with_schema(&args.display.schemas, args.topic.as_deref())?;
+    let resolved = args.partitioner.resolve()?;
+    let key_display = args.display.to_key_display();
+    let format = args.format.format;
+    args.partitioner.print_notes(&resolved, format);
+
+    if args.key.is_stdin() {
+        args.reject_single_key_flags()?;
+        let placer = KeyPlacer { resolved, partition_count, key_display };
+        return place_stdin_keys(args, &placer, output);
     }
     if args.null_token.is_some() {
         return Err(CliError::Message(
             "--null-token needs - as the key, which reads keys from stdin, got another key".into(),
         ));
     }
+
     let key = args.key.to_bytes()?;
     let key = key.as_deref();
     let options = WhereOptions {
-        partitioner: Some(question.resolved),
+        partitioner: Some(resolved),
         history,
         topic: args.topic.clone(),
         bootstrap_servers: Some(args.bootstrap_server.clone()),
-        key_display: question.shown,
+        key_display,
     };
-    let answer = match &versions {
-        Some(versions) => options.run_with_versions(versions, partitions)?,
-        None => options.run(key, partitions)?,
+    let result = match &versions {
+        Some(versions) => options.run_with_versions(versions, partition_count)?,
+        None => options.run(key, partition_count)?,
     };
-    if args.topic.is_some() && answer.commands.is_empty() {
+
+    if args.topic.is_some() && result.commands.is_empty() {
         print_note("no command: such a record can be on any partition");
     }
-    let by = question.resolved.partitioner;
-    key.and_then(|key| delivery_note(by, key, partitions)).into_iter().for_each(print_note);
-    // Prints warnings: a shell or a program may have changed the key.
-    let is_text = args.key.format.key_format == KeyFormat::Utf8 && versions.is_none();
-    if is_table && is_text && !args.display.redact {
-        key_notes(key.unwrap_or_default()).iter().for_each(|odd| print_note(odd));
+    if let Some(key) = key
+        && let Some(note) = delivery_note(resolved.partitioner, key, partition_count)
+    {
+        print_note(note);
     }
-    let printed = ReportArgs::without_list(&args.format, &args.html, &args.display);
-    out.print_named_result(&printed, printed.html.open()?, &answer, "", "")
+    // Warn about a key that a shell or a program may have changed, such as the text `None`.
+    let is_plain_text = args.key.format.key_format == KeyFormat::Utf8 && versions.is_none();
+    if format == OutputFormat::Table && is_plain_text && !args.display.redact {
+        for note in key_notes(key.unwrap_or_default()) {
+            print_note(&note);
+        }
+    }
+
+    let report = ReportArgs::without_list(&args.format, &args.html, &args.display);
+    output.print_named_result(&report, report.html.open()?, &result, "", "")
 }
 
-/// Answers each line at once.
-fn answer_stdin(args: &WhereArgs, question: &KeyPlacer, out: &mut Output) -> CliResult {
-    let fields = ReadOptions {
+/// A key on stdin for which the client returns an error.
+struct RefusedKey {
+    line: u64,
+    key: Option<Vec<u8>>,
+}
+
+/// Prints the placement of each line of stdin as soon as it is read.
+///
+/// A key that the client refuses does not stop the run. The first such key is reported at the end,
+/// and the exit status is then 2.
+fn place_stdin_keys(args: &WhereArgs, placer: &KeyPlacer, output: &mut Output) -> CliResult {
+    let options = ReadOptions {
         null_token: args.null_token.as_ref().map(|token| token.as_encoded_bytes().to_vec()),
         key_format: args.key.format.key_format,
         exact_bytes: args.exact_bytes,
@@ -162,44 +179,47 @@ fn answer_stdin(args: &WhereArgs, question: &KeyPlacer, out: &mut Output) -> Cli
         ..ReadOptions::default()
     };
     let stdin = Box::new(std::io::stdin().lock());
-    let mut source = open(InputFormat::Lines, "stdin", stdin, &fields)?;
+    let mut source = open(InputFormat::Lines, "stdin", stdin, &options)?;
+
     let mut batch = Batch::new();
-    let mut answers = PlacementPrinter::start(question, args.format.format, out)?;
-    let mut refused = None;
+    let mut printer = PlacementPrinter::start(placer, args.format.format, output)?;
+    let mut first_refused = None;
     loop {
-        let more = source.read(&mut batch);
+        // A read error is returned only after the records before it are printed.
+        let has_more = source.read(&mut batch);
         for record in batch.records() {
             let key = record.key;
-            // The lines are what is hashed, so the null token stands for a null input.
             let placement = match key {
-                Some(_) => question
+                Some(_) => placer
                     .place(key)
-                    .map_err(|why| why.with_context(&source.location(record.line)))?,
-                None => question.partitioner().place(None, question.partitions),
+                    .map_err(|error| error.with_context(&source.location(record.line)))?,
+                // Each line is the input of the hash. So a null is passed to the partitioner as it
+                // is, even if that partitioner would extract its input from a record's key.
+                None => placer.partitioner().place(None, placer.partition_count),
             };
-            if placement == Placement::Refused && refused.is_none() {
-                refused = Some((record.line, key.map(<[u8]>::to_vec)));
+            if placement == Placement::Refused && first_refused.is_none() {
+                first_refused =
+                    Some(RefusedKey { line: record.line, key: key.map(<[u8]>::to_vec) });
             }
-            answers.print(key, placement, out)?;
+            printer.print(key, placement, output)?;
         }
-        out.flush()?;
-        if !more? {
+        output.flush()?;
+        if !has_more? {
             break;
         }
     }
-    answers.end(out)?;
-    source.info().warnings.iter().for_each(|warning| print_note(warning));
-    match refused {
-        None => Ok(ExitCode::SUCCESS),
-        Some((line, key)) => {
-            out.flush()?;
-            let why = question.partitioner().partition(key.as_deref(), question.partitions);
-            if let Err(why) = why {
-                print_note(&format!("stdin:{line}: {why}"));
-            }
-            Ok(ExitCode::from(2))
-        }
+    printer.finish(output)?;
+    for warning in source.info().warnings {
+        print_note(&warning);
     }
+
+    let Some(RefusedKey { line, key }) = first_refused else { return Ok(ExitCode::SUCCESS) };
+    output.flush()?;
+    // `partition` returns the client's reason for refusing the key.
+    if let Err(error) = placer.partitioner().partition(key.as_deref(), placer.partition_count) {
+        print_note(&format!("stdin:{line}: {error}"));
+    }
+    Ok(ExitCode::from(EXIT_ERROR))
 }
 
 const EXAMPLES: &str = r"Examples:

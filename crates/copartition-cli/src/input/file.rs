@@ -1,4 +1,7 @@
-//! Opens and reads a file as the flags describe it.
+//! The flags that describe a file of records, and the code that opens such a file.
+//!
+//! The flags become [`ReadOptions`]. `copartition-input` detects whatever they leave open, such as
+//! the file's format and the field that holds the key.
 
 use std::ffi::OsString;
 use std::fs::File;
@@ -19,15 +22,16 @@ use crate::error::{CliError, CliResult};
 use crate::progress::ProgressReader;
 use crate::stderr::print_note;
 
-/// What a command wants of a file.
+/// What a command needs from a file. Format detection uses it to choose the fields to read.
 #[derive(Clone, Default)]
 pub(crate) struct ReadRequirements {
     pub(crate) purpose: ReadPurpose,
-    pub(crate) partitions: Option<PartitionCount>,
-    pub(crate) by: Option<LabelSource>,
+    pub(crate) partition_count: Option<PartitionCount>,
+    /// What `identify --by` groups the records by.
+    pub(crate) label: Option<LabelSource>,
 }
 
-/// How to read records from files.
+/// The flags that say how to read records from files.
 #[derive(Args, Default)]
 pub(crate) struct FileArgs {
     /// The input's format [default: detected; tables, JSON, lists of keys and the dumps of the usual
@@ -75,54 +79,58 @@ pub(crate) struct FileArgs {
     /// of keys, and even if a tool seems to have changed them
     #[arg(long)]
     exact_bytes: bool,
-    /// Whether to read all fields, to choose a key from them.
+    /// Whether to read every field as a candidate key, as `choose-key` does.
     #[arg(skip)]
-    is_events: bool,
+    reads_all_fields: bool,
 }
 
 impl FileArgs {
-    /// Reads events with all their fields.
+    /// Builds the settings for `choose-key`, which reads events with all their fields.
     pub(crate) fn for_events(
         input: Option<InputFormat>,
         weight_field: Option<String>,
         null_token: Option<OsString>,
     ) -> Self {
-        Self { input, weight_field, null_token, is_events: true, ..Self::default() }
+        Self { input, weight_field, null_token, reads_all_fields: true, ..Self::default() }
     }
 
-    /// The flags that were given, with their values.
-    pub(crate) fn arguments(&self, redact: bool) -> Vec<String> {
-        let key_format = self.key_format.map(|format| format.name().to_owned());
-        // A null token is a part of the keys: do not show it.
-        let null_token = self.null_token.as_ref().map(|token| match redact {
-            true => "...".into(),
-            false => token.to_string_lossy().into_owned(),
-        });
-        let input = self.input.map(|format| ("--input", Some(format.name().to_owned())));
-        let key_fields = self.key_field.iter().map(|field| ("--key-field", Some(field.clone())));
-        let others = [
-            ("--key-field-separator", self.key_field_separator.clone()),
-            ("--partition-field", self.partition_field.clone()),
-            ("--weight-field", self.weight_field.clone()),
-            ("--offset-field", self.offset_field.clone()),
-            ("--timestamp-field", self.timestamp_field.clone()),
-            ("--value-field", self.value_field.clone()),
-            ("--null-token", null_token),
-            ("--key-format", key_format),
-            ("--line-format", self.line_format.clone()),
-            ("--date-order", self.date_order.map(|order| order.name().into())),
-        ];
-        input
-            .into_iter()
-            .chain(key_fields)
-            .chain(others)
-            .filter_map(|(flag, value)| Some(shell_quote_option(flag, &value?)))
-            .chain(self.exact_bytes.then(|| "--exact-bytes".into()))
-            .collect()
+    /// Formats the flags that are set, for a suggested command that reads the same files.
+    pub(crate) fn to_cli_arguments(&self, redact: bool) -> Vec<String> {
+        // The null token occurs among the keys, so `--redact` hides it too.
+        let null_token = self
+            .null_token
+            .as_ref()
+            .map(|token| if redact { "...".into() } else { token.to_string_lossy() });
+
+        let mut arguments = Vec::new();
+        let mut push = |flag: &str, value: Option<&str>| {
+            if let Some(value) = value {
+                arguments.push(shell_quote_option(flag, value));
+            }
+        };
+        push("--input", self.input.map(InputFormat::name));
+        for field in &self.key_field {
+            push("--key-field", Some(field));
+        }
+        push("--key-field-separator", self.key_field_separator.as_deref());
+        push("--partition-field", self.partition_field.as_deref());
+        push("--weight-field", self.weight_field.as_deref());
+        push("--offset-field", self.offset_field.as_deref());
+        push("--timestamp-field", self.timestamp_field.as_deref());
+        push("--value-field", self.value_field.as_deref());
+        push("--null-token", null_token.as_deref());
+        push("--key-format", self.key_format.map(KeyFormat::name));
+        push("--line-format", self.line_format.as_deref());
+        push("--date-order", self.date_order.map(DateOrder::name));
+        if self.exact_bytes {
+            arguments.push("--exact-bytes".into());
+        }
+        arguments
     }
 
-    /// A given flag that only works with files.
-    pub(super) fn flag(&self) -> Option<&'static str> {
+    /// Returns the first of these flags that is set, for the error when the input is a live topic.
+    /// `--key-format` with its default value does not count.
+    pub(super) fn first_specified_flag(&self) -> Option<&'static str> {
         [
             ("--input", self.input.is_some()),
             ("--key-field", !self.key_field.is_empty()),
@@ -139,129 +147,161 @@ impl FileArgs {
             ("--exact-bytes", self.exact_bytes),
         ]
         .into_iter()
-        .find_map(|(flag, is_given)| is_given.then_some(flag))
+        .find_map(|(flag, is_set)| is_set.then_some(flag))
     }
 
-    fn key(&self) -> CliResult<Option<KeyField>> {
-        match (self.key_field.as_slice(), &self.key_field_separator) {
-            ([], None) => Ok(self.is_events.then_some(KeyField::AllFields)),
-            ([one], None) => Ok(Some(KeyField::Single(one.clone()))),
-            (few @ ([] | [_]), Some(_)) => Err(CliError::Message(format!(
-                "--key-field must be given twice or more for --key-field-separator, got {}",
-                few.len()
-            ))),
-            (several, separator) => {
-                let separator = separator.as_deref().unwrap_or(KEY_SEPARATOR);
-                Ok(Some(KeyField::Joined(several.into(), separator.into())))
-            }
+    /// Opens the file at `path`, and passes its records to `consume`. Prints on stderr which format
+    /// was detected, and afterwards any warnings about the file.
+    pub(crate) fn read<E>(
+        &self,
+        path: &OsString,
+        requirements: &ReadRequirements,
+        consume: &mut impl FnMut(&mut dyn RecordSource) -> Result<(), E>,
+    ) -> CliResult<()>
+    where
+        CliError: From<E>,
+    {
+        let DetectedInput { mut source, note, partition_hint, .. } =
+            self.open(path, requirements)?;
+        if let Some(note) = note {
+            print_note(&note);
         }
+
+        let result = consume(source.as_mut());
+
+        let print_warnings = || {
+            for warning in source.info().warnings {
+                print_note(&warning);
+            }
+        };
+        result.map_err(|error| match CliError::from(error) {
+            CliError::Analysis(error) if error.kind() == ErrorKind::MissingPartition => {
+                error.with_hint(&partition_hint).into()
+            }
+            CliError::Analysis(error) if error.kind() == ErrorKind::MissingTimestamp => {
+                // If the file has timestamps that could not be parsed, a warning explains that.
+                print_warnings();
+                error.with_hint("; name its field with --timestamp-field").into()
+            }
+            error => error,
+        })?;
+        print_warnings();
+        Ok(())
     }
 
-    fn file(&self, path: &OsString, wanted: &ReadRequirements) -> CliResult<DetectedInput> {
-        let fields = ReadOptions {
-            key_field: self.key()?,
+    /// Opens a file, or stdin for `-`, and detects its format.
+    fn open(&self, path: &OsString, requirements: &ReadRequirements) -> CliResult<DetectedInput> {
+        let options = self.to_read_options(requirements)?;
+        let name = path.to_string_lossy();
+        let with_name = |error: io::Error| CliError::Message(format!("{name}: {error}"));
+        if name == "-" {
+            let format = self.stdin_format(&options);
+            let reader = wrap_reader(io::stdin(), format, &options).map_err(with_name)?;
+            return Ok(detect(format, "stdin", reader, &options)?);
+        }
+
+        let mut file = File::open(path).map_err(with_name)?;
+        let metadata = file.metadata().map_err(with_name)?;
+        let options = ReadOptions { is_file: metadata.is_file(), ..options };
+        let is_parquet = match self.input.or_else(|| InputFormat::from_file_name(&name)) {
+            Some(format) => format == InputFormat::Parquet,
+            None => metadata.is_file() && starts_like_parquet(&mut file).map_err(with_name)?,
+        };
+        if is_parquet {
+            return Ok(copartition_input::open_parquet(&name, file, &options)?);
+        }
+
+        let reader = wrap_reader(file, self.input, &options).map_err(with_name)?;
+        let reader = Box::new(ProgressReader::new(&name, metadata.len(), reader));
+        Ok(detect(self.input, &name, reader, &options)?)
+    }
+
+    /// Returns the format of stdin, or `None` if it must be detected.
+    ///
+    /// Someone who types keys into `place -` waits for each result. So input from a terminal is
+    /// read as one key per line, whatever the first key looks like, unless a flag says otherwise.
+    fn stdin_format(&self, options: &ReadOptions) -> Option<InputFormat> {
+        let is_interactive = options.purpose == ReadPurpose::EachKey && io::stdin().is_terminal();
+        let has_fields = options.key_field.is_some() || options.line_format.is_some();
+        if self.input.is_none() && is_interactive && !has_fields {
+            return Some(InputFormat::Lines);
+        }
+        self.input
+    }
+
+    fn to_read_options(&self, requirements: &ReadRequirements) -> CliResult<ReadOptions> {
+        Ok(ReadOptions {
+            key_field: self.to_key_field()?,
             partition_field: self.partition_field.clone(),
             weight_field: self.weight_field.clone(),
             offset_field: self.offset_field.clone(),
             timestamp_field: self.timestamp_field.clone(),
             value_field: self.value_field.clone(),
-            group_by: wanted.by.clone(),
+            group_by: requirements.label.clone(),
             null_token: self.null_token.as_ref().map(|token| token.as_encoded_bytes().to_vec()),
             key_format: self.key_format.unwrap_or_default(),
             is_key_format_explicit: self.key_format.is_some(),
             exact_bytes: self.exact_bytes,
             line_format: self.line_format.clone(),
             date_order: self.date_order,
-            partition_count: wanted.partitions,
-            purpose: wanted.purpose,
+            partition_count: requirements.partition_count,
+            purpose: requirements.purpose,
             ..ReadOptions::default()
-        };
-        let name = path.to_string_lossy();
-        let fail = |why: io::Error| CliError::Message(format!("{name}: {why}"));
-        if name == "-" {
-            // Someone who types keys waits for each answer, whatever the first key looks like.
-            let is_typed = wanted.purpose == ReadPurpose::EachKey && io::stdin().is_terminal();
-            let is_list = is_typed && fields.key_field.is_none() && fields.line_format.is_none();
-            let format = self.input.or(is_list.then_some(InputFormat::Lines));
-            return Ok(detect(
-                format,
-                "stdin",
-                stream(io::stdin(), format, &fields).map_err(fail)?,
-                &fields,
-            )?);
-        }
-        let mut file = File::open(path).map_err(fail)?;
-        let metadata = file.metadata().map_err(fail)?;
-        let fields = ReadOptions { is_file: metadata.is_file(), ..fields };
-        let is_parquet = match self.input.or_else(|| InputFormat::from_file_name(&name)) {
-            Some(format) => format == InputFormat::Parquet,
-            None => metadata.is_file() && starts_like_parquet(&mut file).map_err(fail)?,
-        };
-        if is_parquet {
-            return Ok(copartition_input::open_parquet(&name, file, &fields)?);
-        }
-        let file = stream(file, self.input, &fields).map_err(fail)?;
-        Ok(detect(
-            self.input,
-            &name,
-            Box::new(ProgressReader::new(&name, metadata.len(), file)),
-            &fields,
-        )?)
+        })
     }
 
-    /// Calls `each` with a file, and prints what was detected and warnings.
-    pub(crate) fn read<E>(
-        &self,
-        path: &OsString,
-        wanted: &ReadRequirements,
-        each: &mut impl FnMut(&mut dyn RecordSource) -> Result<(), E>,
-    ) -> CliResult<()>
-    where
-        CliError: From<E>,
-    {
-        let DetectedInput { mut source, note: detected, partition_hint, .. } =
-            self.file(path, wanted)?;
-        detected.inspect(|detected| print_note(detected));
-        let read = each(source.as_mut());
-        let warn = || source.info().warnings.iter().for_each(|warning| print_note(warning));
-        read.map_err(|why| match CliError::from(why) {
-            CliError::Analysis(why) if why.kind() == ErrorKind::MissingPartition => {
-                why.with_hint(&partition_hint).into()
+    /// Combines `--key-field` and `--key-field-separator`. Returns `None` if the key field must be
+    /// detected.
+    fn to_key_field(&self) -> CliResult<Option<KeyField>> {
+        match (self.key_field.as_slice(), &self.key_field_separator) {
+            ([], None) => Ok(self.reads_all_fields.then_some(KeyField::AllFields)),
+            ([field], None) => Ok(Some(KeyField::Single(field.clone()))),
+            ([] | [_], Some(_)) => Err(CliError::Message(format!(
+                "--key-field must be given twice or more for --key-field-separator, got {}",
+                self.key_field.len()
+            ))),
+            (fields, separator) => {
+                let separator = separator.as_deref().unwrap_or(KEY_SEPARATOR);
+                Ok(Some(KeyField::Joined(fields.into(), separator.into())))
             }
-            CliError::Analysis(why) if why.kind() == ErrorKind::MissingTimestamp => {
-                // A warning names the cause if the times could not be read.
-                warn();
-                why.with_hint("; name its field with --timestamp-field").into()
-            }
-            why => why,
-        })?;
-        warn();
-        Ok(())
+        }
     }
 }
 
-/// A program may write a key into a pipe and wait for its answer, so the detection must see the pauses.
-fn stream(
-    input: impl Read + Send + 'static,
+/// Boxes `reader`, and wraps it in a [`PipeReader`] if its writer may be waiting for results.
+///
+/// A program can write one key into a pipe, and wait for the partition before it writes the next.
+/// Format detection must notice that pause, or it would wait forever for more input.
+fn wrap_reader(
+    reader: impl Read + Send + 'static,
     format: Option<InputFormat>,
-    fields: &ReadOptions,
+    options: &ReadOptions,
 ) -> io::Result<Box<dyn Read>> {
-    let is_waited_for = fields.purpose == ReadPurpose::EachKey && !fields.is_file;
-    Ok(match format {
-        // A list needs no detection, and a table is only answered after its first rows.
-        Some(InputFormat::Lines | InputFormat::Csv | InputFormat::Tsv) => Box::new(input),
-        _ if is_waited_for => Box::new(PipeReader::new(input)?),
-        _ => Box::new(input),
-    })
+    let writer_may_wait = options.purpose == ReadPurpose::EachKey && !options.is_file;
+    // A list of keys needs no detection, and a table gives no results until its first rows are
+    // read.
+    let ignores_pauses =
+        matches!(format, Some(InputFormat::Lines | InputFormat::Csv | InputFormat::Tsv));
+    if writer_may_wait && !ignores_pauses {
+        Ok(Box::new(PipeReader::new(reader)?))
+    } else {
+        Ok(Box::new(reader))
+    }
 }
 
+/// Returns whether a file starts like a Parquet file, and rewinds it.
 fn starts_like_parquet(file: &mut File) -> io::Result<bool> {
-    let mut start = Vec::new();
-    file.take(5).read_to_end(&mut start)?;
+    // Parquet's magic number, followed by the first byte of a Thrift page header. The fifth byte
+    // rules out a text file whose first key starts with "PAR1".
+    const PREFIX: &[u8] = b"PAR1\x15";
+
+    let mut head = Vec::new();
+    file.take(PREFIX.len() as u64).read_to_end(&mut head)?;
     file.rewind()?;
-    Ok(start == b"PAR1\x15")
+    Ok(head == PREFIX)
 }
 
+/// Returns the error for an argument that applies only to files, but is used with a live topic.
 pub(super) fn files_only_error(flag: &str) -> CliError {
     CliError::Message(format!(
         "{flag} is only for files: a live topic has its own keys and partitions"

@@ -6,15 +6,19 @@ use std::sync::{Arc, LazyLock};
 use signal_hook::consts::SIGINT;
 use signal_hook::flag::{register, register_conditional_shutdown};
 
-/// Makes the first Ctrl-C end the reading, so that there is an answer about what was read. The second one
-/// ends the process.
+use crate::error::EXIT_INTERRUPTED;
+
+/// Returns a flag that Ctrl-C sets. The first call installs the signal handlers.
+///
+/// Readers stop when the flag is set, so that the command can still report on the records read so
+/// far. A second Ctrl-C ends the process at once.
 pub(crate) fn ctrl_c_flag() -> &'static AtomicBool {
-    static STOPPED: LazyLock<Arc<AtomicBool>> = LazyLock::new(|| {
-        let stopped = Arc::new(AtomicBool::new(false));
-        // Without a handler, Ctrl-C ends the process as ever.
-        let _ = register_conditional_shutdown(SIGINT, 130, Arc::clone(&stopped));
-        let _ = register(SIGINT, Arc::clone(&stopped));
-        stopped
+    static FLAG: LazyLock<Arc<AtomicBool>> = LazyLock::new(|| {
+        let flag = Arc::new(AtomicBool::new(false));
+        // Errors are ignored: without a handler, Ctrl-C simply ends the process.
+        let _ = register_conditional_shutdown(SIGINT, EXIT_INTERRUPTED.into(), Arc::clone(&flag));
+        let _ = register(SIGINT, Arc::clone(&flag));
+        flag
     });
-    &STOPPED
+    &FLAG
 }

@@ -1,3 +1,15 @@
+//! The flags for reading a live topic from a broker, and the reader that they open.
+//!
+//! The flags follow those of kcat and Kafka's own tools. They form three nested groups, so that
+//! each command can take as much as it needs:
+//!
+//! - [`ConnectionArgs`] says how to reach a cluster.
+//! - [`BrokerArgs`] adds which records of a topic to read.
+//! - [`LiveTopicArgs`] adds the name of one topic.
+//!
+//! `compare` can read from several clusters, each with its own properties file from
+//! `--config NAME=FILE`. That file is the parameter `cluster_config`, and replaces `-b` and `-F`.
+
 use std::ffi::OsString;
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,15 +23,17 @@ use copartition_analysis::records::{Batch, LabelSource, RecordFilter, RecordSour
 use copartition_analysis::report::shell_quote_option;
 use copartition_input::{OffsetRange, Properties, TokenCommand, TopicReader, TopicRequest};
 
+use super::properties::read_properties;
 use crate::error::CliResult;
 use crate::progress::Progress;
 use crate::secret::redact_property;
 use crate::stderr::print_note;
 
-/// Set at each flag: a heading for all would also apply to the flags that follow.
+/// The heading of these flags in the help. It is set on each flag, because a heading on the struct
+/// would also apply to the flags that follow the struct.
 const HELP_HEADING: &str = "Live topic";
 
-/// A topic on a broker, with the flags of kcat and of Kafka's own tools.
+/// The flags that name one live topic and say how to read it.
 #[derive(Args)]
 pub(super) struct LiveTopicArgs {
     /// The topic to read, up to its current end. Read-only: joins no group, commits nothing
@@ -35,7 +49,8 @@ pub(super) struct LiveTopicArgs {
     pub(super) broker: BrokerArgs,
 }
 
-/// How to read topics. Its flags need an argument, or a group of arguments, with the id `topic`.
+/// The flags that say how to read live topics. They require the command to have an argument or an
+/// argument group with the id `topic`.
 #[derive(Args)]
 pub(crate) struct BrokerArgs {
     #[command(flatten)]
@@ -60,7 +75,8 @@ pub(crate) struct BrokerArgs {
     sample: Option<u64>,
 }
 
-/// How to connect to a cluster. Its flags need an argument with the id `topic`.
+/// The flags that say how to connect to a cluster. They require the command to have an argument or
+/// an argument group with the id `topic`.
 #[derive(Args)]
 pub(crate) struct ConnectionArgs {
     /// The bootstrap servers, as HOST:PORT,...
@@ -88,7 +104,7 @@ pub(crate) struct ConnectionArgs {
     pub(crate) timeout: Duration,
 }
 
-/// Which records of transactions are read.
+/// The values of `--isolation`, which are those of the consumer property `isolation.level`.
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Isolation {
     #[value(name = "read_committed")]
@@ -98,12 +114,16 @@ enum Isolation {
 }
 
 impl LiveTopicArgs {
-    /// As for [`BrokerArgs::arguments`].
-    pub(super) fn arguments(&self) -> Vec<String> {
-        self.topic.iter().flat_map(|topic| self.broker.arguments(topic, None)).collect()
+    /// Formats the flags with which a suggested command reads the same topic. Returns no flags if
+    /// `-t` is absent.
+    pub(super) fn to_cli_arguments(&self) -> Vec<String> {
+        match &self.topic {
+            Some(topic) => self.broker.to_cli_arguments(topic, None),
+            None => Vec::new(),
+        }
     }
 
-    pub(super) fn is_asked(&self) -> bool {
+    pub(super) fn is_specified(&self) -> bool {
         self.topic.is_some()
     }
 
@@ -111,268 +131,226 @@ impl LiveTopicArgs {
         self.topic.as_deref()
     }
 
-    /// Opens the topic and prints its partition count.
+    /// Opens the topic of `-t` with [`BrokerArgs::open`]. Returns `None` if the flag is absent.
     pub(super) fn open(
         &self,
-        given: Option<PartitionCount>,
-        by: Option<LabelSource>,
-        part: &RecordFilter,
+        explicit_count: Option<PartitionCount>,
+        label: Option<LabelSource>,
+        filter: &RecordFilter,
     ) -> CliResult<Option<LiveTopic>> {
-        let open = |name: &String| self.broker.open_by(name, None, given, by, part);
-        self.topic.as_ref().map(open).transpose()
+        let Some(name) = &self.topic else { return Ok(None) };
+        self.broker.open(name, None, explicit_count, label, filter).map(Some)
     }
 }
 
 impl BrokerArgs {
-    pub(super) fn is_sample(&self) -> bool {
+    /// Returns whether `--sample` is set.
+    pub(super) fn is_record_sample(&self) -> bool {
         self.sample.is_some()
     }
 
-    /// As for [`ConnectionArgs::arguments`].
-    pub(crate) fn arguments(&self, topic: &str, config: Option<&OsString>) -> Vec<String> {
-        self.connection.arguments(topic, config)
+    /// Formats the connection flags with which a suggested command reads `topic`, without secrets.
+    pub(crate) fn to_cli_arguments(
+        &self,
+        topic: &str,
+        cluster_config: Option<&OsString>,
+    ) -> Vec<String> {
+        self.connection.to_cli_arguments(Some(topic), cluster_config)
     }
 
-    /// Opens a topic and prints its partition count; `config` is a file of properties that replaces
-    /// `--bootstrap-server` and `--command-config`.
+    /// Connects to the topic `name`, and prints its partition count on stderr.
+    ///
+    /// `explicit_count` is the value of `-n`, which is only used to point out a difference. `label`
+    /// is what `identify --by` groups records by. The start time of `filter` decides where reading
+    /// starts, unless `--offset` does.
     pub(crate) fn open(
         &self,
         name: &str,
-        config: Option<&OsString>,
-        given: Option<PartitionCount>,
-        part: &RecordFilter,
+        cluster_config: Option<&OsString>,
+        explicit_count: Option<PartitionCount>,
+        label: Option<LabelSource>,
+        filter: &RecordFilter,
     ) -> CliResult<LiveTopic> {
-        self.open_by(name, config, given, None, part)
+        let mut properties = self.connection.load_properties(cluster_config)?;
+        if let Some(isolation) = self.isolation {
+            let level = isolation.to_possible_value();
+            properties.add("isolation.level", level.as_ref().map_or("", |level| level.get_name()));
+        }
+        let offsets = OffsetRange::parse(&self.offset)?;
+        offsets.check_period(filter.since, filter.until)?;
+
+        let reader = TopicReader::open(TopicRequest {
+            topic: name.into(),
+            properties,
+            offsets: offsets.with_default_start(filter.since),
+            max_records: self.sample,
+            group_by: label,
+            timeout: self.connection.timeout,
+        })?;
+        self.print_topic_notes(name, &reader, explicit_count);
+        Ok(LiveTopic::new(reader))
     }
 
-    /// The same, with what records are grouped by.
-    fn open_by(
+    /// Prints a newly opened topic's partition count, and anything that limits what is read.
+    fn print_topic_notes(
         &self,
         name: &str,
-        config: Option<&OsString>,
-        given: Option<PartitionCount>,
-        by: Option<LabelSource>,
-        part: &RecordFilter,
-    ) -> CliResult<LiveTopic> {
-        let mut request = TopicRequest { group_by: by, ..self.request(name, config)? };
-        request.offsets.check_period(part.since, part.until)?;
-        request.offsets = request.offsets.with_default_start(part.since);
-        let topic = TopicReader::open(request)?;
-        let ignored = topic.ignored_properties();
-        if !ignored.is_empty() {
-            let ignored = ignored.join(", ");
-            print_note(&format!("ignored properties, which librdkafka does not have: {ignored}"));
-        }
-        let now = topic.partition_count();
-        let count = now.get();
-        let partitions = if count == 1 { "partition" } else { "partitions" };
-        print_note(&match given.filter(|given| *given != now) {
-            Some(given) => {
-                format!("{name}: {count} {partitions} now, but read as one with {}", given.get())
+        reader: &TopicReader,
+        explicit_count: Option<PartitionCount>,
+    ) {
+        print_ignored_properties(reader.ignored_properties());
+
+        let count = reader.partition_count().get();
+        let noun = if count == 1 { "partition" } else { "partitions" };
+        match explicit_count.map(PartitionCount::get) {
+            Some(explicit) if explicit != count => {
+                print_note(&format!("{name}: {count} {noun} now, but read as one with {explicit}"));
             }
-            None => format!("{name}: {count} {partitions} now"),
-        });
-        if let Some(most) = self.sample {
+            _ => print_note(&format!("{name}: {count} {noun} now")),
+        }
+
+        if let Some(max_records) = self.sample {
             print_note(&format!(
-                "{name}: a sample of at most {most} records, evenly from the partitions"
+                "{name}: a sample of at most {max_records} records, evenly from the partitions"
             ));
         }
-        if let Some(hidden) = topic.info().hidden_offsets {
+        if let Some(hidden) = reader.info().hidden_offsets {
             print_note(&format!(
                 "{name}: an open transaction hides {} of its offsets",
                 hidden.count
             ));
         }
-        Ok(LiveTopic::new(topic))
-    }
-
-    fn request(&self, topic: &str, config: Option<&OsString>) -> CliResult<TopicRequest> {
-        let mut properties = self.connection.properties(config)?;
-        if let Some(isolation) = self.isolation {
-            let level = isolation.to_possible_value();
-            properties.add("isolation.level", level.as_ref().map_or("", |level| level.get_name()));
-        }
-        Ok(TopicRequest {
-            topic: topic.into(),
-            properties,
-            offsets: OffsetRange::parse(&self.offset)?,
-            max_records: self.sample,
-            group_by: None,
-            timeout: self.connection.timeout,
-        })
     }
 }
 
 impl ConnectionArgs {
-    /// Whether to ask a cluster, if no other argument decides that.
-    pub(crate) fn is_asked(&self) -> bool {
+    /// Returns whether `-b`, `-X`, `-F` or `--token-command` is set. `group` connects only then.
+    pub(crate) fn is_specified(&self) -> bool {
         self.bootstrap_server.is_some()
             || !self.property.is_empty()
             || self.command_config.is_some()
             || self.token_command.is_some()
     }
 
-    /// The flags with which a command reads a topic; `config` is as for
-    /// [`properties`](Self::properties).
-    pub(crate) fn arguments(&self, topic: &str, config: Option<&OsString>) -> Vec<String> {
-        self.flags(Some(topic), config)
+    /// Formats the flags with which a suggested command connects to the same cluster, and reads
+    /// `topic` if there is one. Values that may be secret are left out.
+    pub(crate) fn to_cli_arguments(
+        &self,
+        topic: Option<&str>,
+        cluster_config: Option<&OsString>,
+    ) -> Vec<String> {
+        let mut arguments = Vec::new();
+        if cluster_config.is_none()
+            && let Some(servers) = &self.bootstrap_server
+        {
+            arguments.push(shell_quote_option("-b", servers));
+        }
+        if let Some(file) = cluster_config.or(self.command_config.as_ref()) {
+            arguments.push(shell_quote_option("-F", &file.to_string_lossy()));
+        }
+        if let Some(command) = self.token_command_for(cluster_config) {
+            arguments.push(shell_quote_option("--token-command", &TokenCommand::redact(command)));
+        }
+        if let Some(topic) = topic {
+            arguments.push(shell_quote_option("-t", topic));
+        }
+        for property in &self.property {
+            arguments.push(format!("-X {}", redact_property(property)));
+        }
+        arguments
     }
 
-    /// The same without a topic.
-    pub(crate) fn cluster_arguments(&self) -> Vec<String> {
-        self.flags(None, None)
-    }
-
-    fn flags(&self, topic: Option<&str>, config: Option<&OsString>) -> Vec<String> {
-        let ConnectionArgs { bootstrap_server, property, command_config, .. } = self;
-        let server = bootstrap_server.as_deref().filter(|_| config.is_none());
-        let file = config.or(command_config.as_ref()).map(|file| file.to_string_lossy());
-        let token = self.token_command_for(config).map(TokenCommand::redact);
-        let flags = [
-            ("-b", server),
-            ("-F", file.as_deref()),
-            ("--token-command", token.as_deref()),
-            ("-t", topic),
-        ];
-        let flags = flags.map(|(flag, value)| Some(shell_quote_option(flag, value?)));
-        let properties =
-            property.iter().map(|property| format!("-X {}", redact_property(property)));
-        flags.into_iter().flatten().chain(properties).collect()
-    }
-
-    /// Reads the properties; `config` replaces `--command-config`.
-    pub(crate) fn properties(&self, config: Option<&OsString>) -> CliResult<Properties> {
-        let mut properties =
-            read_properties(config.or(self.command_config.as_ref()), &self.property)?;
-        if let Some(servers) = self.bootstrap_server.as_ref().filter(|_| config.is_none()) {
+    /// Collects the client properties from the environment, the properties file and the flags.
+    /// With `--token-command`, it also waits for the first token.
+    pub(crate) fn load_properties(
+        &self,
+        cluster_config: Option<&OsString>,
+    ) -> CliResult<Properties> {
+        let file = cluster_config.or(self.command_config.as_ref());
+        let mut properties = read_properties(file, &self.property)?;
+        if cluster_config.is_none()
+            && let Some(servers) = &self.bootstrap_server
+        {
             properties.add("bootstrap.servers", servers);
         }
-        if let Some(text) = self.token_command_for(config) {
+        if let Some(text) = self.token_command_for(cluster_config) {
             let command = Arc::new(TokenCommand::new(text, self.timeout)?);
             properties.set_token_command(Arc::clone(&command))?;
-            // The first run happens here, so that its time does not count as the broker's.
+            // Run the command now, so that its time does not count against the broker's timeout.
             command.wait_for_valid_token(|| false).map_err(Error::new)?;
         }
         Ok(properties)
     }
 
-    /// Of several clusters, only those get the token whose file asks for one.
-    fn token_command_for(&self, config: Option<&OsString>) -> Option<&str> {
-        let asks = || read_properties(config, &self.property).is_ok_and(|it| it.needs_token());
-        self.token_command.as_deref().filter(|_| config.is_none() || asks())
+    /// Returns the value of `--token-command` if it applies to the cluster. A cluster with its own
+    /// properties file gets the token only if its authentication settings need one.
+    fn token_command_for(&self, cluster_config: Option<&OsString>) -> Option<&str> {
+        let command = self.token_command.as_deref()?;
+        let applies = cluster_config.is_none()
+            || read_properties(cluster_config, &self.property)
+                .is_ok_and(|properties| properties.needs_token());
+        applies.then_some(command)
     }
 }
 
-/// Reads the properties of the environment, of the file or else of kcat's, and of `NAME=VALUE` pairs.
-pub(crate) fn read_properties<'a>(
-    file: Option<&OsString>,
-    pairs: impl IntoIterator<Item = &'a String>,
-) -> CliResult<Properties> {
-    let mut properties = of_rpk();
-    if let Some(file) = file.cloned().or_else(kcat_config).filter(|file| !file.is_empty()) {
-        properties.read_file(&file)?;
+/// Prints the names of the properties that librdkafka does not support, if there are any.
+pub(crate) fn print_ignored_properties(names: &[String]) {
+    if !names.is_empty() {
+        let names = names.join(", ");
+        print_note(&format!("ignored properties, which librdkafka does not have: {names}"));
     }
-    for pair in pairs {
-        properties.add_pair(pair)?;
-    }
-    Ok(properties)
 }
 
-/// The file from which kcat reads its configuration.
-fn kcat_config() -> Option<OsString> {
-    std::env::var_os("KCAT_CONFIG").or_else(|| {
-        let file = std::env::home_dir()?.join(".config/kcat.conf");
-        file.exists().then(|| file.into())
-    })
-}
-
-/// The environment variables with which Redpanda's `rpk` connects, as properties.
-fn of_rpk() -> Properties {
-    let given = |name: &str| std::env::var(name).ok().filter(|value| !value.is_empty());
-    let mut properties = Properties::default();
-    let Some(servers) = given("RPK_BROKERS") else { return properties };
-    properties.add("bootstrap.servers", &servers);
-    let files = [
-        ("RPK_TLS_CA", "ssl.ca.location"),
-        ("RPK_TLS_CERT", "ssl.certificate.location"),
-        ("RPK_TLS_KEY", "ssl.key.location"),
-    ];
-    let files = files.map(|(name, property)| Some((property, given(name)?)));
-    let files: Vec<_> = files.into_iter().flatten().collect();
-    let has_tls = !files.is_empty() || given("RPK_TLS_ENABLED").is_some_and(|it| it == "true");
-    let user = given("RPK_USER");
-    let protocol = match (has_tls, user.is_some()) {
-        (false, false) => "PLAINTEXT",
-        (true, false) => "SSL",
-        (false, true) => "SASL_PLAINTEXT",
-        (true, true) => "SASL_SSL",
-    };
-    properties.add("security.protocol", protocol);
-    files.iter().for_each(|(property, file)| properties.add(property, file));
-    if let Some(user) = user {
-        let mechanism = given("RPK_SASL_MECHANISM").unwrap_or("SCRAM-SHA-256".into());
-        properties.add("sasl.mechanism", &mechanism);
-        properties.add("sasl.username", &user);
-        properties.add("sasl.password", &given("RPK_PASS").unwrap_or_default());
-    }
-    properties
-}
-
-/// Whether a broker is known without an argument.
-pub(crate) fn has_default_broker() -> bool {
-    kcat_config().is_some_and(|file| !file.is_empty())
-        || of_rpk().get("bootstrap.servers").is_some()
-}
-
-/// A live topic that shows its progress.
+/// A [`TopicReader`] that shows its progress on the terminal.
 pub(crate) struct LiveTopic {
-    topic: TopicReader,
-    length: u64,
+    reader: TopicReader,
+    /// The number of offsets that remained to be read when `progress` was started.
+    total_offsets: u64,
     progress: Progress,
 }
 
 impl LiveTopic {
-    fn new(topic: TopicReader) -> Self {
-        let length = topic.remaining_offsets();
-        let progress = Progress::new(topic.name(), length);
-        Self { topic, length, progress }
+    fn new(reader: TopicReader) -> Self {
+        let total_offsets = reader.remaining_offsets();
+        let progress = Progress::new(reader.name(), total_offsets);
+        Self { reader, total_offsets, progress }
     }
 
     pub(crate) fn partition_count(&self) -> PartitionCount {
-        self.topic.partition_count()
+        self.reader.partition_count()
     }
 
-    /// Reads only some of the partitions from now on.
-    pub(crate) fn select_partitions(&mut self, is_wanted: impl Fn(u32) -> bool) {
-        self.topic.select_partitions(is_wanted);
-        self.length = self.topic.remaining_offsets();
-        self.progress = Progress::new(self.topic.name(), self.length);
+    /// Reads only the selected partitions from now on, and restarts the progress display.
+    pub(crate) fn select_partitions(&mut self, is_selected: impl Fn(u32) -> bool) {
+        self.reader.select_partitions(is_selected);
+        self.total_offsets = self.reader.remaining_offsets();
+        self.progress = Progress::new(self.reader.name(), self.total_offsets);
     }
 }
 
 impl RecordSource for LiveTopic {
     fn name(&self) -> &str {
-        self.topic.name()
+        self.reader.name()
     }
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
-        let read = self.topic.read(batch)?;
-        self.progress.set_position(self.length - self.topic.remaining_offsets());
-        Ok(read)
+        let has_more = self.reader.read(batch)?;
+        self.progress.set_position(self.total_offsets - self.reader.remaining_offsets());
+        Ok(has_more)
     }
 
     fn is_compacted(&self) -> Option<bool> {
-        self.topic.is_compacted()
+        self.reader.is_compacted()
     }
 
     fn info(&self) -> SourceInfo<'_> {
-        SourceInfo { partition_count: Some(self.topic.partition_count()), ..self.topic.info() }
+        SourceInfo { partition_count: Some(self.reader.partition_count()), ..self.reader.info() }
     }
 }
 
 fn parse_positive_u64(text: &str) -> Result<u64, &'static str> {
-    let least = |number: &u64| *number > 0;
-    parse_unsigned(text.as_bytes()).filter(least).ok_or("must be a whole number of 1 or more")
+    let number = parse_unsigned::<u64>(text.as_bytes()).filter(|number| *number > 0);
+    number.ok_or("must be a whole number of 1 or more")
 }
 
 fn parse_seconds(text: &str) -> Result<Duration, &'static str> {

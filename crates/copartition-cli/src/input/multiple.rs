@@ -1,4 +1,8 @@
-//! Several inputs to compare.
+//! The inputs of `copartition compare`: two or more topics, each in a file or on a broker.
+//!
+//! A live topic is named in one of two ways. `-t TOPIC` uses the cluster of `-b` and `-F`.
+//! `NAME:TOPIC` uses the cluster of `--config NAME=FILE`, so that topics on different clusters can
+//! be compared.
 
 use std::ffi::OsString;
 use std::path::Path;
@@ -13,13 +17,14 @@ use copartition_input::ReadPurpose;
 
 use super::file::{FileArgs, ReadRequirements, files_only_error};
 use super::file_names::display_file_name;
-use super::live;
-use super::selection::SelectionArgs;
+use super::live::{BrokerArgs, LiveTopic};
+use super::selection::{SelectionArgs, print_memory_limit_note};
 use crate::args::parse_partition_count;
 use crate::error::{CliError, CliResult};
 
-/// The inputs of a command that reads two or more.
+/// The arguments that name two or more topics.
 #[derive(Args)]
+// The broker flags require an argument or a group with the id `topic`.
 #[command(group = ArgGroup::new("topic").args(["topics", "config"]).multiple(true))]
 pub(crate) struct MultipleInputArgs {
     /// The files, each with the records of one topic; `-` is stdin. With --config NAME=FILE,
@@ -54,203 +59,254 @@ pub(crate) struct MultipleInputArgs {
     #[arg(long, value_name = "NAME=FILE", value_parser = parse_config, help_heading = "Live topic")]
     config: Vec<(String, OsString)>,
     #[command(flatten)]
-    broker: live::BrokerArgs,
+    broker: BrokerArgs,
 }
 
-/// One of several inputs, ready to be read.
-pub(crate) struct ComparedInput<'a> {
-    /// The input as it was given.
-    pub(crate) given: String,
-    /// The input's name in answers: the file's name without folders, unless another one has the
-    /// same name.
-    pub(crate) name: String,
-    /// The arguments with which a command reads only this input.
-    pub(crate) arguments: String,
-    count: PartitionCount,
-    from: From<'a>,
-    part: RecordFilter,
-}
-
-enum From<'a> {
-    File(&'a OsString, &'a FileArgs),
-    Topic(Box<live::LiveTopic>),
-}
-
-/// An input's name, and its kind.
-enum Asked<'a> {
+/// An input as the command line names it, before it is opened.
+enum InputSpec<'a> {
     File(&'a OsString),
-    Topic { name: String, topic: &'a str, config: Option<&'a OsString> },
+    Topic {
+        /// The argument, which is `TOPIC` or `NAME:TOPIC`.
+        full_name: &'a str,
+        topic: &'a str,
+        /// The file of `--config NAME=FILE`.
+        cluster_config: Option<&'a OsString>,
+    },
+}
+
+/// The values of `-n`, interpreted for a list of inputs.
+enum PartitionCounts {
+    Unspecified,
+    /// One count for every file. Live topics keep the count that their broker reports.
+    ForAllFiles(PartitionCount),
+    /// One count for each input, in the order of the inputs.
+    PerInput(Vec<PartitionCount>),
+}
+
+impl PartitionCounts {
+    /// Returns the count that the user has specified for `spec`, which is input number `index`.
+    fn get(&self, index: usize, spec: &InputSpec<'_>) -> Option<PartitionCount> {
+        match (self, spec) {
+            (Self::PerInput(counts), _) => counts.get(index).copied(),
+            (Self::ForAllFiles(count), InputSpec::File(_)) => Some(*count),
+            (Self::ForAllFiles(_), InputSpec::Topic { .. }) | (Self::Unspecified, _) => None,
+        }
+    }
 }
 
 impl MultipleInputArgs {
-    /// The most memory for the keys of each input, in bytes.
+    /// Returns the memory limit for the keys of each input, in bytes.
     pub(crate) fn key_memory(&self) -> usize {
-        let asked = self.asked().unwrap_or_default();
-        self.selection
-            .key_memory(asked.iter().filter(|it| matches!(it, Asked::Topic { .. })).count())
+        let specs = self.parse_specs().unwrap_or_default();
+        let live_topics = specs.iter().filter(|spec| matches!(spec, InputSpec::Topic { .. }));
+        self.selection.key_memory(live_topics.count())
     }
 
-    /// Prints that the keys of an input needed more.
-    pub(crate) fn say_full(&self, name: &str) {
-        SelectionArgs::say_full(name, self.key_memory());
+    /// Prints that the keys of the input `name` exceeded the memory limit.
+    pub(crate) fn print_memory_limit_note(&self, name: &str) {
+        print_memory_limit_note(name, self.key_memory());
     }
 
-    /// Connects to the live topics. Files are opened later, one by one. `redact` is whether no key
-    /// may be shown.
+    /// Validates the arguments, and connects to the live topics. Files are opened later, by
+    /// [`ComparedInput::read`]. With `redact`, the inputs' `cli_arguments` contain no key.
     pub(crate) fn open(&self, redact: bool) -> CliResult<Vec<ComparedInput<'_>>> {
-        let asked = self.asked()?;
-        let inputs = asked.len();
-        if inputs < 2 {
+        let specs = self.parse_specs()?;
+        let input_count = specs.len();
+        if input_count < 2 {
             return Err(CliError::Message(format!(
-                "at least two inputs must be given, got {inputs}"
+                "at least two inputs must be given, got {input_count}"
             )));
         }
         let counts = self.partitions.iter().map(|count| parse_partition_count(count));
         let counts = counts.collect::<Result<Vec<_>, _>>()?;
-        let has_files = asked.iter().any(|asked| matches!(asked, Asked::File(_)));
-        if let Some(flag) = self.file.flag().filter(|_| !has_files) {
+        let has_files = specs.iter().any(|spec| matches!(spec, InputSpec::File(_)));
+        if !has_files && let Some(flag) = self.file.first_specified_flag() {
             return Err(files_only_error(flag));
         }
-        let (of_files, of_each) = match counts.as_slice() {
-            [] => (None, None),
-            [one] if has_files => (Some(*one), None),
-            all if all.len() == inputs => (None, Some(all)),
-            all => {
+        let counts = match counts.as_slice() {
+            [] => PartitionCounts::Unspecified,
+            [count] if has_files => PartitionCounts::ForAllFiles(*count),
+            _ if counts.len() == input_count => PartitionCounts::PerInput(counts),
+            _ => {
                 return Err(CliError::Message(format!(
-                    "partition counts must be one for all files or one for each of the {inputs} \
-                     inputs, got {}",
-                    all.len()
+                    "partition counts must be one for all files or one for each of the \
+                     {input_count} inputs, got {}",
+                    counts.len()
                 )));
             }
         };
-        self.selection.say();
-        let part = self.selection.part()?;
-        let mut opened: Vec<ComparedInput<'_>> = asked
-            .into_iter()
-            .enumerate()
-            .map(|(place, asked)| {
-                let own = of_each.and_then(|counts| counts.get(place)).copied();
-                self.open_one(asked, own, of_files, part, redact)
-            })
-            .collect::<CliResult<_>>()?;
-        let names: Vec<String> = opened.iter().map(|one| one.name.clone()).collect();
-        for one in &mut opened {
-            if names.iter().filter(|name| **name == one.name).count() > 1 {
-                one.name.clone_from(&one.given);
-            }
-        }
-        Ok(opened)
-    }
+        self.selection.print_sample_note();
+        let filter = self.selection.to_filter()?;
 
-    fn asked(&self) -> CliResult<Vec<Asked<'_>>> {
-        let inputs = self.inputs.iter().map(|input| {
-            let topic = input.to_str().and_then(|text| text.split_once(':'));
-            let config = topic.and_then(|(name, topic)| {
-                let config = self.config.iter().find(|(config, _)| config == name);
-                config.map(|(_, file)| (topic, file))
-            });
-            match config {
-                Some((topic, file)) => {
-                    let name = input.to_string_lossy().into_owned();
-                    Asked::Topic { name, topic, config: Some(file) }
+        let mut inputs = Vec::new();
+        for (index, spec) in specs.into_iter().enumerate() {
+            let explicit_count = counts.get(index, &spec);
+            inputs.push(match spec {
+                InputSpec::File(path) => self.prepare_file(path, explicit_count, filter, redact)?,
+                InputSpec::Topic { full_name, topic, cluster_config } => {
+                    self.open_topic(full_name, topic, cluster_config, explicit_count, filter)?
                 }
-                None => Asked::File(input),
-            }
-        });
-        let topics = self.topics.iter().map(|topic| Asked::Topic {
-            name: topic.clone(),
-            topic,
-            config: None,
-        });
-        let asked: Vec<_> = inputs.chain(topics).collect();
-        let unused = self.config.iter().find(|(_, file)| {
-            !asked.iter().any(|asked| {
-                    matches!(asked, Asked::Topic { config: Some(config), .. } if *config == file)
-                })
-        });
-        if let Some((name, _)) = unused {
-            return Err(CliError::Message(format!(
-                "an input must be {name}:TOPIC for --config {name}, got none"
-            )));
+            });
         }
-        Ok(asked)
+        disambiguate_names(&mut inputs);
+        Ok(inputs)
     }
 
-    fn open_one<'a>(
+    /// Lists the positional inputs, followed by the topics of `-t`. Fails if no input uses the file
+    /// of a `--config` flag.
+    fn parse_specs(&self) -> CliResult<Vec<InputSpec<'_>>> {
+        let mut specs: Vec<_> = self.inputs.iter().map(|input| self.parse_spec(input)).collect();
+        for topic in &self.topics {
+            specs.push(InputSpec::Topic { full_name: topic, topic, cluster_config: None });
+        }
+
+        for (name, file) in &self.config {
+            let is_used = specs.iter().any(|spec| match spec {
+                InputSpec::Topic { cluster_config, .. } => *cluster_config == Some(file),
+                InputSpec::File(_) => false,
+            });
+            if !is_used {
+                return Err(CliError::Message(format!(
+                    "an input must be {name}:TOPIC for --config {name}, got none"
+                )));
+            }
+        }
+        Ok(specs)
+    }
+
+    /// Interprets a positional input. `NAME:TOPIC` is a live topic if a `--config` flag defines
+    /// `NAME`, and everything else is a file.
+    fn parse_spec<'a>(&'a self, input: &'a OsString) -> InputSpec<'a> {
+        if let Some(full_name) = input.to_str()
+            && let Some((cluster, topic)) = full_name.split_once(':')
+            && let Some((_, file)) = self.config.iter().find(|(name, _)| name == cluster)
+        {
+            return InputSpec::Topic { full_name, topic, cluster_config: Some(file) };
+        }
+        InputSpec::File(input)
+    }
+
+    /// Checks the arguments for one file, without opening the file.
+    fn prepare_file<'a>(
         &'a self,
-        asked: Asked<'a>,
-        own: Option<PartitionCount>,
-        of_files: Option<PartitionCount>,
-        part: RecordFilter,
+        path: &'a OsString,
+        explicit_count: Option<PartitionCount>,
+        filter: RecordFilter,
         redact: bool,
     ) -> CliResult<ComparedInput<'a>> {
-        match asked {
-            Asked::File(path) => {
-                let given = escape_invisible(&path.to_string_lossy()).into_owned();
-                let name = display_file_name(path);
-                if let Some((config, _)) =
-                    given.split_once(':').filter(|_| !Path::new(path).exists())
-                {
-                    return Err(CliError::Message(format!(
-                        "{given}: no such file, and no --config {config}=FILE that would make it a \
-                         topic"
-                    )));
-                }
-                let Some(count) = own.or(of_files) else {
-                    return Err(CliError::Message(format!(
-                        "{given}: the partition count of a file must be given with -n, got none: \
-                         `kafka-topics.sh --describe` prints it (-n 12, or -n 12,6 for two files)"
-                    )));
-                };
-                let words =
-                    [shell_quote_path(&path.to_string_lossy()), format!("-n {}", count.get())];
-                let words = words.into_iter().chain(self.file.arguments(redact));
-                let words = words.chain(self.selection.arguments());
-                let arguments = words.collect::<Vec<_>>().join(" ");
-                let from = From::File(path, &self.file);
-                Ok(ComparedInput { given, name, arguments, count, from, part })
-            }
-            Asked::Topic { name, topic, config } => {
-                let own_count = own.map(|count| format!("-n {}", count.get()));
-                let words = self.broker.arguments(topic, config).into_iter().chain(own_count);
-                let words = words.chain(self.selection.arguments());
-                let arguments = words.collect::<Vec<_>>().join(" ");
-                let topic = self.broker.open(topic, config, own, &part)?;
-                let count = own.unwrap_or(topic.partition_count());
-                let given = escape_invisible(&name).into_owned();
-                let name = given.clone();
-                let from = From::Topic(Box::new(topic));
-                Ok(ComparedInput { given, name, arguments, count, from, part })
-            }
+        let full_name = escape_invisible(&path.to_string_lossy()).into_owned();
+        if let Some((cluster, _)) = full_name.split_once(':')
+            && !Path::new(path).exists()
+        {
+            return Err(CliError::Message(format!(
+                "{full_name}: no such file, and no --config {cluster}=FILE that would make it a \
+                 topic"
+            )));
+        }
+        let Some(partition_count) = explicit_count else {
+            return Err(CliError::Message(format!(
+                "{full_name}: the partition count of a file must be given with -n, got none: \
+                 `kafka-topics.sh --describe` prints it (-n 12, or -n 12,6 for two files)"
+            )));
+        };
+
+        let mut arguments = vec![shell_quote_path(&path.to_string_lossy())];
+        arguments.push(format!("-n {}", partition_count.get()));
+        arguments.extend(self.file.to_cli_arguments(redact));
+        arguments.extend(self.selection.to_cli_arguments());
+        Ok(ComparedInput {
+            full_name,
+            name: display_file_name(path),
+            cli_arguments: arguments.join(" "),
+            partition_count,
+            source: InputSource::File(path, &self.file),
+            filter,
+        })
+    }
+
+    /// Connects to one live topic.
+    fn open_topic(
+        &self,
+        full_name: &str,
+        topic: &str,
+        cluster_config: Option<&OsString>,
+        explicit_count: Option<PartitionCount>,
+        filter: RecordFilter,
+    ) -> CliResult<ComparedInput<'_>> {
+        let mut arguments = self.broker.to_cli_arguments(topic, cluster_config);
+        if let Some(count) = explicit_count {
+            arguments.push(format!("-n {}", count.get()));
+        }
+        arguments.extend(self.selection.to_cli_arguments());
+
+        let live_topic = self.broker.open(topic, cluster_config, explicit_count, None, &filter)?;
+        let full_name = escape_invisible(full_name).into_owned();
+        Ok(ComparedInput {
+            name: full_name.clone(),
+            full_name,
+            cli_arguments: arguments.join(" "),
+            partition_count: explicit_count.unwrap_or(live_topic.partition_count()),
+            source: InputSource::Topic(Box::new(live_topic)),
+            filter,
+        })
+    }
+}
+
+/// Gives inputs with equal short names, such as `a/dump.csv` and `b/dump.csv`, their full names.
+fn disambiguate_names(inputs: &mut [ComparedInput<'_>]) {
+    let names: Vec<String> = inputs.iter().map(|input| input.name.clone()).collect();
+    for input in inputs {
+        if names.iter().filter(|name| **name == input.name).count() > 1 {
+            input.name.clone_from(&input.full_name);
         }
     }
+}
+
+/// One of the compared topics, ready to be read.
+pub(crate) struct ComparedInput<'a> {
+    /// The input as the user typed it, with invisible characters escaped.
+    pub(crate) full_name: String,
+    /// The input's name in reports. A file's name has no directory, unless that is ambiguous.
+    pub(crate) name: String,
+    /// The arguments with which a suggested command reads only this input.
+    pub(crate) cli_arguments: String,
+    partition_count: PartitionCount,
+    source: InputSource<'a>,
+    filter: RecordFilter,
+}
+
+enum InputSource<'a> {
+    File(&'a OsString, &'a FileArgs),
+    Topic(Box<LiveTopic>),
 }
 
 impl ComparedInput<'_> {
-    /// Its partition count: the given one, or that of the live topic.
-    pub(crate) fn count(&self) -> PartitionCount {
-        self.count
+    /// Returns the input's value of `-n`, or else the live topic's partition count.
+    pub(crate) fn partition_count(&self) -> PartitionCount {
+        self.partition_count
     }
 
-    /// Returns the source, and prints warnings about it.
+    /// Passes the selected records to `consume`, and prints any warnings about a file.
     pub(crate) fn read(
         self,
-        mut each: impl FnMut(&mut dyn RecordSource) -> Result<(), analysis::Error>,
+        mut consume: impl FnMut(&mut dyn RecordSource) -> Result<(), analysis::Error>,
     ) -> CliResult<()> {
-        let part = self.part;
-        let wanted = ReadRequirements {
+        let requirements = ReadRequirements {
             purpose: ReadPurpose::KeysAndPartitions,
-            partitions: Some(self.count),
-            by: None,
+            partition_count: Some(self.partition_count),
+            label: None,
         };
-        let mut each = |source: &mut dyn RecordSource| part.apply(source, &mut each);
-        match self.from {
-            From::File(path, reading) => reading.read(path, &wanted, &mut each),
-            From::Topic(mut topic) => Ok(each(topic.as_mut())?),
+        let filter = self.filter;
+        let mut consume_filtered =
+            |source: &mut dyn RecordSource| filter.apply(source, &mut consume);
+        match self.source {
+            InputSource::File(path, args) => args.read(path, &requirements, &mut consume_filtered),
+            InputSource::Topic(mut topic) => Ok(consume_filtered(topic.as_mut())?),
         }
     }
 }
 
+/// Parses the value of `--config` into the cluster's name and its properties file.
 fn parse_config(text: &str) -> Result<(String, OsString), &'static str> {
     match text.split_once('=') {
         Some((name, file)) if !name.is_empty() && !file.is_empty() => {

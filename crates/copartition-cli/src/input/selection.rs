@@ -1,4 +1,5 @@
-//! The flags that limit the records to read, and the memory for their keys.
+//! The flags that select which records are read, and limit the memory for their keys. They apply to
+//! files and to live topics.
 
 use clap::Args;
 use copartition_analysis::limits::{DEFAULT_KEY_MEMORY, LIVE_KEY_MEMORY};
@@ -8,7 +9,11 @@ use copartition_analysis::{Error, check_period, parse_timestamp_or_age, parse_un
 
 use crate::stderr::print_note;
 
-/// Which records to read, and how many keys to keep.
+const KIB: usize = 1 << 10;
+const MIB: usize = 1 << 20;
+const GIB: usize = 1 << 30;
+
+/// The flags that select records by time or by key, and limit how many keys are kept.
 #[derive(Args)]
 pub(super) struct SelectionArgs {
     /// Only the records since a time: 1h (an hour ago; or 90s, 30m, 2d), or like 2026-11-30 or
@@ -28,57 +33,72 @@ pub(super) struct SelectionArgs {
     key_memory: Option<usize>,
 }
 
-/// Reads a number of bytes; K, M and G are the powers of 1024, also as `MiB`, `Mi`, `MB` or `m`.
-fn parse_memory_size(text: &str) -> Result<usize, &'static str> {
-    let (number, unit) = text.split_at(text.bytes().take_while(u8::is_ascii_digit).count());
-    let power = match unit.trim_start().to_ascii_lowercase().as_str() {
-        "" | "b" => Some(0),
-        "k" | "kb" | "ki" | "kib" => Some(10),
-        "m" | "mb" | "mi" | "mib" => Some(20),
-        "g" | "gb" | "gi" | "gib" => Some(30),
-        _ => None,
-    };
-    let bytes = parse_unsigned::<usize>(number.as_bytes()).filter(|number| *number > 0);
-    let bytes = bytes.and_then(|number| number.checked_mul(1 << power?));
-    bytes.ok_or("must be a number of bytes, such as 64M or 2G")
-}
-
 impl SelectionArgs {
-    pub(super) fn say(&self) {
-        if let Some(share) = self.sample_keys {
-            print_note(&format!("a sample: {share} of the keys, each with all its records"));
+    /// Prints a reminder that the result is about a sample, if `--sample-keys` is set.
+    pub(super) fn print_sample_note(&self) {
+        if let Some(fraction) = self.sample_keys {
+            print_note(&format!("a sample: {fraction} of the keys, each with all its records"));
         }
     }
 
-    /// The most memory for the keys of each input, in bytes.
-    pub(super) fn key_memory(&self, live_topics: usize) -> usize {
-        let mib = (LIVE_KEY_MEMORY >> 20).checked_div(live_topics);
-        self.key_memory.unwrap_or(mib.map_or(DEFAULT_KEY_MEMORY, |mib| mib.max(1) << 20))
+    /// Returns the memory limit for the keys of each input, in bytes.
+    ///
+    /// Without `--key-memory`, a command that reads live topics divides [`LIVE_KEY_MEMORY`] among
+    /// them, rounded down to a multiple of 1 MiB but at least that much.
+    pub(super) fn key_memory(&self, live_topic_count: usize) -> usize {
+        if let Some(bytes) = self.key_memory {
+            return bytes;
+        }
+        if live_topic_count == 0 {
+            return DEFAULT_KEY_MEMORY;
+        }
+        let mib_per_topic = LIVE_KEY_MEMORY / MIB / live_topic_count;
+        mib_per_topic.max(1) * MIB
     }
 
-    /// Prints that this limit was met.
-    pub(super) fn say_full(name: &str, key_memory: usize) {
-        let most = match key_memory {
-            bytes if bytes.is_multiple_of(1 << 20) => format!("{} MiB", bytes >> 20),
-            bytes => format!("{bytes} bytes"),
-        };
-        print_note(&format!(
-            "{name}: the keys need more than {most}, so only a sample of them was kept, each with all \
-             its records; --key-memory changes this limit"
-        ));
-    }
-
-    pub(super) fn part(&self) -> Result<RecordFilter, Error> {
-        // The end is read first, so that the running clock cannot put `1h` after `1h`.
+    /// Converts the flags to a filter. An age such as `1h` is measured from the current time.
+    pub(super) fn to_filter(&self) -> Result<RecordFilter, Error> {
+        // Each call reads the clock. The end is parsed first, so that `--since 1h --until 1h` is
+        // always rejected as an empty period, even if the clock advances between the calls.
         let until = self.until.as_deref().map(parse_timestamp_or_age).transpose()?;
         let since = self.since.as_deref().map(parse_timestamp_or_age).transpose()?;
         check_period(since, until)?;
         Ok(RecordFilter { key_sample: self.sample_keys, since, until, stop_flag: None })
     }
 
-    /// The flags that choose records by their time.
-    pub(super) fn arguments(&self) -> impl Iterator<Item = String> {
+    /// Formats `--since` and `--until` for a suggested command that reads the same period.
+    pub(super) fn to_cli_arguments(&self) -> impl Iterator<Item = String> {
         let times = [("--since", &self.since), ("--until", &self.until)];
         times.into_iter().filter_map(|(flag, time)| Some(shell_quote_option(flag, time.as_ref()?)))
     }
+}
+
+/// Prints that the keys of the input `name` needed more than `key_memory` bytes.
+pub(super) fn print_memory_limit_note(name: &str, key_memory: usize) {
+    let limit = if key_memory.is_multiple_of(MIB) {
+        format!("{} MiB", key_memory / MIB)
+    } else {
+        format!("{key_memory} bytes")
+    };
+    print_note(&format!(
+        "{name}: the keys need more than {limit}, so only a sample of them was kept, each with all \
+         its records; --key-memory changes this limit"
+    ));
+}
+
+/// Parses a positive size such as `64M` into bytes. The units K, M and G are powers of 1024 however
+/// they are spelled, so `M`, `m`, `MB`, `Mi` and `MiB` are equal.
+fn parse_memory_size(text: &str) -> Result<usize, &'static str> {
+    const ERROR: &str = "must be a number of bytes, such as 64M or 2G";
+
+    let (digits, unit) = text.split_at(text.bytes().take_while(u8::is_ascii_digit).count());
+    let bytes_per_unit = match unit.trim_start().to_ascii_lowercase().as_str() {
+        "" | "b" => 1,
+        "k" | "kb" | "ki" | "kib" => KIB,
+        "m" | "mb" | "mi" | "mib" => MIB,
+        "g" | "gb" | "gi" | "gib" => GIB,
+        _ => return Err(ERROR),
+    };
+    let number = parse_unsigned::<usize>(digits.as_bytes()).filter(|number| *number > 0);
+    number.and_then(|number| number.checked_mul(bytes_per_unit)).ok_or(ERROR)
 }

@@ -1,7 +1,7 @@
-//! Metrics for Prometheus.
+//! Serves the totals of `copartition watch` to Prometheus, at the address of `--listen`.
 //!
-//! The HTTP server uses no library: it has one route, and must limit the size and the duration of a
-//! request.
+//! The HTTP server is written by hand, because it has only one route and must limit the size and
+//! the duration of a request. It handles one request at a time.
 
 use std::fmt;
 use std::io::{self, Read, Write};
@@ -22,157 +22,221 @@ use prometheus_client::registry::Registry;
 use super::topic::TopicState;
 use crate::error::{CliError, CliResult};
 
-/// What the last request for metrics would be answered with.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Metrics(Arc<Mutex<Vec<OfTopic>>>);
+/// The size at which an incomplete request is dropped, so that a client cannot exhaust the memory.
+const MAX_REQUEST_BYTES: usize = 8192;
+/// The time that a client has to send its request, and the timeout of each write to the client. It
+/// keeps a slow client from blocking the others.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
+/// The latest values of all topics. The watch loop updates them, and the server's thread reads
+/// them.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Metrics(Arc<Mutex<Vec<TopicSnapshot>>>);
+
+/// A copy of the values of a [`TopicState`] that become metrics.
 #[derive(Debug)]
-struct OfTopic {
-    topic: String,
-    partitions: u32,
+struct TopicSnapshot {
+    name: String,
+    partition_count: u32,
     totals: WatchTotals,
-    behind: Option<u64>,
+    lag: Option<u64>,
     is_readable: Option<bool>,
-    expected: Option<&'static str>,
+    expected_partitioner: Option<&'static str>,
 }
 
-/// How long a request may be, and how long it may take: whoever reaches the port must neither take all
-/// memory nor keep others waiting.
-const MOST_BYTES: usize = 8192;
-const MOST_TIME: Duration = Duration::from_secs(2);
-
 impl Metrics {
-    /// Answers requests from now on, in a thread of its own.
+    /// Starts the HTTP server on a new thread, which runs until the process exits.
     pub(super) fn serve(address: SocketAddr) -> CliResult<Self> {
-        let requests = TcpListener::bind(address);
-        let requests =
-            requests.map_err(|why| CliError::Message(format!("--listen {address}: {why}")))?;
+        let listener = TcpListener::bind(address)
+            .map_err(|error| CliError::Message(format!("--listen {address}: {error}")))?;
         let metrics = Self::default();
         let mut registry = Registry::with_prefix("copartition");
         registry.register_collector(Box::new(metrics.clone()));
         spawn(move || {
-            for mut request in requests.incoming().flatten() {
-                // Who asked may be gone.
-                let _ = answer(&mut request, &registry);
+            for mut stream in listener.incoming().flatten() {
+                // An error affects only this client, which may have disconnected.
+                let _ = handle_request(&mut stream, &registry);
             }
         });
         Ok(metrics)
     }
 
-    pub(super) fn set(&self, topics: &[TopicState]) {
-        let topics = topics.iter().map(|topic| OfTopic {
-            topic: topic.watch.topic().into(),
-            partitions: topic.watch.partition_count().get(),
-            totals: topic.watch.totals().clone(),
-            behind: topic.behind,
-            is_readable: topic.is_readable,
-            expected: topic.watch.expected_partitioner(),
+    /// Replaces the values that the server responds with.
+    pub(super) fn update(&self, states: &[TopicState]) {
+        let snapshots = states.iter().map(|state| TopicSnapshot {
+            name: state.watcher.topic().into(),
+            partition_count: state.watcher.partition_count().get(),
+            totals: state.watcher.totals().clone(),
+            lag: state.lag,
+            is_readable: state.is_readable,
+            expected_partitioner: state.watcher.expected_partitioner(),
         });
-        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = topics.collect();
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = snapshots.collect();
     }
 }
 
-/// Answers one request, and closes its connection.
-fn answer(request: &mut TcpStream, registry: &Registry) -> io::Result<()> {
-    let (started, mut head) = (Instant::now(), Vec::new());
-    while !head.ends_with(b"\r\n\r\n") {
-        let left = MOST_TIME.saturating_sub(started.elapsed());
-        if left.is_zero() || head.len() > MOST_BYTES {
-            return Ok(());
-        }
-        request.set_read_timeout(Some(left))?;
-        let mut next = [0; 1024];
-        let read = request.read(&mut next)?;
-        if read == 0 {
-            return Ok(());
-        }
-        head.extend_from_slice(next.get(..read).unwrap_or_default());
-    }
-    let (mut text, mut status) = (String::from("see /metrics\n"), "404 Not Found");
-    if head.starts_with(b"GET /metrics ") {
-        text.clear();
-        encode(&mut text, registry).map_err(io::Error::other)?;
-        status = "200 OK";
-    }
-    let length = text.len();
-    request.set_write_timeout(Some(MOST_TIME))?;
-    let answer = format!(
-        "HTTP/1.1 {status}\r\nContent-Type: application/openmetrics-text; version=1.0.0; charset=utf-8\r\n\
-         Content-Length: {length}\r\nConnection: close\r\n\r\n{text}"
+/// Reads one request, and responds to it. The caller then closes the connection.
+fn handle_request(stream: &mut TcpStream, registry: &Registry) -> io::Result<()> {
+    let Some(head) = read_request_head(stream)? else { return Ok(()) };
+    let (status, body) = if head.starts_with(b"GET /metrics ") {
+        let mut body = String::new();
+        encode(&mut body, registry).map_err(io::Error::other)?;
+        ("200 OK", body)
+    } else {
+        ("404 Not Found", "see /metrics\n".into())
+    };
+
+    let length = body.len();
+    let response = format!(
+        "HTTP/1.1 {status}\r\n\
+         Content-Type: application/openmetrics-text; version=1.0.0; charset=utf-8\r\n\
+         Content-Length: {length}\r\n\
+         Connection: close\r\n\r\n{body}"
     );
-    request.write_all(answer.as_bytes())
+    stream.set_write_timeout(Some(REQUEST_TIMEOUT))?;
+    stream.write_all(response.as_bytes())
 }
 
-/// The labels of a value besides the topic, and the value.
-type Value = (Vec<(&'static str, String)>, u64);
+/// Reads a request up to the blank line after its headers. Returns `None` or a timeout error if the
+/// request is too large, too slow or incomplete.
+fn read_request_head(stream: &mut TcpStream) -> io::Result<Option<Vec<u8>>> {
+    let started = Instant::now();
+    let mut head = Vec::new();
+    while !head.ends_with(b"\r\n\r\n") {
+        let remaining_time = REQUEST_TIMEOUT.saturating_sub(started.elapsed());
+        if remaining_time.is_zero() || head.len() > MAX_REQUEST_BYTES {
+            return Ok(None);
+        }
+        stream.set_read_timeout(Some(remaining_time))?;
+        let mut buffer = [0; 1024];
+        let bytes_read = stream.read(&mut buffer)?;
+        if bytes_read == 0 {
+            return Ok(None);
+        }
+        head.extend_from_slice(buffer.get(..bytes_read).unwrap_or_default());
+    }
+    Ok(Some(head))
+}
 
-/// A metric's name, its help, its type and its values for a topic.
-type Metric = (&'static str, &'static str, MetricType, fn(&OfTopic) -> Vec<Value>);
+/// The definition of one metric.
+struct Metric {
+    /// The name without the prefix `copartition_`.
+    name: &'static str,
+    help: &'static str,
+    kind: MetricType,
+    /// Returns the metric's time series for one topic.
+    series: fn(&TopicSnapshot) -> Vec<Series>,
+}
+
+/// The current value of one time series.
+struct Series {
+    /// The names and values of the labels, apart from `topic`, which every series gets.
+    labels: Vec<(&'static str, String)>,
+    value: u64,
+}
+
+impl Series {
+    fn unlabeled(value: u64) -> Self {
+        Self { labels: Vec::new(), value }
+    }
+}
 
 const METRICS: [Metric; 10] = [
-    ("records", "Records read", MetricType::Counter, |it| {
-        let partitions = (0..).zip(&it.totals.partition_records);
-        let of = |(at, records): (u32, &u64)| (vec![("partition", at.to_string())], *records);
-        partitions.map(of).collect()
-    }),
-    // Without labels for the writer, so that it is there from the start: of a series that begins later,
-    // Prometheus does not see the first increase.
-    ("wrong_records", "Records on a wrong partition", MetricType::Counter, |it| {
-        vec![(Vec::new(), it.totals.wrong_records())]
-    }),
-    (
-        "wrong_records_by_rule",
-        "Records on a wrong partition, by the rule and the partition count that put them there",
-        MetricType::Counter,
-        |it| {
-            let wrong = it.totals.wrong.iter().map(|by| {
-                let partitions = ("partitions", by.partitions.to_string());
-                (vec![("rule", by.rule.clone()), partitions], by.records)
+    Metric {
+        name: "records",
+        help: "Records read",
+        kind: MetricType::Counter,
+        series: |topic| {
+            let counts = topic.totals.partition_records.iter().enumerate();
+            let series = counts.map(|(partition, &records)| Series {
+                labels: vec![("partition", partition.to_string())],
+                value: records,
             });
-            wrong.collect()
+            series.collect()
         },
-    ),
-    ("null_key_records", "Records without a key", MetricType::Counter, |it| {
-        vec![(Vec::new(), it.totals.null_key_records)]
-    }),
-    ("empty_key_records", "Records with an empty key", MetricType::Counter, |it| {
-        vec![(Vec::new(), it.totals.empty_key_records)]
-    }),
-    (
-        "split_keys",
-        "Keys seen on more than one partition since partitions were last added",
-        MetricType::Gauge,
-        |it| vec![(Vec::new(), it.totals.split_keys as u64)],
-    ),
-    ("partitions", "The topic's partition count", MetricType::Gauge, |it| {
-        vec![(Vec::new(), it.partitions.into())]
-    }),
-    ("unread_records", "Records written but not read yet", MetricType::Gauge, |it| {
-        Vec::from_iter(it.behind.map(|behind| (Vec::new(), behind)))
-    }),
-    ("readable", "1 if every partition of the topic is read, 0 if not", MetricType::Gauge, |it| {
-        Vec::from_iter(it.is_readable.map(|is_readable| (Vec::new(), is_readable.into())))
-    }),
-    (
-        "expected_partitioner",
-        "The partitioner that records are judged by",
-        MetricType::Gauge,
-        |it| vec![(vec![("partitioner", it.expected.unwrap_or("unknown").into())], 1)],
-    ),
+    },
+    // This total has no label for the rule, so that its series exists from the start. Prometheus
+    // misses the first increase of a series that appears later.
+    Metric {
+        name: "wrong_records",
+        help: "Records on a wrong partition",
+        kind: MetricType::Counter,
+        series: |topic| vec![Series::unlabeled(topic.totals.wrong_records())],
+    },
+    Metric {
+        name: "wrong_records_by_rule",
+        help: "Records on a wrong partition, by the rule and the partition count that put them there",
+        kind: MetricType::Counter,
+        series: |topic| {
+            let series = topic.totals.wrong.iter().map(|wrong| Series {
+                labels: vec![
+                    ("rule", wrong.rule.clone()),
+                    ("partitions", wrong.partitions.to_string()),
+                ],
+                value: wrong.records,
+            });
+            series.collect()
+        },
+    },
+    Metric {
+        name: "null_key_records",
+        help: "Records without a key",
+        kind: MetricType::Counter,
+        series: |topic| vec![Series::unlabeled(topic.totals.null_key_records)],
+    },
+    Metric {
+        name: "empty_key_records",
+        help: "Records with an empty key",
+        kind: MetricType::Counter,
+        series: |topic| vec![Series::unlabeled(topic.totals.empty_key_records)],
+    },
+    Metric {
+        name: "split_keys",
+        help: "Keys seen on more than one partition since partitions were last added",
+        kind: MetricType::Gauge,
+        series: |topic| vec![Series::unlabeled(topic.totals.split_keys as u64)],
+    },
+    Metric {
+        name: "partitions",
+        help: "The topic's partition count",
+        kind: MetricType::Gauge,
+        series: |topic| vec![Series::unlabeled(topic.partition_count.into())],
+    },
+    Metric {
+        name: "unread_records",
+        help: "Records written but not read yet",
+        kind: MetricType::Gauge,
+        series: |topic| Vec::from_iter(topic.lag.map(Series::unlabeled)),
+    },
+    Metric {
+        name: "readable",
+        help: "1 if every partition of the topic is read, 0 if not",
+        kind: MetricType::Gauge,
+        series: |topic| Vec::from_iter(topic.is_readable.map(u64::from).map(Series::unlabeled)),
+    },
+    Metric {
+        name: "expected_partitioner",
+        help: "The partitioner that records are judged by",
+        kind: MetricType::Gauge,
+        series: |topic| {
+            let partitioner = topic.expected_partitioner.unwrap_or("unknown");
+            vec![Series { labels: vec![("partitioner", partitioner.into())], value: 1 }]
+        },
+    },
 ];
 
 impl Collector for Metrics {
     fn encode(&self, mut encoder: DescriptorEncoder<'_>) -> Result<(), fmt::Error> {
         let topics = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        for (name, help, kind, values) in METRICS {
-            let mut metric = encoder.encode_descriptor(name, help, None, kind)?;
+        for Metric { name, help, kind, series } in METRICS {
+            let mut metric_encoder = encoder.encode_descriptor(name, help, None, kind)?;
             for topic in topics.iter() {
-                for (mut labels, value) in values(topic) {
-                    labels.insert(0, ("topic", topic.topic.clone()));
-                    let series = metric.encode_family(&labels)?;
+                for Series { mut labels, value } in series(topic) {
+                    labels.insert(0, ("topic", topic.name.clone()));
+                    let series_encoder = metric_encoder.encode_family(&labels)?;
                     match kind {
-                        MetricType::Counter => ConstCounter::new(value).encode(series)?,
-                        _ => ConstGauge::new(value).encode(series)?,
+                        MetricType::Counter => ConstCounter::new(value).encode(series_encoder)?,
+                        _ => ConstGauge::new(value).encode(series_encoder)?,
                     }
                 }
             }
@@ -185,25 +249,27 @@ impl Collector for Metrics {
 mod tests {
     use super::*;
 
-    fn asked(request: &[u8]) -> io::Result<String> {
-        let requests = TcpListener::bind("127.0.0.1:0")?;
-        let mut client = TcpStream::connect(requests.local_addr()?)?;
+    /// Sends `request` to [`handle_request`] over a local connection, and returns the response.
+    fn send(request: &[u8]) -> io::Result<String> {
+        let listener = TcpListener::bind("127.0.0.1:0")?;
+        let mut client = TcpStream::connect(listener.local_addr()?)?;
         client.write_all(request)?;
-        let (mut server, _) = requests.accept()?;
-        let _ = answer(&mut server, &Registry::default());
+        let (mut server, _) = listener.accept()?;
+        let _ = handle_request(&mut server, &Registry::default());
         drop(server);
-        let mut text = String::new();
-        // What was not read resets the connection.
-        let _ = client.read_to_string(&mut text);
-        Ok(text)
+
+        let mut response = String::new();
+        // Reading may fail, because closing a socket with unread data resets the connection.
+        let _ = client.read_to_string(&mut response);
+        Ok(response)
     }
 
     #[test]
-    fn a_request_is_answered_unless_it_is_long_or_slow() -> io::Result<()> {
-        assert!(asked(b"GET /metrics HTTP/1.1\r\n\r\n")?.ends_with("\r\n\r\n# EOF\n"));
-        assert!(asked(b"GET / HTTP/1.1\r\n\r\n")?.starts_with("HTTP/1.1 404 Not Found\r\n"));
-        assert_eq!(asked(&[b'a'; 100_000])?, "");
-        assert_eq!(asked(b"GET /metrics HTTP/1.1\r\n")?, "");
+    fn request_gets_a_response_unless_it_is_too_large_or_too_slow() -> io::Result<()> {
+        assert!(send(b"GET /metrics HTTP/1.1\r\n\r\n")?.ends_with("\r\n\r\n# EOF\n"));
+        assert!(send(b"GET / HTTP/1.1\r\n\r\n")?.starts_with("HTTP/1.1 404 Not Found\r\n"));
+        assert_eq!(send(&[b'a'; 100_000])?, "");
+        assert_eq!(send(b"GET /metrics HTTP/1.1\r\n")?, "");
         Ok(())
     }
 }
