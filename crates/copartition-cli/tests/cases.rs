@@ -1,9 +1,9 @@
-//! Tests what the command prints. Each file of `cases/` has a sentence, a command for bash, and its
-//! output.
+//! Snapshot tests of what the CLI prints. Each file in `cases/` has a one-sentence description, a
+//! bash command after `$ `, and the command's expected output.
 //!
-//! `cargo test -p copartition-cli --test cases identify` runs those with `identify` in their names.
-//! With `SNAPSHOTS=overwrite` in front, the new output is written into the files. For a new file,
-//! write the sentence and the command.
+//! `cargo test -p copartition-cli --test cases identify` runs the cases with `identify` in their
+//! names. With `SNAPSHOTS=overwrite`, the actual output is written into the files. To add a case,
+//! write the description and the command, and record the output in that way.
 //!
 //! A command must also work with the bash 3.2 and the BSD tools of macOS. If it cannot, add a line
 //! `Linux only: REASON.` below the sentence. Windows ignores all cases. A case with a line
@@ -29,33 +29,36 @@ use snapbox::{Assert, Data};
 
 use crate::scale::is_full_run;
 
-/// With fewer files some are missing.
-const LEAST: usize = 207;
+/// The minimum number of case files. Fewer mean that files are missing from the checkout.
+const MIN_CASES: usize = 207;
 
 fn main() {
     let arguments = Arguments::from_args();
-    let here = Path::new(env!("CARGO_MANIFEST_DIR"));
-    // Each case starts in an empty folder and finds the checkout's `examples` at `../../examples`.
+    let crate_dir = Path::new(env!("CARGO_MANIFEST_DIR"));
+    // Each case runs in its own empty directory, `ROOT/cases/NAME`. Through these links, it finds
+    // the repository's files at paths such as `../../examples`.
     let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("cases-{}", std::process::id()));
     fs::create_dir_all(&root).unwrap();
     #[cfg(unix)]
     for shared in ["crates", "examples"] {
-        std::os::unix::fs::symlink(here.join("../..").join(shared), root.join(shared)).unwrap();
+        let target = crate_dir.join("../..").join(shared);
+        std::os::unix::fs::symlink(target, root.join(shared)).unwrap();
     }
 
-    let entries = fs::read_dir(here.join("tests/cases")).unwrap();
+    let entries = fs::read_dir(crate_dir.join("tests/cases")).unwrap();
     let mut files: Vec<PathBuf> = entries.map(|entry| entry.unwrap().path()).collect();
     files.sort();
-    assert!(files.len() >= LEAST, "{LEAST} cases wanted, got {}", files.len());
-    let trial = |file: PathBuf| {
+    assert!(files.len() >= MIN_CASES, "expected at least {MIN_CASES} cases, got {}", files.len());
+
+    let to_trial = |file: PathBuf| {
         let name = file.file_stem().unwrap().to_string_lossy().into_owned();
-        let folder = root.join("cases").join(&name);
+        let directory = root.join("cases").join(&name);
         let is_ignored = !should_run(&fs::read_to_string(&file).unwrap());
-        Trial::test(name, move || check(&file, &folder)).with_ignored_flag(is_ignored)
+        Trial::test(name, move || run_case(&file, &directory)).with_ignored_flag(is_ignored)
     };
-    let done = libtest_mimic::run(&arguments, files.into_iter().map(trial).collect());
+    let conclusion = libtest_mimic::run(&arguments, files.into_iter().map(to_trial).collect());
     fs::remove_dir_all(&root).unwrap();
-    done.exit()
+    conclusion.exit()
 }
 
 /// Returns whether a case suits this run and this operating system, given the text of its file.
@@ -69,31 +72,38 @@ fn should_run(case: &str) -> bool {
     cfg!(unix)
 }
 
-/// Runs the command of a file in its own folder, and compares the output with the file.
-fn check(file: &Path, folder: &Path) -> Result<(), Failed> {
+/// Runs the command of a case file in `directory`, and compares the output with the file.
+///
+/// Any command that the output suggests as a next step is run too, and must not end in an error.
+fn run_case(file: &Path, directory: &Path) -> Result<(), Failed> {
     let text = fs::read_to_string(file)?;
-    let asked = text.split("\n--- ").next().unwrap_or_default().trim_end();
-    let (_, script) = asked.split_once("\n$ ").ok_or("wanted a sentence, then `$ COMMAND`")?;
-    fs::create_dir_all(folder)?;
-    let output = transcript::bash(script, folder);
-    for command in to_go_on(&String::from_utf8_lossy(&output.stdout)) {
-        let next = transcript::bash(command, folder);
-        if next.status.code() == Some(2) {
-            return Err(format!("`{command}` was suggested: {}", transcript::of(&next)).into());
+    // The header is the description and the command. The output sections start with `--- `.
+    let header = text.split("\n--- ").next().unwrap_or_default().trim_end();
+    let (_, script) = header.split_once("\n$ ").ok_or("expected a sentence, then `$ COMMAND`")?;
+    fs::create_dir_all(directory)?;
+    let output = transcript::run_bash(script, directory);
+
+    for command in suggested_commands(&String::from_utf8_lossy(&output.stdout)) {
+        let next_output = transcript::run_bash(command, directory);
+        if next_output.status.code() == Some(2) {
+            let details = transcript::format(&next_output);
+            return Err(format!("the suggested command `{command}` failed: {details}").into());
         }
     }
-    let came = format!("{asked}\n{}", transcript::of(&output));
+
+    let actual = format!("{header}\n{}", transcript::format(&output));
     let assert = Assert::new().action_env("SNAPSHOTS").palette(Palette::plain());
-    Ok(assert.try_eq(Some(&"what came"), came.into(), Data::read_from(file, None).raw())?)
+    Ok(assert.try_eq(Some(&"actual"), actual.into(), Data::read_from(file, None).raw())?)
 }
 
-/// The commands at the end of reports, except those with a placeholder.
-fn to_go_on(printed: &str) -> impl Iterator<Item = &str> {
-    const TO_REPLACE: [&str; 7] =
+/// Returns the `copartition` commands under "next" in a report, which are indented by six spaces.
+/// Commands with a placeholder cannot be run, and are left out.
+fn suggested_commands(stdout: &str) -> impl Iterator<Item = &str> {
+    const PLACEHOLDERS: [&str; 7] =
         ["BROKERS", "CLIENT", "KEY", "NAME", "OTHER", "PARTITIONS", "TOPIC"];
-    let commands = printed.lines().filter_map(|line| line.strip_prefix("      "));
+    let commands = stdout.lines().filter_map(|line| line.strip_prefix("      "));
     commands.filter(|line| {
         let mut words = line.split([' ', ':']);
-        words.next() == Some("copartition") && !words.any(|word| TO_REPLACE.contains(&word))
+        words.next() == Some("copartition") && !words.any(|word| PLACEHOLDERS.contains(&word))
     })
 }

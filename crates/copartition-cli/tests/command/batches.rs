@@ -1,95 +1,123 @@
-//! Places and counts the batches of `tests/batches/`, in every file format.
+//! Runs `place` and `spread` on the batches of keys in `tests/batches/`, written in each text
+//! format, and compares the results with the expected partitions.
 
 use std::path::Path;
 
 use serde_json::{Value, json};
 
-use crate::{array, checkout, compare, copartition, json, scratch, text, transcript};
+use crate::{
+    Case, as_array, as_str, assert_cases, copartition, read_json, repo_path, scratch_dir,
+    transcript,
+};
 
-/// The text for a null key in files.
-const MISSING: &str = "(missing)";
+/// The text that stands for a null key in the generated files.
+const NULL_TOKEN: &str = "(missing)";
+
+/// A file of keys in one format.
+struct KeyFile {
+    name: &'static str,
+    /// The flags that the CLI needs to read the file.
+    flags: &'static [&'static str],
+    contents: Vec<u8>,
+}
 
 #[test]
-fn every_file_of_keys_is_placed_and_counted_as_the_clients_do() {
-    let folder = scratch("batches");
-    let file = json(&checkout("tests/batches/cases.json"));
+fn place_and_spread_match_the_clients_in_every_file_format() {
+    let directory = scratch_dir("batches");
+    let batches = read_json(&repo_path("tests/batches/cases.json"));
     let mut cases = Vec::new();
-    for case in array(&file["cases"]) {
-        for (name, flags, bytes) in forms(array(&case["keys"])) {
-            let file = folder.join(name);
-            std::fs::write(&file, bytes).unwrap();
-            cases.push(placed(case, &file, flags));
-            cases.extend(counted(case, &file, flags));
+    for batch in as_array(&batches["cases"]) {
+        for KeyFile { name, flags, contents } in key_files(as_array(&batch["keys"])) {
+            let path = directory.join(name);
+            std::fs::write(&path, contents).unwrap();
+            cases.push(place_case(batch, &path, flags));
+            cases.extend(spread_case(batch, &path, flags));
         }
     }
-    compare(177, cases);
+    assert_cases(177, cases);
 }
 
-/// Names, flags and contents of files with these keys.
-fn forms(keys: &[Value]) -> Vec<(&'static str, &'static [&'static str], Vec<u8>)> {
-    let hex = |key: &Value| key.as_str().unwrap_or(MISSING).to_owned();
-    let rows = |row: &dyn Fn(&Value) -> String| {
-        keys.iter().map(|key| row(key) + "\n").collect::<String>().into_bytes()
+/// Formats `keys`, which are hexadecimal strings or null, as one file in each format.
+fn key_files(keys: &[Value]) -> Vec<KeyFile> {
+    const HEX_FLAGS: &[&str] = &["--key-format", "hex"];
+    const FIELD_FLAGS: &[&str] = &["--key-format", "hex", "--key-field", "key"];
+
+    let hex = |key: &Value| key.as_str().unwrap_or(NULL_TOKEN).to_owned();
+    let lines = |format_line: &dyn Fn(&Value) -> String| {
+        keys.iter().map(|key| format_line(key) + "\n").collect::<String>().into_bytes()
     };
-    let field: &[&str] = &["--key-format", "hex", "--key-field", "key"];
-    let csv = [b"a,key\n".into(), rows(&|key| format!("1,\"{}\"", hex(key)))].concat();
-    let mut forms = vec![
-        ("keys-hex.txt", &field[..2], rows(&hex)),
-        ("keys.csv", field, csv),
-        ("keys.ndjson", field, rows(&|key| json!({ "key": key }).to_string())),
+    let csv = [b"a,key\n".into(), lines(&|key| format!("1,\"{}\"", hex(key)))].concat();
+    let ndjson = lines(&|key| json!({ "key": key }).to_string());
+    let mut files = vec![
+        KeyFile { name: "keys-hex.txt", flags: HEX_FLAGS, contents: lines(&hex) },
+        KeyFile { name: "keys.csv", flags: FIELD_FLAGS, contents: csv },
+        KeyFile { name: "keys.ndjson", flags: FIELD_FLAGS, contents: ndjson },
     ];
-    // A key with a line end cannot be in a file of lines.
-    let lines: Vec<Vec<u8>> = keys.iter().map(bytes).collect();
-    if !lines.iter().any(|line| line.contains(&b'\n')) {
-        forms.push((
-            "keys.txt",
-            &[],
-            lines.iter().flat_map(|line| [line, &b"\n"[..]].concat()).collect(),
-        ));
+
+    // A file with one raw key per line cannot hold a key that contains a line feed.
+    let raw_keys: Vec<Vec<u8>> = keys.iter().map(decode_key).collect();
+    if !raw_keys.iter().any(|key| key.contains(&b'\n')) {
+        let contents = raw_keys.iter().flat_map(|key| [key, &b"\n"[..]].concat()).collect();
+        files.push(KeyFile { name: "keys.txt", flags: &[], contents });
     }
-    forms
+    files
 }
 
-fn bytes(key: &Value) -> Vec<u8> {
-    let Some(hex) = key.as_str() else { return MISSING.into() };
-    let digits = hex.as_bytes().chunks(2).map(|two| std::str::from_utf8(two).unwrap());
-    digits.map(|two| u8::from_str_radix(two, 16).unwrap()).collect()
+/// Returns the bytes of a hexadecimal key, or the null token for a null key.
+fn decode_key(key: &Value) -> Vec<u8> {
+    let Some(hex) = key.as_str() else { return NULL_TOKEN.into() };
+    let pairs = hex.as_bytes().chunks(2).map(|pair| std::str::from_utf8(pair).unwrap());
+    pairs.map(|pair| u8::from_str_radix(pair, 16).unwrap()).collect()
 }
 
-/// A word for each key, up to the first one that the client refuses.
-fn placed(case: &Value, file: &Path, flags: &[&str]) -> (String, String, String) {
-    let (came, exit) = printed(&["place"], case, file, flags);
-    let word = |partition: &Value| match partition {
+/// Runs `place`, which must print one line per key, up to the first key that the client refuses.
+fn place_case(batch: &Value, path: &Path, flags: &[&str]) -> Case {
+    let (stdout, exit_code) = run_on_file(&["place"], batch, path, flags);
+    let name = format!("place {}: {}", path.display(), batch["name"]);
+    if let Some(refused_index) = batch["refused"].as_u64() {
+        return Case {
+            name,
+            expected: format!("{refused_index} rows, exit 2"),
+            actual: format!("{} rows, exit {exit_code}", stdout.lines().count()),
+        };
+    }
+
+    let format_line = |partition: &Value| match partition {
         Value::Null => "unassigned\n".into(),
         partition => format!("{partition}\n"),
     };
-    let name = format!("place {}: {}", file.display(), case["name"]);
-    match case["refused"].as_u64() {
-        Some(row) => (name, format!("{row} rows, exit 2"), {
-            format!("{} rows, exit {exit}", came.lines().count())
-        }),
-        None => {
-            let words: String = array(&case["expected"]).iter().map(word).collect();
-            (name, format!("{words}exit 0"), format!("{came}exit {exit}"))
-        }
-    }
+    let lines: String = as_array(&batch["expected"]).iter().map(format_line).collect();
+    Case { name, expected: format!("{lines}exit 0"), actual: format!("{stdout}exit {exit_code}") }
 }
 
-/// The number of keys on each partition, if there are few partitions and no key is refused.
-fn counted(case: &Value, file: &Path, flags: &[&str]) -> Option<(String, String, String)> {
-    let expected = case["expected"].as_array()?;
-    let n = case["partitions"].as_u64().filter(|n| *n <= 1000)?;
-    let (came, _) = printed(&["spread", "--counts-only", "--format", "csv"], case, file, flags);
-    let came = came.lines().skip(1).map(|row| row.rsplit_once(',').unwrap().0.to_owned() + "\n");
-    let count = |partition| expected.iter().filter(|it| it.as_u64() == Some(partition)).count();
-    let counts = (0..n).map(|partition| format!("{partition},{}\n", count(partition)));
-    let name = format!("spread {}: {}", file.display(), case["name"]);
-    Some((name, counts.collect(), came.collect()))
+/// Runs `spread`, which must count the records of each partition. Returns `None` if the batch has a
+/// refused key or more than 1,000 partitions.
+fn spread_case(batch: &Value, path: &Path, flags: &[&str]) -> Option<Case> {
+    let partitions = batch["expected"].as_array()?;
+    let partition_count = batch["partitions"].as_u64().filter(|count| *count <= 1000)?;
+    let expected = (0..partition_count).map(|partition| {
+        let records = partitions.iter().filter(|value| value.as_u64() == Some(partition)).count();
+        format!("{partition},{records}\n")
+    });
+
+    let command = ["spread", "--counts-only", "--format", "csv"];
+    let (stdout, _) = run_on_file(&command, batch, path, flags);
+    // The header and the last column, `share`, are not compared.
+    let actual =
+        stdout.lines().skip(1).map(|row| row.rsplit_once(',').unwrap().0.to_owned() + "\n");
+    Some(Case {
+        name: format!("spread {}: {}", path.display(), batch["name"]),
+        expected: expected.collect(),
+        actual: actual.collect(),
+    })
 }
 
-fn printed(command: &[&str], case: &Value, file: &Path, flags: &[&str]) -> (String, i32) {
-    let mut command = copartition(command);
-    command.arg(file).args(flags).args(["--null-token", MISSING, "-P", text(&case["partitioner"])]);
-    let done = transcript::run(command.args(["-n", &case["partitions"].to_string()]), "");
-    (String::from_utf8(done.stdout).unwrap(), done.status.code().unwrap())
+/// Runs a command with the batch's partitioner and partition count. Returns its stdout and its exit
+/// status.
+fn run_on_file(arguments: &[&str], batch: &Value, path: &Path, flags: &[&str]) -> (String, i32) {
+    let mut command = copartition(arguments);
+    command.arg(path).args(flags).args(["--null-token", NULL_TOKEN]);
+    command.args(["-P", as_str(&batch["partitioner"]), "-n", &batch["partitions"].to_string()]);
+    let output = transcript::run(&mut command, "");
+    (String::from_utf8(output.stdout).unwrap(), output.status.code().unwrap())
 }

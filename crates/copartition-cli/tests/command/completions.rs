@@ -2,10 +2,10 @@
 
 use std::process::Command;
 
-use crate::{compare, printed, transcript};
+use crate::{Case, assert_cases, stdout_of, transcript};
 
-/// A line, and the completions for its last word.
-const OFFERED: [(&str, &str); 4] = [
+/// Unfinished command lines, each with the completions that its last word must get.
+const COMPLETIONS: [(&str, &str); 4] = [
     ("copartition spr", "spread"),
     ("copartition verify --max-m", "--max-mismatch"),
     ("copartition spread --format js", "json"),
@@ -15,8 +15,8 @@ const OFFERED: [(&str, &str); 4] = [
 #[test]
 #[cfg_attr(windows, ignore = "needs bash")]
 fn bash_completes_commands_flags_and_values() {
-    // Calls the function that was passed to `complete`, like Tab does.
-    completes(
+    // The script calls the function that `complete -F` has registered, as the Tab key does.
+    assert_completions(
         "bash",
         r#"
 eval "$(cat)"
@@ -31,27 +31,33 @@ printf '%s\n' "${COMPREPLY[@]}""#,
 #[test]
 #[ignore = "needs fish"]
 fn fish_completes_commands_flags_and_values() {
-    // The completions without their descriptions.
-    completes("fish", r"source; complete --do-complete $argv[1] | string split --fields 1 \t");
+    // `string split` removes the description from each completion.
+    assert_completions(
+        "fish",
+        r"source; complete --do-complete $argv[1] | string split --fields 1 \t",
+    );
 }
 
-/// zsh only completes in a terminal: here it only reads the script.
+/// zsh completes only in a terminal, so this test checks only the script's syntax.
 #[test]
 #[ignore = "needs zsh"]
-fn zsh_can_read_its_script() {
-    let done = transcript::run(Command::new("zsh").arg("-n"), &printed(&["completions", "zsh"]));
-    assert_eq!(transcript::of(&done), "--- exit 0\n");
+fn zsh_script_has_valid_syntax() {
+    let script = stdout_of(&["completions", "zsh"]);
+    let output = transcript::run(Command::new("zsh").arg("-n"), &script);
+    assert_eq!(transcript::format(&output), "--- exit 0\n");
 }
 
-/// Runs a shell's script for each line, with the completions on its stdin.
-fn completes(shell: &str, script: &str) {
-    let completions = printed(&["completions", shell]);
-    let cases = OFFERED.map(|(line, expected)| {
-        let done = transcript::run(Command::new(shell).args(["-c", script, line]), &completions);
-        let came = String::from_utf8(done.stdout).unwrap();
-        let mut came: Vec<&str> = came.split_whitespace().collect();
-        came.sort_unstable();
-        (format!("{shell}: {line}"), expected, came.join(" "))
+/// Checks each line of [`COMPLETIONS`] in `shell`. The `driver` script gets the completion script
+/// on stdin and the line as its argument, and must print the completions.
+fn assert_completions(shell: &str, driver: &str) {
+    let completion_script = stdout_of(&["completions", shell]);
+    let cases = COMPLETIONS.map(|(line, expected)| {
+        let mut command = Command::new(shell);
+        let output = transcript::run(command.args(["-c", driver, line]), &completion_script);
+        let stdout = String::from_utf8(output.stdout).unwrap();
+        let mut words: Vec<&str> = stdout.split_whitespace().collect();
+        words.sort_unstable();
+        Case { name: format!("{shell}: {line}"), expected, actual: words.join(" ") }
     });
-    compare(4, cases);
+    assert_cases(4, cases);
 }

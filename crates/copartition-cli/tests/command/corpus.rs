@@ -1,5 +1,6 @@
-//! Runs the functions of the fuzz targets on the committed inputs: those that once hurt, and one of each
-//! kind.
+//! Runs every fuzz target on its committed corpus, without a fuzzer. The corpus has the inputs that
+//! once caused a failure, and one input of each kind.
+
 #![cfg(feature = "parquet")]
 #![expect(clippy::unwrap_used, reason = "a test must stop if it cannot read its cases")]
 
@@ -11,16 +12,17 @@ use std::fs;
 use std::path::Path;
 
 #[test]
-fn no_input_of_the_corpus_stops_its_reader() {
+fn no_corpus_input_makes_its_fuzz_target_panic() {
     let corpus = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fuzz/corpus");
     for (name, target) in fuzz::TARGETS {
         let files = fs::read_dir(corpus.join(name)).unwrap();
-        let mut inputs = 0;
+        let mut input_count = 0;
         for file in files.map(|file| file.unwrap().path()) {
+            // If the target panics, the last line of the test's output names the input.
             eprintln!("{}", file.display());
             target(&fs::read(&file).unwrap());
-            inputs += 1;
+            input_count += 1;
         }
-        assert!(inputs > 1, "{name} has {inputs} inputs");
+        assert!(input_count > 1, "{name} has only {input_count} inputs");
     }
 }

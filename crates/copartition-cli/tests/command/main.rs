@@ -1,4 +1,7 @@
-//! Tests the command: the answers of real clients, its own help, and its limits.
+//! Tests that run the CLI's executable, and the helpers that they share.
+//!
+//! They compare the CLI with the results of real Kafka clients, run the examples in its help, and
+//! check its limits. Snapshots of its output are in `tests/cases.rs` instead.
 
 #![expect(
     clippy::unwrap_used,
@@ -11,6 +14,7 @@ mod analysis;
 mod batches;
 mod completions;
 mod corpus;
+mod escaping;
 mod help;
 mod manual;
 #[cfg(target_os = "linux")]
@@ -20,7 +24,6 @@ mod pipes;
 #[path = "../../../copartition-analysis/tests/scale.rs"]
 mod scale;
 mod secrets;
-mod text;
 mod transcript;
 mod vectors;
 
@@ -31,68 +34,87 @@ use serde_json::Value;
 use snapbox::report::Palette;
 use snapbox::{Assert, IntoData};
 
-/// The command with these arguments, started in the checkout.
+/// Prepares to run the CLI with `arguments`, in the repository's root directory.
 fn copartition(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_copartition"));
-    command.args(arguments).current_dir(checkout(""));
+    command.args(arguments).current_dir(repo_path(""));
     command
 }
 
-/// What the command prints.
-fn printed(arguments: &[&str]) -> String {
+/// Runs the CLI with `arguments`, and returns its stdout.
+fn stdout_of(arguments: &[&str]) -> String {
     String::from_utf8(transcript::run(&mut copartition(arguments), "").stdout).unwrap()
 }
 
-/// The names of the commands, as the help lists them.
-fn commands() -> Vec<String> {
-    let help = printed(&["--help"]);
-    let listed = help.lines().filter_map(|line| line.strip_prefix("  "));
-    let listed = listed.filter(|line| line.starts_with(char::is_lowercase));
-    let names = listed.map(|line| line.split_whitespace().next().unwrap());
-    let commands: Vec<String> = names.map(Into::into).collect();
-    assert!(commands.len() >= 18, "18 commands wanted in the help, got {commands:?}");
-    commands
+/// Returns the names of the commands that the top-level help lists.
+fn command_names() -> Vec<String> {
+    let help = stdout_of(&["--help"]);
+    // A command's line is indented by two spaces, and starts with a lowercase letter.
+    let names: Vec<String> = help
+        .lines()
+        .filter_map(|line| line.strip_prefix("  "))
+        .filter(|line| line.starts_with(char::is_lowercase))
+        .map(|line| line.split_whitespace().next().unwrap().into())
+        .collect();
+    assert!(names.len() >= 18, "expected at least 18 commands in the help, got {names:?}");
+    names
 }
 
-/// A path inside the checkout.
-fn checkout(inside: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(inside)
+/// Resolves a path that is relative to the repository's root.
+fn repo_path(relative: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(relative)
 }
 
-/// An empty folder for what a test writes.
-fn scratch(name: &str) -> PathBuf {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    let _ = std::fs::remove_dir_all(&folder);
-    std::fs::create_dir_all(&folder).unwrap();
-    folder
+/// Creates an empty directory for a test's files, and removes those of an earlier run.
+fn scratch_dir(name: &str) -> PathBuf {
+    let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let _ = std::fs::remove_dir_all(&directory);
+    std::fs::create_dir_all(&directory).unwrap();
+    directory
 }
 
-fn json(file: &Path) -> Value {
+fn read_json(file: &Path) -> Value {
     serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap()
 }
 
-fn array(value: &Value) -> &[Value] {
+fn as_array(value: &Value) -> &[Value] {
     value.as_array().unwrap()
 }
 
-fn text(value: &Value) -> &str {
+fn as_str(value: &Value) -> &str {
     value.as_str().unwrap()
 }
 
-/// Compares the expected with the real results, and fails with all differences.
+/// One comparison for [`assert_cases`].
+struct Case<Expected = String> {
+    name: String,
+    /// The expected text, or a snapshot file that `SNAPSHOTS=overwrite` can update.
+    expected: Expected,
+    actual: String,
+}
+
+/// Checks all cases, and fails with the differences of every case that does not match.
 ///
-/// Also fails with fewer cases than `least`: a test must not pass because a file is missing.
-fn compare<Expected: IntoData>(
-    least: usize,
-    cases: impl IntoIterator<Item = (String, Expected, String)>,
+/// It also fails with fewer than `min_cases` cases, so that a missing data file cannot make a test
+/// pass.
+fn assert_cases<Expected: IntoData>(
+    min_cases: usize,
+    cases: impl IntoIterator<Item = Case<Expected>>,
 ) {
     let assert = Assert::new().action_env("SNAPSHOTS").palette(Palette::plain());
-    let (mut count, mut wrong) = (0, Vec::new());
-    for (name, expected, came) in cases {
+    let mut count = 0;
+    let mut differences = Vec::new();
+    for Case { name, expected, actual } in cases {
         count += 1;
-        let compared = assert.try_eq(Some(&name), came.into(), expected.into_data().raw());
-        wrong.extend(compared.err().map(|difference| difference.to_string()));
+        if let Err(error) = assert.try_eq(Some(&name), actual.into(), expected.into_data().raw()) {
+            differences.push(error.to_string());
+        }
     }
-    assert!(wrong.is_empty(), "{} of {count} cases differ:\n{}", wrong.len(), wrong.join("\n"));
-    assert!(count >= least, "{least} cases wanted, only {count} ran");
+    assert!(
+        differences.is_empty(),
+        "{} of {count} cases differ:\n{}",
+        differences.len(),
+        differences.join("\n")
+    );
+    assert!(count >= min_cases, "expected at least {min_cases} cases, but only {count} ran");
 }

@@ -1,5 +1,8 @@
-//! No key under `--redact`, and no password at all, reaches stdout, stderr or a written page. The commands
-//! and their flags come from the parser, so that a new one is tested without a change here.
+//! Tests that no password, and no key under `--redact`, reaches stdout, stderr or an HTML page.
+//!
+//! Every secret in these tests contains [`MARKER`]. A test builds many command lines, runs them,
+//! and searches all output for the marker. The commands and their flags are taken from the clap
+//! parser, so a new command is tested without a change here.
 
 use std::fs;
 use std::io::{Read, Write};
@@ -7,97 +10,135 @@ use std::net::TcpListener;
 use std::path::Path;
 use std::process::Command;
 
-use clap::{Arg, Command as Parser};
+use clap::{Arg, ArgAction, Command as Parser};
 
-use super::{scratch, transcript};
+use crate::{scratch_dir, transcript};
 
-/// Every secret has these letters. They are so many that their hexadecimal form shows too.
-const MARK: &str = "zqxjv";
-const MARK_IN_HEX: &str = "7a71786a76";
-const KEY: &str = "zqxjv7@example.org";
+/// The letters that every secret contains. They are too many to occur by chance, even in
+/// hexadecimal.
+const MARKER: &str = "zqxjv";
+const MARKER_HEX: &str = "7a71786a76";
+const SECRET_KEY: &str = "zqxjv7@example.org";
+
+/// The arguments of one run of the CLI. The word `PAGE` stands for a new HTML file.
+type CommandLine = Vec<String>;
 
 #[test]
-fn no_key_is_shown_with_redact() {
-    let folder = scratch("secrets-keys");
-    let inputs = inputs();
-    inputs.iter().for_each(|(name, text)| fs::write(folder.join(name), text).unwrap());
-    let (mut runs, mut commands) = (Vec::new(), 0);
+fn redact_hides_keys_in_every_command_and_output_format() {
+    let directory = scratch_dir("secrets-keys");
+    let files = record_files();
+    for (name, text) in &files {
+        fs::write(directory.join(name), text).unwrap();
+    }
+    let malformed_files: Vec<&str> = files.iter().skip(2).map(|(name, _)| *name).collect();
+
+    let mut runs = Vec::new();
+    let mut command_count = 0;
     for command in copartition_cli::parser().get_subcommands() {
-        let reads = |name| command.get_positionals().any(|arg| value_name(arg) == name);
-        let (reads_files, reads_keys) =
-            (reads("FILE") || reads("INPUT"), reads("KEY") || reads("TEXT"));
-        if !has(command, "redact") {
-            assert!(!reads_files && !reads_keys, "{command} reads keys, and needs --redact");
-            continue;
-        }
-        commands += 1;
-        let mut add = |input: &str, more: &[&str]| {
-            let is_known =
-                |word: &&str| word.strip_prefix("--").is_none_or(|flag| has(command, flag));
-            if more.iter().all(is_known) {
-                runs.push([needed(command, input), words(&["--redact"]), words(more)].concat());
-            }
-        };
-        let good = if reads_files { &["good.ndjson", "no-header.csv"][..] } else { &[KEY] };
-        for input in good {
-            for form in forms(command) {
-                add(input, &form.iter().map(String::as_str).collect::<Vec<_>>());
-            }
-        }
-        for form in forms(command) {
-            let form: Vec<_> = form.iter().map(String::as_str).collect();
-            add("good.ndjson", &[&["--by", "field:email"], &*form].concat());
-            add("good.ndjson", &[&["--by", "header:user"], &*form].concat());
-        }
-        for (name, _) in inputs.iter().skip(2).filter(|_| reads_files) {
-            add(name, &[]);
-        }
-        for input in good {
-            for flag in ["--key-format", "--as"] {
-                add(input, &[flag, "int"]);
-            }
-            for flag in ["--partition-field", "--weight-field", "--timestamp-field", "--entity"] {
-                add(input, &[flag, "email"]);
-            }
-            add(input, &["--null-token", KEY, "--html", "PAGE"]);
-            add(input, &["--format", KEY]);
+        if has_flag(command, "redact") {
+            command_count += 1;
+            runs.extend(redacted_runs(command, &malformed_files));
+        } else {
+            let takes_keys = has_positional(command, "KEY") || has_positional(command, "TEXT");
+            assert!(
+                !takes_files(command) && !takes_keys,
+                "{command} reads keys, and needs --redact"
+            );
         }
     }
-    assert!(commands >= 14 && runs.len() > 300, "{commands} commands, {} runs", runs.len());
-    let answered = assert_no_mark(&folder, &runs);
-    assert!(answered > 80, "only {answered} runs had an answer");
+    assert!(
+        command_count >= 14 && runs.len() > 300,
+        "{command_count} commands, {} runs",
+        runs.len()
+    );
+
+    let completed = assert_no_leak(&directory, &runs);
+    assert!(completed > 80, "only {completed} runs ended without an error");
 }
 
+/// Returns command lines that run `command` with `--redact` on secret keys. They cover each output
+/// format, and errors that could quote a key.
+fn redacted_runs(command: &Parser, malformed_files: &[&str]) -> Vec<CommandLine> {
+    let mut runs = Vec::new();
+    // A run is left out if the command lacks one of its flags.
+    let mut add_run = |input: &str, flags: &[&str]| {
+        let is_supported =
+            |word: &&str| word.strip_prefix("--").is_none_or(|flag| has_flag(command, flag));
+        if flags.iter().all(is_supported) {
+            let required = required_arguments(command, input);
+            runs.push([required, to_strings(&["--redact"]), to_strings(flags)].concat());
+        }
+    };
+    let valid_inputs: &[&str] =
+        if takes_files(command) { &["good.ndjson", "no-header.csv"] } else { &[SECRET_KEY] };
+
+    for flags in output_flags(command) {
+        let flags: Vec<_> = flags.iter().map(String::as_str).collect();
+        for input in valid_inputs {
+            add_run(input, &flags);
+        }
+        // These labels contain the key.
+        add_run("good.ndjson", &[&["--by", "field:email"], &*flags].concat());
+        add_run("good.ndjson", &[&["--by", "header:user"], &*flags].concat());
+    }
+
+    if takes_files(command) {
+        for file in malformed_files {
+            add_run(file, &[]);
+        }
+    }
+
+    // These flags make the CLI read a key as something else, or take the key as their own value.
+    for input in valid_inputs {
+        for flag in ["--key-format", "--as"] {
+            add_run(input, &[flag, "int"]);
+        }
+        for flag in ["--partition-field", "--weight-field", "--timestamp-field", "--entity"] {
+            add_run(input, &[flag, "email"]);
+        }
+        add_run(input, &["--null-token", SECRET_KEY, "--html", "PAGE"]);
+        add_run(input, &["--format", SECRET_KEY]);
+    }
+    runs
+}
+
+/// Data can pass for a field name: in the first row of a CSV file without a header, and in a JSON
+/// object that is used as a map.
 #[test]
-fn no_key_is_shown_as_the_name_of_a_field() {
-    let folder = scratch("secrets-names");
-    let word =
-        |at: u8| format!("{MARK}{}{}", char::from(b'a' + at / 26), char::from(b'a' + at % 26));
+fn choose_key_with_redact_hides_field_names_that_are_data() {
+    let directory = scratch_dir("secrets-names");
+    // The marker, followed by `aa`, `ab`, `ac` and so on.
+    let secret = |index: u8| {
+        format!("{MARKER}{}{}", char::from(b'a' + index / 26), char::from(b'a' + index % 26))
+    };
     let lines = |count: u8, line: &dyn Fn(u8) -> String| (0..count).map(line).collect::<String>();
-    let table = |at| format!("{},{}\n", word(at), if at == 0 { "EU" } else { "US" });
-    let (short, long) = (lines(3, &table), lines(60, &|at| format!("{0},a{0}\n", word(at))));
-    let map = |at| format!("{{\"order\": {at}, \"{}\": {{\"partition\": 3}}}}\n", word(at % 5));
+    let region_row =
+        |index| format!("{},{}\n", secret(index), if index == 0 { "EU" } else { "US" });
+    let unique_row = |index| format!("{0},a{0}\n", secret(index));
+    let map_row = |index| {
+        format!("{{\"order\": {index}, \"{}\": {{\"partition\": 3}}}}\n", secret(index % 5))
+    };
     let files = [
-        ("a.csv", short),
-        ("b.csv", long),
-        ("a.ndjson", lines(2, &map)),
-        ("b.ndjson", lines(60, &map)),
+        ("a.csv", lines(3, &region_row)),
+        ("b.csv", lines(60, &unique_row)),
+        ("a.ndjson", lines(2, &map_row)),
+        ("b.ndjson", lines(60, &map_row)),
     ];
     let runs = files.map(|(name, text)| {
-        fs::write(folder.join(name), text).unwrap();
-        words(&["choose-key", name, "--redact"])
+        fs::write(directory.join(name), text).unwrap();
+        to_strings(&["choose-key", name, "--redact"])
     });
-    assert_eq!(assert_no_mark(&folder, &runs), runs.len());
+    assert_eq!(assert_no_leak(&directory, &runs), runs.len());
+
+    // A real field name stays visible.
     let mut command = Command::new(env!("CARGO_BIN_EXE_copartition"));
-    let shown = transcript::of(&transcript::run(
-        command.args(runs.last().unwrap()).current_dir(&folder),
-        "",
-    ));
-    assert!(shown.contains("\norder "), "{shown}");
+    command.args(runs.last().unwrap()).current_dir(&directory);
+    let printed = transcript::format(&transcript::run(&mut command, ""));
+    assert!(printed.contains("\norder "), "{printed}");
 }
 
 #[test]
-fn no_password_in_the_place_of_a_name_or_a_file_is_shown() {
+fn password_in_place_of_a_name_or_file_is_rejected_without_being_shown() {
     let runs = [
         "check-config PAIR",
         "check-config java -F PAIR",
@@ -106,73 +147,102 @@ fn no_password_in_the_place_of_a_name_or_a_file_is_shown() {
         "where a -n 3 -P PAIR",
         "split-keys PAIR",
     ];
-    let pair = format!("sasl.password={MARK}");
+    let pair = format!("sasl.password={MARKER}");
     let runs = runs.map(|run| run.split(' ').map(|word| word.replace("PAIR", &pair)).collect());
-    assert_eq!(assert_no_mark(&scratch("secrets-misplaced"), &runs), 0);
+    assert_eq!(assert_no_leak(&scratch_dir("secrets-misplaced"), &runs), 0);
 }
 
 #[test]
-fn no_password_is_shown() {
-    let folder = scratch("secrets-passwords");
-    let files = configurations();
-    files.iter().for_each(|(name, text)| fs::write(folder.join(name), text).unwrap());
-    fs::write(folder.join("keys.csv"), "key,partition\na,0\n").unwrap();
-    let server = refusing_server();
-    let (url, with_login) = (format!("http://{server}"), format!("http://me:{MARK}@{server}"));
-    let [password, login] =
-        ["sasl.password=", "basic.auth.user.info=me:"].map(|it| format!("{it}{MARK}"));
+fn no_command_shows_a_password() {
+    let directory = scratch_dir("secrets-passwords");
+    let files = configuration_files();
+    for (name, text) in &files {
+        fs::write(directory.join(name), text).unwrap();
+    }
+    fs::write(directory.join("keys.csv"), "key,partition\na,0\n").unwrap();
+    let file_names: Vec<&str> = files.iter().map(|(name, _)| *name).collect();
+    let server = start_rejecting_server();
+
     let mut runs = Vec::new();
     for command in copartition_cli::parser().get_subcommands() {
-        let input = if command.get_positionals().any(|arg| value_name(arg) == "KEY") {
-            "a"
-        } else {
-            "keys.csv"
-        };
-        let mut add = |more: &[&str]| runs.push([needed(command, input), words(more)].concat());
-        let page: &[&str] = if has(command, "html") { &["--html", "PAGE"] } else { &[] };
-        // Most commands have no such argument, and say so.
-        add(&["-X", &password]);
-        if command.get_positionals().all(|arg| !matches!(arg.get_action(), clap::ArgAction::Append))
-        {
-            add(&["more", &password]);
-            add(&[&password, &password]);
-        }
-        if has(command, "schema-registry") {
-            add(&[&["--schema-registry", &with_login], page].concat());
-            add(&[&["--schema-registry", &url, "-X", &login], page].concat());
-            add(&[&["--schema-registry", &url, "-F", "base64.properties"], page].concat());
-        }
-        if has(command, "timeout") {
-            let topic: &[&str] = if has(command, "topic") { &["-t", "orders"] } else { &[] };
-            let start = needed(command, "");
-            let topic = if start.iter().any(|word| word == "--topic") { &[] } else { topic };
-            let live = [
-                topic,
-                &["-b", &server, "--timeout", "1", "-X", &password, "-F", "base64.properties"],
-            ];
-            runs.push([start, words(&live.concat())].concat());
-        }
-        if command.get_positionals().any(|arg| value_name(arg) == "SETTING") {
-            let all_forms = forms(command);
-            let files = files.iter().map(|(name, _)| words(&["-F", name]));
-            for (at, given) in files.chain(arguments()).enumerate() {
-                // JSON has every name and a page has the command. The other forms take turns.
-                let most = words(&["--format", "json", "--html", "PAGE"]);
-                for form in [&most, &all_forms[at % all_forms.len()]] {
-                    runs.push([needed(command, ""), given.clone(), form.clone()].concat());
-                }
-            }
+        runs.extend(password_flag_runs(command, &server));
+        if has_positional(command, "SETTING") {
+            runs.extend(password_setting_runs(command, &file_names));
         }
     }
-    let answered = assert_no_mark(&folder, &runs);
-    assert!(answered > 60, "only {answered} of {} runs had an answer", runs.len());
+
+    let completed = assert_no_leak(&directory, &runs);
+    assert!(completed > 60, "only {completed} of {} runs ended without an error", runs.len());
 }
 
-/// Two well-formed inputs, and then malformed ones.
-fn inputs() -> Vec<(&'static str, String)> {
-    let rows = |row: &dyn Fn(String, usize) -> String| {
+/// Returns command lines that pass a password to `command` as a stray argument, for a Schema
+/// Registry and for a broker. `server` is the address that stands in for both servers.
+fn password_flag_runs(command: &Parser, server: &str) -> Vec<CommandLine> {
+    let password = format!("sasl.password={MARKER}");
+    let input = if has_positional(command, "KEY") { "a" } else { "keys.csv" };
+    let mut runs = Vec::new();
+    let mut add_run = |flags: &[&str]| {
+        runs.push([required_arguments(command, input), to_strings(flags)].concat())
+    };
+
+    // Most commands do not accept these arguments, and print a usage error about them.
+    add_run(&["-X", &password]);
+    if command.get_positionals().all(|arg| !matches!(arg.get_action(), ArgAction::Append)) {
+        add_run(&["more", &password]);
+        add_run(&[&password, &password]);
+    }
+
+    if has_flag(command, "schema-registry") {
+        let url = format!("http://{server}");
+        let url_with_password = format!("http://me:{MARKER}@{server}");
+        let credentials = format!("basic.auth.user.info=me:{MARKER}");
+        let page: &[&str] = if has_flag(command, "html") { &["--html", "PAGE"] } else { &[] };
+        add_run(&[&["--schema-registry", &url_with_password], page].concat());
+        add_run(&[&["--schema-registry", &url, "-X", &credentials], page].concat());
+        add_run(&[&["--schema-registry", &url, "-F", "base64.properties"], page].concat());
+    }
+
+    // Only the commands that connect to a broker have `--timeout`.
+    if has_flag(command, "timeout") {
+        let mut run = required_arguments(command, "");
+        if has_flag(command, "topic") && !run.iter().any(|word| word == "--topic") {
+            run.extend(to_strings(&["-t", "orders"]));
+        }
+        run.extend(to_strings(&["-b", server, "--timeout", "1"]));
+        run.extend(to_strings(&["-X", &password, "-F", "base64.properties"]));
+        runs.push(run);
+    }
+    runs
+}
+
+/// Returns command lines that pass passwords to `check-config`, in each of `files` and as
+/// arguments.
+fn password_setting_runs(command: &Parser, files: &[&str]) -> Vec<CommandLine> {
+    // JSON has the name of every setting, and a page has the command line, so each input is run
+    // with both. The other output formats take turns.
+    let most_revealing = to_strings(&["--format", "json", "--html", "PAGE"]);
+    let rotating = output_flags(command);
+    let inputs = files.iter().map(|file| to_strings(&["-F", file])).chain(setting_arguments());
+
+    let mut runs = Vec::new();
+    for (index, input) in inputs.enumerate() {
+        for flags in [&most_revealing, &rotating[index % rotating.len()]] {
+            runs.push([required_arguments(command, ""), input.clone(), flags.clone()].concat());
+        }
+    }
+    runs
+}
+
+/// Returns the names and contents of files with secret keys. The first two files are well-formed,
+/// and the others are malformed.
+fn record_files() -> Vec<(&'static str, String)> {
+    // Key number 0 is in every second row, which makes it a hot key.
+    let rows = |format_row: &dyn Fn(String, usize) -> String| {
         (0..120)
-            .map(|at| row(format!("{MARK}{}@example.org", at % 30 * (at % 2)), at % 7) + "\n")
+            .map(|index| {
+                let key = format!("{MARKER}{}@example.org", index % 30 * (index % 2));
+                format_row(key, index % 7) + "\n"
+            })
             .collect::<String>()
     };
     let json = rows(&|key, partition| {
@@ -184,31 +254,37 @@ fn inputs() -> Vec<(&'static str, String)> {
     vec![
         ("good.ndjson", json.clone()),
         ("no-header.csv", rows(&|key, partition| format!("{key},{partition}"))),
-        ("broken.ndjson", format!("{json}{{\"key\": {KEY}}}\n")),
-        ("text.ndjson", format!("{json}{KEY}\n")),
-        ("no-key.ndjson", format!("{{\"{KEY}\": 1, \"b\": 2}}\n")),
+        ("broken.ndjson", format!("{json}{{\"key\": {SECRET_KEY}}}\n")),
+        ("text.ndjson", format!("{json}{SECRET_KEY}\n")),
+        ("no-key.ndjson", format!("{{\"{SECRET_KEY}\": 1, \"b\": 2}}\n")),
         (
             "time.ndjson",
-            format!("{{\"key\": \"a\", \"partition\": 0, \"timestamp\": \"{KEY}\"}}\n"),
+            format!("{{\"key\": \"a\", \"partition\": 0, \"timestamp\": \"{SECRET_KEY}\"}}\n"),
         ),
-        ("swapped.csv", format!("{csv}3,{KEY}\n")),
-        ("cut.csv", format!("{csv}\"{KEY}")),
+        ("swapped.csv", format!("{csv}3,{SECRET_KEY}\n")),
+        ("cut.csv", format!("{csv}\"{SECRET_KEY}")),
         ("columns.csv", rows(&|key, _| format!("{key},{key},{key}"))),
         (
             "unknown.txt",
-            rows(&|key, partition| format!("{MARK} partition={partition} key={key} value={key}")),
+            rows(&|key, partition| format!("{MARKER} partition={partition} key={key} value={key}")),
         ),
-        ("boxed.txt", format!("+---+---+\n|key|partition|\n+---+---+\n|{KEY}|1|\n|{KEY}\n")),
+        (
+            "boxed.txt",
+            format!("+---+---+\n|key|partition|\n+---+---+\n|{SECRET_KEY}|1|\n|{SECRET_KEY}\n"),
+        ),
         (
             "console.txt",
-            format!("Partition:1\tNO_HEADERS\t{KEY}\tv\nPartition:1\t{KEY}\t{KEY}\tv\n"),
+            format!(
+                "Partition:1\tNO_HEADERS\t{SECRET_KEY}\tv\nPartition:1\t{SECRET_KEY}\t{SECRET_KEY}\tv\n"
+            ),
         ),
-        ("dump.txt", format!("Dumping a-0/0.log\nLog starting offset: 0\n{KEY}\n")),
+        ("dump.txt", format!("Dumping a-0/0.log\nLog starting offset: 0\n{SECRET_KEY}\n")),
     ]
 }
 
-/// Passwords in each syntax and at each kind of place, and then in malformed files.
-fn configurations() -> Vec<(&'static str, String)> {
+/// Returns the names and contents of configuration files with passwords, in every supported syntax
+/// and in various positions. The last files are malformed.
+fn configuration_files() -> Vec<(&'static str, String)> {
     let files = [
         (
             "plain.properties",
@@ -240,7 +316,7 @@ fn configurations() -> Vec<(&'static str, String)> {
         ),
         ("spring.yml", "env:\n  SPRING_APPLICATION_JSON: '{\"password\": MARK'\n"),
         ("map.yml", "data:\n  a.properties: |\n    password=MARK\n    MARKAB=\n"),
-        // The value is `broker=a` and `zqxjv=a` in two lines.
+        // The base64 value decodes to two lines, `broker=a` and `zqxjv=a`.
         (
             "secret.yml",
             "kind: Secret\nmetadata: {name: a}\ndata:\n  a.properties: YnJva2VyPWEKenF4anY9YQ==\n",
@@ -255,12 +331,13 @@ fn configurations() -> Vec<(&'static str, String)> {
         ("escape.toml", "password = \"\\MARK\"\n"),
         ("bad.ini", "[a]\n= MARK\n[MARK\n"),
     ];
-    files.map(|(name, text)| (name, text.replace("MARK", MARK))).into()
+    files.map(|(name, text)| (name, text.replace("MARK", MARKER))).into()
 }
 
-/// Passwords among the settings of the command line, also where a space or a sign is wrong.
-fn arguments() -> Vec<Vec<String>> {
-    let all: [&[&str]; 9] = [
+/// Returns settings with passwords as they may be typed on the command line, including mistakes
+/// such as a stray space or a missing `=`.
+fn setting_arguments() -> Vec<Vec<String>> {
+    let settings: [&[&str]; 9] = [
         &["sasl.password=MARK"],
         &["sasl.password=", "MARK"],
         &["sasl.password MARK="],
@@ -271,42 +348,64 @@ fn arguments() -> Vec<Vec<String>> {
         &["<sasl_password>MARK</sasl_password>"],
         &["my partitioner's password: MARK"],
     ];
-    all.map(|words| words.iter().map(|word| word.replace("MARK", MARK)).collect()).into()
+    settings.map(|words| words.iter().map(|word| word.replace("MARK", MARKER)).collect()).into()
 }
 
-/// Runs the command with each list of arguments, and returns how many runs gave an answer.
-fn assert_no_mark(folder: &Path, runs: &[Vec<String>]) -> usize {
-    let run = |(number, arguments): (usize, &Vec<String>)| {
-        let page = format!("{number}.html");
-        let mut command = Command::new(env!("CARGO_BIN_EXE_copartition"));
-        command.args(arguments.iter().map(|word| if word == "PAGE" { &page } else { word }));
-        // No broker and no registry of this machine's user must be asked.
-        command.current_dir(folder).env_clear().env("HOME", folder);
-        let output = transcript::run(&mut command, "");
-        let all =
-            transcript::of(&output) + &fs::read_to_string(folder.join(page)).unwrap_or_default();
-        let leak = all.lines().find(|line| line.contains(MARK) || line.contains(MARK_IN_HEX));
-        let leak = leak.map(|line| format!("copartition {}\n    {line:.300}", arguments.join(" ")));
-        (output.status.code() != Some(2), leak)
+/// What one run of the CLI did.
+struct RunOutcome {
+    /// Whether the exit status was 2.
+    is_error: bool,
+    /// The command line and the first line of its output that contains the marker.
+    leak: Option<String>,
+}
+
+/// Runs every command line in `directory`, and fails if any output contains the marker.
+///
+/// Returns how many runs ended without an error. Callers check that number, because a test would
+/// also pass if all its runs failed early.
+fn assert_no_leak(directory: &Path, runs: &[CommandLine]) -> usize {
+    const THREADS: usize = 4;
+
+    let numbered_runs: Vec<_> = runs.iter().enumerate().collect();
+    let run_chunk = |chunk: &[(usize, &CommandLine)]| -> Vec<RunOutcome> {
+        chunk.iter().map(|(index, run)| run_and_find_leak(directory, *index, run)).collect()
     };
-    let numbered: Vec<_> = runs.iter().enumerate().collect();
-    let results: Vec<_> = std::thread::scope(|scope| {
-        let parts = numbered.chunks(runs.len().div_ceil(4));
-        let threads: Vec<_> = parts
-            .map(|part| scope.spawn(|| part.iter().copied().map(run).collect::<Vec<_>>()))
-            .collect();
+    let outcomes: Vec<RunOutcome> = std::thread::scope(|scope| {
+        let chunks = numbered_runs.chunks(runs.len().div_ceil(THREADS));
+        let threads: Vec<_> = chunks.map(|chunk| scope.spawn(|| run_chunk(chunk))).collect();
         threads.into_iter().flat_map(|thread| thread.join().unwrap()).collect()
     });
-    let leaks: Vec<_> = results.iter().filter_map(|(_, leak)| leak.as_deref()).collect();
+
+    let leaks: Vec<_> = outcomes.iter().filter_map(|outcome| outcome.leak.as_deref()).collect();
     assert!(leaks.is_empty(), "{} runs show a secret:\n{}", leaks.len(), leaks.join("\n"));
-    results.iter().filter(|(has_answer, _)| *has_answer).count()
+    outcomes.iter().filter(|outcome| !outcome.is_error).count()
 }
 
-/// The command's name and what it needs. `input` is its key or its file; it has none if that is empty.
-fn needed(command: &Parser, input: &str) -> Vec<String> {
-    let mut all = words(&[command.get_name()]);
+/// Runs the CLI once, and searches its stdout, stderr and page for the marker. `index` makes the
+/// name of the page unique.
+fn run_and_find_leak(directory: &Path, index: usize, arguments: &[String]) -> RunOutcome {
+    let page = format!("{index}.html");
+    let mut command = Command::new(env!("CARGO_BIN_EXE_copartition"));
+    command.args(arguments.iter().map(|word| if word == "PAGE" { &page } else { word }));
+    // An empty environment keeps the CLI from using a broker or registry that the user configured.
+    command.current_dir(directory).env_clear().env("HOME", directory);
+    let output = transcript::run(&mut command, "");
+
+    let html = fs::read_to_string(directory.join(page)).unwrap_or_default();
+    let all_output = transcript::format(&output) + &html;
+    let leak = all_output
+        .lines()
+        .find(|line| line.contains(MARKER) || line.contains(MARKER_HEX))
+        .map(|line| format!("copartition {}\n    {line:.300}", arguments.join(" ")));
+    RunOutcome { is_error: output.status.code() == Some(2), leak }
+}
+
+/// Returns the command's name and the arguments that it needs to run. `input` is the key or the
+/// file. If it is empty, the command gets no file, and a harmless key if it needs one.
+fn required_arguments(command: &Parser, input: &str) -> CommandLine {
+    let mut arguments = to_strings(&[command.get_name()]);
     for arg in command.get_positionals() {
-        all.extend(words(&match value_name(arg) {
+        arguments.extend(to_strings(&match value_name(arg) {
             "FILE" | "INPUT" | "TEXT" if input.is_empty() => vec![],
             "KEY" if input.is_empty() => vec!["a"],
             "FILE" | "KEY" | "TEXT" => vec![input],
@@ -320,7 +419,7 @@ fn needed(command: &Parser, input: &str) -> Vec<String> {
         }));
     }
     for arg in command.get_arguments() {
-        all.extend(words(match arg.get_long() {
+        arguments.extend(to_strings(match arg.get_long() {
             Some("partitions") => &["-n", "12"],
             Some("to") => &["--to", "24"],
             Some("topic") if arg.is_required_set() => &["--topic", "orders"],
@@ -330,39 +429,52 @@ fn needed(command: &Parser, input: &str) -> Vec<String> {
             _ => &[],
         }));
     }
-    all
+    arguments
 }
 
-/// The flags for each form of output that the command has.
-fn forms(command: &Parser) -> Vec<Vec<String>> {
+/// Returns one list of flags for each value of the command's `--format`, and a last list with
+/// `--details` and `--html`, as far as the command has them.
+fn output_flags(command: &Parser) -> Vec<Vec<String>> {
     let format = command.get_arguments().find(|arg| arg.get_long() == Some("format"));
     let names = format.map(Arg::get_possible_values).unwrap_or_default();
-    let mut forms: Vec<_> =
-        names.iter().map(|name| words(&["--format", name.get_name()])).collect();
-    let most = [("details", &["--details"][..]), ("html", &["--html", "PAGE"])];
-    forms.push(
-        most.into_iter()
-            .filter(|(flag, _)| has(command, flag))
-            .flat_map(|(_, it)| words(it))
-            .collect(),
-    );
-    forms
+    let mut lists: Vec<_> =
+        names.iter().map(|name| to_strings(&["--format", name.get_name()])).collect();
+
+    let mut verbose = Vec::new();
+    if has_flag(command, "details") {
+        verbose.push("--details");
+    }
+    if has_flag(command, "html") {
+        verbose.extend(["--html", "PAGE"]);
+    }
+    lists.push(to_strings(&verbose));
+    lists
 }
 
-fn has(command: &Parser, flag: &str) -> bool {
+fn has_flag(command: &Parser, flag: &str) -> bool {
     command.get_arguments().any(|arg| arg.get_long() == Some(flag))
+}
+
+/// Returns whether the command has a positional argument that its help calls `name`.
+fn has_positional(command: &Parser, name: &str) -> bool {
+    command.get_positionals().any(|arg| value_name(arg) == name)
+}
+
+fn takes_files(command: &Parser) -> bool {
+    has_positional(command, "FILE") || has_positional(command, "INPUT")
 }
 
 fn value_name(arg: &Arg) -> &str {
     arg.get_value_names().and_then(<[_]>::first).map_or("", |name| name.as_str())
 }
 
-fn words(words: &[&str]) -> Vec<String> {
+fn to_strings(words: &[&str]) -> Vec<String> {
     words.iter().map(|word| word.to_string()).collect()
 }
 
-/// Starts a server that refuses each login, and returns its address. It ends with the test's process.
-fn refusing_server() -> String {
+/// Starts a local server that responds to everything with HTTP 401, and returns its address. The
+/// server runs until the test process exits.
+fn start_rejecting_server() -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap().to_string();
     std::thread::spawn(move || {

@@ -1,43 +1,46 @@
-//! Writes the result of a program in the format of the files in `cases/`.
+//! Runs programs for tests, and formats their output as a transcript, which is the format of the
+//! snapshot files in `cases/`.
 
 use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
-/// Runs a script with bash, with the command on its path.
-pub(crate) fn bash(script: &str, folder: &Path) -> Output {
-    let program = Path::new(env!("CARGO_BIN_EXE_copartition")).parent().unwrap();
-    let paths = std::env::var_os("PATH").unwrap_or_default();
-    let paths = [program.into()].into_iter().chain(std::env::split_paths(&paths));
+/// Runs a bash script in `directory`, with the CLI under test first on the `PATH`.
+pub(crate) fn run_bash(script: &str, directory: &Path) -> Output {
+    let cli_directory = Path::new(env!("CARGO_BIN_EXE_copartition")).parent().unwrap();
+    let old_path = std::env::var_os("PATH").unwrap_or_default();
+    let paths = [cli_directory.into()].into_iter().chain(std::env::split_paths(&old_path));
     let mut bash = Command::new("bash");
-    bash.args(["-c", script]).current_dir(folder).env_remove("NO_COLOR");
+    bash.args(["-c", script]).current_dir(directory).env_remove("NO_COLOR");
     run(bash.env("PATH", std::env::join_paths(paths).unwrap()), "")
 }
 
-/// Runs a program with `input` on its stdin.
+/// Runs a program with `input` on its stdin, and captures its output.
 pub(crate) fn run(command: &mut Command, input: &str) -> Output {
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = match command.spawn() {
         Ok(child) => child,
-        Err(why) => {
+        Err(error) => {
             let program = command.get_program().to_string_lossy();
-            panic!("{program}: {why} (Debian: apt install {program})")
+            panic!("{program}: {error} (Debian: apt install {program})")
         }
     };
     let mut stdin = child.stdin.take().unwrap();
     std::thread::scope(|scope| {
-        // In another thread, since answers come line by line. A program that fails early does not
-        // read all input.
+        // Another thread writes the input, because the program prints while it reads, and a full
+        // pipe would block both sides. A write error is ignored: a program that fails early does
+        // not read all its input.
         scope.spawn(move || stdin.write_all(input.as_bytes()));
         child.wait_with_output().unwrap()
     })
 }
 
-/// Writes a program's stdout, stderr and exit status.
-pub(crate) fn of(output: &Output) -> String {
+/// Formats a program's stdout, stderr and exit status, each after a line that starts with `---`.
+/// An empty stream is left out.
+pub(crate) fn format(output: &Output) -> String {
     let section = |title: &str, bytes: &[u8]| match bytes {
         [] => String::new(),
-        // The comparison does not distinguish `\r\n` and `\n`.
+        // Carriage returns are made visible, because snapbox treats `\r\n` and `\n` as equal.
         bytes => format!("--- {title}\n{}", String::from_utf8_lossy(bytes).replace('\r', "␍")),
     };
     let exit = output.status.code().map_or("by a signal".into(), |code| code.to_string());
