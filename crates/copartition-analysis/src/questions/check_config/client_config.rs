@@ -1,415 +1,540 @@
-//! Looks up the settings of one producer in the rows of [`CLIENTS`] and in [`FACTS`].
+//! Evaluates the settings of one producer.
 //!
-//! Each known setting gets a **finding**, such as "used" or "ignored". A setting that selects a
-//! partitioner is also a [`Choice`].
+//! Each setting is looked up in two tables. A **row** of [`CLIENTS`] says which partitioner a
+//! setting selects. A **fact** of [`FACTS`] says that a setting is, for example, ignored or
+//! deprecated, and takes priority over a row.
+//!
+//! A setting that concerns partitioning gets a [`SettingFinding`], such as "used" or "ignored". A
+//! setting that selects a partitioner is also a [`PartitionerChoice`].
 
 use copartition::version::is_within;
-use copartition::{
-    CLIENTS, Client, Error, PARTITIONER_ROWS, Partitioner, client_parts, client_rows, drop_in,
-    drop_in_snippets, resolve,
-};
+use copartition::{CLIENTS, Client, Error, Partitioner, client_parts, client_rows, resolve};
 
-use super::choice::{Choice, Decision, deciding, remove_overridden};
-use super::facts::{self, FACTS, Fact, Value, When};
-use super::java_class;
-use super::setting::{Gap, Setting, name_of};
-use super::{ClientNote, Effect, SettingFinding, frameworks, suspicion};
+use super::choice::{Decision, PartitionerChoice, find_winner, remove_overridden};
+use super::facts::{FACTS, Fact, NESTJS_OPTIONS_HINT, Selection, ValuePattern, When};
+use super::result::{ClientNote, Effect, SettingFinding};
+use super::setting::{Setting, Uncertainty, row_setting_name};
+use super::{drop_ins, frameworks, java_class, suspicion};
 
-/// The clients whose version is that of their librdkafka.
-const NUMBERED_LIKE_LIBRDKAFKA: [&str; 4] =
+/// The clients whose version number is also the version of the librdkafka that they contain.
+const VERSIONED_LIKE_LIBRDKAFKA: [&str; 4] =
     ["librdkafka", "confluent-kafka", "confluent-kafka-go", "confluent-kafka-dotnet"];
 
 /// A client, its version, and the settings of one of its producers.
 pub(super) struct ClientConfig<'a> {
+    /// The client's canonical name.
     pub(super) client: &'static str,
+    /// The requested version, or `None` for the current one.
     pub(super) version: Option<&'a str>,
-    /// The row that applies if no setting chooses a partitioner.
+    /// The row that applies if no setting selects a partitioner.
     default_row: Option<&'static Client>,
-    /// `java` or `librdkafka`, if the client is built on it and so accepts its settings too.
-    base: Option<&'static str>,
-    /// Whether the user named NestJS, which sends with kafkajs.
+    /// `java` or `librdkafka`, if the client is built on that client and so accepts its settings.
+    base_client: Option<&'static str>,
+    /// Whether the user named NestJS, which is an alias of kafkajs in the client table.
     is_nestjs: bool,
     settings: Vec<Setting<'a>>,
 }
 
-/// What the settings do together.
+/// The combined effect of one producer's settings.
 pub(super) struct Evaluation {
+    /// The partitioner that the settings select.
     pub(super) decision: Decision,
-    /// What is known of each setting.
+    /// One element per setting, which is `None` if the setting is unrelated to partitioning.
     pub(super) findings: Vec<Option<SettingFinding>>,
-    /// The lines that bring back the default of Java's producer, if only its settings choose another.
-    pub(super) undo: Option<String>,
+    /// The lines that restore the Java producer's default partitioner. It is `None` unless a
+    /// setting of the Java producer is the one that selects the partitioner.
+    pub(super) java_reset_lines: Option<String>,
+}
+
+/// A [`SettingFinding`] without the setting's name.
+struct Assessment {
+    effect: Effect,
+    text: String,
+    source: &'static str,
+}
+
+impl Assessment {
+    /// Creates an assessment that cites no source.
+    fn new(effect: Effect, text: &str) -> Self {
+        Self { effect, text: text.into(), source: "" }
+    }
 }
 
 impl<'a> ClientConfig<'a> {
-    /// Reads `client[@version][:setting]`. The client has no settings yet.
-    pub(super) fn new(asked: &'a str) -> Result<Self, Error> {
-        let (name, version, setting) = client_parts(asked);
-        // The second look-up is for its error, which quotes all that the user wrote.
-        let rows: Vec<_> = client_rows(name).or_else(|_| client_rows(asked))?.collect();
+    /// Creates a configuration without settings from `client[@version][:setting]`.
+    pub(super) fn new(client_spec: &'a str) -> Result<Self, Error> {
+        let (name, version, setting) = client_parts(client_spec);
+        // The second lookup only improves the error, which then quotes all that the user wrote.
+        let rows: Vec<_> = client_rows(name).or_else(|_| client_rows(client_spec))?.collect();
         let client = rows.first().map_or("", |row| row.name);
-        // The names of Spring Cloud Stream and Canal stand for hashes that a setting must turn on.
-        let is_unset =
-            |row: &&&Client| matches!(row.setting, "no_key_expression" | "no_partition_hash");
-        let unset = rows.iter().filter(|_| setting.is_none()).find(is_unset);
-        let default_row = unset.copied().or(resolve(asked)?.client);
-        // Fluentd has librdkafka only in one of its outputs, and does not take its settings elsewhere.
-        let is_binding = rows.iter().any(|row| {
-            row.default && row.is_current() && row.partitioner.starts_with("librdkafka:")
-        });
-        let base = [("java", frameworks::is_on_java(client)), ("librdkafka", is_binding)];
-        let base = base.into_iter().find(|&(base, is)| is && base != client).map(|(base, _)| base);
-        let is_nestjs = asked.to_ascii_lowercase().contains("nestjs");
-        Ok(Self { client, version, default_row, base, is_nestjs, settings: Vec::new() })
+
+        // The plain names of Spring Cloud Stream and Canal resolve to hashes that a setting must
+        // turn on. Separate rows describe what they do without that setting.
+        let mut default_row = resolve(client_spec)?.client;
+        let unconfigured_row = rows
+            .iter()
+            .find(|row| matches!(row.setting, "no_key_expression" | "no_partition_hash"));
+        if setting.is_none() && unconfigured_row.is_some() {
+            default_row = unconfigured_row.copied();
+        }
+
+        Ok(Self {
+            client,
+            version,
+            default_row,
+            base_client: find_base_client(client, &rows),
+            is_nestjs: client_spec.to_ascii_lowercase().contains("nestjs"),
+            settings: Vec::new(),
+        })
     }
 
-    /// Returns the same client with these settings.
-    pub(super) const fn with(&self, settings: Vec<Setting<'a>>) -> Self {
+    /// Returns a configuration of the same client and version with `settings`.
+    pub(super) const fn with_settings(&self, settings: Vec<Setting<'a>>) -> Self {
         Self { settings, ..*self }
     }
 
-    /// Whether the client takes the properties of Java or of librdkafka.
-    pub(super) fn has_properties(&self) -> bool {
-        self.is("java") || self.is("librdkafka")
+    /// Returns whether the client accepts the properties of Java's producer or of librdkafka.
+    pub(super) fn accepts_properties(&self) -> bool {
+        self.is_or_wraps("java") || self.is_or_wraps("librdkafka")
     }
 
-    /// Returns the number of levels in front of the client's name for the first setting that chooses a
-    /// partitioner, or fails to.
-    pub(super) fn levels_before_partitioner(&self) -> Option<usize> {
+    /// Finds the first setting that selects a partitioner, or tries to and is wrong. Returns the
+    /// number of levels in its prefix, such as 2 for `app.orders.partitioner`.
+    pub(super) fn partitioner_prefix_depth(&self) -> Option<usize> {
         let prefix = self.settings.iter().find_map(|setting| {
-            self.choice(setting).map(|choice| choice.prefix).or_else(|| {
-                let fact = self.fact(setting, None).filter(|fact| fact.effect.is_wrong())?;
-                setting.prefix(fact.setting).filter(|_| setting.says_partitioner())
-            })
-        });
-        Some(prefix?.matches('.').count())
-    }
-
-    /// Whether a setting has a finding, or may get or change one beside other settings.
-    pub(super) fn is_relevant(&self) -> bool {
-        let facts = FACTS.iter().filter(|fact| self.is(fact.client));
-        let mut names = facts.flat_map(|fact| match fact.when {
-            When::Given(other) | When::NotGiven(other) | When::GivenAs(other, _) => {
-                [fact.setting, other]
+            if let Some(choice) = self.find_choice(setting) {
+                return Some(choice.prefix);
             }
-            _ => [fact.setting, ""],
-        });
-        names.any(|name| !name.is_empty() && self.settings.iter().any(|it| it.is_named(name)))
-            || self.settings.iter().any(|it| self.finding(it, None).is_some())
+            let fact = self.find_fact(setting, None)?;
+            if fact.effect.is_wrong() && setting.name_mentions_partitioner() {
+                setting.prefix_before(fact.setting)
+            } else {
+                None
+            }
+        })?;
+        Some(prefix.matches('.').count())
     }
 
-    /// Whether a setting is wrong or not understood. A reference to another file is neither.
+    /// Returns whether any setting can affect the result: either it has a finding, or a fact
+    /// mentions it, so that it may get or change a finding together with other settings.
+    pub(super) fn has_relevant_setting(&self) -> bool {
+        let is_mentioned_by_fact = FACTS
+            .iter()
+            .filter(|fact| self.is_or_wraps(fact.client))
+            .flat_map(Fact::mentioned_settings)
+            .any(|name| self.settings.iter().any(|setting| setting.is_named(name)));
+        is_mentioned_by_fact
+            || self.settings.iter().any(|setting| self.assess(setting, None).is_some())
+    }
+
+    /// Returns whether any setting is wrong or not understood. References to other files do not
+    /// count.
     pub(super) fn has_problem(&self) -> bool {
-        let settings = self.settings.iter().filter(|it| !it.is_other_file());
-        settings.filter_map(|it| self.finding(it, None)).any(|it| it.effect != Effect::Used)
+        self.settings
+            .iter()
+            .filter(|setting| !setting.refers_to_other_file())
+            .filter_map(|setting| self.assess(setting, None))
+            .any(|assessment| assessment.effect != Effect::Used)
     }
 
-    /// Returns the selected partitioner, and what each setting does. A setting that is not
-    /// understood could select any partitioner, so the result is then "cannot tell".
+    /// Returns the selected partitioner and the effect of each setting.
     pub(super) fn evaluate(&self) -> Evaluation {
-        let choices =
-            remove_overridden(self.settings.iter().filter_map(|it| self.choice(it)).collect());
-        let chosen = deciding(&choices);
-        let by_default = self.default_row.map(Decision::from_row).unwrap_or_default();
-        let mut decision = chosen.map_or(by_default, |choice| choice.decision);
-        let findings: Vec<_> =
-            self.settings.iter().map(|it| self.finding(it, decision.partitioner)).collect();
+        let choices = self.settings.iter().filter_map(|setting| self.find_choice(setting));
+        let choices = remove_overridden(choices.collect());
+        let winner = find_winner(&choices);
+        let mut decision = match winner {
+            Some(choice) => choice.decision,
+            None => self.default_row.map(Decision::from_row).unwrap_or_default(),
+        };
+
+        let findings: Vec<_> = self
+            .settings
+            .iter()
+            .map(|setting| self.build_finding(setting, decision.partitioner))
+            .collect();
+        // A setting that is not understood could select any partitioner.
         if findings.iter().flatten().any(|finding| finding.effect == Effect::Unknown) {
             decision = Decision::default();
         }
-        let undo = chosen.filter(|choice| choice.is_java_setting).map(|_| self.undo(&choices));
-        Evaluation { decision, findings, undo }
+
+        let is_java_choice = winner.is_some_and(|choice| choice.is_java_setting);
+        let java_reset_lines = is_java_choice.then(|| self.format_java_reset_lines(&choices));
+        Evaluation { decision, findings, java_reset_lines }
     }
 
-    /// Returns the lines that restore Java's default. Removing `partitioner.class` is not enough,
-    /// because `partitioner.ignore.keys` then takes effect again.
-    fn undo(&self, choices: &[Choice<'_>]) -> String {
-        let classes = choices.iter().filter(|choice| choice.known == "partitioner.class");
-        let ignoring = self.settings.iter().filter(|setting| {
-            setting.is_named("partitioner.ignore.keys") && setting.value_is_one_of(&["true"])
-        });
-        let classes = classes.map(|choice| format!("{} unset", choice.shown));
-        let ignoring = ignoring.map(|setting| format!("{}=false", setting.shown()));
-        classes.chain(ignoring).collect::<Vec<_>>().join("\n")
+    /// Returns the lines that restore Java's default partitioner. Removing `partitioner.class` is
+    /// not enough, because `partitioner.ignore.keys` then takes effect again.
+    fn format_java_reset_lines(&self, choices: &[PartitionerChoice<'_>]) -> String {
+        let mut lines = Vec::new();
+        for choice in choices {
+            if choice.known_name == "partitioner.class" {
+                lines.push(format!("{} unset", choice.display_name));
+            }
+        }
+        for setting in &self.settings {
+            if setting.is_named("partitioner.ignore.keys") && setting.value_is_one_of(&["true"]) {
+                lines.push(format!("{}=false", setting.display_name()));
+            }
+        }
+        lines.join("\n")
     }
 
-    /// Returns notes about the client with this configuration.
+    /// Returns the notes that apply to this configuration if it selects `partitioner`.
     pub(super) fn notes(&self, partitioner: Option<&'static Partitioner>) -> Vec<ClientNote> {
-        let notes = FACTS.iter().filter(|fact| fact.setting.is_empty());
-        let notes = notes.filter(|fact| self.applies(fact, partitioner));
-        notes.map(|fact| ClientNote { text: fact.text, source: fact.source }).collect()
+        FACTS
+            .iter()
+            .filter(|fact| fact.is_note() && self.fact_applies(fact, partitioner))
+            .map(|fact| ClientNote { text: fact.text, source: fact.source })
+            .collect()
     }
 
-    /// Whether the tool's back end is known: a setting chooses it, or the lack of one does.
-    pub(super) fn has_choice(&self) -> bool {
-        self.default_row.is_some_and(|row| !row.default) || self.has_own_choice()
+    /// Returns whether it is known which back end a tool with several back ends uses. Either a
+    /// setting selects it, or the configuration starts from a row other than the client's default.
+    pub(super) fn is_back_end_known(&self) -> bool {
+        self.default_row.is_some_and(|row| !row.default) || self.has_partitioner_choice()
     }
 
-    /// Whether a setting chooses the partitioner.
-    pub(super) fn has_own_choice(&self) -> bool {
-        self.settings.iter().any(|it| self.choice(it).is_some())
+    /// Returns whether any setting selects a partitioner.
+    pub(super) fn has_partitioner_choice(&self) -> bool {
+        self.settings.iter().any(|setting| self.find_choice(setting).is_some())
     }
 
-    /// The client's rows at this version, and then those of its base.
-    fn rows(&self) -> impl Iterator<Item = &'static Client> {
+    /// Returns the rows of the client and then those of its base client, for the requested version.
+    fn rows_for_version(&self) -> impl Iterator<Item = &'static Client> {
         self.all_rows().filter(|row| is_within(self.version_of(row.name), row.since, row.until))
     }
 
+    /// Returns the rows of the client and then those of its base client, for all versions.
     fn all_rows(&self) -> impl Iterator<Item = &'static Client> {
-        let own = CLIENTS.iter().filter(|row| row.name == self.client);
-        own.chain(CLIENTS.iter().filter(|row| Some(row.name) == self.base))
+        let own_rows = CLIENTS.iter().filter(|row| row.name == self.client);
+        let base_rows = CLIENTS.iter().filter(|row| Some(row.name) == self.base_client);
+        own_rows.chain(base_rows)
     }
 
-    /// The version of this client, or of its base.
+    /// Returns the version of `client`, which is this client or its base client. `None` stands for
+    /// the current version, which is also assumed if the base client's version is unknown.
     fn version_of(&self, client: &str) -> Option<&'a str> {
         match client {
             "java" => frameworks::java_version(self.client, self.version),
-            "librdkafka" => {
-                self.version.filter(|_| NUMBERED_LIKE_LIBRDKAFKA.contains(&self.client))
-            }
+            "librdkafka" if !VERSIONED_LIKE_LIBRDKAFKA.contains(&self.client) => None,
             _ => self.version,
         }
     }
 
-    /// Whether the client is this one, or is built on it.
-    fn is(&self, client: &str) -> bool {
-        client == self.client || Some(client) == self.base
+    /// Returns whether this client is `client`, or is built on it.
+    fn is_or_wraps(&self, client: &str) -> bool {
+        client == self.client || Some(client) == self.base_client
     }
 
-    /// Returns the partitioner that a setting selects; `None` if it selects none.
-    fn choice<'b>(&self, setting: &'b Setting<'_>) -> Option<Choice<'b>> {
-        let choice = |client: &str, known: &'static str, decision| Choice {
-            shown: setting.shown(),
-            known,
-            prefix: setting.outer(known),
-            precedence: Some(setting.precedence).filter(|_| !setting.is_bare_argument(known)),
+    /// Returns the partitioner that `setting` selects, or `None` if it selects none.
+    fn find_choice<'b>(&self, setting: &'b Setting<'_>) -> Option<PartitionerChoice<'b>> {
+        let new_choice = |client: &str, known_name: &'static str, decision| PartitionerChoice {
+            display_name: setting.display_name(),
+            known_name,
+            prefix: setting.prefix_or_parent(known_name),
+            precedence: (!setting.is_bare_argument(known_name)).then_some(setting.precedence),
             is_java_setting: client == "java",
             decision,
         };
-        let from_row =
-            |row: &'static Client| choice(row.name, name_of(row), Decision::from_row(row));
-        if let Some(partitioner) = self.installed_drop_in(setting) {
-            return Some(choice("", "", Decision::from_name(partitioner.name())));
+        let choice_from_row = || {
+            let row = self.find_row(setting)?;
+            Some(new_choice(row.name, row_setting_name(row), Decision::from_row(row)))
+        };
+
+        if let Some(partitioner) = drop_ins::find_installed(self.client, setting) {
+            // A drop-in is a line of code, which has no name in any client's list of settings.
+            return Some(new_choice("", "", Decision::from_name(partitioner.name())));
         }
-        if self.doubt(setting).is_some() {
+        if self.find_caveat(setting).is_some() {
             return None;
         }
-        let Some(fact) = self.fact(setting, None) else { return self.row(setting).map(from_row) };
-        let decision = match (fact.effect, fact.gives) {
-            (Effect::Ignored | Effect::Refused, _) | (_, facts::WITH_ANOTHER) => return None,
-            (_, "") => return self.row(setting).map(from_row),
-            (_, facts::CODE) => Decision {
-                row: None,
-                partitioner: java_class::partitioner(setting, &self.settings),
-            },
-            (_, gives) => Decision::from_name(gives),
-        };
-        Some(choice(fact.client, fact.setting, decision))
-    }
 
-    /// Says why a known setting may not do what it seems to.
-    fn doubt(&self, setting: &Setting<'_>) -> Option<(Effect, String)> {
-        let unknown = |text: &str| Some((Effect::Unknown, text.into()));
-        match setting.gap {
-            Some(Gap::Unread) => {
-                return unknown("it holds settings that could not be read: check them with -F");
-            }
-            Some(Gap::Quotes) if self.names_partitioner(setting) => {
-                return unknown(
-                    "the reader of this file may keep the quotes: give the value as an argument",
-                );
-            }
-            _ if self.is_nestjs && setting.is_named("options.createPartitioner") => {
-                return Some((Effect::Ignored, facts::NESTJS_OPTIONS.into()));
-            }
-            _ if self.is_unset(setting) => return None,
-            _ => {}
+        let Some(fact) = self.find_fact(setting, None) else { return choice_from_row() };
+        if matches!(fact.effect, Effect::Ignored | Effect::Refused) {
+            return None;
         }
-        frameworks::misplaced(self.client, setting).or_else(|| {
-            let text = "its value is filled in later: give the real one as an argument";
-            let is_open = setting.is_placeholder() && self.names_partitioner(setting);
-            let is_replaced =
-                |later: &Setting<'_>| !later.is_placeholder() && setting.is_named(later.name());
-            let mut later = self.settings.iter().skip_while(|it| !std::ptr::eq(*it, setting));
-            (is_open && !later.any(is_replaced)).then(|| (Effect::Unknown, text.into()))
-        })
+        let decision = match fact.selection {
+            Selection::ModifiesOtherSetting => return None,
+            Selection::FromClientTable => return choice_from_row(),
+            Selection::CustomCode => Decision {
+                row: None,
+                partitioner: java_class::find_installed(setting, &self.settings),
+            },
+            Selection::Named(name) => Decision::from_name(name),
+        };
+        Some(new_choice(fact.client, fact.setting, decision))
     }
 
-    /// Returns what the client does with a setting; `None` if nothing links it to partitions.
-    fn finding(
+    /// Returns the reason why `setting` cannot be taken at face value, if there is one. For
+    /// example, its value is a placeholder, or its prefix keeps it from reaching the producer.
+    fn find_caveat(&self, setting: &Setting<'_>) -> Option<Assessment> {
+        if setting.uncertainty == Some(Uncertainty::UnparsedSettings) {
+            let text = "it holds settings that could not be read: check them with -F";
+            return Some(Assessment::new(Effect::Unknown, text));
+        }
+        if setting.uncertainty == Some(Uncertainty::Quotes) && self.has_partitioner_name(setting) {
+            let text = "the reader of this file may keep the quotes: give the value as an argument";
+            return Some(Assessment::new(Effect::Unknown, text));
+        }
+        if self.is_nestjs && setting.is_named("options.createPartitioner") {
+            return Some(Assessment::new(Effect::Ignored, NESTJS_OPTIONS_HINT));
+        }
+        if self.is_explicit_default(setting) {
+            return None;
+        }
+        if let Some(text) = frameworks::describe_wrong_prefix(self.client, setting) {
+            return Some(Assessment::new(Effect::Unknown, &text));
+        }
+        if self.is_partitioner_placeholder(setting) && !self.has_later_value(setting) {
+            let text = "its value is filled in later: give the real one as an argument";
+            return Some(Assessment::new(Effect::Unknown, text));
+        }
+        None
+    }
+
+    /// Returns whether `setting` would select the partitioner, but has a value such as `${CLASS}`.
+    fn is_partitioner_placeholder(&self, setting: &Setting<'_>) -> bool {
+        setting.is_placeholder() && self.has_partitioner_name(setting)
+    }
+
+    /// Returns whether a setting after `placeholder` supplies the real value for it.
+    fn has_later_value(&self, placeholder: &Setting<'_>) -> bool {
+        self.settings
+            .iter()
+            .skip_while(|setting| !std::ptr::eq(*setting, placeholder))
+            .any(|later| !later.is_placeholder() && placeholder.is_named(later.name()))
+    }
+
+    /// Returns the result of [`assess`](Self::assess) together with the setting's name.
+    fn build_finding(
         &self,
         setting: &Setting<'_>,
         partitioner: Option<&'static Partitioner>,
     ) -> Option<SettingFinding> {
-        let finding = |effect, text, source| SettingFinding {
-            setting: setting.shown().to_string(),
-            effect,
-            text: String::from(text),
-            source,
-        };
-        // The variables in the file itself replace those of another file.
-        if setting.is_other_file() {
+        let Assessment { effect, text, source } = self.assess(setting, partitioner)?;
+        Some(SettingFinding { setting: setting.display_name().into(), effect, text, source })
+    }
+
+    /// Returns what the client does with `setting`, or `None` if the setting is unrelated to
+    /// partitioning. `partitioner` is the selected partitioner, if it is already known.
+    fn assess(
+        &self,
+        setting: &Setting<'_>,
+        partitioner: Option<&'static Partitioner>,
+    ) -> Option<Assessment> {
+        if setting.refers_to_other_file() {
+            // A choice in this file overrides the variables of the other file.
+            if self.has_partitioner_choice() {
+                return None;
+            }
             let text = "these variables are in another file, and may choose the partitioner: check \
                         that file, and give its choice as an argument";
-            return (!self.has_own_choice()).then(|| finding(Effect::Unknown, text, ""));
+            return Some(Assessment::new(Effect::Unknown, text));
         }
-        let is_class = || self.is("java") && java_class::is_part(setting, &self.settings);
-        if self.is_part_of_drop_in(setting) || is_class() && self.doubt(setting).is_none() {
+        if self.configures_copartition(setting) {
             let text = "copartition's partitioner; `unassigned` says where unassigned records go";
-            return Some(finding(Effect::Used, text, ""));
+            return Some(Assessment::new(Effect::Used, text));
         }
-        if let Some((effect, text)) = self.doubt(setting) {
-            return Some(finding(effect, &text, ""));
+        if let Some(caveat) = self.find_caveat(setting) {
+            return Some(caveat);
         }
-        if setting.is_placeholder() && self.names_partitioner(setting) {
-            return Some(finding(Effect::Used, "another setting gives its value", ""));
+        if self.is_partitioner_placeholder(setting) {
+            return Some(Assessment::new(Effect::Used, "another setting gives its value"));
         }
-        if let Some(fact) = self.fact(setting, partitioner) {
-            return Some(finding(fact.effect, fact.text, fact.source));
+
+        if let Some(fact) = self.find_fact(setting, partitioner) {
+            return Some(Assessment {
+                source: fact.source,
+                ..Assessment::new(fact.effect, fact.text)
+            });
         }
-        if let Some(row) = self.row(setting) {
-            let source = row.known.version().or(row.known.source());
-            return Some(finding(Effect::Used, "", source.unwrap_or_default()));
+        if let Some(row) = self.find_row(setting) {
+            let source = row.known.version().or(row.known.source()).unwrap_or_default();
+            return Some(Assessment { source, ..Assessment::new(Effect::Used, "") });
         }
-        if let Some((client, since)) = self.required_version(setting) {
+        self.assess_unlisted(setting)
+    }
+
+    /// Assesses a setting that matches neither a fact nor a row for this version.
+    fn assess_unlisted(&self, setting: &Setting<'_>) -> Option<Assessment> {
+        if let Some((client, since)) = self.find_required_version(setting) {
             let text = format!("{client} has this since {since}: update it first");
-            return Some(finding(Effect::Unknown, &text, ""));
+            return Some(Assessment::new(Effect::Unknown, &text));
         }
-        if self.names_partitioner(setting) {
-            return Some(finding(Effect::Unknown, "unknown value", ""));
+        if self.has_partitioner_name(setting) {
+            return Some(Assessment::new(Effect::Unknown, "unknown value"));
         }
         if setting.is_partitioner_variable() {
-            let (effect, text) = self.judge_variable();
-            return Some(finding(effect, &text, ""));
+            return Some(self.assess_partitioner_variable());
         }
-        suspicion::why_suspect(setting).map(|text| finding(Effect::Unknown, text, ""))
+        suspicion::find_reason(setting).map(|reason| Assessment::new(Effect::Unknown, reason))
     }
 
-    /// Says what becomes of a variable such as `APP_PARTITIONER`, whose name is not the client's own.
-    fn judge_variable(&self) -> (Effect, String) {
+    /// Assesses an environment variable such as `APP_PARTITIONER`. Only the application reads it,
+    /// so its effect is unknown unless an argument states what the client receives.
+    fn assess_partitioner_variable(&self) -> Assessment {
         const EXAMPLE: &str = "partitioner=murmur2_random";
-        if self.settings.iter().any(|it| it.is_argument() && self.choice(it).is_some()) {
-            return (Effect::Used, "an argument says what the client gets".into());
+
+        let mut arguments = self.settings.iter().filter(|setting| setting.is_argument());
+        if arguments.any(|argument| self.find_choice(argument).is_some()) {
+            return Assessment::new(Effect::Used, "an argument says what the client gets");
         }
-        let text = "it counts only if your program passes this variable on: give the setting that the \
-                    client gets as an argument";
-        match self.choice(&Setting::parse(EXAMPLE, self.client)) {
-            Some(_) => (Effect::Unknown, format!("{text}, such as {EXAMPLE}")),
-            None => (Effect::Unknown, text.into()),
+
+        let hint = "it counts only if your program passes this variable on: give the setting that \
+                    the client gets as an argument";
+        let accepts_example = self.find_choice(&Setting::parse(EXAMPLE, self.client)).is_some();
+        if accepts_example {
+            Assessment::new(Effect::Unknown, &format!("{hint}, such as {EXAMPLE}"))
+        } else {
+            Assessment::new(Effect::Unknown, hint)
         }
     }
 
-    /// The copartition partitioner that a setting installs in the client, written as by
-    /// [`find_matching_settings()`].
-    fn installed_drop_in(&self, setting: &Setting<'_>) -> Option<&'static Partitioner> {
-        let mut named = PARTITIONER_ROWS.iter().filter(|row| setting.code_contains(row.name()));
-        named.find(|partitioner| {
-            let is_call = |line: &str| {
-                let call = line.split_once(" = ").map_or(line, |(_, call)| call);
-                line.split(['"', '\'']).any(|text| text == partitioner.name())
-                    && (setting.is_exactly(line) || setting.is_exactly(call))
-            };
-            let is_form = |code: &str| setting.is_exactly(code) || code.lines().any(is_call);
-            drop_in(self.client, partitioner).is_some_and(|line| is_form(&line))
-                || drop_in_snippets(self.client, partitioner)
-                    .iter()
-                    .any(|snippet| is_form(&snippet.code))
-        })
+    /// Returns whether `setting` installs or configures one of copartition's own partitioners.
+    fn configures_copartition(&self, setting: &Setting<'_>) -> bool {
+        if drop_ins::is_drop_in_line(self.client, setting, &self.settings) {
+            return true;
+        }
+        self.is_or_wraps("java")
+            && java_class::is_class_or_its_option(setting, &self.settings)
+            && self.find_caveat(setting).is_none()
     }
 
-    /// Whether a setting installs a drop-in, or is a further line of code of the one that is installed.
-    fn is_part_of_drop_in(&self, setting: &Setting<'_>) -> bool {
-        let installs = |setting| self.installed_drop_in(setting).is_some();
-        // The further lines are the same for every partitioner.
-        let Some(any) = Partitioner::find(Partitioner::DEFAULT_NAME) else { return false };
-        let snippets = drop_in_snippets(self.client, any);
-        let mut lines =
-            snippets.iter().flat_map(|snippet| snippet.imports.lines().chain(snippet.code.lines()));
-        installs(setting)
-            || lines.any(|line| setting.is_exactly(line)) && self.settings.iter().any(installs)
+    /// Returns the row that describes `setting` and its value. A row of the client itself with
+    /// exactly the setting's text is preferred.
+    fn find_row(&self, setting: &Setting<'_>) -> Option<&'static Client> {
+        let exact_row = self
+            .rows_for_version()
+            .find(|row| row.name == self.client && setting.is_written_as(row.written));
+        if exact_row.is_some() {
+            return exact_row;
+        }
+
+        // If this client version is too old to pass the setting on, its base client never gets it.
+        let is_client_too_old =
+            self.find_required_version(setting).is_some_and(|(client, _)| client == self.client);
+        self.rows_for_version()
+            .filter(|row| row.name == self.client || !is_client_too_old)
+            .find(|row| setting.matches_row(row))
     }
 
-    fn row(&self, setting: &Setting<'_>) -> Option<&'static Client> {
-        let mut own = self.rows().filter(|row| row.name == self.client);
-        let exact = own.find(|row| setting.is_exactly(row.written));
-        // If this version of the client is too old to pass the setting on, its base never gets it.
-        let is_too_new =
-            self.required_version(setting).is_some_and(|(client, _)| client == self.client);
-        let mut rows = self.rows().filter(|row| row.name == self.client || !is_too_new);
-        exact.or_else(|| rows.find(|row| setting.matches_row(row)))
-    }
-
-    /// The client, and its first version that has the setting, if the given version is older.
-    fn required_version(&self, setting: &Setting<'_>) -> Option<(&'static str, &'static str)> {
+    /// If the requested version is too old for `setting`, returns the name of the client that needs
+    /// an update (this client or its base client) and the first version that has the setting.
+    fn find_required_version(&self, setting: &Setting<'_>) -> Option<(&'static str, &'static str)> {
         let row = self.all_rows().find(|row| row.is_current() && setting.matches_row(row))?;
         let version = self.version_of(row.name)?;
-        let since = row.since.filter(|since| !is_within(Some(version), Some(since), None))?;
-        Some((row.name, since))
+        let since = row.since?;
+        let is_too_old = !is_within(Some(version), Some(since), None);
+        is_too_old.then_some((row.name, since))
     }
 
-    /// Whether the setting chooses the partitioner. Its value does not matter.
-    fn names_partitioner(&self, setting: &Setting<'_>) -> bool {
-        self.rows().any(|row| setting.has_name_of(row))
+    /// Returns whether `setting` has the name of a setting that selects a partitioner, whatever
+    /// its value is.
+    fn has_partitioner_name(&self, setting: &Setting<'_>) -> bool {
+        self.rows_for_version().any(|row| setting.has_name_of(row))
     }
 
-    /// Whether it is what is written for no setting at all, such as `partitioner.class unset`.
-    fn is_unset(&self, setting: &Setting<'_>) -> bool {
-        let is_unset = |row: &Client| row.default || row.written.ends_with(" unset");
-        self.rows().any(|row| is_unset(row) && setting.is_exactly(row.written))
+    /// Returns whether `setting` is the client table's text for a default or for an absent setting,
+    /// such as `partitioner.class unset`.
+    fn is_explicit_default(&self, setting: &Setting<'_>) -> bool {
+        self.rows_for_version()
+            .filter(|row| row.default || row.written.ends_with(" unset"))
+            .any(|row| setting.is_written_as(row.written))
     }
 
-    /// Finds the first fact that fits a setting, the longest names first. A client's own facts come
-    /// before those of its base.
-    fn fact(
+    /// Returns the first fact that matches the name and the value of `setting`.
+    ///
+    /// Only the facts with the longest matching name are considered, so `topic.partitioner` hides
+    /// `partitioner`. The client's own facts come before those of its base client.
+    fn find_fact(
         &self,
         setting: &Setting<'_>,
         partitioner: Option<&'static Partitioner>,
     ) -> Option<&'static Fact> {
-        // A default that is written out must not replace the choice of another setting.
-        let is_unset = self.is_unset(setting);
-        let named = FACTS.iter().filter(|fact| !is_unset || fact.gives == facts::WITH_ANOTHER);
-        let named = named.filter(|fact| !fact.setting.is_empty() && self.is(fact.client));
-        let named = named.filter_map(|fact| Some((fact, setting.prefix(fact.setting)?)));
-        // A single word among the flags or variables of a service is that service's own setting.
-        let is_own = !setting.name().contains(['.', '_']) && setting.shown() != setting.name();
-        let reaches_client = |(fact, prefix): &(&Fact, &str)| {
-            fact.client != "java"
-                || !is_own && frameworks::passes(self.client, prefix, fact.setting)
-        };
-        let mut named: Vec<_> = named.filter(reaches_client).collect();
-        let longest = named.iter().map(|(fact, _)| fact.setting.len()).max()?;
-        named.retain(|(fact, _)| fact.setting.len() == longest);
-        named.sort_by_key(|(fact, _)| fact.client != self.client);
-        let found = named.into_iter().find(|(fact, _)| {
-            let has_value = match fact.value {
-                Value::Any => true,
-                Value::Is(values) => setting.value_is_one_of(values),
-                Value::IsNot(values) => !setting.value_is_one_of(values),
-                Value::Has(sign) => setting.value.is_some_and(|value| value.contains(sign)),
-                Value::Quoted => setting.is_quoted(),
-            };
-            has_value && self.applies(fact, partitioner)
-        });
-        found.map(|(fact, _)| fact)
+        // A default that is written out must not override the choice of another setting.
+        let is_explicit_default = self.is_explicit_default(setting);
+        let mut candidates: Vec<&Fact> = FACTS
+            .iter()
+            .filter(|fact| {
+                !is_explicit_default || fact.selection == Selection::ModifiesOtherSetting
+            })
+            .filter(|fact| self.fact_names_setting(fact, setting))
+            .collect();
+
+        let max_name_length = candidates.iter().map(|fact| fact.setting.len()).max()?;
+        candidates.retain(|fact| fact.setting.len() == max_name_length);
+        candidates.sort_by_key(|fact| fact.client != self.client);
+        candidates.into_iter().find(|fact| {
+            matches_value(setting, &fact.value) && self.fact_applies(fact, partitioner)
+        })
     }
 
-    /// Whether a fact is about this client, version and configuration.
-    fn applies(&self, fact: &Fact, partitioner: Option<&'static Partitioner>) -> bool {
-        let beside = |name| self.settings.iter().rfind(|setting| setting.is_named(name));
-        let partitioner_is =
-            |names: &[&str]| partitioner.is_some_and(|own| names.contains(&own.name()));
-        self.is(fact.client)
-            && is_within(self.version_of(fact.client), fact.since, fact.until)
-            && match fact.when {
-                When::Always => true,
-                When::Wrapped => fact.client != self.client,
-                When::Given(name) => beside(name).is_some(),
-                When::NotGiven(name) => beside(name).is_none(),
-                When::GivenAs(name, value) => {
-                    beside(name).is_some_and(|setting| setting.value_is_one_of(&[value]))
-                }
-                When::By(names) => partitioner_is(names),
-                When::NotBy(names) => partitioner.is_some() && !partitioner_is(names),
+    /// Returns whether `fact` is about this client and about a setting with the name of `setting`.
+    fn fact_names_setting(&self, fact: &Fact, setting: &Setting<'_>) -> bool {
+        if fact.is_note() || !self.is_or_wraps(fact.client) {
+            return false;
+        }
+        let Some(prefix) = setting.prefix_before(fact.setting) else { return false };
+        if fact.client != "java" {
+            return true;
+        }
+
+        // A one-word name among a service's flags or variables, such as `--partitioner`, is an
+        // option of the application and not of the Java producer.
+        let is_application_option =
+            !setting.name().contains(['.', '_']) && setting.display_name() != setting.name();
+        !is_application_option && frameworks::passes_to_producer(self.client, prefix, fact.setting)
+    }
+
+    /// Returns whether `fact` holds for this client, this version and the other settings.
+    fn fact_applies(&self, fact: &Fact, partitioner: Option<&'static Partitioner>) -> bool {
+        if !self.is_or_wraps(fact.client)
+            || !is_within(self.version_of(fact.client), fact.since, fact.until)
+        {
+            return false;
+        }
+
+        let find_last = |name| self.settings.iter().rfind(|setting| setting.is_named(name));
+        let partitioner_name = partitioner.map(Partitioner::name);
+        match fact.when {
+            When::Always => true,
+            When::Wrapped => fact.client != self.client,
+            When::Set(name) => find_last(name).is_some(),
+            When::NotSet(name) => find_last(name).is_none(),
+            When::SetTo(name, value) => {
+                find_last(name).is_some_and(|setting| setting.value_is_one_of(&[value]))
             }
+            When::PartitionerIs(names) => {
+                partitioner_name.is_some_and(|name| names.contains(&name))
+            }
+            When::PartitionerIsNot(names) => {
+                partitioner_name.is_some_and(|name| !names.contains(&name))
+            }
+        }
+    }
+}
+
+/// Returns `java` or `librdkafka` if `client` is built on that client. `rows` are `client`'s rows.
+fn find_base_client(client: &str, rows: &[&Client]) -> Option<&'static str> {
+    if client != "java" && frameworks::uses_java_producer(client) {
+        return Some("java");
+    }
+
+    // Only the default row counts: Fluentd uses librdkafka in just one of its outputs, and does not
+    // accept librdkafka's settings elsewhere.
+    let uses_librdkafka = rows
+        .iter()
+        .any(|row| row.default && row.is_current() && row.partitioner.starts_with("librdkafka:"));
+    (client != "librdkafka" && uses_librdkafka).then_some("librdkafka")
+}
+
+/// Returns whether the value of `setting` matches a fact's `pattern`.
+fn matches_value(setting: &Setting<'_>, pattern: &ValuePattern) -> bool {
+    match *pattern {
+        ValuePattern::Any => true,
+        ValuePattern::OneOf(values) => setting.value_is_one_of(values),
+        ValuePattern::NoneOf(values) => !setting.value_is_one_of(values),
+        ValuePattern::Contains(needle) => setting.value.is_some_and(|value| value.contains(needle)),
+        ValuePattern::Quoted => setting.has_literal_quotes(),
     }
 }

@@ -1,91 +1,125 @@
-//! Facts about settings that are not in the table of clients: which ones are ignored, refused or
-//! deprecated.
+//! The table of facts about client settings.
+//!
+//! The core crate's client table lists the settings that select a partitioner. This table adds what
+//! that one cannot express: settings that a client ignores, refuses or deprecates, settings that
+//! depend on each other, and general notes about a client. `client_config.rs` looks them up.
+//!
+//! A fact is written as a chain of builder calls. The following one says that before version 3.3.0,
+//! the Java client ignores `partitioner.ignore.keys`, whatever its value:
+//!
+//! ```text
+//! Fact::new("java", "partitioner.ignore.keys", Ignored)
+//!     .until("3.3.0")
+//!     .text("unknown before 3.3.0: the producer only logs a warning")
+//!     .source("kafka-clients 3.2.3, run")
+//! ```
 
-use super::Effect::{self, Deprecated, Ignored, Refused, Unknown, Used};
+use super::result::Effect::{self, Deprecated, Ignored, Refused, Unknown, Used};
 
-/// A fact about one setting, or about the client where `setting` is empty.
+/// A fact about one setting of a client, or a note about the client as a whole.
 pub(super) struct Fact {
-    /// The client; `librdkafka` and `java` also stand for what is built on them.
+    /// The client's name. A fact about `librdkafka` or `java` also holds for clients built on them.
     pub(super) client: &'static str,
-    /// The first version for which this is true; `None` for all known earlier versions.
+    /// The first version for which the fact holds, or `None` for all known earlier versions.
     pub(super) since: Option<&'static str>,
-    /// The first version for which it is no longer true; `None` if it is still true.
+    /// The first version for which the fact no longer holds, or `None` if it still holds.
     pub(super) until: Option<&'static str>,
-    /// The setting's name, without a prefix.
+    /// The setting's name without a prefix. `NAME.*` matches every setting under `NAME`. The name
+    /// is empty for a note.
     pub(super) setting: &'static str,
-    /// Its value.
-    pub(super) value: Value,
-    /// Further conditions.
+    /// The values for which the fact holds.
+    pub(super) value: ValuePattern,
+    /// A condition on the rest of the configuration.
     pub(super) when: When,
     /// What the client does with the setting.
     pub(super) effect: Effect,
-    /// The partitioner that it selects; empty where the table of clients or another setting
-    /// decides, and [`CODE`] where the user's code does.
-    pub(super) gives: &'static str,
-    /// One line for people.
+    /// Which partitioner the setting selects.
+    pub(super) selection: Selection,
+    /// The one-line explanation that the user sees.
     pub(super) text: &'static str,
-    /// The source: what was run or read.
+    /// The evidence: the client version that was run, or the source code that was read.
     pub(super) source: &'static str,
 }
 
-/// The partitioner is the user's own code.
-pub(super) const CODE: &str = "code";
-/// Another setting selects the partitioner, and takes this one into account.
-pub(super) const WITH_ANOTHER: &str = "with another";
-/// Why a partitioner has no effect at another level of NestJS's options.
-pub(super) const NESTJS_OPTIONS: &str =
-    "NestJS passes only options.producer to the producer: set it there";
-
+/// Which partitioner the setting of a [`Fact`] selects.
 #[derive(PartialEq, Eq)]
-pub(super) enum Value {
+pub(super) enum Selection {
+    /// The partitioner of the matching row in the client table. Without such a row, the setting
+    /// selects nothing.
+    FromClientTable,
+    /// The partitioner, or the row of the client table, with this name.
+    Named(&'static str),
+    /// The user's own code.
+    CustomCode,
+    /// None by itself. The facts about another setting take this setting into account.
+    ModifiesOtherSetting,
+}
+
+/// The values of a setting for which a [`Fact`] holds.
+#[derive(PartialEq, Eq)]
+pub(super) enum ValuePattern {
     Any,
-    Is(&'static [&'static str]),
-    IsNot(&'static [&'static str]),
-    Has(char),
-    /// It is from a file whose reader keeps the quotes around it.
+    OneOf(&'static [&'static str]),
+    NoneOf(&'static [&'static str]),
+    Contains(char),
+    /// The value is in quotes, and the program that reads the file keeps them.
     Quoted,
 }
 
+/// A condition on the rest of the configuration under which a [`Fact`] holds.
 #[derive(PartialEq, Eq)]
 pub(super) enum When {
     Always,
-    /// The client is built on the fact's client, as kcat is on librdkafka.
+    /// The client is built on the fact's client, as kcat is built on librdkafka.
     Wrapped,
-    /// Another setting is given.
-    Given(&'static str),
-    /// Another setting is not given.
-    NotGiven(&'static str),
-    /// Another setting is given with this value.
-    GivenAs(&'static str, &'static str),
-    /// One of these partitioners decides.
-    By(&'static [&'static str]),
-    /// Another partitioner than these decides.
-    NotBy(&'static [&'static str]),
+    /// The setting with this name is present.
+    Set(&'static str),
+    /// The setting with this name is absent.
+    NotSet(&'static str),
+    /// The setting with this name has this value.
+    SetTo(&'static str, &'static str),
+    /// The configuration selects one of these partitioners.
+    PartitionerIs(&'static [&'static str]),
+    /// The configuration selects a known partitioner that is not one of these.
+    PartitionerIsNot(&'static [&'static str]),
 }
 
+/// The explanation for a partitioner that is set at the wrong level of NestJS's options.
+pub(super) const NESTJS_OPTIONS_HINT: &str =
+    "NestJS passes only options.producer to the producer: set it there";
+
+// Java class names.
 const DEFAULT_PARTITIONER: &str = "org.apache.kafka.clients.producer.internals.DefaultPartitioner";
 const UNIFORM_STICKY: &str = "org.apache.kafka.clients.producer.UniformStickyPartitioner";
 const ROUND_ROBIN: &str = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
-/// A list in a file has one setting for each of its items.
-const BEATS_FIELDS: &str = "partition.hash.hash.*";
-const CANAL: &str = "alibaba/canal 1.1.8, MQMessageUtils and CanalKafkaProducer";
-const MAXWELL: &str = "zendesk/maxwell 1.45.0, MaxwellKafkaPartitioner";
 const PARTITION_ROUTING: &str = "io.debezium.transforms.partitions.PartitionRouting";
-const REDPANDA_CONNECT: &str = "redpanda-data/connect 4.106.0, internal/impl/kafka";
-const FLUENTD: &str = "fluent/fluent-plugin-kafka 0.19.7, out_kafka2.rb and out_rdkafka2.rb";
-const SPRING_CLOUD_STREAM: &str =
+
+/// The list of fields that Beats hashes. The name ends in `.*` because a list in a file is read as
+/// one setting per item.
+const BEATS_FIELDS: &str = "partition.hash.hash.*";
+
+// Sources that several facts cite.
+const CANAL_SOURCE: &str = "alibaba/canal 1.1.8, MQMessageUtils and CanalKafkaProducer";
+const MAXWELL_SOURCE: &str = "zendesk/maxwell 1.45.0, MaxwellKafkaPartitioner";
+const REDPANDA_CONNECT_SOURCE: &str = "redpanda-data/connect 4.106.0, internal/impl/kafka";
+const FLUENTD_SOURCE: &str = "fluent/fluent-plugin-kafka 0.19.7, out_kafka2.rb and out_rdkafka2.rb";
+const SPRING_CLOUD_STREAM_SOURCE: &str =
     "spring-cloud-stream 472a0faec, ProducerProperties and PartitionHandler";
 
-/// Every fact. Those about one setting of a client are together and read like a `match`: the first one
-/// that fits is taken. No other order has a meaning, as the test below makes sure.
+/// All facts. The facts about one setting of one client are adjacent, and work like the arms of a
+/// `match`: the first one that applies is used. The order of different settings does not matter.
+/// The test below checks that the facts are adjacent and that none is unreachable.
 pub(super) static FACTS: &[Fact] = &[
     // Java.
     Fact::new("java", "partitioner.class", Refused)
-        .value(Value::Quoted)
-        .text("the quotes are a part of the value, so the class is not found; the producer does not start")
+        .value(ValuePattern::Quoted)
+        .text(
+            "the quotes are a part of the value, so the class is not found; the producer does not \
+             start",
+        )
         .source("kafka-clients 4.4.0, run"),
     Fact::new("java", "partitioner.class", Refused)
-        .value(Value::Is(&[DEFAULT_PARTITIONER]))
+        .value(ValuePattern::OneOf(&[DEFAULT_PARTITIONER]))
         .since("4.0.0")
         .text(
             "the class was removed in 4.0.0 and the producer does not start; remove the setting: \
@@ -93,22 +127,22 @@ pub(super) static FACTS: &[Fact] = &[
         )
         .source("kafka-clients 4.0.0, 4.4.0, run"),
     Fact::new("java", "partitioner.class", Deprecated)
-        .value(Value::Is(&[DEFAULT_PARTITIONER]))
+        .value(ValuePattern::OneOf(&[DEFAULT_PARTITIONER]))
         .between("3.3.0", "4.0.0")
-        .gives("java@2.4")
+        .selects("java@2.4")
         .text(
             "deprecated since 3.3.0 and removed in 4.0.0; remove the setting: the default puts \
              keys on the same partitions",
         )
         .source("KIP-794; kafka-clients 3.9.2, run"),
     Fact::new("java", "partitioner.class", Used)
-        .value(Value::Is(&[DEFAULT_PARTITIONER]))
+        .value(ValuePattern::OneOf(&[DEFAULT_PARTITIONER]))
         .until("3.3.0")
-        .gives("java@2.4")
+        .selects("java@2.4")
         .text("the default")
         .source("kafka-clients 3.2.3, run"),
     Fact::new("java", "partitioner.class", Refused)
-        .value(Value::Is(&[UNIFORM_STICKY]))
+        .value(ValuePattern::OneOf(&[UNIFORM_STICKY]))
         .since("4.0.0")
         .text(
             "the class was removed in 4.0.0 and the producer does not start; \
@@ -116,7 +150,7 @@ pub(super) static FACTS: &[Fact] = &[
         )
         .source("kafka-clients 4.0.0, 4.4.0, run"),
     Fact::new("java", "partitioner.class", Deprecated)
-        .value(Value::Is(&[UNIFORM_STICKY]))
+        .value(ValuePattern::OneOf(&[UNIFORM_STICKY]))
         .between("3.3.0", "4.0.0")
         .text(
             "deprecated since 3.3.0 and removed in 4.0.0; partitioner.ignore.keys=true does the \
@@ -124,7 +158,7 @@ pub(super) static FACTS: &[Fact] = &[
         )
         .source("KIP-794; kafka-clients 3.9.2, run"),
     Fact::new("java", "partitioner.class", Refused)
-        .value(Value::Is(&[
+        .value(ValuePattern::OneOf(&[
             "DefaultPartitioner",
             "RoundRobinPartitioner",
             "UniformStickyPartitioner",
@@ -133,7 +167,7 @@ pub(super) static FACTS: &[Fact] = &[
         .text("must be a class with its package; the producer does not start")
         .source("kafka-clients 3.2.3 to 4.4.0, run"),
     Fact::new("java", "partitioner.class", Used)
-        .value(Value::Is(&[ROUND_ROBIN]))
+        .value(ValuePattern::OneOf(&[ROUND_ROBIN]))
         .between("2.4.0", "3.9.2")
         .text(
             "keys are ignored, and each record that opens a batch takes two turns: with little \
@@ -141,8 +175,8 @@ pub(super) static FACTS: &[Fact] = &[
         )
         .source("kafka-clients 2.4.1, 3.9.1, run"),
     Fact::new("java", "partitioner.class", Used)
-        .value(Value::IsNot(&[ROUND_ROBIN, UNIFORM_STICKY]))
-        .gives(CODE)
+        .value(ValuePattern::NoneOf(&[ROUND_ROBIN, UNIFORM_STICKY]))
+        .selects_custom_code()
         .text("your own class decides")
         .source("kafka-clients, KafkaProducer.partition"),
     Fact::new("java", "partitioner.ignore.keys", Ignored)
@@ -150,20 +184,20 @@ pub(super) static FACTS: &[Fact] = &[
         .text("unknown before 3.3.0: the producer only logs a warning")
         .source("kafka-clients 3.2.3, run"),
     Fact::new("java", "partitioner.ignore.keys", Ignored)
-        .value(Value::Is(&["true"]))
-        .when(When::Given("partitioner.class"))
+        .value(ValuePattern::OneOf(&["true"]))
+        .when(When::Set("partitioner.class"))
         .text("no effect with partitioner.class: the class decides")
         .source("kafka-clients 4.4.0, KafkaProducer.partition"),
     Fact::new("java", "partitioner.ignore.keys", Used)
-        .value(Value::Is(&["false"]))
-        .when(When::NotGiven("partitioner.class"))
-        .gives("java")
+        .value(ValuePattern::OneOf(&["false"]))
+        .when(When::NotSet("partitioner.class"))
+        .selects("java")
         .text("the default"),
     Fact::new("java", "partitioner.ignore.keys", Used)
-        .value(Value::Is(&["false"]))
+        .value(ValuePattern::OneOf(&["false"]))
         .text("the default"),
     Fact::new("java", "partitioner.ignore.keys", Refused)
-        .value(Value::IsNot(&["true", "false"]))
+        .value(ValuePattern::NoneOf(&["true", "false"]))
         .text("must be true or false; the producer does not start")
         .source("kafka-clients 3.9.2, 4.4.0, run"),
     Fact::new("java", "partitioner.adaptive.partitioning.enable", Ignored)
@@ -171,7 +205,7 @@ pub(super) static FACTS: &[Fact] = &[
         .text("unknown before 3.3.0: the producer only logs a warning")
         .source("kafka-clients 3.2.3, run"),
     Fact::new("java", "partitioner.adaptive.partitioning.enable", Ignored)
-        .when(When::Given("partitioner.class"))
+        .when(When::Set("partitioner.class"))
         .text("no effect with partitioner.class")
         .source("kafka-clients 4.4.0, ProducerConfig and KafkaProducer"),
     Fact::new("java", "partitioner.adaptive.partitioning.enable", Used)
@@ -182,11 +216,11 @@ pub(super) static FACTS: &[Fact] = &[
         .text("unknown before 3.3.0: the producer only logs a warning")
         .source("kafka-clients 3.2.3, run"),
     Fact::new("java", "partitioner.availability.timeout.ms", Ignored)
-        .when(When::Given("partitioner.class"))
+        .when(When::Set("partitioner.class"))
         .text("no effect with partitioner.class")
         .source("kafka-clients 4.4.0, ProducerConfig and KafkaProducer"),
     Fact::new("java", "partitioner.availability.timeout.ms", Ignored)
-        .when(When::GivenAs("partitioner.adaptive.partitioning.enable", "false"))
+        .when(When::SetTo("partitioner.adaptive.partitioning.enable", "false"))
         .text("no effect with partitioner.adaptive.partitioning.enable=false")
         .source("kafka-clients 4.4.0, ProducerConfig"),
     Fact::new("java", "partitioner.availability.timeout.ms", Used)
@@ -197,12 +231,12 @@ pub(super) static FACTS: &[Fact] = &[
         .text("unknown before 4.2.1 (KIP-1123): the producer only logs a warning")
         .source("kafka-clients 3.2.3 to 4.2.0, run"),
     Fact::new("java", "partitioner.rack.aware", Ignored)
-        .when(When::Given("partitioner.class"))
+        .when(When::Set("partitioner.class"))
         .text("no effect with partitioner.class")
         .source("kafka-clients 4.4.0, KafkaProducer"),
     Fact::new("java", "partitioner.rack.aware", Refused)
-        .value(Value::Is(&["true"]))
-        .when(When::NotGiven("client.rack"))
+        .value(ValuePattern::OneOf(&["true"]))
+        .when(When::NotSet("client.rack"))
         .text("must come with client.rack; the producer does not start")
         .source("kafka-clients 4.4.0, run"),
     Fact::new("java", "partitioner.rack.aware", Used)
@@ -220,7 +254,7 @@ pub(super) static FACTS: &[Fact] = &[
     Fact::new("java", "batch.size", Used)
         .text("how many bytes of records without a key go to one partition; keys are not affected")
         .source("kafka-clients 4.4.0, BuiltInPartitioner"),
-    // MirrorMaker names the partition of each record.
+    // MirrorMaker and Debezium's PartitionRouting set the partition of each record themselves.
     Fact::new("mirrormaker", "partitioner.class", Ignored)
         .text("MirrorMaker uses no partitioner: each record keeps its partition")
         .source("apache/kafka 4.2.0, MirrorSourceTask"),
@@ -228,59 +262,61 @@ pub(super) static FACTS: &[Fact] = &[
         .text("PartitionRouting uses this count, even if the topic has another one")
         .source("debezium-core 2.7.4, 3.4.3, run"),
     Fact::new("debezium", "partition.hash.function", Used)
-        .value(Value::Is(&["java"]))
-        .gives("debezium:partition_routing")
+        .value(ValuePattern::OneOf(&["java"]))
+        .selects("debezium:partition_routing")
         .text("the default of the SMT PartitionRouting")
         .source("debezium-core 2.7.4, 3.4.3, run"),
     Fact::new("debezium", "type", Used)
-        .value(Value::Is(&[PARTITION_ROUTING]))
-        .when(When::NotGiven("partition.hash.function"))
-        .gives("debezium:partition_routing")
+        .value(ValuePattern::OneOf(&[PARTITION_ROUTING]))
+        .when(When::NotSet("partition.hash.function"))
+        .selects("debezium:partition_routing")
         .text("PartitionRouting names the partition of each record")
         .source("debezium-core 2.7.4, 3.4.3, run"),
     Fact::new("debezium", "type", Used)
-        .value(Value::Is(&[PARTITION_ROUTING]))
+        .value(ValuePattern::OneOf(&[PARTITION_ROUTING]))
         .text("PartitionRouting names the partition of each record")
         .source("debezium-core 2.7.4, 3.4.3, run"),
     Fact::new("debezium", "partition.payload.fields", Used)
         .text("PartitionRouting hashes these fields, not the record's key")
         .source("debezium-core 2.7.4, 3.4.3, run"),
-    // Spring.
+    // Spring and other frameworks on the JVM.
     Fact::new("spring-cloud-stream", "partitionKeyExpression", Used)
-        .gives("spring-cloud-stream")
+        .selects("spring-cloud-stream")
         .text("the hashCode of its value decides, not Kafka's partitioner")
-        .source(SPRING_CLOUD_STREAM),
+        .source(SPRING_CLOUD_STREAM_SOURCE),
     Fact::new("spring-cloud-stream", "partitionKeyExtractorName", Used)
-        .gives("spring-cloud-stream")
+        .selects("spring-cloud-stream")
         .text("the hashCode of what this bean returns decides, not Kafka's partitioner")
-        .source(SPRING_CLOUD_STREAM),
+        .source(SPRING_CLOUD_STREAM_SOURCE),
     Fact::new("spring-cloud-stream", "partitionSelectorExpression", Used)
-        .gives(CODE)
+        .selects_custom_code()
         .text("your own expression decides, if there is a partitionKeyExpression")
-        .source(SPRING_CLOUD_STREAM),
+        .source(SPRING_CLOUD_STREAM_SOURCE),
     Fact::new("spring-cloud-stream", "partitionSelectorName", Used)
-        .gives(CODE)
+        .selects_custom_code()
         .text("your own bean decides, if there is a partitionKeyExpression")
-        .source(SPRING_CLOUD_STREAM),
-    Fact::about("spring-cloud-stream")
-        .when(When::By(&["java"]))
+        .source(SPRING_CLOUD_STREAM_SOURCE),
+    Fact::note("spring-cloud-stream")
+        .when(When::PartitionerIs(&["java"]))
         .text("without a partitionKeyExpression, Kafka's producer chooses by the record's key")
-        .source(SPRING_CLOUD_STREAM),
+        .source(SPRING_CLOUD_STREAM_SOURCE),
     Fact::new("quarkus", "partition", Used)
-        .value(Value::Is(&["-1"]))
+        .value(ValuePattern::OneOf(&["-1"]))
         .text("the default: the producer chooses")
         .source("smallrye-reactive-messaging d22275a66, KafkaSink"),
-    Fact::about("spark")
+    Fact::note("spark")
         .text("a column with the name partition overrides the partitioner")
         .source("apache/spark 009887c, KafkaWriteTask"),
-    Fact::about("kafka-connect")
-        .text("a connector or a transform that names a record's partition overrides the partitioner")
+    Fact::note("kafka-connect")
+        .text(
+            "a connector or a transform that names a record's partition overrides the partitioner",
+        )
         .source("apache/kafka 1eb7644349c, AbstractWorkerSourceTask"),
     Fact::new("maxwell", "kafka_partition_hash", Used)
-        .when(When::Given("producer_partition_by"))
-        .gives(WITH_ANOTHER)
+        .when(When::Set("producer_partition_by"))
+        .modifies_other_setting()
         .text("the hash of what producer_partition_by names")
-        .source(MAXWELL),
+        .source(MAXWELL_SOURCE),
     maxwell_murmur3(&["database"], "maxwell:murmur3"),
     maxwell_murmur3(&["table"], "maxwell:murmur3_table"),
     maxwell_murmur3(&["primary_key"], "maxwell:murmur3_primary_key"),
@@ -288,41 +324,41 @@ pub(super) static FACTS: &[Fact] = &[
     maxwell_murmur3(&["transaction_id", "thread_id"], "murmur3-maxwell-abs"),
     Fact::new("maxwell", "producer_partition_columns", Used)
         .text("the columns for producer_partition_by=column")
-        .source(MAXWELL),
+        .source(MAXWELL_SOURCE),
     Fact::new("maxwell", "producer_partition_by_fallback", Used)
         .text("what is hashed for a row without these columns")
-        .source(MAXWELL),
-    // A rule of Canal is TABLES, or TABLES:COLUMNS.
+        .source(MAXWELL_SOURCE),
+    // Canal's `partitionHash` has the form TABLES or TABLES:COLUMNS.
     Fact::new("canal", "canal.mq.partitionHash", Used)
-        .value(Value::Has(':'))
-        .when(When::GivenAs("canal.mq.database.hash", "false"))
+        .value(ValuePattern::Contains(':'))
+        .when(When::SetTo("canal.mq.database.hash", "false"))
         .since("1.1.5")
-        .gives("canal:no_database_hash")
-        .source(CANAL),
+        .selects("canal:no_database_hash")
+        .source(CANAL_SOURCE),
     Fact::new("canal", "canal.mq.partitionHash", Used)
-        .value(Value::Has(':'))
+        .value(ValuePattern::Contains(':'))
         .since("1.1.3")
-        .gives("canal")
+        .selects("canal")
         .text("for the tables that have columns here; others are hashed by their name")
-        .source(CANAL),
+        .source(CANAL_SOURCE),
     Fact::new("canal", "canal.mq.partitionHash", Used)
-        .value(Value::IsNot(&[""]))
+        .value(ValuePattern::NoneOf(&[""]))
         .since("1.1.3")
-        .gives("canal:table")
-        .source(CANAL),
+        .selects("canal:table")
+        .source(CANAL_SOURCE),
     Fact::new("canal", "canal.mq.database.hash", Used)
-        .when(When::Given("canal.mq.partitionHash"))
+        .when(When::Set("canal.mq.partitionHash"))
         .since("1.1.5")
-        .gives(WITH_ANOTHER)
-        .source(CANAL),
+        .modifies_other_setting()
+        .source(CANAL_SOURCE),
     Fact::new("canal", "canal.mq.partitionsNum", Used)
         .text("Canal takes the remainder by this number, not by the topic's partition count")
-        .source(CANAL),
+        .source(CANAL_SOURCE),
     Fact::new("canal", "canal.mq.partition", Used)
-        .value(Value::Is(&["0"]))
+        .value(ValuePattern::OneOf(&["0"]))
         .text("the partition of all records, unless canal.mq.partitionHash is set")
-        .source(CANAL),
-    Fact::about("maxwell")
+        .source(CANAL_SOURCE),
+    Fact::note("maxwell")
         .text(
             "Maxwell hashes what producer_partition_by names (default: the database), not the \
              record's key",
@@ -330,24 +366,25 @@ pub(super) static FACTS: &[Fact] = &[
         .source("maxwell 1.22.6, run"),
     beats_fields("beats:fields").since("7.12.1"),
     beats_fields("beats@7.12.0:fields").until("7.12.1"),
-    // Flink. Its SQL left the choice to the producer before its DataStream API did.
+    // Flink. Its SQL connector began to leave partitioning to the producer in an earlier version
+    // than its DataStream API did.
     Fact::new("flink", "sink.partitioner", Used)
-        .value(Value::Is(&["default", "round-robin"]))
+        .value(ValuePattern::OneOf(&["default", "round-robin"]))
         .since("1.12.0")
         .until("1.14.0")
-        .gives("flink@1.13:by_key")
+        .selects("flink@1.13:by_key")
         .text("the producer decides, and hashes keys")
         .source("apache/flink pull request 14246"),
     Fact::new("flink", "sink.partitioner", Ignored)
-        .value(Value::Is(&["round-robin"]))
+        .value(ValuePattern::OneOf(&["round-robin"]))
         .text("not round robin, but the same as default: the producer decides, and hashes keys")
         .source("flink-connector-kafka 5.0.0-2.2, run"),
     // librdkafka and its bindings.
     Fact::new("node-rdkafka", "topic.partitioner", Used)
-        .value(Value::Is(LIBRDKAFKA_NAMES))
+        .value(ValuePattern::OneOf(LIBRDKAFKA_PARTITIONERS))
         .source("node-rdkafka 3.6.1, run"),
     Fact::new("node-rdkafka", "partitioner", Ignored)
-        .value(Value::Is(LIBRDKAFKA_NAMES))
+        .value(ValuePattern::OneOf(LIBRDKAFKA_PARTITIONERS))
         .text(
             "no effect in the Producer's first argument, the global configuration; set it in the \
              second one, the topic configuration (written topic.partitioner=... here)",
@@ -357,11 +394,11 @@ pub(super) static FACTS: &[Fact] = &[
         .text("accepted, but never called")
         .source("node-rdkafka 3.6.1, run"),
     Fact::new("confluent-kafka-javascript", "topic.partitioner", Used)
-        .value(Value::Is(LIBRDKAFKA_NAMES))
+        .value(ValuePattern::OneOf(LIBRDKAFKA_PARTITIONERS))
         .source("@confluentinc/kafka-javascript 1.10.1, run"),
     Fact::new("confluent-kafka-javascript", "partitioner", Ignored)
-        .value(Value::Is(LIBRDKAFKA_NAMES))
-        .when(When::Given("topic.*"))
+        .value(ValuePattern::OneOf(LIBRDKAFKA_PARTITIONERS))
+        .when(When::Set("topic.*"))
         .text(
             "no effect when the Producer has a second argument, the topic configuration, even an \
              empty one; set it there (written topic.partitioner=... here)",
@@ -380,29 +417,29 @@ pub(super) static FACTS: &[Fact] = &[
         .text("not a property of the kafkaJS block: the producer throws; set it outside the block")
         .source("@confluentinc/kafka-javascript 1.10.1, lib/kafkajs/_common.js"),
     Fact::new("confluent-kafka-javascript", "kafkaJS.*", Used)
-        .when(When::NotGiven("partitioner"))
-        .gives("librdkafka:murmur2_random")
+        .when(When::NotSet("partitioner"))
+        .selects("librdkafka:murmur2_random")
         .text("a kafkaJS block that is not empty sets partitioner=murmur2_random")
         .source("@confluentinc/kafka-javascript 1.10.1, run"),
     Fact::new("confluent-kafka-javascript", "kafkaJS.*", Used)
         .text("the partitioner outside the block overrides this block's murmur2_random")
         .source("@confluentinc/kafka-javascript 1.10.1, run"),
     Fact::new("confluent-kafka-dotnet", "SetPartitioner", Used)
-        .gives(CODE)
+        .selects_custom_code()
         .text(
             "your own code decides; without sticky.partitioning.linger.ms=0 it is not called for \
              records without a key",
         )
         .source("librdkafka 2.15.0, rdkafka_msg.c"),
     Fact::new("confluent-kafka-dotnet", "SetDefaultPartitioner", Used)
-        .gives(CODE)
+        .selects_custom_code()
         .text(
             "your own code decides; without sticky.partitioning.linger.ms=0 it is not called for \
              records without a key",
         )
         .source("librdkafka 2.15.0, rdkafka_msg.c"),
     Fact::new("rdkafka", "get_custom_partitioner", Used)
-        .gives(CODE)
+        .selects_custom_code()
         .text(
             "your own code decides; the program crashes unless a topic property such as acks is \
              set, and without sticky.partitioning.linger.ms=0 the code is not called for records \
@@ -420,40 +457,44 @@ pub(super) static FACTS: &[Fact] = &[
         )
         .source("confluent-kafka 2.16.2 and kcat 1.7.1, run"),
     Fact::new("librdkafka", "partitioner_cb", Used)
-        .gives(CODE)
+        .selects_custom_code()
         .text(
             "your own code decides; without sticky.partitioning.linger.ms=0 it is not called for \
              records without a key",
         )
         .source("librdkafka 2.15.0, rdkafka_msg.c"),
     Fact::new("librdkafka", "partitioner", Refused)
-        .value(Value::Quoted)
+        .value(ValuePattern::Quoted)
         .text("the quotes are a part of the value: remove them, or the client does not start")
         .source("kcat 1.7.1, run"),
     Fact::new("librdkafka", "partitioner", Refused)
-        .value(Value::IsNot(LIBRDKAFKA_NAMES))
+        .value(ValuePattern::NoneOf(LIBRDKAFKA_PARTITIONERS))
         .text(
             "must be random, consistent, consistent_random, murmur2, murmur2_random, fnv1a or \
              fnv1a_random, in lower case; the client does not start",
         )
         .source("confluent-kafka 2.16.1, run"),
     Fact::new("librdkafka", "sticky.partitioning.linger.ms", Ignored)
-        .when(When::By(&["librdkafka:consistent", "librdkafka:murmur2", "librdkafka:fnv1a"]))
+        .when(When::PartitionerIs(&[
+            "librdkafka:consistent",
+            "librdkafka:murmur2",
+            "librdkafka:fnv1a",
+        ]))
         .text(
             "no effect with consistent, murmur2 and fnv1a: records without a key all go to one \
              partition",
         )
         .source("librdkafka 2.16.0, rdkafka_topic.c; run on its mock broker"),
     Fact::new("librdkafka", "sticky.partitioning.linger.ms", Used)
-        .value(Value::Is(&["0"]))
+        .value(ValuePattern::OneOf(&["0"]))
         .text("each record without a key goes to a random partition")
         .source("librdkafka 2.16.0, run"),
     Fact::new("librdkafka", "sticky.partitioning.linger.ms", Used)
         .text("how long records without a key go to one partition; keys are not affected")
         .source("librdkafka 2.16.0, rdkafka_msg.c"),
     Fact::new("librdkafka", "linger.ms", Used)
-        .value(Value::Is(&["0"]))
-        .when(When::NotGiven("sticky.partitioning.linger.ms"))
+        .value(ValuePattern::OneOf(&["0"]))
+        .when(When::NotSet("sticky.partitioning.linger.ms"))
         .text(
             "each record without a key goes to a random partition: sticky partitioning needs \
              linger.ms",
@@ -473,106 +514,116 @@ pub(super) static FACTS: &[Fact] = &[
         .source("confluent-kafka 2.16.1, run"),
     // Go.
     Fact::new("sarama", "Partition", Ignored)
-        .when(When::NotBy(&["sarama:manual"]))
+        .when(When::PartitionerIsNot(&["sarama:manual"]))
         .text("only NewManualPartitioner reads ProducerMessage.Partition")
         .source("IBM/sarama 1.61.1, partitioner.go and async_producer.go"),
     Fact::new("sarama", "Partition", Used)
         .text("NewManualPartitioner reads it")
         .source("IBM/sarama 1.61.1, partitioner.go"),
-    Fact::about("sarama")
-        .when(When::NotBy(&["sarama:manual"]))
+    Fact::note("sarama")
+        .when(When::PartitionerIsNot(&["sarama:manual"]))
         .text("ProducerMessage.Partition is ignored: only NewManualPartitioner reads it")
         .source("IBM/sarama 1.61.1, partitioner.go and async_producer.go"),
     Fact::new("kafka-go", "Partition", Ignored)
         .text("the Writer overwrites Message.Partition")
         .source("segmentio/kafka-go 0.4.51, message.go and writer.go"),
-    Fact::about("kafka-go")
-        .when(When::By(&["kafka-go:round_robin"]))
-        .text("a Writer without a Balancer ignores keys: &kafka.Murmur2Balancer{} (0.3.1 and later) hashes them")
+    Fact::note("kafka-go")
+        .when(When::PartitionerIs(&["kafka-go:round_robin"]))
+        .text(
+            "a Writer without a Balancer ignores keys: &kafka.Murmur2Balancer{} (0.3.1 and later) \
+             hashes them",
+        )
         .source("segmentio/kafka-go 0.4.51, run"),
     Fact::new("franz-go", "Partition", Ignored)
-        .when(When::NotBy(&["franz-go:manual"]))
+        .when(When::PartitionerIsNot(&["franz-go:manual"]))
         .text("only ManualPartitioner and BasicConsistentPartitioner read Record.Partition")
         .source("twmb/franz-go 1.22.3, pkg/kgo/record_and_fetch.go"),
-    Fact::about("franz-go")
-        .when(When::By(&["franz-go:sarama_hasher", "franz-go:sarama_hasher_crc32"]))
+    Fact::note("franz-go")
+        .when(When::PartitionerIs(&["franz-go:sarama_hasher", "franz-go:sarama_hasher_crc32"]))
         .text("SaramaHasher does not match Sarama: SaramaCompatHasher (1.16.0 and later) does")
         .source("twmb/franz-go 1.22.3, pkg/kgo/partitioner.go; run"),
     Fact::new("beats", "partition.hash.reachable_only", Used)
-        .when(When::Given(BEATS_FIELDS))
-        .gives(WITH_ANOTHER)
+        .when(When::Set(BEATS_FIELDS))
+        .modifies_other_setting()
         .text("if it is true, keys move while a broker is down")
         .source("elastic/beats, libbeat/outputs/kafka/partition.go"),
     Fact::new("beats", "partition.hash.reachable_only", Used)
-        .value(Value::Is(&["true"]))
+        .value(ValuePattern::OneOf(&["true"]))
         .until("7.12.1")
-        .gives("beats@7.12.0")
+        .selects("beats@7.12.0")
         .text("only partitions that can be reached are used: keys move while a broker is down")
         .source("elastic/beats, libbeat/outputs/kafka/partition.go"),
     Fact::new("beats", "partition.hash.reachable_only", Used)
-        .value(Value::Is(&["true"]))
-        .gives("beats")
+        .value(ValuePattern::OneOf(&["true"]))
+        .selects("beats")
         .text("only partitions that can be reached are used: keys move while a broker is down")
         .source("elastic/beats, libbeat/outputs/kafka/partition.go"),
     Fact::new("redpanda-connect", "partition", Ignored)
-        .when(When::NotGiven("partitioner"))
+        .when(When::NotSet("partitioner"))
         .text("no effect without partitioner: manual")
         .source("redpanda-data/connect, documentation of the kafka outputs"),
     Fact::new("redpanda-connect", "output.kafka_franz.*", Used)
-        .when(When::NotGiven("partitioner"))
-        .gives("franz-go")
+        .when(When::NotSet("partitioner"))
+        .selects("franz-go")
         .text("this output uses murmur2_hash by default")
         .source("benthos 4.27.0, run"),
-    // An output is known by its topic, also inside a broker, a switch or a resource. Inputs have `topics`.
+    // An output is recognized by its `topic` setting, also inside a broker, a switch or a resource.
+    // Inputs have `topics` instead.
     Fact::new("redpanda-connect", "kafka.topic", Used)
-        .when(When::NotGiven("kafka.partitioner"))
-        .gives("redpanda-connect:fnv1a_hash")
+        .when(When::NotSet("kafka.partitioner"))
+        .selects("redpanda-connect:fnv1a_hash")
         .text("the output kafka uses fnv1a_hash by default")
-        .source(REDPANDA_CONNECT),
+        .source(REDPANDA_CONNECT_SOURCE),
     Fact::new("redpanda-connect", "redpanda.topic", Used)
-        .when(When::NotGiven("redpanda.partitioner"))
-        .gives("redpanda-connect:redpanda")
+        .when(When::NotSet("redpanda.partitioner"))
+        .selects("redpanda-connect:redpanda")
         .text("the output redpanda uses murmur2_hash by default")
-        .source(REDPANDA_CONNECT),
+        .source(REDPANDA_CONNECT_SOURCE),
     Fact::new("redpanda-connect", "redpanda.partitioner", Used)
-        .value(Value::Is(&["murmur2_hash"]))
-        .gives("redpanda-connect:redpanda")
-        .source(REDPANDA_CONNECT),
+        .value(ValuePattern::OneOf(&["murmur2_hash"]))
+        .selects("redpanda-connect:redpanda")
+        .source(REDPANDA_CONNECT_SOURCE),
     Fact::new("redpanda-connect", "redpanda.partitioner", Used)
-        .value(Value::Is(&["round_robin"]))
-        .gives("franz-go:round_robin")
-        .source(REDPANDA_CONNECT),
+        .value(ValuePattern::OneOf(&["round_robin"]))
+        .selects("franz-go:round_robin")
+        .source(REDPANDA_CONNECT_SOURCE),
     Fact::new("redpanda-connect", "redpanda.partitioner", Unknown)
-        .text("of its values, only murmur2_hash lets the key decide; fnv1a_hash is for the output kafka")
-        .source(REDPANDA_CONNECT),
+        .text(
+            "of its values, only murmur2_hash lets the key decide; fnv1a_hash is for the output \
+             kafka",
+        )
+        .source(REDPANDA_CONNECT_SOURCE),
     Fact::new("redpanda-connect", "kafka_franz.topic", Used)
-        .when(When::NotGiven("kafka_franz.partitioner"))
-        .gives("redpanda-connect:kafka_franz")
+        .when(When::NotSet("kafka_franz.partitioner"))
+        .selects("redpanda-connect:kafka_franz")
         .text("the output kafka_franz uses murmur2_hash by default")
-        .source(REDPANDA_CONNECT),
+        .source(REDPANDA_CONNECT_SOURCE),
     Fact::new("redpanda-connect", "kafka_franz.partitioner", Used)
-        .value(Value::Is(&["murmur2_hash"]))
-        .gives("redpanda-connect:kafka_franz")
-        .source(REDPANDA_CONNECT),
+        .value(ValuePattern::OneOf(&["murmur2_hash"]))
+        .selects("redpanda-connect:kafka_franz")
+        .source(REDPANDA_CONNECT_SOURCE),
     Fact::new("redpanda-connect", "kafka_franz.partitioner", Used)
-        .value(Value::Is(&["round_robin"]))
-        .gives("franz-go:round_robin")
-        .source(REDPANDA_CONNECT),
+        .value(ValuePattern::OneOf(&["round_robin"]))
+        .selects("franz-go:round_robin")
+        .source(REDPANDA_CONNECT_SOURCE),
     Fact::new("redpanda-connect", "kafka_franz.partitioner", Unknown)
-        .text("of its values, only murmur2_hash lets the key decide; fnv1a_hash is for the output kafka")
-        .source(REDPANDA_CONNECT),
+        .text(
+            "of its values, only murmur2_hash lets the key decide; fnv1a_hash is for the output \
+             kafka",
+        )
+        .source(REDPANDA_CONNECT_SOURCE),
     Fact::new("redpanda-connect", "redpanda_common.topic", Used)
-        .when(When::NotGiven("redpanda.partitioner"))
-        .gives("franz-go")
+        .when(When::NotSet("redpanda.partitioner"))
+        .selects("franz-go")
         .text("the output redpanda_common uses murmur2_hash by default")
-        .source(REDPANDA_CONNECT),
+        .source(REDPANDA_CONNECT_SOURCE),
     Fact::new("redpanda-connect", "output.redpanda_migrator.*", Used)
-        .gives("franz-go:manual")
+        .selects("franz-go:manual")
         .text("the migrator sets the partition of each record itself")
-        .source(REDPANDA_CONNECT),
+        .source(REDPANDA_CONNECT_SOURCE),
     Fact::new("cockroachdb", "partition_alg", Used)
-        .value(Value::Is(&["fnv-1a"]))
-        .gives("cockroachdb")
+        .value(ValuePattern::OneOf(&["fnv-1a"]))
+        .selects("cockroachdb")
         .text("the default")
         .source("cockroachdb/cockroach pull request 161265"),
     Fact::new("cockroachdb", "changefeed.partition_alg.enabled", Used)
@@ -586,103 +637,113 @@ pub(super) static FACTS: &[Fact] = &[
         .text("not an option of the Writer, which passes no such setting to librdkafka")
         .source("mostafa/xk6-kafka 2.0.0, writer.go"),
     Fact::new("otel", "record_partitioner", Used)
-        .value(Value::Is(&["sticky_key"]))
+        .value(ValuePattern::OneOf(&["sticky_key"]))
         .text("the default")
         .source("kafkaexporter 0.165.1, run"),
-    // Programs may have kept these two texts from an earlier result of `settings`.
+    // Earlier releases of the `settings` command printed these two values, and users may have
+    // stored them.
     Fact::new("otel", "record_partitioner", Used)
-        .value(Value::Is(&["sticky_key, hasher: murmur2"]))
+        .value(ValuePattern::OneOf(&["sticky_key, hasher: murmur2"]))
         .since("0.150.0")
-        .gives("otel:murmur2"),
+        .selects("otel:murmur2"),
     Fact::new("otel", "record_partitioner", Used)
-        .value(Value::Is(&["sticky_key, hasher: sarama_compat"]))
+        .value(ValuePattern::OneOf(&["sticky_key, hasher: sarama_compat"]))
         .text("the default"),
     Fact::new("otel", "record_partitioner", Used)
-        .value(Value::Is(&["round_robin"]))
-        .gives("franz-go:round_robin")
+        .value(ValuePattern::OneOf(&["round_robin"]))
+        .selects("franz-go:round_robin")
         .source("kafkaexporter 0.165.1, README"),
     Fact::new("otel", "record_partitioner", Used)
-        .value(Value::Is(&["least_backup"]))
-        .gives("franz-go:least_backup")
+        .value(ValuePattern::OneOf(&["least_backup"]))
+        .selects("franz-go:least_backup")
         .source("kafkaexporter 0.165.1, README"),
     // Node.js.
     Fact::new("kafkajs", "options.client.createPartitioner", Ignored)
-        .text(NESTJS_OPTIONS)
+        .text(NESTJS_OPTIONS_HINT)
         .source("@nestjs/microservices 12.6.3, client/client-kafka.js"),
     Fact::new("kafkajs", "partitioner", Ignored)
         .text("not an option of producer(): use createPartitioner")
         .source("kafkajs 1.16.0 and 2.2.4, src/index.js"),
     Fact::new("kafkajs", "createPartitioner", Deprecated)
-        .value(Value::Is(&["Partitioners.JavaCompatiblePartitioner", "JavaCompatiblePartitioner"]))
+        .value(ValuePattern::OneOf(&[
+            "Partitioners.JavaCompatiblePartitioner",
+            "JavaCompatiblePartitioner",
+        ]))
         .since("2.0.0")
         .text("deprecated since 2.0.0: DefaultPartitioner is the same, and the default")
         .source("kafkajs 2.2.4, src/producer/partitioners/index.js"),
     Fact::new("kafkajs", "createPartitioner", Used)
-        .value(Value::IsNot(KAFKAJS_NAMES))
-        .gives(CODE)
+        .value(ValuePattern::NoneOf(KAFKAJS_PARTITIONERS))
+        .selects_custom_code()
         .text(
             "your own code decides; if it returns a partition that the topic does not have, the \
-             record is dropped without an error. To check one of kafkajs' own partitioners, give its \
-             name as text, such as LegacyPartitioner",
+             record is dropped without an error. To check one of kafkajs' own partitioners, give \
+             its name as text, such as LegacyPartitioner",
         )
         .source("kafkajs 2.2.4, run"),
     Fact::new("kafkajs", "KAFKAJS_NO_PARTITIONER_WARNING", Used)
         .text("only silences the warning about the new default of 2.0.0")
         .source("kafkajs 2.2.4, src/index.js"),
-    Fact::about("kafkajs")
+    Fact::note("kafkajs")
         .since("2.0.0")
-        .when(When::NotGiven("createPartitioner"))
+        .when(When::NotSet("createPartitioner"))
         .text(
             "the default changed in 2.0.0: keys go to other partitions than with 1.x. For a topic \
              that 1.x wrote, set LegacyPartitioner",
         )
         .source("kafkajs 1.16.0, 2.2.4, run"),
-    Fact::about("platformatic")
-        .when(When::By(&["platformatic"]))
-        .text("murmur2 with another sign rule than Java: compatibilityPartitioner (1.32.0 and later) matches Java")
+    Fact::note("platformatic")
+        .when(When::PartitionerIs(&["platformatic"]))
+        .text(
+            "murmur2 with another sign rule than Java: compatibilityPartitioner (1.32.0 and \
+             later) matches Java",
+        )
         .source("@platformatic/kafka 1.35.0, 2.12.1, run"),
     // Python, Lua and Ruby.
     Fact::new("kafka-python", "partitioner", Refused)
-        .value(Value::Is(&["Murmur2Partitioner", "HashedPartitioner", "RoundRobinPartitioner"]))
+        .value(ValuePattern::OneOf(&[
+            "Murmur2Partitioner",
+            "HashedPartitioner",
+            "RoundRobinPartitioner",
+        ]))
         .since("2.0.0")
         .text("removed in 2.0.0; the default is murmur2 as in Java")
         .source("kafka-python 1.4.7, 2.3.3, kafka/partitioner"),
     Fact::new("kafka-python", "partitioner.class", Refused)
         .text("a setting of Java: the producer raises an error for a setting that it does not have")
         .source("kafka-python 2.3.3, 3.0.12, kafka/producer/kafka.py"),
-    Fact::about("pykafka")
-        .when(When::By(&["pykafka:random"]))
+    Fact::note("pykafka")
+        .when(When::PartitionerIs(&["pykafka:random"]))
         .text("RandomPartitioner is not random, but round robin")
         .source("pykafka 2.8.0, run"),
     Fact::new("lua-resty-kafka", "partitioner", Used)
-        .gives(CODE)
+        .selects_custom_code()
         .text("your own function decides")
         .source("doujiang24/lua-resty-kafka 6b06270, producer.lua"),
-    Fact::about("lua-resty-kafka")
+    Fact::note("lua-resty-kafka")
         .text("a nil key is written as an empty key, so that empty keys are on all partitions")
         .source("doujiang24/lua-resty-kafka 6b06270, producer.lua and request.lua"),
     Fact::new("fluentd", "@type", Used)
-        .value(Value::Is(&["rdkafka2"]))
-        .when(When::NotGiven("rdkafka_options.partitioner"))
-        .gives("fluentd:rdkafka2")
-        .source(FLUENTD),
-    Fact::new("fluentd", "@type", Used)
-        .source(FLUENTD),
+        .value(ValuePattern::OneOf(&["rdkafka2"]))
+        .when(When::NotSet("rdkafka_options.partitioner"))
+        .selects("fluentd:rdkafka2")
+        .source(FLUENTD_SOURCE),
+    Fact::new("fluentd", "@type", Used).source(FLUENTD_SOURCE),
     Fact::new("fluentd", "rdkafka_options.partitioner", Ignored)
-        .when(When::GivenAs("@type", "kafka2"))
+        .when(When::SetTo("@type", "kafka2"))
         .text("only @type rdkafka2 has this option")
-        .source(FLUENTD),
+        .source(FLUENTD_SOURCE),
     Fact::new("fluentd", "partitioner_hash_function", Ignored)
-        .when(When::GivenAs("@type", "rdkafka2"))
+        .when(When::SetTo("@type", "rdkafka2"))
         .text("@type rdkafka2 does not have this option: set partitioner in rdkafka_options")
-        .source(FLUENTD),
+        .source(FLUENTD_SOURCE),
     Fact::new("fluentd", "partitioner", Ignored)
         .text("not an option of the plugin: set it in rdkafka_options, with @type rdkafka2")
-        .source(FLUENTD),
-    Fact::about("faststream.kafka")
+        .source(FLUENTD_SOURCE),
+    Fact::note("faststream.kafka")
         .text("publish_batch() ignores keys: it sends the whole batch to one random partition")
         .source("ag2ai/faststream 0.7.4, faststream/kafka/publisher/producer.py"),
-    Fact::about("rdkafka-ruby")
+    Fact::note("rdkafka-ruby")
         .text(
             "partition_key: hashes only as many bytes as the text has characters: text beyond \
              ASCII goes to another partition than with key:",
@@ -690,7 +751,8 @@ pub(super) static FACTS: &[Fact] = &[
         .source("karafka/rdkafka-ruby 0.29.0, lib/rdkafka/bindings.rb"),
 ];
 
-const KAFKAJS_NAMES: &[&str] = &[
+/// The built-in partitioners of kafkajs.
+const KAFKAJS_PARTITIONERS: &[&str] = &[
     "Partitioners.DefaultPartitioner",
     "DefaultPartitioner",
     "Partitioners.LegacyPartitioner",
@@ -699,7 +761,8 @@ const KAFKAJS_NAMES: &[&str] = &[
     "JavaCompatiblePartitioner",
 ];
 
-const LIBRDKAFKA_NAMES: &[&str] = &[
+/// The valid values of librdkafka's `partitioner` property.
+const LIBRDKAFKA_PARTITIONERS: &[&str] = &[
     "random",
     "consistent",
     "consistent_random",
@@ -709,42 +772,59 @@ const LIBRDKAFKA_NAMES: &[&str] = &[
     "fnv1a_random",
 ];
 
+/// Returns the fact that a non-empty list of fields makes Beats select `partitioner`.
 const fn beats_fields(partitioner: &'static str) -> Fact {
     Fact::new("beats", BEATS_FIELDS, Used)
-        .value(Value::IsNot(&["", "[]"]))
-        .gives(partitioner)
+        .value(ValuePattern::NoneOf(&["", "[]"]))
+        .selects(partitioner)
         .text("Beats hashes these fields, not the record's key")
         .source("beats 7.12.0 and 7.17.0, libbeat/outputs/kafka/partition.go")
 }
 
-/// Two settings of Maxwell select its partitioner together: the input and the hash.
+/// Returns the fact that Maxwell selects `partitioner` if `producer_partition_by` is one of
+/// `inputs` and `kafka_partition_hash` is `murmur3`.
 const fn maxwell_murmur3(inputs: &'static [&'static str], partitioner: &'static str) -> Fact {
     Fact::new("maxwell", "producer_partition_by", Used)
-        .value(Value::Is(inputs))
-        .when(When::GivenAs("kafka_partition_hash", "murmur3"))
-        .gives(partitioner)
+        .value(ValuePattern::OneOf(inputs))
+        .when(When::SetTo("kafka_partition_hash", "murmur3"))
+        .selects(partitioner)
         .text("Maxwell hashes this with murmur3")
-        .source(MAXWELL)
+        .source(MAXWELL_SOURCE)
 }
 
 impl Fact {
+    /// Returns whether this fact is about the client as a whole, and not about one setting.
+    pub(super) const fn is_note(&self) -> bool {
+        self.setting.is_empty()
+    }
+
+    /// Returns the names of the fact's own setting and of the setting in its condition.
+    pub(super) fn mentioned_settings(&self) -> impl Iterator<Item = &'static str> {
+        let condition_setting = match self.when {
+            When::Set(name) | When::NotSet(name) | When::SetTo(name, _) => name,
+            _ => "",
+        };
+        [self.setting, condition_setting].into_iter().filter(|name| !name.is_empty())
+    }
+
+    /// Creates a fact that holds for all versions and values. The methods below narrow it.
     const fn new(client: &'static str, setting: &'static str, effect: Effect) -> Self {
         Self {
             client,
             since: None,
             until: None,
             setting,
-            value: Value::Any,
+            value: ValuePattern::Any,
             when: When::Always,
             effect,
-            gives: "",
+            selection: Selection::FromClientTable,
             text: "",
             source: "",
         }
     }
 
-    /// What to know about a client.
-    const fn about(client: &'static str) -> Self {
+    /// Creates a note about the client as a whole.
+    const fn note(client: &'static str) -> Self {
         Self::new(client, "", Used)
     }
 
@@ -760,7 +840,7 @@ impl Fact {
         Self { since: Some(since), until: Some(until), ..self }
     }
 
-    const fn value(self, value: Value) -> Self {
+    const fn value(self, value: ValuePattern) -> Self {
         Self { value, ..self }
     }
 
@@ -768,8 +848,16 @@ impl Fact {
         Self { when, ..self }
     }
 
-    const fn gives(self, gives: &'static str) -> Self {
-        Self { gives, ..self }
+    const fn selects(self, partitioner: &'static str) -> Self {
+        Self { selection: Selection::Named(partitioner), ..self }
+    }
+
+    const fn selects_custom_code(self) -> Self {
+        Self { selection: Selection::CustomCode, ..self }
+    }
+
+    const fn modifies_other_setting(self) -> Self {
+        Self { selection: Selection::ModifiesOtherSetting, ..self }
     }
 
     const fn text(self, text: &'static str) -> Self {
@@ -783,27 +871,34 @@ impl Fact {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::HashSet;
+
     use super::*;
 
     #[test]
-    fn facts_about_a_setting_are_together_and_each_can_be_met() {
-        let about = |fact: &Fact| (fact.client, fact.setting);
-        let settings: Vec<&[Fact]> = FACTS
-            .chunk_by(|one, next| about(one) == about(next))
-            .filter(|facts| facts.iter().all(|fact| !fact.setting.is_empty()))
+    fn facts_about_one_setting_are_adjacent_and_reachable() {
+        let subject_of = |fact: &Fact| (fact.client, fact.setting);
+        let always_applies = |fact: &Fact| {
+            (fact.since, fact.until) == (None, None)
+                && fact.value == ValuePattern::Any
+                && fact.when == When::Always
+        };
+        let groups: Vec<&[Fact]> = FACTS
+            .chunk_by(|fact, next| subject_of(fact) == subject_of(next))
+            .filter(|group| group.iter().all(|fact| !fact.is_note()))
             .collect();
-        let mut seen = std::collections::HashSet::new();
-        for facts in &settings {
-            let fits_always = |fact: &Fact| {
-                (fact.since, fact.until) == (None, None)
-                    && fact.value == Value::Any
-                    && fact.when == When::Always
-            };
-            let first = facts.iter().position(fits_always).unwrap_or(facts.len());
-            let about = facts.first().map(about);
-            assert!(seen.insert(about), "{about:?}: its facts are in two places");
-            assert!(first + 1 >= facts.len(), "{about:?}: a fact is behind one that always fits");
+
+        let mut seen_subjects = HashSet::new();
+        for group in &groups {
+            let subject = group.first().map(subject_of);
+            assert!(seen_subjects.insert(subject), "{subject:?}: its facts are not adjacent");
+
+            let catch_all_index = group.iter().position(always_applies).unwrap_or(group.len());
+            assert!(
+                catch_all_index + 1 >= group.len(),
+                "{subject:?}: a fact follows one that always applies"
+            );
         }
-        assert!(settings.len() > 40, "{}", settings.len());
+        assert!(groups.len() > 40, "{}", groups.len());
     }
 }

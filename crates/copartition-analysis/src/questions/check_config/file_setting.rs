@@ -1,58 +1,63 @@
-//! A setting of a file with its place there, as the readers of all syntaxes give it.
+//! The input of `check-config`: the settings of a configuration file, independent of its syntax.
+//!
+//! The parsers in `copartition-input` flatten YAML, JSON, properties and other formats into a list
+//! of [`FileSetting`]s. For example, the YAML `kafka: {brokers: [a]}` becomes one setting with the
+//! path `Document(1)`, `Name("kafka")`, `Name("brokers")`, `Item(0)` and the value `a`.
 
 use crate::secret::Secret;
 
 /// One setting of a configuration file.
 #[derive(Clone, Debug)]
 pub struct FileSetting {
-    /// The way from the start of the file to the setting.
+    /// The path from the root of the file to the setting.
     pub path: Vec<PathSegment>,
-    /// Its value.
+    /// The setting's value.
     pub value: SettingValue,
-    /// How many steps of `place` are surely names. The others were cut out of a value and may be a
-    /// password, so they are shown only if the setting is about partitions.
+    /// The number of leading segments of `path` that are certainly names. The remaining segments
+    /// were parsed out of a value and may be part of a password, so they are shown only if the
+    /// setting concerns partitioning.
     pub public_segment_count: usize,
 }
 
-/// One step on the way to a setting.
+/// One segment of the path to a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PathSegment {
-    /// Into the document with this number, from 1.
+    /// The document with this number, counted from 1. A YAML file can contain several documents.
     Document(usize),
-    /// Into a member, a section or a variable. The name may have several levels, such as `a.b`.
+    /// A field, a section or a variable. The name may have several levels, such as `a.b`.
     Name(String),
-    /// Into the item of a list with this index, from 0.
+    /// The list item with this index, counted from 0.
     Item(usize),
-    /// Into a value that is a whole file, as in a ConfigMap.
+    /// A value that contains an entire file, as in a Kubernetes ConfigMap.
     File,
-    /// Into a value that has settings for the start of a program, such as the options of a JVM.
+    /// A value that contains a program's startup options, such as the options of a JVM.
     Options,
 }
 
-/// What a file says about the value of a setting.
+/// The value of a setting, as far as the file reveals it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SettingValue {
-    /// The setting is only a name.
+    /// The setting is a name without a value.
     None,
-    /// The value that the program gets. The quotes of the file's syntax are already removed.
+    /// The value that the program receives. The quotes of the file's syntax are already removed.
     Exact(Secret),
-    /// The rest of a line in a properties file, with its quotes.
+    /// The rest of a line in a properties file, including any quotes.
     Property(Secret),
-    /// The rest of a line in an INI file, with its quotes.
+    /// The rest of a line in an INI file, including any quotes.
     Ini(Secret),
-    /// The value is encrypted, or is in another file.
+    /// The value is encrypted, or is stored in another file.
     External,
-    /// The value holds more settings, which could not be read.
+    /// The value contains further settings, which could not be parsed.
     Unparsed,
 }
 
 impl FileSetting {
-    /// Makes a setting whose steps are all names.
-    pub fn new(place: Vec<PathSegment>, value: SettingValue) -> Self {
-        Self { public_segment_count: place.len(), path: place, value }
+    /// Creates a setting whose entire path is safe to show.
+    pub fn new(path: Vec<PathSegment>, value: SettingValue) -> Self {
+        Self { public_segment_count: path.len(), path, value }
     }
 
-    /// Returns the text of the value, if it has one.
+    /// Returns the text of the value, if the file contains it.
     pub fn value_text(&self) -> Option<&str> {
         match &self.value {
             SettingValue::Exact(text) | SettingValue::Property(text) | SettingValue::Ini(text) => {
@@ -62,26 +67,29 @@ impl FileSetting {
         }
     }
 
-    /// Returns the whole name, with a dot between its levels.
+    /// Returns the path as one name, such as `kafka.brokers.0`.
     pub fn dotted_name(&self) -> String {
-        dotted(&self.path)
+        join_path(&self.path)
     }
 
-    /// Returns the text of the setting that has these `names` inside the place `outer`.
+    /// Returns the value of the first of `settings` whose path is `parent` followed by `names`.
     pub fn find_value<'a>(
-        all: &'a [Self],
-        outer: &[PathSegment],
+        settings: &'a [Self],
+        parent: &[PathSegment],
         names: &[&str],
     ) -> Option<&'a str> {
-        let is_it = |inner: &[PathSegment]| {
-            inner.iter().map(PathSegment::name).eq(names.iter().copied().map(Some))
+        let matches_names = |relative_path: &[PathSegment]| {
+            relative_path.iter().map(PathSegment::name).eq(names.iter().copied().map(Some))
         };
-        all.iter().find(|it| it.path.strip_prefix(outer).is_some_and(is_it))?.value_text()
+        settings
+            .iter()
+            .find(|setting| setting.path.strip_prefix(parent).is_some_and(matches_names))?
+            .value_text()
     }
 }
 
 impl PathSegment {
-    /// Returns the name, if the step has one.
+    /// Returns the name if this is a [`Name`](Self::Name) segment.
     pub fn name(&self) -> Option<&str> {
         match self {
             Self::Name(name) => Some(name),
@@ -89,33 +97,43 @@ impl PathSegment {
         }
     }
 
-    pub(super) const fn is_into_value(&self) -> bool {
+    /// Returns whether the following segments were parsed out of another setting's value.
+    pub(super) const fn enters_value(&self) -> bool {
         matches!(self, Self::File | Self::Options)
     }
 }
 
-/// Joins steps with dots. A name must not have a sign that ends one, or its value would be shown as a
-/// part of it. .NET writes `:` between levels.
-pub(super) fn dotted(steps: &[PathSegment]) -> String {
-    let ends = |c: char| c.is_whitespace() || "=('\"".contains(c);
-    let levels = steps.iter().filter_map(|step| match step {
+/// Joins the segments of a path with dots, and removes any password from them.
+pub(super) fn join_path(path: &[PathSegment]) -> String {
+    let levels = path.iter().filter_map(|segment| match segment {
         PathSegment::Document(1) | PathSegment::File | PathSegment::Options => None,
         PathSegment::Document(number) => Some(format!("document{number}")),
-        PathSegment::Name(name) => {
-            let name = without_password(name.trim_matches(['"', '\'']));
-            Some(name.replace(':', ".").replace(ends, "_"))
-        }
+        PathSegment::Name(name) => Some(sanitize_name(name)),
         PathSegment::Item(index) => Some(index.to_string()),
     });
     levels.collect::<Vec<_>>().join(".")
 }
 
-/// A name may be an address with a login. The user stays, since it may be all that tells two blocks
-/// apart. A login of one word in a URL may be a token.
-fn without_password(name: &str) -> String {
-    let Some((start, host)) = name.rsplit_once('@') else { return name.into() };
-    let (scheme, login) = start.split_at(start.find("://").map_or(0, |at| at + "://".len()));
-    match login.split_once(':') {
+/// Makes a name safe to show, and to parse again as the left side of `name=value`.
+///
+/// A colon becomes a dot, because .NET separates levels with colons. Any other character that would
+/// end a name becomes `_`. Otherwise the parser would split the text at the wrong position, and the
+/// value could be shown as part of the name.
+fn sanitize_name(name: &str) -> String {
+    let ends_name = |character: char| character.is_whitespace() || "=('\"".contains(character);
+    remove_password(name.trim_matches(['"', '\''])).replace(':', ".").replace(ends_name, "_")
+}
+
+/// Removes the password from a name that is an address with credentials.
+///
+/// `https://user:password@host` becomes `https://user@host`. The user name stays, because it may be
+/// the only difference between two blocks of settings. In `https://token@host`, the single word may
+/// be a secret, so it is removed. Without a scheme, `user@host` stays as it is.
+fn remove_password(name: &str) -> String {
+    let Some((before_host, host)) = name.rsplit_once('@') else { return name.into() };
+    let scheme_length = before_host.find("://").map_or(0, |index| index + "://".len());
+    let (scheme, credentials) = before_host.split_at(scheme_length);
+    match credentials.split_once(':') {
         Some((user, _)) => format!("{scheme}{user}@{host}"),
         None if scheme.is_empty() => name.into(),
         None => format!("{scheme}{host}"),

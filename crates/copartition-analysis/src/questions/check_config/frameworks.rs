@@ -1,10 +1,16 @@
-//! Clients that are built on Java's producer, and under which names they pass its settings on.
+//! The frameworks that are built on Java's producer, and the prefixes under which they pass
+//! settings on to it.
+//!
+//! For example, Kafka Connect passes `producer.partitioner.class` to its producer. A plain
+//! `partitioner.class` does not reach the producer, and may be a setting of a connector.
 
-use super::Effect;
 use super::setting::Setting;
 
-/// The client, and what must come directly before a setting of Java. With an empty prefix, the name may
-/// also stand alone, as in the client's code. Without a list, any prefix is accepted.
+/// Each client that uses Java's producer, with the prefixes that must directly precede a producer
+/// setting. The first prefix is the one that reports recommend.
+///
+/// The prefix `""` means that the name may also appear without any prefix, as it does in code. An
+/// empty list means that any prefix is accepted.
 const FRAMEWORKS: &[(&str, &[&str])] = &[
     ("java", &[]),
     ("kafka-streams", &[]),
@@ -21,41 +27,59 @@ const FRAMEWORKS: &[(&str, &[&str])] = &[
     ("spring-cloud-stream", &["configuration.", "properties.", "Properties.", ""]),
 ];
 
-/// The clients whose version is also that of their Java producer.
-const NUMBERED_LIKE_KAFKA: [&str; 3] = ["java", "kafka-streams", "kafka-connect"];
+/// The prefixes that a one-word setting needs if its framework accepts any prefix. Under another
+/// prefix, as in `app.partitioner`, the word is the application's own setting.
+const ONE_WORD_PREFIXES: &[&str] = &["producer.", "override.", "properties.", ""];
 
-/// The settings of Java that choose its partitioner.
-const CHOOSING: [&str; 2] = ["partitioner.class", "partitioner.ignore.keys"];
+/// The clients whose version number is also the version of their Java producer.
+const VERSIONED_LIKE_KAFKA: [&str; 3] = ["java", "kafka-streams", "kafka-connect"];
 
-pub(super) fn is_on_java(client: &str) -> bool {
+/// The settings of Java's producer that select its partitioner.
+const PARTITIONER_SETTINGS: [&str; 2] = ["partitioner.class", "partitioner.ignore.keys"];
+
+/// Returns whether `client` is the Java client, or a framework built on it.
+pub(super) fn uses_java_producer(client: &str) -> bool {
     FRAMEWORKS.iter().any(|(name, _)| *name == client)
 }
 
-/// Returns the version of Java's producer in a client; `None`, the current one, if it is not known.
+/// Returns the version of the Java producer in this version of `client`. If that is unknown,
+/// returns `None`, which stands for the current version.
 pub(super) fn java_version<'a>(client: &str, version: Option<&'a str>) -> Option<&'a str> {
-    version.filter(|_| NUMBERED_LIKE_KAFKA.contains(&client))
+    if VERSIONED_LIKE_KAFKA.contains(&client) { version } else { None }
 }
 
-/// Whether a client passes Java's setting `known` to its producer, if it is written with this prefix.
-pub(super) fn passes(client: &str, prefix: &str, known: &str) -> bool {
-    // A single word under any other prefix is the application's own setting.
-    let prefixes = match (prefixes(client), known.contains('.')) {
-        ([], false) => &["producer.", "override.", "properties.", ""],
-        (prefixes, _) => prefixes,
-    };
-    let fits = |end: &&str| prefix.ends_with(end) && end.is_empty() == prefix.is_empty();
-    prefixes.is_empty() || prefixes.iter().any(fits)
+/// Returns whether `client` passes the Java setting `known_name` to its producer when the setting
+/// is written with `prefix`.
+pub(super) fn passes_to_producer(client: &str, prefix: &str, known_name: &str) -> bool {
+    let mut accepted_prefixes = required_prefixes(client);
+    if accepted_prefixes.is_empty() {
+        if known_name.contains('.') {
+            return true;
+        }
+        accepted_prefixes = ONE_WORD_PREFIXES;
+    }
+
+    accepted_prefixes.iter().any(|accepted| {
+        if accepted.is_empty() { prefix.is_empty() } else { prefix.ends_with(accepted) }
+    })
 }
 
-/// Says why a setting that would choose Java's partitioner may not reach the producer.
-pub(super) fn misplaced(client: &str, setting: &Setting<'_>) -> Option<(Effect, String)> {
-    let mut choosing = CHOOSING.into_iter().filter(|_| is_on_java(client));
-    let (known, prefix) = choosing.find_map(|known| Some((known, setting.prefix(known)?)))?;
-    let right = prefixes(client).first().filter(|_| !passes(client, prefix, known))?;
-    let text = format!("{client} passes {right}{known} to its producer, but not this name");
-    Some((Effect::Unknown, text))
+/// Returns an explanation if `setting` would select Java's partitioner, but has a prefix that
+/// `client` does not pass on to its producer.
+pub(super) fn describe_wrong_prefix(client: &str, setting: &Setting<'_>) -> Option<String> {
+    let recommended_prefix = required_prefixes(client).first()?;
+    let (known_name, prefix) = PARTITIONER_SETTINGS
+        .into_iter()
+        .find_map(|known_name| Some((known_name, setting.prefix_before(known_name)?)))?;
+    if passes_to_producer(client, prefix, known_name) {
+        return None;
+    }
+    Some(format!(
+        "{client} passes {recommended_prefix}{known_name} to its producer, but not this name"
+    ))
 }
 
-fn prefixes(client: &str) -> &'static [&'static str] {
+/// Returns the prefixes of `client` in [`FRAMEWORKS`], or an empty list if it is not listed.
+fn required_prefixes(client: &str) -> &'static [&'static str] {
     FRAMEWORKS.iter().find(|(name, _)| *name == client).map_or(&[], |(_, prefixes)| prefixes)
 }

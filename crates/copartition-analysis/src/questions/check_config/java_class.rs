@@ -1,28 +1,47 @@
-//! copartition's class for Java's producer, whose partitioner is named by a second setting.
+//! Recognizes copartition's own partitioner class in the settings of a Java producer.
+//!
+//! The class takes the partitioner's name from a second setting with the same prefix:
+//!
+//! ```text
+//! partitioner.class=io.github.copartition.ProducerPartitioner
+//! copartition.partitioner=sarama
+//! ```
 
 use copartition::Partitioner;
 
 use super::setting::Setting;
 
-const CLASS: &str = "io.github.copartition.ProducerPartitioner";
-const OWN_SETTINGS: [&str; 2] = ["copartition.partitioner", "copartition.unassigned"];
+const CLASS_NAME: &str = "io.github.copartition.ProducerPartitioner";
+const CLASS_SETTING: &str = "partitioner.class";
+const PARTITIONER_OPTION: &str = "copartition.partitioner";
 
-/// Returns the partitioner that `class` installs; `None` if it is not this class, or has no known name.
-pub(super) fn partitioner(
-    class: &Setting<'_>,
-    settings: &[Setting<'_>],
+/// The options of the class that apply to all topics.
+const CLASS_OPTIONS: [&str; 2] = [PARTITIONER_OPTION, "copartition.unassigned"];
+
+/// Returns the partitioner that `setting` installs, if it selects copartition's class and one of
+/// `all_settings` names a known partitioner for that class.
+pub(super) fn find_installed(
+    setting: &Setting<'_>,
+    all_settings: &[Setting<'_>],
 ) -> Option<&'static Partitioner> {
-    let prefix = class.prefix("partitioner.class").filter(|_| class.value == Some(CLASS))?;
-    let [name, _] = OWN_SETTINGS;
-    Partitioner::find(settings.iter().rfind(|it| it.prefix(name) == Some(prefix))?.value?)
+    if setting.value != Some(CLASS_NAME) {
+        return None;
+    }
+    let prefix = setting.prefix_before(CLASS_SETTING)?;
+    let partitioner_option = all_settings
+        .iter()
+        .rfind(|other| other.prefix_before(PARTITIONER_OPTION) == Some(prefix))?;
+    Partitioner::find(partitioner_option.value?)
 }
 
-/// Whether a setting is this class with a known partitioner, or one of its settings for all topics.
-pub(super) fn is_part(setting: &Setting<'_>, settings: &[Setting<'_>]) -> bool {
-    let is_for = |class: &Setting<'_>| {
-        let prefix = class.prefix("partitioner.class");
-        partitioner(class, settings).is_some()
-            && OWN_SETTINGS.iter().any(|name| setting.prefix(name) == prefix)
-    };
-    partitioner(setting, settings).is_some() || settings.iter().any(is_for)
+/// Returns whether `setting` selects copartition's class with a known partitioner, or is one of the
+/// [`CLASS_OPTIONS`] of such a class.
+pub(super) fn is_class_or_its_option(setting: &Setting<'_>, all_settings: &[Setting<'_>]) -> bool {
+    if find_installed(setting, all_settings).is_some() {
+        return true;
+    }
+    all_settings.iter().filter(|class| find_installed(class, all_settings).is_some()).any(|class| {
+        let class_prefix = class.prefix_before(CLASS_SETTING);
+        CLASS_OPTIONS.iter().any(|option| setting.prefix_before(option) == class_prefix)
+    })
 }

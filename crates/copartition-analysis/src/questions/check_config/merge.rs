@@ -1,111 +1,98 @@
-//! Checks each producer by itself, and merges the results.
+//! Evaluates each producer of a configuration separately, and merges the results.
+//!
+//! One setting can reach several producers, and have a different effect on each. The merged result
+//! has at most one finding per setting, and names a partitioner only if all producers agree.
 
 use super::choice::Decision;
 use super::client_config::{ClientConfig, Evaluation};
-use super::scopes::Scopes;
-use super::{ClientNote, Effect, SettingFinding};
+use super::result::{ClientNote, Effect, SettingFinding};
+use super::scopes::{Producer, ScopedSetting, Scopes};
 
-const DOUBTFUL: &str =
+/// The explanation for a partitioner setting that may belong to a cache or a database.
+const DOUBTFUL_SETTING_HINT: &str =
     "it may be for something else than Kafka: give the producer's partitioner as an argument";
 
-/// What the settings of all producers do.
-pub(super) struct Merged {
-    /// The partitioner of all producers, or "cannot tell" if they differ.
+/// The combined effect of the settings of all producers.
+pub(super) struct MergedEvaluation {
+    /// The partitioner that all producers use. It is unknown if they differ.
     pub(super) decision: Decision,
-    /// A finding for each known setting.
+    /// A finding for each setting that concerns partitioning, in input order.
     pub(super) findings: Vec<SettingFinding>,
-    /// The names of the others.
-    pub(super) not_known: Vec<String>,
+    /// The names of the settings that have no finding.
+    pub(super) unrelated_names: Vec<String>,
+    /// The notes that apply to every producer.
     pub(super) notes: Vec<ClientNote>,
-    /// Whether the tool's back end is known for every producer.
-    pub(super) has_choice: bool,
+    /// Whether [`ClientConfig::is_back_end_known`] is true for every producer.
+    pub(super) is_back_end_known: bool,
     pub(super) producers: Vec<CheckedProducer>,
 }
 
-/// What the settings of one producer do.
+/// The result for one producer.
 pub(super) struct CheckedProducer {
     pub(super) name: String,
     pub(super) decision: Decision,
-    /// The names of its settings that have a finding.
-    pub(super) settings: Vec<String>,
-    /// The lines that bring back the default of Java's producer, if only its settings choose another.
-    pub(super) undo: Option<String>,
+    /// The names of the producer's settings that have a finding.
+    pub(super) setting_names: Vec<String>,
+    /// The lines that restore the default partitioner, as in [`Evaluation::java_reset_lines`].
+    pub(super) java_reset_lines: Option<String>,
 }
 
-impl Merged {
-    /// Checks each producer in `scopes`. `client` only gives the client's name and version.
+impl MergedEvaluation {
+    /// Evaluates each producer in `scopes`. `client` supplies only the client's name and version.
     pub(super) fn new<'a>(client: &ClientConfig<'a>, scopes: &Scopes<'a>) -> Self {
-        let mut found: Vec<Option<SettingFinding>> = vec![None; scopes.settings.len()];
-        let (mut producers, mut notes, mut has_choice) =
-            (Vec::new(), Vec::<ClientNote>::new(), true);
+        let mut worst_findings = vec![None; scopes.settings.len()];
+        let mut producers = Vec::new();
+        let mut common_notes: Vec<ClientNote> = Vec::new();
+        let mut is_back_end_known = true;
+
         for producer in &scopes.producers {
-            let settings = producer.settings.iter().filter_map(|at| scopes.settings.get(*at));
-            let given = client.with(settings.map(|(setting, _)| setting.clone()).collect());
-            let Evaluation { mut decision, findings, undo } = given.evaluate();
-            let mut names = Vec::new();
-            for (at, finding) in producer.settings.iter().zip(findings) {
-                let (Some(kept), Some(mut finding)) = (found.get_mut(*at), finding) else {
-                    continue;
-                };
-                if producer.doubtful.contains(at) {
-                    if matches!(finding.effect, Effect::Ignored | Effect::Refused) {
-                        // The setting would be wrong for Kafka, but may belong to a cache or a
-                        // database. So the result is "cannot tell", unless another setting chooses
-                        // the partitioner.
-                        if given.has_own_choice() {
-                            continue;
-                        }
-                        (finding.effect, finding.source) = (Effect::Unknown, "");
-                        decision = Decision::default();
-                        finding.text = format!("{DOUBTFUL}. If it is Kafka's: {}", finding.text);
-                    } else if finding.text.is_empty() && producer.doubtful == producer.settings {
-                        finding.text = DOUBTFUL.into();
-                    }
-                }
-                names.push(finding.setting.clone());
-                if kept.as_ref().is_none_or(|it| severity(it.effect) < severity(finding.effect)) {
-                    *kept = Some(finding);
-                }
+            let config = client.with_settings(scopes.settings_of(producer));
+            let checked = check_producer(producer, &config, &mut worst_findings);
+
+            let notes = config.notes(checked.decision.partitioner);
+            if producers.is_empty() {
+                common_notes = notes;
+            } else {
+                common_notes.retain(|common| notes.iter().any(|note| note.text == common.text));
             }
-            // A note is shown only if it is true of every producer.
-            let own = given.notes(decision.partitioner);
-            match producers.is_empty() {
-                true => notes = own,
-                false => notes.retain(|note| own.iter().any(|it| it.text == note.text)),
-            }
-            has_choice &= given.has_choice();
-            let name = producer.name.clone();
-            producers.push(CheckedProducer { name, decision, settings: names, undo });
+            is_back_end_known &= config.is_back_end_known();
+            producers.push(checked);
         }
-        let (mut findings, mut not_known) = (Vec::new(), Vec::<String>::new());
-        for ((setting, role), finding) in scopes.settings.iter().zip(found) {
-            let is_choice = || client.with(vec![setting.clone()]).has_own_choice();
-            let elsewhere = role.effect().filter(|_| setting.says_partitioner() || is_choice());
-            let elsewhere = elsewhere.map(|(effect, text)| SettingFinding {
-                setting: setting.shown().into(),
-                effect,
-                text: text.into(),
-                source: "",
-            });
-            match finding.or(elsewhere) {
-                Some(finding) => findings.push(finding),
-                // All settings inside one value are listed under the name of that value.
-                None if setting.listed() != setting.shown()
-                    && not_known.iter().any(|name| name == setting.listed()) => {}
-                None => not_known.push(setting.listed().into()),
+
+        let mut merged = Self {
+            decision: common_decision(&producers),
+            findings: Vec::new(),
+            unrelated_names: Vec::new(),
+            notes: common_notes,
+            is_back_end_known,
+            producers,
+        };
+        for (scoped, finding) in scopes.settings.iter().zip(worst_findings) {
+            match finding.or_else(|| build_role_finding(client, scoped)) {
+                Some(finding) => merged.findings.push(finding),
+                None => merged.add_unrelated_name(scoped),
             }
         }
-        let first = producers.first().map(|it| it.decision).unwrap_or_default();
-        let are_equal = producers.iter().all(|it| it.decision.name() == first.name());
-        let decision = if are_equal { first } else { Decision::default() };
-        Self { decision, findings, not_known, notes, has_choice, producers }
+        merged
     }
 
-    /// The lines that bring back Java's default for all producers.
-    pub(super) fn undo(&self) -> Option<String> {
+    /// Lists a setting that has no finding. All settings that were parsed out of one value share
+    /// that value's name, which is listed only once.
+    fn add_unrelated_name(&mut self, ScopedSetting { setting, .. }: &ScopedSetting<'_>) {
+        let name = setting.redacted_name();
+        let is_redacted = name != setting.display_name();
+        let is_duplicate = is_redacted && self.unrelated_names.iter().any(|listed| listed == name);
+        if !is_duplicate {
+            self.unrelated_names.push(name.into());
+        }
+    }
+
+    /// Returns the distinct lines that restore Java's default partitioner in all producers, or
+    /// `None` if any producer has no such lines.
+    pub(super) fn java_reset_lines(&self) -> Option<String> {
         let mut lines: Vec<&str> = Vec::new();
         for producer in &self.producers {
-            for line in producer.undo.as_ref()?.lines() {
+            for line in producer.java_reset_lines.as_ref()?.lines() {
                 if !lines.contains(&line) {
                     lines.push(line);
                 }
@@ -115,7 +102,75 @@ impl Merged {
     }
 }
 
-/// If a setting has different effects on several producers, the most severe one is shown.
+/// Evaluates one producer, whose settings are in `config`.
+///
+/// `worst_findings` has one element per setting of the entire input. This function stores a finding
+/// there if it is more severe than the findings of earlier producers for the same setting.
+fn check_producer(
+    producer: &Producer,
+    config: &ClientConfig<'_>,
+    worst_findings: &mut [Option<SettingFinding>],
+) -> CheckedProducer {
+    let Evaluation { mut decision, findings, java_reset_lines } = config.evaluate();
+    let has_only_doubtful_settings = producer.doubtful_indexes == producer.setting_indexes;
+    let mut setting_names = Vec::new();
+
+    for (index, finding) in producer.setting_indexes.iter().zip(findings) {
+        let (Some(mut finding), Some(worst)) = (finding, worst_findings.get_mut(*index)) else {
+            continue;
+        };
+
+        let is_doubtful = producer.doubtful_indexes.contains(index);
+        if is_doubtful && matches!(finding.effect, Effect::Ignored | Effect::Refused) {
+            // The setting would be wrong for Kafka, but it may belong to a cache or a database. So
+            // the partitioner is unknown, unless another setting selects it.
+            if config.has_partitioner_choice() {
+                continue;
+            }
+            decision = Decision::default();
+            finding.effect = Effect::Unknown;
+            finding.text = format!("{DOUBTFUL_SETTING_HINT}. If it is Kafka's: {}", finding.text);
+            finding.source = "";
+        } else if has_only_doubtful_settings && finding.text.is_empty() {
+            finding.text = DOUBTFUL_SETTING_HINT.into();
+        }
+
+        setting_names.push(finding.setting.clone());
+        if worst.as_ref().is_none_or(|worst| severity(finding.effect) > severity(worst.effect)) {
+            *worst = Some(finding);
+        }
+    }
+    CheckedProducer { name: producer.name.clone(), decision, setting_names, java_reset_lines }
+}
+
+/// Returns a finding for a partitioner setting that belongs to another client than the main
+/// producer, such as a consumer or the producer of dead letters.
+fn build_role_finding<'a>(
+    client: &ClientConfig<'a>,
+    ScopedSetting { setting, role }: &ScopedSetting<'a>,
+) -> Option<SettingFinding> {
+    let (effect, text) = role.partitioner_effect()?;
+    let is_partitioner_setting = setting.name_mentions_partitioner()
+        || client.with_settings(vec![setting.clone()]).has_partitioner_choice();
+    if !is_partitioner_setting {
+        return None;
+    }
+    let setting = setting.display_name().into();
+    Some(SettingFinding { setting, effect, text: text.into(), source: "" })
+}
+
+/// Returns the first producer's decision if all producers use the same partitioner. Otherwise the
+/// partitioner is unknown.
+fn common_decision(producers: &[CheckedProducer]) -> Decision {
+    let first = producers.first().map(|producer| producer.decision).unwrap_or_default();
+    let all_agree = producers
+        .iter()
+        .all(|producer| producer.decision.partitioner_name() == first.partitioner_name());
+    if all_agree { first } else { Decision::default() }
+}
+
+/// Ranks the effects. If a setting has different effects on several producers, the result shows
+/// the one with the highest rank.
 const fn severity(effect: Effect) -> u8 {
     match effect {
         Effect::Used => 0,

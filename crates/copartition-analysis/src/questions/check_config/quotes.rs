@@ -1,42 +1,59 @@
-//! Whether the quotes around a value in a file reach the client.
+//! Decides whether the quotes around a value in a configuration file reach the client.
+//!
+//! That depends on the program that reads the file. With `partitioner="murmur2"`, kcat passes the
+//! quotes on to librdkafka, which rejects the value. PHP removes them, and the same line works.
 
 use super::file_setting::SettingValue;
 
 /// What the program that reads a file does with the quotes around a value.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Quotes {
-    /// They are a part of the value.
+pub(super) enum QuoteHandling {
+    /// The quotes become part of the value.
     Kept,
-    /// They only mark where the value starts and ends.
+    /// The quotes only delimit the value.
     Removed,
-    /// The client has no reader of its own for this syntax.
+    /// The client has no standard parser for this syntax, so the application decides.
     Unknown,
 }
 
-/// Tools and frameworks that are built on librdkafka, and whose settings are written in a language
-/// with strings.
-const WITH_STRINGS: [&str; 6] =
+/// Tools and frameworks that are built on librdkafka, but are configured in a language with string
+/// literals.
+const CLIENTS_WITH_STRING_LITERALS: [&str; 6] =
     ["bytewax", "clickhouse", "faststream.confluent", "quixstreams", "risingwave", "vector"];
-/// The clients of .NET, whose `IniStreamConfigurationProvider` removes double quotes and keeps single ones.
-const INI_REMOVES_DOUBLE: [&str; 2] = ["confluent-kafka-dotnet", "streamiz"];
-/// PHP's `parse_ini_file` removes both kinds of quotes.
-const INI_REMOVES: [&str; 1] = ["php-rdkafka"];
-/// Python's `configparser` keeps quotes, and so do the readers of these tools.
-const INI_KEEPS: [&str; 4] = ["confluent-kafka", "fluent-bit", "kcat", "librdkafka"];
 
-impl Quotes {
-    /// `has_properties` is whether the client takes the properties of Java or of librdkafka. Neither
-    /// Java's `Properties` nor kcat's `-F` knows quotes.
-    pub(super) fn for_value(value: &SettingValue, client: &str, has_properties: bool) -> Self {
-        match value {
-            SettingValue::Exact(_) => Self::Kept,
-            _ if !has_properties || WITH_STRINGS.contains(&client) => Self::Removed,
-            SettingValue::Ini(text) if INI_REMOVES_DOUBLE.contains(&client) => {
-                if text.expose().trim().starts_with('\'') { Self::Kept } else { Self::Removed }
-            }
-            SettingValue::Ini(_) if INI_REMOVES.contains(&client) => Self::Removed,
-            SettingValue::Ini(_) if !INI_KEEPS.contains(&client) => Self::Unknown,
-            _ => Self::Kept,
+/// The .NET clients. `IniStreamConfigurationProvider` removes double quotes and keeps single ones.
+const INI_REMOVES_DOUBLE_QUOTES: [&str; 2] = ["confluent-kafka-dotnet", "streamiz"];
+
+/// The PHP clients. `parse_ini_file` removes both kinds of quotes.
+const INI_REMOVES_ALL_QUOTES: [&str; 1] = ["php-rdkafka"];
+
+/// The clients whose INI parser keeps quotes, as Python's `configparser` does.
+const INI_KEEPS_QUOTES: [&str; 4] = ["confluent-kafka", "fluent-bit", "kcat", "librdkafka"];
+
+impl QuoteHandling {
+    /// Returns what happens to any quotes around `value` on their way to `client`.
+    ///
+    /// `accepts_properties` is whether the client takes the properties of Java or of librdkafka.
+    /// Neither Java's `Properties` class nor kcat's `-F` option treats quotes specially.
+    pub(super) fn for_value(value: &SettingValue, client: &str, accepts_properties: bool) -> Self {
+        // The file's parser has already removed the quotes that belong to its syntax.
+        if matches!(value, SettingValue::Exact(_)) {
+            return Self::Kept;
+        }
+        if !accepts_properties || CLIENTS_WITH_STRING_LITERALS.contains(&client) {
+            return Self::Removed;
+        }
+        let SettingValue::Ini(text) = value else { return Self::Kept };
+
+        if INI_REMOVES_DOUBLE_QUOTES.contains(&client) {
+            let has_single_quotes = text.expose().trim().starts_with('\'');
+            if has_single_quotes { Self::Kept } else { Self::Removed }
+        } else if INI_REMOVES_ALL_QUOTES.contains(&client) {
+            Self::Removed
+        } else if INI_KEEPS_QUOTES.contains(&client) {
+            Self::Kept
+        } else {
+            Self::Unknown
         }
     }
 }

@@ -1,9 +1,12 @@
-//! The report and the exit status of `check-config`.
+//! Turns the result of `check-config` into an exit status, a report and CSV.
+//!
+//! The report starts with a headline, the effect of each setting and the remedy. Its details then
+//! describe the selected partitioner, the evidence, and which other clients match.
 
 use copartition::version::is_within;
 use copartition::{Partitioner, drop_in, drop_in_snippets};
 
-use super::{CheckedConfig, Effect, ProducerScope, SettingFinding};
+use super::result::{CheckedConfig, ClientLikeness, Effect, ProducerScope, SettingFinding};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::clients::{
     add_declarations, add_snippets, describe_policy, format_for_pasting, format_since_version,
@@ -12,216 +15,41 @@ use crate::clients::{
 use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, shell_quote};
 use crate::status::Status;
 
-impl CheckedConfig {
-    /// Returns the settings that are ignored, refused or deprecated.
-    pub fn wrong_settings(&self) -> impl Iterator<Item = &SettingFinding> {
-        self.settings.iter().filter(|setting| setting.effect.is_wrong())
-    }
-
-    fn is_unsure(&self) -> bool {
-        self.settings.iter().any(|setting| setting.effect == Effect::Unknown)
-    }
-
-    fn producers_differ(&self) -> bool {
-        self.scopes.iter().any(|scope| scope.partitioner != self.partitioner)
-    }
-
-    /// Lists the producers if they differ, and otherwise says which ones were checked.
-    fn add_producers(&self, report: &mut Report) {
-        if self.producers_differ() {
-            let like = self.scopes.iter().find_map(|scope| scope.like.as_ref());
-            let like = format!("same as {}", like.map_or("", |like| like.partitioner));
-            let row = |scope: &ProducerScope| {
-                let is_same =
-                    scope.like.as_ref().map(|like| if like.same_keys { "yes" } else { "no" });
-                let partitioner = scope.partitioner.unwrap_or("cannot tell");
-                let cells = [&scope.name, partitioner, is_same.unwrap_or("-")];
-                TableRow::Cells(cells.map(String::from).into())
-            };
-            let columns = ["producer", "partitioner", &like].map(TableColumn::text);
-            report.add_table(columns, self.scopes.iter().map(row));
-        } else if !self.scopes.is_empty() && !self.cannot_tell {
-            let names: Vec<_> = self.scopes.iter().map(|scope| scope.name.as_str()).collect();
-            report.add_paragraph(format!("This is true of each producer: {}.", names.join("; ")));
-        }
-        if !self.other_services.is_empty() {
-            let names = self.other_services.join("; ");
-            report.add_paragraph(format!("Not counted as producers: {names}."));
-        }
-    }
-
-    fn verdict(&self) -> String {
-        let uses_keys =
-            |name| Partitioner::find(name).is_some_and(|partitioner| partitioner.rule().is_some());
-        let keys = match (&self.like, self.partitioner) {
-            (Some(like), Some(own)) => {
-                let other = like.partitioner;
-                match (like.same_keys, uses_keys(own), uses_keys(other)) {
-                    (true, ..) => format!("keys go to the same partitions as with {other}"),
-                    (_, true, true) => format!("keys go to other partitions than with {other}"),
-                    (_, false, true) => {
-                        format!("keys do not decide the partition; with {other} they do")
-                    }
-                    (_, true, false) => {
-                        format!("keys decide the partition; with {other} they do not")
-                    }
-                    (_, false, false) => {
-                        format!("keys do not decide the partition, here or with {other}")
-                    }
-                }
-            }
-            _ if self.producers_differ() => {
-                format!("cannot tell where keys go: the {} producers differ", self.scopes.len())
-            }
-            _ if self.is_unsure() => {
-                "cannot tell where keys go: a setting that may choose the partitioner is not understood"
-                    .into()
-            }
-            _ => "cannot tell where keys go: your own code or an unknown value decides".into(),
-        };
-        let wrong: Vec<_> = self.wrong_settings().collect();
-        match wrong.as_slice() {
-            [] => keys,
-            [one] => format!("{keys}; {} is {}", one.setting, one.effect.name()),
-            more => format!("{keys}; {} settings are wrong", more.len()),
-        }
-    }
-
-    /// Suggests the command that shows which keys move with a change to the partitioner `other`.
-    fn suggest_plan(&self, report: &mut Report, other: &str) {
-        let own = self.partitioner.and_then(Partitioner::find);
-        if let Some(own) = own.filter(|own| own.rule().is_some()) {
-            let [own, other] = [own.name(), other].map(shell_quote);
-            let command = format!("plan -n PARTITIONS -P {own} --to-partitioner {other}");
-            report.add_next_step("old records do not move: what that means for a topic", command);
-        }
-    }
-
-    /// The setting that makes the client match, or what it takes.
-    fn add_fix(&self, report: &mut Report) {
-        let Some(like) = self.like.as_ref().filter(|like| !like.same_keys) else { return };
-        let other = like.partitioner;
-        // A partitioner that ignores keys does not even match itself, and no change helps.
-        if self.partitioner == Some(other) {
-            report.add_paragraph(format!("It already uses {other}."));
-            return;
-        }
-
-        // The remedy differs from the drop-in's line if the client has a setting of its own.
-        let snippets = Partitioner::find(other)
-            .filter(|other| like.remedy == drop_in(self.client, other))
-            .map(|other| drop_in_snippets(self.client, other))
-            .unwrap_or_default();
-        if let Some(snippet) = snippets.first() {
-            report.add_paragraph(format!("No setting makes it match {other}."));
-            add_snippets(report, &snippets);
-            if like.condition.is_none() {
-                report.add_facts(snippet.condition.map(|condition| ("only if", condition.into())));
-            }
-            self.suggest_plan(report, other);
-            return;
-        }
-
-        match (&like.remedy, like.hook) {
-            (Some(written), _) => {
-                let since = like.remedy_since;
-                report.add_paragraph(
-                    match since.filter(|_| !is_within(self.version.as_deref(), since, None)) {
-                        Some(since) => format!(
-                            "To match {other}, update {} to {since} or later, then use:",
-                            self.client
-                        ),
-                        None => format!("To match {other}, use{}:", format_since_version(since)),
-                    },
-                );
-                report.add_block(ReportBlock::Code(format_for_pasting(written)));
-                add_declarations(report, written);
-                self.suggest_plan(report, other);
-            }
-            (None, Some(hook)) => report.add_paragraph(format!(
-                "No setting makes it match {other}; it takes code: {hook}."
-            )),
-            (None, None) => report.add_paragraph(format!("Nothing makes it match {other}.")),
-        }
-    }
-}
-
 impl AnalysisResult for CheckedConfig {
     fn status(&self) -> Status {
-        match self.wrong_settings().next() {
-            _ if self.cannot_tell => Status::Unknown,
-            Some(_) => Status::Failed,
-            None => Status::Passed,
+        if self.cannot_tell {
+            Status::Unknown
+        } else if self.wrong_settings().next().is_some() {
+            Status::Failed
+        } else {
+            Status::Passed
         }
     }
 
     fn to_report(&self, _: &str, _: usize) -> Report {
-        let version = self.version.iter().map(|version| format!("@{version}"));
-        let name = self.client.to_string() + &version.collect::<String>();
-        let mood = Severity::from_status(self.status(), false);
-        let title = format!("What the configuration of {name} does");
-        let mut report = Report::new(title, self.verdict(), mood).with_subject(&name);
+        let subject = match &self.version {
+            Some(version) => format!("{}@{version}", self.client),
+            None => self.client.into(),
+        };
+        let title = format!("What the configuration of {subject} does");
+        let severity = Severity::from_status(self.status(), false);
+        let mut report = Report::new(title, self.headline(), severity).with_subject(&subject);
+
         self.add_producers(&mut report);
-        report.add_facts(self.settings.iter().map(|finding| {
-            let SettingFinding { setting, effect, text, .. } = finding;
-            let text = if text.is_empty() { setting.clone() } else { format!("{setting}: {text}") };
-            (effect.name(), text)
-        }));
-        if self.like.as_ref().is_some_and(|like| like.same_keys) {
-            let like = self.like.as_ref().map(|like| like.partitioner);
-            report.add_facts(
-                self.partitioner.zip(like).and_then(|(own, it)| partition_key_condition(own, it)),
-            );
-            let policies = self.policies().into_iter().filter(|(_, is_same, _)| !is_same);
-            report.add_facts(policies.map(|(name, _, text)| (name, text)));
+        self.add_findings(&mut report);
+        self.add_remaining_differences(&mut report);
+        for note in &self.notes {
+            report.add_paragraph(note.text);
         }
-        self.notes.iter().for_each(|note| report.add_paragraph(note.text));
-        self.add_fix(&mut report);
-        let condition = self.like.as_ref().and_then(|like| like.condition);
+        self.add_remedy(&mut report);
+        let condition = self.like.as_ref().and_then(|likeness| likeness.condition);
         report.add_facts(condition.map(|condition| ("only if", condition.into())));
-        let cuts_keys =
-            |name: &&str| Partitioner::find(name).and_then(|by| by.rule()?.key_part()).is_some();
-        let names = self.like.iter().map(|like| like.partitioner);
-        match names.chain(self.partitioner).find(cuts_keys) {
-            // This partitioner hashes a part of the key, and the probe keys have no parts.
-            Some(name) => report.add_next_step(
-                "to prove what really runs, check the service's new records",
-                format!("verify -P {} -b BROKERS -t TOPIC --since 1h", shell_quote(name)),
-            ),
-            None => report.add_next_step(
-                "to prove what really runs, send these keys with the service, then run copartition \
-                 identify",
-                "probe-keys -n PARTITIONS",
-            ),
-        }
+        self.add_confirmation_step(&mut report);
+
         report.start_details();
-        if let Some(own) = self.partitioner {
-            report.add_heading("Partitioner");
-            let decision = self.resolved_to.iter().map(|row| ("decided by", row.clone()));
-            let policies = self.policies().into_iter().map(|(name, _, text)| (name, text));
-            report.add_facts(decision.chain([("partitioner", own.into())]).chain(policies));
-        }
-        let settings = self.settings.iter().map(|it| (it.setting.as_str(), it.source));
-        let notes = self.notes.iter().map(|note| (self.client, note.source));
-        let sources = settings.chain(notes).filter(|(_, source)| !source.is_empty());
-        let sources: Vec<_> =
-            sources.map(|(about, source)| (about.into(), source.into())).collect();
-        if !sources.is_empty() {
-            report.add_heading("How this is known");
-            report.add_block(ReportBlock::Facts(sources));
-        }
-        if !self.not_known.is_empty() {
-            report.add_heading("Settings that are not known to affect partitions");
-            report.add_paragraph(self.not_known.join(", "));
-        }
-        let others = [
-            ("Clients that match it by default", &self.same_keys_by_default),
-            ("Clients that do not", &self.other_keys_by_default),
-        ];
-        for (heading, clients) in others.into_iter().filter(|(_, clients)| !clients.is_empty()) {
-            report.add_heading(heading);
-            report.add_paragraph(clients.join(", "));
-        }
+        self.add_partitioner_details(&mut report);
+        self.add_sources(&mut report);
+        self.add_name_lists(&mut report);
         report
     }
 
@@ -242,24 +70,285 @@ impl AnalysisResult for CheckedConfig {
     }
 }
 
+/// How the selected and the target partitioner treat one kind of key: non-empty, empty or null.
+struct PolicyComparison {
+    label: &'static str,
+    is_equal: bool,
+    /// Describes the selected partitioner's policy, and also the target's if it differs.
+    text: String,
+}
+
 impl CheckedConfig {
-    /// Compares both partitioners for keys, empty keys and null keys. Each item has the label,
-    /// whether the two agree, and the text.
-    fn policies(&self) -> Vec<(&'static str, bool, String)> {
-        let Some(like) = &self.like else { return Vec::new() };
-        let Some(other) = Partitioner::find(like.partitioner) else { return Vec::new() };
-        let line = |name, is_same: bool, own: &Option<String>, other: String| {
-            let own = describe_policy(own.as_deref().unwrap_or_default());
-            let text = match is_same {
-                true => own,
-                false => format!("{own}; with {}: {}", like.partitioner, describe_policy(&other)),
-            };
-            (name, is_same, text)
+    /// Returns the settings that are ignored, refused or deprecated.
+    pub fn wrong_settings(&self) -> impl Iterator<Item = &SettingFinding> {
+        self.settings.iter().filter(|setting| setting.effect.is_wrong())
+    }
+
+    fn has_unknown_setting(&self) -> bool {
+        self.settings.iter().any(|setting| setting.effect == Effect::Unknown)
+    }
+
+    fn has_differing_producers(&self) -> bool {
+        self.scopes.iter().any(|scope| scope.partitioner != self.partitioner)
+    }
+
+    /// Returns the report's first line: where keys go, and which settings are wrong.
+    fn headline(&self) -> String {
+        let placement = self.describe_key_placement();
+        let wrong_settings: Vec<_> = self.wrong_settings().collect();
+        match wrong_settings.as_slice() {
+            [] => placement,
+            [finding] => format!("{placement}; {} is {}", finding.setting, finding.effect.name()),
+            several => format!("{placement}; {} settings are wrong", several.len()),
+        }
+    }
+
+    /// Says whether keys go to the same partitions as with the target, or why that is unknown.
+    fn describe_key_placement(&self) -> String {
+        if let (Some(likeness), Some(selected)) = (&self.like, self.partitioner) {
+            describe_likeness(likeness, selected)
+        } else if self.has_differing_producers() {
+            format!("cannot tell where keys go: the {} producers differ", self.scopes.len())
+        } else if self.has_unknown_setting() {
+            "cannot tell where keys go: a setting that may choose the partitioner is not understood"
+                .into()
+        } else {
+            "cannot tell where keys go: your own code or an unknown value decides".into()
+        }
+    }
+
+    /// Adds a table of the producers if they differ, and otherwise says which ones were checked.
+    fn add_producers(&self, report: &mut Report) {
+        if self.has_differing_producers() {
+            let likeness = self.scopes.iter().find_map(|scope| scope.like.as_ref());
+            let target = likeness.map_or("", |likeness| likeness.partitioner);
+            let comparison_heading = format!("same as {target}");
+            let columns = ["producer", "partitioner", &comparison_heading].map(TableColumn::text);
+            report.add_table(columns, self.scopes.iter().map(to_producer_row));
+        } else if !self.scopes.is_empty() && !self.cannot_tell {
+            let names: Vec<_> = self.scopes.iter().map(|scope| scope.name.as_str()).collect();
+            report.add_paragraph(format!("This is true of each producer: {}.", names.join("; ")));
+        }
+
+        if !self.other_services.is_empty() {
+            let names = self.other_services.join("; ");
+            report.add_paragraph(format!("Not counted as producers: {names}."));
+        }
+    }
+
+    /// Adds one line per setting, labeled with the setting's effect.
+    fn add_findings(&self, report: &mut Report) {
+        report.add_facts(self.settings.iter().map(|finding| {
+            let SettingFinding { setting, effect, text, .. } = finding;
+            let line = if text.is_empty() { setting.clone() } else { format!("{setting}: {text}") };
+            (effect.name(), line)
+        }));
+    }
+
+    /// If non-empty keys already match the target, adds what can still differ: which value is
+    /// hashed, and the treatment of empty and null keys.
+    fn add_remaining_differences(&self, report: &mut Report) {
+        let Some(likeness) = &self.like else { return };
+        if !likeness.same_keys {
+            return;
+        }
+
+        let target = likeness.partitioner;
+        report.add_facts(
+            self.partitioner.and_then(|selected| partition_key_condition(selected, target)),
+        );
+        let differing = self.compare_policies().into_iter().filter(|policy| !policy.is_equal);
+        report.add_facts(differing.map(|policy| (policy.label, policy.text)));
+    }
+
+    /// If keys do not match the target, adds the setting or the code that makes them match.
+    fn add_remedy(&self, report: &mut Report) {
+        let Some(likeness) = &self.like else { return };
+        if likeness.same_keys {
+            return;
+        }
+        let target = likeness.partitioner;
+
+        // A partitioner that ignores keys does not even match itself, so no change would help.
+        if self.partitioner == Some(target) {
+            report.add_paragraph(format!("It already uses {target}."));
+            return;
+        }
+
+        // A drop-in is code that installs copartition's partitioner. It is shown only if it is the
+        // remedy, which is not the case if the client has a suitable setting of its own.
+        let snippets = Partitioner::find(target)
+            .filter(|partitioner| likeness.remedy == drop_in(self.client, partitioner))
+            .map(|partitioner| drop_in_snippets(self.client, partitioner))
+            .unwrap_or_default();
+
+        if let Some(snippet) = snippets.first() {
+            report.add_paragraph(format!("No setting makes it match {target}."));
+            add_snippets(report, &snippets);
+            if likeness.condition.is_none() {
+                report.add_facts(snippet.condition.map(|condition| ("only if", condition.into())));
+            }
+            self.add_plan_step(report, target);
+        } else if let Some(remedy) = &likeness.remedy {
+            report.add_paragraph(self.format_remedy_introduction(target, likeness.remedy_since));
+            report.add_block(ReportBlock::Code(format_for_pasting(remedy)));
+            add_declarations(report, remedy);
+            self.add_plan_step(report, target);
+        } else if let Some(hook) = likeness.hook {
+            report.add_paragraph(format!(
+                "No setting makes it match {target}; it takes code: {hook}."
+            ));
+        } else {
+            report.add_paragraph(format!("Nothing makes it match {target}."));
+        }
+    }
+
+    /// Returns the sentence before a remedy that needs at least client version `since`.
+    fn format_remedy_introduction(&self, target: &str, since: Option<&'static str>) -> String {
+        if let Some(min_version) = since
+            && !is_within(self.version.as_deref(), since, None)
+        {
+            let client = self.client;
+            format!("To match {target}, update {client} to {min_version} or later, then use:")
+        } else {
+            format!("To match {target}, use{}:", format_since_version(since))
+        }
+    }
+
+    /// Suggests the `plan` command that shows which keys would move after a change to `target`.
+    fn add_plan_step(&self, report: &mut Report, target: &str) {
+        if let Some(selected) = self.partitioner.and_then(Partitioner::find)
+            && selected.rule().is_some()
+        {
+            let [selected, target] = [selected.name(), target].map(shell_quote);
+            let command = format!("plan -n PARTITIONS -P {selected} --to-partitioner {target}");
+            report.add_next_step("old records do not move: what that means for a topic", command);
+        }
+    }
+
+    /// Suggests a command that confirms the result on the running service.
+    fn add_confirmation_step(&self, report: &mut Report) {
+        let target = self.like.as_ref().map(|likeness| likeness.partitioner);
+        let mut partitioners = target.into_iter().chain(self.partitioner);
+
+        // The probe keys have no parts, so they cannot test a partitioner that hashes a key part.
+        match partitioners.find(|name| hashes_key_part(name)) {
+            Some(name) => report.add_next_step(
+                "to prove what really runs, check the service's new records",
+                format!("verify -P {} -b BROKERS -t TOPIC --since 1h", shell_quote(name)),
+            ),
+            None => report.add_next_step(
+                "to prove what really runs, send these keys with the service, then run copartition \
+                 identify",
+                "probe-keys -n PARTITIONS",
+            ),
+        }
+    }
+
+    /// Adds the selected partitioner, what selected it, and how it treats each kind of key.
+    fn add_partitioner_details(&self, report: &mut Report) {
+        let Some(selected) = self.partitioner else { return };
+
+        let mut facts = Vec::new();
+        if let Some(row) = &self.resolved_to {
+            facts.push(("decided by", row.clone()));
+        }
+        facts.push(("partitioner", selected.into()));
+        facts.extend(self.compare_policies().into_iter().map(|policy| (policy.label, policy.text)));
+
+        report.add_heading("Partitioner");
+        report.add_facts(facts);
+    }
+
+    /// Adds the evidence for the findings and the notes.
+    fn add_sources(&self, report: &mut Report) {
+        let setting_sources =
+            self.settings.iter().map(|finding| (finding.setting.as_str(), finding.source));
+        let note_sources = self.notes.iter().map(|note| (self.client, note.source));
+        let sources: Vec<_> = setting_sources
+            .chain(note_sources)
+            .filter(|(_, source)| !source.is_empty())
+            .map(|(subject, source)| (subject.into(), source.into()))
+            .collect();
+
+        if !sources.is_empty() {
+            report.add_heading("How this is known");
+            report.add_block(ReportBlock::Facts(sources));
+        }
+    }
+
+    /// Adds the names of the unrelated settings, and of the clients that do and do not match.
+    fn add_name_lists(&self, report: &mut Report) {
+        if !self.not_known.is_empty() {
+            report.add_heading("Settings that are not known to affect partitions");
+            report.add_paragraph(self.not_known.join(", "));
+        }
+
+        let client_lists = [
+            ("Clients that match it by default", &self.same_keys_by_default),
+            ("Clients that do not", &self.other_keys_by_default),
+        ];
+        for (heading, clients) in client_lists {
+            if !clients.is_empty() {
+                report.add_heading(heading);
+                report.add_paragraph(clients.join(", "));
+            }
+        }
+    }
+
+    /// Compares the selected partitioner with the target for non-empty, empty and null keys.
+    fn compare_policies(&self) -> Vec<PolicyComparison> {
+        let Some(likeness) = &self.like else { return Vec::new() };
+        let Some(target) = Partitioner::find(likeness.partitioner) else { return Vec::new() };
+
+        let compare = |label, is_equal: bool, policy: &Option<String>, target_policy: String| {
+            let mut text = describe_policy(policy.as_deref().unwrap_or_default());
+            if !is_equal {
+                let target_text = describe_policy(&target_policy);
+                text = format!("{text}; with {}: {target_text}", likeness.partitioner);
+            }
+            PolicyComparison { label, is_equal, text }
         };
+        let &ClientLikeness { same_keys, same_empty_key, same_null_key, .. } = likeness;
         vec![
-            line("keys", like.same_keys, &self.keyed, other.keyed().to_string()),
-            line("empty key", like.same_empty_key, &self.empty_key, other.empty_key().to_string()),
-            line("null key", like.same_null_key, &self.null_key, other.null_key().to_string()),
+            compare("keys", same_keys, &self.keyed, target.keyed().to_string()),
+            compare("empty key", same_empty_key, &self.empty_key, target.empty_key().to_string()),
+            compare("null key", same_null_key, &self.null_key, target.null_key().to_string()),
         ]
     }
+}
+
+/// Says how the `selected` partitioner places keys, compared with the target partitioner.
+fn describe_likeness(likeness: &ClientLikeness, selected: &str) -> String {
+    let target = likeness.partitioner;
+    if likeness.same_keys {
+        return format!("keys go to the same partitions as with {target}");
+    }
+    match (uses_keys(selected), uses_keys(target)) {
+        (true, true) => format!("keys go to other partitions than with {target}"),
+        (false, true) => format!("keys do not decide the partition; with {target} they do"),
+        (true, false) => format!("keys decide the partition; with {target} they do not"),
+        (false, false) => format!("keys do not decide the partition, here or with {target}"),
+    }
+}
+
+/// Returns a producer's row in the table of producers.
+fn to_producer_row(scope: &ProducerScope) -> TableRow {
+    let matches_target = match &scope.like {
+        Some(likeness) if likeness.same_keys => "yes",
+        Some(_) => "no",
+        None => "-",
+    };
+    let partitioner = scope.partitioner.unwrap_or("cannot tell");
+    TableRow::Cells([&scope.name, partitioner, matches_target].map(String::from).into())
+}
+
+/// Returns whether the partitioner with this name computes the partition from the key.
+fn uses_keys(name: &str) -> bool {
+    Partitioner::find(name).is_some_and(|partitioner| partitioner.rule().is_some())
+}
+
+/// Returns whether the partitioner with this name hashes only a part of the key.
+fn hashes_key_part(name: &str) -> bool {
+    Partitioner::find(name).and_then(|partitioner| partitioner.rule()?.key_part()).is_some()
 }

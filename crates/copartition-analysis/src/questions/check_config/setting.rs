@@ -1,417 +1,481 @@
-//! Parses a setting as its users write it: a property, a keyword argument or a line of code.
+//! One parsed setting, and the ways to compare it with the settings that a client is known to have.
 //!
-//! A name has **levels**, which dots separate. In `producer.partitioner.class`, the **known** name
-//! `partitioner.class` is the client's own, and `producer.` is its **prefix**.
+//! A name consists of **levels**, which are separated by dots. In `producer.partitioner.class`,
+//! `partitioner.class` is the **known name**, which the client itself defines, and `producer.` is
+//! the **prefix**. A setting comes either from a file or from an **argument**, which is a line that
+//! the caller passes directly. A **row** is an entry of the core crate's client table.
 
 use copartition::Client;
 
 use super::file_setting::SettingValue;
-use super::quotes::Quotes;
-use super::suspicion::words;
+use super::quotes::QuoteHandling;
+use super::syntax::{
+    has_dotted_suffix, split_name_and_value, strip_code_syntax, strip_relaxed_suffix,
+    to_dotted_words, trim_quotes, unwrap_nested_maps,
+};
 use crate::secret::may_be_base64_fragment;
 
-/// Stands for the name of a setting that may be a password.
+/// The placeholder for a name that may be part of a password.
 const NOT_SHOWN: &str = "(not shown)";
 
-/// What a file leaves open about a setting.
+/// The property of the .NET client that selects the partitioner.
+const DOTNET_PROPERTY: &str = "Partitioner";
+
+/// The Node.js bindings of librdkafka, which take the topic configuration as a separate argument.
+const CLIENTS_WITH_TOPIC_CONFIG: [&str; 2] = ["node-rdkafka", "confluent-kafka-javascript"];
+
+/// The reason why a file does not reveal what the client receives for a setting.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Gap {
-    /// Its value is encrypted, or is in another file.
-    Value,
-    /// Its value has quotes, which the client may get or not.
+pub(super) enum Uncertainty {
+    /// The value is encrypted, or is stored in another file.
+    ExternalValue,
+    /// The value has quotes, which may or may not reach the client.
     Quotes,
-    /// Its value holds settings that could not be read.
-    Unread,
-    /// It names another file with variables.
+    /// The value contains further settings, which could not be parsed.
+    UnparsedSettings,
+    /// The setting refers to another file of environment variables.
     OtherFile,
 }
 
-/// One setting as it was given.
+/// How specific a setting is to its producer. If two settings have the same known name, the one
+/// with the greater precedence takes effect. The fields are compared in order.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Precedence {
+    /// How deeply the setting's block is nested. The settings of one binding, for example,
+    /// override the defaults for all bindings.
+    pub(super) block_depth: usize,
+    /// Whether the name has the word `override` before its last level, as in Kafka Connect's
+    /// `producer.override.partitioner.class`.
+    pub(super) has_override_level: bool,
+    /// Whether the name has the word `producer` before its last level. In Spring,
+    /// `spring.kafka.producer.properties` overrides `spring.kafka.properties`.
+    pub(super) has_producer_level: bool,
+}
+
+/// The names of a setting that comes from a file.
+#[derive(Clone)]
+pub(super) struct NamesInFile {
+    /// The entire path from the root of the file, joined with dots.
+    pub(super) full: String,
+    /// The start of `full` that cannot be part of a password. It may be empty.
+    pub(super) public: String,
+}
+
+/// One setting from a file or an argument.
 #[derive(Clone, Default)]
 pub(super) struct Setting<'a> {
+    /// The entire line, without a trailing comma or semicolon.
     text: &'a str,
     /// The name that the client sees.
     name: &'a str,
-    /// The whole name in a file, and the start of it that is never a password; `None` for an argument.
-    file_names: Option<[&'a str; 2]>,
+    /// The names in the file, or `None` for an argument.
+    names_in_file: Option<&'a NamesInFile>,
     /// The name with a dot between all its levels. An environment variable is in lower case here.
-    path: String,
+    normalized_name: String,
+    /// The value, or `None` if the line is only a name. It may be a password.
     pub(super) value: Option<&'a str>,
-    /// Whether it is an environment variable, which has neither the case nor the signs of a name.
-    is_variable: bool,
-    /// Whether the client also takes `a-name` and `a_name` for `aName`, as Spring does.
-    is_relaxed: bool,
-    /// Whether it is set in the topic configuration.
-    is_for_topic: bool,
-    /// Whether it is the .NET property, whose enum writes librdkafka's values in CamelCase.
-    is_enum: bool,
-    /// Whether the client gets signs with the value that are left out in code, such as quotes. It is then
-    /// none of the known values.
-    has_extra_signs: bool,
-    pub(super) gap: Option<Gap>,
-    /// Of two settings with the same meaning, the one with the greater number counts.
-    pub(super) precedence: usize,
+    /// Whether the name is an environment variable, which has lost the case and the separators of
+    /// the known name.
+    is_env_variable: bool,
+    /// Whether the client also accepts `a-name` and `a_name` for `aName`, as Spring does.
+    has_relaxed_binding: bool,
+    /// Whether the line ends with "in the topic configuration", as some rows do.
+    is_in_topic_config: bool,
+    /// Whether this is [`DOTNET_PROPERTY`], whose enum spells librdkafka's values in CamelCase.
+    is_dotnet_enum: bool,
+    /// Whether the client receives characters as part of the value that would be syntax in code,
+    /// such as quotes or a semicolon. Such a value matches no known value.
+    has_literal_syntax: bool,
+    pub(super) uncertainty: Option<Uncertainty>,
+    pub(super) precedence: Precedence,
 }
 
 impl<'a> Setting<'a> {
-    /// Takes `name=value`, `name: value`, `name => value`, `name(value)` or `name value`, quoted or
-    /// not, and `name: {inner: value}`; any other text is a name without a value.
+    /// Parses one line of `client`'s configuration, such as `name=value`, `name: value`,
+    /// `name => value`, `name(value)`, `name value` or `name: {inner: value}`, with or without
+    /// quotes. Any other text is treated as a name without a value.
     pub(super) fn parse(text: &'a str, client: &str) -> Self {
         let text = text.trim().trim_end_matches([',', ';']).trim();
-        let (name, value) = match written_pair(text) {
-            Some((name, value)) => (name, Some(value)),
-            None => (unquoted(text), None),
+        let (name, inner_names, value) = match split_name_and_value(text) {
+            Some((name, value)) => {
+                let (inner_names, value) = unwrap_nested_maps(value);
+                (name, inner_names, Some(value))
+            }
+            None => (trim_quotes(text), Vec::new(), None),
         };
-        let (inner, value) = value.map(nested).unzip();
-        let path = [vec![name], inner.unwrap_or_default()].concat().join(".");
-        // Spring has `properties[a.b]` for a name in a map, and .NET `A__B` for `A:B`.
-        let path = path.replace(".[", ".").replace('[', ".").replace(']', "").replace("__", ".");
-        let (outer, last) = path.split_at(path.rfind('.').map_or(0, |at| at + 1));
-        let is_variable = last.contains('_') && !last.contains(char::is_lowercase);
-        // .NET's configuration ignores case, and librdkafka's own values are in lower case.
-        let is_enum = client == "confluent-kafka-dotnet"
-            && last.eq_ignore_ascii_case(DOTNET_PROPERTY)
-            && (last != "partitioner" || value.is_some_and(|it| it.contains(char::is_uppercase)));
-        let path = match (is_variable, is_enum) {
-            (true, _) => outer.to_string() + &last.to_ascii_lowercase().replace('_', "."),
-            (_, true) => outer.to_string() + DOTNET_PROPERTY,
-            _ => path,
+
+        // Spring writes `properties[a.b]` for a key in a map, and .NET writes `A__B` for `A:B`.
+        let dotted_name = [vec![name], inner_names]
+            .concat()
+            .join(".")
+            .replace(".[", ".")
+            .replace('[', ".")
+            .replace(']', "")
+            .replace("__", ".");
+        let (parent, last_level) = split_last_level(&dotted_name);
+        let is_env_variable = last_level.contains('_') && !last_level.contains(char::is_lowercase);
+        let is_dotnet_enum = is_dotnet_enum_property(client, last_level, value);
+
+        let mut normalized_name = if is_env_variable {
+            parent.to_string() + &last_level.to_ascii_lowercase().replace('_', ".")
+        } else if is_dotnet_enum {
+            parent.to_string() + DOTNET_PROPERTY
+        } else {
+            dotted_name
         };
-        let has_two_configurations =
-            ["node-rdkafka", "confluent-kafka-javascript"].contains(&client);
-        let path = if has_two_configurations { with_topic_level(&path) } else { path };
-        let is_for_topic = text.ends_with(" in the topic configuration");
-        let is_relaxed = client.starts_with("spring-");
+        if CLIENTS_WITH_TOPIC_CONFIG.contains(&client) {
+            normalized_name = normalize_topic_config_level(&normalized_name);
+        }
+
         Self {
             text,
             name,
-            path,
+            normalized_name,
             value,
-            is_variable,
-            is_relaxed,
-            is_for_topic,
-            is_enum,
+            is_env_variable,
+            has_relaxed_binding: client.starts_with("spring-"),
+            is_in_topic_config: text.ends_with(" in the topic configuration"),
+            is_dotnet_enum,
             ..Self::default()
         }
     }
 
-    /// Adds what a file says about the setting: its whole name and the public start of that, its
-    /// value as it was read, and whether it names another file.
-    pub(super) fn in_file(
+    /// Marks the setting as coming from a file, and corrects its value with `file_value`, which is
+    /// the value as the file's parser returned it.
+    pub(super) fn with_file_context(
         mut self,
-        names: [&'a str; 2],
-        value: &'a SettingValue,
-        quotes: Quotes,
-        is_other_file: bool,
+        names: &'a NamesInFile,
+        file_value: &'a SettingValue,
+        quote_handling: QuoteHandling,
+        refers_to_other_file: bool,
     ) -> Self {
-        self.file_names = Some(names);
-        match value {
-            _ if is_other_file => self.gap = Some(Gap::OtherFile),
+        self.names_in_file = Some(names);
+        if refers_to_other_file {
+            self.uncertainty = Some(Uncertainty::OtherFile);
+            return self;
+        }
+
+        match file_value {
             SettingValue::None => {}
-            SettingValue::External => self.gap = Some(Gap::Value),
-            SettingValue::Unparsed => self.gap = Some(Gap::Unread),
+            SettingValue::External => self.uncertainty = Some(Uncertainty::ExternalValue),
+            SettingValue::Unparsed => self.uncertainty = Some(Uncertainty::UnparsedSettings),
             SettingValue::Exact(text) | SettingValue::Property(text) | SettingValue::Ini(text) => {
-                let text = text.expose().trim();
-                match quotes {
-                    _ if self.value == Some(text) || text.starts_with('{') => {}
-                    Quotes::Kept => (self.value, self.has_extra_signs) = (Some(text), true),
-                    Quotes::Unknown => self.gap = Some(Gap::Quotes),
-                    Quotes::Removed => {}
-                }
+                self.restore_literal_value(text.expose().trim(), quote_handling);
             }
         }
         self
     }
 
-    /// Returns the name that the client sees. Never print it: a parsed "name" may hold a password.
+    /// Restores the quotes and other syntax that [`parse`](Self::parse) removed from `raw_value`,
+    /// if the client receives them. Maps in braces stay unwrapped.
+    fn restore_literal_value(&mut self, raw_value: &'a str, quote_handling: QuoteHandling) {
+        if self.value == Some(raw_value) || raw_value.starts_with('{') {
+            return;
+        }
+        match quote_handling {
+            QuoteHandling::Kept => {
+                self.value = Some(raw_value);
+                self.has_literal_syntax = true;
+            }
+            QuoteHandling::Unknown => self.uncertainty = Some(Uncertainty::Quotes),
+            QuoteHandling::Removed => {}
+        }
+    }
+
+    /// Returns the name that the client sees. Never print it: if the line was split at the wrong
+    /// position, the name may contain a password.
     pub(super) const fn name(&self) -> &'a str {
         self.name
     }
 
-    /// Returns the levels of that name.
+    /// Returns the levels of the name that the client sees.
     pub(super) fn levels(&self) -> impl Iterator<Item = &str> {
-        self.path.split('.')
+        self.normalized_name.split('.')
     }
 
-    /// Returns the name for a finding; never the value, which might be a password.
-    pub(super) fn shown(&self) -> &'a str {
-        const SIGNS: [char; 3] = ['=', ':', '>'];
-        match self.file_names {
-            Some([whole, _]) => whole,
-            // It is not known where the value starts in such a text.
-            None if self.value.is_none() && self.name.contains(SIGNS) => {
-                let start = self.name.split(SIGNS).next().and_then(|it| it.split(' ').next());
-                start.filter(|start| !start.is_empty()).unwrap_or(NOT_SHOWN)
-            }
-            None => self.name,
+    /// Returns the name to print in a finding. It never includes the value.
+    pub(super) fn display_name(&self) -> &'a str {
+        const SEPARATORS: [char; 3] = ['=', ':', '>'];
+
+        if let Some(names) = self.names_in_file {
+            return &names.full;
         }
+        if self.value.is_some() || !self.name.contains(SEPARATORS) {
+            return self.name;
+        }
+
+        // The line seems to have a value but could not be split, so only its first word is safe.
+        let before_separator = self.name.split(SEPARATORS).next().unwrap_or_default();
+        let first_word = before_separator.split(' ').next().unwrap_or_default();
+        if first_word.is_empty() { NOT_SHOWN } else { first_word }
     }
 
-    /// Returns the name for a setting of which nothing is known, and which may be no setting at all.
-    pub(super) fn listed(&self) -> &'a str {
-        match self.file_names {
-            Some([_, ""]) => NOT_SHOWN,
-            Some([_, public]) => public,
+    /// Returns the name to print for a setting without a finding. It hides more than
+    /// [`display_name`](Self::display_name), because an unrecognized line may be a fragment of a
+    /// secret instead of a setting.
+    pub(super) fn redacted_name(&self) -> &'a str {
+        match self.names_in_file {
+            Some(names) if names.public.is_empty() => NOT_SHOWN,
+            Some(names) => &names.public,
             None if self.value.is_some_and(|value| may_be_base64_fragment(self.name, value)) => {
                 NOT_SHOWN
             }
-            None => self.shown(),
+            None => self.display_name(),
         }
     }
 
-    /// Returns what comes before a client's setting that this one is known to mean, even if it has
-    /// another spelling, as .NET's `Partitioner` has. `known` is empty for a setting without a name.
-    pub(super) fn outer(&self, known: &str) -> &str {
-        let end = self.path.rfind('.').filter(|_| !known.is_empty()).map_or(0, |at| at + 1);
-        self.prefix(known).or(self.path.get(..end)).unwrap_or_default()
+    /// Returns the prefix of a setting that is already known to mean `known_name`.
+    ///
+    /// If the name is spelled differently, as .NET's `Partitioner` is, the prefix is everything
+    /// before the last level. `known_name` is empty for a setting without a name, such as a
+    /// drop-in.
+    pub(super) fn prefix_or_parent(&self, known_name: &str) -> &str {
+        if let Some(prefix) = self.prefix_before(known_name) {
+            return prefix;
+        }
+        if known_name.is_empty() {
+            return "";
+        }
+        let (parent, _) = split_last_level(&self.normalized_name);
+        parent
     }
 
-    /// Whether it is an argument with only the client's own name `known`.
-    pub(super) fn is_bare_argument(&self, known: &str) -> bool {
-        self.is_argument() && self.outer(known).is_empty()
+    /// Returns whether this is an argument that consists of `known_name` without a prefix.
+    pub(super) fn is_bare_argument(&self, known_name: &str) -> bool {
+        self.is_argument() && self.prefix_or_parent(known_name).is_empty()
     }
 
+    /// Returns whether the setting is an argument, and not part of a file.
     pub(super) const fn is_argument(&self) -> bool {
-        self.file_names.is_none()
+        self.names_in_file.is_none()
     }
 
-    /// Whether it is an environment variable whose name ends with the word partitioner.
+    /// Returns whether this is an environment variable whose last word is `PARTITIONER`.
     pub(super) fn is_partitioner_variable(&self) -> bool {
         self.name.rsplit(['.', '_']).next() == Some("PARTITIONER")
     }
 
-    pub(super) fn is_other_file(&self) -> bool {
-        self.gap == Some(Gap::OtherFile)
+    /// Returns whether the setting refers to another file of variables, as `env_file` does.
+    pub(super) fn refers_to_other_file(&self) -> bool {
+        self.uncertainty == Some(Uncertainty::OtherFile)
     }
 
-    pub(super) fn is_quoted(&self) -> bool {
-        self.has_extra_signs && self.value.is_some_and(|value| value.starts_with(['"', '\'']))
+    /// Returns whether the client receives quotes as part of the value.
+    pub(super) fn has_literal_quotes(&self) -> bool {
+        self.has_literal_syntax && self.value.is_some_and(|value| value.starts_with(['"', '\'']))
     }
 
-    /// Whether the end of its name has the word partitioner.
-    pub(super) fn says_partitioner(&self) -> bool {
-        self.path.rsplit('.').take(3).any(|level| words(level).contains(".partitioner."))
+    /// Returns whether the word "partitioner" occurs near the end of the name.
+    pub(super) fn name_mentions_partitioner(&self) -> bool {
+        /// The number of trailing levels to search, which covers `partitioner.ignore.keys`.
+        const SEARCHED_LEVELS: usize = 3;
+
+        self.normalized_name
+            .rsplit('.')
+            .take(SEARCHED_LEVELS)
+            .any(|level| to_dotted_words(level).contains(".partitioner."))
     }
 
-    /// Returns the text after the name. Never print it, since it may be a password.
-    pub(super) fn value(&self) -> &'a str {
-        self.text.split_once(self.name).map_or("", |(_, value)| value)
+    /// Returns all the text after the name. Never print it, because it may be a password.
+    pub(super) fn text_after_name(&self) -> &'a str {
+        self.text.split_once(self.name).map_or("", |(_, rest)| rest)
     }
 
-    /// Whether a template, the environment or a config provider gives the value.
+    /// Returns whether a template, the environment or a config provider supplies the value later,
+    /// as with `${CLASS}` or `{{ class }}`.
     pub(super) fn is_placeholder(&self) -> bool {
-        let is_open = |value| unquoted(value).starts_with('$') || value.contains("{{");
-        self.gap == Some(Gap::Value) || self.value.is_some_and(is_open)
+        let is_reference =
+            |value: &str| trim_quotes(value).starts_with('$') || value.contains("{{");
+        self.uncertainty == Some(Uncertainty::ExternalValue) || self.value.is_some_and(is_reference)
     }
 
-    /// Whether a client's setting of this name is meant.
-    pub(super) fn is_named(&self, known: &str) -> bool {
-        self.prefix(known).is_some()
+    /// Returns whether this is the setting `known_name`, with any prefix.
+    pub(super) fn is_named(&self, known_name: &str) -> bool {
+        self.prefix_before(known_name).is_some()
     }
 
-    /// Returns what comes before a client's setting, such as `producer.` before `partitioner.class`;
-    /// `None` if this is another setting. `NAME.*` stands for all settings of a block.
-    pub(super) fn prefix(&self, known: &str) -> Option<&str> {
-        if let Some(block) = known.strip_suffix(".*") {
-            return self.before_block(block);
+    /// Returns the prefix before `known_name`, such as `producer.` before `partitioner.class`, or
+    /// `None` if this is a different setting. `NAME.*` matches every setting under `NAME`.
+    pub(super) fn prefix_before(&self, known_name: &str) -> Option<&str> {
+        if let Some(block_name) = known_name.strip_suffix(".*") {
+            return self.prefix_before_block(block_name);
         }
-        if self.is_for_topic && known.strip_prefix("topic.") == Some(self.name) {
+        if self.is_in_topic_config && known_name.strip_prefix("topic.") == Some(self.name) {
             return Some("");
         }
-        let has_case = known.contains(char::is_uppercase);
-        let prefix = match self.is_variable || self.is_relaxed && has_case {
-            // Only its program knows what a variable such as APP_PARTITIONER is for.
-            true if !known.contains(['.', '_'])
-                && !known.chars().skip(1).any(char::is_uppercase) =>
-            {
+
+        let ignores_spelling = self.is_env_variable
+            || (self.has_relaxed_binding && known_name.contains(char::is_uppercase));
+        let prefix = if ignores_spelling {
+            // One word is too little evidence: only the application knows what a variable such as
+            // APP_PARTITIONER is for.
+            if is_single_word(known_name) {
                 return None;
             }
-            true => before_letters(&self.path, known)?,
-            false => self.path.strip_suffix(known)?,
+            strip_relaxed_suffix(&self.normalized_name, known_name)?
+        } else {
+            self.normalized_name.strip_suffix(known_name)?
         };
-        (prefix.is_empty() || prefix.ends_with('.')).then_some(prefix)
+        is_complete_prefix(prefix).then_some(prefix)
     }
 
-    fn before_block(&self, block: &str) -> Option<&str> {
-        self.path.match_indices(block).find_map(|(at, _)| {
-            let (before, rest) = self.path.split_at(at);
-            let behind = rest.strip_prefix(block)?;
-            let starts = before.is_empty() || before.ends_with('.');
-            (starts && (behind.is_empty() || behind.starts_with('.'))).then_some(before)
+    /// Returns the prefix before the first occurrence of `block_name` as entire levels. For
+    /// `output.partition.hash.0` and the block `partition.hash`, that is `output.`.
+    fn prefix_before_block(&self, block_name: &str) -> Option<&str> {
+        self.normalized_name.match_indices(block_name).find_map(|(index, _)| {
+            let (prefix, from_block) = self.normalized_name.split_at(index);
+            let after_block = from_block.strip_prefix(block_name)?;
+            let ends_at_level = after_block.is_empty() || after_block.starts_with('.');
+            (is_complete_prefix(prefix) && ends_at_level).then_some(prefix)
         })
     }
 
-    pub(super) fn value_is_one_of(&self, known: &[&str]) -> bool {
-        let Some(value) = self.value.filter(|_| !self.has_extra_signs).map(bare) else {
+    /// Returns the value if it can equal a known value, which it cannot with literal quotes.
+    fn comparable_value(&self) -> Option<&'a str> {
+        if self.has_literal_syntax { None } else { self.value }
+    }
+
+    /// Returns whether the value is one of `known_values`, ignoring the syntax of code around it.
+    pub(super) fn value_is_one_of(&self, known_values: &[&str]) -> bool {
+        let Some(value) = self.comparable_value().map(strip_code_syntax) else { return false };
+        known_values.iter().any(|known| is_same_value(&value, &strip_code_syntax(known)))
+    }
+
+    /// Returns whether the entire line equals `line`, apart from quotes, whitespace and a trailing
+    /// comma or semicolon.
+    pub(super) fn is_written_as(&self, line: &str) -> bool {
+        /// A setting that is more than this many times as long as `line` is rejected without being
+        /// normalized. A value may be a certificate of megabytes, and is compared with hundreds of
+        /// lines.
+        const MAX_LENGTH_RATIO: usize = 4;
+
+        if self.has_literal_syntax || self.text.len() > MAX_LENGTH_RATIO * line.len() {
             return false;
-        };
-        known.iter().any(|known| is_same(&value, &bare(known)))
-    }
-
-    /// Whether the whole setting equals `written`, apart from quotes, spaces and a final comma or
-    /// semicolon.
-    pub(super) fn is_exactly(&self, written: &str) -> bool {
-        // A value may be a certificate of megabytes, and is compared with hundreds of texts.
-        let may_be = !self.has_extra_signs && self.text.len() <= 4 * written.len();
-        may_be && bare(self.text) == bare(written.trim_end_matches([',', ';']))
-    }
-
-    /// Whether the setting contains `part`, and is short enough to be the code of a drop-in.
-    pub(super) fn code_contains(&self, part: &str) -> bool {
-        const MAX_CODE_BYTES: usize = 2048;
-        self.text.len() <= MAX_CODE_BYTES && self.text.contains(part)
-    }
-
-    /// Whether this sets what the row sets.
-    pub(super) fn matches_row(&self, row: &Client) -> bool {
-        let Some((_, known)) = row_pair(row) else {
-            return self.has_name_of(row);
-        };
-        let Some(value) = self.value.filter(|_| !self.has_extra_signs && self.has_name_of(row))
-        else {
-            return false;
-        };
-        let mut known = known.split(" or ");
-        known.any(|known| match row.name {
-            // Java finds no class without its package.
-            "java" => is_same(value, known),
-            _ if self.is_enum => {
-                let value = value.rsplit('.').next().unwrap_or_default();
-                value.eq_ignore_ascii_case(&known.replace('_', ""))
-            }
-            // librdkafka takes its words as they are.
-            _ if row.partitioner.starts_with("librdkafka:") => value == known,
-            _ => {
-                let (value, known) = (bare(value), bare(known));
-                value == known || ends_with_path(&known, &value) || ends_with_path(&value, &known)
-            }
-        })
-    }
-
-    /// Whether this is the setting of the row, with any value.
-    pub(super) fn has_name_of(&self, row: &Client) -> bool {
-        match row_pair(row) {
-            Some((known, _)) => {
-                let short = self.name.to_ascii_lowercase().contains("partitioner")
-                    && ends_with_path(known, self.name);
-                self.is_named(known) || short || known == "partitioner" && self.is_enum
-            }
-            // A block, such as Beats' partition.hash.
-            None => {
-                let is_block = !row.written.contains(' ') && row.written.contains('.');
-                is_block && self.before_block(row.written).is_some()
-            }
         }
+        strip_code_syntax(self.text) == strip_code_syntax(line.trim_end_matches([',', ';']))
+    }
+
+    /// Returns whether the line contains `needle`, and is short enough to be the code of a drop-in.
+    pub(super) fn code_contains(&self, needle: &str) -> bool {
+        const MAX_CODE_BYTES: usize = 2048;
+        self.text.len() <= MAX_CODE_BYTES && self.text.contains(needle)
+    }
+
+    /// Returns whether this setting has both the name and the value of the setting in `row`.
+    pub(super) fn matches_row(&self, row: &Client) -> bool {
+        if !self.has_name_of(row) {
+            return false;
+        }
+        let Some((_, row_values)) = split_row_setting(row) else { return true };
+        let Some(value) = self.comparable_value() else { return false };
+        row_values.split(" or ").any(|row_value| self.matches_row_value(value, row, row_value))
+    }
+
+    /// Compares this setting's `value` with `row_value` as strictly as the row's client does.
+    fn matches_row_value(&self, value: &str, row: &Client, row_value: &str) -> bool {
+        if row.name == "java" {
+            // Java does not find a class without its package.
+            is_same_value(value, row_value)
+        } else if self.is_dotnet_enum {
+            // `Partitioner.Murmur2Random` stands for `murmur2_random`.
+            let variant = value.rsplit('.').next().unwrap_or_default();
+            variant.eq_ignore_ascii_case(&row_value.replace('_', ""))
+        } else if row.partitioner.starts_with("librdkafka:") {
+            // librdkafka accepts only the exact spelling.
+            value == row_value
+        } else {
+            // In code, either side may have a qualifier that the other one omits.
+            let value = strip_code_syntax(value);
+            let row_value = strip_code_syntax(row_value);
+            value == row_value
+                || has_dotted_suffix(&row_value, &value)
+                || has_dotted_suffix(&value, &row_value)
+        }
+    }
+
+    /// Returns whether this setting has the name of the setting in `row`, whatever its value is.
+    pub(super) fn has_name_of(&self, row: &Client) -> bool {
+        let Some((known_name, _)) = split_row_setting(row) else {
+            // A row without a value can name a block of settings, such as Beats' `partition.hash`.
+            let is_block = !row.written.contains(' ') && row.written.contains('.');
+            return is_block && self.prefix_before_block(row.written).is_some();
+        };
+
+        // For example, `Producer.Partitioner` abbreviates `config.Producer.Partitioner`.
+        let is_abbreviation = self.name.to_ascii_lowercase().contains("partitioner")
+            && has_dotted_suffix(known_name, self.name);
+        self.is_named(known_name)
+            || is_abbreviation
+            || (known_name == "partitioner" && self.is_dotnet_enum)
     }
 }
 
-/// Writes `topic` for each usual name of the topic configuration, such as `topicConf`. The Node.js
-/// bindings of librdkafka take that configuration as an argument of its own.
-fn with_topic_level(path: &str) -> String {
-    let is_topics = |level: &str| {
-        let words = words(level);
-        let names = [".topic.conf", ".topic.opt", ".topic.settings", ".topic.prop"];
-        names.iter().any(|name| words.contains(name))
-    };
-    let path = path.replace("topic.config.", "topic.").replace("topic.conf.", "topic.");
-    let levels = path.split('.').map(|level| if is_topics(level) { "topic" } else { level });
+/// Splits `a.b.c` into `a.b.` and `c`.
+fn split_last_level(name: &str) -> (&str, &str) {
+    name.split_at(name.rfind('.').map_or(0, |index| index + 1))
+}
+
+/// Returns whether `prefix` consists of entire levels.
+fn is_complete_prefix(prefix: &str) -> bool {
+    prefix.is_empty() || prefix.ends_with('.')
+}
+
+/// Returns whether `name` has neither a separator nor a capital letter that starts a second word.
+fn is_single_word(name: &str) -> bool {
+    !name.contains(['.', '_']) && !name.chars().skip(1).any(char::is_uppercase)
+}
+
+/// Returns whether a setting is the .NET client's `Partitioner` property, and not the `partitioner`
+/// property of the librdkafka inside it.
+///
+/// .NET's configuration ignores the case of names, so a lower-case name is decided by its value:
+/// `partitioner=Murmur2` is the .NET enum, and `partitioner=murmur2` is librdkafka's property.
+fn is_dotnet_enum_property(client: &str, last_level: &str, value: Option<&str>) -> bool {
+    if client != "confluent-kafka-dotnet" || !last_level.eq_ignore_ascii_case(DOTNET_PROPERTY) {
+        return false;
+    }
+    last_level != "partitioner" || value.is_some_and(|value| value.contains(char::is_uppercase))
+}
+
+/// Replaces each conventional name of the topic configuration, such as `topicConf` or
+/// `default_topic_config`, with the level `topic`, which the facts use.
+fn normalize_topic_config_level(name: &str) -> String {
+    const TOPIC_CONFIG_WORDS: [&str; 4] =
+        [".topic.conf", ".topic.opt", ".topic.settings", ".topic.prop"];
+
+    let name = name.replace("topic.config.", "topic.").replace("topic.conf.", "topic.");
+    let levels = name.split('.').map(|level| {
+        let words = to_dotted_words(level);
+        let is_topic_config = TOPIC_CONFIG_WORDS.iter().any(|phrase| words.contains(phrase));
+        if is_topic_config { "topic" } else { level }
+    });
     levels.collect::<Vec<_>>().join(".")
 }
 
-/// Returns the name of the setting in a row's words.
-pub(super) fn name_of(row: &Client) -> &'static str {
-    row_pair(row).map_or("", |(name, _)| name)
+/// Returns whether `value` equals `known_value`. Only `true` and `false` may differ in case.
+fn is_same_value(value: &str, known_value: &str) -> bool {
+    let is_boolean = ["true", "false"].contains(&known_value);
+    value == known_value || (is_boolean && value.eq_ignore_ascii_case(known_value))
 }
 
-/// Returns what comes before the letters and digits of `end`, whatever their case and the signs between
-/// them.
-fn before_letters<'a>(text: &'a str, end: &str) -> Option<&'a str> {
-    end.chars().rev().filter(char::is_ascii_alphanumeric).try_fold(text, |text, wanted| {
-        let text = text.trim_end_matches(['.', '-', '_']);
-        text.strip_suffix(|c: char| c.eq_ignore_ascii_case(&wanted))
-    })
+/// Returns the known name of the setting in `row`, or `""` if the row has no name and value.
+pub(super) fn row_setting_name(row: &Client) -> &'static str {
+    split_row_setting(row).map_or("", |(name, _)| name)
 }
 
-/// Only `true` and `false` may be in any case.
-fn is_same(value: &str, known: &str) -> bool {
-    value == known || ["true", "false"].contains(&known) && value.eq_ignore_ascii_case(known)
-}
-
-const DOTNET_PROPERTY: &str = "Partitioner";
-
-/// Returns the name and the value of a row's setting. If the row has several, it is the last one.
-fn row_pair(row: &Client) -> Option<(&'static str, &'static str)> {
-    let last = row.written.rsplit_once(", ").map(|(_, last)| last);
-    let last = last.filter(|last| last.contains([':', '=']) && !last.ends_with([')', '}']));
-    let (name, value) = written_pair(last.unwrap_or(row.written))?;
-    let (inner, value) = nested(value);
-    Some((inner.last().unwrap_or(&name), value))
-}
-
-/// The names and the innermost value in `{a: {b: value}}`. A map of several entries stays one value.
-fn nested(mut value: &str) -> (Vec<&str>, &str) {
-    const MOST_LEVELS: usize = 8;
-    let mut names = Vec::new();
-    while let Some(entry) = value.strip_prefix('{').and_then(|rest| rest.strip_suffix('}'))
-        && names.len() < MOST_LEVELS
-        && !entry.contains(',')
-        && let Some((name, inner)) = split_pair(entry.trim())
+/// Returns the name and the value of the setting in `row`. If the row lists several settings,
+/// separated by commas, this is the last one.
+fn split_row_setting(row: &Client) -> Option<(&'static str, &'static str)> {
+    let mut line = row.written;
+    // A comma before a closing bracket separates arguments or map entries, and not settings.
+    if let Some((_, last)) = line.rsplit_once(", ")
+        && last.contains([':', '='])
+        && !last.ends_with([')', '}'])
     {
-        names.push(name);
-        value = inner;
+        line = last;
     }
-    (names, value)
-}
 
-/// Finds the name and the value, also in a setter's call, after kcat's `-X` and in SQL.
-fn written_pair(text: &str) -> Option<(&str, &str)> {
-    const SETTERS: [&str; 5] = [".put(", ".set(", ".Set(", "->set(", ".AddConfig("];
-    let call = SETTERS.iter().find_map(|setter| text.split_once(setter));
-    let call = call.filter(|(object, _)| !object.contains([' ', '=']));
-    let call = call.and_then(|(_, rest)| rest.strip_suffix(')'));
-    if let Some((name, value)) = call.and_then(|call| call.split_once(", ")) {
-        return Some((unquoted(name), unquoted(value)));
-    }
-    let text = text.strip_prefix("-X ").unwrap_or(text);
-    let is_sql = ["SET ", "CREATE ", "WITH "].iter().any(|word| text.starts_with(word));
-    let option = text.rsplit_once("WITH ").or_else(|| text.split_once("SETTING "));
-    let text = option.filter(|_| is_sql).map_or(text, |(_, option)| option);
-    split_pair(text.split(" in ").next().unwrap_or(text))
-}
-
-/// Splits at the first sign between a name and a value. A name has no spaces.
-fn split_pair(text: &str) -> Option<(&str, &str)> {
-    // A name of Ruby's or Rust's may hold `::`.
-    let colon = text.match_indices(':').map(|(at, _)| at).find(|&at| {
-        let around = [at.checked_sub(1), Some(at + 1)];
-        around.into_iter().flatten().all(|near| text.as_bytes().get(near) != Some(&b':'))
-    });
-    let at =
-        [text.find('='), colon, text.find('(').filter(|_| text.ends_with(')')), text.find(" {")];
-    let at = at.into_iter().flatten().min().or_else(|| text.find(' '))?;
-    let (name, rest) = text.split_at_checked(at)?;
-    let value = match rest.strip_prefix('(') {
-        Some(rest) => rest.strip_suffix(')')?,
-        None => rest.strip_prefix("=>").or_else(|| rest.get(1..))?,
-    };
-    let name = unquoted(name);
-    (!name.is_empty() && !name.contains([' ', '\''])).then(|| (name, unquoted(value)))
-}
-
-fn unquoted(text: &str) -> &str {
-    text.trim().trim_matches(['"', '\'']).trim()
-}
-
-/// Removes what a programming language adds to a value: quotes, spaces, `&`, `new` and empty
-/// brackets.
-fn bare(text: &str) -> String {
-    let text = unquoted(text);
-    let text = text.strip_prefix("new ").unwrap_or(text).trim_start_matches(['&', ':']);
-    let text =
-        ["()", "{}"].iter().fold(text, |text, empty| text.strip_suffix(empty).unwrap_or(text));
-    text.chars().filter(|c| !c.is_whitespace() && !matches!(c, '"' | '\'')).collect()
-}
-
-fn ends_with_path(text: &str, end: &str) -> bool {
-    text.strip_suffix(end).is_some_and(|head| head.ends_with('.'))
+    let (name, value) = split_name_and_value(line)?;
+    let (inner_names, value) = unwrap_nested_maps(value);
+    Some((inner_names.last().unwrap_or(&name), value))
 }

@@ -1,9 +1,14 @@
-//! Whether a setting that is not understood may choose the partitioner.
+//! Guesses whether a setting that is in neither lookup table could select the partitioner.
+//!
+//! `check-config` names no partitioner if such a setting is present, because the name could be
+//! wrong. All other unknown settings are treated as unrelated to partitioning.
 
 use super::setting::Setting;
+use super::syntax::to_dotted_words;
 
-/// Words that are about a topic, a consumer, a broker or a database, and never choose a record's partition.
-const HARMLESS: [&str; 18] = [
+/// Phrases that mention partitions or balancing, but configure a topic, a consumer, a broker or a
+/// database. They never select a record's partition. A dot separates the words of a phrase.
+const HARMLESS_PHRASES: [&str; 18] = [
     "partitions",
     "partition.assignment",
     "partition.assignor",
@@ -24,30 +29,27 @@ const HARMLESS: [&str; 18] = [
     "loadbalancer",
 ];
 
-/// Returns why a setting may choose the partitioner; `None` if nothing suggests it.
-pub(super) fn why_suspect(setting: &Setting<'_>) -> Option<&'static str> {
-    let name = words(setting.name());
-    let rest = HARMLESS.iter().fold(name.clone(), |it, word| it.replace(&format!(".{word}."), "."));
-    if rest.contains("partit") || rest.contains("balancer") {
+/// Returns the reason why `setting` may select the partitioner, or `None` if nothing suggests it.
+///
+/// The misspelled `partitoner.class=x` is suspicious because of its name, and
+/// `transforms.r.type=com.example.SetPartition` because of its value. `KAFKA_NUM_PARTITIONS=3` and
+/// `max.partition.fetch.bytes=1` are not suspicious.
+pub(super) fn find_reason(setting: &Setting<'_>) -> Option<&'static str> {
+    let name = to_dotted_words(setting.name());
+    let mut remaining_words = name.clone();
+    for phrase in HARMLESS_PHRASES {
+        remaining_words = remaining_words.replace(&format!(".{phrase}."), ".");
+    }
+    // The stem `partit` also matches misspellings. kafka-go calls its partitioner a balancer.
+    if remaining_words.contains("partit") || remaining_words.contains("balancer") {
         return Some("unknown setting; its name suggests that it affects partitioning");
     }
-    // A value can name a partitioner too: in the options of a JVM, or as a transform of Connect.
-    let value = setting.value().to_ascii_lowercase();
-    let is_class = name.ends_with(".type.") || name.ends_with(".class.");
-    (value.contains("partitioner") || is_class && value.contains("partition"))
-        .then_some("unknown setting; its value suggests that it affects partitioning")
-}
 
-/// The words of a name in lower case, each between dots, whatever separated them.
-pub(super) fn words(name: &str) -> String {
-    let mut words = String::from(".");
-    let mut before = '.';
-    for c in name.chars() {
-        if before.is_ascii_lowercase() && c.is_ascii_uppercase() {
-            words.push('.');
-        }
-        words.push(if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '.' });
-        before = c;
+    // A value can name a partitioner too, for example in JVM options or as a Connect transform.
+    let value = setting.text_after_name().to_ascii_lowercase();
+    let value_is_class = name.ends_with(".type.") || name.ends_with(".class.");
+    if value.contains("partitioner") || (value_is_class && value.contains("partition")) {
+        return Some("unknown setting; its value suggests that it affects partitioning");
     }
-    words + "."
+    None
 }

@@ -1,227 +1,333 @@
-//! Splits the place of a setting in a file into the name that the client sees, and its
-//! surroundings: the profile, the YAML document, or the name of a file in a ConfigMap.
+//! Converts the settings of a file and the arguments into a uniform list of **entries**.
+//!
+//! The path of a setting in a file has up to three sections. For example:
+//!
+//! ```text
+//! services.orders.environment  .  JAVA_OPTS  .  spring.kafka.properties.partitioner.class
+//! the program                     the context   the name that the client sees
+//! ```
+//!
+//! `programs.rs` finds the program. This module separates the other two sections. The **context**
+//! can contain a YAML document, a variable with further settings in it, or the name of a file in a
+//! ConfigMap. It may also restrict the setting to a **profile**, such as Spring Boot's `prod`.
+
+use std::ops::Range;
 
 use super::super::client_config::ClientConfig;
-use super::super::file_setting::{FileSetting, PathSegment, SettingValue, dotted};
-use super::super::quotes::Quotes;
-use super::super::setting::Setting;
-use super::name_level::Level;
-use super::programs::{self, Part, Program, label};
+use super::super::file_setting::{FileSetting, PathSegment, SettingValue, join_path};
+use super::super::quotes::QuoteHandling;
+use super::super::setting::{NamesInFile, Setting};
+use super::name_level::NameLevel;
+use super::programs::{Program, SettingUsage, find_programs, to_safe_label};
 
-/// The settings of a file and then the arguments.
+/// The compact names of the settings that restrict a Spring Boot document to a profile.
+const SPRING_PROFILE_CONDITIONS: [&str; 3] =
+    ["springconfigactivateonprofile", "springconfigactivateoncloudplatform", "springprofiles"];
+
+/// All input of `check-config`.
 pub(in super::super) struct Entries {
+    /// The settings of the file, followed by the arguments.
     pub(super) all: Vec<Entry>,
+    /// The programs that the file describes.
     pub(super) programs: Vec<Program>,
 }
 
+/// One setting of the file, or one argument, with its context.
 #[derive(Clone)]
 pub(super) struct Entry {
-    /// The setting as the client's users would write it.
+    /// The setting without its context, as a line such as `name=value`.
     text: String,
-    /// Its whole name in the file, and the part of that name that is never a password.
-    names: Option<[String; 2]>,
-    value: SettingValue,
-    is_other_file: bool,
-    /// The levels in front of the name that the client sees, such as the name of a file in a ConfigMap.
-    pub(super) outer: Vec<String>,
-    /// The profile that it is limited to.
+    /// The names in the file. It is `None` for an argument that replaces no setting of the file.
+    names_in_file: Option<NamesInFile>,
+    /// The value as the file's parser returned it, if that may differ from the value in `text`.
+    file_value: SettingValue,
+    /// Whether the setting refers to variables that are not in this file.
+    refers_to_other_file: bool,
+    /// The levels between the program and the name that the client sees.
+    pub(super) context_levels: Vec<String>,
+    /// The profile that the setting is restricted to.
     pub(super) profile: Option<String>,
-    /// The profiles that it activates.
-    pub(super) activates: Vec<String>,
+    /// The profiles that the setting activates, if it is `spring.profiles.active`.
+    pub(super) activated_profiles: Vec<String>,
     pub(super) origin: Origin,
-    pub(super) is_template: bool,
+    /// Whether no program receives the setting, as in [`SettingUsage::is_inert`].
+    pub(super) is_inert: bool,
 }
 
 /// Where a program gets a setting from.
 #[derive(Clone, Copy)]
 pub(super) enum Origin {
-    /// A file inside the given file.
-    InnerFile,
-    /// The given file itself, which may be a list of variables.
-    File,
-    /// Options at the start of the program.
-    Options,
-    /// An argument. If it has the whole name of a setting in the file, it replaces only that one.
+    /// A file that is embedded in the input file, as in a ConfigMap.
+    EmbeddedFile,
+    /// The input file itself, which may be a list of environment variables.
+    InputFile,
+    /// The program's startup options, such as `-Dname=value`.
+    StartupOptions,
+    /// An argument of `check-config`. If it has the full name of a setting in the file, it replaces
+    /// only that setting, whose index is in `replaces`.
     Argument { replaces: Option<usize> },
 }
 
 impl Origin {
-    /// A setting replaces one with a lower rank, as in Spring Boot and .NET.
-    pub(super) const fn rank(self) -> u8 {
+    /// Returns where a program gets the file's setting at `path` from.
+    fn from_path(path: &[PathSegment]) -> Self {
+        if path.contains(&PathSegment::File) {
+            Self::EmbeddedFile
+        } else if path.contains(&PathSegment::Options) {
+            Self::StartupOptions
+        } else {
+            Self::InputFile
+        }
+    }
+
+    /// Returns the priority of this origin. A setting overrides those with a lower priority. The
+    /// order is that of Spring Boot and .NET.
+    pub(super) const fn priority(self) -> u8 {
         match self {
-            Self::InnerFile => 0,
-            Self::File => 1,
-            Self::Options => 2,
+            Self::EmbeddedFile => 0,
+            Self::InputFile => 1,
+            Self::StartupOptions => 2,
             Self::Argument { .. } => 3,
         }
     }
 }
 
-/// The settings that limit a document of Spring Boot to a profile, in letters only.
-const CONDITIONS: [&str; 3] =
-    ["springconfigactivateonprofile", "springconfigactivateoncloudplatform", "springprofiles"];
-
 impl Entries {
     pub(in super::super) fn new(file: &[FileSetting], arguments: &[String]) -> Self {
-        let (programs, parts) = programs::find_programs(file);
+        let (programs, usages) = find_programs(file);
         let documents = Documents::find(file);
-        let entry = |(setting, part)| Entry::new(setting, part, &documents);
-        let mut all: Vec<_> = file.iter().zip(parts).map(entry).collect();
-        let arguments: Vec<_> = arguments.iter().map(|text| Entry::argument(text, &all)).collect();
+        let mut all: Vec<_> = file
+            .iter()
+            .zip(usages)
+            .map(|(setting, usage)| Entry::from_file_setting(setting, usage, &documents))
+            .collect();
+
+        let arguments: Vec<_> =
+            arguments.iter().map(|text| Entry::from_argument(text, &all)).collect();
         all.extend(arguments);
         Self { all, programs }
     }
 }
 
 impl Entry {
-    fn new(setting: &FileSetting, part: Part, documents: &Documents<'_>) -> Self {
-        let place = setting.path.as_slice();
-        let is_border =
-            |step: &PathSegment| step.is_into_value() || matches!(step, PathSegment::Document(_));
-        let own = place.iter().rposition(is_border).map_or(0, |at| at + 1).max(part.start);
-        let mut name = dotted(place.get(own..).unwrap_or_default());
-        let (mut outer, mut profile) = (Vec::new(), None);
-        for (at, step) in place.iter().enumerate().take(own).skip(part.start) {
-            let here = place.get(..=at).unwrap_or_default();
-            match (step, step.name().and_then(profile_of_file)) {
-                (PathSegment::Document(number), _) => match documents.profile(here) {
-                    Some(name) => profile = Some(name),
-                    None if documents.is_separate(here) => outer.push(format!("document{number}")),
-                    None => {}
-                },
-                (_, Some(name)) => profile = Some(name.into()),
-                _ if step.is_into_value() => {}
-                _ => outer.extend(dotted(std::slice::from_ref(step)).split('.').map(String::from)),
-            }
+    fn from_file_setting(
+        setting: &FileSetting,
+        usage: SettingUsage,
+        documents: &Documents<'_>,
+    ) -> Self {
+        let path = setting.path.as_slice();
+
+        // The name starts after the innermost document or embedded value, and after the program.
+        let boundary =
+            path.iter().rposition(|segment| segment.enters_value() || is_document(segment));
+        let name_start = boundary.map_or(0, |index| index + 1).max(usage.program_path_length);
+        let mut name = join_path(path.get(name_start..).unwrap_or_default());
+        let mut context = Context::parse(path, usage.program_path_length..name_start, documents);
+
+        // Quarkus writes the profile before the name, as in `%prod.kafka.acks`.
+        if let Some((profile, rest)) = name.strip_prefix('%').and_then(|rest| rest.split_once('.'))
+        {
+            context.profile = Some(profile.into());
+            name = rest.into();
         }
-        // Quarkus writes the profile in front of a name.
-        if let Some((first, rest)) = name.strip_prefix('%').and_then(|it| it.split_once('.')) {
-            (profile, name) = (Some(first.into()), rest.into());
-        }
-        let activates = setting.value_text().filter(|_| letters(place) == "springprofilesactive");
-        let activates = activates.into_iter().flat_map(|names| names.split(','));
-        // A line with a quoted name is code, in which quotes are no part of the value either.
-        let is_code =
-            place.last().and_then(PathSegment::name).is_some_and(|it| it.starts_with(['"', '\'']));
-        let public_name = dotted(place.get(..setting.public_segment_count).unwrap_or(place));
+
+        // A line with a quoted name is source code, where quotes are not part of the value either.
+        let last_name = path.last().and_then(PathSegment::name);
+        let is_code = last_name.is_some_and(|name| name.starts_with(['"', '\'']));
+        let public_path = path.get(..setting.public_segment_count).unwrap_or(path);
+
         Self {
-            text: setting
-                .value_text()
-                .map_or(name.clone(), |value| format!("{name}={}", value.trim())),
-            names: Some([setting.dotted_name(), public_name]),
-            value: if is_code { SettingValue::None } else { setting.value.clone() },
-            is_other_file: part.is_other_file,
-            outer,
-            profile,
-            activates: activates.map(|name| name.trim().into()).collect(),
-            origin: match place.iter().rfind(|step| step.is_into_value()) {
-                _ if place.contains(&PathSegment::File) => Origin::InnerFile,
-                Some(_) => Origin::Options,
-                None => Origin::File,
+            text: match setting.value_text() {
+                Some(value) => format!("{name}={}", value.trim()),
+                None => name,
             },
-            is_template: part.is_template,
+            names_in_file: Some(NamesInFile {
+                full: setting.dotted_name(),
+                public: join_path(public_path),
+            }),
+            file_value: if is_code { SettingValue::None } else { setting.value.clone() },
+            refers_to_other_file: usage.refers_to_other_file,
+            context_levels: context.levels,
+            profile: context.profile,
+            activated_profiles: parse_activated_profiles(setting),
+            origin: Origin::from_path(path),
+            is_inert: usage.is_inert,
         }
     }
 
-    fn argument(text: &str, file: &[Self]) -> Self {
-        let replaced = text.split_once('=').and_then(|(name, value)| {
-            let has_name =
-                |entry: &Self| entry.names.as_ref().is_some_and(|[whole, _]| whole == name);
-            let at = file.iter().rposition(has_name)?;
-            let entry = file.get(at)?;
-            let own = entry.text.split('=').next()?;
-            // A name that the client itself knows is meant for all producers.
-            (own != name).then(|| (at, entry.clone(), format!("{own}={value}")))
-        });
-        let (value, is_other_file) = (SettingValue::None, false);
-        match replaced {
-            Some((at, entry, text)) => {
-                let origin = Origin::Argument { replaces: Some(at) };
-                Self { text, value, is_other_file, origin, ..entry }
-            }
-            None => Self {
-                text: text.into(),
-                names: None,
-                value,
-                is_other_file,
-                outer: Vec::new(),
-                profile: None,
-                activates: Vec::new(),
-                origin: Origin::Argument { replaces: None },
-                is_template: false,
-            },
+    fn from_argument(text: &str, file_entries: &[Self]) -> Self {
+        if let Some(replacement) = Self::replace_file_entry(text, file_entries) {
+            return replacement;
+        }
+        Self {
+            text: text.into(),
+            names_in_file: None,
+            file_value: SettingValue::None,
+            refers_to_other_file: false,
+            context_levels: Vec::new(),
+            profile: None,
+            activated_profiles: Vec::new(),
+            origin: Origin::Argument { replaces: None },
+            is_inert: false,
         }
     }
 
-    /// Reads the setting in the words of this client.
-    pub(super) fn setting(&self, client: &ClientConfig<'_>) -> Setting<'_> {
-        let setting = Setting::parse(&self.text, client.client);
-        let Some([whole, public]) = &self.names else { return setting };
-        let quotes = Quotes::for_value(&self.value, client.client, client.has_properties());
-        setting.in_file([whole, public], &self.value, quotes, self.is_other_file)
+    /// If `argument` has the full name of an entry in the file, returns a copy of that entry with
+    /// the argument's value. For example, `services.a.environment.Kafka__Partitioner=Random`
+    /// changes only the service `a`.
+    fn replace_file_entry(argument: &str, file_entries: &[Self]) -> Option<Self> {
+        let (argument_name, value) = argument.split_once('=')?;
+        let index = file_entries.iter().rposition(|entry| {
+            entry.names_in_file.as_ref().is_some_and(|names| names.full == argument_name)
+        })?;
+        let replaced = file_entries.get(index)?;
+
+        // An argument with just the name that the client sees is meant for all producers.
+        let name = replaced.text.split('=').next()?;
+        if name == argument_name {
+            return None;
+        }
+        Some(Self {
+            text: format!("{name}={value}"),
+            file_value: SettingValue::None,
+            refers_to_other_file: false,
+            origin: Origin::Argument { replaces: Some(index) },
+            ..replaced.clone()
+        })
+    }
+
+    /// Parses the entry as a setting of `config`'s client.
+    pub(super) fn to_setting(&self, config: &ClientConfig<'_>) -> Setting<'_> {
+        let setting = Setting::parse(&self.text, config.client);
+        let Some(names) = &self.names_in_file else { return setting };
+
+        let quote_handling =
+            QuoteHandling::for_value(&self.file_value, config.client, config.accepts_properties());
+        setting.with_file_context(
+            names,
+            &self.file_value,
+            quote_handling,
+            self.refers_to_other_file,
+        )
     }
 }
 
-/// What is known of the documents of a file, also of those in its values.
+/// The section of a setting's path between its program and its name.
+#[derive(Default)]
+struct Context {
+    levels: Vec<String>,
+    profile: Option<String>,
+}
+
+impl Context {
+    /// Parses the segments of `path` in `range`. Each segment adds levels or selects a profile.
+    fn parse(path: &[PathSegment], range: Range<usize>, documents: &Documents<'_>) -> Self {
+        let mut context = Self::default();
+        for (index, segment) in path.iter().enumerate().take(range.end).skip(range.start) {
+            if let PathSegment::Document(number) = segment {
+                let document = path.get(..=index).unwrap_or_default();
+                if let Some(profile) = documents.profile_of(document) {
+                    context.profile = Some(profile);
+                } else if documents.is_independent(document) {
+                    context.levels.push(format!("document{number}"));
+                }
+            } else if let Some(profile) = segment.name().and_then(profile_from_file_name) {
+                context.profile = Some(profile.into());
+            } else if !segment.enters_value() {
+                let name = join_path(std::slice::from_ref(segment));
+                context.levels.extend(name.split('.').map(String::from));
+            }
+        }
+        context
+    }
+}
+
+/// The documents of a file, including those of embedded files. A document is identified by its
+/// path, which ends with a [`PathSegment::Document`].
 struct Documents<'a> {
-    /// The place of each document that is limited to a profile, with that profile.
+    /// The path of each document that is restricted to a profile, with the name of that profile.
     profiles: Vec<(&'a [PathSegment], &'a str)>,
-    /// The places at which a second document follows the first.
-    with_several: Vec<&'a [PathSegment]>,
+    /// The paths of the files whose documents are independent configurations.
+    multi_document_files: Vec<&'a [PathSegment]>,
 }
 
 impl<'a> Documents<'a> {
     fn find(file: &'a [FileSetting]) -> Self {
-        let (mut profiles, mut with_several) = (Vec::new(), Vec::new());
+        let mut profiles = Vec::new();
+        let mut multi_document_files = Vec::new();
         for setting in file {
-            let at = setting.path.iter().rposition(|step| matches!(step, PathSegment::Document(_)));
-            let Some(document) = at.and_then(|at| setting.path.get(..=at)) else { continue };
-            if let Some(name) =
-                setting.value_text().filter(|_| CONDITIONS.contains(&&*letters(&setting.path)))
+            let Some(index) = setting.path.iter().rposition(is_document) else { continue };
+            let document = setting.path.get(..=index).unwrap_or_default();
+
+            if let Some(profile) = setting.value_text()
+                && SPRING_PROFILE_CONDITIONS.contains(&compact_spring_name(&setting.path).as_str())
             {
-                profiles.push((document, label(name)));
+                profiles.push((document, to_safe_label(profile)));
             }
-            if let Some((PathSegment::Document(2..), outer)) = document.split_last() {
-                with_several.push(outer);
+            if let Some((PathSegment::Document(2..), file_path)) = document.split_last() {
+                multi_document_files.push(file_path);
             }
         }
-        with_several.dedup();
-        // Spring Boot merges the documents of a file.
-        with_several.retain(|outer| {
-            !file.iter().any(|setting| {
-                let inner = setting.path.strip_prefix(*outer).and_then(|inner| inner.get(1));
-                inner
-                    .and_then(PathSegment::name)
-                    .is_some_and(|it| it.split('.').next() == Some("spring"))
-            })
-        });
-        Self { profiles, with_several }
+
+        multi_document_files.dedup();
+        // Spring Boot merges the documents of a file into one configuration.
+        multi_document_files.retain(|file_path| !is_spring_file(file, file_path));
+        Self { profiles, multi_document_files }
     }
 
-    fn profile(&self, document: &[PathSegment]) -> Option<String> {
-        let own = self.profiles.iter().filter(|(place, _)| *place == document);
-        let names: Vec<_> = own.map(|(_, name)| *name).collect();
-        (!names.is_empty()).then(|| names.join(","))
+    /// Returns the profiles that `document` is restricted to, joined with commas.
+    fn profile_of(&self, document: &[PathSegment]) -> Option<String> {
+        let profiles = self.profiles.iter().filter(|(path, _)| *path == document);
+        let names: Vec<_> = profiles.map(|(_, name)| *name).collect();
+        if names.is_empty() { None } else { Some(names.join(",")) }
     }
 
-    /// Whether a document is one of several that do not add up to one configuration.
-    fn is_separate(&self, document: &[PathSegment]) -> bool {
-        document.split_last().is_some_and(|(_, outer)| self.with_several.contains(&outer))
+    /// Returns whether `document` is one of several that are not merged into one configuration.
+    fn is_independent(&self, document: &[PathSegment]) -> bool {
+        document
+            .split_last()
+            .is_some_and(|(_, file_path)| self.multi_document_files.contains(&file_path))
     }
 }
 
-/// Returns a Spring setting's name in lower case without separators, so all spellings are equal.
-fn letters(place: &[PathSegment]) -> String {
-    let names =
-        place.rsplit(|step| matches!(step, PathSegment::Document(_))).next().unwrap_or_default();
-    let is_outside = |name: &&str| !name.to_ascii_lowercase().starts_with("spring");
-    let names = names.iter().filter_map(PathSegment::name).skip_while(is_outside);
-    names.map(|name| Level::new(name).letters).collect()
+const fn is_document(segment: &PathSegment) -> bool {
+    matches!(segment, PathSegment::Document(_))
 }
 
-/// Spring Boot and .NET read such a file only with the profile in its name.
-fn profile_of_file(name: &str) -> Option<&str> {
-    let profile =
-        name.strip_prefix("application-").or_else(|| name.strip_prefix("appsettings."))?;
-    profile.rsplit_once('.').map(|(profile, _)| profile)
+/// Returns whether any document of the file at `file_path` has a top-level `spring` setting.
+fn is_spring_file(settings: &[FileSetting], file_path: &[PathSegment]) -> bool {
+    settings.iter().any(|setting| match setting.path.strip_prefix(file_path) {
+        Some([_document, PathSegment::Name(name), ..]) => name.split('.').next() == Some("spring"),
+        _ => false,
+    })
+}
+
+/// Returns the profiles that `setting` lists if it is `spring.profiles.active`, and otherwise none.
+fn parse_activated_profiles(setting: &FileSetting) -> Vec<String> {
+    match setting.value_text() {
+        Some(names) if compact_spring_name(&setting.path) == "springprofilesactive" => {
+            names.split(',').map(|name| name.trim().into()).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Returns the name of a Spring setting in lower case and without separators, so that
+/// `spring.profiles.active` and `SPRING_PROFILES_ACTIVE` are equal. The segments before the first
+/// one that starts with `spring` are skipped.
+fn compact_spring_name(path: &[PathSegment]) -> String {
+    let path_in_document = path.rsplit(is_document).next().unwrap_or_default();
+    path_in_document
+        .iter()
+        .filter_map(PathSegment::name)
+        .skip_while(|name| !name.to_ascii_lowercase().starts_with("spring"))
+        .map(|name| NameLevel::new(name).compact)
+        .collect()
+}
+
+/// Returns `prod` for `application-prod.yml` or `appsettings.prod.json`. Spring Boot and .NET read
+/// such a file only when that profile is active.
+fn profile_from_file_name(name: &str) -> Option<&str> {
+    let rest = name.strip_prefix("application-").or_else(|| name.strip_prefix("appsettings."))?;
+    rest.rsplit_once('.').map(|(profile, _extension)| profile)
 }

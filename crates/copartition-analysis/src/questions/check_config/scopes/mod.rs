@@ -1,147 +1,212 @@
-//! Groups settings by the producers that they reach.
+//! Groups the settings of a configuration by the producers that they reach.
 //!
-//! A producer is found in three steps. A file describes one or more programs, such as the services of
-//! Compose. A program runs with one of its profiles, or with none. It then has one or more blocks of
-//! settings, such as bindings or sections, each of which is for a producer or for another role.
+//! One file can configure many producers. They are found in three steps:
+//!
+//! 1. A file describes one or more **programs**, such as the services of Docker Compose
+//!    (`programs.rs`).
+//! 2. A program starts with one of its **profiles**, as in Spring Boot, or with none (`entry.rs`).
+//! 3. It then has one or more **blocks** of settings, such as bindings or INI sections. Each block
+//!    configures a producer or something else (`evidence.rs` and `blocks.rs`).
+//!
+//! Each combination of a program, a profile and a producer's block is one [`Producer`].
 
 mod blocks;
 mod entry;
+mod evidence;
 mod name_level;
 mod programs;
 mod role;
 
 use copartition::Error;
 
-use self::blocks::{Blocks, Signs};
+use self::blocks::{Block, Blocks};
 pub(super) use self::entry::Entries;
 use self::entry::{Entry, Origin};
+use self::evidence::SettingEvidence;
 use self::programs::Program;
-pub(super) use self::role::Role;
+use self::role::Role;
 use super::client_config::ClientConfig;
 use super::setting::Setting;
 
-/// Each producer is checked with all settings that reach it, so their number bounds the time.
-const MOST_PRODUCERS: usize = 200;
+/// The largest number of producers that is accepted. Each producer is evaluated with all settings
+/// that reach it, so this limit bounds the running time.
+const MAX_PRODUCERS: usize = 200;
 
-/// The settings of a file and of the arguments, grouped.
+/// The settings of a file and of the arguments, grouped by producer.
 pub(super) struct Scopes<'a> {
-    /// All settings in the given order, each with its role.
-    pub(super) settings: Vec<(Setting<'a>, Role)>,
-    /// At least one producer.
+    /// All settings, in input order.
+    pub(super) settings: Vec<ScopedSetting<'a>>,
+    /// The producers. There is always at least one.
     pub(super) producers: Vec<Producer>,
-    /// The services that are known servers, only consume, or have no sign of Kafka.
+    /// The names of the services that are known servers, only consume, or show no sign of Kafka.
     pub(super) other_services: Vec<String>,
 }
 
-/// One producer.
+/// A setting, and the kind of client that it configures.
+pub(super) struct ScopedSetting<'a> {
+    pub(super) setting: Setting<'a>,
+    pub(super) role: Role,
+}
+
+/// One producer, and the settings that reach it.
 pub(super) struct Producer {
-    /// Its program, profile and block in words.
+    /// A description of the producer's program, profile and block.
     pub(super) name: String,
-    /// The indexes of the relevant settings that reach it. A later one replaces an earlier one.
-    pub(super) settings: Vec<usize>,
-    /// Those of them that may be for something else than Kafka.
-    pub(super) doubtful: Vec<usize>,
+    /// The indexes in [`Scopes::settings`] of the relevant settings that reach the producer. A
+    /// later setting overrides an earlier one.
+    pub(super) setting_indexes: Vec<usize>,
+    /// Those of `setting_indexes` that may configure something other than Kafka, such as a cache.
+    pub(super) doubtful_indexes: Vec<usize>,
 }
 
 impl<'a> Scopes<'a> {
-    /// Groups the entries. `client` only gives the client's name and version.
+    /// Groups `entries` by producer. `client` supplies only the client's name and version.
     pub(super) fn new(client: &ClientConfig<'a>, entries: &'a Entries) -> Result<Self, Error> {
-        let Entries { all, programs } = entries;
-        let mut settings: Vec<_> = all.iter().map(|entry| entry.setting(client)).collect();
-        let signs: Vec<_> =
-            all.iter().zip(&settings).map(|(entry, it)| Signs::read(entry, it, client)).collect();
-        for (setting, signs) in settings.iter_mut().zip(&signs) {
-            setting.precedence = signs.precedence;
+        let mut settings = Vec::new();
+        let mut analyzed_entries = Vec::new();
+        for (index, entry) in entries.all.iter().enumerate() {
+            let mut setting = entry.to_setting(client);
+            let evidence = SettingEvidence::collect(entry, &setting, client);
+            setting.precedence = evidence.precedence;
+            settings.push(ScopedSetting { setting, role: evidence.role });
+            analyzed_entries.push(AnalyzedEntry { index, entry, evidence });
         }
-        let grouping = Grouping { entries: all, signs: &signs };
-        let (mut producing, others): (Vec<_>, Vec<_>) =
-            programs.iter().partition(|program| grouping.has_producer(program));
-        // Without any sign of a producer, the question is what the client does by default.
-        let only_arguments = Program::default();
-        let is_default = producing.is_empty();
-        if is_default {
-            producing.push(&only_arguments);
+        let finder = ProducerFinder { entries: analyzed_entries };
+
+        let (mut producing_programs, other_programs): (Vec<_>, Vec<_>) =
+            entries.programs.iter().partition(|program| finder.has_producer(program));
+        let empty_program = Program::default();
+        let mut other_services = Vec::new();
+        if producing_programs.is_empty() {
+            // Without any sign of a producer, check the client's default and the arguments.
+            producing_programs.push(&empty_program);
+        } else {
+            let services = other_programs.into_iter().filter(|program| program.is_service);
+            other_services.extend(services.map(|program| program.name.clone()));
         }
+
         let mut producers = Vec::new();
-        for program in producing {
-            for profile in grouping.profiles(program) {
-                producers.extend(grouping.producers(program, profile));
-                if producers.len() > MOST_PRODUCERS {
-                    let what = "the number of producers";
-                    return Err(Error::key_range(what, 1, MOST_PRODUCERS, "more"));
+        for program in producing_programs {
+            for profile in finder.find_profiles(program) {
+                producers.extend(finder.find_producers(program, profile));
+                if producers.len() > MAX_PRODUCERS {
+                    let subject = "the number of producers";
+                    return Err(Error::key_range(subject, 1, MAX_PRODUCERS, "more"));
                 }
             }
         }
-        let others = others.into_iter().filter(|program| program.is_service && !is_default);
-        Ok(Self {
-            settings: settings.into_iter().zip(signs.iter().map(|signs| signs.role)).collect(),
-            producers,
-            other_services: others.map(|program| program.name.clone()).collect(),
-        })
+        Ok(Self { settings, producers, other_services })
+    }
+
+    /// Returns copies of the settings that reach `producer`.
+    pub(super) fn settings_of(&self, producer: &Producer) -> Vec<Setting<'a>> {
+        producer
+            .setting_indexes
+            .iter()
+            .filter_map(|index| self.settings.get(*index))
+            .map(|scoped| scoped.setting.clone())
+            .collect()
     }
 }
 
-/// The settings with what each says about its scope.
-struct Grouping<'a> {
-    entries: &'a [Entry],
-    signs: &'a [Signs],
+/// An entry with its index in the input, and what it reveals about its block.
+struct AnalyzedEntry<'a> {
+    index: usize,
+    entry: &'a Entry,
+    evidence: SettingEvidence,
 }
 
-impl<'a> Grouping<'a> {
-    /// The settings of a program and then the arguments, each with its index.
-    fn settings_of(&self, program: &Program) -> Vec<(usize, &'a Entry, &'a Signs)> {
-        let arguments = (0..).zip(self.entries).filter(|(_, entry)| match entry.origin {
-            Origin::Argument { replaces: Some(other) } => program.settings.contains(&other),
+/// Finds the profiles and the producers of a program.
+struct ProducerFinder<'a> {
+    /// All entries, in input order.
+    entries: Vec<AnalyzedEntry<'a>>,
+}
+
+impl<'a> ProducerFinder<'a> {
+    /// Returns the entries that the file contains for `program`.
+    fn file_entries(&self, program: &Program) -> impl Iterator<Item = &AnalyzedEntry<'a>> {
+        program.setting_indexes.iter().filter_map(|index| self.entries.get(*index))
+    }
+
+    /// Returns the file's entries for `program`, followed by the arguments that apply to it.
+    fn all_entries(&self, program: &Program) -> Vec<&AnalyzedEntry<'a>> {
+        let arguments = self.entries.iter().filter(|analyzed| match analyzed.entry.origin {
+            Origin::Argument { replaces: Some(index) } => program.setting_indexes.contains(&index),
             Origin::Argument { replaces: None } => true,
             _ => false,
         });
-        let indexes = program.settings.iter().copied().chain(arguments.map(|(at, _)| at));
-        indexes.filter_map(|at| Some((at, self.entries.get(at)?, self.signs.get(at)?))).collect()
+        self.file_entries(program).chain(arguments).collect()
     }
 
+    /// Returns whether `program` is counted as having a producer.
+    ///
+    /// A service with only `depends_on: [kafka]` is counted, because its image may contain the rest
+    /// of its configuration. A service with only consumer settings is not counted.
     fn has_producer(&self, program: &Program) -> bool {
-        let signs = || program.settings.iter().filter_map(|at| self.signs.get(*at));
-        // A client may have its other settings in its image, so only a known consumer is left out.
-        let may_produce = program.may_be_client && signs().all(|signs| signs.role != Role::Reader);
-        may_produce || !program.is_tool && signs().any(Signs::shows_producer)
+        let evidence = || self.file_entries(program).map(|analyzed| &analyzed.evidence);
+        let has_consumer_setting = evidence().any(|evidence| evidence.role == Role::Reader);
+        if program.may_be_client && !has_consumer_setting {
+            return true;
+        }
+        !program.is_admin_tool && evidence().any(SettingEvidence::indicates_producer)
     }
 
-    /// Any profile can be chosen when the program starts. `None` stands for a start without one, which
-    /// does not happen if the file itself activates a profile that it describes.
-    fn profiles(&self, program: &Program) -> Vec<Option<&'a str>> {
-        let entries = || self.settings_of(program).into_iter().map(|(_, entry, _)| entry);
+    /// Returns all profiles that `program` can start with. `None` stands for a start without a
+    /// profile, and is omitted if the file itself activates one of the profiles that it defines.
+    fn find_profiles(&self, program: &Program) -> Vec<Option<&'a str>> {
+        let entries = self.all_entries(program);
         let mut profiles = vec![None];
-        for profile in entries().map(|entry| entry.profile.as_deref()) {
+        for analyzed in &entries {
+            let profile = analyzed.entry.profile.as_deref();
             if !profiles.contains(&profile) {
                 profiles.push(profile);
             }
         }
-        let mut active = entries().flat_map(|entry| &entry.activates);
-        if active.any(|name| profiles.contains(&Some(name))) {
+
+        let mut activated = entries.iter().flat_map(|analyzed| &analyzed.entry.activated_profiles);
+        if activated.any(|name| profiles.contains(&Some(name))) {
             profiles.remove(0);
         }
         profiles
     }
 
-    fn producers(&self, program: &Program, profile: Option<&str>) -> Vec<Producer> {
-        let mut settings = self.settings_of(program);
-        settings
-            .retain(|(_, entry, _)| entry.profile.is_none() || entry.profile.as_deref() == profile);
-        settings.sort_by_key(|(_, entry, _)| (entry.origin.rank(), entry.profile.is_some()));
-        let blocks = Blocks::find(settings.iter().map(|(_, _, signs)| *signs));
-        settings.retain(|(_, _, signs)| signs.is_relevant);
-        let producer = |block: &blocks::Block<'_>| {
-            let profile = profile.map(|name| format!("profile {name}")).unwrap_or_default();
-            let parts = [program.name.as_str(), &profile, block.name];
-            let name = parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>();
-            let reaching = settings.iter().filter(|(_, _, signs)| blocks.reaches(signs, block));
-            let doubtful = reaching.clone().filter(|(_, _, it)| block.is_doubtful && !it.is_shared);
-            Producer {
-                doubtful: doubtful.map(|(at, ..)| *at).collect(),
-                name: if name.is_empty() { "default".into() } else { name.join(", ") },
-                settings: reaching.map(|(at, ..)| *at).collect(),
+    /// Returns the producers that `program` has when it starts with `profile`.
+    fn find_producers(&self, program: &Program, profile: Option<&str>) -> Vec<Producer> {
+        let mut entries = self.all_entries(program);
+        entries.retain(|AnalyzedEntry { entry, .. }| {
+            entry.profile.is_none() || entry.profile.as_deref() == profile
+        });
+        // Later entries override earlier ones, so the entries with the highest priority go last.
+        entries.sort_by_key(|AnalyzedEntry { entry, .. }| {
+            (entry.origin.priority(), entry.profile.is_some())
+        });
+
+        let blocks = Blocks::find(entries.iter().map(|analyzed| &analyzed.evidence));
+        let mut producers = Vec::new();
+        for block in blocks.producers() {
+            let mut producer = Producer {
+                name: describe_producer(program, profile, block),
+                setting_indexes: Vec::new(),
+                doubtful_indexes: Vec::new(),
+            };
+            for AnalyzedEntry { index, evidence, .. } in &entries {
+                if evidence.is_relevant && blocks.reaches(evidence, block) {
+                    producer.setting_indexes.push(*index);
+                    if block.is_doubtful && !evidence.is_shared {
+                        producer.doubtful_indexes.push(*index);
+                    }
+                }
             }
-        };
-        blocks.producers().map(producer).collect()
+            producers.push(producer);
+        }
+        producers
     }
+}
+
+/// Returns a producer's name in reports, such as `service orders, profile prod, Kafka.Audit`.
+fn describe_producer(program: &Program, profile: Option<&str>, block: &Block<'_>) -> String {
+    let profile = profile.map(|name| format!("profile {name}")).unwrap_or_default();
+    let mut names = vec![program.name.as_str(), &profile, block.name];
+    names.retain(|name| !name.is_empty());
+    if names.is_empty() { "default".into() } else { names.join(", ") }
 }

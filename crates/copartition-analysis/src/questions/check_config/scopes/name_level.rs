@@ -1,7 +1,13 @@
 //! One level of a setting's name, such as `ProducerConfig` in `Kafka.ProducerConfig.Acks`.
+//!
+//! Applications choose their own names and spellings, so levels are compared by their words:
+//! `ProducerConfig`, `producer-config` and `producer_config` are all equal.
 
-/// Words that only say that settings follow. A level of such words does not tell producers apart.
-const FILLERS: &[&str] = &[
+use super::super::syntax::to_dotted_words;
+
+/// Generic words that only say that settings follow. A level that consists of such words does not
+/// distinguish one producer from another.
+const FILLER_WORDS: &[&str] = &[
     "add",
     "additional",
     "application",
@@ -55,48 +61,60 @@ const FILLERS: &[&str] = &[
     "yml",
 ];
 
-/// A level, split into words.
-pub(super) struct Level {
-    /// The level as it was written.
-    pub(super) written: String,
-    /// Its words in lower case.
-    pub(super) words: Vec<String>,
-    /// Its words without anything between them, so that all spellings of a name are equal.
-    pub(super) letters: String,
+/// One level of a setting's name, split into words.
+pub(super) struct NameLevel {
+    /// The level as it is written, such as `ProducerConfig`.
+    pub(super) original: String,
+    /// The words in lower case, such as `producer` and `config`.
+    words: Vec<String>,
+    /// The words without separators, such as `producerconfig`, which is equal for all spellings.
+    pub(super) compact: String,
 }
 
-impl Level {
-    pub(super) fn new(written: &str) -> Self {
-        let words = super::super::suspicion::words(written);
-        let words: Vec<_> =
-            words.split('.').filter(|it| !it.is_empty()).map(String::from).collect();
-        // A name in another script has no words here, and must still differ from other such names.
-        let letters = if written.is_ascii() { words.concat() } else { written.into() };
-        Self { written: written.into(), words, letters }
+impl NameLevel {
+    pub(super) fn new(original: &str) -> Self {
+        let words: Vec<_> = to_dotted_words(original)
+            .split('.')
+            .filter(|word| !word.is_empty())
+            .map(String::from)
+            .collect();
+        // Words consist of ASCII characters only. A name in another script is kept as it is, so
+        // that it still differs from other such names.
+        let compact = if original.is_ascii() { words.concat() } else { original.into() };
+        Self { original: original.into(), words, compact }
     }
 
-    pub(super) fn is(&self, names: &[&str]) -> bool {
-        names.contains(&self.letters.as_str())
+    /// Returns whether the entire level is one of `compact_names`.
+    pub(super) fn is_any(&self, compact_names: &[&str]) -> bool {
+        compact_names.contains(&self.compact.as_str())
     }
 
-    pub(super) fn has(&self, words: &[&str]) -> bool {
+    /// Returns whether the level contains one of `words` as an entire word.
+    pub(super) fn has_any_word(&self, words: &[&str]) -> bool {
         self.words.iter().any(|word| words.contains(&word.as_str()))
     }
 
+    /// Returns whether the level is a number, as the index of a list item is.
     pub(super) fn is_index(&self) -> bool {
-        self.letters.parse::<usize>().is_ok()
+        self.compact.parse::<usize>().is_ok()
     }
 
+    /// Returns whether the level consists only of [`FILLER_WORDS`]. `KafkaConfig` does, and
+    /// `OrderConfig` does not.
     pub(super) fn is_filler(&self) -> bool {
-        self.written.is_ascii() && self.words.iter().all(|word| FILLERS.contains(&word.as_str()))
+        self.original.is_ascii()
+            && self.words.iter().all(|word| FILLER_WORDS.contains(&word.as_str()))
     }
 
-    /// The word that says what the level is: `consumer` in `OrderConsumerConfig`, and `events` in
-    /// `consumer_events`.
-    pub(super) fn noun(&self) -> &str {
-        let is_noun = |word: &&str| {
-            *word == "producer" || !FILLERS.contains(word) && word.parse::<usize>().is_err()
+    /// Returns the word that says what the level configures: `consumer` in `OrderConsumerConfig`,
+    /// but `events` in `consumer_events`.
+    ///
+    /// This is the last word that is neither a number nor a filler other than `producer`. It is
+    /// empty if there is no such word.
+    pub(super) fn head_noun(&self) -> &str {
+        let is_meaningful = |word: &&str| {
+            *word == "producer" || (!FILLER_WORDS.contains(word) && word.parse::<usize>().is_err())
         };
-        self.words.iter().map(String::as_str).rfind(is_noun).unwrap_or_default()
+        self.words.iter().map(String::as_str).rfind(is_meaningful).unwrap_or_default()
     }
 }

@@ -1,44 +1,62 @@
-//! The programs that a file describes: the services of Compose, and the containers and other resources
-//! of Kubernetes. Any other file describes one program.
+//! Finds the **programs** that a file describes. Programs share no settings with each other.
+//!
+//! In a Docker Compose file, each service is a program. In a Kubernetes manifest, each container
+//! is, and so is each other resource, except a ConfigMap or a Secret that a container uses. Any
+//! other file describes a single program. A program is identified by its **root**, which is the
+//! path that all its settings start with, such as `services.orders`.
 
 use super::super::file_setting::{FileSetting, PathSegment};
 
-/// A program, which shares no settings with another one.
+/// A program, and the settings that it receives.
 #[derive(Default)]
 pub(super) struct Program {
-    /// Its kind and name; empty if the file is about one program.
+    /// The program's kind and name, such as `service orders`. It is empty for a file that describes
+    /// a single program.
     pub(super) name: String,
-    /// The indexes of its settings, with those of the ConfigMaps and Secrets that it uses in front.
-    pub(super) settings: Vec<usize>,
-    /// Whether it is a service or a container, and not only data.
+    /// The indexes of the program's settings in the file. The settings of the ConfigMaps and
+    /// Secrets that it uses come first, so that its own settings override them.
+    pub(super) setting_indexes: Vec<usize>,
+    /// Whether the program is a Compose service or a container, and not just data.
     pub(super) is_service: bool,
-    /// Whether it is a service with a sign of Kafka, and is not known to be a broker or the like.
+    /// Whether this is a service that shows a sign of Kafka, and is not a known server or tool.
     pub(super) may_be_client: bool,
-    /// Whether it only shows or manages the cluster, although it has the address of a broker.
-    pub(super) is_tool: bool,
+    /// Whether this is a service that has a broker address only to show or manage the cluster.
+    pub(super) is_admin_tool: bool,
 }
 
-/// What a setting is to its program.
+/// How a program uses one setting of the file.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Part {
-    /// How many steps of its place lead to the program's settings.
-    pub(super) start: usize,
-    /// Whether no program gets it as a setting.
-    pub(super) is_template: bool,
-    /// Whether it names variables that are not in this file.
-    pub(super) is_other_file: bool,
+pub(super) struct SettingUsage {
+    /// The number of leading path segments that only locate the program's settings, such as those
+    /// of `services.orders.environment`.
+    pub(super) program_path_length: usize,
+    /// Whether no program receives this setting, because it is a Compose template (`x-...`),
+    /// Kubernetes metadata or status, or part of a `valueFrom` reference.
+    pub(super) is_inert: bool,
+    /// Whether the setting refers to variables that are not in this file.
+    pub(super) refers_to_other_file: bool,
 }
 
-const COMPOSE_KEYS: [&str; 6] =
+/// The fields of a service by which a Compose file is recognized.
+const COMPOSE_SERVICE_FIELDS: [&str; 6] =
     ["build", "command", "entrypoint", "env_file", "environment", "image"];
-const VARIABLES: [&str; 5] = ["binaryData", "data", "env", "environment", "stringData"];
-/// Parts of the names and values with which a service refers to Kafka.
+
+/// The length of a Compose service's root: the document, `services`, and the service's name.
+const COMPOSE_ROOT_LENGTH: usize = 3;
+
+/// The fields that hold the variables of a service, a container, a ConfigMap or a Secret.
+const VARIABLE_FIELDS: [&str; 5] = ["binaryData", "data", "env", "environment", "stringData"];
+
+/// Substrings of names and values which suggest that a service uses Kafka.
 const KAFKA_WORDS: [&str; 7] =
     ["9092", "bootstrap", "brokers", "kafka", "producer", "redpanda", "topic"];
-/// How the names of images end that only show or manage a cluster.
-const TOOLS: [&str; 5] = ["akhq", "kafdrop", "kafka-exporter", "kafka-ui", "schema-registry"];
-/// How the names of images end that mostly run a server, and no producer of the user's records.
-const SERVERS: &[&str] = &[
+
+/// The name endings of images that only show or manage a cluster.
+const ADMIN_TOOL_IMAGES: [&str; 5] =
+    ["akhq", "kafdrop", "kafka-exporter", "kafka-ui", "schema-registry"];
+
+/// The name endings of images that usually run a server, and do not produce the user's records.
+const SERVER_IMAGES: &[&str] = &[
     "busybox",
     "console",
     "cp-server",
@@ -60,204 +78,335 @@ const SERVERS: &[&str] = &[
     "zookeeper",
 ];
 
-/// Returns the programs of a file, and what each setting is to its program.
-pub(super) fn find_programs(file: &[FileSetting]) -> (Vec<Program>, Vec<Part>) {
-    let layout = Layout::read(file);
-    let mut programs: Vec<(&[PathSegment], Program)> = Vec::new();
-    let mut parts = Vec::new();
-    for (at, setting) in file.iter().enumerate() {
-        let (root, is_service) = layout.root(&setting.path);
-        match programs.iter_mut().find(|(known, _)| *known == root) {
-            Some((_, program)) => program.settings.push(at),
-            None => programs.push((root, layout.program(root, is_service, at))),
+/// Returns the programs of a file, and one [`SettingUsage`] for each of its settings.
+pub(super) fn find_programs(file: &[FileSetting]) -> (Vec<Program>, Vec<SettingUsage>) {
+    let structure = FileStructure::detect(file);
+
+    let mut programs: Vec<RootedProgram<'_>> = Vec::new();
+    let mut usages = Vec::new();
+    for (index, setting) in file.iter().enumerate() {
+        let (root, is_service) = structure.find_root(&setting.path);
+        if let Some(known) = programs.iter_mut().find(|known| known.root == root) {
+            known.program.setting_indexes.push(index);
+        } else {
+            let program = structure.new_program(root, is_service, index);
+            programs.push(RootedProgram { root, program });
         }
-        parts.push(layout.part(&setting.path, root));
+        usages.push(structure.find_usage(&setting.path, root));
     }
-    // A ConfigMap or Secret that a container uses is no program. Its settings go to the container.
-    let mut used = Vec::new();
-    for (setting, part) in file.iter().zip(&mut parts) {
-        let Some(reference) = Reference::read(setting) else { continue };
-        let target = programs.iter().find(|(root, _)| layout.is_resource(root, &reference));
-        let Some((target, included)) = target.map(|(root, it)| (*root, it.settings.clone())) else {
-            part.is_other_file = reference.usage == Usage::Variables;
-            continue;
-        };
-        used.push(target);
-        // A volume belongs to the pod, and so to each of its containers.
-        let user = layout.root(&setting.path).0;
-        let users =
-            programs.iter_mut().filter(|(root, it)| it.is_service && root.starts_with(user));
-        for (_, program) in users.filter(|_| reference.usage != Usage::OneValue) {
-            program.settings.retain(|at| !included.contains(at));
-            program.settings.splice(..0, included.iter().copied());
-        }
-    }
-    programs.retain(|(root, _)| !used.contains(root));
-    let may_use_kafka = |program: &Program| {
-        let mut own = program.settings.iter().filter_map(|at| file.get(*at).zip(parts.get(*at)));
-        own.any(|(setting, part)| part.is_other_file || refers_to_kafka(setting))
-    };
-    // Services with the same image run the same code.
-    let image = |root| {
-        ["image", "build"].iter().find_map(|name| FileSetting::find_value(file, root, &[name]))
-    };
-    let clients = programs.iter().filter(|(_, it)| it.may_be_client && may_use_kafka(it));
-    let images: Vec<_> = clients.filter_map(|(root, _)| image(root)).collect();
-    for (root, program) in programs.iter_mut().filter(|(_, it)| it.may_be_client) {
-        program.may_be_client =
-            may_use_kafka(program) || image(root).is_some_and(|it| images.contains(&it));
-    }
-    (programs.into_iter().map(|(_, program)| program).collect(), parts)
+
+    resolve_references(&structure, &mut programs, &mut usages);
+    rule_out_unrelated_services(file, &mut programs, &usages);
+    (programs.into_iter().map(|rooted| rooted.program).collect(), usages)
 }
 
-fn refers_to_kafka(setting: &FileSetting) -> bool {
-    // Unrelated services often share a network called `kafka`, so that name proves nothing.
-    if setting.path.iter().any(|step| step.name() == Some("networks")) {
+/// A program, and the path that all its own settings start with.
+struct RootedProgram<'a> {
+    root: &'a [PathSegment],
+    program: Program,
+}
+
+/// Moves the settings of each ConfigMap and Secret to the containers that use it, and removes it
+/// from `programs`. A reference to variables that are not in the file is flagged in `usages`.
+fn resolve_references<'a>(
+    structure: &FileStructure<'a>,
+    programs: &mut Vec<RootedProgram<'a>>,
+    usages: &mut [SettingUsage],
+) {
+    let mut referenced_roots = Vec::new();
+    for (setting, usage) in structure.file.iter().zip(usages) {
+        let Some(reference) = ResourceReference::parse(setting) else { continue };
+        let target = programs.iter().find(|rooted| structure.is_target(rooted.root, &reference));
+        let Some(target) = target else {
+            usage.refers_to_other_file = reference.import == Import::AllVariables;
+            continue;
+        };
+
+        referenced_roots.push(target.root);
+        // The file's parser has already copied a single value into the variable that refers to it.
+        if reference.import == Import::SingleValue {
+            continue;
+        }
+
+        // A volume is declared by the pod, so it applies to every container under that root.
+        let imported = target.program.setting_indexes.clone();
+        let (referrer_root, _) = structure.find_root(&setting.path);
+        for RootedProgram { root, program } in programs.iter_mut() {
+            if program.is_service && root.starts_with(referrer_root) {
+                program.setting_indexes.retain(|index| !imported.contains(index));
+                program.setting_indexes.splice(..0, imported.iter().copied());
+            }
+        }
+    }
+    programs.retain(|rooted| !referenced_roots.contains(&rooted.root));
+}
+
+/// Clears [`Program::may_be_client`] for each service that shows no sign of Kafka.
+///
+/// A service stays a possible client if it mentions Kafka, as in `depends_on: [kafka]`, if it has
+/// variables in another file, or if it runs the same image, and so the same code, as such a
+/// service.
+fn rule_out_unrelated_services(
+    file: &[FileSetting],
+    programs: &mut [RootedProgram<'_>],
+    usages: &[SettingUsage],
+) {
+    let may_use_kafka = |program: &Program| {
+        program.setting_indexes.iter().any(|&index| {
+            usages.get(index).is_some_and(|usage| usage.refers_to_other_file)
+                || file.get(index).is_some_and(mentions_kafka)
+        })
+    };
+    let find_image = |root: &[PathSegment]| {
+        ["image", "build"].iter().find_map(|field| FileSetting::find_value(file, root, &[field]))
+    };
+
+    let client_images: Vec<_> = programs
+        .iter()
+        .filter(|rooted| rooted.program.may_be_client && may_use_kafka(&rooted.program))
+        .filter_map(|rooted| find_image(rooted.root))
+        .collect();
+    for RootedProgram { root, program } in programs {
+        if program.may_be_client {
+            program.may_be_client = may_use_kafka(program)
+                || find_image(root).is_some_and(|image| client_images.contains(&image));
+        }
+    }
+}
+
+/// Returns whether a setting's path or value contains one of the [`KAFKA_WORDS`].
+fn mentions_kafka(setting: &FileSetting) -> bool {
+    // Unrelated services often share a network named `kafka`, so that name proves nothing.
+    if setting.path.iter().any(|segment| segment.name() == Some("networks")) {
         return false;
     }
     let texts = setting.path.iter().filter_map(PathSegment::name).chain(setting.value_text());
-    texts.map(str::to_ascii_lowercase).any(|text| KAFKA_WORDS.iter().any(|it| text.contains(it)))
+    texts
+        .map(str::to_ascii_lowercase)
+        .any(|text| KAFKA_WORDS.iter().any(|word| text.contains(word)))
 }
 
-/// Returns the name of a resource or profile for a report, or `?` if it does not look like a name.
-pub(super) fn label(value: &str) -> &str {
-    let is_plain = |c: char| c.is_alphanumeric() || "-_.,!&| ".contains(c);
-    if value.len() <= 80 && value.chars().all(is_plain) { value } else { "?" }
+/// Returns the name of a resource or a profile for use in a report, or `?` if `value` is too long
+/// or has unusual characters, and so may not be a name.
+pub(super) fn to_safe_label(value: &str) -> &str {
+    const MAX_LABEL_BYTES: usize = 80;
+
+    let is_allowed =
+        |character: char| character.is_alphanumeric() || "-_.,!&| ".contains(character);
+    if value.len() <= MAX_LABEL_BYTES && value.chars().all(is_allowed) { value } else { "?" }
 }
 
-/// The structure of a file: Compose, resources of Kubernetes, or neither.
-struct Layout<'a> {
+/// The overall structure of a file: Compose services, Kubernetes resources, or neither.
+struct FileStructure<'a> {
     file: &'a [FileSetting],
     is_compose: bool,
-    /// The place of each resource of Kubernetes, with its kind and its name.
-    resources: Vec<(&'a [PathSegment], &'a str, &'a str)>,
+    resources: Vec<KubernetesResource<'a>>,
 }
 
-impl<'a> Layout<'a> {
-    fn read(file: &'a [FileSetting]) -> Self {
+/// A Kubernetes resource, such as a Deployment or a ConfigMap.
+struct KubernetesResource<'a> {
+    root: &'a [PathSegment],
+    kind: &'a str,
+    name: &'a str,
+}
+
+impl<'a> KubernetesResource<'a> {
+    /// Returns the resource whose `kind` field is `setting`, if it is such a field.
+    ///
+    /// A resource is an entire document, or an item of a top-level list. It must also have a
+    /// `metadata.name` or an `apiVersion`.
+    fn from_kind_field(setting: &'a FileSetting, file: &'a [FileSetting]) -> Option<Self> {
+        let (last, root) = setting.path.split_last()?;
+        let is_top_level = matches!(
+            root,
+            [PathSegment::Document(_)] | [PathSegment::Document(_), _, PathSegment::Item(_)]
+        );
+        if !is_top_level || last.name() != Some("kind") {
+            return None;
+        }
+
+        let kind = setting.value_text()?;
+        let name = FileSetting::find_value(file, root, &["metadata", "name"]);
+        if name.is_none() && FileSetting::find_value(file, root, &["apiVersion"]).is_none() {
+            return None;
+        }
+        Some(Self { root, kind, name: name.unwrap_or_default() })
+    }
+}
+
+impl<'a> FileStructure<'a> {
+    fn detect(file: &'a [FileSetting]) -> Self {
         let is_compose = file.iter().any(|setting| {
-            let name =
-                |at: usize| setting.path.get(at).and_then(PathSegment::name).unwrap_or_default();
-            name(1) == "services" && COMPOSE_KEYS.contains(&name(3))
+            top_level_name(&setting.path) == "services"
+                && COMPOSE_SERVICE_FIELDS.contains(&name_at(&setting.path, COMPOSE_ROOT_LENGTH))
         });
-        let resources = file.iter().filter_map(|setting| {
-            let (last, root) = setting.path.split_last()?;
-            let is_top = matches!(
-                root,
-                [PathSegment::Document(_)] | [PathSegment::Document(_), _, PathSegment::Item(_)]
-            );
-            let kind = setting.value_text().filter(|_| is_top && last.name() == Some("kind"))?;
-            let name = FileSetting::find_value(file, root, &["metadata", "name"]);
-            let name = name.or(FileSetting::find_value(file, root, &["apiVersion"]).map(|_| ""))?;
-            Some((root, kind, name))
-        });
+        let resources =
+            file.iter().filter_map(|setting| KubernetesResource::from_kind_field(setting, file));
         Self { file, is_compose, resources: resources.collect() }
     }
 
-    fn resource(&self, place: &[PathSegment]) -> Option<&(&'a [PathSegment], &'a str, &'a str)> {
-        let around = self.resources.iter().filter(|(root, ..)| place.starts_with(root));
-        around.max_by_key(|(root, ..)| root.len())
+    /// Returns the innermost Kubernetes resource that contains `path`.
+    fn find_resource(&self, path: &[PathSegment]) -> Option<&KubernetesResource<'a>> {
+        let enclosing = self.resources.iter().filter(|resource| path.starts_with(resource.root));
+        enclosing.max_by_key(|resource| resource.root.len())
     }
 
-    fn is_resource(&self, root: &[PathSegment], reference: &Reference<'_>) -> bool {
-        self.resources.iter().any(|&(own, kind, name)| {
-            own == root && kind.ends_with(reference.kind) && name == reference.name
+    /// Returns whether the resource at `root` is the one that `reference` names. Only the end of
+    /// the kind must match, so a reference to a Secret also finds a SealedSecret.
+    fn is_target(&self, root: &[PathSegment], reference: &ResourceReference<'_>) -> bool {
+        self.resources.iter().any(|resource| {
+            resource.root == root
+                && resource.kind.ends_with(reference.kind)
+                && resource.name == reference.name
         })
     }
 
-    /// Returns the place of a setting's program, and whether that is a service.
-    fn root(&self, place: &'a [PathSegment]) -> (&'a [PathSegment], bool) {
-        let outside = place.split(PathSegment::is_into_value).next().unwrap_or_default();
-        let container = outside.windows(2).position(|steps| {
-            matches!(steps, [list, PathSegment::Item(_)] if matches!(list.name(), Some("containers" | "initContainers")))
-        });
-        let is_service =
-            self.is_compose && place.get(1).and_then(PathSegment::name) == Some("services");
-        let service = container.map(|at| at + 2).or(is_service.then_some(3));
-        match service.and_then(|length| place.get(..length)) {
+    /// Returns the root of the program that contains `path`, and whether that program is a service.
+    fn find_root(&self, path: &'a [PathSegment]) -> (&'a [PathSegment], bool) {
+        let mut service_root_length = find_container_root_length(path);
+        if service_root_length.is_none() && self.is_compose && top_level_name(path) == "services" {
+            service_root_length = Some(COMPOSE_ROOT_LENGTH);
+        }
+
+        match service_root_length.and_then(|length| path.get(..length)) {
             Some(root) => (root, true),
-            None => (self.resource(place).map_or(&[], |(root, ..)| root), false),
+            None => (self.find_resource(path).map_or(&[], |resource| resource.root), false),
         }
     }
 
-    fn program(&self, root: &[PathSegment], is_service: bool, first: usize) -> Program {
-        let own = |name| FileSetting::find_value(self.file, root, &[name]);
-        let resource =
-            self.resource(root).map(|(_, kind, name)| format!("{} {}", label(kind), label(name)));
-        let service = match root.last().filter(|_| is_service) {
-            Some(PathSegment::Item(at)) => Some(format!(
-                "container {}",
-                own("name").map_or(at.to_string(), |it| label(it).into())
-            )),
-            last => last.and_then(PathSegment::name).map(|name| format!("service {name}")),
-        };
-        let names: Vec<_> = resource.iter().chain(&service).map(|name| name.trim_end()).collect();
-        let image = own("image").and_then(|image| image.rsplit('/').next()).unwrap_or_default();
-        let image = image.split([':', '@']).next().unwrap_or_default();
-        let is_server = SERVERS.iter().any(|server| image.ends_with(server));
-        let mentions = |word: &str| {
-            let own = self.file.iter().filter(|setting| setting.path.starts_with(root));
-            let mut texts = own.flat_map(|it| {
-                it.path.last().and_then(PathSegment::name).into_iter().chain(it.value_text())
-            });
-            texts.any(|text| text.contains(word))
-        };
-        // A broker's image often runs `kafka-topics --create`. Its console producer sends keys only with `parse.key`.
-        let only_creates_topics =
-            || mentions("create") && !["parse.key", "produce"].into_iter().any(mentions);
-        let is_tool =
-            TOOLS.iter().any(|tool| image.ends_with(tool)) || is_server && only_creates_topics();
+    /// Creates the program at `root`, with the index of its first setting.
+    fn new_program(&self, root: &[PathSegment], is_service: bool, first_index: usize) -> Program {
+        let image = self.find_image_name(root);
+        let is_server = SERVER_IMAGES.iter().any(|server| image.ends_with(server));
+        let is_admin_tool = ADMIN_TOOL_IMAGES.iter().any(|tool| image.ends_with(tool))
+            || (is_server && self.only_creates_topics(root));
         Program {
-            is_tool: is_service && is_tool,
-            name: names.join(", "),
-            settings: vec![first],
+            name: self.describe_program(root, is_service),
+            setting_indexes: vec![first_index],
             is_service,
-            may_be_client: is_service && !is_server && !is_tool,
+            may_be_client: is_service && !is_server && !is_admin_tool,
+            is_admin_tool: is_service && is_admin_tool,
         }
     }
 
-    fn part(&self, place: &[PathSegment], root: &[PathSegment]) -> Part {
-        let name = |at: usize| place.get(at).and_then(PathSegment::name).unwrap_or_default();
-        let first = name(root.len());
-        let is_template = match root {
-            [] => self.is_compose && name(1).starts_with("x-"),
-            _ => ["metadata", "status"].contains(&first),
+    /// Returns a program's name in reports, such as `service orders` or `Pod shop, container app`.
+    fn describe_program(&self, root: &[PathSegment], is_service: bool) -> String {
+        let resource_name = self.find_resource(root).map(|resource| {
+            format!("{} {}", to_safe_label(resource.kind), to_safe_label(resource.name))
+        });
+        let service_name = match root.last() {
+            Some(PathSegment::Item(index)) if is_service => {
+                match FileSetting::find_value(self.file, root, &["name"]) {
+                    Some(name) => Some(format!("container {}", to_safe_label(name))),
+                    None => Some(format!("container {index}")),
+                }
+            }
+            Some(PathSegment::Name(name)) if is_service => Some(format!("service {name}")),
+            _ => None,
         };
-        Part {
-            start: root.len() + usize::from(!root.is_empty() && VARIABLES.contains(&first)),
-            // The reader has put the value that `valueFrom` refers to into its variable.
-            is_template: is_template || place.iter().any(|step| step.name() == Some("valueFrom")),
-            is_other_file: !root.is_empty() && first == "env_file",
+
+        let names = resource_name.iter().chain(&service_name).map(|name| name.trim_end());
+        names.collect::<Vec<_>>().join(", ")
+    }
+
+    /// Returns the image of the program at `root` without its registry, tag and digest: `kafka` for
+    /// `apache/kafka:4`. The name is empty if the program has no image.
+    fn find_image_name(&self, root: &[PathSegment]) -> &'a str {
+        let image = FileSetting::find_value(self.file, root, &["image"]).unwrap_or_default();
+        let name_and_tag = image.rsplit('/').next().unwrap_or_default();
+        name_and_tag.split([':', '@']).next().unwrap_or_default()
+    }
+
+    /// Returns whether the program at `root` seems to create topics without producing records.
+    ///
+    /// A broker's image is often used to run `kafka-topics --create`. It can also run the console
+    /// producer, which sends keys only with `parse.key`.
+    fn only_creates_topics(&self, root: &[PathSegment]) -> bool {
+        let mentions = |word: &str| {
+            self.file.iter().filter(|setting| setting.path.starts_with(root)).any(|setting| {
+                let name = setting.path.last().and_then(PathSegment::name);
+                name.into_iter().chain(setting.value_text()).any(|text| text.contains(word))
+            })
+        };
+        mentions("create") && !mentions("parse.key") && !mentions("produce")
+    }
+
+    /// Returns how the program at `root` uses the setting at `path`.
+    fn find_usage(&self, path: &[PathSegment], root: &[PathSegment]) -> SettingUsage {
+        // The file's parser has already copied the value that `valueFrom` names into its variable.
+        let is_value_reference = path.iter().any(|segment| segment.name() == Some("valueFrom"));
+        if root.is_empty() {
+            let is_template = self.is_compose && top_level_name(path).starts_with("x-");
+            return SettingUsage {
+                program_path_length: 0,
+                is_inert: is_template || is_value_reference,
+                refers_to_other_file: false,
+            };
+        }
+
+        let field = name_at(path, root.len());
+        SettingUsage {
+            program_path_length: root.len() + usize::from(VARIABLE_FIELDS.contains(&field)),
+            is_inert: ["metadata", "status"].contains(&field) || is_value_reference,
+            refers_to_other_file: field == "env_file",
         }
     }
 }
 
-/// A setting with which a container uses a ConfigMap or a Secret.
-struct Reference<'a> {
+/// Returns the name of the segment at `index`, or `""` if there is no such name.
+fn name_at(path: &[PathSegment], index: usize) -> &str {
+    path.get(index).and_then(PathSegment::name).unwrap_or_default()
+}
+
+/// Returns the name of the segment that follows the document.
+fn top_level_name(path: &[PathSegment]) -> &str {
+    name_at(path, 1)
+}
+
+/// If `path` leads into a Kubernetes container, returns the length of the container's root, which
+/// ends with the list of containers and the container's index. Embedded files are not searched.
+fn find_container_root_length(path: &[PathSegment]) -> Option<usize> {
+    let outer_path = path.split(PathSegment::enters_value).next().unwrap_or_default();
+    let list_index = outer_path.windows(2).position(|pair| match pair {
+        [list, PathSegment::Item(_)] => {
+            matches!(list.name(), Some("containers" | "initContainers"))
+        }
+        _ => false,
+    })?;
+    Some(list_index + 2)
+}
+
+/// A setting through which a container uses a ConfigMap or a Secret.
+struct ResourceReference<'a> {
     kind: &'static str,
     name: &'a str,
-    usage: Usage,
+    import: Import,
 }
 
+/// What a container takes from a ConfigMap or a Secret.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Usage {
-    Variables,
+enum Import {
+    /// All entries as environment variables, with `envFrom`.
+    AllVariables,
+    /// The entries as files, in a volume.
     Files,
-    OneValue,
+    /// One entry as the value of a variable, with `valueFrom`.
+    SingleValue,
 }
 
-impl<'a> Reference<'a> {
-    fn read(setting: &'a FileSetting) -> Option<Self> {
-        let [outer, last] = setting.path.last_chunk()?;
-        let (kind, usage) = match (outer.name()?, last.name()?) {
-            ("configMapRef", "name") => ("ConfigMap", Usage::Variables),
-            ("secretRef", "name") => ("Secret", Usage::Variables),
-            ("configMap", "name") => ("ConfigMap", Usage::Files),
-            ("secret", "name" | "secretName") => ("Secret", Usage::Files),
-            ("configMapKeyRef", "name") => ("ConfigMap", Usage::OneValue),
-            ("secretKeyRef", "name") => ("Secret", Usage::OneValue),
+impl<'a> ResourceReference<'a> {
+    /// Returns the reference if `setting` is one, such as `configMapRef.name`.
+    fn parse(setting: &'a FileSetting) -> Option<Self> {
+        let [parent, last] = setting.path.last_chunk()?;
+        let (kind, import) = match (parent.name()?, last.name()?) {
+            ("configMapRef", "name") => ("ConfigMap", Import::AllVariables),
+            ("secretRef", "name") => ("Secret", Import::AllVariables),
+            ("configMap", "name") => ("ConfigMap", Import::Files),
+            ("secret", "name" | "secretName") => ("Secret", Import::Files),
+            ("configMapKeyRef", "name") => ("ConfigMap", Import::SingleValue),
+            ("secretKeyRef", "name") => ("Secret", Import::SingleValue),
             _ => return None,
         };
-        Some(Self { kind, name: setting.value_text()?, usage })
+        Some(Self { kind, name: setting.value_text()?, import })
     }
 }

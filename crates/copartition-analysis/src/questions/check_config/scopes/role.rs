@@ -1,12 +1,15 @@
-//! Which kind of client a setting is for, as the levels of its name say.
+//! Infers from the levels of a setting's name which kind of client the setting configures.
+//!
+//! `ConsumerConfig.Partitioner` and `DeadLetter.Producer.Partitioner` both name a partitioner, but
+//! neither affects the producer of the application's records. `Kafka.Partitioner` does.
 
-use super::super::Effect;
-use super::name_level::Level;
+use super::super::result::Effect;
+use super::name_level::NameLevel;
 
-/// What a setting is for.
+/// The kind of client that a setting configures.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in super::super) enum Role {
-    /// The producer of the records, or all clients of a program.
+    /// The producer of the application's records, or all clients of a program.
     Producer,
     /// A consumer or an admin client.
     Reader,
@@ -14,56 +17,82 @@ pub(in super::super) enum Role {
     SchemaHistory,
     /// The producer of dead letters.
     DeadLetters,
-    /// No client of the user's records: logging, metrics, templates, the metadata of Kubernetes.
+    /// No client for the application's records: logging, metrics, templates or Kubernetes metadata.
     Other,
 }
 
-/// The levels whose members are producers, and have names that the user chose.
-pub(super) const PRODUCER_LISTS: [&str; 3] = ["bindings", "outgoing", "producers"];
-/// The levels whose members also have such names, but may have nothing to do with Kafka.
-const OTHER_LISTS: [&str; 6] =
+/// The levels whose children are producers with user-chosen names, as in `bindings.orders`.
+pub(super) const PRODUCER_COLLECTIONS: [&str; 3] = ["bindings", "outgoing", "producers"];
+
+/// The levels whose children also have user-chosen names, but may be unrelated to Kafka.
+const OTHER_COLLECTIONS: [&str; 6] =
     ["binders", "connectors", "exporters", "outputs", "sinks", "transforms"];
 
-const READERS: [&str; 5] = ["admin", "adminclient", "consumer", "consumers", "listener"];
-/// What frameworks and tools call the place where they read.
-const INPUTS: [&str; 6] = ["incoming", "input", "inputs", "receivers", "signal", "sources"];
-const OTHERS: [&str; 6] = ["interceptor", "kafkastore", "log4j", "logger", "logging", "reporter"];
+/// The head nouns of levels that configure a consumer or an admin client.
+const READER_NOUNS: [&str; 5] = ["admin", "adminclient", "consumer", "consumers", "listener"];
+
+/// The levels under which frameworks and tools configure their inputs.
+const INPUT_LEVELS: [&str; 6] = ["incoming", "input", "inputs", "receivers", "signal", "sources"];
+
+/// The levels that configure clients for logging, metrics or other internal data.
+const AUXILIARY_LEVELS: [&str; 6] =
+    ["interceptor", "kafkastore", "log4j", "logger", "logging", "reporter"];
 
 impl Role {
-    /// `outer` are the levels of a setting's name without the last one.
-    pub(super) fn from_levels(outer: &[Level]) -> Self {
-        let (mut role, mut before) = (Self::Producer, &Level::new(""));
-        for level in outer {
-            let is_dead = level.has(&["dlq", "dlt"])
-                || level.letters.contains("deadletter")
-                || before.is(&["dead"]) && level.letters.starts_with("letter");
-            let is_history = level.letters.contains("schemahistory")
-                || before.is(&["schema", "database"]) && level.is(&["history"]);
-            // Spring Cloud Stream names the input of a function FUNCTION-in-0.
-            let is_input = before.is(&["bindings"]) && level.has(&["in", "input"]);
-            role = match role {
-                // Each of these has a producer of its own.
-                Self::SchemaHistory | Self::DeadLetters | Self::Other => role,
-                _ if is_input => Self::Reader,
-                _ if has_named_members(before) => role,
-                _ if is_dead => Self::DeadLetters,
-                _ if is_history => Self::SchemaHistory,
-                _ if level.is(&OTHERS) => Self::Other,
-                _ if READERS.contains(&level.noun()) || level.is(&INPUTS) => Self::Reader,
-                // A service with a name such as `order-consumer` may have a producer too.
-                _ if level.noun() == "producer" || level.has(&["env", "environment"]) => {
-                    Self::Producer
-                }
-                _ => role,
-            };
-            before = level;
+    /// Infers the role from `parent_levels`, which are all levels of a name except the last.
+    ///
+    /// An inner level overrides an outer one, so `OrderConsumer.Producer` configures a producer.
+    /// Without any indication, the role is [`Role::Producer`].
+    pub(super) fn from_levels(parent_levels: &[NameLevel]) -> Self {
+        let mut role = Self::Producer;
+        let mut previous = &NameLevel::new("");
+        for level in parent_levels {
+            role = Self::from_level(level, previous).unwrap_or(role);
+            // These roles have producers of their own, so an inner `producer` level changes
+            // nothing.
+            if matches!(role, Self::SchemaHistory | Self::DeadLetters | Self::Other) {
+                break;
+            }
+            previous = level;
         }
         role
     }
 
-    /// Says what becomes of a setting that would choose a partitioner, if it does not reach the producer
-    /// of the records.
-    pub(in super::super) const fn effect(self) -> Option<(Effect, &'static str)> {
+    /// Returns the role that `level` indicates after the level `previous`, if it indicates one.
+    fn from_level(level: &NameLevel, previous: &NameLevel) -> Option<Self> {
+        // Spring Cloud Stream names the input binding of a function FUNCTION-in-0.
+        if previous.is_any(&["bindings"]) && level.has_any_word(&["in", "input"]) {
+            return Some(Self::Reader);
+        }
+        if has_user_named_children(previous) {
+            return None;
+        }
+
+        let is_dead_letters = level.has_any_word(&["dlq", "dlt"])
+            || level.compact.contains("deadletter")
+            || (previous.is_any(&["dead"]) && level.compact.starts_with("letter"));
+        let is_schema_history = level.compact.contains("schemahistory")
+            || (previous.is_any(&["schema", "database"]) && level.is_any(&["history"]));
+
+        if is_dead_letters {
+            Some(Self::DeadLetters)
+        } else if is_schema_history {
+            Some(Self::SchemaHistory)
+        } else if level.is_any(&AUXILIARY_LEVELS) {
+            Some(Self::Other)
+        } else if READER_NOUNS.contains(&level.head_noun()) || level.is_any(&INPUT_LEVELS) {
+            Some(Self::Reader)
+        } else if level.head_noun() == "producer" || level.has_any_word(&["env", "environment"]) {
+            // The environment of a service named `order-consumer` may configure a producer too.
+            Some(Self::Producer)
+        } else {
+            None
+        }
+    }
+
+    /// Returns the effect and the explanation to report for a partitioner setting with this role.
+    /// Returns `None` if the role itself gives no reason to report the setting.
+    pub(in super::super) const fn partitioner_effect(self) -> Option<(Effect, &'static str)> {
         match self {
             Self::Reader => Some((Effect::Ignored, "not in the settings of the producer")),
             Self::SchemaHistory => Some((
@@ -78,7 +107,8 @@ impl Role {
     }
 }
 
-/// Whether the next level is a name that the user chose, whose words mean nothing.
-pub(super) fn has_named_members(level: &Level) -> bool {
-    level.is(&PRODUCER_LISTS) || level.is(&OTHER_LISTS)
+/// Returns whether the level after `level` is a name that the user chose. The words in such a name
+/// say nothing about its role.
+pub(super) fn has_user_named_children(level: &NameLevel) -> bool {
+    level.is_any(&PRODUCER_COLLECTIONS) || level.is_any(&OTHER_COLLECTIONS)
 }

@@ -1,0 +1,101 @@
+//! Compares the partitioner that a configuration selects with the target partitioner, which the
+//! user wants to match. If they differ, finds the **remedy**: the change that makes them match.
+
+use copartition::{EmptyKey, Error, Keyed, NullKey, Partitioner, client_parts, client_rows};
+
+use super::result::ClientLikeness;
+use crate::clients::find_matching_settings;
+
+/// Compares `selected` with `target`. Returns `None` if the selected partitioner is unknown.
+///
+/// `java_reset_lines` are the lines that restore the Java producer's default partitioner. They are
+/// the preferred remedy if the target partitions keys as that default does.
+pub(super) fn compare_with_target(
+    client: &str,
+    selected: Option<&Partitioner>,
+    target: &'static Partitioner,
+    java_reset_lines: Option<String>,
+) -> Result<Option<ClientLikeness>, Error> {
+    let Some(selected) = selected else { return Ok(None) };
+    let same_keys = places_keys_equally(selected, target);
+    let matching_settings = find_matching_settings(client, target.name())?;
+
+    let mut likeness = ClientLikeness {
+        partitioner: target.name(),
+        same_keys,
+        same_empty_key: treats_empty_key_equally(selected, target),
+        same_null_key: treats_null_key_equally(selected, target),
+        remedy: find_hashed_input_setting(client, selected, target).map(Into::into),
+        remedy_since: None,
+        condition: matching_settings.condition,
+        hook: None,
+    };
+    if same_keys {
+        return Ok(Some(likeness));
+    }
+
+    likeness.remedy_since = matching_settings.since;
+    likeness.hook = matching_settings.hook;
+    let is_target_like_java =
+        Partitioner::find("java").is_some_and(|java| places_keys_equally(java, target));
+    if is_target_like_java && java_reset_lines.is_some() {
+        likeness.remedy = java_reset_lines;
+    } else if likeness.remedy.is_none() {
+        likeness.remedy = matching_settings.written.map(Into::into).or(matching_settings.drop_in);
+    }
+    Ok(Some(likeness))
+}
+
+/// Returns the setting that makes the client hash the same input as `target`, if the two
+/// partitioners use the same rule and differ in their input.
+///
+/// For example, Maxwell with `producer_partition_by=table` needs `producer_partition_by=database`
+/// to match Maxwell's default.
+fn find_hashed_input_setting(
+    client: &str,
+    selected: &Partitioner,
+    target: &Partitioner,
+) -> Option<&'static str> {
+    if selected.hashed_input() == target.hashed_input() {
+        return None;
+    }
+    let setting_name = selected.input_setting()?;
+    let (client_name, _, _) = client_parts(client);
+    let target_row = client_rows(client_name)
+        .ok()?
+        .find(|row| row.partitioner == target.name() && row.written.contains(setting_name))?;
+
+    let has_same_rule = selected.rule()?.name() == target.rule()?.name();
+    has_same_rule.then_some(target_row.written)
+}
+
+/// Returns whether two partitioners send every non-empty key to the same partition. A partitioner
+/// that ignores keys, such as round robin, does not even match itself.
+pub(super) fn places_keys_equally(left: &Partitioner, right: &Partitioner) -> bool {
+    match (left.keyed(), right.keyed()) {
+        (Keyed::Rule(left_rule), Keyed::Rule(right_rule)) => {
+            left_rule.name() == right_rule.name()
+                && left.hashed_input().can_equal(right.hashed_input())
+        }
+        (Keyed::Partition0, Keyed::Partition0) => true,
+        _ => false,
+    }
+}
+
+/// Returns whether two partitioners have the same empty key policy. All policies that leave the
+/// partition unassigned count as equal.
+fn treats_empty_key_equally(left: &Partitioner, right: &Partitioner) -> bool {
+    match (left.empty_key(), right.empty_key()) {
+        (EmptyKey::Unassigned(_), EmptyKey::Unassigned(_)) => true,
+        (left_policy, right_policy) => left_policy == right_policy,
+    }
+}
+
+/// Returns whether two partitioners have the same null key policy. All policies that leave the
+/// partition unassigned count as equal.
+fn treats_null_key_equally(left: &Partitioner, right: &Partitioner) -> bool {
+    match (left.null_key(), right.null_key()) {
+        (NullKey::Unassigned(_), NullKey::Unassigned(_)) => true,
+        (left_policy, right_policy) => left_policy == right_policy,
+    }
+}
