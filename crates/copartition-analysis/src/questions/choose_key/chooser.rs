@@ -1,38 +1,70 @@
+//! The options and the main loop of `choose-key`.
+//!
+//! Counting every field and every pair of fields over all events would take too much memory. So the
+//! analysis buffers the first events as a **sample**, and uses it to pick the **candidates**: the
+//! fields and pairs of fields that are worth comparing as keys. It then counts only those.
+//!
+//! Internally a field is identified by its column index in [`FieldNames`], and a candidate by the
+//! list of its columns.
+
 use copartition::{PartitionCount, Resolved};
 
-use super::entities::Entities;
-use super::events::{Events, FieldNames};
-use super::redaction::shown_names;
-use super::result::{FEW_SPLIT, KeyChoice, KeyVerdict, PossibleKey};
+use super::counters::{Candidate, CandidateCounters, EntityField};
+use super::entity_tracker::EntityTracker;
+use super::events::{EventTable, FieldNames};
+use super::redaction::redact_field_names;
+use super::result::{KeyChoice, KeyVerdict, PossibleKey};
 use super::value_shapes::ValueShapes;
+use super::verdict::MAX_SPLIT_FRACTION;
 use crate::analysis::Analysis;
 use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
 use crate::error::Error;
 use crate::key::{KeyDisplay, ShownKey};
-use crate::limits::DEFAULT_KEY_MEMORY;
-use crate::questions::spread::{SimulatedAssigner, Spread, SpreadCounter};
+use crate::questions::spread::Spread;
 use crate::records::{Batch, RecordSource};
 
-/// Asks which field of events, or which pair of fields, makes a good key.
+/// The sample is complete once it has this many events. A larger sample picks candidates more
+/// reliably, but takes more memory and time.
+const MAX_SAMPLE_EVENTS: usize = 100_000;
+
+/// The sample is also complete once it takes this much memory.
+const MAX_SAMPLE_BYTES: usize = 64 << 20;
+
+/// The number of best single fields that are counted over all events. Each takes memory and time.
+const MAX_CANDIDATE_FIELDS: usize = 12;
+
+/// The number of best pairs of fields that are suggested. More would not help the user to decide.
+const MAX_CANDIDATE_PAIRS: usize = 3;
+
+/// A pair is suggested only if it can load this many times as many partitions evenly as the better
+/// of its two fields can. A higher value suggests fewer pairs.
+const MIN_PAIR_GAIN: f64 = 1.5;
+
+/// A field is guessed to be the entity only if at least this many of its values occur more than
+/// once. With fewer, other fields could stay constant for those values by coincidence.
+const MIN_REPEATED_ENTITIES: usize = 20;
+
+/// The options of `choose-key`, which finds the field or pair of fields that makes the best key.
 ///
-/// A source gives each event as its record's key, see [`push_event_field`](crate::records::push_event_field). The
-/// first 100,000 events, or 64 MiB of them, tell which fields there are and which pairs are worth a
-/// look; then all events are counted. Memory is bounded in bytes.
+/// The source must encode each event as the key of a record, with
+/// [`push_event_field`](crate::records::push_event_field). The first 100,000 events, or the first
+/// 64 MiB, determine which fields and pairs of fields are compared. The comparison then counts all
+/// events, in bounded memory.
 ///
 /// ```
 /// use copartition::PartitionCount;
 /// use copartition_analysis::{Analysis, ChooseKeyOptions, KeyVerdict};
-/// use copartition_input::{ReadOptions, InputFormat, KeyField, open};
+/// use copartition_input::{InputFormat, KeyField, ReadOptions, open};
 ///
 /// let rows: String = (0..6000).map(|row| format!("user-{},{row}\n", row % 600)).collect();
 /// let events = Box::new(std::io::Cursor::new(format!("user,event\n{rows}")));
-/// let fields = ReadOptions { key_field: Some(KeyField::AllFields), ..ReadOptions::default() };
+/// let options = ReadOptions { key_field: Some(KeyField::AllFields), ..ReadOptions::default() };
 /// let partitions = PartitionCount::new(6);
-/// let mut choose = ChooseKeyOptions { partitions, ..Default::default() }.start()?;
-/// choose.read_source(open(InputFormat::Csv, "events.csv", events, &fields)?.as_mut())?;
+/// let mut analysis = ChooseKeyOptions { partitions, ..Default::default() }.start()?;
+/// analysis.read_source(open(InputFormat::Csv, "events.csv", events, &options)?.as_mut())?;
 ///
-/// let choice = choose.finish()?;
+/// let choice = analysis.finish()?;
 /// assert_eq!(choice.keys[0].fields, ["user"]);
 /// assert_eq!(choice.keys[0].verdict, KeyVerdict::Good);
 /// assert_eq!(choice.keys[1].verdict, KeyVerdict::Poor);
@@ -40,327 +72,374 @@ use crate::records::{Batch, RecordSource};
 /// ```
 #[derive(Clone, Debug, Default)]
 pub struct ChooseKeyOptions {
-    /// The partition count; [`defaults::CHOOSE_KEY_PARTITIONS`] by default.
+    /// The partition count. The default is [`defaults::CHOOSE_KEY_PARTITIONS`].
     pub partitions: Option<PartitionCount>,
-    /// The fields of each key to compare; without any, the fields of the events are compared.
+    /// The keys to compare, each as a list of field names. If this is empty, the analysis picks the
+    /// keys from the fields of the events.
     pub keys: Vec<Vec<String>>,
-    /// The field that identifies what must stay in order: all its records must have one key.
+    /// The field that identifies what must stay in order, such as a customer. All records with the
+    /// same value in this field must get the same key.
     pub entity: Option<String>,
-    /// How keys are shown.
+    /// How keys are shown in the result.
     pub key_display: KeyDisplay,
 }
 
-/// Reads the events for [`ChooseKeyOptions`].
-pub struct ChooseKeyAnalysis {
-    options: ChooseKeyOptions,
-    by: Resolved,
-    count: PartitionCount,
-    names: FieldNames,
-    /// The name of each field in the answer.
-    shown_names: Vec<String>,
-    /// What the values of each field look like.
-    looks: Vec<ValueShapes>,
-    /// The first events, until it is known what to count.
-    first: Vec<Events>,
-    first_bytes: usize,
-    counted: Option<Counted>,
-    source: String,
-}
-
-/// What is counted of all events.
-struct Counted {
-    /// The fields of each key, and its load.
-    keys: Vec<(Vec<usize>, SpreadCounter)>,
-    entity: Option<Entity>,
-    entities: Entities,
-    left_out: usize,
-}
-
-/// The field that identifies what must stay in order, such as a customer.
-#[derive(Clone, Copy)]
-struct Entity {
-    field: usize,
-    is_assumed: bool,
-}
-
-/// After this many events, or bytes of them, it decides what to count.
-const FIRST_EVENTS: usize = 100_000;
-const FIRST_BYTES: usize = 64 << 20;
-/// If there are more fields, the worst are left out: each one takes memory and time.
-const MOST_FIELDS: usize = 12;
-/// More pairs would not help to decide.
-const MOST_PAIRS: usize = 3;
-/// A pair must support this many times as many partitions as the better one of its fields.
-const LEAST_GAIN: f64 = 1.5;
-/// With fewer entities that repeat, it is not known which fields stay the same for them.
-const LEAST_ENTITIES: usize = 20;
-
 impl ChooseKeyOptions {
-    /// The most partitions: their load is counted for each key.
+    /// The largest supported partition count. Each candidate key has counters for every partition.
     pub const MAX_PARTITIONS: u32 = 10_000;
 
-    /// Starts with no events.
+    /// Starts an analysis that has not read any events.
     ///
     /// # Errors
     ///
-    /// More partitions than [`MAX_PARTITIONS`](Self::MAX_PARTITIONS).
+    /// Fails if the partition count exceeds [`MAX_PARTITIONS`](Self::MAX_PARTITIONS).
     pub fn start(self) -> Result<ChooseKeyAnalysis, Error> {
-        let by = defaults::partitioner_or_default(None)?;
-        let default = PartitionCount::try_from(i64::from(defaults::CHOOSE_KEY_PARTITIONS));
-        let count = self.partitions.map_or(default, Ok).map_err(Error::new)?;
-        if count.get() > Self::MAX_PARTITIONS {
-            let (most, got) = (Self::MAX_PARTITIONS, count.get());
-            let why = format_args!("a key must be chosen for at most {most} partitions, got {got}");
-            return Err(Error::new(why));
+        let partitioner = defaults::partitioner_or_default(None)?;
+        let partition_count = match self.partitions {
+            Some(partition_count) => partition_count,
+            None => PartitionCount::try_from(i64::from(defaults::CHOOSE_KEY_PARTITIONS))
+                .map_err(Error::new)?,
+        };
+        if partition_count.get() > Self::MAX_PARTITIONS {
+            return Err(Error::new(format_args!(
+                "a key must be chosen for at most {} partitions, got {}",
+                Self::MAX_PARTITIONS,
+                partition_count.get()
+            )));
         }
+
         Ok(ChooseKeyAnalysis {
             options: self,
-            by,
-            count,
-            names: FieldNames::default(),
-            shown_names: Vec::new(),
-            looks: Vec::new(),
-            first: Vec::new(),
-            first_bytes: 0,
-            counted: None,
-            source: String::new(),
+            partitioner,
+            partition_count,
+            field_names: FieldNames::default(),
+            display_names: Vec::new(),
+            value_shapes: Vec::new(),
+            sample: Vec::new(),
+            sample_bytes: 0,
+            counters: None,
+            source_name: String::new(),
         })
     }
+}
+
+/// A running `choose-key` analysis, created by [`ChooseKeyOptions::start`].
+pub struct ChooseKeyAnalysis {
+    options: ChooseKeyOptions,
+    partitioner: Resolved,
+    partition_count: PartitionCount,
+    field_names: FieldNames,
+    /// The name of each column in the result, which may be redacted.
+    display_names: Vec<String>,
+    /// What the values of each column look like in the sample.
+    value_shapes: Vec<ValueShapes>,
+    /// The first events. They are buffered until the candidates are picked.
+    sample: Vec<EventTable>,
+    sample_bytes: usize,
+    /// The counters of the candidates, or `None` while the sample is still being collected.
+    counters: Option<CandidateCounters>,
+    /// The name of the most recent source, for error messages.
+    source_name: String,
 }
 
 impl Analysis for ChooseKeyAnalysis {
     type Output = KeyChoice;
 
     fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
-        self.source = source.name().into();
+        self.source_name = source.name().into();
         let mut batch = Batch::new();
         while source.read(&mut batch)? {
-            let events = Events::from_batch(&batch, &mut self.names);
-            if let Some(counted) = &mut self.counted {
-                counted.add(&events, &self.source)?;
-                continue;
-            }
-            self.first_bytes += events.bytes();
-            self.first.push(events);
-            let events: usize = self.first.iter().map(Events::len).sum();
-            if events >= FIRST_EVENTS || self.first_bytes >= FIRST_BYTES {
-                let counted = self.pick_candidates()?;
-                self.names.keep(&counted.fields());
-                self.counted = Some(counted);
+            let events = EventTable::from_batch(&batch, &mut self.field_names);
+            match &mut self.counters {
+                Some(counters) => counters.add_events(&events, &self.source_name)?,
+                None => self.add_to_sample(events)?,
             }
         }
         Ok(())
     }
 
     fn finish(mut self) -> Result<KeyChoice, Error> {
-        let counted = self.counted.take().map_or_else(|| self.pick_candidates(), Ok)?;
-        Ok(self.choice(&counted, &self.options.key_display))
+        let counters = match self.counters.take() {
+            Some(counters) => counters,
+            None => self.pick_candidates()?,
+        };
+        Ok(self.build_result(&counters, &self.options.key_display))
     }
 }
 
 impl ChooseKeyAnalysis {
-    /// Uses the first events to decide what to count, and then counts them.
-    fn pick_candidates(&mut self) -> Result<Counted, Error> {
-        let first = std::mem::take(&mut self.first);
-        let fields = 0..self.names.all().len();
-        let columns = |field| first.iter().filter_map(move |events| events.column(field));
-        self.looks = fields.clone().map(|field| ValueShapes::count(columns(field))).collect();
-        let ChooseKeyOptions { keys, entity, key_display: shown, .. } = &self.options;
-        let given: Vec<_> = keys.iter().flatten().chain(entity).collect();
-        self.shown_names = match shown.redact {
-            true => shown_names(self.names.all(), &first, &given),
-            false => self.names.all().to_vec(),
-        };
+    /// Buffers `events`, and picks the candidates once the sample is complete.
+    fn add_to_sample(&mut self, events: EventTable) -> Result<(), Error> {
+        self.sample_bytes += events.estimated_bytes();
+        self.sample.push(events);
 
-        let entity = self.options.entity.as_ref().map(|name| self.field(name)).transpose()?;
-        let mut entity = entity.map(|field| Entity { field, is_assumed: false });
-        if !self.options.keys.is_empty() {
-            let fields = |key: &Vec<String>| key.iter().map(|name| self.field(name)).collect();
-            let keys = self.options.keys.iter().map(fields).collect::<Result<Vec<_>, Error>>()?;
-            return self.count(&first, keys, entity);
+        let event_count: usize = self.sample.iter().map(EventTable::len).sum();
+        if event_count >= MAX_SAMPLE_EVENTS || self.sample_bytes >= MAX_SAMPLE_BYTES {
+            let counters = self.pick_candidates()?;
+            self.field_names.restrict_to(&counters.used_columns());
+            self.counters = Some(counters);
         }
-
-        let all = self.rank_keys(&first, fields.map(|field| vec![field]).collect(), entity)?;
-        let is_entity = |key: &PossibleKey| entity.is_some_and(|it| key.columns == [it.field]);
-        let (best, others) = all.split_at(all.len().min(MOST_FIELDS));
-        let best: Vec<&PossibleKey> =
-            best.iter().chain(others.iter().find(|key| is_entity(key))).collect();
-        entity = entity.or_else(|| infer_entity(&first, &best));
-        let mut keys: Vec<Vec<usize>> = best.iter().map(|key| key.columns.clone()).collect();
-        keys.sort_unstable();
-        keys.extend(self.pairs(&first, &best, entity)?);
-        let left_out = all.len() - best.len();
-        Ok(Counted { left_out, ..self.count(&first, keys, entity)? })
+        Ok(())
     }
 
-    fn field(&self, name: &str) -> Result<usize, Error> {
-        self.names.column(name).ok_or_else(|| {
-            let got = self.names.all().join(", ");
+    /// Consumes the sample to pick the candidates. The returned counters already include the
+    /// sample.
+    fn pick_candidates(&mut self) -> Result<CandidateCounters, Error> {
+        let sample = std::mem::take(&mut self.sample);
+        self.inspect_fields(&sample);
+
+        let entity = match &self.options.entity {
+            Some(name) => Some(EntityField { column: self.find_column(name)?, is_inferred: false }),
+            None => None,
+        };
+        if self.options.keys.is_empty() {
+            return self.search_candidates(&sample, entity);
+        }
+
+        let mut candidates = Vec::new();
+        for names in &self.options.keys {
+            let columns = names.iter().map(|name| self.find_column(name));
+            candidates.push(columns.collect::<Result<_, Error>>()?);
+        }
+        self.count_sample(&sample, candidates, entity)
+    }
+
+    /// Determines the value shapes and the display name of each field from the sample.
+    fn inspect_fields(&mut self, sample: &[EventTable]) {
+        let names = self.field_names.all();
+        self.value_shapes = (0..names.len())
+            .map(|column| {
+                ValueShapes::count(sample.iter().filter_map(|events| events.column(column)))
+            })
+            .collect();
+
+        let ChooseKeyOptions { keys, entity, key_display, .. } = &self.options;
+        self.display_names = if key_display.redact {
+            let explicit_names: Vec<_> = keys.iter().flatten().chain(entity).collect();
+            redact_field_names(names, sample, &explicit_names)
+        } else {
+            names.to_vec()
+        };
+    }
+
+    /// Returns the column of a field that the user named, or an error that lists all fields.
+    fn find_column(&self, name: &str) -> Result<usize, Error> {
+        self.field_names.find_column(name).ok_or_else(|| {
+            let all_names = self.field_names.all().join(", ");
             Error::in_source(
-                &self.source,
-                Error::invalid_value(format_args!("there must be a field {name}"), got),
+                &self.source_name,
+                Error::invalid_value(format_args!("there must be a field {name}"), all_names),
             )
         })
     }
 
-    /// Finds pairs of fields that are much better together, where no field is good.
-    fn pairs(
+    /// Picks the best single fields and pairs of fields, when the user has not named any keys.
+    fn search_candidates(
         &self,
-        first: &[Events],
+        sample: &[EventTable],
+        entity: Option<EntityField>,
+    ) -> Result<CandidateCounters, Error> {
+        let single_fields = (0..self.field_names.all().len()).map(|column| vec![column]).collect();
+        let ranked_fields = self.rank_candidates(sample, single_fields, entity)?;
+
+        // The entity that the user named stays a candidate even if it is not among the best fields.
+        let (top, rest) = ranked_fields.split_at(ranked_fields.len().min(MAX_CANDIDATE_FIELDS));
+        let mut best_fields: Vec<&PossibleKey> = top.iter().collect();
+        if let Some(entity) = entity {
+            best_fields.extend(rest.iter().find(|key| key.columns == [entity.column]));
+        }
+        let entity = entity.or_else(|| infer_entity(sample, &best_fields));
+
+        let mut candidates: Vec<_> = best_fields.iter().map(|key| key.columns.clone()).collect();
+        candidates.sort_unstable();
+        candidates.extend(self.find_useful_pairs(sample, &best_fields, entity)?);
+
+        let mut counters = self.count_sample(sample, candidates, entity)?;
+        counters.omitted_field_count = ranked_fields.len() - best_fields.len();
+        Ok(counters)
+    }
+
+    /// Returns the pairs of id-like fields that make a much better key than either field does. If
+    /// a single field is already a good key, no pair is needed.
+    ///
+    /// In `examples/data/flights.csv`, `origin` and `destination` are each only fair because of
+    /// busy airports, so their pair is suggested. A pair is rejected if it is a poor key, if it
+    /// splits entities, or if it gains less than [`MIN_PAIR_GAIN`], as a tenant does when it is
+    /// added to a user who belongs to just that tenant.
+    fn find_useful_pairs(
+        &self,
+        sample: &[EventTable],
         fields: &[&PossibleKey],
-        entity: Option<Entity>,
+        entity: Option<EntityField>,
     ) -> Result<Vec<Vec<usize>>, Error> {
-        if fields.iter().any(|key| key.verdict == KeyVerdict::Good) {
+        if fields.iter().any(|field| field.verdict == KeyVerdict::Good) {
             return Ok(Vec::new());
         }
-        let ids = fields.iter().filter(|key| key.looks_like_id());
-        let ids: Vec<usize> = ids.flat_map(|key| key.columns.clone()).collect();
+
+        let id_columns = columns_where(fields, PossibleKey::looks_like_id);
         let mut pairs = Vec::new();
-        for one in &ids {
-            pairs.extend(ids.iter().filter(|other| one < other).map(|other| vec![*one, *other]));
+        for &first in &id_columns {
+            for &second in &id_columns {
+                if first < second {
+                    pairs.push(vec![first, second]);
+                }
+            }
         }
-        let mut pairs = self.rank_keys(first, pairs, entity)?;
-        pairs.retain(|pair| {
-            let is_part =
-                |key: &&&PossibleKey| key.columns.iter().all(|field| pair.columns.contains(field));
-            let best_single = fields.iter().filter(is_part).map(|key| key.most_partitions);
-            let best_single = best_single.max().unwrap_or(0);
+
+        let mut ranked_pairs = self.rank_candidates(sample, pairs, entity)?;
+        ranked_pairs.retain(|pair| {
+            let best_single_field_partitions = fields
+                .iter()
+                .filter(|field| field.columns.iter().all(|column| pair.columns.contains(column)))
+                .map(|field| field.most_partitions)
+                .max()
+                .unwrap_or(0);
             pair.verdict != KeyVerdict::Poor
-                && pair.keeps_entities()
-                && pair.most_partitions as f64 >= LEAST_GAIN * best_single as f64
+                && pair.keeps_entities_together()
+                && pair.most_partitions as f64
+                    >= MIN_PAIR_GAIN * best_single_field_partitions as f64
         });
-        Ok(pairs.into_iter().take(MOST_PAIRS).map(|pair| pair.columns).collect())
+        Ok(ranked_pairs.into_iter().take(MAX_CANDIDATE_PAIRS).map(|pair| pair.columns).collect())
     }
 
-    /// Compares keys of these fields by the first events; the best is first.
-    fn rank_keys(
+    /// Rates `candidates` by the sample only, and returns them with the best first.
+    fn rank_candidates(
         &self,
-        first: &[Events],
-        keys: Vec<Vec<usize>>,
-        entity: Option<Entity>,
+        sample: &[EventTable],
+        candidates: Vec<Vec<usize>>,
+        entity: Option<EntityField>,
     ) -> Result<Vec<PossibleKey>, Error> {
-        Ok(self.choice(&self.count(first, keys, entity)?, &KeyDisplay::default()).keys)
+        let counters = self.count_sample(sample, candidates, entity)?;
+        Ok(self.build_result(&counters, &KeyDisplay::default()).keys)
     }
 
-    /// Counts the first events by keys of these fields.
-    fn count(
+    /// Creates counters for `candidates`, and adds the sample to them.
+    fn count_sample(
         &self,
-        first: &[Events],
-        keys: Vec<Vec<usize>>,
-        entity: Option<Entity>,
-    ) -> Result<Counted, Error> {
-        let entities = Entities::new(keys.len());
-        let max_keys = SpreadCounter::MAX_KEYS / keys.len().max(1);
-        let counter = |key| {
-            let spread = SpreadCounter::new(&self.by, self.count, SimulatedAssigner::Apart, 0)?;
-            Ok((key, spread.with_limits(max_keys, DEFAULT_KEY_MEMORY)))
-        };
-        let keys = keys.into_iter().map(counter).collect::<Result<_, Error>>()?;
-        let mut counted = Counted { keys, entity, entities, left_out: 0 };
-        first.iter().try_for_each(|events| counted.add(events, &self.source))?;
-        Ok(counted)
+        sample: &[EventTable],
+        candidates: Vec<Vec<usize>>,
+        entity: Option<EntityField>,
+    ) -> Result<CandidateCounters, Error> {
+        let mut counters =
+            CandidateCounters::new(candidates, entity, &self.partitioner, self.partition_count)?;
+        for events in sample {
+            counters.add_events(events, &self.source_name)?;
+        }
+        Ok(counters)
     }
 
-    fn choice(&self, counted: &Counted, shown: &KeyDisplay) -> KeyChoice {
-        let name = |field: &usize| self.shown_names.get(*field).cloned().unwrap_or_default();
+    /// Builds the result from `counters`, with the candidates rated and sorted.
+    fn build_result(&self, counters: &CandidateCounters, key_display: &KeyDisplay) -> KeyChoice {
         let mut choice = KeyChoice {
             schema: SCHEMA_VERSION,
-            partitions: self.count.get(),
+            partitions: self.partition_count.get(),
             records: 0,
-            entity: counted.entity.map(|entity| name(&entity.field)),
-            entity_assumed: counted.entity.is_some_and(|entity| entity.is_assumed),
+            entity: counters.entity.map(|entity| self.display_name(entity.column)),
+            entity_assumed: counters.entity.is_some_and(|entity| entity.is_inferred),
             keys: Vec::new(),
-            left_out: counted.left_out,
+            left_out: counters.omitted_field_count,
         };
-        let split = counted.entities.split().unwrap_or_default();
-        for (at, (columns, spread)) in counted.keys.iter().enumerate() {
-            let Spread { totals, keys, hot_keys, .. } = spread.to_result(1, shown);
-            let heaviest = hot_keys.into_iter().next();
-            let keyed = (totals.records - totals.null_key_records) as f64;
-            let looks = columns
-                .iter()
-                .filter_map(|field| Some((self.names.all().get(*field)?, self.looks.get(*field)?)));
-            let amounts = looks.clone().map(|(name, looks)| looks.amounts(name));
-            choice.records = totals.records;
-            choice.keys.push(PossibleKey {
-                fields: columns.iter().map(name).collect(),
-                verdict: KeyVerdict::Poor,
-                sentence: String::new(),
-                heaviest_share: heaviest.as_ref().map_or(0.0, |heaviest| heaviest.share),
-                heaviest: heaviest.map_or_else(|| ShownKey::new(None, shown), |hot| hot.key),
-                distinct_keys: keys.keys,
-                keys_exact: keys.keys_exact,
-                records_per_key: (keys.keys > 0).then(|| keyed / keys.keys as f64),
-                skew: totals.skew,
-                most_partitions: keys.key_weight.map_or(0, |weight| weight.most_even_partitions),
-                null_key_records: totals.null_key_records,
-                made_from: looks.filter_map(|(_, looks)| looks.made_from()).min(),
-                split_entities: split.get(at).copied(),
-                amounts: amounts.max().unwrap_or_default(),
-                columns: columns.clone(),
-            });
+
+        let split_fractions = counters.entity_tracker.split_fractions().unwrap_or_default();
+        for (index, Candidate { columns, load }) in counters.candidates.iter().enumerate() {
+            // Only the single busiest key is needed.
+            let spread = load.to_result(1, key_display);
+            let split_fraction = split_fractions.get(index).copied();
+            choice.records = spread.totals.records;
+            choice.keys.push(self.build_possible_key(columns, spread, split_fraction, key_display));
         }
-        choice.judge();
+        choice.rate_and_sort_keys();
         choice
     }
+
+    /// Collects the measurements of one candidate. Its verdict and sentence are only placeholders,
+    /// which [`KeyChoice::rate_and_sort_keys`] replaces.
+    fn build_possible_key(
+        &self,
+        columns: &[usize],
+        spread: Spread,
+        split_fraction: Option<f64>,
+        key_display: &KeyDisplay,
+    ) -> PossibleKey {
+        let Spread { totals, keys: key_totals, hot_keys, .. } = spread;
+        let distinct_keys = key_totals.keys;
+        let keyed_records = (totals.records - totals.null_key_records) as f64;
+        let (heaviest, heaviest_share) = match hot_keys.into_iter().next() {
+            Some(hot_key) => (hot_key.key, hot_key.share),
+            None => (ShownKey::new(None, key_display), 0.0),
+        };
+
+        let fields = columns.iter().filter_map(|&column| {
+            Some((self.field_names.all().get(column)?, self.value_shapes.get(column)?))
+        });
+        let time_pattern = fields.clone().filter_map(|(_, shapes)| shapes.time_pattern()).min();
+        let amount_likelihood = fields.map(|(name, shapes)| shapes.amount_likelihood(name)).max();
+
+        PossibleKey {
+            fields: columns.iter().map(|&column| self.display_name(column)).collect(),
+            verdict: KeyVerdict::Poor,
+            sentence: String::new(),
+            heaviest,
+            heaviest_share,
+            distinct_keys,
+            keys_exact: key_totals.keys_exact,
+            records_per_key: (distinct_keys > 0).then(|| keyed_records / distinct_keys as f64),
+            skew: totals.skew,
+            most_partitions: key_totals.key_weight.map_or(0, |weight| weight.most_even_partitions),
+            null_key_records: totals.null_key_records,
+            made_from: time_pattern,
+            split_entities: split_fraction,
+            amount_likelihood: amount_likelihood.unwrap_or_default(),
+            columns: columns.to_vec(),
+        }
+    }
+
+    fn display_name(&self, column: usize) -> String {
+        self.display_names.get(column).cloned().unwrap_or_default()
+    }
 }
 
-/// Guesses the entity: the id that determines most other fields, as an order determines its
-/// customer.
-fn infer_entity(first: &[Events], fields: &[&PossibleKey]) -> Option<Entity> {
-    let repeating = fields.iter().filter(|key| key.has_repeating_values());
-    let repeating: Vec<usize> = repeating.flat_map(|key| key.columns.clone()).collect();
-    let ids = fields.iter().filter(|key| key.looks_like_id());
-    let found = ids.filter_map(|key| {
-        let field = *key.columns.first()?;
-        let mut entities = Entities::new(repeating.len());
-        for events in first {
-            let columns = repeating.iter().map(|field| events.column(*field));
-            entities.add(events.column(field)?, columns);
-        }
-        let is_enough = entities.count_repeated() >= LEAST_ENTITIES;
-        let split = entities.split().filter(|_| is_enough)?;
-        // One of them is the field itself.
-        let same = split.iter().filter(|split| **split <= FEW_SPLIT).count() - 1;
-        (same > 0).then_some((same, key.distinct_keys, field))
+/// Guesses which field identifies the entity: the id-like field that determines the most other
+/// fields. Among equals, the field with the most distinct values wins.
+///
+/// In events about orders, `order_id` is chosen, because all events of one order have the same
+/// `user_id` and `tenant`. `tenant` is rejected, because it determines no other field.
+fn infer_entity(sample: &[EventTable], fields: &[&PossibleKey]) -> Option<EntityField> {
+    let repeating_columns = columns_where(fields, PossibleKey::has_repeating_values);
+    let scores = fields.iter().filter(|field| field.looks_like_id()).filter_map(|field| {
+        let column = *field.columns.first()?;
+        let determined_count = count_determined_fields(sample, column, &repeating_columns)?;
+        (determined_count > 0).then_some((determined_count, field.distinct_keys, column))
     });
-    found.max().map(|(_, _, field)| Entity { field, is_assumed: true })
+    let (_, _, column) = scores.max()?;
+    Some(EntityField { column, is_inferred: true })
 }
 
-impl Counted {
-    /// The fields that it needs.
-    fn fields(&self) -> Vec<usize> {
-        let of_keys = self.keys.iter().flat_map(|(key, _)| key).copied();
-        of_keys.chain(self.entity.map(|entity| entity.field)).collect()
+/// Counts the other `columns` that stay constant within (nearly) each value of `id_column`, which
+/// must be one of `columns`. Returns `None` if the sample has too little data for `id_column`.
+fn count_determined_fields(
+    sample: &[EventTable],
+    id_column: usize,
+    columns: &[usize],
+) -> Option<usize> {
+    let mut tracker = EntityTracker::new(columns.len());
+    for events in sample {
+        let values = columns.iter().map(|&column| events.column(column));
+        tracker.add_events(events.column(id_column)?, values);
+    }
+    if tracker.count_repeated() < MIN_REPEATED_ENTITIES {
+        return None;
     }
 
-    fn add(&mut self, events: &Events, source: &str) -> Result<(), Error> {
-        let keys: Vec<Batch> = self.keys.iter().map(|(key, _)| events.keys(key)).collect();
-        if let Some(entities) = self.entity.and_then(|entity| events.column(entity.field)) {
-            self.entities.add(entities, keys.iter().map(Some));
-        }
-        for ((_, spread), batch) in self.keys.iter_mut().zip(keys) {
-            spread.read_source(&mut SingleBatch { name: source, batch: Some(batch) })?;
-        }
-        Ok(())
-    }
+    let split_fractions = tracker.split_fractions()?;
+    let constant_count =
+        split_fractions.iter().filter(|split| **split <= MAX_SPLIT_FRACTION).count();
+    // The id always determines itself, which does not count.
+    Some(constant_count - 1)
 }
 
-/// Gives one batch.
-struct SingleBatch<'a> {
-    name: &'a str,
-    batch: Option<Batch>,
-}
-
-impl RecordSource for SingleBatch<'_> {
-    fn name(&self) -> &str {
-        self.name
-    }
-
-    fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
-        let next = self.batch.take();
-        let is_there = next.is_some();
-        *batch = next.unwrap_or_default();
-        Ok(is_there)
-    }
+/// Returns the columns of those `fields` that satisfy `predicate`.
+fn columns_where(fields: &[&PossibleKey], predicate: fn(&PossibleKey) -> bool) -> Vec<usize> {
+    let matching = fields.iter().filter(|field| predicate(field));
+    matching.flat_map(|field| field.columns.iter().copied()).collect()
 }

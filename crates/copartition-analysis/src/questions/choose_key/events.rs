@@ -1,115 +1,156 @@
+//! Stores the events of `choose-key` as a table, with one row per event and one column per field.
+//!
+//! A source delivers each event encoded in the key of a record. [`EventTable`] decodes a batch of
+//! them, and [`FieldNames`] gives each field the same column index in all batches.
+
 use hashbrown::HashMap;
 
 use crate::records::{Batch, KEY_SEPARATOR, RecordMetadata, event_fields, join_key};
 
-/// The fields by their names, in the order in which they first came.
+/// The largest number of distinct fields. Later fields are ignored, because their number is
+/// unbounded if the events use data, such as ids, as field names.
+const MAX_FIELDS: usize = 200;
+
+/// The memory of one value, excluding its bytes: its end offset, line number and weight.
+const VALUE_OVERHEAD_BYTES: usize = 24;
+
+/// Maps field names to column indexes, which are assigned in order of first appearance.
 #[derive(Default)]
 pub(super) struct FieldNames {
     names: Vec<String>,
     columns: HashMap<Vec<u8>, usize>,
-    is_closed: bool,
+    /// Whether new names are ignored, which is the case after [`restrict_to`](Self::restrict_to).
+    is_frozen: bool,
 }
 
-/// More fields are ignored: if field names are data, such as ids, their number has no limit.
-const MOST_FIELDS: usize = 200;
-
 impl FieldNames {
+    /// Returns the name of each column.
     pub(super) fn all(&self) -> &[String] {
         &self.names
     }
 
-    pub(super) fn column(&self, name: &str) -> Option<usize> {
+    pub(super) fn find_column(&self, name: &str) -> Option<usize> {
         self.columns.get(name.as_bytes()).copied()
     }
 
-    /// From now on, all fields but these are ignored.
-    pub(super) fn keep(&mut self, columns: &[usize]) {
+    /// Ignores all fields except those in `columns` from now on.
+    pub(super) fn restrict_to(&mut self, columns: &[usize]) {
         self.columns.retain(|_, column| columns.contains(column));
-        self.is_closed = true;
+        self.is_frozen = true;
     }
 
-    fn column_or_new(&mut self, name: &[u8]) -> Option<usize> {
-        let column = self.columns.get(name).copied();
-        if column.is_some() || self.is_closed || self.names.len() == MOST_FIELDS {
-            return column;
+    /// Returns the column of `name`, adding one if necessary, or `None` if the field is ignored.
+    fn find_or_add_column(&mut self, name: &[u8]) -> Option<usize> {
+        if let Some(&column) = self.columns.get(name) {
+            return Some(column);
         }
+        if self.is_frozen || self.names.len() == MAX_FIELDS {
+            return None;
+        }
+
+        let column = self.names.len();
         self.names.push(String::from_utf8_lossy(name).into_owned());
-        self.columns.insert(name.into(), self.names.len() - 1);
-        Some(self.names.len() - 1)
+        self.columns.insert(name.into(), column);
+        Some(column)
     }
 }
 
-/// The memory of a value besides its bytes: its end, its line and its weight.
-const ROW_BYTES: usize = 24;
-
-/// Events as a table, with a column per field. A column stores its values as the keys of a
-/// [`Batch`].
+/// A batch of events, stored by column.
 #[derive(Default)]
-pub(super) struct Events {
-    /// The weight and the line of each event.
-    rows: Vec<(u64, u64)>,
+pub(super) struct EventTable {
+    rows: Vec<EventRow>,
+    /// The values of each field, stored as the keys of a [`Batch`]. A missing value is a null key.
     columns: Vec<Batch>,
 }
 
-impl Events {
-    /// Reads the events that a source gave as its keys.
-    pub(super) fn from_batch(batch: &Batch, names: &mut FieldNames) -> Self {
-        let mut events = Self::default();
+/// The properties of an event other than its fields.
+#[derive(Clone, Copy)]
+struct EventRow {
+    /// The number of records that the event stands for.
+    weight: u64,
+    /// The event's line in the input.
+    line: u64,
+}
+
+impl EventRow {
+    /// Ends this event's record in `batch`, after its bytes were written to the batch's key buffer.
+    fn push_to(self, batch: &mut Batch, has_value: bool) {
+        batch.push(has_value, None, self.weight, self.line, RecordMetadata::default());
+    }
+}
+
+impl EventTable {
+    /// Decodes the events in the keys of `batch`, and adds their new fields to `field_names`.
+    pub(super) fn from_batch(batch: &Batch, field_names: &mut FieldNames) -> Self {
+        let mut table = Self::default();
         for record in batch.records() {
+            let row = EventRow { weight: record.weight, line: record.line };
             for (name, value) in event_fields(record.key.unwrap_or_default()) {
-                let Some(at) = names.column_or_new(name) else { continue };
-                while events.columns.len() <= at {
-                    events.columns.push(Batch::new());
-                }
-                if let Some(column) = events.columns.get_mut(at) {
-                    pad_with_nulls(column, &events.rows);
-                    // If a name occurs twice, the first value counts.
-                    if column.len() == events.rows.len() {
-                        let bytes = value.unwrap_or_default();
-                        column.key_buffer().extend_from_slice(bytes);
-                        let (weight, line) = (record.weight, record.line);
-                        // An empty value counts as missing, because CSV cannot leave a field out.
-                        let is_there = !bytes.is_empty();
-                        column.push(is_there, None, weight, line, RecordMetadata::default());
-                    }
+                if let Some(column_index) = field_names.find_or_add_column(name) {
+                    table.set_value(row, column_index, value.unwrap_or_default());
                 }
             }
-            events.rows.push((record.weight, record.line));
+            table.rows.push(row);
         }
-        events.columns.iter_mut().for_each(|column| pad_with_nulls(column, &events.rows));
-        events
+
+        for column in &mut table.columns {
+            pad_with_nulls(column, &table.rows);
+        }
+        table
     }
 
+    /// Stores one value of `row`, which is the event that will be added to `self.rows` next.
+    fn set_value(&mut self, row: EventRow, column_index: usize, value: &[u8]) {
+        while self.columns.len() <= column_index {
+            self.columns.push(Batch::new());
+        }
+        let Some(column) = self.columns.get_mut(column_index) else { return };
+        pad_with_nulls(column, &self.rows);
+
+        // If an event has the same field twice, only the first value counts.
+        if column.len() == self.rows.len() {
+            column.key_buffer().extend_from_slice(value);
+            // An empty value counts as missing, because CSV has no other way to omit a field.
+            row.push_to(column, !value.is_empty());
+        }
+    }
+
+    /// Returns the number of events.
     pub(super) fn len(&self) -> usize {
         self.rows.len()
     }
 
-    /// Returns about how many bytes they take.
-    pub(super) fn bytes(&self) -> usize {
-        let values = self.columns.iter().flat_map(|it| (0..it.len()).map(|row| it.key(row)));
-        values.map(|value| ROW_BYTES + value.map_or(0, <[u8]>::len)).sum()
+    /// Returns the approximate memory that the values take.
+    pub(super) fn estimated_bytes(&self) -> usize {
+        self.columns
+            .iter()
+            .flat_map(|column| (0..column.len()).map(|row| column.key(row)))
+            .map(|value| VALUE_OVERHEAD_BYTES + value.map_or(0, <[u8]>::len))
+            .sum()
     }
 
-    /// Returns the values of a field; `None` where no event here has it.
-    pub(super) fn column(&self, at: usize) -> Option<&Batch> {
-        self.columns.get(at)
+    /// Returns the values of a field. It may return `None` if no event in this table has the field.
+    pub(super) fn column(&self, column_index: usize) -> Option<&Batch> {
+        self.columns.get(column_index)
     }
 
-    /// Returns the key of each event, made of these fields.
-    pub(super) fn keys(&self, columns: &[usize]) -> Batch {
+    /// Returns one record per event, whose key is the event's values in these columns, joined with
+    /// [`KEY_SEPARATOR`].
+    pub(super) fn build_keys(&self, column_indexes: &[usize]) -> Batch {
         let mut keys = Batch::new();
-        for (row, (weight, line)) in self.rows.iter().enumerate() {
-            let values = columns.iter().map(|at| self.columns.get(*at)?.key(row));
-            let is_there = join_key(values, KEY_SEPARATOR, keys.key_buffer());
-            keys.push(is_there, None, *weight, *line, RecordMetadata::default());
+        for (row_index, row) in self.rows.iter().enumerate() {
+            let values =
+                column_indexes.iter().map(|&index| self.columns.get(index)?.key(row_index));
+            let has_key = join_key(values, KEY_SEPARATOR, keys.key_buffer());
+            row.push_to(&mut keys, has_key);
         }
         keys
     }
 }
 
-/// Appends a null for each event that did not have the column's field.
-fn pad_with_nulls(column: &mut Batch, rows: &[(u64, u64)]) {
-    for (weight, line) in rows.iter().skip(column.len()) {
-        column.push(false, None, *weight, *line, RecordMetadata::default());
+/// Appends nulls to `column` until it has a value for each of `rows`.
+fn pad_with_nulls(column: &mut Batch, rows: &[EventRow]) {
+    for row in rows.iter().skip(column.len()) {
+        row.push_to(column, false);
     }
 }

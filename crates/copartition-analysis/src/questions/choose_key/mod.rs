@@ -1,16 +1,23 @@
-//! `choose-key`: which field of some events, or which pair of fields, makes a good key.
+//! `choose-key`: finds the field, or the pair of fields, that makes the best key for some events.
 //!
-//! A good key has many values that repeat and spread evenly. It also never splits an **entity**:
-//! the thing whose records must stay in order, such as a customer. `chooser.rs` picks **candidate**
-//! keys from the first events and counts the load of each, and `result.rs` judges them.
+//! An **event** is a set of named fields, such as a CSV row or a JSON object. A **candidate** is a
+//! field or a combination of fields that could be the key. A good candidate has many values that
+//! repeat and spread evenly over the partitions. It also never **splits** an **entity**, which is
+//! the thing whose records must stay in order, such as a customer: all records of one entity get
+//! the same key.
+//!
+//! `chooser.rs` picks the candidates from the first events (the **sample**), `counters.rs` measures
+//! each candidate over all events, and `verdict.rs` rates and ranks them.
 
 mod chooser;
-mod entities;
+mod counters;
+mod entity_tracker;
 mod events;
 mod redaction;
 mod report;
 mod result;
 mod value_shapes;
+mod verdict;
 
 pub use chooser::{ChooseKeyAnalysis, ChooseKeyOptions};
 pub use result::{KeyChoice, KeyVerdict, PossibleKey};

@@ -1,59 +1,133 @@
-//! The names of fields where keys are redacted. A name comes from the input, and may itself be a value:
-//! the first row of a table without a header, or a member of a JSON object that maps ids to something.
-//! So a name is shown only if the events give a reason to take it for one.
+//! Decides which field names `choose-key` may show when the user asks to redact keys.
+//!
+//! A field name comes from the input, and may itself be sensitive data. That happens when the first
+//! row of a table without a header is read as the header, and when a JSON object uses ids as its
+//! field names. So a name is shown only if the events give a reason to believe that it really is a
+//! name. Any other name is replaced by a placeholder such as `(field 3)`.
 
 use hashbrown::{HashMap, HashSet};
 
-use super::events::Events;
+use super::events::EventTable;
 
-/// Returns the names to show. `given` are those that the user wrote, which stay.
-pub(super) fn shown_names(names: &[String], first: &[Events], given: &[&String]) -> Vec<String> {
-    let values = |field| {
-        let columns = first.iter().filter_map(move |events| events.column(field));
-        columns.flat_map(|column| (0..column.len()).filter_map(|row| column.key(row)))
-    };
-    let is_like_its_values = |(field, name): (usize, &String)| {
-        let name = name.as_bytes();
-        let has_sign = name.iter().any(is_sign_of_value);
-        values(field).any(|value| value == name || has_sign && shape(value).eq(shape(name)))
-    };
-    let is_unlike_its_values = |(field, name): (usize, &String)| {
-        let has_sign = |text: &[u8]| text.iter().any(is_sign_of_value);
-        let count = values(field).count();
-        count >= LEAST_VALUES && !has_sign(name.as_bytes()) && values(field).all(has_sign)
-            || count >= RARELY && RARELY * count_unique(values(field)) <= count
-    };
-    let fields = || names.iter().enumerate();
-    let header_may_be_data =
-        fields().any(is_like_its_values) || !fields().any(is_unlike_its_values);
-    let events: usize = first.iter().map(Events::len).sum();
-    // An id is a member of some events, and a field is one of nearly all.
-    let is_often_missing = |field| 10 * values(field).count() < 9 * events;
-    let levels: HashSet<&[u8]> =
-        names.iter().flat_map(|name| name.split('.')).map(str::as_bytes).collect();
-    let also_values: HashSet<&[u8]> =
-        (0..names.len()).flat_map(values).filter(|value| levels.contains(value)).collect();
-    let may_be_value = |name: &str| {
-        name.split('.').any(|level| {
-            // Logstash starts some names with `@`.
-            let letters = level.trim_start_matches('@').as_bytes();
-            letters.iter().any(is_sign_of_value) || also_values.contains(level.as_bytes())
-        })
-    };
-    let shown = |(field, name): (usize, &String)| {
-        let is_hidden = !given.contains(&name)
-            && (header_may_be_data || is_often_missing(field) || may_be_value(name));
-        if is_hidden { format!("{HIDDEN}{})", field + 1) } else { name.clone() }
-    };
-    fields().map(shown).collect()
+/// The start of the placeholder for a hidden name.
+const PLACEHOLDER_PREFIX: &str = "(field ";
+
+/// The number of values needed to conclude that all values of a field contain a digit or `@`. A
+/// higher number hides the names of more small inputs.
+const MIN_VALUES_FOR_PATTERN: usize = 20;
+
+/// If a field has at least this many values for each value that occurs only once, then a name that
+/// equals none of its values is unlikely to be data. A higher number hides more names.
+const MIN_VALUES_PER_UNIQUE_VALUE: usize = 100;
+
+/// The percentage of events that must have a field for its name to be shown. A real field is in
+/// nearly all events, while an id that is used as a field name is in only a few.
+const MIN_PRESENCE_PERCENT: usize = 90;
+
+/// Returns the name to show for each of `names`, based on the field's values in `sample`.
+///
+/// `explicit_names` are the names that the user typed, which are always shown. Any other name is
+/// hidden if the entire header may be data, if its field is often missing, or if the name itself
+/// looks like a value.
+pub(super) fn redact_field_names(
+    names: &[String],
+    sample: &[EventTable],
+    explicit_names: &[&String],
+) -> Vec<String> {
+    let header_may_be_data = header_may_be_data(names, sample);
+    let event_count: usize = sample.iter().map(EventTable::len).sum();
+    let levels_seen_as_values = find_levels_seen_as_values(names, sample);
+
+    let is_often_missing =
+        |column| 100 * column_values(sample, column).count() < MIN_PRESENCE_PERCENT * event_count;
+    let mut display_names = Vec::new();
+    for (column, name) in names.iter().enumerate() {
+        let is_hidden = !explicit_names.contains(&name)
+            && (header_may_be_data
+                || is_often_missing(column)
+                || looks_like_value(name, &levels_seen_as_values));
+        if is_hidden {
+            display_names.push(format!("{PLACEHOLDER_PREFIX}{})", column + 1));
+        } else {
+            display_names.push(name.clone());
+        }
+    }
+    display_names
 }
 
-/// Fewer values do not show what the values of a field look like.
-const LEAST_VALUES: usize = 20;
-/// If at most one value in this many is unique, a name that equals no value is unlikely to be data.
-const RARELY: usize = 100;
+/// Returns whether `name` is a placeholder such as `(field 3)`.
+pub(super) fn is_placeholder(name: &str) -> bool {
+    name.starts_with(PLACEHOLDER_PREFIX)
+}
 
-/// Counts the values that occur only once.
+/// Returns whether the names may be a row of data. They are trusted as a header only if no name
+/// resembles its field's values, and at least one name clearly differs from them.
+fn header_may_be_data(names: &[String], sample: &[EventTable]) -> bool {
+    let fields = || names.iter().map(String::as_bytes).enumerate();
+    fields().any(|(column, name)| resembles_values(name, sample, column))
+        || !fields().any(|(column, name)| differs_from_values(name, sample, column))
+}
+
+/// Returns whether `name` could be one of the values in `column`: it equals one, or it contains a
+/// digit or `@` and has the same punctuation as one.
+///
+/// The name `user-1` resembles the value `user-27`, and the name `user` does not.
+fn resembles_values(name: &[u8], sample: &[EventTable], column: usize) -> bool {
+    let name_has_digit_or_at = has_digit_or_at_sign(name);
+    column_values(sample, column).any(|value| {
+        value == name || (name_has_digit_or_at && punctuation(value).eq(punctuation(name)))
+    })
+}
+
+/// Returns whether there is evidence that `name` is not a value of `column`, assuming that it does
+/// not resemble any of those values.
+///
+/// `user` differs from 20 values such as `user-27`, because only the name has no digit. `status`
+/// differs from hundreds of `paid` and `sent`, because a value would almost surely occur again.
+/// `alice` above other names that each occur once shows no such evidence.
+fn differs_from_values(name: &[u8], sample: &[EventTable], column: usize) -> bool {
+    let values = || column_values(sample, column);
+    let value_count = values().count();
+
+    let only_values_have_digits = value_count >= MIN_VALUES_FOR_PATTERN
+        && !has_digit_or_at_sign(name)
+        && values().all(has_digit_or_at_sign);
+    if only_values_have_digits {
+        return true;
+    }
+    value_count >= MIN_VALUES_PER_UNIQUE_VALUE
+        && value_count >= MIN_VALUES_PER_UNIQUE_VALUE * count_unique(values())
+}
+
+/// Returns the dot-separated levels of `names` that also occur as a value of any field.
+fn find_levels_seen_as_values<'a>(names: &[String], sample: &'a [EventTable]) -> HashSet<&'a [u8]> {
+    let levels: HashSet<&[u8]> =
+        names.iter().flat_map(|name| name.split('.')).map(str::as_bytes).collect();
+    (0..names.len())
+        .flat_map(|column| column_values(sample, column))
+        .filter(|value| levels.contains(*value))
+        .collect()
+}
+
+/// Returns whether any level of `name` contains a digit or `@`, or also occurs as a value. That is
+/// true of `seen.4711`, and not of `customer.id` or `@timestamp`.
+fn looks_like_value(name: &str, levels_seen_as_values: &HashSet<&[u8]>) -> bool {
+    name.split('.').any(|level| {
+        // Logstash starts some names with `@`.
+        has_digit_or_at_sign(level.trim_start_matches('@').as_bytes())
+            || levels_seen_as_values.contains(level.as_bytes())
+    })
+}
+
+/// Returns the values of one field in all of `sample`, without the missing ones.
+fn column_values(sample: &[EventTable], column: usize) -> impl Iterator<Item = &[u8]> {
+    sample
+        .iter()
+        .filter_map(move |events| events.column(column))
+        .flat_map(|values| (0..values.len()).filter_map(|row| values.key(row)))
+}
+
+/// Counts the values that occur exactly once.
 fn count_unique<'a>(values: impl Iterator<Item = &'a [u8]>) -> usize {
     let mut counts: HashMap<&[u8], usize> = HashMap::new();
     for value in values {
@@ -62,19 +136,12 @@ fn count_unique<'a>(values: impl Iterator<Item = &'a [u8]>) -> usize {
     counts.values().filter(|count| **count == 1).count()
 }
 
-/// Whether a name is a placeholder such as `(field 3)`.
-pub(super) fn is_hidden(name: &str) -> bool {
-    name.starts_with(HIDDEN)
+/// Returns whether `text` has a digit or `@`. Ids and email addresses do, and names rarely do.
+fn has_digit_or_at_sign(text: &[u8]) -> bool {
+    text.iter().any(|byte| byte.is_ascii_digit() || *byte == b'@')
 }
 
-const HIDDEN: &str = "(field ";
-
-/// Ids and addresses have these, and names seldom do.
-const fn is_sign_of_value(byte: &u8) -> bool {
-    byte.is_ascii_digit() || *byte == b'@'
-}
-
-/// The signs of a text without its letters and digits.
-fn shape(text: &[u8]) -> impl Iterator<Item = &u8> {
+/// Returns the bytes of `text` that are neither ASCII letters nor digits.
+fn punctuation(text: &[u8]) -> impl Iterator<Item = &u8> {
     text.iter().filter(|byte| !byte.is_ascii_alphanumeric())
 }

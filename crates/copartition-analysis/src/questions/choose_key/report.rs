@@ -1,49 +1,46 @@
-//! The report of `choose-key`: the best key, then all keys in a table.
+//! Turns the result of `choose-key` into an exit status, a report and CSV.
+//!
+//! The report names the best key, and then shows two tables: each key's verdict, and the
+//! measurements behind those verdicts.
 
-use super::redaction::is_hidden;
+use super::redaction::is_placeholder;
 use super::result::{KeyChoice, KeyVerdict, PossibleKey};
 use super::value_shapes::MadeFrom;
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::report::{Report, Severity, TableColumn, TableRow, format_percent, shell_quote_option};
 use crate::status::Status;
 
-/// With fewer records a key cannot be judged.
-const LEAST_RECORDS: u64 = 100;
-/// Names of fields that say how many records a row stands for.
-const COUNTS: [&str; 3] = ["count", "records", "weight"];
+/// The number of records needed to recommend a key. With fewer, the status is "cannot tell".
+const MIN_RECORDS: u64 = 100;
+
+/// Field names which suggest that a row stands for several records, and says how many.
+const WEIGHT_FIELD_NAMES: [&str; 3] = ["count", "records", "weight"];
 
 impl AnalysisResult for KeyChoice {
     fn status(&self) -> Status {
-        if self.keys.is_empty() || self.records < LEAST_RECORDS {
-            Status::Unknown
-        } else {
-            Status::Passed
-        }
+        if self.best_key().is_some() { Status::Passed } else { Status::Unknown }
     }
 
-    fn to_report(&self, name: &str, most: usize) -> Report {
-        let (mood, verdict) = self.verdict();
+    fn to_report(&self, name: &str, max_rows: usize) -> Report {
+        let (severity, headline) = self.headline();
         let title = format!("A key for {name}");
-        let mut report = Report::new(title, verdict, mood).with_subject(name);
-        self.add_key_tables(&mut report, most, mood);
-        if let Some(best) = self.keys.first().filter(|_| mood != Severity::Unknown) {
-            self.add_next_steps(&mut report, best);
+        let mut report = Report::new(title, headline, severity).with_subject(name);
+
+        let best_key = self.best_key();
+        if best_key.is_some() {
+            self.add_verdict_table(&mut report, max_rows);
+            self.add_entity_note(&mut report);
         }
+        if !self.keys.is_empty() {
+            self.add_measurement_table(&mut report, max_rows);
+        }
+        if let Some(best_key) = best_key {
+            self.add_next_step(&mut report, best_key);
+            self.add_weight_field_step(&mut report);
+        }
+
         report.start_details();
-        report.add_heading("Columns");
-        let n = self.partitions;
-        report.add_facts([
-            ("values", "distinct keys; ~ marks an estimate".into()),
-            ("heaviest", "the busiest key's share of the records".into()),
-            (
-                "skew",
-                format!("the fullest of {n} partitions, divided by the average; placed like Java"),
-            ),
-            ("max partitions", "with more, the busiest key has more than an even share".into()),
-            ("missing", "records without the field, or with an empty one".into()),
-            ("over time", "how the values change with time, if they do".into()),
-            ("splits", "the share of the entity's values that get several keys".into()),
-        ]);
+        self.add_column_legend(&mut report);
         report
     }
 
@@ -56,8 +53,8 @@ impl AnalysisResult for KeyChoice {
             ["fields", "verdict", "distinct_keys", "heaviest_share", "skew", "most_partitions"];
         let rows = self.keys.iter().map(|key| {
             vec![
-                key.fields.join(","),
-                key.verdict.word().into(),
+                key.joined_fields(),
+                key.verdict.as_str().into(),
                 key.distinct_keys.to_string(),
                 key.heaviest_share.to_string(),
                 CsvTable::optional_cell(key.skew),
@@ -69,80 +66,103 @@ impl AnalysisResult for KeyChoice {
 }
 
 impl KeyChoice {
-    fn verdict(&self) -> (Severity, String) {
+    /// Returns the best key, or `None` if there is too little data to recommend one.
+    fn best_key(&self) -> Option<&PossibleKey> {
+        if self.records < MIN_RECORDS { None } else { self.keys.first() }
+    }
+
+    /// Returns the report's severity and its first line.
+    fn headline(&self) -> (Severity, String) {
+        let Some(best) = self.best_key() else {
+            return (Severity::Unknown, format!("cannot tell: too few records ({})", self.records));
+        };
+
+        let key = best.joined_fields();
         let partitions = match self.partitions {
             1 => "1 partition".into(),
-            n => format!("{n} partitions"),
+            count => format!("{count} partitions"),
         };
-        let Some(best) = self.keys.first().filter(|_| self.records >= LEAST_RECORDS) else {
-            let records = self.records;
-            return (Severity::Unknown, format!("cannot tell: too few records ({records})"));
-        };
-        let key = best.fields.join(",");
         match best.verdict {
-            KeyVerdict::Good if best.is_current() => {
+            KeyVerdict::Good if best.is_current_key() => {
                 (Severity::Ok, format!("the current key is a good key for {partitions}"))
             }
             KeyVerdict::Good => (Severity::Ok, format!("{key} is a good key for {partitions}")),
             KeyVerdict::Fair => {
-                let why = &best.sentence;
-                (Severity::Notice, format!("{key} is the best key here for {partitions}: {why}"))
+                let reason = &best.sentence;
+                (Severity::Notice, format!("{key} is the best key here for {partitions}: {reason}"))
             }
             KeyVerdict::Poor => (Severity::Notice, format!("no good key here for {partitions}")),
         }
     }
 
-    /// The verdicts, and below them the numbers side by side.
-    fn add_key_tables(&self, report: &mut Report, most: usize, mood: Severity) {
-        if self.keys.is_empty() {
-            return;
-        }
-        let shown = || self.keys.iter().take(most);
-        let verdict = |key: &PossibleKey| {
-            let verdict = format!("{}: {}", key.verdict.word(), key.sentence);
-            TableRow::Cells(vec![key.fields.join(","), verdict])
-        };
-        if mood != Severity::Unknown {
-            report.add_table(["key", "verdict"].map(TableColumn::text), shown().map(verdict));
-            report.add_omitted_count(
-                self.keys.len() + self.left_out,
-                most.min(self.keys.len()),
-                "keys",
-            );
-            self.add_entity_note(report);
-        }
+    /// Adds a table with the verdict of each key and the reason for it.
+    fn add_verdict_table(&self, report: &mut Report, max_rows: usize) {
+        let rows = self.keys.iter().take(max_rows).map(|key| {
+            let verdict = format!("{}: {}", key.verdict.as_str(), key.sentence);
+            TableRow::Cells(vec![key.joined_fields(), verdict])
+        });
+        report.add_table(["key", "verdict"].map(TableColumn::text), rows);
 
-        let mut columns = vec![TableColumn::text("key")];
-        let numbers = ["values", "heaviest", "skew", "max partitions", "missing"];
-        columns.extend(numbers.map(TableColumn::number));
-        columns.push(TableColumn::text("over time"));
-        columns.extend(
-            self.entity.iter().map(|entity| TableColumn::number(format!("splits {entity}"))),
-        );
-        let numbers = |key: &PossibleKey| {
-            let estimate = if key.keys_exact { "" } else { "~" };
-            let mut cells = vec![
-                key.fields.join(","),
-                format!("{estimate}{}", key.distinct_keys),
-                format_percent(key.heaviest_share),
-                key.skew.map_or_else(|| "-".into(), |skew| format!("{skew:.1}")),
-                key.most_partitions.to_string(),
-                format_percent(key.missing_share(self.records)),
-                key.made_from.map_or("-", MadeFrom::words).into(),
-            ];
-            let splits = || key.split_entities.map_or_else(|| "-".into(), format_percent);
-            cells.extend(self.entity.is_some().then(splits));
-            TableRow::Cells(cells)
-        };
-        report.add_table(columns, shown().map(numbers));
+        let total_count = self.keys.len() + self.left_out;
+        report.add_omitted_count(total_count, max_rows.min(self.keys.len()), "keys");
     }
 
+    /// Adds a table with the measurements of each key.
+    fn add_measurement_table(&self, report: &mut Report, max_rows: usize) {
+        let mut columns = vec![TableColumn::text("key")];
+        let number_headings = ["values", "heaviest", "skew", "max partitions", "missing"];
+        columns.extend(number_headings.map(TableColumn::number));
+        columns.push(TableColumn::text("over time"));
+        if let Some(entity) = &self.entity {
+            columns.push(TableColumn::number(format!("splits {entity}")));
+        }
+
+        let rows = self.keys.iter().take(max_rows).map(|key| self.to_measurement_row(key));
+        report.add_table(columns, rows);
+    }
+
+    fn to_measurement_row(&self, key: &PossibleKey) -> TableRow {
+        let estimate_marker = if key.keys_exact { "" } else { "~" };
+        let mut cells = vec![
+            key.joined_fields(),
+            format!("{estimate_marker}{}", key.distinct_keys),
+            format_percent(key.heaviest_share),
+            key.skew.map_or_else(|| "-".into(), |skew| format!("{skew:.1}")),
+            key.most_partitions.to_string(),
+            format_percent(key.missing_fraction(self.records)),
+            key.made_from.map_or("-", MadeFrom::label).into(),
+        ];
+        if self.entity.is_some() {
+            cells.push(key.split_entities.map_or_else(|| "-".into(), format_percent));
+        }
+        TableRow::Cells(cells)
+    }
+
+    /// Explains the columns of the measurement table.
+    fn add_column_legend(&self, report: &mut Report) {
+        let skew = format!(
+            "the fullest of {} partitions, divided by the average; placed like Java",
+            self.partitions
+        );
+        report.add_heading("Columns");
+        report.add_facts([
+            ("values", "distinct keys; ~ marks an estimate".into()),
+            ("heaviest", "the busiest key's share of the records".into()),
+            ("skew", skew),
+            ("max partitions", "with more, the busiest key has more than an even share".into()),
+            ("missing", "records without the field, or with an empty one".into()),
+            ("over time", "how the values change with time, if they do".into()),
+            ("splits", "the share of the entity's values that get several keys".into()),
+        ]);
+    }
+
+    /// Suggests `--entity`, unless the user has already named the entity.
     fn add_entity_note(&self, report: &mut Report) {
         let note = match &self.entity {
             Some(_) if !self.entity_assumed => return,
             Some(entity) => format!(
-                "{entity} is assumed to be what must stay in order. If it is something else: --entity \
-                 FIELD"
+                "{entity} is assumed to be what must stay in order. If it is something else: \
+                 --entity FIELD"
             ),
             None => {
                 "not known. Name the field whose records must stay in order: --entity FIELD".into()
@@ -151,27 +171,33 @@ impl KeyChoice {
         report.add_facts([("entity", note)]);
     }
 
-    fn add_next_steps(&self, report: &mut Report, best: &PossibleKey) {
-        if best.verdict == KeyVerdict::Poor {
-            if best.has_repeating_values() && best.most_partitions < u64::from(self.partitions) {
-                let fix = "send the busiest value to a topic of its own; or add a field to the key \
-                           (--key ONE,OTHER), if only records with the same two values need an order";
-                report.add_facts([("fix", fix.into())]);
+    /// Suggests the `spread` command for a usable key. If even the best key is poor and has a value
+    /// that overloads a partition, suggests how to deal with that value.
+    fn add_next_step(&self, report: &mut Report, best: &PossibleKey) {
+        if best.verdict != KeyVerdict::Poor {
+            let mut command = String::from("spread");
+            for field in &best.fields {
+                let name = if is_placeholder(field) { "NAME" } else { field };
+                command += &format!(" {}", shell_quote_option("--key-field", name));
             }
-        } else {
-            let fields =
-                best.fields.iter().map(|field| if is_hidden(field) { "NAME" } else { field });
-            let fields =
-                fields.map(|field| format!(" {}", shell_quote_option("--key-field", field)));
-            let command = format!("spread{}", fields.collect::<String>());
             report.add_next_step("the load of each partition with this key", command);
+        } else if best.has_repeating_values() && best.most_partitions < u64::from(self.partitions) {
+            let hint = "send the busiest value to a topic of its own; or add a field to the key \
+                        (--key ONE,OTHER), if only records with the same two values need an order";
+            report.add_facts([("fix", hint.into())]);
         }
-        let is_count = |key: &&PossibleKey| COUNTS.iter().any(|name| key.fields == [*name]);
-        if let Some(count) = self.keys.iter().find(is_count).map(|key| key.fields.concat()) {
-            let what = format!("if {count} is the number of records that a row stands for");
+    }
+
+    /// Suggests `--weight-field` if a field's name looks like a record count.
+    fn add_weight_field_step(&self, report: &mut Report) {
+        let weight_key = self
+            .keys
+            .iter()
+            .find(|key| WEIGHT_FIELD_NAMES.iter().any(|name| key.fields == [*name]));
+        if let Some(field) = weight_key.map(PossibleKey::joined_fields) {
             report.add_next_step(
-                what,
-                format!("choose-key {}", shell_quote_option("--weight-field", &count)),
+                format!("if {field} is the number of records that a row stands for"),
+                format!("choose-key {}", shell_quote_option("--weight-field", &field)),
             );
         }
     }

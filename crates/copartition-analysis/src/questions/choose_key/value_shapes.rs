@@ -1,26 +1,47 @@
+//! Classifies a field by the look of its values: timestamps, time-based ids, counters or amounts.
+//!
+//! `choose-key` needs this because the load alone is misleading. Timestamps and prices spread
+//! evenly over the partitions, but records with the same timestamp or price do not belong together.
+
 use serde::Serialize;
 
 use crate::arguments::parse_unsigned;
 use crate::questions::spread::looks_like_timestamp;
 use crate::records::Batch;
 
-/// How the values of a field change with time.
+/// The fraction of a field's values that must have a shape, such as "timestamp", for the field to
+/// be classified by that shape. A lower value tolerates more outliers.
+const MIN_SHAPE_FRACTION: f64 = 0.9;
+
+/// The largest fraction of a numeric field's values that may be non-integers, such as `9.99`,
+/// before the field counts as an amount whatever its name is. Some prices are integers, so it is
+/// below 1.
+const MAX_NON_INTEGER_FRACTION: f64 = 0.5;
+
+/// The endings of field names that suggest an id.
+const ID_SUFFIXES: [&str; 7] = ["id", "key", "no", "nr", "number", "code", "uuid"];
+
+/// The endings of field names that suggest an amount.
+const AMOUNT_SUFFIXES: [&str; 5] = ["amount", "price", "total", "quantity", "cost"];
+
+/// How the values of a field depend on time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum MadeFrom {
-    /// They are points in time, or dates.
+    /// The values are timestamps or dates.
     Time,
-    /// They are UUIDs of the versions 1, 6 or 7.
+    /// The values are time-based UUIDs, of version 1, 6 or 7.
     TimeUuid,
-    /// They are ULIDs.
+    /// The values are ULIDs.
     Ulid,
-    /// They are numbers that count up.
+    /// The values are increasing integers.
     Sequence,
 }
 
 impl MadeFrom {
-    pub(super) const fn words(self) -> &'static str {
+    /// Returns the text for the report's table.
+    pub(super) const fn label(self) -> &'static str {
         match self {
             Self::Time => "time",
             Self::TimeUuid => "time-based UUID",
@@ -30,111 +51,139 @@ impl MadeFrom {
     }
 }
 
-/// Whether numbers are amounts, not ids.
+/// How likely it is that a field holds amounts, such as prices, and not ids.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Amounts {
+pub(super) enum AmountLikelihood {
+    /// The values are not numbers, or the field is named like an id.
     #[default]
-    No,
-    /// Whole numbers in a field whose name is not that of an id.
-    Perhaps,
-    /// Fractions, or numbers in a field that is named like an amount.
-    Sure,
+    Unlikely,
+    /// The values are integers, and the field's name suggests neither an id nor an amount.
+    Possible,
+    /// The values are mostly non-integers, or are numbers in a field that is named like an amount.
+    Certain,
 }
 
-/// A field is of a kind if this share of its values is.
-const MOST: f64 = 0.9;
-/// A field has amounts if more than this share are fractions. Some prices are whole numbers.
-const LEAST_FRACTIONS: f64 = 0.5;
-/// What the names of fields with ids end in.
-const IDS: [&str; 7] = ["id", "key", "no", "nr", "number", "code", "uuid"];
-
-/// What the names of fields with amounts end in.
-const AMOUNTS: [&str; 5] = ["amount", "price", "total", "quantity", "cost"];
-
-/// Counts how many values of a field look like times, counters or amounts, to judge it as a key.
+/// Counts how many of a field's values have each shape. One value can have several shapes.
 #[derive(Default)]
 pub(super) struct ValueShapes {
-    values: u64,
+    /// The number of non-empty values.
+    total: u64,
     numbers: u64,
-    fractions: u64,
-    times: u64,
+    non_integers: u64,
+    timestamps: u64,
     time_uuids: u64,
     ulids: u64,
-    ascending: u64,
-    last: Option<u64>,
+    /// The number of unsigned integers that are greater than the value before them, or that do not
+    /// follow an unsigned integer.
+    increases: u64,
+    /// The previous value, if it was an unsigned integer.
+    previous_integer: Option<u64>,
 }
 
 impl ValueShapes {
-    pub(super) fn count<'a>(columns: impl Iterator<Item = &'a Batch>) -> Self {
-        let mut looks = Self::default();
-        columns.for_each(|column| looks.add(column));
-        looks
-    }
-
-    fn add(&mut self, column: &Batch) {
-        let values = (0..column.len()).filter_map(|row| column.key(row));
-        for value in values.filter(|value| !value.is_empty()) {
-            self.values += 1;
-            // Ids often count from 1000000000, which would be a time in 2001.
-            self.times += u64::from(looks_like_timestamp(value) && !value.starts_with(b"10"));
-            self.time_uuids += u64::from(is_time_uuid(value));
-            self.ulids += u64::from(is_ulid(value));
-            let decimal = std::str::from_utf8(value).ok().and_then(|text| text.parse::<f64>().ok());
-            self.numbers += u64::from(decimal.is_some());
-            self.fractions += u64::from(decimal.is_some_and(|decimal| decimal.fract() != 0.0));
-            let number = parse_unsigned(value);
-            self.ascending += u64::from(number.is_some() && number > self.last);
-            self.last = number;
+    /// Counts the values of one field, which are the keys of `batches`.
+    pub(super) fn count<'a>(batches: impl Iterator<Item = &'a Batch>) -> Self {
+        let mut shapes = Self::default();
+        for batch in batches {
+            let values = (0..batch.len()).filter_map(|row| batch.key(row));
+            for value in values.filter(|value| !value.is_empty()) {
+                shapes.add_value(value);
+            }
         }
+        shapes
     }
 
-    pub(super) fn made_from(&self) -> Option<MadeFrom> {
-        let kinds = [
-            (self.times, MadeFrom::Time),
+    fn add_value(&mut self, value: &[u8]) {
+        self.total += 1;
+
+        // Ids often count up from 1000000000, which is also a Unix time in 2001.
+        self.timestamps += u64::from(looks_like_timestamp(value) && !value.starts_with(b"10"));
+        self.time_uuids += u64::from(is_time_uuid(value));
+        self.ulids += u64::from(is_ulid(value));
+
+        let number = std::str::from_utf8(value).ok().and_then(|text| text.parse::<f64>().ok());
+        self.numbers += u64::from(number.is_some());
+        self.non_integers += u64::from(number.is_some_and(|number| number.fract() != 0.0));
+
+        let integer = parse_unsigned(value);
+        self.increases += u64::from(integer.is_some() && integer > self.previous_integer);
+        self.previous_integer = integer;
+    }
+
+    /// Returns how the values depend on time, if they do. Values such as `1796006766324` are times,
+    /// and `0, 1, 2, ...` is a sequence. Random (version 4) UUIDs have no pattern.
+    pub(super) fn time_pattern(&self) -> Option<MadeFrom> {
+        let patterns = [
+            (self.timestamps, MadeFrom::Time),
             (self.time_uuids, MadeFrom::TimeUuid),
             (self.ulids, MadeFrom::Ulid),
-            (self.ascending, MadeFrom::Sequence),
+            (self.increases, MadeFrom::Sequence),
         ];
-        kinds.into_iter().find_map(|(values, kind)| self.is_most(values).then_some(kind))
+        let (_, pattern) = patterns.into_iter().find(|&(count, _)| self.is_dominant(count))?;
+        Some(pattern)
     }
 
-    /// Returns whether the field of this name has amounts.
-    pub(super) fn amounts(&self, name: &str) -> Amounts {
-        let name = name.to_ascii_lowercase();
-        let ends_in = |ends: &[&str]| ends.iter().any(|end| name.ends_with(end));
-        match self.is_most(self.numbers) {
-            true if self.fractions as f64 > LEAST_FRACTIONS * self.values as f64 => Amounts::Sure,
-            true if ends_in(&AMOUNTS) => Amounts::Sure,
-            true if !ends_in(&IDS) => Amounts::Perhaps,
-            _ => Amounts::No,
+    /// Returns how likely it is that the field holds amounts. Values such as `12.99` are amounts
+    /// under any name. Integers are amounts in `quantity`, possibly in `age`, and not in `user_id`.
+    pub(super) fn amount_likelihood(&self, field_name: &str) -> AmountLikelihood {
+        if !self.is_dominant(self.numbers) {
+            return AmountLikelihood::Unlikely;
+        }
+
+        let name = field_name.to_ascii_lowercase();
+        let name_ends_with =
+            |suffixes: &[&str]| suffixes.iter().any(|suffix| name.ends_with(suffix));
+        let has_many_non_integers =
+            self.non_integers as f64 > MAX_NON_INTEGER_FRACTION * self.total as f64;
+        if has_many_non_integers || name_ends_with(&AMOUNT_SUFFIXES) {
+            AmountLikelihood::Certain
+        } else if name_ends_with(&ID_SUFFIXES) {
+            AmountLikelihood::Unlikely
+        } else {
+            AmountLikelihood::Possible
         }
     }
 
-    fn is_most(&self, values: u64) -> bool {
-        values > 0 && values as f64 >= MOST * self.values as f64
+    /// Returns whether `count` values of one shape are enough to classify the field.
+    fn is_dominant(&self, count: u64) -> bool {
+        count > 0 && count as f64 >= MIN_SHAPE_FRACTION * self.total as f64
     }
 }
 
-/// Whether a value is the text of a UUID whose version holds the time.
+/// Returns whether `value` is the text of a time-based UUID: `xxxxxxxx-xxxx-Vxxx-Nxxx-xxxxxxxxxxxx`
+/// with the version `V` 1, 6 or 7, and the standard variant `N`.
 fn is_time_uuid(value: &[u8]) -> bool {
-    let at = |place: usize| value.get(place).copied().unwrap_or_default();
-    value.len() == 36
-        && [8, 13, 18, 23].into_iter().all(|dash| at(dash) == b'-')
-        && matches!(at(14), b'1' | b'6' | b'7')
-        && matches!(at(19).to_ascii_lowercase(), b'8' | b'9' | b'a' | b'b')
+    const LENGTH: usize = 36;
+    const DASH_INDEXES: [usize; 4] = [8, 13, 18, 23];
+    const VERSION_INDEX: usize = 14;
+    const VARIANT_INDEX: usize = 19;
+
+    let byte_at = |index: usize| value.get(index).copied().unwrap_or_default();
+    value.len() == LENGTH
+        && DASH_INDEXES.into_iter().all(|index| byte_at(index) == b'-')
+        && matches!(byte_at(VERSION_INDEX), b'1' | b'6' | b'7')
+        && matches!(byte_at(VARIANT_INDEX).to_ascii_lowercase(), b'8' | b'9' | b'a' | b'b')
 }
 
-/// Whether a value is 26 digits of Crockford's base 32 whose first ten are a time since 2001. Other
-/// text of this length rarely is.
+/// Returns whether `value` is a ULID: 26 digits of Crockford's base 32, of which the first ten are
+/// a time in milliseconds between 2001 and 2039. Other text of that length rarely has such a time.
 fn is_ulid(value: &[u8]) -> bool {
+    const TIME_DIGITS: usize = 10;
+    const RANDOM_DIGITS: usize = 16;
+
+    let Some((time, random)) = value.split_first_chunk::<TIME_DIGITS>() else { return false };
+    let milliseconds =
+        time.iter().try_fold(0, |sum: u64, &byte| Some(sum << 5 | decode_base32_digit(byte)?));
+    random.len() == RANDOM_DIGITS
+        && random.iter().all(|&byte| decode_base32_digit(byte).is_some())
+        && milliseconds
+            .is_some_and(|milliseconds| looks_like_timestamp(&milliseconds.to_be_bytes()))
+}
+
+/// Returns the value of a digit of Crockford's base 32, in either case.
+fn decode_base32_digit(byte: u8) -> Option<u64> {
     const DIGITS: &[u8] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-    let digit = |byte: &u8| {
-        let byte = byte.to_ascii_uppercase();
-        DIGITS.iter().position(|digit| *digit == byte).map(|digit| digit as u64)
-    };
-    let Some((time, random)) = value.split_first_chunk::<10>() else { return false };
-    let time = time.iter().try_fold(0, |time: u64, byte| Some(time << 5 | digit(byte)?));
-    random.len() == 16
-        && random.iter().all(|byte| digit(byte).is_some())
-        && time.is_some_and(|time| looks_like_timestamp(&time.to_be_bytes()))
+
+    let upper_case = byte.to_ascii_uppercase();
+    DIGITS.iter().position(|digit| *digit == upper_case).map(|value| value as u64)
 }
