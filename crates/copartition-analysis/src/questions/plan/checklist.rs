@@ -1,94 +1,106 @@
-//! What to do when keys move.
+//! The step-by-step instructions that `plan` gives for a change that moves keys.
+//!
+//! There are two ways to make such a change. Migrating to a new topic moves the old records too,
+//! and is safe for every topic. Changing the topic in place is simpler, but leaves the old records
+//! on their old partitions, which breaks joins, compaction and Kafka Streams state.
 
 use serde::Serialize;
 
-use super::Partitioning;
+use super::partitioning::Partitioning;
 use crate::advice::{TopicMigration, in_place_steps};
 use crate::deprecated::HasDeprecatedForm;
 use crate::report::{Instruction, SuggestedCommand, shell_quote};
 
-/// What to do for one kind of topic.
+/// The steps for making the change to one kind of topic.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Checklist {
-    /// The kind of topic.
+    /// The kind of topic that the steps apply to.
     pub topic: &'static str,
-    /// The steps, in their order.
+    /// The steps, in order.
     pub steps: Vec<String>,
-    /// The same steps, with commands that a report completes from its input.
+    /// The steps in structured form, so that a report can fill in the user's input in each command.
     #[serde(skip)]
     pub(super) instructions: Vec<Instruction>,
 }
 
 impl Checklist {
     fn new(topic: &'static str, instructions: Vec<Instruction>) -> Self {
-        let mut steps = Vec::new();
-        for Instruction { text, command, .. } in &instructions {
-            steps.push(match command {
-                Some(command) => {
-                    format!("{text} Run: {}", command.to_command_line("-b BOOTSTRAP -t OLD"))
-                }
-                None => text.clone(),
-            });
-        }
+        let steps = instructions.iter().map(format_step).collect();
         Self { topic, steps, instructions }
     }
 }
 
+/// Returns an instruction as plain text, with placeholders for the input of its command.
+fn format_step(Instruction { text, command, .. }: &Instruction) -> String {
+    match command {
+        Some(command) => format!("{text} Run: {}", command.to_command_line("-b BOOTSTRAP -t OLD")),
+        None => text.clone(),
+    }
+}
+
 impl HasDeprecatedForm for Vec<Checklist> {
-    /// The first checklist is safe for every topic.
+    /// Returns only the steps of the first checklist, which are safe for every topic.
     fn as_deprecated(&self) -> impl Serialize {
         self.first().map(|checklist| &checklist.steps)
     }
 }
 
-/// Returns the steps for each kind of topic. The first ones are safe for every topic, since someone
-/// in a hurry reads no others. They are the only ones where partitions would be removed.
-pub(super) fn checklists(
+/// Returns the checklist for each kind of topic.
+///
+/// The migration to a new topic comes first, because it is safe even for a user who reads no
+/// further. It is the only checklist if the partition count shrinks, which Kafka cannot do in
+/// place.
+pub(super) fn build_checklists(
     from: Partitioning,
     to: Partitioning,
     is_compacted: Option<bool>,
 ) -> Vec<Checklist> {
-    let new_topic = new_topic(from, to, is_compacted);
+    let migration = build_migration_steps(from, to, is_compacted);
     if to.partition_count < from.partition_count {
-        return vec![Checklist::new("Any topic", new_topic)];
+        return vec![Checklist::new("Any topic", migration)];
     }
     vec![
-        Checklist::new("A topic that is joined, compacted or read by Kafka Streams", new_topic),
-        Checklist::new("Any other topic", in_place(from, to)),
+        Checklist::new("A topic that is joined, compacted or read by Kafka Streams", migration),
+        Checklist::new("Any other topic", build_in_place_steps(from, to)),
     ]
 }
 
-/// Returns the steps for a topic in which no record may stay on its old partition.
-fn new_topic(from: Partitioning, to: Partitioning, is_compacted: Option<bool>) -> Vec<Instruction> {
+/// Returns the steps that copy the records to a new topic, so that none stays on its old partition.
+fn build_migration_steps(
+    from: Partitioning,
+    to: Partitioning,
+    is_compacted: Option<bool>,
+) -> Vec<Instruction> {
     let partitioner = to.partitioner().name();
-    let topic_move = TopicMigration {
+    let migration = TopicMigration {
         partitioner: Some(partitioner),
         partition_count: to.partition_count.get(),
         is_compacted,
         preparations: vec![
             Instruction::new(
-                "Start these steps for each joined topic too, unless it has the partitioner and the partition count of NEW.",
+                "Start these steps for each joined topic too, unless it has the partitioner and \
+                 the partition count of NEW.",
             ),
             Instruction::new(
                 "Prepare each Kafka Streams application: it needs a new application.id and \
                  isolation.level=read_committed, and sends all its results again.",
             ),
         ],
-        producer_changes: vec![match_partitioner(from, to)],
+        producer_changes: vec![build_producer_step(from, to)],
         final_check: format!("verify -P {}", shell_quote(partitioner)),
         ..TopicMigration::default()
     };
-    topic_move.steps()
+    migration.steps()
 }
 
-/// Returns the steps for a topic that keeps its old records where they are.
-fn in_place(from: Partitioning, to: Partitioning) -> Vec<Instruction> {
+/// Returns the steps that change the existing topic, and leave its old records where they are.
+fn build_in_place_steps(from: Partitioning, to: Partitioning) -> Vec<Instruction> {
     let mut changes = Vec::new();
     if from.partition_count != to.partition_count {
         changes.push(Instruction::new(
-            "Set auto.offset.reset=earliest in the consumers, or they miss the first records of the new \
-             partitions.",
+            "Set auto.offset.reset=earliest in the consumers, or they miss the first records of \
+             the new partitions.",
         ));
         let command = format!(
             "kafka-topics.sh --bootstrap-server BROKER --alter --topic TOPIC --partitions {}",
@@ -99,18 +111,20 @@ fn in_place(from: Partitioning, to: Partitioning) -> Vec<Instruction> {
                 .with_command(SuggestedCommand::KafkaTool(command)),
         );
     }
-    if !from.has_the_rule_of(to) {
-        changes.push(match_partitioner(from, to));
+    if !from.has_same_rule(to) {
+        changes.push(build_producer_step(from, to));
     }
     in_place_steps(&changes)
 }
 
-fn match_partitioner(from: Partitioning, to: Partitioning) -> Instruction {
+/// Returns the step that makes all producers use the partitioner of `to`. Its command names the
+/// current client if that client is known and has to change.
+fn build_producer_step(from: Partitioning, to: Partitioning) -> Instruction {
     let client = match from.resolved.client {
-        Some(client) if !from.has_the_rule_of(to) => client.full_name(),
+        Some(client) if !from.has_same_rule(to) => client.full_name(),
         _ => "CLIENT".into(),
     };
-    let like = shell_quote(to.partitioner().name());
-    Instruction::new(format!("Make all producers match {like}, also idle jobs."))
-        .with_command(SuggestedCommand::WithoutInput(format!("settings {client} --like {like}")))
+    let target = shell_quote(to.partitioner().name());
+    Instruction::new(format!("Make all producers match {target}, also idle jobs."))
+        .with_command(SuggestedCommand::WithoutInput(format!("settings {client} --like {target}")))
 }

@@ -1,11 +1,17 @@
-//! Counts the keys that a change moves.
+//! Collects the keys of a topic for `plan`, and counts those that a change moves.
+//!
+//! A key's partitions before and after the change are computed from the key. If the input also says
+//! which partition each record is on, that is used in three ways: to infer the current partitioner,
+//! to exclude the records that another partitioner wrote, and to count **misplaced** records, which
+//! neither side of the change explains.
 
 use std::collections::BTreeMap;
 
-use copartition::{HashedInput, PartitionCount, Partitioner, Placement, Resolved, resolve};
+use copartition::{PartitionCount, Placement, Resolved, resolve};
 use hashbrown::HashMap;
 
-use super::{Flow, MovedKey, PlanCounts};
+use super::partitioning::Partitioning;
+use super::result::{Flow, MovedKey};
 use crate::clients::clients_using;
 use crate::error::{Error, ErrorKind};
 use crate::inference::{Inference, Verdict, infer, partitioner_name_for_rule};
@@ -19,34 +25,27 @@ use crate::records::{
     partition_range_error,
 };
 
-/// A partitioner with a partition count.
-#[derive(Clone, Copy, Debug)]
-pub struct Partitioning {
-    /// The partitioner, and what its name was resolved to.
-    pub resolved: Resolved,
-    /// The partition count.
-    pub partition_count: PartitionCount,
-}
-
-/// What moves when a topic's partition count or its producers' partitioner changes.
+/// Counts the keys that move when a topic's partition count or its partitioner changes.
 ///
-/// Memory is bounded: if there are too many keys, a sample of them is kept, each with all its records.
+/// Memory is bounded: if there are too many keys, a sample of the keys is kept, each with all its
+/// records.
 ///
 /// ```
 /// use copartition::{PartitionCount, resolve};
-/// use copartition_analysis::{MoveCounter, KeyDisplay, Partitioning};
+/// use copartition_analysis::{KeyDisplay, MoveCounter, Partitioning};
 ///
-/// let java = resolve("java")?;
-/// let side =
-///     |n| Ok::<_, copartition::Error>(Partitioning { resolved: java, partition_count: PartitionCount::try_from(n)? });
-/// let mut moves = MoveCounter::new(side(6)?, side(12)?);
+/// let resolved = resolve("java")?;
+/// let from = Partitioning { resolved, partition_count: PartitionCount::new(6).unwrap() };
+/// let to = Partitioning { resolved, partition_count: PartitionCount::new(12).unwrap() };
+/// let mut counter = MoveCounter::new(from, to);
 /// for key in ["user-1", "user-2", "user-3", "user-4"] {
-///     moves.add_key(Some(key.as_bytes()), 1);
+///     counter.add_key(Some(key.as_bytes()), 1);
 /// }
-/// let plan = moves.to_plan(&KeyDisplay::default());
+/// let plan = counter.to_plan(&KeyDisplay::default());
 ///
-/// // Twice the partitions: a key stays, or moves by 6.
-/// assert!(plan.flows.unwrap().iter().all(|flow| flow.to == flow.from || flow.to == flow.from + 6));
+/// // With twice the partitions, a key either stays or moves up by 6.
+/// let flows = plan.flows.unwrap();
+/// assert!(flows.iter().all(|flow| flow.to == flow.from || flow.to == flow.from + 6));
 /// assert_eq!(plan.totals.expected_share, 0.5);
 /// # Ok::<(), copartition::Error>(())
 /// ```
@@ -54,118 +53,138 @@ pub struct MoveCounter {
     pub(super) from: Partitioning,
     pub(super) to: Partitioning,
     pub(super) keys: KeyTable<KeyRecords>,
-    /// Whether an input was read, even one without keys.
-    pub(super) is_counted: bool,
-    /// Whether the topic is compacted; `None` if the input does not say.
+    /// Whether any input was read, even if it had no keys.
+    pub(super) has_input: bool,
+    /// Whether the topic is compacted, or `None` if the input does not say.
     pub(super) is_compacted: Option<bool>,
-    /// The records so far. The moves are counted at the end.
-    pub(super) counted: PlanCounts,
-    /// Whether the records told the partitioner before the change.
-    pub(super) is_found: bool,
-    /// The formula that placed the records, if no partitioner has it.
-    pub(super) unnamed_formula: Option<String>,
-    /// Which bytes of the keys it hashed: in Kafka's own topics, not all.
-    hashed: HashedForm,
+    /// The number of records so far, including those whose keys are not in the sample.
+    pub(super) record_count: u64,
+    pub(super) null_key_record_count: u64,
+    /// Whether the partitioner of `from` was inferred from the records.
+    pub(super) is_partitioner_inferred: bool,
+    /// The formula that explains the records, if it belongs to no known partitioner.
+    pub(super) custom_formula: Option<String>,
+    /// Which bytes of each key are hashed. Kafka's internal topics hash only a part of the key.
+    hashed_form: HashedForm,
 }
 
-/// The records of a key.
+/// The record counts of one key.
 #[derive(Default)]
 pub(super) struct KeyRecords {
-    all: u64,
-    /// How many are on each partition, as far as the source says.
-    on: BTreeMap<u32, u64>,
+    total: u64,
+    /// The number of records on each partition. Records without a known partition are not included.
+    by_partition: BTreeMap<u32, u64>,
 }
 
 impl HeapBytes for KeyRecords {
     fn heap_bytes(&self) -> usize {
-        /// A node has room for eleven.
-        const NODE: usize = 11 * size_of::<(u32, u64)>() + 16;
-        self.on.len().div_ceil(6) * NODE
+        /// The size of a `BTreeMap` node, which has room for eleven entries and a header.
+        const NODE_BYTES: usize = 11 * size_of::<(u32, u64)>() + 16;
+        /// The estimate assumes that nodes are about half full.
+        const ENTRIES_PER_NODE: usize = 6;
+
+        self.by_partition.len().div_ceil(ENTRIES_PER_NODE) * NODE_BYTES
     }
 }
 
 impl KeyRecords {
-    fn on(&self, partition: Option<u32>) -> u64 {
-        partition.and_then(|partition| self.on.get(&partition)).copied().unwrap_or(0)
+    /// Returns the number of records on the partition of `placement`, or 0 if it has none.
+    fn count_at(&self, placement: Placement) -> u64 {
+        let partition = assigned_partition(placement);
+        partition.and_then(|partition| self.by_partition.get(&partition)).copied().unwrap_or(0)
     }
 }
 
+/// Some records of one key, and where they go before and after the change.
+struct KeyRoute<'a> {
+    key: &'a [u8],
+    from: Placement,
+    to: Placement,
+    records: u64,
+}
+
 impl MoveCounter {
-    /// Starts with no keys.
+    /// Creates a counter without keys for the change from `from` to `to`.
     pub fn new(from: Partitioning, to: Partitioning) -> Self {
         Self::with_memory_limit([from, to], DEFAULT_KEY_MEMORY)
     }
 
-    /// The same with another limit than [`DEFAULT_KEY_MEMORY`] for the memory of the keys, in bytes.
+    /// Creates a counter that keeps at most `key_memory` bytes of keys, instead of
+    /// [`DEFAULT_KEY_MEMORY`].
     pub fn with_memory_limit([from, to]: [Partitioning; 2], key_memory: usize) -> Self {
         Self {
             from,
             to,
             keys: KeyTable::new(usize::MAX, key_memory),
-            is_counted: false,
+            has_input: false,
             is_compacted: None,
-            counted: PlanCounts::default(),
-            is_found: false,
-            unnamed_formula: None,
-            hashed: HashedForm::WholeKey,
+            record_count: 0,
+            null_key_record_count: 0,
+            is_partitioner_inferred: false,
+            custom_formula: None,
+            hashed_form: HashedForm::WholeKey,
         }
     }
 
-    /// Adds the keys of every record of a source. Only the key decides what moves. If the source
-    /// has the record's partition, it is compared with the partition of the key before the change.
+    /// Adds every record of `source`. The key determines what moves. If the source also has a
+    /// record's partition, that is compared with the key's partition before the change.
     ///
     /// # Errors
     ///
-    /// What the source finds malformed, and a partition that is outside `0 .. n` before the change,
-    /// with its line number.
+    /// Fails if the source is malformed, if a record lacks the input that a partitioner hashes, or
+    /// if a record's partition does not exist before the change. The error includes the location.
     pub fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
-        self.is_counted = true;
+        self.has_input = true;
         self.is_compacted = source.is_compacted().or(self.is_compacted);
+
         let mut batch = Batch::new();
         while source.read(&mut batch)? {
             for record in batch.records() {
-                for side in [self.from, self.to].into_iter().filter(Partitioning::has_another_input)
-                {
-                    place_record(side.partitioner(), record.key, side.partition_count)
-                        .map_err(|why| why.with_context(&source.location(record.line)))?;
+                // If a partitioner hashes something other than the key, the caller must supply that
+                // value as the key. Placing the record fails if the value is missing.
+                for side in [self.from, self.to] {
+                    if side.hashes_other_input() {
+                        place_record(side.partitioner(), record.key, side.partition_count)
+                            .map_err(|error| error.with_context(&source.location(record.line)))?;
+                    }
                 }
                 self.add_record(&record)
-                    .map_err(|why| Error::in_source(&source.location(record.line), why))?;
+                    .map_err(|message| Error::in_source(&source.location(record.line), message))?;
             }
         }
         Ok(())
     }
 
+    /// Validates and counts one record. Returns a message if its partition or weight is too large.
     fn add_record(&mut self, record: &Record<'_>) -> Result<(), String> {
-        let n = self.from.partition_count.get();
-        if let Some(why) =
-            record.partition.and_then(|partition| partition_range_error(partition, n))
+        if let Some(partition) = record.partition
+            && let Some(message) = partition_range_error(partition, self.from.partition_count.get())
         {
-            return Err(why);
+            return Err(message);
         }
-        checked_add_records(self.counted.records, record.weight)?;
-        self.count(record.key, record.partition, record.weight);
+        checked_add_records(self.record_count, record.weight)?;
+        self.count_records(record.key, record.partition, record.weight);
         Ok(())
     }
 
-    /// Adds records of a key, or without one.
+    /// Adds `records` records with this key, whose partitions are unknown. `None` is a null key.
     pub fn add_key(&mut self, key: Option<&[u8]>, records: u64) {
-        self.is_counted = true;
-        self.count(key, None, records);
+        self.has_input = true;
+        self.count_records(key, None, records);
     }
 
-    fn count(&mut self, key: Option<&[u8]>, partition: Option<u32>, records: u64) {
-        let counted = &mut self.counted;
-        counted.records = counted.records.saturating_add(records);
+    fn count_records(&mut self, key: Option<&[u8]>, partition: Option<u32>, records: u64) {
+        self.record_count = self.record_count.saturating_add(records);
         let Some(key) = key else {
-            counted.null_key_records = counted.null_key_records.saturating_add(records);
+            self.null_key_record_count = self.null_key_record_count.saturating_add(records);
             return;
         };
-        self.keys.update(key, |of_key| {
-            of_key.all = of_key.all.saturating_add(records);
+
+        self.keys.update(key, |key_records| {
+            key_records.total = key_records.total.saturating_add(records);
             if let Some(partition) = partition {
-                let here = of_key.on.entry(partition).or_default();
-                *here = here.saturating_add(records);
+                let count = key_records.by_partition.entry(partition).or_default();
+                *count = count.saturating_add(records);
             }
         });
     }
@@ -175,188 +194,213 @@ impl MoveCounter {
         self.keys.is_sampled()
     }
 
-    /// Takes the partitioner that wrote the records for the one before the change, where their
-    /// partitions tell it: for a caller that was told none. `is_kept` is whether the change keeps it.
+    /// Replaces the partitioner before the change with the one that wrote the records, if their
+    /// partitions identify it. Call this after reading if the user named no partitioner.
     ///
-    /// Of several that wrote them it is the one with the most records that the change is for.
-    pub fn infer_current_partitioner(&mut self, is_kept: bool) {
+    /// If `keeps_partitioner` is true, only the partition count changes, so the partitioner after
+    /// the change is replaced too. If several partitioners wrote the records, this picks the one
+    /// with the most records among those that the change affects.
+    pub fn infer_current_partitioner(&mut self, keeps_partitioner: bool) {
+        let inference = infer(&self.to_observed_topic());
+        if inference.verdict == Verdict::OtherBytes
+            && let Some(main_component) = inference.components.first()
+            && main_component.hashed_form.is_internal()
+        {
+            self.hashed_form = main_component.hashed_form;
+        }
+        self.custom_formula = inference.sole_custom_formula().map(|custom| custom.formula.clone());
+
+        let candidates: Vec<Partitioning> = find_writing_partitioners(&inference, self.hashed_form)
+            .into_iter()
+            .map(|resolved| Partitioning { resolved, ..self.from })
+            .collect();
+        let first_affected = candidates
+            .iter()
+            .find(|candidate| keeps_partitioner || !candidate.has_same_rule(self.to));
+        let Some(&current) = first_affected.or(candidates.first()) else { return };
+
+        self.from = current;
+        if keeps_partitioner {
+            self.to.resolved = current.resolved;
+        }
+        self.is_partitioner_inferred = true;
+    }
+
+    /// Returns the records with a known partition, in the form that inference takes.
+    fn to_observed_topic(&self) -> ObservedTopic {
         let mut observed =
             ObservedTopic::new(self.from.partition_count, ObservedTopic::MAX_INFERENCE_KEYS);
-        for (key, records) in self.keys.iter() {
-            for (partition, records) in &records.on {
-                observed.add_key(Some(key), *partition, *records, RecordMetadata::default());
+        for (key, key_records) in self.keys.iter() {
+            for (&partition, &records) in &key_records.by_partition {
+                observed.add_key(Some(key), partition, records, RecordMetadata::default());
             }
         }
-        let identified = infer(&observed);
-        let own = identified
-            .components
-            .first()
-            .map(|part| part.hashed_form)
-            .filter(|form| form.is_internal());
-        self.hashed =
-            own.filter(|_| identified.verdict == Verdict::OtherBytes).unwrap_or(self.hashed);
-        let tool = identified.tool.as_ref().and_then(|tool| resolve(tool.partitioner?).ok());
-        self.unnamed_formula = identified.sole_custom_formula().map(|it| it.formula.clone());
-        let written_by = written_by(&identified, self.hashed).into_iter().chain(tool);
-        let sides = written_by.map(|resolved| Partitioning { resolved, ..self.from });
-        let sides: Vec<Partitioning> = sides.collect();
-        let changes = |side: &&Partitioning| is_kept || !side.has_the_rule_of(self.to);
-        let Some(found) = sides.iter().find(changes).or(sides.first()) else { return };
-        self.from = *found;
-        if is_kept {
-            self.to.resolved = found.resolved;
-        }
-        self.is_found = true;
+        observed
     }
 
-    /// Fails if the records' partitions show that their keys are not what the partitioner hashes.
-    pub(super) fn require_fitting_keys(&self) -> Result<(), Error> {
-        let (by, mut evidence) = (self.from.partitioner(), HashedInputEvidence::default());
-        for (key, records) in self.keys.iter().filter(|_| self.from.has_another_input()) {
-            let wanted = assigned_partition(self.place(self.from, key));
-            for (at, records) in &records.on {
-                evidence.add(by, Some(key), wanted == Some(*at), *records);
+    /// Fails with "cannot tell" if the partitioner before the change hashes something other than
+    /// the key, and the records' partitions show that the input's keys are not that value.
+    pub(super) fn check_keys_are_hashed_input(&self) -> Result<(), Error> {
+        let partitioner = self.from.partitioner();
+        let mut evidence = HashedInputEvidence::default();
+        if self.from.hashes_other_input() {
+            for (key, key_records) in self.keys.iter() {
+                let expected = assigned_partition(self.place(self.from, key));
+                for (&partition, &records) in &key_records.by_partition {
+                    evidence.add(partitioner, Some(key), expected == Some(partition), records);
+                }
             }
         }
-        let why = evidence.inconclusive_reason(by);
-        why.map_or(Ok(()), |why| Err(Error::new(why).with_kind(ErrorKind::CannotTell)))
+
+        match evidence.inconclusive_reason(partitioner) {
+            Some(reason) => Err(Error::new(reason).with_kind(ErrorKind::CannotTell)),
+            None => Ok(()),
+        }
     }
 
+    /// Returns where `key` goes on one side of the change.
     fn place(&self, side: Partitioning, key: &[u8]) -> Placement {
-        self.hashed.place(side.partitioner(), Some(key), side.partition_count)
+        self.hashed_form.place(side.partitioner(), Some(key), side.partition_count)
     }
 
-    /// Counts the keys that would move if the topic got this partition count instead.
-    pub(super) fn keys_that_move_with(&self, count: PartitionCount) -> usize {
-        let to = Partitioning { partition_count: count, ..self.to };
+    /// Counts the keys that would move if the topic got `partition_count` partitions instead.
+    pub(super) fn count_keys_moved_by(&self, partition_count: PartitionCount) -> usize {
+        let to = Partitioning { partition_count, ..self.to };
         self.keys
             .iter()
             .filter(|(key, _)| self.place(self.from, key) != self.place(to, key))
             .count()
     }
 
-    /// Each key with where its records go before and after the change, and how many they are.
+    /// Returns the routes of all keys, including the keys that stay.
     ///
-    /// A key comes twice if several partitioners wrote it: only the records of the one that changes
-    /// move.
-    fn placed(&self) -> impl Iterator<Item = (&[u8], [Placement; 2], u64)> {
-        self.keys.iter().flat_map(|(key, records)| {
-            let placed = [self.from, self.to].map(|side| self.place(side, key));
-            let moving = self.moving(records, placed);
-            let staying = records.all - moving;
-            let moving = (moving > 0 || staying == 0).then_some((key, placed, moving));
-            moving.into_iter().chain((staying > 0).then_some((key, [placed[1]; 2], staying)))
+    /// A key has two routes if several partitioners wrote it. Only the records of the partitioner
+    /// that changes move. The others are counted as staying on the key's new partition.
+    fn routes(&self) -> impl Iterator<Item = KeyRoute<'_>> {
+        self.keys.iter().flat_map(|(key, key_records)| {
+            let from = self.place(self.from, key);
+            let to = self.place(self.to, key);
+            let affected = self.count_affected_records(key_records, from, to);
+            let unaffected = key_records.total - affected;
+
+            // A key whose records all have weight 0 still gets one route.
+            let affected_route = (affected > 0 || unaffected == 0).then_some(KeyRoute {
+                key,
+                from,
+                to,
+                records: affected,
+            });
+            let unaffected_route =
+                (unaffected > 0).then_some(KeyRoute { key, from: to, to, records: unaffected });
+            affected_route.into_iter().chain(unaffected_route)
         })
     }
 
-    /// Counts the records of a key that its partitioner before the change wrote. They are all if no
-    /// partitioner changes, or if it is not known who wrote them.
-    fn moving(&self, records: &KeyRecords, [from, to]: [Placement; 2]) -> u64 {
-        if from == to || self.from.has_the_rule_of(self.to) {
-            return records.all;
+    /// Counts the records of a key that the change affects: those that the old partitioner wrote.
+    /// `from` and `to` are the key's placements.
+    ///
+    /// All records count if the rule does not change, or if their partitions do not show which
+    /// partitioner wrote them.
+    fn count_affected_records(&self, records: &KeyRecords, from: Placement, to: Placement) -> u64 {
+        if from == to || self.from.has_same_rule(self.to) {
+            return records.total;
         }
-        let [before, after] = [from, to].map(|placement| records.on(assigned_partition(placement)));
-        match from {
-            Placement::Partition(_) if before + after > 0 => before,
-            _ => records.all - after,
+
+        let on_old_partition = records.count_at(from);
+        let on_new_partition = records.count_at(to);
+        if matches!(from, Placement::Partition(_)) && on_old_partition + on_new_partition > 0 {
+            on_old_partition
+        } else {
+            records.total - on_new_partition
         }
     }
 
-    /// Counts the records of the keys.
-    pub(super) fn keyed(&self) -> u64 {
-        self.keys.iter().fold(0, |sum, (_, records)| sum.saturating_add(records.all))
+    /// Counts the records of all keys that were kept.
+    pub(super) fn count_keyed_records(&self) -> u64 {
+        self.keys.iter().fold(0, |sum, (_, key_records)| sum.saturating_add(key_records.total))
     }
 
-    /// Counts the records that neither the partitioner before the change put where they are, nor the
-    /// new one.
-    pub(super) fn elsewhere(&self) -> u64 {
-        let elsewhere = self.keys.iter().map(|(key, records)| {
-            let Placement::Partition(before) = self.place(self.from, key) else {
-                return 0;
+    /// Counts the records that are neither where the old partitioner puts them nor, if the rule
+    /// changes, where the new one does.
+    pub(super) fn count_misplaced_records(&self) -> u64 {
+        let mut misplaced = 0;
+        for (key, key_records) in self.keys.iter() {
+            let Placement::Partition(old_partition) = self.place(self.from, key) else { continue };
+            // Some producers may already use a new rule, but none can use the new count yet.
+            let new_partition = if self.from.has_same_rule(self.to) {
+                None
+            } else {
+                assigned_partition(self.place(self.to, key))
             };
-            // A change of the count keeps the rule: then no record is where it goes yet.
-            let after = match self.from.has_the_rule_of(self.to) {
-                true => None,
-                false => assigned_partition(self.place(self.to, key)),
-            };
-            let known = [Some(before), after];
-            let others = records.on.iter().filter(|(on, _)| !known.contains(&Some(**on)));
-            others.map(|(_, records)| records).sum()
-        });
-        elsewhere.sum()
+
+            for (&partition, &records) in &key_records.by_partition {
+                if partition != old_partition && Some(partition) != new_partition {
+                    misplaced += records;
+                }
+            }
+        }
+        misplaced
     }
 
-    /// Returns the keys whose partition changes, in ascending order.
-    pub(super) fn moved_keys(&self, shown: &KeyDisplay) -> Vec<MovedKey> {
-        let mut moved: Vec<_> = self.placed().filter(|(_, [from, to], _)| from != to).collect();
-        moved.sort_unstable_by_key(|(key, ..)| *key);
-        let key = |(key, [from, to], records): (&[u8], [Placement; 2], u64)| MovedKey {
-            key: ShownKey::new(Some(key), shown),
-            from: assigned_partition(from),
-            to: assigned_partition(to),
-            records,
-        };
-        moved.into_iter().map(key).collect()
+    /// Returns the keys whose partition changes, in ascending order of their bytes.
+    pub(super) fn find_moved_keys(&self, key_display: &KeyDisplay) -> Vec<MovedKey> {
+        let mut moves: Vec<_> = self.routes().filter(|route| route.from != route.to).collect();
+        moves.sort_unstable_by_key(|route| route.key);
+        moves
+            .into_iter()
+            .map(|route| MovedKey {
+                key: ShownKey::new(Some(route.key), key_display),
+                from: assigned_partition(route.from),
+                to: assigned_partition(route.to),
+                records: route.records,
+            })
+            .collect()
     }
 
-    /// Returns how much goes where, for keys that have a partition before and after, in the order of
-    /// the partitions.
-    pub(super) fn flows(&self) -> Vec<Flow> {
+    /// Returns the number of keys and records for each pair of an old and a new partition, sorted
+    /// by those partitions. Keys without a partition on either side are not included.
+    pub(super) fn compute_flows(&self) -> Vec<Flow> {
         let mut flows: HashMap<(u32, u32), Flow> = HashMap::new();
-        for (_, placed, records) in self.placed() {
-            if let [Placement::Partition(from), Placement::Partition(to)] = placed {
+        for route in self.routes() {
+            if let (Placement::Partition(from), Placement::Partition(to)) = (route.from, route.to) {
                 let flow =
                     flows.entry((from, to)).or_insert(Flow { from, to, keys: 0, records: 0 });
                 flow.keys += 1;
-                flow.records = flow.records.saturating_add(records);
+                flow.records = flow.records.saturating_add(route.records);
             }
         }
+
         let mut flows: Vec<Flow> = flows.into_values().collect();
         flows.sort_unstable_by_key(|flow| (flow.from, flow.to));
         flows
     }
 }
 
-impl Partitioning {
-    pub(super) fn partitioner(self) -> &'static Partitioner {
-        self.resolved.partitioner
-    }
-
-    pub(super) fn place(self, key: Option<&[u8]>) -> Placement {
-        self.partitioner().place(key, self.partition_count)
-    }
-
-    fn has_another_input(&self) -> bool {
-        self.partitioner().hashed_input() != HashedInput::Key
-    }
-
-    /// Whether both can hash the same bytes of a record.
-    pub(super) fn has_the_input_of(self, other: Self) -> bool {
-        self.partitioner().hashed_input().can_equal(other.partitioner().hashed_input())
-    }
-
-    /// Whether one rule places the keys of both.
-    pub(super) fn has_the_rule_of(self, other: Self) -> bool {
-        match (self.partitioner().rule(), other.partitioner().rule()) {
-            (Some(rule), Some(its)) => rule.name() == its.name() && self.has_the_input_of(other),
-            _ => false,
-        }
-    }
-}
-
-/// Finds the partitioners that wrote a topic, each by its commonest client, the biggest share first.
-/// Empty where the records do not tell.
-fn written_by(identified: &Inference, hashed: HashedForm) -> Vec<Resolved> {
-    let is_told = matches!(
-        identified.verdict,
+/// Returns the partitioners that wrote a topic by hashing `hashed_form`, starting with the one that
+/// wrote the most records. Each rule is represented by its most common client. The partitioner of a
+/// tool that inference recognized comes last. The list is empty if the records identify none.
+fn find_writing_partitioners(inference: &Inference, hashed_form: HashedForm) -> Vec<Resolved> {
+    let has_identified_rule = matches!(
+        inference.verdict,
         Verdict::One
             | Verdict::Several
             | Verdict::OtherCount
             | Verdict::OtherBytes
             | Verdict::Mixture
     );
-    let parts = identified.components.iter().filter(|part| is_told && part.hashed_form == hashed);
-    let rules = parts.filter_map(|part| part.rule());
-    let known = rules.filter(|rule| rule.key_part().is_some() || !clients_using(rule).is_empty());
-    known.filter_map(|rule| resolve(partitioner_name_for_rule(rule)).ok()).collect()
+
+    let mut partitioners = Vec::new();
+    if has_identified_rule {
+        let rules = inference
+            .components
+            .iter()
+            .filter(|component| component.hashed_form == hashed_form)
+            .filter_map(|component| component.rule())
+            .filter(|rule| rule.key_part().is_some() || !clients_using(rule).is_empty());
+        partitioners.extend(rules.filter_map(|rule| resolve(partitioner_name_for_rule(rule)).ok()));
+    }
+    if let Some(name) = inference.tool.as_ref().and_then(|tool| tool.partitioner) {
+        partitioners.extend(resolve(name).ok());
+    }
+    partitioners
 }

@@ -1,9 +1,13 @@
-//! The wording of `plan`.
+//! Turns the result of `plan` into an exit status, a report and CSV.
+//!
+//! The report starts with a headline and a few **facts** (labeled lines) that matter for the
+//! decision. Its details have the checklists, the flows between partitions, the busiest keys that
+//! move, and the totals. A record is **misplaced** if neither side of the change explains its
+//! partition.
 
-use super::{
-    Checklist, Flow, MovedKey, Partitioning, Plan, PlanCounts, PlanSide, PlanTotals, Policies,
-    PolicyMet,
-};
+use super::checklist::Checklist;
+use super::partitioning::Partitioning;
+use super::result::{Flow, MovedKey, Plan, PlanCounts, PlanSide, PlanTotals, Policies, PolicyMet};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::defaults;
 use crate::inference::UNNAMED_FORMULA_HINT;
@@ -15,73 +19,45 @@ use crate::report::{
 };
 use crate::status::Status;
 
+/// The largest number of flows that are drawn as a diagram. With more, it is one block of color.
+const MAX_DRAWN_FLOWS: usize = 400;
+
+/// The largest number of flows that are listed in a table if they cannot be drawn.
+const MAX_LISTED_FLOWS: usize = 40;
+
+/// A line of the report: its label and its text.
+type Fact = (&'static str, String);
+
 impl AnalysisResult for Plan {
     fn status(&self) -> Status {
-        // Keys that move are expected here, not an error.
+        // Moving keys is the expected outcome of a change, so it never fails the check.
         match &self.totals.counted {
-            Some(counted) if counted.keys == 0 || counted.is_mostly_elsewhere() => Status::Unknown,
+            Some(counts) if counts.keys == 0 || counts.is_mostly_misplaced() => Status::Unknown,
             _ => Status::Passed,
         }
     }
 
-    fn to_report(&self, name: &str, most: usize) -> Report {
-        let PlanTotals { from, to, sentence, expected_share, counted, .. } = &self.totals;
-        let of = if name.is_empty() { String::new() } else { format!(" in {name}") };
-        let title = format!("What moves{of} from {} to {}", from.words(), to.words());
-        let is_notable =
-            matches!(counted, Some(PlanCounts { moved_keys: 0, elsewhere_records: 1.., .. }));
-        let mood = Severity::from_status(self.status(), is_notable);
-        let mut report = Report::new(title, sentence.clone(), mood).with_subject(name);
-        report.add_facts(self.facts().into_iter().chain(self.caution()));
+    fn to_report(&self, name: &str, max_rows: usize) -> Report {
+        let PlanTotals { from, to, sentence, counted, checklists, .. } = &self.totals;
+        let location = if name.is_empty() { String::new() } else { format!(" in {name}") };
+        let title = format!("What moves{location} from {} to {}", from.describe(), to.describe());
+        let has_notice = counted
+            .as_ref()
+            .is_some_and(|counts| counts.moved_keys == 0 && counts.elsewhere_records > 0);
+        let severity = Severity::from_status(self.status(), has_notice);
+
+        let mut report = Report::new(title, sentence.clone(), severity).with_subject(name);
+        report.add_facts(self.summary_facts().into_iter().chain(self.caution_fact()));
+
         report.start_details();
-        for Checklist { topic, instructions, .. } in &self.totals.checklists {
+        for Checklist { topic, instructions, .. } in checklists {
             report.add_heading(*topic);
             report.add_block(ReportBlock::Instructions(instructions.clone()));
         }
-        match counted {
-            None if *expected_share > 0.0 => {
-                let mut change = String::new();
-                // A topic tells by itself who wrote it.
-                if from.partitioner != defaults::PARTITIONER {
-                    change += &format!(" -P {}", shell_quote(from.partitioner));
-                }
-                if from.partitions != to.partitions {
-                    change += &format!(" --to {}", to.partitions);
-                }
-                if from.partitioner != to.partitioner {
-                    change += &format!(" --to-partitioner {}", shell_quote(to.partitioner));
-                }
-                report.add_next_step(
-                    "which keys of a topic move",
-                    format!("plan -b localhost:9092 -t TOPIC{change}"),
-                );
-            }
-            _ if self.totals.unnamed_formula.is_some() => {
-                report.add_next_step(UNNAMED_FORMULA_HINT, "split-keys")
-            }
-            Some(PlanCounts { elsewhere_records: 1.., .. }) => {
-                report.add_next_step("who writes this topic", "identify");
-            }
-            _ => {}
-        }
-        self.flows(&mut report);
-        self.keys(&mut report, most);
-        report.add_heading("Totals");
-        let numbers = counted.iter().flat_map(|counted| {
-            [
-                ("keys", counted.keys.to_string()),
-                ("moved keys", counted.moved_keys.to_string()),
-                ("records", counted.records.to_string()),
-                ("moved records", counted.moved_records.to_string()),
-                ("no key", format!("{} records", counted.null_key_records)),
-            ]
-        });
-        let policies = [
-            ("empty key", self.totals.empty_key.words()),
-            ("null key", self.totals.null_key.words()),
-        ];
-        let expected = ("expected", format!("{} of all keys", format_percent(*expected_share)));
-        report.add_facts(std::iter::once(expected).chain(numbers).chain(policies));
+        self.add_next_step(&mut report);
+        self.add_flows(&mut report);
+        self.add_moved_keys(&mut report, max_rows);
+        self.add_totals(&mut report);
         report
     }
 
@@ -101,206 +77,287 @@ impl AnalysisResult for Plan {
             let [from, to] = [moved.from, moved.to].map(CsvTable::optional_cell);
             vec![key, bytes, from, to, moved.records.to_string()]
         });
-        let [key, bytes] = self.shown.csv_columns();
+        let [key, bytes] = self.key_display.csv_columns();
         CsvTable::new([key, bytes, "from", "to", "records"], rows)
     }
 }
 
 impl Plan {
-    /// Returns what a reader who skips the checklists must still know.
-    fn caution(&self) -> Option<(&'static str, String)> {
-        let PlanTotals { from, to, checklists, .. } = &self.totals;
-        let risk = match to.partitions < from.partitions {
-            true => "Kafka cannot remove partitions, so you need a new topic",
-            false => {
-                "old records stay where they are, so keys can lose their order. Do not change a \
-                 topic that is joined, compacted or read by Kafka Streams: copy it to a new one"
-            }
-        };
-        let caution = format!("{risk}. The steps are in the details (--details)");
-        (!checklists.is_empty()).then_some(("careful", caution))
-    }
-
-    /// Adds what else matters for the decision.
-    fn facts(&self) -> Vec<(&'static str, String)> {
-        let PlanTotals { from, to, multiple_of, counts_that_move_less, counted, .. } = &self.totals;
-        if let Some(formula) = &self.totals.unnamed_formula {
-            let why = format!(
-                "code of your own placed them: {formula}. To see which keys move, run that code with the \
-                 old and the new settings"
+    /// Returns the facts below the headline that help to decide on the change.
+    fn summary_facts(&self) -> Vec<Fact> {
+        let PlanTotals { from, empty_key, null_key, .. } = &self.totals;
+        if let Some(formula) = &self.totals.custom_formula {
+            let reason = format!(
+                "code of your own placed them: {formula}. To see which keys move, run that code \
+                 with the old and the new settings"
             );
-            return vec![("why", why)];
+            return vec![("why", reason)];
         }
+
         let mut facts = Vec::new();
-        let is_found = self.totals.is_found;
-        if is_found && from.partitioner != defaults::PARTITIONER {
-            let found =
+        if self.totals.is_partitioner_inferred && from.partitioner != defaults::PARTITIONER {
+            let text =
                 format!("{}, found in these records (to name another: -P)", from.partitioner);
-            facts.push(("from", found));
+            facts.push(("from", text));
         }
-        if let Some(counted @ PlanCounts { elsewhere_records: 1.., moved_keys, .. }) = counted {
-            let why = "another partitioner or partition count wrote them";
-            facts.push(match (counted.is_mostly_elsewhere(), moved_keys) {
-                (true, _) if is_found => ("why", why.into()),
-                (true, _) => (
-                    "why",
-                    format!("{why}, or the producers ignore the key (to name the partitioner: -P)"),
-                ),
-                (_, 0) => ("why", why.into()),
-                _ => (
-                    "but",
-                    format!(
-                        "{} with {} partitions: {why}",
-                        counted.not_where(from.partitioner),
-                        from.partitions
-                    ),
-                ),
-            });
-        }
-        if let Some(n) = multiple_of {
-            let m = to.partitions;
-            let by = if m / n == 2 { format!("{n}") } else { format!("a multiple of {n}") };
-            let how =
-                format!("{m} is a multiple of {n}: a key stays on its partition or moves by {by}");
-            facts.push(("how", how));
-        }
-        if !counts_that_move_less.is_empty() {
-            let less = counts_that_move_less.iter().map(|less| {
-                let share = less.counted_share.unwrap_or(less.expected_share);
-                format!("{} partitions ({})", less.partitions, format_percent(share))
-            });
-            let less = less.collect::<Vec<_>>().join(", ");
-            facts.push(("better", format!("fewer keys move with {less}")));
-        }
-        let policies = [("empty key", &self.totals.empty_key), ("null key", &self.totals.null_key)];
-        for (what, policies) in policies {
-            let Policies { from, to } = policies;
-            // An empty key moves like other keys. Without a partition, nothing moves.
-            let is_placed = [from, to].iter().any(|it| it.placement != "unassigned");
-            if from.policy != to.policy && is_placed {
-                facts.push((what, policies.words()));
+        facts.extend(self.misplaced_records_fact());
+        facts.extend(self.multiple_fact());
+        facts.extend(self.better_counts_fact());
+        for (label, policies) in [("empty key", empty_key), ("null key", null_key)] {
+            if policies.has_notable_change() {
+                facts.push((label, policies.describe()));
             }
         }
         facts
     }
 
-    fn flows(&self, report: &mut Report) {
-        /// With more ribbons the drawing is one block of color.
-        const MOST_RIBBONS: usize = 400;
-        /// How many flows are listed if they cannot be drawn.
-        const MOST_FLOWS: usize = 40;
-        let Some(flows) = self.flows.as_ref().filter(|flows| !flows.is_empty()) else { return };
-        report.add_heading("From partition to partition");
-        let most = self.totals.from.partitions.max(self.totals.to.partitions);
-        if most as usize <= MAX_SHOWN_PARTITIONS && flows.len() <= MOST_RIBBONS {
-            let line = |&Flow { from, to, keys, records }: &Flow| PartitionFlow {
-                from,
-                to,
-                records: records,
-                keys,
-            };
-            return report.add_block(ReportBlock::Flows(flows.iter().map(line).collect()));
-        }
-        let mut moving: Vec<&Flow> = flows.iter().filter(|flow| flow.from != flow.to).collect();
-        order::sort_descending_by(&mut moving, |flow| flow.records);
-        let row = |flow: &&Flow| {
-            let cells = [flow.from.into(), flow.to.into(), flow.records, flow.keys];
-            TableRow::Cells(cells.iter().map(u64::to_string).collect())
+    /// Explains the misplaced records, if there are any.
+    fn misplaced_records_fact(&self) -> Option<Fact> {
+        const REASON: &str = "another partitioner or partition count wrote them";
+
+        let PlanTotals { from, counted, is_partitioner_inferred, .. } = &self.totals;
+        let counts = counted.as_ref().filter(|counts| counts.elsewhere_records > 0)?;
+
+        // In the first two cases, the headline already gives the number of misplaced records.
+        let fact = if counts.is_mostly_misplaced() && !is_partitioner_inferred {
+            let text =
+                format!("{REASON}, or the producers ignore the key (to name the partitioner: -P)");
+            ("why", text)
+        } else if counts.is_mostly_misplaced() || counts.moved_keys == 0 {
+            ("why", REASON.into())
+        } else {
+            let misplaced = counts.describe_misplaced(from.partitioner);
+            ("but", format!("{misplaced} with {} partitions: {REASON}", from.partitions))
         };
-        report.add_table(
-            ["from", "to", "records", "keys"].map(TableColumn::number),
-            moving.iter().take(MOST_FLOWS).map(row),
-        );
-        report.add_omitted_count(moving.len(), MOST_FLOWS, "flows");
+        Some(fact)
     }
 
-    /// The keys that move, those with the most records first.
-    fn keys(&self, report: &mut Report, most: usize) {
-        let mut moved: Vec<&MovedKey> = self.moved.iter().flatten().collect();
-        let most = most.min(MAX_SHOWN_KEYS);
-        if moved.len().min(most) == 0 {
+    /// Describes how keys move if the new partition count is a multiple of the old one.
+    fn multiple_fact(&self) -> Option<Fact> {
+        let old_count = self.totals.multiple_of?;
+        let new_count = self.totals.to.partitions;
+        let distance = if new_count / old_count == 2 {
+            old_count.to_string()
+        } else {
+            format!("a multiple of {old_count}")
+        };
+        let text = format!(
+            "{new_count} is a multiple of {old_count}: a key stays on its partition or moves by \
+             {distance}"
+        );
+        Some(("how", text))
+    }
+
+    /// Lists the partition counts that would move fewer keys, if there are any.
+    fn better_counts_fact(&self) -> Option<Fact> {
+        let suggestions = &self.totals.counts_that_move_less;
+        if suggestions.is_empty() {
+            return None;
+        }
+
+        let descriptions: Vec<_> = suggestions
+            .iter()
+            .map(|suggestion| {
+                let share = suggestion.counted_share.unwrap_or(suggestion.expected_share);
+                format!("{} partitions ({})", suggestion.partitions, format_percent(share))
+            })
+            .collect();
+        Some(("better", format!("fewer keys move with {}", descriptions.join(", "))))
+    }
+
+    /// Returns the warning that a reader who skips the checklists must still see.
+    fn caution_fact(&self) -> Option<Fact> {
+        let PlanTotals { from, to, checklists, .. } = &self.totals;
+        if checklists.is_empty() {
+            return None;
+        }
+
+        let risk = if to.partitions < from.partitions {
+            "Kafka cannot remove partitions, so you need a new topic"
+        } else {
+            "old records stay where they are, so keys can lose their order. Do not change a topic \
+             that is joined, compacted or read by Kafka Streams: copy it to a new one"
+        };
+        Some(("careful", format!("{risk}. The steps are in the details (--details)")))
+    }
+
+    /// Suggests the command that answers what this plan leaves open.
+    fn add_next_step(&self, report: &mut Report) {
+        let PlanTotals { counted, expected_share, custom_formula, .. } = &self.totals;
+        if counted.is_none() && *expected_share > 0.0 {
+            report.add_next_step("which keys of a topic move", self.format_command_for_topic());
+        } else if custom_formula.is_some() {
+            report.add_next_step(UNNAMED_FORMULA_HINT, "split-keys");
+        } else if counted.as_ref().is_some_and(|counts| counts.elsewhere_records > 0) {
+            report.add_next_step("who writes this topic", "identify");
+        }
+    }
+
+    /// Returns the `plan` command that applies this change to the records of a topic.
+    fn format_command_for_topic(&self) -> String {
+        let PlanTotals { from, to, .. } = &self.totals;
+        let mut command = String::from("plan -b localhost:9092 -t TOPIC");
+        // Without `-P`, the command infers the partitioner from the topic's records.
+        if from.partitioner != defaults::PARTITIONER {
+            command += &format!(" -P {}", shell_quote(from.partitioner));
+        }
+        if from.partitions != to.partitions {
+            command += &format!(" --to {}", to.partitions);
+        }
+        if from.partitioner != to.partitioner {
+            command += &format!(" --to-partitioner {}", shell_quote(to.partitioner));
+        }
+        command
+    }
+
+    /// Adds the flows between partitions: as a diagram if they are few, and otherwise as a table.
+    fn add_flows(&self, report: &mut Report) {
+        let Some(flows) = self.flows.as_ref().filter(|flows| !flows.is_empty()) else { return };
+        report.add_heading("From partition to partition");
+
+        let partition_count = self.totals.from.partitions.max(self.totals.to.partitions);
+        if partition_count as usize <= MAX_SHOWN_PARTITIONS && flows.len() <= MAX_DRAWN_FLOWS {
+            let diagram = flows.iter().map(|&Flow { from, to, keys, records }| PartitionFlow {
+                from,
+                to,
+                records,
+                keys,
+            });
+            report.add_block(ReportBlock::Flows(diagram.collect()));
             return;
         }
-        order::sort_descending_by(&mut moved, |key| key.records);
+
+        let mut moving: Vec<&Flow> = flows.iter().filter(|flow| flow.from != flow.to).collect();
+        order::sort_descending_by(&mut moving, |flow| flow.records);
+        let rows = moving.iter().take(MAX_LISTED_FLOWS).map(|flow| {
+            let cells = [flow.from.into(), flow.to.into(), flow.records, flow.keys];
+            TableRow::Cells(cells.iter().map(u64::to_string).collect())
+        });
+        report.add_table(["from", "to", "records", "keys"].map(TableColumn::number), rows);
+        report.add_omitted_count(moving.len(), MAX_LISTED_FLOWS, "flows");
+    }
+
+    /// Adds a table of the keys that move, starting with those that have the most records.
+    fn add_moved_keys(&self, report: &mut Report, max_rows: usize) {
+        let mut moved_keys: Vec<&MovedKey> = self.moved.iter().flatten().collect();
+        let max_rows = max_rows.min(MAX_SHOWN_KEYS);
+        if moved_keys.is_empty() || max_rows == 0 {
+            return;
+        }
+
+        order::sort_descending_by(&mut moved_keys, |moved| moved.records);
+        let rows = moved_keys.iter().take(max_rows).map(|moved| {
+            TableRow::Cells(vec![
+                format_optional_number(moved.from.map(i64::from)),
+                format_optional_number(moved.to.map(i64::from)),
+                moved.records.to_string(),
+                truncate_for_display(moved.key.to_text()),
+            ])
+        });
+        let number_columns = ["from", "to", "records"].map(TableColumn::number);
+
         report.add_heading("The busiest keys that move");
-        let row = |moved: &&MovedKey| {
-            let [from, to] =
-                [moved.from, moved.to].map(|it| format_optional_number(it.map(i64::from)));
-            let key = truncate_for_display(moved.key.to_text());
-            TableRow::Cells(vec![from, to, moved.records.to_string(), key])
-        };
-        let numbers = ["from", "to", "records"].map(TableColumn::number);
-        report.add_table(
-            numbers.into_iter().chain([TableColumn::key()]),
-            moved.iter().take(most).map(row),
-        );
-        report.add_omitted_count(moved.len(), most, "keys");
+        report.add_table(number_columns.into_iter().chain([TableColumn::key()]), rows);
+        report.add_omitted_count(moved_keys.len(), max_rows, "keys");
+    }
+
+    fn add_totals(&self, report: &mut Report) {
+        let PlanTotals { expected_share, counted, empty_key, null_key, .. } = &self.totals;
+        let mut facts =
+            vec![("expected", format!("{} of all keys", format_percent(*expected_share)))];
+        if let Some(counts) = counted {
+            facts.extend([
+                ("keys", counts.keys.to_string()),
+                ("moved keys", counts.moved_keys.to_string()),
+                ("records", counts.records.to_string()),
+                ("moved records", counts.moved_records.to_string()),
+                ("no key", format!("{} records", counts.null_key_records)),
+            ]);
+        }
+        facts.push(("empty key", empty_key.describe()));
+        facts.push(("null key", null_key.describe()));
+
+        report.add_heading("Totals");
+        report.add_facts(facts);
     }
 }
 
-pub(super) fn sentence(
-    counted: Option<&PlanCounts>,
+/// Returns the sentence that summarizes a plan. `counts` is `None` if no input was read.
+pub(super) fn format_headline(
+    counts: Option<&PlanCounts>,
     expected_share: f64,
     from: Partitioning,
 ) -> String {
     let expected = format!("{} of all keys are expected to move", format_percent(expected_share));
-    let Some(counted) = counted else {
-        return expected;
-    };
-    let &PlanCounts { keys, moved_keys, moved_records, sampled, keyed, .. } = counted;
+    let Some(counts) = counts else { return expected };
+    let &PlanCounts { keys, moved_keys, moved_records, sampled, keyed_records, .. } = counts;
+    let partitioner = from.partitioner().name();
+
     if keys == 0 {
         return format!("cannot tell which keys move, there are none: {expected}");
     }
-    let not_where = || counted.not_where(from.partitioner().name());
-    if counted.is_mostly_elsewhere() {
-        return format!("{}: cannot tell which keys move", not_where());
+    if counts.is_mostly_misplaced() {
+        return format!("{}: cannot tell which keys move", counts.describe_misplaced(partitioner));
     }
-    if moved_keys == 0 && counted.elsewhere_records > 0 {
-        return format!("no key moves, but {}", not_where());
+    if moved_keys == 0 && counts.elsewhere_records > 0 {
+        return format!("no key moves, but {}", counts.describe_misplaced(partitioner));
     }
+
+    let (sample_note, records_owner) =
+        if sampled { (" in a sample", "their") } else { ("", "the keyed") };
+    let verb = if moved_keys == 1 { "moves" } else { "move" };
+    let key_percent = format_percent(moved_keys as f64 / keys as f64);
+    let record_percent = format_percent(moved_records as f64 / keyed_records.max(1) as f64);
     format!(
-        "{moved_keys} of {keys} keys{} {} ({}), with {} of {} records",
-        if sampled { " in a sample" } else { "" },
-        if moved_keys == 1 { "moves" } else { "move" },
-        format_percent(moved_keys as f64 / keys as f64),
-        format_percent(moved_records as f64 / keyed.max(1) as f64),
-        if sampled { "their" } else { "the keyed" }
+        "{moved_keys} of {keys} keys{sample_note} {verb} ({key_percent}), with {record_percent} of \
+         {records_owner} records"
     )
 }
 
 impl PlanCounts {
-    /// Whether the partitioner before the change did not write this topic, so that the numbers of what
-    /// moves mean nothing.
-    fn is_mostly_elsewhere(&self) -> bool {
+    /// Returns whether more than half of the records with a key are misplaced. The assumed
+    /// partitioner then did not write this topic, so the counts of moved keys are meaningless.
+    fn is_mostly_misplaced(&self) -> bool {
         self.elsewhere_records > self.records.saturating_sub(self.null_key_records) / 2
     }
 
-    fn not_where(&self, partitioner: &str) -> String {
-        let Self { elsewhere_records, .. } = self;
-        let records = if self.sampled { self.keyed } else { self.records };
-        format!("{elsewhere_records} of {records} records are not where {partitioner} puts them")
+    /// Says how many records are not on the partition that `partitioner` gives them.
+    fn describe_misplaced(&self, partitioner: &str) -> String {
+        let misplaced = self.elsewhere_records;
+        let total = if self.sampled { self.keyed_records } else { self.records };
+        format!("{misplaced} of {total} records are not where {partitioner} puts them")
     }
 }
 
 impl Policies {
-    fn words(&self) -> String {
-        let [before, after] = [self.from.words(), self.to.words()];
-        match before == after {
-            true => format!("{before}, before and after"),
-            false => format!("before: {before}; after: {after}"),
+    /// Returns whether the change of policy deserves a mention. With an unchanged policy, an empty
+    /// key moves like any other key. If neither side assigns a partition, nothing can move.
+    fn has_notable_change(&self) -> bool {
+        let is_assigned = self.from.placement != "unassigned" || self.to.placement != "unassigned";
+        self.from.policy != self.to.policy && is_assigned
+    }
+
+    /// Describes where the key goes before and after the change.
+    fn describe(&self) -> String {
+        let before = self.from.describe();
+        let after = self.to.describe();
+        if before == after {
+            format!("{before}, before and after")
+        } else {
+            format!("before: {before}; after: {after}")
         }
     }
 }
 
 impl PlanSide {
-    fn words(&self) -> String {
+    fn describe(&self) -> String {
         format!("{} partitions by {}", self.partitions, self.partitioner)
     }
 }
 
 impl PolicyMet {
-    /// The partition, or who chooses it.
-    fn words(&self) -> String {
+    /// Returns the partition, or else the name of the policy that applies, such as `round robin`.
+    fn describe(&self) -> String {
         match self.partition {
             Some(partition) => format!("partition {partition}"),
             None => self.policy.rsplit(':').next().unwrap_or_default().replace('_', " "),

@@ -1,193 +1,196 @@
-//! The answer of `plan`.
+//! The result types of `plan`, which serialize to its JSON document.
 
 use serde::Serialize;
 
-use super::Checklist;
+use super::checklist::Checklist;
 use crate::deprecated;
 use crate::key::{KeyDisplay, ShownKey};
 
-/// What moves when a partition count or a partitioner changes.
+/// The result of `plan`: the keys that move when a partition count or a partitioner changes.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Plan {
-    /// The version of this shape.
+    /// The version of this JSON format.
     pub schema: u32,
-    /// The answer and its numbers.
+    /// The summary and its numbers.
     #[serde(flatten)]
     pub totals: PlanTotals,
-    /// How much goes from each partition to each, or stays. Absent without keys to count.
+    /// The keys and records for each pair of an old and a new partition, including those that stay.
+    /// Absent if no input was read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub flows: Option<Vec<Flow>>,
-    /// Every key that moves, in ascending order of their bytes. Absent without keys to count.
+    /// Every key that moves, in ascending order of its bytes. Absent if no input was read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub moved: Option<Vec<MovedKey>>,
+    /// How keys are shown, which determines the CSV header.
     #[serde(skip)]
-    pub(super) shown: KeyDisplay,
+    pub(super) key_display: KeyDisplay,
 }
 
-/// What is expected to move, and what was counted.
+impl Plan {
+    /// Returns whether only a sample was counted because the keys did not fit in memory.
+    pub fn needs_more_memory(&self) -> bool {
+        self.totals.counted.as_ref().is_some_and(|counts| counts.sampled)
+    }
+}
+
+/// The summary of a plan: what is expected to move, and what was counted in the input.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PlanTotals {
-    /// The count and the partitioner before the change.
+    /// The partition count and the partitioner before the change.
     pub from: PlanSide,
-    /// The count and the partitioner after it.
+    /// The partition count and the partitioner after the change.
     pub to: PlanSide,
-    /// What moves, in one sentence.
+    /// A one-sentence summary of what moves.
     pub sentence: String,
-    /// The share of all possible keys that moves, from 0 to 1. It is computed from the formulas,
-    /// not from the input; the empty key does not count.
+    /// The share of all possible non-empty keys that moves, from 0 to 1. It is computed from the
+    /// partitioners' formulas, not from the input.
     pub expected_share: f64,
-    /// The count before, if the count after is a multiple of it and the rule stays the same: then a
-    /// key stays or moves by a multiple of this. Else null.
+    /// The old partition count, if the new count is a multiple of it and the rule does not change.
+    /// A key then stays, or moves by a multiple of this number. Otherwise null.
     pub multiple_of: Option<u32>,
-    /// What was counted. Absent without keys to count.
+    /// The numbers that were counted in the input. Absent if no input was read.
     #[serde(flatten)]
     pub counted: Option<PlanCounts>,
-    /// What happens to an empty key.
+    /// Where a record with an empty key goes, before and after the change.
     pub empty_key: Policies,
-    /// What happens to a record without a key.
+    /// Where a record with a null key goes, before and after the change.
     #[serde(flatten, serialize_with = "deprecated::null_key")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: Policies,
-    /// Partition counts near the new one with which fewer keys move, the smallest share first. None
-    /// is below the old count.
+    /// Partition counts near the new count that would move fewer keys, with the smallest share
+    /// first. All of them are greater than the old count.
     pub counts_that_move_less: Vec<CountShare>,
-    /// What to do, for each kind of topic; empty where no key moves.
+    /// The steps for making the change, for each kind of topic. Empty if no key is expected to
+    /// move.
     #[serde(flatten, serialize_with = "deprecated::checklists")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub checklists: Vec<Checklist>,
-    /// Whether the records told the partitioner before the change, since nobody named one.
+    /// Whether the partitioner before the change was inferred from the records.
     #[serde(skip)]
-    pub(super) is_found: bool,
-    /// The formula that placed the records, if no partitioner has it.
+    pub(super) is_partitioner_inferred: bool,
+    /// The formula that explains the records, if it belongs to no known partitioner.
     #[serde(skip)]
-    pub(super) unnamed_formula: Option<String>,
+    pub(super) custom_formula: Option<String>,
 }
 
-/// A partitioner with a partition count.
+/// The partition count and the partitioner on one side of a change.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PlanSide {
     /// The partition count.
     pub partitions: u32,
-    /// The partitioner.
+    /// The partitioner's name.
     pub partitioner: &'static str,
-    /// The client that its name was resolved to; null where a rule was named.
+    /// The client that the requested name was resolved to; null if the name was that of a rule.
     #[serde(flatten, serialize_with = "deprecated::resolved_to")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub resolved_to: Option<String>,
-    /// Why the result may be wrong for the client's name: its version was not checked, or it leaves
-    /// the tool's back end open. It is null if there is no such doubt.
+    /// A warning that the result may be wrong, because the client's version was not checked or its
+    /// name does not say which back end the tool uses. Null if there is no such warning.
     pub version_note: Option<String>,
 }
 
-/// What was counted in an input; all of it is absent without keys to count.
+/// The numbers that were counted in the input. All of them are absent if no input was read.
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PlanCounts {
-    /// The distinct keys, including an empty one. Absent without keys to count, like the numbers
-    /// below.
+    /// The number of distinct keys, including the empty key. Like the other counts, it is absent if
+    /// no input was read.
     pub keys: usize,
-    /// The keys that move.
+    /// The number of keys that move.
     pub moved_keys: usize,
-    /// All records that were counted.
+    /// The total number of records.
     pub records: u64,
-    /// The records that move. Those that another partitioner wrote stay.
+    /// The number of records whose key moves, excluding those that another partitioner wrote.
     pub moved_records: u64,
-    /// The records without a key.
+    /// The number of records with a null key.
     #[serde(flatten, serialize_with = "deprecated::null_key_records")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
-    /// The records that are neither where the partitioner before the change puts them, nor where a new
-    /// one does: another partitioner or another partition count wrote them.
+    /// The number of records that are neither where the old partitioner puts them, nor where a new
+    /// partitioner does. They were written with another partitioner or partition count.
     pub elsewhere_records: u64,
-    /// Whether only a sample of the keys was counted, because there were too many: then the numbers
-    /// of keys, of moved records and of records elsewhere are those of the sample.
+    /// Whether there were too many keys, so that only a sample was counted. If so, keys,
+    /// moved_keys, moved_records and elsewhere_records describe the sample.
     pub sampled: bool,
-    /// The records of the keys that were counted.
+    /// The number of records of the keys that were counted.
     #[serde(skip)]
-    pub(super) keyed: u64,
+    pub(super) keyed_records: u64,
 }
 
-/// What happens to a kind of key before and after the change.
+/// Where records with a null key, or with an empty key, go before and after the change.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Policies {
-    /// Before the change.
+    /// The policy and its outcome before the change.
     pub from: PolicyMet,
-    /// After the change.
+    /// The policy and its outcome after the change.
     pub to: PolicyMet,
 }
 
 impl deprecated::HasDeprecatedForm for Policies {
     fn as_deprecated(&self) -> impl Serialize {
-        let [from, to] = [&self.from, &self.to].map(|met| PolicyMet {
-            policy: deprecated::policy(&met.policy),
-            placement: if met.placement == "unassigned" { "unkeyed" } else { met.placement },
-            partition: met.partition,
+        let [from, to] = [&self.from, &self.to].map(|side| PolicyMet {
+            policy: deprecated::policy(&side.policy),
+            placement: if side.placement == "unassigned" { "unkeyed" } else { side.placement },
+            partition: side.partition,
         });
         Self { from, to }
     }
 }
 
-/// What a partitioner does with a kind of key.
+/// A partitioner's policy for null keys or for empty keys, and the outcome of that policy.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PolicyMet {
     /// The policy, such as hashed or sticky.
     pub policy: String,
-    /// The result: partition, unassigned or refused.
+    /// The outcome: partition, unassigned or refused.
     pub placement: &'static str,
     /// The partition; null if none is assigned.
     pub partition: Option<u32>,
 }
 
-/// A partition count, and the share of all keys that moves to reach it.
+/// An alternative partition count, and the share of keys that a change to it would move.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct CountShare {
     /// The partition count.
     pub partitions: u32,
-    /// The share of all possible keys that moves, from 0 to 1.
+    /// The share of all possible keys that would move, from 0 to 1.
     pub expected_share: f64,
-    /// The share of the input's keys that moves; `None` without keys to count.
+    /// The share of the input's keys that would move, or `None` if there are no keys to count.
     #[serde(skip)]
     pub(super) counted_share: Option<f64>,
 }
 
-/// How much goes from one partition to another, or stays.
+/// The keys and records that go from one partition to another, or stay on the same partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Flow {
-    /// The partition before.
+    /// The partition before the change.
     pub from: u32,
-    /// The partition after.
+    /// The partition after the change.
     pub to: u32,
-    /// The distinct keys.
+    /// The number of distinct keys.
     pub keys: u64,
-    /// The records of those keys.
+    /// The number of records with those keys.
     pub records: u64,
 }
 
-/// A key that moves.
+/// A key whose partition changes.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct MovedKey {
-    /// The key, perhaps empty.
+    /// The key, which may be empty.
     #[serde(flatten)]
     pub key: ShownKey,
     /// The partition before the change; null if none is assigned.
     pub from: Option<u32>,
     /// The partition after the change; null if none is assigned.
     pub to: Option<u32>,
-    /// The key's records.
+    /// The number of records with this key.
     pub records: u64,
-}
-
-impl Plan {
-    /// Returns whether only a sample was counted because the keys did not fit in memory.
-    pub fn needs_more_memory(&self) -> bool {
-        self.totals.counted.as_ref().is_some_and(|counted| counted.sampled)
-    }
 }

@@ -1,0 +1,149 @@
+//! Builds the result of `plan` from a [`MoveCounter`].
+//!
+//! The **expected** numbers follow from the two partitioners and partition counts, and describe all
+//! possible keys. If records were read, the **counted** numbers for their keys are added.
+
+use copartition::{PartitionCount, Placement};
+
+use super::checklist::build_checklists;
+use super::expected_share::{expected_moved_share, find_counts_that_move_less};
+use super::move_counter::MoveCounter;
+use super::partitioning::Partitioning;
+use super::report::format_headline;
+use super::result::{CountShare, Plan, PlanCounts, PlanSide, PlanTotals, Policies, PolicyMet};
+use crate::answer::SCHEMA_VERSION;
+use crate::key::{KeyDisplay, assigned_partition, placement_kind};
+
+impl MoveCounter {
+    /// Returns the plan: the expected fraction of keys that moves and, if any input was read, the
+    /// actual keys that move.
+    pub fn to_plan(&self, key_display: &KeyDisplay) -> Plan {
+        let mut plan = self.to_expected_plan(key_display);
+        if !self.has_input {
+            return plan;
+        }
+
+        let moved = self.find_moved_keys(key_display);
+        let counts = PlanCounts {
+            keys: self.keys.len(),
+            moved_keys: moved.len(),
+            records: self.record_count,
+            moved_records: moved.iter().fold(0, |sum: u64, key| sum.saturating_add(key.records)),
+            null_key_records: self.null_key_record_count,
+            elsewhere_records: self.count_misplaced_records(),
+            sampled: self.is_sampled(),
+            keyed_records: self.count_keyed_records(),
+        };
+
+        let totals = &mut plan.totals;
+        totals.sentence = format_headline(Some(&counts), totals.expected_share, self.from);
+        totals.counted = Some(counts);
+        let suggestions = std::mem::take(&mut totals.counts_that_move_less);
+        totals.counts_that_move_less = self.confirm_suggested_counts(suggestions, moved.len());
+
+        plan.flows = Some(self.compute_flows());
+        plan.moved = Some(moved);
+        plan
+    }
+
+    /// Returns the plan for all possible keys, without the numbers from any records that were read.
+    pub(super) fn to_expected_plan(&self, key_display: &KeyDisplay) -> Plan {
+        let (from, to) = (self.from, self.to);
+        let expected_share = expected_moved_share(from, to);
+
+        let old_count = from.partition_count.get();
+        let new_count = to.partition_count.get();
+        let is_multiple =
+            new_count > old_count && new_count.is_multiple_of(old_count) && from.has_same_rule(to);
+
+        let checklists = if expected_share == 0.0 {
+            Vec::new()
+        } else {
+            build_checklists(from, to, self.is_compacted)
+        };
+
+        Plan {
+            schema: SCHEMA_VERSION,
+            totals: PlanTotals {
+                from: PlanSide::new(from),
+                to: PlanSide::new(to),
+                sentence: format_headline(None, expected_share, from),
+                expected_share,
+                multiple_of: is_multiple.then_some(old_count),
+                counted: None,
+                empty_key: Policies {
+                    from: PolicyMet::for_empty_key(from),
+                    to: PolicyMet::for_empty_key(to),
+                },
+                null_key: Policies {
+                    from: PolicyMet::for_null_key(from),
+                    to: PolicyMet::for_null_key(to),
+                },
+                counts_that_move_less: find_counts_that_move_less(from, to),
+                checklists,
+                is_partitioner_inferred: self.is_partitioner_inferred,
+                custom_formula: self.custom_formula.clone(),
+            },
+            flows: None,
+            moved: None,
+            key_display: *key_display,
+        }
+    }
+
+    /// Keeps the suggested partition counts that move fewer than `moved_key_count` of the actual
+    /// keys, with the fewest first. This is needed because real keys can differ greatly from the
+    /// expectation. Without any keys, all suggestions are kept.
+    fn confirm_suggested_counts(
+        &self,
+        suggestions: Vec<CountShare>,
+        moved_key_count: usize,
+    ) -> Vec<CountShare> {
+        let key_count = self.keys.len();
+        if key_count == 0 {
+            return suggestions;
+        }
+
+        let mut confirmed = Vec::new();
+        for mut suggestion in suggestions {
+            let Some(partition_count) = PartitionCount::new(suggestion.partitions) else {
+                continue;
+            };
+            let would_move = self.count_keys_moved_by(partition_count);
+            if would_move < moved_key_count {
+                suggestion.counted_share = Some(would_move as f64 / key_count as f64);
+                confirmed.push((would_move, suggestion));
+            }
+        }
+        confirmed.sort_by_key(|(would_move, _)| *would_move);
+        confirmed.into_iter().map(|(_, suggestion)| suggestion).collect()
+    }
+}
+
+impl PlanSide {
+    fn new(side: Partitioning) -> Self {
+        Self {
+            partitions: side.partition_count.get(),
+            partitioner: side.partitioner().name(),
+            resolved_to: side.resolved.client.map(ToString::to_string),
+            version_note: side.resolved.version_note.map(|note| note.to_string()),
+        }
+    }
+}
+
+impl PolicyMet {
+    fn for_empty_key(side: Partitioning) -> Self {
+        Self::new(side.partitioner().empty_key().to_string(), side.place(Some(b"")))
+    }
+
+    fn for_null_key(side: Partitioning) -> Self {
+        Self::new(side.partitioner().null_key().to_string(), side.place(None))
+    }
+
+    fn new(policy: String, placement: Placement) -> Self {
+        Self {
+            policy,
+            placement: placement_kind(placement),
+            partition: assigned_partition(placement),
+        }
+    }
+}
