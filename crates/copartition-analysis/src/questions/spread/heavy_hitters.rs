@@ -1,59 +1,76 @@
-use super::key_counts::{Hint, KeyCounts};
+//! Finds the keys with the most records when there are too many distinct keys to count them all.
+//!
+//! [`KeySketch`](super::key_sketch::KeySketch) uses this once it exceeds its limits.
 
-/// The keys with the most records, in bounded memory and with a guaranteed error: Space-Saving
-/// (Metwally, Agrawal, El Abbadi 2005), but the lighter half of the counted keys is removed at once
-/// (Anderson et al. 2017), so that each record needs only one look-up.
+use super::key_counts::{KeyCounts, LookupHint};
+
+/// The keys with the most records, counted in bounded memory and with a bounded error.
 ///
-/// A counted key has between `records` and `records + unseen` records; any other key has at most
-/// [`floor`](Self::floor). With m keys kept and N records, the floor is at most N / m: each time it
-/// rises by some number, at least m counted keys have that many records and lose them.
-pub(super) struct HeavyKeys {
+/// This is the Space-Saving algorithm (Metwally, Agrawal, El Abbadi 2005), except that the lighter
+/// half of the tracked keys is evicted at once (Anderson et al. 2017), so that each record needs
+/// only one lookup.
+///
+/// A tracked key has between `records` and `records + max_uncounted` records, and an untracked key
+/// has at most [`max_untracked_records`](Self::max_untracked_records). With m keys kept out of N
+/// records, that bound is at most N / m: whenever it rises by some amount, at least m tracked keys
+/// each have that many records above it, and those records cannot raise it again.
+pub(super) struct HeavyHitters {
+    /// The tracked keys.
     pub(super) counts: KeyCounts,
+    /// The largest number of keys that survive an eviction. The table may grow to twice this.
     max_keys: usize,
+    /// The memory use of `counts` above which keys are evicted.
     max_bytes: usize,
-    /// The most records that a key without a count can have.
-    pub(super) floor: u64,
+    /// An upper bound on the records of any key that is not in `counts`.
+    pub(super) max_untracked_records: u64,
 }
 
-impl HeavyKeys {
-    /// Starts with the heaviest of the keys, all of whose records were seen.
-    pub(super) fn from_exact_counts(all: &KeyCounts, max_keys: usize, max_bytes: usize) -> Self {
-        let mut heavy =
-            Self { counts: KeyCounts::with_hasher_of(all), max_keys, max_bytes, floor: 0 };
-        heavy.raise_floor(all);
-        for counted in all.iter().filter(|counted| counted.records > heavy.floor) {
-            heavy.counts.add_all_of(&counted);
+impl HeavyHitters {
+    /// Starts with the heaviest keys of a table that has counted every record so far.
+    pub(super) fn from_exact_counts(exact: &KeyCounts, max_keys: usize, max_bytes: usize) -> Self {
+        let counts = KeyCounts::with_same_hasher(exact);
+        let mut hitters = Self { counts, max_keys, max_bytes, max_untracked_records: 0 };
+        hitters.max_untracked_records = hitters.eviction_threshold(exact);
+
+        for counted in exact.iter() {
+            if counted.records > hitters.max_untracked_records {
+                hitters.counts.add_counted(&counted);
+            }
         }
-        heavy
+        hitters
     }
 
+    /// Adds records of a key. `hash` is the key's [`KeyCounts::hash`].
     #[inline]
     pub(super) fn add(&mut self, key: &[u8], hash: u64, records: u64, partition: Option<u32>) {
-        self.counts.add(key, hash, Hint::NONE, records, partition, self.floor);
-        if self.counts.len() > 2 * self.max_keys || self.counts.memory() > self.max_bytes {
-            self.keep_heaviest();
+        let max_uncounted = self.max_untracked_records;
+        self.counts.add(key, hash, LookupHint::NONE, records, partition, max_uncounted);
+        if self.counts.len() > 2 * self.max_keys || self.counts.memory_bytes() > self.max_bytes {
+            self.evict_lighter_half();
         }
     }
 
     #[cold]
-    fn keep_heaviest(&mut self) {
-        let counts = std::mem::take(&mut self.counts);
-        self.raise_floor(&counts);
-        self.counts = counts;
-        let floor = self.floor;
-        self.counts.retain(|key| key.records.saturating_add(key.unseen) > floor);
+    fn evict_lighter_half(&mut self) {
+        let threshold = self.eviction_threshold(&self.counts);
+        self.max_untracked_records = threshold;
+        self.counts.retain(|counted| counted.max_records() > threshold);
     }
 
-    /// The heaviest removed key sets the floor, and keys with the same number of records are
-    /// removed too.
-    fn raise_floor(&mut self, all: &KeyCounts) {
-        let mut at_most: Vec<u64> =
-            all.iter().map(|key| key.records.saturating_add(key.unseen)).collect();
-        let kept = self.max_keys.min(at_most.len() / 2);
-        if kept < at_most.len() {
-            let (_, &mut floor, _) =
-                at_most.select_nth_unstable_by(kept, |one, other| other.cmp(one));
-            self.floor = self.floor.max(floor);
+    /// Returns the record count that a key of `counts` must exceed to be kept.
+    ///
+    /// This is the count of the heaviest key to be evicted, so keys that tie with it are evicted
+    /// too. The threshold never decreases.
+    fn eviction_threshold(&self, counts: &KeyCounts) -> u64 {
+        let mut upper_bounds: Vec<u64> =
+            counts.iter().map(|counted| counted.max_records()).collect();
+        if upper_bounds.is_empty() {
+            return self.max_untracked_records;
         }
+
+        let kept_keys = self.max_keys.min(upper_bounds.len() / 2);
+        let (_, &mut heaviest_evicted, _) =
+            upper_bounds.select_nth_unstable_by(kept_keys, |left, right| right.cmp(left));
+        self.max_untracked_records.max(heaviest_evicted)
     }
 }

@@ -1,28 +1,32 @@
+//! The "Key health" checklist of `spread`: whether a topic's keys are suitable for partitioning.
+//!
+//! [`check_key_health`] runs one check per [`KeyAspect`] on the [`KeyStatistics`] that
+//! `SpreadCounter` has collected. `skew_cause` reuses the advice of a failed check as its hint.
+
 use copartition::Placement;
-use copartition::key::{Candidate, candidates};
 use serde::Serialize;
 
+use super::form_counts::FormCounts;
 use super::key_weight::KeyWeight;
+use super::record_counts::{MIN_RECORDS_TO_JUDGE, fraction};
 use crate::clients::EMPTY_KEYS_HINT;
-use crate::forms::NumberRanges;
-use crate::key::{KeyBody, KeyForm, PrefixDetection, uuid_version};
 use crate::report::format_percent;
 
-/// A finding about one aspect of the keys. Its sentences contain no keys.
+/// The result of checking one aspect of a topic's keys. Its text never contains a key.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct KeyHealth {
     /// What was checked.
     pub aspect: KeyAspect,
-    /// The result.
+    /// Whether the check passed.
     pub state: KeyState,
-    /// What was found, in words.
+    /// A description of what was found.
     pub verdict: String,
-    /// What to do about it, in words; null if there is nothing to do.
+    /// A suggested fix; null if there is nothing to do.
     pub advice: Option<String>,
 }
 
-/// What is checked.
+/// A property of a topic's keys that `spread` checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -35,17 +39,17 @@ pub enum KeyAspect {
     Stability,
     /// Whether records have a key.
     Missing,
-    /// Whether keys are not empty.
+    /// Whether any key is empty.
     Empty,
-    /// Whether keys are a text such as `null`, which a program wrote in place of a null key.
+    /// Whether any key is text such as `null`, which a program wrote in place of a null key.
     NullLike,
     /// Whether all keys have the same encoding.
     Encoding,
 }
 
 impl KeyAspect {
-    /// Returns the aspect for people.
-    pub(super) const fn words(self) -> &'static str {
+    /// Returns the aspect's label in a report.
+    pub(super) const fn label(self) -> &'static str {
         match self {
             Self::Cardinality => "number of keys",
             Self::Evenness => "hot keys",
@@ -58,371 +62,304 @@ impl KeyAspect {
     }
 }
 
-/// The result for an aspect.
+/// The outcome of checking one aspect of the keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum KeyState {
-    /// As it should be.
+    /// No problem was found.
     Fine,
-    /// Something may have to change.
+    /// A problem was found, which may need a fix.
     Poor,
-    /// There are too few records, or they do not show this.
+    /// There are too few records, or the records cannot show this aspect.
     CannotTell,
 }
 
-/// With fewer keyed records it is not known how many keys there are, and whether they repeat.
-pub(super) const LEAST_RECORDS: u64 = 100;
-/// With fewer keys per partition, the fullest partition has 50 % more than the average by chance
-/// alone.
-const LEAST_PER_PARTITION: f64 = 10.0;
-/// Kafka cannot remove partitions from a topic.
-const FEWER_PARTITIONS: &str =
-    "use a key with more values, or a new topic with fewer partitions, or accept it";
-/// If this share of the keys is of one kind, all are said to be.
-const MOST: f64 = 0.9;
-/// Fewer keys of a second kind do not count as a second encoding.
-const FEW: f64 = 0.01;
+/// The number of keys per partition that an even load needs. With fewer keys, the fullest
+/// partition has 50% more than the average by chance alone. Raising it makes the cardinality and
+/// evenness checks fail for more topics.
+const MIN_KEYS_PER_PARTITION: f64 = 10.0;
 
-/// What is known of the keys.
+/// The fraction of the keys that must share a trait, such as being a timestamp or having only one
+/// record, for the stability check to attribute the trait to the topic. Lowering it makes that
+/// check fail for more topics.
+const MIN_DOMINANT_FRACTION: f64 = 0.9;
+
+/// The hint for too few keys. It suggests a new topic, because Kafka cannot remove partitions.
+const TOO_FEW_KEYS_HINT: &str =
+    "use a key with more values, or a new topic with fewer partitions, or accept it";
+
+/// The measurements that the checks judge. Record counts are weighted.
 pub(super) struct KeyStatistics<'a> {
-    pub(super) n: u32,
-    pub(super) placement_of_empty: Option<Placement>,
+    pub(super) partition_count: u32,
+    /// Where the producer's partitioner puts an empty key; `None` if the partitioner is unknown.
+    pub(super) empty_key_placement: Option<Placement>,
     pub(super) records: u64,
-    pub(super) missing: u64,
-    pub(super) empty: u64,
-    pub(super) null_like: u64,
-    pub(super) distinct: f64,
-    /// The share of the keys that have one record.
-    pub(super) single_share: f64,
+    pub(super) null_key_records: u64,
+    pub(super) empty_key_records: u64,
+    /// The records whose key is text such as `null` or `None`.
+    pub(super) null_like_records: u64,
+    /// The number of distinct keys, which may be an estimate.
+    pub(super) distinct_keys: f64,
+    /// The fraction of the keys that have exactly one record.
+    pub(super) single_record_fraction: f64,
     pub(super) is_compacted: bool,
-    pub(super) weight: Option<&'a KeyWeight>,
+    /// `None` if no record has a key.
+    pub(super) key_weight: Option<&'a KeyWeight>,
     pub(super) forms: FormCounts,
 }
 
-/// Returns one finding per aspect, in the order of [`KeyAspect`].
-pub(super) fn findings(stats: &KeyStatistics<'_>) -> Vec<KeyHealth> {
-    use KeyAspect::*;
-    [
-        (Cardinality, cardinality(stats)),
-        (Evenness, evenness(stats)),
-        (Stability, stability(stats)),
-        (Missing, missing(stats)),
-        (Empty, empty(stats)),
-        (NullLike, null_like(stats)),
-        (Encoding, stats.forms.finding()),
-    ]
-    .map(|(aspect, (state, verdict, advice))| KeyHealth { aspect, state, verdict, advice })
-    .into()
-}
-
-/// The state, the verdict and the advice of a [`KeyHealth`].
-type Outcome = (KeyState, String, Option<String>);
-
-fn fine(verdict: impl Into<String>) -> Outcome {
-    (KeyState::Fine, verdict.into(), None)
-}
-
-fn poor(verdict: impl Into<String>, advice: impl Into<String>) -> Outcome {
-    (KeyState::Poor, verdict.into(), Some(advice.into()))
-}
-
-fn cannot_tell(verdict: impl Into<String>) -> Outcome {
-    (KeyState::CannotTell, verdict.into(), None)
-}
-
 impl KeyStatistics<'_> {
-    fn keyed(&self) -> u64 {
-        self.records - self.missing
+    /// Returns "cannot tell" if there are too few keyed records to judge how many keys there are,
+    /// and whether they repeat.
+    fn too_few_records_outcome(&self) -> Option<Outcome> {
+        let keyed_records = self.records - self.null_key_records;
+        if keyed_records >= MIN_RECORDS_TO_JUDGE {
+            return None;
+        }
+        Some(Outcome::cannot_tell(format!(
+            "too few records with a key: {keyed_records} of the {MIN_RECORDS_TO_JUDGE} that are \
+             needed"
+        )))
     }
 
-    fn too_few(&self) -> Option<Outcome> {
-        let keyed = self.keyed();
-        let text =
-            format!("too few records with a key: {keyed} of the {LEAST_RECORDS} that are needed");
-        (keyed < LEAST_RECORDS).then(|| cannot_tell(text))
-    }
-
-    /// A number of records and its share of all.
-    fn with_share(&self, records: u64) -> String {
-        let share = records as f64 / self.records.max(1) as f64;
-        format!("{records} of {} records ({})", self.records, format_percent(share))
+    /// Formats a number of records with its percentage, such as `250 of 500 records (50.0%)`.
+    fn format_record_share(&self, records: u64) -> String {
+        let percent = format_percent(fraction(records, self.records));
+        format!("{records} of {} records ({percent})", self.records)
     }
 }
 
-fn cardinality(stats: &KeyStatistics<'_>) -> Outcome {
-    if let Some(outcome) = stats.too_few() {
+/// The result of one check: a [`KeyHealth`] without its aspect.
+struct Outcome {
+    state: KeyState,
+    verdict: String,
+    advice: Option<String>,
+}
+
+impl Outcome {
+    fn fine(verdict: impl Into<String>) -> Self {
+        Self { state: KeyState::Fine, verdict: verdict.into(), advice: None }
+    }
+
+    fn poor(verdict: impl Into<String>, advice: impl Into<String>) -> Self {
+        Self { state: KeyState::Poor, verdict: verdict.into(), advice: Some(advice.into()) }
+    }
+
+    fn cannot_tell(verdict: impl Into<String>) -> Self {
+        Self { state: KeyState::CannotTell, verdict: verdict.into(), advice: None }
+    }
+}
+
+/// Runs every check, and returns the results in the order of [`KeyAspect`].
+pub(super) fn check_key_health(stats: &KeyStatistics<'_>) -> Vec<KeyHealth> {
+    let outcomes = [
+        (KeyAspect::Cardinality, check_cardinality(stats)),
+        (KeyAspect::Evenness, check_evenness(stats)),
+        (KeyAspect::Stability, check_stability(stats)),
+        (KeyAspect::Missing, check_null_keys(stats)),
+        (KeyAspect::Empty, check_empty_keys(stats)),
+        (KeyAspect::NullLike, check_null_like_keys(stats)),
+        (KeyAspect::Encoding, check_encoding(&stats.forms)),
+    ];
+    outcomes
+        .into_iter()
+        .map(|(aspect, Outcome { state, verdict, advice })| KeyHealth {
+            aspect,
+            state,
+            verdict,
+            advice,
+        })
+        .collect()
+}
+
+/// Checks that there are at least [`MIN_KEYS_PER_PARTITION`] distinct keys per partition.
+///
+/// On 6 partitions, 700 keys pass and 20 keys fail.
+fn check_cardinality(stats: &KeyStatistics<'_>) -> Outcome {
+    if let Some(outcome) = stats.too_few_records_outcome() {
         return outcome;
     }
-    let (n, keys) = (f64::from(stats.n), stats.distinct.round());
-    let of_keys = format!("{keys} distinct keys for {n} partitions");
+
+    let partitions = f64::from(stats.partition_count);
+    let keys = stats.distinct_keys.round();
     if keys < 2.0 {
-        return match stats.n {
-            1 => fine("every key is the same, and there is one partition"),
-            _ => poor(
-                "every key is the same, so that one partition gets everything",
-                "use a key with many values, such as the id of a customer or an order",
-            ),
-        };
+        if stats.partition_count == 1 {
+            return Outcome::fine("every key is the same, and there is one partition");
+        }
+        return Outcome::poor(
+            "every key is the same, so that one partition gets everything",
+            "use a key with many values, such as the id of a customer or an order",
+        );
     }
-    if keys < n {
-        return poor(
-            format!("{of_keys}: some partitions get none"),
+
+    let summary = format!("{keys} distinct keys for {partitions} partitions");
+    if keys < partitions {
+        return Outcome::poor(
+            format!("{summary}: some partitions get none"),
             format!("use a key with more values, or a new topic with at most {keys} partitions"),
         );
     }
-    if stats.n > 1 && keys < LEAST_PER_PARTITION * n {
-        return poor(
-            format!("{of_keys}, {:.1} each: too few for an even load", keys / n),
-            FEWER_PARTITIONS,
+    if stats.partition_count > 1 && keys < MIN_KEYS_PER_PARTITION * partitions {
+        return Outcome::poor(
+            format!("{summary}, {:.1} each: too few for an even load", keys / partitions),
+            TOO_FEW_KEYS_HINT,
         );
     }
-    fine(of_keys)
+    Outcome::fine(summary)
 }
 
-fn evenness(stats: &KeyStatistics<'_>) -> Outcome {
-    let Some(weight) = stats.weight else {
-        return cannot_tell("no record has a key");
+/// Checks that no key has more records than the average partition, and that the load equals that
+/// of at least [`MIN_KEYS_PER_PARTITION`] equally busy keys per partition.
+///
+/// On 12 partitions, 1000 keys with one record each pass. A key with 40% of the records fails.
+fn check_evenness(stats: &KeyStatistics<'_>) -> Outcome {
+    let Some(weight) = stats.key_weight else {
+        return Outcome::cannot_tell("no record has a key");
     };
-    if let Some(outcome) = stats.too_few() {
+    if let Some(outcome) = stats.too_few_records_outcome() {
         return outcome;
     }
-    let n = f64::from(stats.n);
-    let effective = weight.effective_keys.round();
-    if stats.n > 1 && weight.keys_above_even > 0 {
-        let share = format_percent(weight.heaviest_share);
-        return poor(
-            format!("one key has {share} of the records, more than the average partition"),
+
+    if stats.partition_count > 1 && weight.keys_above_even > 0 {
+        let percent = format_percent(weight.heaviest_share);
+        return Outcome::poor(
+            format!("one key has {percent} of the records, more than the average partition"),
             "add a second field to this key (then only records with the same value in both stay in \
              order), or send it to a topic of its own. More partitions do not help",
         );
     }
-    if stats.n > 1 && effective < LEAST_PER_PARTITION * n {
-        return poor(
+
+    let partitions = f64::from(stats.partition_count);
+    let effective_keys = weight.effective_keys.round();
+    if stats.partition_count > 1 && effective_keys < MIN_KEYS_PER_PARTITION * partitions {
+        return Outcome::poor(
             format!(
-                "the load is as concentrated as if there were {effective} equally busy keys for {n} \
-                 partitions"
+                "the load is as concentrated as if there were {effective_keys} equally busy keys \
+                 for {partitions} partitions"
             ),
-            FEWER_PARTITIONS,
+            TOO_FEW_KEYS_HINT,
         );
     }
-    fine(format!("the load spreads as if there were {effective} equally busy keys"))
+    Outcome::fine(format!("the load spreads as if there were {effective_keys} equally busy keys"))
 }
 
-fn stability(stats: &KeyStatistics<'_>) -> Outcome {
-    if let Some(outcome) = stats.too_few() {
+/// Checks that keys identify something that has several records, such as a customer.
+///
+/// 700 user ids in 5000 records pass. Timestamps fail, and so does a new random id in each record.
+fn check_stability(stats: &KeyStatistics<'_>) -> Outcome {
+    if let Some(outcome) = stats.too_few_records_outcome() {
         return outcome;
     }
     if stats.is_compacted {
-        return cannot_tell(
+        return Outcome::cannot_tell(
             "the topic is compacted: each key is there only once, however often it was sent",
         );
     }
-    let forms = &stats.forms;
-    let (times, uuids) = (forms.share(forms.times), forms.share(forms.time_uuids()));
-    if times >= MOST {
-        return poor(
-            format!("{} of the keys are timestamps", format_percent(times)),
-            "use an id as the key, such as that of the customer: with a timestamp, the records of one \
-             customer go to many partitions",
+
+    let timestamp_fraction = stats.forms.timestamp_fraction();
+    if timestamp_fraction >= MIN_DOMINANT_FRACTION {
+        return Outcome::poor(
+            format!("{} of the keys are timestamps", format_percent(timestamp_fraction)),
+            "use an id as the key, such as that of the customer: with a timestamp, the records of \
+             one customer go to many partitions",
         );
     }
-    if stats.single_share >= MOST {
-        let kind = match uuids >= MOST {
-            true => format!(", and they are time-based UUIDs (version {})", forms.versions()),
-            false => String::new(),
+
+    let are_time_based_uuids = stats.forms.time_based_uuid_fraction() >= MIN_DOMINANT_FRACTION;
+    let versions = stats.forms.format_uuid_versions();
+    if stats.single_record_fraction >= MIN_DOMINANT_FRACTION {
+        let percent = format_percent(stats.single_record_fraction);
+        let uuid_note = if are_time_based_uuids {
+            format!(", and they are time-based UUIDs (version {versions})")
+        } else {
+            String::new()
         };
-        return poor(
-            format!(
-                "{} of the keys have only one record{kind}",
-                format_percent(stats.single_share)
-            ),
-            "use a key that several records share, such as the id of a customer, or no key: with a new \
-             key per record nothing is in order, and compaction deletes nothing",
+        return Outcome::poor(
+            format!("{percent} of the keys have only one record{uuid_note}"),
+            "use a key that several records share, such as the id of a customer, or no key: with a \
+             new key per record nothing is in order, and compaction deletes nothing",
         );
     }
-    if uuids >= MOST {
-        let versions = forms.versions();
-        return fine(format!(
+
+    if are_time_based_uuids {
+        return Outcome::fine(format!(
             "keys have several records, although they are time-based UUIDs (version {versions})"
         ));
     }
-    fine(format!("{} of the keys have several records", format_percent(1.0 - stats.single_share)))
+    let percent = format_percent(1.0 - stats.single_record_fraction);
+    Outcome::fine(format!("{percent} of the keys have several records"))
 }
 
-fn missing(stats: &KeyStatistics<'_>) -> Outcome {
-    match stats.missing {
-        0 => fine("every record has a key"),
-        missing if missing == stats.records => poor(
+/// Checks that every record has a key.
+fn check_null_keys(stats: &KeyStatistics<'_>) -> Outcome {
+    if stats.null_key_records == 0 {
+        return Outcome::fine("every record has a key");
+    }
+    if stats.null_key_records == stats.records {
+        return Outcome::poor(
             "no record has a key",
             "send a key if order, joins or compaction matter; else this is fine",
-        ),
-        missing => poor(
-            format!("{} have no key", stats.with_share(missing)),
-            "find the producer that sends no key: its records are not in order with those that have a \
-             key",
-        ),
+        );
     }
+    Outcome::poor(
+        format!("{} have no key", stats.format_record_share(stats.null_key_records)),
+        "find the producer that sends no key: its records are not in order with those that have a \
+         key",
+    )
 }
 
-fn empty(stats: &KeyStatistics<'_>) -> Outcome {
-    if stats.empty == 0 {
-        return fine("no key is empty");
+/// Checks that no key is empty. Otherwise it says what the partitioner does with such keys.
+fn check_empty_keys(stats: &KeyStatistics<'_>) -> Outcome {
+    if stats.empty_key_records == 0 {
+        return Outcome::fine("no key is empty");
     }
-    let goes = match stats.placement_of_empty {
+
+    let records = stats.format_record_share(stats.empty_key_records);
+    let consequence = match stats.empty_key_placement {
         Some(Placement::Partition(partition)) => format!(": all go to partition {partition}"),
         Some(Placement::Unassigned) => ": this client treats them like null keys".into(),
         Some(Placement::Refused) => ": this client refuses them".into(),
         None => String::new(),
     };
-    poor(format!("{} have an empty key{goes}", stats.with_share(stats.empty)), EMPTY_KEYS_HINT)
+    Outcome::poor(format!("{records} have an empty key{consequence}"), EMPTY_KEYS_HINT)
 }
 
-fn null_like(stats: &KeyStatistics<'_>) -> Outcome {
-    match stats.null_like {
-        0 => fine("no key is the text of a null"),
-        records => poor(
-            format!("{} have a key such as the text null or None", stats.with_share(records)),
-            "send a null key in its place: the text is a key like any other, and all its records go to \
-             one partition",
-        ),
+/// Checks that no key is text such as `null`, which a producer wrote in place of a null key.
+fn check_null_like_keys(stats: &KeyStatistics<'_>) -> Outcome {
+    if stats.null_like_records == 0 {
+        return Outcome::fine("no key is the text of a null");
     }
+
+    let records = stats.format_record_share(stats.null_like_records);
+    Outcome::poor(
+        format!("{records} have a key such as the text null or None"),
+        "send a null key in its place: the text is a key like any other, and all its records go to \
+         one partition",
+    )
 }
 
-/// How many keys have each kind of [`KeyForm`].
-#[derive(Default)]
-pub(super) struct FormCounts {
-    keys: u64,
-    text: u64,
-    quoted: u64,
-    framed: u64,
-    /// Keys of 1, 2, 4, 8 or 16 bytes, the sizes of numbers and UUIDs.
-    fixed: u64,
-    /// Those of them that may start with a schema id.
-    fixed_framed: u64,
-    /// Those of them that have 16 bytes. No two random UUIDs start with a zero byte.
-    long_framed: u64,
-    other: u64,
-    times: u64,
-    /// UUIDs of the versions 1, 6 and 7.
-    uuids: [u64; 3],
-}
-
-const TIME_VERSIONS: [u8; 3] = [1, 6, 7];
-
-impl FormCounts {
-    /// The most keys whose form is examined.
-    pub(super) const MOST: usize = 10_000;
-
-    pub(super) fn add(&mut self, key: &[u8], numbers: &NumberRanges) {
-        let KeyForm { schema_prefix: frame, body } = KeyForm::detect(key, PrefixDetection::Lenient);
-        self.keys += 1;
-        let count = match (frame, body) {
-            (None, _) if matches!(key.len(), 1 | 2 | 4 | 8) && numbers.contains(key) => {
-                &mut self.fixed
-            }
-            (None, KeyBody::Quoted) => &mut self.quoted,
-            (
-                None,
-                KeyBody::Text
-                | KeyBody::UuidHex
-                | KeyBody::Json(_)
-                | KeyBody::Envelope(_)
-                | KeyBody::Struct(_),
-            ) => &mut self.text,
-            _ if matches!(key.len(), 1 | 2 | 4 | 8 | 16) => {
-                // A number below 2^56 looks like a key with a schema id.
-                self.fixed_framed += u64::from(frame.is_some());
-                self.long_framed += u64::from(frame.is_some() && key.len() == 16);
-                &mut self.fixed
-            }
-            (Some(_), _) => &mut self.framed,
-            (None, _) => &mut self.other,
-        };
-        *count += 1;
-        self.times += u64::from(looks_like_timestamp(key));
-        let version = candidates(key).iter().find_map(|candidate| match candidate {
-            Candidate::Uuid(bytes) | Candidate::UuidBytes(bytes) => uuid_version(bytes),
-            _ => None,
-        });
-        for (time_version, count) in TIME_VERSIONS.into_iter().zip(&mut self.uuids) {
-            *count += u64::from(version == Some(time_version));
+/// Checks that the keys have only one of the [`FormCounts::common_encodings`].
+///
+/// 400 text keys with a single binary `long` pass. 400 text keys with 400 `long`s fail.
+fn check_encoding(forms: &FormCounts) -> Outcome {
+    match forms.common_encodings().as_slice() {
+        [] if forms.is_empty() => Outcome::cannot_tell("no record has a key"),
+        [] => Outcome::cannot_tell("the keys are too few"),
+        [encoding] => Outcome::fine(format!("the keys are {}", encoding.description)),
+        encodings => {
+            let descriptions: Vec<String> = encodings
+                .iter()
+                .map(|encoding| {
+                    let percent = format_percent(forms.fraction_of_keys(encoding.keys));
+                    format!("{percent} {}", encoding.description)
+                })
+                .collect();
+            Outcome::poor(
+                format!("the keys are written in different ways: {}", descriptions.join(", ")),
+                "use the same key serializer in all producers: the same value, written in two \
+                 ways, is two keys",
+            )
         }
-    }
-
-    fn share(&self, keys: u64) -> f64 {
-        keys as f64 / self.keys.max(1) as f64
-    }
-
-    fn time_uuids(&self) -> u64 {
-        self.uuids.iter().sum()
-    }
-
-    /// The UUID versions, without those of only a few keys.
-    fn versions(&self) -> String {
-        let versions = TIME_VERSIONS.into_iter().zip(self.uuids);
-        let versions = versions.filter(|(_, keys)| self.share(*keys) >= FEW);
-        versions.map(|(version, _)| version.to_string()).collect::<Vec<_>>().join(", ")
-    }
-
-    fn finding(&self) -> Outcome {
-        // A key with a schema id can have the length of a number or a UUID. Such keys count as
-        // having an id if all of them may have one, and some keys of the topic surely do.
-        let is_payload = self.framed > 0 || self.long_framed > 1;
-        let (framed, fixed) = match self.fixed == self.fixed_framed && is_payload {
-            true => (self.framed + self.fixed, 0),
-            false => (self.framed, self.fixed),
-        };
-        let mut kinds = [
-            (self.text, "text"),
-            (self.quoted, "text in quotes (JSON)"),
-            (framed, "binary data with a schema id (Avro, Protobuf or JSON Schema)"),
-            (fixed, "binary numbers or UUIDs"),
-            (self.other, "other binary data"),
-        ];
-        kinds.sort_by_key(|(keys, _)| std::cmp::Reverse(*keys));
-        let kinds: Vec<_> =
-            kinds.into_iter().filter(|(keys, _)| *keys > 1 && self.share(*keys) >= FEW).collect();
-        match kinds.as_slice() {
-            [] if self.keys == 0 => cannot_tell("no record has a key"),
-            [] => cannot_tell("the keys are too few"),
-            [(_, kind)] => fine(format!("the keys are {kind}")),
-            kinds => {
-                let part = |&(keys, kind)| format!("{} {kind}", format_percent(self.share(keys)));
-                let parts: Vec<_> = kinds.iter().map(part).collect();
-                poor(
-                    format!("the keys are written in different ways: {}", parts.join(", ")),
-                    "use the same key serializer in all producers: the same value, written in two ways, is \
-                     two keys",
-                )
-            }
-        }
-    }
-}
-
-/// From 2001-09-09, when seconds had ten digits, to 2039-09-18.
-const SECONDS: std::ops::Range<u64> = 1_000_000_000..2_200_000_000;
-
-/// Whether a key is a point in time: seconds to nanoseconds since 1970 in digits, milliseconds as a
-/// long, or ISO 8601's date with what follows.
-pub(crate) fn looks_like_timestamp(key: &[u8]) -> bool {
-    let seconds = |time: u64, a_second: u64| SECONDS.contains(&(time / a_second));
-    let number = || std::str::from_utf8(key).ok()?.parse().ok();
-    match key.len() {
-        8 if key.first() == Some(&0) => {
-            let bytes = <[u8; 8]>::try_from(key);
-            bytes.is_ok_and(|bytes| seconds(u64::from_be_bytes(bytes), 1_000))
-        }
-        10 if number().is_some_and(|time| seconds(time, 1)) => true,
-        13 => number().is_some_and(|time| seconds(time, 1_000)),
-        16 => number().is_some_and(|time| seconds(time, 1_000_000)),
-        19 if number().is_some_and(|time| seconds(time, 1_000_000_000)) => true,
-        10.. => match *key {
-            [b'1' | b'2', b'0' | b'9', a, b, b'-', c, d, b'-', e, f, ..] => {
-                [a, b, c, d, e, f].iter().all(u8::is_ascii_digit)
-            }
-            _ => false,
-        },
-        _ => false,
     }
 }

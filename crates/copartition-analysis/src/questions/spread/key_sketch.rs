@@ -1,196 +1,249 @@
+//! Counts the records of each distinct key in bounded memory.
+//!
+//! [`KeySketch`] is exact until the keys exceed its limits. It then switches to three summaries:
+//!
+//! - a HyperLogLog, which estimates the number of distinct keys;
+//! - [`HeavyHitters`], which finds the keys with the most records;
+//! - a sample of the keys, for all other statistics. A key's digest decides whether it is in the
+//!   sample, so a sampled key has all of its records counted.
+
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use hashbrown::DefaultHashBuilder;
 use hyperloglockless::HyperLogLog;
 
-use super::heavy_hitters::HeavyKeys;
-use super::key_counts::{Counted, Hint, KeyCounts};
+use super::heavy_hitters::HeavyHitters;
+use super::key_counts::{CountedKey, KeyCounts, LookupHint};
+use super::record_counts::fraction;
 use super::result::HotKey;
 use crate::digest::digest;
 use crate::key::{KeyDisplay, ShownKey};
 
-/// The distinct keys. While they fit in memory, all are kept with their records. After that, their
-/// number is estimated, the heaviest keys are kept with a guaranteed error, and of the others a
-/// sample is kept.
-pub(super) struct KeptKeys {
+/// When sampling starts, the key limit is divided by this, so that the sample nearly fits in the
+/// CPU cache. A larger divisor makes the estimates noisier.
+const SAMPLE_SIZE_DIVISOR: usize = 4;
+
+/// The key limit divided by this is the number of heavy hitters, which then fit in the CPU cache.
+/// A larger divisor raises the error bound of a hot key's record count in proportion.
+const HEAVY_HITTERS_DIVISOR: usize = 128;
+
+/// The HyperLogLog has 2^16 registers (64 KiB), which gives a standard error of 0.4%.
+const HYPERLOGLOG_PRECISION: u8 = 16;
+
+/// The distinct keys of a topic with their record counts: exact if they fit, else summarized.
+pub(super) struct KeySketch {
+    /// The number of keys in `counts` above which the sample is halved.
     max_keys: usize,
+    /// The memory use of `counts` above which the sample is halved.
     max_bytes: usize,
-    /// Every key, or a sample: the keys whose digest is below `digest_below`, each with all its
-    /// records.
+    /// Every key, or only the sampled keys once `estimators` is set.
     counts: KeyCounts,
-    estimates: Option<Estimates>,
+    /// `None` as long as the counts are exact.
+    estimators: Option<Estimators>,
 }
 
-/// The hashes of a key.
+/// The state that a [`KeySketch`] needs once it no longer keeps every key.
+struct Estimators {
+    /// A key is in the sample if its digest is below this limit.
+    digest_limit: u64,
+    distinct_keys: HyperLogLog<DefaultHashBuilder>,
+    heavy_hitters: HeavyHitters,
+}
+
+/// The hashes of a key, computed once for both [`KeySketch::prefetch`] and [`KeySketch::add`].
 #[derive(Clone, Copy)]
-pub(super) struct KeyHash {
-    /// The hash for the tables. Its seed is random, so that an input cannot force collisions.
-    table: u64,
+pub(super) struct KeyHashes {
+    /// The hash for the hash tables. Its seed is random, so that an input cannot force collisions.
+    table_hash: u64,
     /// The digest that decides whether the key is in the sample. It is the same in every run, and
     /// `None` while all keys are kept.
-    sample: Option<u64>,
+    sample_digest: Option<u64>,
 }
 
-/// Replaces the exact counts once the keys no longer fit in memory.
-struct Estimates {
-    digest_below: u64,
-    distinct: HyperLogLog<DefaultHashBuilder>,
-    heavy: HeavyKeys,
-}
-
-/// The sample has at most `max_keys` divided by this, so that it nearly fits in the CPU's cache.
-const SAMPLE_DIVISOR: usize = 4;
-
-/// 64 KiB of registers: a standard error of 0.4 %.
-const PRECISION: u8 = 16;
-
-/// `max_keys` divided by this is the number of heavy keys, which then fit in the CPU's cache.
-const HEAVY_DIVISOR: usize = 128;
-
-impl KeptKeys {
+impl KeySketch {
+    /// Creates an empty sketch that is exact for up to `max_keys` keys in up to `max_bytes`.
     pub(super) fn new(max_keys: usize, max_bytes: usize) -> Self {
         let max_keys = max_keys.max(2);
-        Self { max_keys, max_bytes, counts: KeyCounts::default(), estimates: None }
+        Self { max_keys, max_bytes, counts: KeyCounts::default(), estimators: None }
     }
 
-    /// Returns the hashes of a key, for the methods below.
+    /// Computes the hashes that [`prefetch`](Self::prefetch) and [`add`](Self::add) need.
     #[inline]
-    pub(super) fn hash(&self, key: &[u8]) -> KeyHash {
-        let sample = self.estimates.is_some().then(|| digest(key));
-        KeyHash { table: self.counts.hash(key), sample }
+    pub(super) fn hash(&self, key: &[u8]) -> KeyHashes {
+        let sample_digest = if self.is_exact() { None } else { Some(digest(key)) };
+        KeyHashes { table_hash: self.counts.hash(key), sample_digest }
     }
 
-    /// Looks up the keys that are added next, and returns a hint for each. Heavy keys need none:
-    /// they are in the cache.
-    pub(super) fn look_up(&self, hashes: &[KeyHash], hints: &mut Vec<Hint>) {
-        let below = self.estimates.as_ref().map_or(u64::MAX, |estimates| estimates.digest_below);
-        let is_kept = |hash: &KeyHash| hash.sample.is_none_or(|sample| sample < below);
-        let hashes = hashes.iter().map(|hash| is_kept(hash).then_some(hash.table));
-        self.counts.look_up(hashes, hints);
+    /// Loads the keys that will be added next into the CPU cache, and fills `hints` with one hint
+    /// per key. The heavy hitters are not prefetched, because their table stays in the cache.
+    pub(super) fn prefetch(&self, key_hashes: &[KeyHashes], hints: &mut Vec<LookupHint>) {
+        let limit = self.estimators.as_ref().map_or(u64::MAX, |estimators| estimators.digest_limit);
+        let table_hashes = key_hashes.iter().map(|hashes| {
+            let is_in_sample = hashes.sample_digest.is_none_or(|digest| digest < limit);
+            is_in_sample.then_some(hashes.table_hash)
+        });
+        self.counts.prefetch(table_hashes, hints);
     }
 
+    /// Adds records of a key, and notes their partition if they have one.
     #[inline]
     pub(super) fn add(
         &mut self,
         key: &[u8],
-        hash: KeyHash,
-        hint: Hint,
+        hashes: KeyHashes,
+        hint: LookupHint,
         records: u64,
         partition: Option<u32>,
     ) {
-        if let Some(estimates) = &mut self.estimates {
+        if let Some(estimators) = &mut self.estimators {
             // The digest is missing if sampling began after this key was hashed.
-            let digest = hash.sample.unwrap_or_else(|| digest(key));
-            estimates.distinct.insert_hash(digest);
-            estimates.heavy.add(key, hash.table, records, partition);
-            if digest >= estimates.digest_below {
+            let digest = hashes.sample_digest.unwrap_or_else(|| digest(key));
+            estimators.distinct_keys.insert_hash(digest);
+            estimators.heavy_hitters.add(key, hashes.table_hash, records, partition);
+            if digest >= estimators.digest_limit {
                 return;
             }
         }
-        self.counts.add(key, hash.table, hint, records, partition, 0);
-        if self.counts.len() > self.max_keys || self.counts.memory() > self.max_bytes {
-            self.halve_sample();
+
+        self.counts.add(key, hashes.table_hash, hint, records, partition, 0);
+        if self.counts.len() > self.max_keys || self.counts.memory_bytes() > self.max_bytes {
+            self.shrink_sample();
         }
     }
 
-    /// Whether all keys are kept, each with all its records.
+    /// Returns whether every key is kept, each with all its records.
     pub(super) fn is_exact(&self) -> bool {
-        self.estimates.is_none()
+        self.estimators.is_none()
     }
 
-    /// How many distinct keys there are.
-    pub(super) fn distinct(&self) -> f64 {
-        let kept = self.counts.len() as f64;
-        self.estimates.as_ref().map_or(kept, |estimates| estimates.distinct.raw_count().max(kept))
+    /// Returns the number of distinct keys, which is an estimate unless the sketch is exact.
+    pub(super) fn distinct_keys(&self) -> f64 {
+        let kept_keys = self.counts.len() as f64;
+        match &self.estimators {
+            Some(estimators) => estimators.distinct_keys.raw_count().max(kept_keys),
+            None => kept_keys,
+        }
     }
 
-    /// How many keys each key of the sample stands for; 1 if all are kept.
-    pub(super) fn scale(&self) -> f64 {
+    /// Returns how many distinct keys each sampled key represents. It is 1 if the sketch is exact.
+    pub(super) fn sample_scale(&self) -> f64 {
         match self.counts.len() {
             0 => 1.0,
-            kept => self.distinct() / kept as f64,
+            kept_keys => self.distinct_keys() / kept_keys as f64,
         }
     }
 
-    /// All keys, or a sample of them.
+    /// Returns the sampled keys, which are all keys if the sketch is exact.
     pub(super) fn sample(&self) -> &KeyCounts {
         &self.counts
     }
 
-    /// Returns the least number of records that a key has.
-    pub(super) fn records(&self, key: &[u8]) -> u64 {
-        let heavy =
-            self.estimates.as_ref().map_or(0, |estimates| estimates.heavy.counts.records(key));
-        self.counts.records(key).max(heavy)
+    /// Returns a lower bound on a key's record count, which is exact if the sketch is.
+    pub(super) fn min_records(&self, key: &[u8]) -> u64 {
+        self.counts.records(key).max(self.hot_key_candidates().records(key))
     }
 
-    /// Returns the sum of the squares of all keys' records.
-    pub(super) fn squares(&self) -> f64 {
-        let square = |key: Counted<'_>| (key.records as f64).powi(2);
-        let Some(estimates) = &self.estimates else {
+    /// Returns the sum over all keys of the squared record count, estimated unless the sketch is
+    /// exact.
+    pub(super) fn sum_of_squared_records(&self) -> f64 {
+        let square = |counted: CountedKey<'_>| (counted.records as f64).powi(2);
+        let Some(Estimators { heavy_hitters, .. }) = &self.estimators else {
             return self.counts.iter().map(square).sum();
         };
-        // Every key is counted once: as a heavy one, or as one that the sample stands for.
-        let heavy = &estimates.heavy.counts;
-        let is_heavy = |records: u64| records > estimates.heavy.floor;
-        let of_heavy: f64 = heavy.iter().filter(|key| is_heavy(key.records)).map(square).sum();
-        let is_light = |key: &Counted<'_>| !is_heavy(heavy.records(key.key));
-        let of_light: f64 = self.counts.iter().filter(is_light).map(square).sum();
-        of_heavy + of_light * self.scale()
+
+        // Heavy keys are summed directly. The sum of the others is extrapolated from the sample,
+        // which must therefore leave out the heavy keys.
+        let is_heavy = |records: u64| records > heavy_hitters.max_untracked_records;
+        let heavy_keys = heavy_hitters.counts.iter().filter(|counted| is_heavy(counted.records));
+        let light_keys = self
+            .counts
+            .iter()
+            .filter(|counted| !is_heavy(heavy_hitters.counts.records(counted.key)));
+
+        let heavy_sum: f64 = heavy_keys.map(square).sum();
+        let sampled_light_sum: f64 = light_keys.map(square).sum();
+        heavy_sum + sampled_light_sum * self.sample_scale()
     }
 
-    /// Returns how many keys certainly have more than this many records.
-    pub(super) fn above(&self, records: u64) -> u64 {
-        self.heaviest().iter().filter(|key| key.records > records).count() as u64
+    /// Counts the keys that certainly have more than `records` records.
+    pub(super) fn count_keys_above(&self, records: u64) -> u64 {
+        self.hot_key_candidates().iter().filter(|counted| counted.records > records).count() as u64
     }
 
-    /// Returns the keys with the most records, most first; equal ones in the order of their bytes.
-    pub(super) fn hottest(&self, top: usize, all_records: u64, shown: &KeyDisplay) -> Vec<HotKey> {
-        // The heap's first is the lightest.
-        let mut heap: BinaryHeap<(Reverse<u64>, &[u8])> = BinaryHeap::new();
-        let keys = self.heaviest();
-        for counted in keys.iter() {
-            let key = (Reverse(counted.records), counted.key);
-            if heap.len() < top {
-                heap.push(key);
-            } else if let Some(mut lightest) = heap.peek_mut().filter(|lightest| key < **lightest) {
-                *lightest = key;
+    /// Returns up to `limit` keys with the most records, in descending order of records. Ties are
+    /// ordered by key bytes.
+    pub(super) fn hottest_keys(
+        &self,
+        limit: usize,
+        total_records: u64,
+        key_display: &KeyDisplay,
+    ) -> Vec<HotKey> {
+        let candidates = self.hot_key_candidates();
+
+        // `Reverse` puts the key with the fewest records on top, where a hotter key replaces it.
+        let mut hottest: BinaryHeap<(Reverse<u64>, &[u8])> = BinaryHeap::new();
+        for counted in candidates.iter() {
+            let rank = (Reverse(counted.records), counted.key);
+            if hottest.len() < limit {
+                hottest.push(rank);
+            } else if let Some(mut coldest) = hottest.peek_mut()
+                && rank < *coldest
+            {
+                *coldest = rank;
             }
         }
-        let hottest = heap.into_sorted_vec().into_iter().filter_map(|(_, key)| {
-            let counted = keys.get(key)?;
-            Some(HotKey {
-                key: ShownKey::new(Some(key), shown),
+
+        hottest
+            .into_sorted_vec()
+            .into_iter()
+            .filter_map(|(_, key)| candidates.get(key))
+            .map(|counted| HotKey {
+                key: ShownKey::new(Some(counted.key), key_display),
                 records: counted.records,
-                share: if all_records == 0 {
-                    0.0
-                } else {
-                    counted.records as f64 / all_records as f64
-                },
+                share: fraction(counted.records, total_records),
                 lies_on: counted.partitions.iter().collect(),
-                records_at_most: counted.records.saturating_add(counted.unseen),
+                records_at_most: counted.max_records(),
             })
-        });
-        hottest.collect()
+            .collect()
     }
 
-    fn heaviest(&self) -> &KeyCounts {
-        self.estimates.as_ref().map_or(&self.counts, |estimates| &estimates.heavy.counts)
+    /// Returns the table that has the hottest keys: the heavy hitters, or all keys if exact.
+    fn hot_key_candidates(&self) -> &KeyCounts {
+        match &self.estimators {
+            Some(estimators) => &estimators.heavy_hitters.counts,
+            None => &self.counts,
+        }
     }
 
+    /// Halves the sample. The first call starts sampling, and keeps about half as many keys as the
+    /// reduced key limit allows.
     #[cold]
-    fn halve_sample(&mut self) {
-        let estimates = self.estimates.get_or_insert_with(|| {
-            let mut distinct = HyperLogLog::with_hasher(PRECISION, DefaultHashBuilder::default());
-            self.counts.iter().for_each(|key| distinct.insert_hash(digest(key.key)));
-            let heavy = (self.max_keys / HEAVY_DIVISOR).max(1);
-            let heavy = HeavyKeys::from_exact_counts(&self.counts, heavy, self.max_bytes);
-            self.max_keys = (self.max_keys / SAMPLE_DIVISOR).max(2);
-            Estimates { digest_below: u64::MAX / SAMPLE_DIVISOR as u64, distinct, heavy }
+    fn shrink_sample(&mut self) {
+        let estimators = self.estimators.get_or_insert_with(|| {
+            let estimators =
+                Estimators::from_exact_counts(&self.counts, self.max_keys, self.max_bytes);
+            self.max_keys = (self.max_keys / SAMPLE_SIZE_DIVISOR).max(2);
+            estimators
         });
-        estimates.digest_below /= 2;
-        let below = estimates.digest_below;
-        self.counts.retain(|key| digest(key.key) < below);
+
+        estimators.digest_limit /= 2;
+        let limit = estimators.digest_limit;
+        self.counts.retain(|counted| digest(counted.key) < limit);
+    }
+}
+
+impl Estimators {
+    /// Initializes the estimators from a table that has counted every record so far.
+    fn from_exact_counts(exact: &KeyCounts, max_keys: usize, max_bytes: usize) -> Self {
+        let mut distinct_keys =
+            HyperLogLog::with_hasher(HYPERLOGLOG_PRECISION, DefaultHashBuilder::default());
+        for counted in exact.iter() {
+            distinct_keys.insert_hash(digest(counted.key));
+        }
+
+        let max_heavy_hitters = (max_keys / HEAVY_HITTERS_DIVISOR).max(1);
+        let heavy_hitters = HeavyHitters::from_exact_counts(exact, max_heavy_hitters, max_bytes);
+        Self { digest_limit: u64::MAX / SAMPLE_SIZE_DIVISOR as u64, distinct_keys, heavy_hitters }
     }
 }

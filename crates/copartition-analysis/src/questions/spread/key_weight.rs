@@ -1,18 +1,22 @@
+//! The part of `spread`'s result that says how much of the load comes from a few busy keys.
+//!
+//! `SpreadCounter` computes it, and the evenness check in `key_health` judges it.
+
 use serde::Serialize;
 
-/// How concentrated the load is on a few keys. Their partitions do not matter.
+/// How concentrated the load is on a few keys, regardless of which partitions they are on.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct KeyWeight {
-    /// The load is as concentrated as if there were this many equally busy keys. Computed as the
-    /// square of the number of keyed records, divided by the sum of the squares of each key's
-    /// records.
+    /// The number of equally busy keys that would concentrate the load as much. It is the squared
+    /// number of keyed records, divided by the sum of each key's squared record count.
     pub effective_keys: f64,
     /// The busiest key's share of all records, from 0 to 1.
     pub heaviest_share: f64,
-    /// The keys that each have more records than an average partition: no partition count can fix
-    /// that.
+    /// The number of keys that each have more records than the average partition. Adding partitions
+    /// cannot fix that.
     pub keys_above_even: u64,
-    /// With more partitions than this, the busiest key has more records than an average partition.
+    /// The largest partition count at which the busiest key has no more records than the average
+    /// partition.
     pub most_even_partitions: u64,
 }

@@ -1,38 +1,49 @@
+//! Measures how many offsets are missing between the records that were read.
+//!
+//! Compaction deletes records but never renumbers offsets, so many gaps are a sign of a compacted
+//! topic.
+
 use crate::records::RecordMetadata;
 
-/// The offsets of one partition.
+/// The lowest and highest offset seen on one partition, and the number of records seen there.
 #[derive(Clone, Copy)]
-struct Span {
+struct OffsetRange {
     first: i64,
     last: i64,
     records: u64,
 }
 
-/// The range of offsets of each partition. Many gaps in it are a sign of compaction.
+/// Tracks the gaps in the offsets of all partitions.
 #[derive(Default)]
-pub(super) struct Offsets(Vec<Option<Span>>);
+pub(super) struct OffsetGaps {
+    /// Indexed by partition. An element is `None` until its partition has a record with an offset.
+    ranges: Vec<Option<OffsetRange>>,
+}
 
-impl Offsets {
-    pub(super) fn add(&mut self, partition: u32, log: &RecordMetadata) {
-        let Some(offset) = log.offset else { return };
-        let at = partition as usize;
-        if self.0.len() <= at {
-            self.0.resize(at + 1, None);
+impl OffsetGaps {
+    /// Adds a record's offset. A record without an offset is ignored.
+    pub(super) fn add(&mut self, partition: u32, metadata: &RecordMetadata) {
+        let Some(offset) = metadata.offset else { return };
+        let index = partition as usize;
+        if self.ranges.len() <= index {
+            self.ranges.resize(index + 1, None);
         }
-        if let Some(span) = self.0.get_mut(at) {
-            let span = span.get_or_insert(Span { first: offset, last: offset, records: 0 });
-            span.first = span.first.min(offset);
-            span.last = span.last.max(offset);
-            span.records += 1;
+
+        if let Some(range) = self.ranges.get_mut(index) {
+            let range =
+                range.get_or_insert(OffsetRange { first: offset, last: offset, records: 0 });
+            range.first = range.first.min(offset);
+            range.last = range.last.max(offset);
+            range.records += 1;
         }
     }
 
-    /// The share of missing offsets between each partition's first and last; `None` if the input
-    /// has no offsets.
-    pub(super) fn gone(&self) -> Option<f64> {
-        let spans = || self.0.iter().flatten();
-        let offsets: f64 = spans().map(|span| span.last as f64 - span.first as f64 + 1.0).sum();
-        let records: f64 = spans().map(|span| span.records as f64).sum();
+    /// Returns the fraction of the offsets between each partition's first and last record that have
+    /// no record, or `None` if the input has no offsets.
+    pub(super) fn missing_fraction(&self) -> Option<f64> {
+        let ranges = || self.ranges.iter().flatten();
+        let offsets: f64 = ranges().map(|range| range.last as f64 - range.first as f64 + 1.0).sum();
+        let records: f64 = ranges().map(|range| range.records as f64).sum();
         (offsets > 0.0).then(|| (1.0 - records / offsets).max(0.0))
     }
 }

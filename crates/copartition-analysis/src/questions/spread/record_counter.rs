@@ -1,3 +1,8 @@
+//! Counts the records of each partition, without storing keys.
+//!
+//! [`RecordCounter`] is all of `spread --counts-only`, and the first step of a full `spread`. The
+//! [parent module](super) defines row, weight, explicit, unassigned and placed.
+
 use copartition::{HashedInput, PartitionCount, Partitioner, Placement, Resolved};
 
 use super::record_counts::{RecordTotals, SpreadCounts};
@@ -12,15 +17,15 @@ use crate::records::{
 
 /// Counts the records of each partition, and keeps no keys.
 ///
-/// [`SpreadCounter`](super::SpreadCounter) returns more, but takes many times as long.
+/// [`SpreadCounter`](super::SpreadCounter) also finds hot keys, but takes many times as long.
 ///
 /// ```
 /// use copartition::{PartitionCount, resolve};
 /// use copartition_input::{ReadOptions, InputFormat, open};
 /// use copartition_analysis::{RecordCounter, SimulatedAssigner};
 ///
-/// let (java, n) = (resolve("java")?, PartitionCount::try_from(6)?);
-/// let mut counter = RecordCounter::new(&java, n, SimulatedAssigner::Apart, 0)?;
+/// let (java, partition_count) = (resolve("java")?, PartitionCount::try_from(6)?);
+/// let mut counter = RecordCounter::new(&java, partition_count, SimulatedAssigner::Apart, 0)?;
 /// let keys = Box::new(&b"user-1\nuser-2\nuser-3\nuser-1\n"[..]);
 /// let mut lines = open(InputFormat::Lines, "keys.txt", keys, &ReadOptions::default())?;
 /// counter.read_source(lines.as_mut())?;
@@ -32,50 +37,52 @@ use crate::records::{
 /// ```
 pub struct RecordCounter {
     pub(super) partitioner: &'static Partitioner,
-    pub(super) count: PartitionCount,
+    pub(super) partition_count: PartitionCount,
     assigner: Assigner,
+    /// The record count of each partition.
     pub(super) partition_records: Vec<u64>,
     /// The running sums. [`totals`](Self::totals) adds the minimum, the maximum and the skew.
     totals: RecordTotals,
 }
 
-/// Where a record was counted.
-pub(super) struct CountedOn {
-    /// The partition from the input, or else the one of its key.
+/// How [`RecordCounter::count_record`] placed a record.
+pub(super) struct RecordPlacement {
+    /// The partition from the input, or else the key's partition; `None` for an unassigned record.
     pub(super) partition: Option<u32>,
-    /// Whether it was counted on a partition: this one, or one that the assigner chose.
+    /// Whether the record was counted on a partition: on `partition`, or on one that the simulated
+    /// assigner chose.
     pub(super) is_placed: bool,
 }
 
 impl RecordCounter {
-    /// Starts with no records. `seed` is for assigners that choose at random: the same seed gives
-    /// the same choices.
+    /// Creates a counter without records. `seed` makes the assigner's random choices repeatable.
     ///
     /// # Errors
     ///
-    /// More partitions than [`MAX_COUNTED_PARTITIONS`].
+    /// Fails if there are more partitions than [`MAX_COUNTED_PARTITIONS`].
     pub fn new(
-        by: &Resolved,
-        count: PartitionCount,
+        resolved: &Resolved,
+        partition_count: PartitionCount,
         assigner: SimulatedAssigner,
         seed: u64,
     ) -> Result<Self, Error> {
-        if count.get() > MAX_COUNTED_PARTITIONS {
+        if partition_count.get() > MAX_COUNTED_PARTITIONS {
             return Err(Error::new(format_args!(
                 "a spread must be over at most {MAX_COUNTED_PARTITIONS} partitions, got {}",
-                count.get()
+                partition_count.get()
             )));
         }
+
         Ok(Self {
-            partitioner: by.partitioner,
-            count,
+            partitioner: resolved.partitioner,
+            partition_count,
             assigner: Assigner::new(assigner, seed),
-            partition_records: vec![0; count.get() as usize],
+            partition_records: vec![0; partition_count.get() as usize],
             totals: RecordTotals {
-                partitions: count.get(),
-                partitioner: by.partitioner.name(),
-                resolved_to: by.client.map(ToString::to_string),
-                version_note: by.version_note.map(|note| note.to_string()),
+                partitions: partition_count.get(),
+                partitioner: resolved.partitioner.name(),
+                resolved_to: resolved.client.map(ToString::to_string),
+                version_note: resolved.version_note.map(|note| note.to_string()),
                 assigner,
                 seed,
                 ..RecordTotals::default()
@@ -85,81 +92,100 @@ impl RecordCounter {
 
     /// Counts every record of a source.
     ///
-    /// A record is counted on the partition that the source has. Only without one does the key
-    /// decide.
+    /// A record is counted on the partition that the source gives it. If the source gives none, the
+    /// partition is computed from the key.
     ///
     /// # Errors
     ///
-    /// What the source finds malformed, a partition outside `0 .. n`, weights that add up to 2^64
-    /// or more, and a record that the client refuses, with its line number.
+    /// Fails, with the line number, on a malformed record, a partition that the topic does not
+    /// have, weights that add up to 2^64 or more, or a record that the client would reject.
     pub fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
         for_each_batch(source, |batch| {
-            self.require_inputs(batch)?;
-            if self.count_keys(batch) {
+            self.check_hashed_inputs(batch)?;
+            if self.try_count_whole_batch(batch) {
                 return Ok(());
             }
+
             for record in batch.records() {
-                self.count(&record, None, |_, _, _| {}).map_err(LineError::at_line(record.line))?;
+                self.count_record(&record, None, |_, _, _| {})
+                    .map_err(LineError::at_line(record.line))?;
             }
             Ok(())
         })
     }
 
-    /// Fails for a record without a partition whose key lacks what the partitioner hashes.
-    pub(super) fn require_inputs(&self, batch: &Batch) -> Result<(), LineError> {
-        let by = self.partitioner;
-        let mut to_place = batch.records().filter(|record| record.partition.is_none());
-        let missing = match by.hashed_input() {
-            HashedInput::Key => None,
-            _ => to_place.find(|record| RuleInput::from_key(by, record.key) == RuleInput::Missing),
-        };
-        missing.map_or(Ok(()), |it| Err(LineError::at_line(it.line)(missing_input_error(by))))
+    /// Checks that a partition can be computed for every record that has no explicit one.
+    ///
+    /// Some tools hash something other than the key, such as a database name. This fails for the
+    /// first record whose key does not contain that input.
+    pub(super) fn check_hashed_inputs(&self, batch: &Batch) -> Result<(), LineError> {
+        let partitioner = self.partitioner;
+        if partitioner.hashed_input() == HashedInput::Key {
+            return Ok(());
+        }
+
+        for record in batch.records().filter(|record| record.partition.is_none()) {
+            if RuleInput::from_key(partitioner, record.key) == RuleInput::Missing {
+                return Err(LineError::at_line(record.line)(missing_input_error(partitioner)));
+            }
+        }
+        Ok(())
     }
 
-    /// Counts a batch of plain keys at once; returns `false` and counts nothing if they must be
-    /// counted one by one.
-    fn count_keys(&mut self, batch: &Batch) -> bool {
-        let Self { partitioner, count, partition_records, totals, .. } = self;
+    /// Counts a batch of plain keys with one call to the partitioner, which is the fast path.
+    ///
+    /// Returns `false`, and counts nothing, if the records must be counted one by one.
+    fn try_count_whole_batch(&mut self, batch: &Batch) -> bool {
+        let Self { partitioner, partition_count, partition_records, totals, .. } = self;
+        let is_simulating = totals.assigner != SimulatedAssigner::Apart;
         let is_key_hashed = partitioner.hashed_input() == HashedInput::Key;
-        if totals.assigner != SimulatedAssigner::Apart || !batch.has_only_keys() || !is_key_hashed {
+        if is_simulating || !batch.has_only_keys() || !is_key_hashed {
             return false;
         }
+
+        // After any of these errors the caller counts one by one, which finds the offending line.
         let rows = batch.len() as u64;
-        let (Some(records), Ok(keys)) = (totals.records.checked_add(rows), batch.keys()) else {
+        let Some(total_records) = totals.records.checked_add(rows) else { return false };
+        let Ok(keys) = batch.keys() else { return false };
+        let Ok(unassigned) = partitioner.count_batch(&keys, *partition_count, partition_records)
+        else {
             return false;
         };
-        // If the client refuses a key, the caller counts one by one, which finds the key's line.
-        let Ok(unassigned) = partitioner.count_batch(&keys, *count, partition_records) else {
-            return false;
-        };
+
+        let (null_keys, empty_keys) = batch.count_null_and_empty_keys();
         totals.rows += rows;
-        totals.records = records;
+        totals.records = total_records;
         totals.placed_records += rows - unassigned;
-        let (missing, empty) = batch.count_null_and_empty_keys();
-        totals.null_key_records += missing;
-        totals.empty_key_records += empty;
+        totals.null_key_records += null_keys;
+        totals.empty_key_records += empty_keys;
         true
     }
 
-    /// Counts a record; `placed` is where its key goes, if that is known already. Calls `on` with
-    /// each partition, its number of records, and whether the assigner chose it.
+    /// Counts one row. `key_placement` is the placement of its key, if the caller has computed it.
+    ///
+    /// Calls `on_placed(partition, records, is_simulated)` whenever records are added to a
+    /// partition. The simulated assigner may spread a weighted row over several partitions.
     #[inline]
-    pub(super) fn count(
+    pub(super) fn count_record(
         &mut self,
         record: &Record<'_>,
-        placed: Option<Placement>,
-        mut on: impl FnMut(u32, u64, bool),
-    ) -> Result<CountedOn, String> {
-        let (weight, totals) = (record.weight, &mut self.totals);
+        key_placement: Option<Placement>,
+        mut on_placed: impl FnMut(u32, u64, bool),
+    ) -> Result<RecordPlacement, String> {
+        let (partitioner, partition_count) = (self.partitioner, self.partition_count);
+        let weight = record.weight;
+        let totals = &mut self.totals;
         totals.rows += 1;
         totals.records = checked_add_records(totals.records, weight)?;
-        let known = record.partition.map(Placement::Partition).or(placed);
-        let placement = known.unwrap_or_else(|| {
-            RuleInput::from_key(self.partitioner, record.key).place(self.partitioner, self.count)
+
+        let known_placement = record.partition.map(Placement::Partition).or(key_placement);
+        let placement = known_placement.unwrap_or_else(|| {
+            RuleInput::from_key(partitioner, record.key).place(partitioner, partition_count)
         });
+
         if let Some(partition) = record.partition {
-            if let Some(why) = partition_range_error(partition, self.count.get()) {
-                return Err(why);
+            if let Some(error) = partition_range_error(partition, partition_count.get()) {
+                return Err(error);
             }
             totals.explicit_records += weight;
         }
@@ -168,41 +194,43 @@ impl RecordCounter {
             Some(b"") => totals.empty_key_records += weight,
             Some(_) => {}
         }
+
         let partition_records = &mut self.partition_records;
-        let mut add = |partition: u32, records, is_assigned| {
-            if let Some(on_partition) = partition_records.get_mut(partition as usize) {
-                *on_partition += records;
-                on(partition, records, is_assigned);
+        let mut add_records = |partition: u32, records, is_simulated| {
+            if let Some(count) = partition_records.get_mut(partition as usize) {
+                *count += records;
+                on_placed(partition, records, is_simulated);
             }
         };
         match placement {
             Placement::Partition(partition) => {
-                add(partition, weight, false);
+                add_records(partition, weight, false);
                 totals.placed_records += weight;
-                Ok(CountedOn { partition: Some(partition), is_placed: true })
+                Ok(RecordPlacement { partition: Some(partition), is_placed: true })
             }
             Placement::Unassigned => {
-                let add = |partition, records| add(partition, records, true);
-                let is_placed = self.assigner.assign(self.count, weight, record.key, add);
+                let add_run = |partition, records| add_records(partition, records, true);
+                let is_placed = self.assigner.assign(partition_count, weight, record.key, add_run);
                 if is_placed {
                     totals.placed_records += weight;
                     totals.assigned_records += weight;
                 }
-                Ok(CountedOn { partition: None, is_placed })
+                Ok(RecordPlacement { partition: None, is_placed })
             }
             Placement::Refused => {
-                let refused = self.partitioner.partition(record.key, self.count);
-                let why = refused.err().map(|why| why.to_string());
-                Err(why.unwrap_or_default())
+                // `Placement` has no reason. `partition` returns it as an error.
+                let error = partitioner.partition(record.key, partition_count).err();
+                Err(error.map(|error| error.to_string()).unwrap_or_default())
             }
         }
     }
 
-    /// Returns the answer so far.
+    /// Returns the result for the records that were counted so far.
     pub fn to_result(&self) -> SpreadCounts {
         SpreadCounts::new(self.totals(), &self.partition_records)
     }
 
+    /// Returns the totals so far, including the minimum, the maximum and the skew.
     pub(super) fn totals(&self) -> RecordTotals {
         self.totals.with_statistics(&self.partition_records)
     }

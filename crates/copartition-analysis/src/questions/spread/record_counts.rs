@@ -1,31 +1,33 @@
-//! Counts the records of each partition, without looking at keys.
+//! The result and the report of `spread --counts-only`, and the definition of an even load.
+//!
+//! A full `spread` shares [`RecordTotals`], which writes the headline and the "Totals" section of
+//! both reports. The [parent module](super) defines explicit, unassigned and placed records.
 
 use serde::Serialize;
 
-use super::SimulatedAssigner;
-use super::key_health::LEAST_RECORDS;
+use super::simulated_assigner::SimulatedAssigner;
 use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 use crate::deprecated;
 use crate::report::{Report, Severity, add_partition_chart, format_percent, shell_quote};
 use crate::status::Status;
 
-/// How many records each partition has, without data about keys. `spread --counts-only` prints this
-/// document.
+/// The result of `spread --counts-only`: how many records each partition has, without statistics
+/// about keys.
 ///
 /// All counts of records are weighted: a row of weight 5 is five records.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct SpreadCounts {
-    /// The version of this shape.
+    /// The version of the JSON format.
     pub schema: u32,
-    /// The numbers of all partitions.
+    /// The totals over all partitions.
     #[serde(flatten)]
     pub totals: RecordTotals,
-    /// Every partition, from 0.
+    /// One entry per partition, in ascending order.
     pub per_partition: Vec<PartitionRecords>,
 }
 
-/// The records of all partitions.
+/// The record counts of a topic, summed over all partitions.
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct RecordTotals {
@@ -33,14 +35,14 @@ pub struct RecordTotals {
     pub partitions: u32,
     /// The partitioner that placed the records for which the input has no partition.
     pub partitioner: &'static str,
-    /// The client that its name was resolved to; null where a rule was named.
+    /// The client that the partitioner's name resolved to; null if a rule was named.
     #[serde(flatten, serialize_with = "deprecated::resolved_to")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub resolved_to: Option<String>,
-    /// Why the result may be wrong for the client's name: its version was not checked, or it leaves
-    /// the tool's back end open. It is null if there is no such doubt.
+    /// A warning that the result may not hold for the named client, because its version was not
+    /// checked or its name does not say which back end it uses; null otherwise.
     pub version_note: Option<String>,
-    /// Input rows, unweighted.
+    /// The number of input rows, ignoring their weights.
     pub rows: u64,
     /// All records: placed_records + unassigned_records.
     pub records: u64,
@@ -51,19 +53,19 @@ pub struct RecordTotals {
     #[serde(flatten, serialize_with = "deprecated::unassigned_records")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub unassigned_records: u64,
-    /// Those of placed_records for which the input has the partition.
+    /// Placed records whose partition came from the input.
     pub explicit_records: u64,
-    /// Those of placed_records that the simulated assigner placed.
+    /// Placed records whose partition the simulated assigner chose.
     pub assigned_records: u64,
-    /// Records without a key, on any partition or none.
+    /// Records with a null key, whether placed or not.
     #[serde(flatten, serialize_with = "deprecated::null_key_records")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
-    /// Records with an empty key, on any partition or none.
+    /// Records with an empty key, whether placed or not.
     pub empty_key_records: u64,
-    /// The fewest records of a partition.
+    /// The smallest record count of any partition.
     pub min: u64,
-    /// The most records of a partition.
+    /// The largest record count of any partition.
     pub max: u64,
     /// placed_records divided by the partition count.
     pub mean: f64,
@@ -77,31 +79,52 @@ pub struct RecordTotals {
     pub seed: u64,
 }
 
-/// The records of one partition.
+/// The record count of one partition.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PartitionRecords {
-    /// The partition.
+    /// The partition number.
     pub partition: u32,
-    /// Its records.
+    /// The number of records on the partition.
     pub records: u64,
-    /// Its share of the placed records, from 0 to 1.
+    /// The partition's share of the placed records, from 0 to 1.
     pub share: f64,
 }
 
-/// Up to a fifth more than the average counts as even.
-const EVEN: f64 = 1.2;
-/// Up to 1.5 times the average is no reason to change anything. `choose-key` has the same limit.
-const ENOUGH: f64 = 1.5;
+/// The largest ratio of the fullest partition to the mean, and of the mean to the emptiest
+/// partition, at which a load is called even. Raising it calls more topics even.
+const MAX_EVEN_RATIO: f64 = 1.2;
+
+/// The largest ratio of the fullest partition to the mean that is no reason to change anything.
+/// Raising it explains skew for fewer topics. `choose-key` has the same limit.
+const MAX_ACCEPTABLE_SKEW: f64 = 1.5;
+
+/// The number of records that `spread` needs to judge skew or keys. With fewer, it says "cannot
+/// tell" instead of naming a cause or a problem.
+pub(super) const MIN_RECORDS_TO_JUDGE: u64 = 100;
+
+/// Returns whether the partitions with the fewest and the most records are both within
+/// [`MAX_EVEN_RATIO`] of the mean.
+///
+/// Around a mean of 100, a range of 90 to 115 is even. Ranges of 90 to 125 and 80 to 115 are not.
+pub(super) fn is_even_load(min: u64, mean: f64, max: u64) -> bool {
+    max as f64 <= MAX_EVEN_RATIO * mean && min as f64 * MAX_EVEN_RATIO >= mean
+}
+
+/// Returns `count / total`, or 0 if `total` is 0.
+pub(super) fn fraction(count: u64, total: u64) -> f64 {
+    if total == 0 { 0.0 } else { count as f64 / total as f64 }
+}
 
 impl RecordTotals {
-    /// Computes the totals that follow from the records of each partition.
-    pub(super) fn with_statistics(&self, records: &[u64]) -> Self {
-        let (min, max) = (records.iter().min(), records.iter().max().copied().unwrap_or(0));
+    /// Returns a copy with the derived fields filled in, such as `min`, `max` and `skew`.
+    pub(super) fn with_statistics(&self, partition_records: &[u64]) -> Self {
+        let min = partition_records.iter().min().copied().unwrap_or(0);
+        let max = partition_records.iter().max().copied().unwrap_or(0);
         let mean = self.placed_records as f64 / f64::from(self.partitions);
         Self {
             unassigned_records: self.records - self.placed_records,
-            min: min.copied().unwrap_or(0),
+            min,
             max,
             mean,
             skew: (self.placed_records > 0).then(|| max as f64 / mean),
@@ -109,128 +132,164 @@ impl RecordTotals {
         }
     }
 
-    /// Whether no partition has many more records than the others, or many fewer.
+    /// Returns the number of records whose key is not null.
+    pub(super) const fn keyed_records(&self) -> u64 {
+        self.records - self.null_key_records
+    }
+
+    /// Returns whether every partition is close to the mean; see [`is_even_load`].
     pub(super) fn is_even(&self) -> bool {
-        is_even(self.min, self.mean, self.max)
+        is_even_load(self.min, self.mean, self.max)
     }
 
-    /// Whether the fullest partition is no reason to change anything.
+    /// Returns whether the load is even, or so mildly skewed that nothing needs to change.
+    ///
+    /// Mild skew needs [`MIN_RECORDS_TO_JUDGE`] records, no empty partition, and a fullest
+    /// partition within [`MAX_ACCEPTABLE_SKEW`] of the mean. Partitions with 140, 100 and 60
+    /// records are even enough. Partitions with 160, 80 and 60 are not.
     pub(super) fn is_even_enough(&self) -> bool {
-        let is_enough = || self.min > 0 && self.max as f64 <= ENOUGH * self.mean;
-        self.is_even() || self.placed_records >= LEAST_RECORDS && is_enough()
+        let is_skew_mild = self.placed_records >= MIN_RECORDS_TO_JUDGE
+            && self.min > 0
+            && self.max as f64 <= MAX_ACCEPTABLE_SKEW * self.mean;
+        self.is_even() || is_skew_mild
     }
 
-    /// An uneven load is no failure.
+    /// Returns the exit status. `spread` never fails, because an uneven load is not a fault.
     pub(super) const fn status(&self) -> Status {
         if self.placed_records == 0 { Status::Unknown } else { Status::Passed }
     }
 
-    /// Starts the report: its first sentence says how even the load is. `is_chance` is whether
-    /// nothing but chance is known to make it uneven.
-    pub(super) fn report(&self, name: &str, records: &[u64], is_chance: bool) -> Report {
-        let &Self { partitions: n, max, mean, placed_records: all, .. } = self;
-        let share = |records: u64| format_percent(records as f64 / all.max(1) as f64);
-        let fullest = records.iter().position(|&records| records == max).unwrap_or(0);
-        let empty = records.iter().filter(|&&records| records == 0).count();
-        let (mood, verdict) = match all {
-            0 if self.records == 0 => {
-                (Severity::Unknown, "cannot tell: there are no records".into())
-            }
-            0 => {
-                let why =
-                    "cannot tell: no record has a partition, the client chooses when it sends";
-                (Severity::Unknown, why.into())
-            }
-            _ if n == 1 => (Severity::Ok, format!("the only partition has all {max} records")),
-            _ if self.is_even() => {
-                let (min, max) = (share(self.min), share(max));
-                let range = if min == max { max } else { format!("{min} to {max}") };
-                (Severity::Ok, format!("even: each of {n} partitions has {range} of the records"))
-            }
-            _ if is_chance && self.is_even_enough() => {
-                let times = max as f64 / mean;
-                let fullest =
-                    format!("the fullest of {n} partitions has {times:.1} times the average");
-                (Severity::Ok, format!("the load is even enough: {fullest}"))
-            }
-            _ if max == all => {
-                (Severity::Notice, format!("all records are on partition {fullest} of {n}"))
-            }
-            _ => {
-                let times = max as f64 / mean;
-                let empty = match empty {
-                    0 => String::new(),
-                    1 => format!("; 1 of {n} partitions is empty"),
-                    _ => format!("; {empty} of {n} partitions are empty"),
-                };
-                let share = share(max);
-                let most = format!(
-                    "partition {fullest} has {share} of the records, {times:.1} times the average"
-                );
-                (Severity::Notice, most + &empty)
-            }
-        };
-        let over = if n == 1 { "partition" } else { "partitions" };
-        let title = format!("How {name} spreads over {n} {over}");
-        Report::new(title, verdict, mood).with_subject(name)
+    /// Creates a report with a title, and a headline that says how even the load is.
+    ///
+    /// `may_be_chance` says that no cause of skew is known other than chance. Only then is mild
+    /// skew called "even enough".
+    pub(super) fn start_report(
+        &self,
+        name: &str,
+        partition_records: &[u64],
+        may_be_chance: bool,
+    ) -> Report {
+        let (severity, headline) = self.headline(partition_records, may_be_chance);
+        let noun = if self.partitions == 1 { "partition" } else { "partitions" };
+        let title = format!("How {name} spreads over {} {noun}", self.partitions);
+        Report::new(title, headline, severity).with_subject(name)
     }
 
-    /// Adds the numbers; `keys` are the distinct ones, where they were counted.
-    pub(super) fn add_totals(&self, report: &mut Report, keys: Option<String>) {
+    fn headline(&self, partition_records: &[u64], may_be_chance: bool) -> (Severity, String) {
+        let &Self { partitions, min, max, mean, .. } = self;
+        if self.records == 0 {
+            return (Severity::Unknown, "cannot tell: there are no records".into());
+        }
+        if self.placed_records == 0 {
+            let headline =
+                "cannot tell: no record has a partition, the client chooses when it sends";
+            return (Severity::Unknown, headline.into());
+        }
+        if partitions == 1 {
+            return (Severity::Ok, format!("the only partition has all {max} records"));
+        }
+
+        if self.is_even() {
+            let (low, high) = (self.format_placed_share(min), self.format_placed_share(max));
+            let range = if low == high { high } else { format!("{low} to {high}") };
+            let headline =
+                format!("even: each of {partitions} partitions has {range} of the records");
+            return (Severity::Ok, headline);
+        }
+        if may_be_chance && self.is_even_enough() {
+            let skew = max as f64 / mean;
+            let headline = format!(
+                "the load is even enough: the fullest of {partitions} partitions has {skew:.1} \
+                 times the average"
+            );
+            return (Severity::Ok, headline);
+        }
+        (Severity::Notice, self.describe_skew(partition_records))
+    }
+
+    /// Describes an uneven load by its fullest partition and its number of empty partitions.
+    fn describe_skew(&self, partition_records: &[u64]) -> String {
+        let &Self { partitions, max, mean, .. } = self;
+        let fullest = partition_records.iter().position(|&records| records == max).unwrap_or(0);
+        if max == self.placed_records {
+            return format!("all records are on partition {fullest} of {partitions}");
+        }
+
+        let empty_note = match partition_records.iter().filter(|&&records| records == 0).count() {
+            0 => String::new(),
+            1 => format!("; 1 of {partitions} partitions is empty"),
+            empty => format!("; {empty} of {partitions} partitions are empty"),
+        };
+        let percent = self.format_placed_share(max);
+        let skew = max as f64 / mean;
+        format!(
+            "partition {fullest} has {percent} of the records, {skew:.1} times the \
+             average{empty_note}"
+        )
+    }
+
+    /// Formats a number of records as a percentage of the placed records.
+    fn format_placed_share(&self, records: u64) -> String {
+        format_percent(fraction(records, self.placed_records))
+    }
+
+    /// Adds the "Totals" section. `distinct_keys` is the text for the number of keys, if they were
+    /// counted.
+    pub(super) fn add_totals(&self, report: &mut Report, distinct_keys: Option<String>) {
         let &Self { rows, records, min, mean, max, .. } = self;
-        let by = self.resolved_to.as_ref().map_or(String::new(), |client| format!(" ({client})"));
-        let skew = self.skew.map(|skew| format!("{skew:.2} (max / mean, 1 is even)"));
+        let mut facts = vec![("records", format!("{records} in {rows} rows"))];
+
+        // If the input has every record's partition, no partitioner was used.
+        if self.explicit_records < records {
+            let partitioner = match &self.resolved_to {
+                Some(client) => format!("{} ({client})", self.partitioner),
+                None => self.partitioner.to_string(),
+            };
+            facts.push(("partitioner", partitioner));
+        }
+        if let Some(distinct_keys) = distinct_keys {
+            facts.push(("keys", distinct_keys));
+        }
+        facts.push(("per partition", format!("min {min}, mean {mean:.1}, max {max}")));
+        if let Some(skew) = self.skew {
+            facts.push(("skew", format!("{skew:.2} (max / mean, 1 is even)")));
+        }
+        facts.push(("null key", self.null_key_records.to_string()));
+        facts.push(("empty key", self.empty_key_records.to_string()));
+
         let unassigned = match self.unassigned_records {
             0 => "0".into(),
-            records => {
-                format!("{records}, on no partition above: the client chooses when it sends")
-            }
+            count => format!("{count}, on no partition above: the client chooses when it sends"),
         };
-        let explicit = self.explicit_records;
-        // If the data has every partition, no partitioner was used.
-        let has_placed_keys = explicit < records;
-        let explicit = (explicit > 0).then(|| format!("{explicit}, whose partition the data says"));
-        let simulated = match self.assigner {
-            SimulatedAssigner::Apart => None,
-            how => {
-                let records = self.assigned_records;
-                Some(format!("{records} unassigned records, placed by {how}, seed {}", self.seed))
-            }
-        };
-        let facts = [
-            ("records", Some(format!("{records} in {rows} rows"))),
-            ("partitioner", has_placed_keys.then(|| format!("{}{by}", self.partitioner))),
-            ("keys", keys),
-            ("per partition", Some(format!("min {min}, mean {mean:.1}, max {max}"))),
-            ("skew", skew),
-            ("null key", Some(self.null_key_records.to_string())),
-            ("empty key", Some(self.empty_key_records.to_string())),
-            ("unassigned", Some(unassigned)),
-            ("explicit", explicit),
-            ("simulated", simulated),
-        ];
-        report.add_heading("Totals");
-        report.add_facts(facts.into_iter().filter_map(|(name, value)| Some((name, value?))));
-    }
-}
+        facts.push(("unassigned", unassigned));
+        if self.explicit_records > 0 {
+            let explicit = format!("{}, whose partition the data says", self.explicit_records);
+            facts.push(("explicit", explicit));
+        }
+        if self.assigner != SimulatedAssigner::Apart {
+            let simulated = format!(
+                "{} unassigned records, placed by {}, seed {}",
+                self.assigned_records, self.assigner, self.seed
+            );
+            facts.push(("simulated", simulated));
+        }
 
-pub(super) fn is_even(min: u64, mean: f64, max: u64) -> bool {
-    max as f64 <= EVEN * mean && min as f64 * EVEN >= mean
+        report.add_heading("Totals");
+        report.add_facts(facts);
+    }
 }
 
 impl SpreadCounts {
-    pub(super) fn new(totals: RecordTotals, records: &[u64]) -> Self {
-        let placed = totals.placed_records.max(1) as f64;
-        let load = |(partition, &records): (u32, &u64)| PartitionRecords {
-            partition,
-            records,
-            share: records as f64 / placed,
-        };
-        Self {
-            schema: SCHEMA_VERSION,
-            totals,
-            per_partition: (0..).zip(records).map(load).collect(),
-        }
+    pub(super) fn new(totals: RecordTotals, partition_records: &[u64]) -> Self {
+        let per_partition = (0..)
+            .zip(partition_records)
+            .map(|(partition, &records)| PartitionRecords {
+                partition,
+                records,
+                share: fraction(records, totals.placed_records),
+            })
+            .collect();
+        Self { schema: SCHEMA_VERSION, totals, per_partition }
     }
 }
 
@@ -239,14 +298,17 @@ impl AnalysisResult for SpreadCounts {
         self.totals.status()
     }
 
-    fn to_report(&self, name: &str, _most: usize) -> Report {
+    fn to_report(&self, name: &str, _max_rows: usize) -> Report {
         let records: Vec<u64> = self.per_partition.iter().map(|load| load.records).collect();
-        let mut report = self.totals.report(name, &records, true);
+        // Keys were not counted, so nothing rules out chance.
+        let may_be_chance = true;
+        let mut report = self.totals.start_report(name, &records, may_be_chance);
         add_partition_chart(&mut report, &records, self.totals.partitions.into());
         if report.severity() == Severity::Notice {
             let command = format!("spread -P {}", shell_quote(self.totals.partitioner));
             report.add_next_step("why, and which keys are hot", command);
         }
+
         report.start_details();
         self.totals.add_totals(&mut report, None);
         report

@@ -1,10 +1,16 @@
-//! The report of a spread: the cause first, then the load of each partition.
+//! Renders a [`Spread`] as a report, as rows and as CSV.
+//!
+//! The report starts with the cause of any skew, then charts the partitions and the hot keys. Its
+//! details have the statistics, the key health checklist and the totals.
+
+use std::cmp::Reverse;
+use std::iter::once;
 
 use serde::Serialize;
 
 use super::key_health::{KeyHealth, KeyState};
-use super::record_counts::RecordTotals;
-use super::result::{KeyTotals, PartitionLoad, Spread};
+use super::record_counts::{RecordTotals, fraction};
+use super::result::{HotKey, KeyTotals, PartitionLoad, Spread};
 use super::uniformity_test::ChanceVerdict;
 use super::{skew_cause, statistics};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
@@ -15,9 +21,20 @@ use crate::report::{
 };
 use crate::status::Status;
 
-/// A row about all partitions.
+/// The length to which a hot key is truncated in the chart.
+const MAX_KEY_LABEL_CHARS: usize = 48;
+
+/// To be charted as hot, a key needs this many times the records of the average key. Lowering it
+/// charts more ordinary keys.
+const MIN_HOT_RATIO_TO_MEAN_KEY: f64 = 2.0;
+
+/// To be charted as hot, a key also needs this fraction of the records of the average partition.
+/// Lowering it charts keys that matter less to a partition's load.
+const MIN_HOT_FRACTION_OF_MEAN_PARTITION: f64 = 0.1;
+
+/// The last row of the row-based output, with the totals over all partitions.
 #[derive(Serialize)]
-struct Total<'a> {
+struct TotalRow<'a> {
     #[serde(flatten)]
     records: &'a RecordTotals,
     #[serde(flatten)]
@@ -29,28 +46,31 @@ impl AnalysisResult for Spread {
         self.totals.status()
     }
 
-    fn to_report(&self, name: &str, _most: usize) -> Report {
+    fn to_report(&self, name: &str, _max_rows: usize) -> Report {
         let records: Vec<u64> = self.per_partition.iter().map(|load| load.records).collect();
-        let mut report = self.totals.report(name, &records, self.is_chance());
+        let mut report = self.totals.start_report(name, &records, self.may_skew_be_chance());
         if !self.is_partial {
-            report.add_facts(skew_cause::find_cause(self));
+            report.add_facts(skew_cause::explain_skew(self));
         }
         add_partition_chart(&mut report, &records, self.totals.partitions.into());
-        self.add_hot_keys(&mut report);
-        self.suggest_next(&mut report);
+        self.add_hot_key_chart(&mut report);
+        self.add_next_step(&mut report);
+
         report.start_details();
-        let reasons = statistics::describe_statistics(self);
-        if !reasons.is_empty() {
+        let statistics = statistics::describe_statistics(self);
+        if !statistics.is_empty() {
             report.add_heading("Statistics");
-            report.add_facts(reasons);
+            report.add_facts(statistics);
         }
-        self.add_key_bars(&mut report);
+        self.add_key_count_chart(&mut report);
         self.add_bytes_and_rates(&mut report);
+
+        let checks = self.keys.key_health.iter().map(to_check_item).collect();
         report.add_heading("Key health");
-        report
-            .add_block(ReportBlock::CheckItems(self.keys.key_health.iter().map(finding).collect()));
-        let estimate = if self.keys.keys_exact { "" } else { " (an estimate)" };
-        self.totals.add_totals(&mut report, Some(format!("{}{estimate}", self.keys.keys)));
+        report.add_block(ReportBlock::CheckItems(checks));
+
+        let estimate_note = if self.keys.keys_exact { "" } else { " (an estimate)" };
+        self.totals.add_totals(&mut report, Some(format!("{}{estimate_note}", self.keys.keys)));
         report
     }
 
@@ -61,7 +81,7 @@ impl AnalysisResult for Spread {
         for key in &self.hot_keys {
             rows.write_row("hot_key", key)?;
         }
-        rows.write_row("total", &Total { records: &self.totals, keys: &self.keys })
+        rows.write_row("total", &TotalRow { records: &self.totals, keys: &self.keys })
     }
 
     fn to_csv(&self) -> CsvTable<'_> {
@@ -73,42 +93,29 @@ impl AnalysisResult for Spread {
     }
 }
 
-/// The most characters of a key that are printed.
-const MOST_CHARACTERS: usize = 48;
-
-/// The share of an average partition's records that a hot key has at least.
-const LEAST_HOT_SHARE: f64 = 0.1;
-
 impl Spread {
-    /// Whether nothing is known that makes the load uneven, except for chance.
-    pub(super) fn is_chance(&self) -> bool {
-        let chance = self.keys.hash_chance.as_ref().map(|chance| chance.verdict);
-        !matches!(chance, Some(ChanceVerdict::Uneven | ChanceVerdict::NotByKey))
+    /// Returns the listed keys that are worth charting: those that stand out from the others, or
+    /// all of them if the list has every key of the topic.
+    fn keys_to_chart(&self) -> Vec<&HotKey> {
+        let is_every_key_listed = self.hot_keys.len() as u64 == self.keys.keys;
+        let keyed_records = self.totals.keyed_records() as f64;
+        let min_records = f64::max(
+            MIN_HOT_RATIO_TO_MEAN_KEY * keyed_records / self.keys.keys.max(1) as f64,
+            MIN_HOT_FRACTION_OF_MEAN_PARTITION * self.totals.mean,
+        );
+        self.hot_keys
+            .iter()
+            .filter(|key| is_every_key_listed || key.records as f64 >= min_records)
+            .collect()
     }
 
-    fn add_hot_keys(&self, report: &mut Report) {
-        // Unless the list has all keys, it only shows keys that are really hot: they have at least
-        // twice the records of the average key, and a tenth of those of the average partition.
-        let is_all = self.hot_keys.len() as u64 == self.keys.keys;
-        let keyed = self.totals.records - self.totals.null_key_records;
-        let hot = 2.0 * keyed as f64 / self.keys.keys.max(1) as f64;
-        let hot = hot.max(LEAST_HOT_SHARE * self.totals.mean);
-        let hot_keys = || self.hot_keys.iter().filter(|key| is_all || key.records as f64 >= hot);
-        let bars = hot_keys().map(|hot| {
-            let place = match hot.lies_on.as_slice() {
-                [] => "no partition".into(),
-                partitions => format_partitions(partitions),
-            };
-            Bar {
-                label: format!("{}  ({place})", truncate_chars(MOST_CHARACTERS, hot.key.to_text())),
-                value: hot.records,
-                note: format_percent(hot.share),
-            }
-        });
-        let bars: Vec<Bar> = bars.take(MAX_SHOWN_KEYS).collect();
-        if bars.is_empty() {
+    fn add_hot_key_chart(&self, report: &mut Report) {
+        let hot_keys = self.keys_to_chart();
+        if hot_keys.is_empty() {
             return;
         }
+
+        let bars = hot_keys.iter().copied().take(MAX_SHOWN_KEYS).map(to_hot_key_bar).collect();
         report.add_block(ReportBlock::BarChart(BarChart {
             label_heading: "hot key (partition)",
             value_heading: "records",
@@ -118,13 +125,15 @@ impl Spread {
             mean: None,
             has_long_labels: true,
         }));
-        report.add_omitted_count(hot_keys().count(), MAX_SHOWN_KEYS, "hot keys");
+        report.add_omitted_count(hot_keys.len(), MAX_SHOWN_KEYS, "hot keys");
     }
 
-    fn suggest_next(&self, report: &mut Report) {
+    /// Suggests a command to run next, if one would add information.
+    fn add_next_step(&self, report: &mut Report) {
         let totals = &self.totals;
-        // If one partition has everything, the cause says so already.
-        let is_on_one = totals.max == totals.placed_records;
+        let are_all_explicit = totals.explicit_records == totals.records;
+        // If one partition has every record, the report has explained that without `identify`.
+        let are_all_on_one_partition = totals.max == totals.placed_records;
         if totals.placed_records == 0 && totals.null_key_records > 0 {
             let command =
                 format!("spread -P {} --unassigned sticky:100", shell_quote(totals.partitioner));
@@ -132,78 +141,96 @@ impl Spread {
                 "how null keys spread if a client sends batches of 100 records",
                 command,
             );
-        } else if totals.explicit_records == totals.records && self.keys.keys > 0 && !is_on_one {
+        } else if are_all_explicit && self.keys.keys > 0 && !are_all_on_one_partition {
             report.add_next_step("which partitioner wrote this topic", "identify");
         }
     }
 
-    /// The keys of each partition, and how many are expected.
-    fn add_key_bars(&self, report: &mut Report) {
+    /// Charts the distinct keys of each partition, with the range that chance would give.
+    fn add_key_count_chart(&self, report: &mut Report) {
         if self.keys.keys == 0 {
             return;
         }
-        let keys: u64 = self.per_partition.iter().map(|load| load.keys).sum();
+
+        let total_keys: u64 = self.per_partition.iter().map(|load| load.keys).sum();
         let bars = self.per_partition.iter().map(|load| Bar {
             label: load.partition.to_string(),
             value: load.keys,
-            note: format_percent(load.keys as f64 / keys.max(1) as f64),
+            note: format_percent(fraction(load.keys, total_keys)),
         });
-        let chance = self.keys.hash_chance.as_ref();
-        let chance = chance.filter(|chance| chance.verdict != ChanceVerdict::NotByKey);
+        let expected_range = match &self.keys.hash_chance {
+            Some(test) if test.verdict != ChanceVerdict::NotByKey => Some((test.fewest, test.most)),
+            _ => None,
+        };
+
         report.add_heading("Keys");
         report.add_block(ReportBlock::BarChart(BarChart {
             label_heading: "partition",
             value_heading: "keys",
             note_heading: "share",
             bars: bars.collect(),
-            expected_range: chance.map(|chance| (chance.fewest, chance.most)),
+            expected_range,
             mean: None,
             has_long_labels: false,
         }));
     }
 
-    /// The bytes and the rates of each partition, if the input has them.
+    /// Adds a table with the bytes and the rates of each partition, if the input has value sizes or
+    /// timestamps. Of a topic with many partitions, only the largest ones are listed.
     fn add_bytes_and_rates(&self, report: &mut Report) {
-        type Cell = fn(&PartitionLoad) -> Option<String>;
-        let columns: [(&str, Cell); 3] = [
+        type FormatCell = fn(&PartitionLoad) -> Option<String>;
+        let mut columns: Vec<(&str, FormatCell)> = vec![
             ("bytes", |load| Some(load.bytes?.to_string())),
             ("records/s", |load| Some(format!("{:.2}", load.records_per_second?))),
             ("bytes/s", |load| Some(format!("{:.2}", load.bytes_per_second?))),
         ];
-        let first = self.per_partition.first();
-        let is_known = |cell: Cell| first.and_then(cell).is_some();
-        let known: Vec<_> = columns.into_iter().filter(|(_, cell)| is_known(*cell)).collect();
-        if known.is_empty() {
+        // A column has a value either for every partition or for none.
+        let first_load = self.per_partition.first();
+        columns.retain(|&(_, format_cell)| first_load.and_then(format_cell).is_some());
+        if columns.is_empty() {
             return;
         }
+
         let mut loads: Vec<&PartitionLoad> = self.per_partition.iter().collect();
-        let all = loads.len();
-        if all > MAX_SHOWN_PARTITIONS {
-            loads.sort_by_key(|load| std::cmp::Reverse((load.bytes, load.records)));
+        if loads.len() > MAX_SHOWN_PARTITIONS {
+            loads.sort_by_key(|load| Reverse((load.bytes, load.records)));
             loads.truncate(MAX_SHOWN_PARTITIONS);
         }
-        let row = |load: &PartitionLoad| {
-            let cells = known.iter().map(|(_, cell)| cell(load).unwrap_or_default());
-            TableRow::Cells(std::iter::once(load.partition.to_string()).chain(cells).collect())
-        };
-        let names = known.iter().map(|(name, _)| TableColumn::number(*name));
-        let columns = std::iter::once(TableColumn::number("partition")).chain(names);
-        let rows = loads.iter().map(|load| row(load));
+
+        let headings = once("partition").chain(columns.iter().map(|&(heading, _)| heading));
+        let rows = loads.into_iter().map(|load| {
+            let cells =
+                columns.iter().map(|(_, format_cell)| format_cell(load).unwrap_or_default());
+            TableRow::Cells(once(load.partition.to_string()).chain(cells).collect())
+        });
         report.add_heading("Bytes and rates");
-        report.add_table(columns, rows);
-        report.add_omitted_count(all, MAX_SHOWN_PARTITIONS, "partitions");
+        report.add_table(headings.map(TableColumn::number), rows);
+        report.add_omitted_count(self.per_partition.len(), MAX_SHOWN_PARTITIONS, "partitions");
     }
 }
 
-fn finding(finding: &KeyHealth) -> CheckItem {
+fn to_hot_key_bar(hot_key: &HotKey) -> Bar {
+    let key = truncate_chars(MAX_KEY_LABEL_CHARS, hot_key.key.to_text());
+    let partitions = match hot_key.lies_on.as_slice() {
+        [] => "no partition".into(),
+        partitions => format_partitions(partitions),
+    };
+    Bar {
+        label: format!("{key}  ({partitions})"),
+        value: hot_key.records,
+        note: format_percent(hot_key.share),
+    }
+}
+
+fn to_check_item(health: &KeyHealth) -> CheckItem {
     CheckItem {
-        subject: finding.aspect.words().into(),
-        severity: match finding.state {
+        subject: health.aspect.label().into(),
+        severity: match health.state {
             KeyState::Fine => Severity::Ok,
             KeyState::Poor => Severity::Failure,
             KeyState::CannotTell => Severity::Unknown,
         },
-        outcome: finding.verdict.clone(),
-        advice: finding.advice.clone(),
+        outcome: health.verdict.clone(),
+        advice: health.advice.clone(),
     }
 }

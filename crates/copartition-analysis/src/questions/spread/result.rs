@@ -1,4 +1,7 @@
-//! The JSON document of `spread`.
+//! The result of `spread`, which serializes to its JSON output.
+//!
+//! `SpreadCounter::to_result` builds it, and `report` renders it. The [parent module](super)
+//! defines weights and placed records.
 
 use serde::Serialize;
 
@@ -6,120 +9,141 @@ use super::key_health::KeyHealth;
 use super::key_weight::KeyWeight;
 use super::load_pattern::LoadPattern;
 use super::record_counts::RecordTotals;
-use super::uniformity_test::HashChance;
+use super::uniformity_test::{ChanceVerdict, HashChance};
 use crate::deprecated;
 use crate::key::ShownKey;
 
-/// How records spread over partitions, and why. `spread` prints this document.
+/// The result of `spread`: how records are spread over the partitions, and what causes skew.
 ///
 /// All counts of records are weighted: a row of weight 5 is five records.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Spread {
-    /// The version of this shape.
+    /// The version of the JSON format.
     pub schema: u32,
-    /// The records of all partitions.
+    /// The record counts over all partitions.
     #[serde(flatten)]
     pub totals: RecordTotals,
-    /// The keys of all partitions.
+    /// The key statistics over all partitions.
     #[serde(flatten)]
     pub keys: KeyTotals,
-    /// Every partition, from 0.
+    /// One entry per partition, in ascending order.
     pub per_partition: Vec<PartitionLoad>,
-    /// The keys with the most records, most first.
+    /// The keys with the most records, in descending order of records.
     pub hot_keys: Vec<HotKey>,
-    /// The first of them, however few are listed.
+    /// The key with the most records. It is set even if the user asked for no hot keys.
     #[serde(skip)]
-    pub(super) heaviest: Option<HotKey>,
-    /// Whether the input was not read to its end: then the report gives no cause, since some partitions may
-    /// not have been read.
+    pub(super) hottest_key: Option<HotKey>,
+    /// Whether reading stopped before the end of the input. The report then names no cause, because
+    /// some partitions may not have been read.
     #[serde(skip)]
     pub(super) is_partial: bool,
 }
 
-/// The keys of all partitions, and what explains the numbers of records.
+impl Spread {
+    /// Returns whether any skew may be chance, because the uniformity test of the keys found no
+    /// other cause or was not run.
+    pub(super) fn may_skew_be_chance(&self) -> bool {
+        !matches!(self.uniformity_verdict(), Some(ChanceVerdict::Uneven | ChanceVerdict::NotByKey))
+    }
+
+    /// Returns the verdict of the uniformity test of the keys, if there is one.
+    pub(super) fn uniformity_verdict(&self) -> Option<ChanceVerdict> {
+        self.keys.hash_chance.as_ref().map(|test| test.verdict)
+    }
+
+    /// Returns the partition with the most records. The lowest partition wins a tie.
+    pub(super) fn fullest_load(&self) -> Option<&PartitionLoad> {
+        self.per_partition.iter().find(|load| load.records == self.totals.max)
+    }
+}
+
+/// The statistics about a topic's keys, which explain the record counts of its partitions.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct KeyTotals {
-    /// Distinct keys, including an empty one; an estimate unless keys_exact.
+    /// The number of distinct keys, including the empty key; an estimate unless keys_exact is true.
     pub keys: u64,
     /// Whether every distinct key was counted; false if there were too many for the memory limit.
     pub keys_exact: bool,
-    /// Whether chance explains that some partitions have more keys than others; null with one
-    /// partition, and when no partition was chosen by a key.
+    /// Whether chance explains that some partitions have more keys than others; null if there is
+    /// only one partition, or if no key is on a partition.
     #[serde(flatten, serialize_with = "deprecated::hash_chance")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub hash_chance: Option<HashChance>,
-    /// How concentrated the load is on a few keys; null without a key.
+    /// How concentrated the load is on a few keys; null if no record has a key.
     pub key_weight: Option<KeyWeight>,
-    /// Why the fullest partition is so full; null when no record with a key was placed.
+    /// Whether the fullest partition has more keys or busier keys; null when no record with a key
+    /// was placed.
     pub fullest: Option<FullestPartition>,
-    /// Records on the partitions that were not placed by their key; null if there are none.
+    /// The placed records whose partition was not decided by a key; null if there are none.
     pub keyless: Option<KeylessLoad>,
     /// A pattern in which partitions have records; null if there is none.
     pub pattern: Option<LoadPattern>,
-    /// The share of missing offsets, from 0 to 1, if nearly every key has only one record: then the
-    /// topic is probably compacted, and the numbers are not those of the records that were sent.
-    /// Else null.
+    /// The share of offsets that are missing, from 0 to 1, if the topic looks compacted because
+    /// nearly every key has only one record; null otherwise. The counts then describe the remaining
+    /// records, not the records that were sent.
     pub survivors: Option<f64>,
-    /// The first timestamp of the placed records, in milliseconds since 1970; null if a record has
-    /// none, and if they are all the same.
+    /// The earliest timestamp of the placed records, in milliseconds since 1970; null if a record
+    /// has no timestamp, or if all timestamps are equal.
     pub first_timestamp: Option<i64>,
-    /// The last timestamp; null if the first one is.
+    /// The latest timestamp of the placed records; null if first_timestamp is null.
     pub last_timestamp: Option<i64>,
-    /// The findings about the keys, one per aspect.
+    /// The results of the key checks, one per aspect.
     pub key_health: Vec<KeyHealth>,
 }
 
-/// The partition with the most keyed records, and the two factors of their number.
+/// The partition with the most keyed records. Its excess is split into two factors: having more
+/// keys, and having busier keys.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct FullestPartition {
-    /// The partition.
+    /// The partition number.
     pub partition: u32,
-    /// Its keyed records divided by their mean: by_keys times by_weight.
+    /// The partition's keyed records divided by the mean per partition: by_keys times by_weight.
     pub times_mean: f64,
-    /// Its keys divided by their mean.
+    /// The partition's distinct keys divided by the mean per partition.
     pub by_keys: f64,
-    /// Its records per key divided by those of all partitions: more than 1 if its keys are busier.
+    /// The partition's records per key divided by the topic's; above 1 if its keys are busier.
     pub by_weight: f64,
 }
 
-/// The records on the partitions that were not placed by their key.
+/// The placed records whose partition was not decided by a key: the key is null, or the partitioner
+/// ignored it.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct KeylessLoad {
-    /// How many.
+    /// The number of such records.
     pub records: u64,
     /// Their share of the placed records, from 0 to 1.
     pub share: f64,
-    /// The fewest of a partition.
+    /// The smallest number of such records on any partition.
     pub min: u64,
-    /// The most of a partition.
+    /// The largest number of such records on any partition.
     pub max: u64,
 }
 
-/// What one partition has.
+/// The load of one partition.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PartitionLoad {
-    /// The partition.
+    /// The partition number.
     pub partition: u32,
-    /// Its records.
+    /// The number of records on the partition.
     pub records: u64,
-    /// Its share of the placed records, from 0 to 1.
+    /// The partition's share of the placed records, from 0 to 1.
     pub share: f64,
-    /// Its distinct keys; an estimate unless keys_exact.
+    /// The number of distinct keys on the partition; an estimate unless keys_exact is true.
     pub keys: u64,
-    /// The bytes of its keys and values; null if the input does not have the size of every value.
+    /// The total size of the keys and values; null unless the input has the size of every value.
     pub bytes: Option<u64>,
-    /// Its records that were not placed by their key: they have none, or the partitioner ignored
-    /// it.
+    /// The number of records that were not placed by their key, because the key is null or the
+    /// partitioner ignored it.
     pub keyless: u64,
-    /// Its records per second, between the first and the last timestamp of all partitions; null if
-    /// these are null. The log may no longer have all records of that time.
+    /// The partition's records per second between the topic's first_timestamp and last_timestamp;
+    /// null if those are null. It is too low if records of that period have been deleted.
     pub records_per_second: Option<f64>,
-    /// Its bytes per second; null if the bytes or the timestamps are null.
+    /// The partition's bytes per second; null if the bytes or the timestamps are null.
     pub bytes_per_second: Option<f64>,
 }
 
@@ -127,16 +151,16 @@ pub struct PartitionLoad {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct HotKey {
-    /// The key, perhaps empty.
+    /// The key, which may be empty.
     #[serde(flatten)]
     pub key: ShownKey,
-    /// The least number of its records.
+    /// The key's record count; a lower bound unless keys_exact is true.
     pub records: u64,
-    /// Its share of all records, from 0 to 1.
+    /// The key's share of all records, from 0 to 1.
     pub share: f64,
-    /// The partitions with its records, ascending. More than one only if the input has partitions;
-    /// none if the partitioner does not assign the key one.
+    /// The partitions that have the key's records, in ascending order. There can be several only if
+    /// the input has partitions. The list is empty if the partitioner leaves the key unassigned.
     pub lies_on: Vec<u32>,
-    /// The greatest number of its records; more than records only if keys are not exact.
+    /// An upper bound on the key's record count; equal to records if keys_exact is true.
     pub records_at_most: u64,
 }

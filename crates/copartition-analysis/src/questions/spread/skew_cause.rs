@@ -1,298 +1,448 @@
-//! Explains why some partitions have more records than others: the cause, the reason, and the fix.
+//! Explains why some partitions have more records than others, at the top of `spread`'s report.
+//!
+//! Each `explain_*` function in [`EXPLAINERS`] tests for one cause. Several of them look at the
+//! fullest partition's **excess**: its records minus those of the average partition. The
+//! [parent module](super) defines explicit and placed records.
 
 use copartition::{Client, HashedInput, Keyed, PartitionCount, Partitioner, client_parts};
 
-use super::key_health::{KeyAspect, LEAST_RECORDS};
-use super::record_counts::is_even;
-use super::result::{PartitionLoad, Spread};
-use super::uniformity_test::ChanceVerdict;
+use super::key_health::KeyAspect;
+use super::record_counts::{MIN_RECORDS_TO_JUDGE, is_even_load};
+use super::result::{FullestPartition, PartitionLoad, Spread};
+use super::uniformity_test::{ChanceVerdict, HashChance};
 use crate::clients::{explain_constant_partition, explain_empty_key_skew, explain_null_key_skew};
 use crate::key::{NULL_LIKE_TEXTS, input_description};
 use crate::report::format_percent;
 
-/// Lines of a report, each with its label: `cause`, `why`, `fix` or `note`.
-type Facts = Vec<(&'static str, String)>;
+/// A line of the report: its label (`cause`, `why`, `fix` or `note`) and its text.
+type Fact = (&'static str, String);
 
-/// Each function returns `None` unless it has found the cause. The first cause is reported, so the
-/// specific ones come before the general ones.
-const CAUSES: &[fn(&Spread) -> Option<Facts>] = &[
-    key_is_not_hashed,
-    skipped_partitions,
-    few_records,
-    null_keys,
-    empty_keys,
-    hot_key,
-    key_part_is_hashed,
-    partitions_were_added,
-    many_or_busy_keys,
+/// Tests for one cause of skew, and returns its explanation if the cause applies.
+type Explainer = fn(&Spread) -> Option<Vec<Fact>>;
+
+/// The causes of skew. Only the first that applies is reported, so specific causes come first.
+const EXPLAINERS: &[Explainer] = &[
+    explain_unhashed_key,
+    explain_skipped_partitions,
+    explain_too_few_records,
+    explain_null_keys,
+    explain_empty_keys,
+    explain_hot_key,
+    explain_hashed_key_part,
+    explain_added_partitions,
+    explain_many_or_busy_keys,
 ];
 
-/// Returns the cause if the load is uneven, and a note if the topic looks compacted.
-pub(super) fn find_cause(spread: &Spread) -> Facts {
+/// The ratio between two loads from which their difference is worth explaining. Raising it names
+/// fewer factors for a full partition, and needs a larger step to report added partitions.
+const MIN_NOTABLE_RATIO: f64 = 1.1;
+
+/// How many standard deviations a partition's record count may vary by chance. The standard
+/// deviation is taken as the square root of the mean, as for a Poisson distribution. Raising it
+/// lets noisier partitions count as level, but needs a larger step between two levels.
+const NOISE_STANDARD_DEVIATIONS: f64 = 3.0;
+
+/// Returns the cause of the skew if the load is uneven, and a note if the topic looks compacted.
+pub(super) fn explain_skew(spread: &Spread) -> Vec<Fact> {
+    let totals = &spread.totals;
+    let is_acceptable =
+        if spread.may_skew_be_chance() { totals.is_even_enough() } else { totals.is_even() };
+
     let mut facts = Vec::new();
-    let is_fine = match spread.is_chance() {
-        true => spread.totals.is_even_enough(),
-        false => spread.totals.is_even(),
-    };
-    if spread.totals.placed_records > 0 && spread.totals.partitions > 1 && !is_fine {
-        facts = CAUSES.iter().find_map(|find| find(spread)).unwrap_or_default();
+    if totals.placed_records > 0 && totals.partitions > 1 && !is_acceptable {
+        facts = EXPLAINERS.iter().find_map(|explain| explain(spread)).unwrap_or_default();
     }
-    if let Some(gone) = spread.keys.survivors {
+    if let Some(missing_fraction) = spread.keys.survivors {
         let note = format!(
             "this looks like a compacted topic: nearly every key is there once, and {} of the \
              offsets are gone; the numbers are of what is left, not of what was sent",
-            format_percent(gone)
+            format_percent(missing_fraction)
         );
         facts.push(("note", note));
     }
     facts
 }
 
-/// A difference of less than 10% needs no explanation.
-const NOTABLE_RATIO: f64 = 1.1;
+/// Applies if the chosen partitioner does not spread records by their keys, so that only one of
+/// its own settings can help.
+///
+/// It applies to `maxwell`, which hashes the database name, but not to `java`.
+fn explain_unhashed_key(spread: &Spread) -> Option<Vec<Fact>> {
+    let partitioner = Partitioner::find(spread.totals.partitioner)?;
+    let name = partitioner.name();
+    let input = partitioner.hashed_input();
 
-/// The tool that was named does not look at the key, so only its own setting helps.
-fn key_is_not_hashed(spread: &Spread) -> Option<Facts> {
-    let by = Partitioner::find(spread.totals.partitioner)?;
-    let name = by.name();
-    let is_coarse = matches!(
-        by.hashed_input(),
-        HashedInput::Database | HashedInput::Table | HashedInput::DatabaseAndTable
-    );
-    let has_no_keys = !by.hashed_input().can_be_the_key() && spread.keys.keys == 0;
-    if let Some(setting) = by.input_setting().filter(|_| is_coarse || has_no_keys) {
-        let input = input_description(by.hashed_input());
-        let cause = format!("{name} hashes {input}, not the record's key");
-        let fix = format!("hash something with many values ({setting}); that moves keys");
-        return Some(vec![("cause", cause), ("fix", fix)]);
+    let has_few_values =
+        matches!(input, HashedInput::Database | HashedInput::Table | HashedInput::DatabaseAndTable);
+    let is_input_not_in_keys = !input.can_be_the_key() && spread.keys.keys == 0;
+    if (has_few_values || is_input_not_in_keys)
+        && let Some(setting) = partitioner.input_setting()
+    {
+        let cause = format!("{name} hashes {}, not the record's key", input_description(input));
+        let hint = format!("hash something with many values ({setting}); that moves keys");
+        return Some(vec![("cause", cause), ("fix", hint)]);
     }
-    let client = client_parts(name).0;
-    let cause = format!("{name} sends every record to partition 0");
-    let fix = format!("choose another of its settings: copartition clients {client}");
-    matches!(by.keyed(), Keyed::Partition0).then(|| vec![("cause", cause), ("fix", fix)])
+
+    if matches!(partitioner.keyed(), Keyed::Partition0) {
+        let client = client_parts(name).0;
+        let cause = format!("{name} sends every record to partition 0");
+        let hint = format!("choose another of its settings: copartition clients {client}");
+        return Some(vec![("cause", cause), ("fix", hint)]);
+    }
+    None
 }
 
-/// The statistics count whole keys, so they cannot judge a partitioner that places a part of them.
-fn key_part_is_hashed(spread: &Spread) -> Option<Facts> {
-    let name = spread.totals.partitioner;
-    let is_by_part = Partitioner::find(name).and_then(|by| by.rule()?.key_part()).is_some();
-    let cause = "all keys with the same part share a partition, so a large part or too few parts \
-                 make the load uneven";
-    let fix = "place by a part that has more values; that moves keys";
-    is_by_part.then(|| vec![("cause", format!("with {name}, {cause}")), ("fix", fix.into())])
-}
-
-/// Only every n-th partition has records.
-fn skipped_partitions(spread: &Spread) -> Option<Facts> {
+/// Applies if only every n-th partition has records, such as 0, 2, 4 and 6 of 8 partitions. It does
+/// not apply if a single partition has all records.
+fn explain_skipped_partitions(spread: &Spread) -> Option<Vec<Fact>> {
+    const CLUSTERING_HASH: &str = "a hash that puts many of these keys on the same partition";
     let pattern = spread.keys.pattern?;
-    let (first, step) = (pattern.first, pattern.step?);
-    let hash = "a hash that puts many of these keys on the same partition";
+    let step = pattern.step?;
     if step > 2 {
-        let cause = format!("only every {step}th partition has records, from {first}");
-        let why = format!("{hash}, or several counters that take turns");
-        return Some(vec![("cause", cause), ("why", why)]);
+        let cause = format!("only every {step}th partition has records, from {}", pattern.first);
+        let reason = format!("{CLUSTERING_HASH}, or several counters that take turns");
+        return Some(vec![("cause", cause), ("why", reason)]);
     }
-    let which = if first == 0 { "even" } else { "odd" };
-    let cause = format!("only {which}-numbered partitions have records");
+
+    let parity = if pattern.first == 0 { "even" } else { "odd" };
+    let cause = format!("only {parity}-numbered partitions have records");
+    // If the partitions were computed here, no producer's bug can be the reason.
     if spread.totals.explicit_records == 0 {
-        return Some(vec![("cause", cause), ("why", hash.into())]);
+        return Some(vec![("cause", cause), ("why", CLUSTERING_HASH.into())]);
     }
-    let (or, then) = match spread.keys.keys {
-        0 => (String::new(), ""),
-        _ => (format!(", or {hash}"), ", so that the key decides"),
-    };
-    let why = format!(
+
+    let mut reason = String::from(
         "RoundRobinPartitioner of kafka-clients 2.4 to 3.9 skips every other partition \
-         (KAFKA-9965){or}"
+         (KAFKA-9965)",
     );
-    let fix = format!("kafka-clients 4.0 or later, or partitioner.class unset{then}");
-    Some(vec![("cause", cause), ("why", why), ("fix", fix)])
+    let mut hint = String::from("kafka-clients 4.0 or later, or partitioner.class unset");
+    if spread.keys.keys > 0 {
+        reason = format!("{reason}, or {CLUSTERING_HASH}");
+        hint.push_str(", so that the key decides");
+    }
+    Some(vec![("cause", cause), ("why", reason), ("fix", hint)])
 }
 
-/// With few records, some partition always has many more than the average.
-fn few_records(spread: &Spread) -> Option<Facts> {
+/// Applies if fewer than [`MIN_RECORDS_TO_JUDGE`] records were placed. With so few, some partition
+/// always has many more than the average.
+fn explain_too_few_records(spread: &Spread) -> Option<Vec<Fact>> {
     let records = spread.totals.placed_records;
-    let cause = format!("cannot tell: too few records ({records})");
-    (records < LEAST_RECORDS).then(|| vec![("cause", cause)])
-}
-
-/// Null keys and unassigned records are at least half of the fullest partition's excess.
-fn null_keys(spread: &Spread) -> Option<Facts> {
-    let totals = &spread.totals;
-    let (load, keyless) = (spread.fullest()?, spread.keys.keyless.as_ref()?);
-    let per_partition = |records: u64| records as f64 / f64::from(totals.partitions);
-    let excess = load.records as f64 - totals.mean;
-    if (load.keyless as f64 - per_partition(keyless.records)) * 2.0 < excess {
+    if records >= MIN_RECORDS_TO_JUDGE {
         return None;
     }
-    let keyed = || spread.per_partition.iter().map(|load| load.records - load.keyless);
-    let (all, min, max) = (keyed().sum(), keyed().min(), keyed().max());
-    let rest = match is_even(min.unwrap_or(0), per_partition(all), max.unwrap_or(0)) {
-        true if all > 0 => "; the records with a key are even",
-        _ => "",
-    };
+    Some(vec![("cause", format!("cannot tell: too few records ({records})"))])
+}
+
+/// Applies if records that no key placed, which have a null key or were unassigned, make up at
+/// least half of the fullest partition's excess.
+///
+/// It applies to 900 null keys on one partition beside 100 keyed records on each partition. It does
+/// not apply if the null keys are spread evenly.
+fn explain_null_keys(spread: &Spread) -> Option<Vec<Fact>> {
+    let totals = &spread.totals;
+    let fullest = spread.fullest_load()?;
+    let keyless = spread.keys.keyless.as_ref()?;
+
+    let excess = fullest.records as f64 - totals.mean;
+    let keyless_excess =
+        fullest.keyless as f64 - keyless.records as f64 / f64::from(totals.partitions);
+    if keyless_excess * 2.0 < excess {
+        return None;
+    }
+
+    let records = fullest.keyless;
+    let keyed_note =
+        if are_keyed_records_even(spread) { "; the records with a key are even" } else { "" };
     if totals.assigned_records > 0 {
-        let (records, by) = (load.keyless, totals.assigner);
-        let cause = format!("{records} records that {by} placed here, not their key{rest}");
+        let assigner = totals.assigner;
+        let cause =
+            format!("{records} records that {assigner} placed here, not their key{keyed_note}");
         return Some(vec![("cause", cause)]);
     }
-    let on = if keyless.max == keyless.records { ", all on this partition" } else { "" };
-    let records = load.keyless;
-    let mut facts = vec![("cause", format!("{records} records without a key{on}{rest}"))];
+
+    let are_all_on_one_partition = keyless.max == keyless.records;
+    let location = if are_all_on_one_partition { ", all on this partition" } else { "" };
+    let mut facts =
+        vec![("cause", format!("{records} records without a key{location}{keyed_note}"))];
+
     // If the partitions come from the input, any client may have written the records.
     let may_be_producer =
-        |row: &Client| totals.explicit_records > 0 || row.partitioner == totals.partitioner;
-    let why = PartitionCount::new(totals.partitions)
-        .filter(|_| !on.is_empty())
-        .and_then(|n| explain_null_key_skew(load.partition, n, may_be_producer));
-    facts.extend(why.map_or_else(|| fix_for(spread, KeyAspect::Missing), Vec::from));
+        |client: &Client| totals.explicit_records > 0 || client.partitioner == totals.partitioner;
+    if are_all_on_one_partition
+        && let Some(partition_count) = PartitionCount::new(totals.partitions)
+        && let Some(suspects) =
+            explain_null_key_skew(fullest.partition, partition_count, may_be_producer)
+    {
+        facts.extend(suspects);
+    } else {
+        facts.extend(key_health_hint(spread, KeyAspect::Missing));
+    }
     Some(facts)
 }
 
-/// The empty key is a hot key, or at least half of the fullest partition's excess.
-fn empty_keys(spread: &Spread) -> Option<Facts> {
+/// Returns whether some records were placed by their key, and those alone form an even load.
+fn are_keyed_records_even(spread: &Spread) -> bool {
+    let keyed_records = || spread.per_partition.iter().map(|load| load.records - load.keyless);
+    let total: u64 = keyed_records().sum();
+    let min = keyed_records().min().unwrap_or(0);
+    let max = keyed_records().max().unwrap_or(0);
+    let mean = total as f64 / f64::from(spread.totals.partitions);
+    total > 0 && is_even_load(min, mean, max)
+}
+
+/// Applies if the empty key is the hottest key and is on the fullest partition. It must either have
+/// more records than the average partition, or be only there and make up half of the excess.
+///
+/// It applies to 900 empty keys on one partition beside 100 other records on each partition. It
+/// does not apply if another key has more records.
+fn explain_empty_keys(spread: &Spread) -> Option<Vec<Fact>> {
     let totals = &spread.totals;
-    let (load, hot) = (spread.fullest()?, spread.heaviest.as_ref()?);
-    let is_only_here = hot.lies_on == [load.partition];
-    let (records, excess) = (hot.records as f64, load.records as f64 - totals.mean);
-    let is_cause = records > totals.mean || is_only_here && records * 2.0 >= excess;
-    if hot.key.bytes() != Some(b"") || !hot.lies_on.contains(&load.partition) || !is_cause {
+    let fullest = spread.fullest_load()?;
+    let hottest = spread.hottest_key.as_ref()?;
+    if hottest.key.bytes() != Some(b"") || !hottest.lies_on.contains(&fullest.partition) {
         return None;
     }
-    let cause = format!("{} of the records have an empty key", format_percent(hot.share));
-    // Only partitions that come from the input say something about the client.
-    let why = PartitionCount::new(totals.partitions)
-        .filter(|_| is_only_here && totals.explicit_records > 0)
-        .map(|n| explain_empty_key_skew(load.partition, n));
-    let why = why.map_or_else(|| fix_for(spread, KeyAspect::Empty), Vec::from);
-    Some([vec![("cause", cause)], why].concat())
-}
 
-/// One key has more records than the average partition.
-fn hot_key(spread: &Spread) -> Option<Facts> {
-    let (load, hot) = (spread.fullest()?, spread.heaviest.as_ref()?);
-    if hot.records as f64 <= spread.totals.mean || !hot.lies_on.contains(&load.partition) {
+    let records = hottest.records as f64;
+    let excess = fullest.records as f64 - totals.mean;
+    let is_only_on_fullest = hottest.lies_on == [fullest.partition];
+    let is_cause = records > totals.mean || (is_only_on_fullest && records * 2.0 >= excess);
+    if !is_cause {
         return None;
     }
-    let share = format_percent(hot.share);
-    let cause = format!("one key has {share} of the records: {}", hot.key.to_text());
-    let is_null = NULL_LIKE_TEXTS.iter().any(|text| hot.key.bytes() == Some(text.as_bytes()));
-    let fix = fix_for(spread, if is_null { KeyAspect::NullLike } else { KeyAspect::Evenness });
-    Some([vec![("cause", cause)], fix].concat())
-}
 
-/// Added partitions only have newer records. So this looks for a step in the load: the
-/// partitions before it are even, and those after it are even at a lower level.
-fn partitions_were_added(spread: &Spread) -> Option<Facts> {
-    let records: Vec<u64> = spread.per_partition.iter().map(|load| load.records).collect();
-    let mean_if_even = |records: &[u64]| {
-        let mean = records.iter().sum::<u64>() as f64 / records.len().max(1) as f64;
-        // A partition may differ from the mean by 10% plus three standard deviations.
-        let most = mean * (NOTABLE_RATIO - 1.0) + 3.0 * mean.sqrt();
-        let is_near = |it: &u64| (*it as f64 - mean).abs() <= most;
-        records.iter().all(is_near).then_some(mean)
-    };
-    // One partition of two may have more records for many reasons.
-    let steps = if records.len() > 2 { 1..records.len() } else { 0..0 };
-    let step = steps.into_iter().find_map(|at| {
-        let (before, after) = records.split_at_checked(at)?;
-        let (high, low) = (mean_if_even(before)?, mean_if_even(after)?);
-        let least = low * NOTABLE_RATIO * NOTABLE_RATIO + 6.0 * high.sqrt();
-        (low > 0.0 && high > least).then_some((at, high, low))
-    });
-    let (before, high, low) = step.filter(|_| spread.totals.explicit_records > 0)?;
-    let first = match before {
-        1 => format!("the first partition has {high:.0} records"),
-        _ => format!("the first {before} partitions have {high:.0} records each"),
-    };
-    let cause = format!("{first}, and each of the others {low:.0}");
-    let why = format!(
-        "partitions were probably added when the topic had {before}: new ones have only newer \
-         records"
-    );
-    let fix = "none needed. To see the load since then, add --since TIME";
-    Some(vec![("cause", cause), ("why", why), ("fix", fix.into())])
-}
-
-/// The fullest partition has more keys than others, or busier ones.
-fn many_or_busy_keys(spread: &Spread) -> Option<Facts> {
-    let (load, fullest) = (spread.fullest()?, spread.keys.fullest.as_ref()?);
-    if load.partition != fullest.partition {
-        return None;
-    }
-    let chance = spread.keys.hash_chance.as_ref().map(|chance| chance.verdict);
-    // Half of the keys that should be elsewhere are here.
-    let is_most = (fullest.by_keys - 1.0) * 2.0 >= f64::from(spread.totals.partitions - 1);
-    let is_uneven = chance == Some(ChanceVerdict::Uneven);
-    if spread.totals.explicit_records > 0 && is_uneven && is_most {
-        let (here, all) = (load.keys, spread.keys.keys);
-        let keys = if here == all { format!("all {all}") } else { format!("{here} of {all}") };
-        let cause = format!("{keys} keys are on partition {}", load.partition);
-        return Some(
-            [("cause", cause)]
-                .into_iter()
-                .chain(explain_constant_partition(load.partition))
-                .collect(),
-        );
-    }
-    let (keys, busy) = (fullest.by_keys >= NOTABLE_RATIO, fullest.by_weight >= NOTABLE_RATIO);
-    let more = [
-        keys.then(|| format!("{:.1} times as many keys as the average", fullest.by_keys)),
-        busy.then(|| format!("{:.1} times as many records per key", fullest.by_weight)),
-    ];
-    let more: Vec<String> = more.into_iter().flatten().collect();
-    if more.is_empty() {
-        return None;
-    }
-    let cause = format!("partition {} has {}", load.partition, more.join(", and "));
+    let cause = format!("{} of the records have an empty key", format_percent(hottest.share));
     let mut facts = vec![("cause", cause)];
-    if let Some(chance) = spread.keys.hash_chance.as_ref().filter(|_| keys) {
-        let why = match chance.verdict {
-            ChanceVerdict::Even | ChanceVerdict::TooFewKeys => format!(
-                "coincidence: with {} keys, {:.0} to {:.0} per partition are normal",
-                spread.keys.keys, chance.fewest, chance.most
-            ),
-            ChanceVerdict::Uneven if spread.totals.explicit_records == 0 => {
-                "no coincidence: this partitioner puts many of these keys on the same partition"
-                    .into()
-            }
-            ChanceVerdict::Uneven => {
-                "no coincidence: two partitioners wrote this topic, partitions were added, or the \
-                 hash puts many of these keys on the same partition"
-                    .into()
-            }
-            ChanceVerdict::NotByKey => return Some([facts, explain_split_keys(spread)].concat()),
-            ChanceVerdict::TooEven => return Some(facts),
-        };
-        facts.push(("why", why));
+    // Only a partition that comes from the input can show which client wrote the records.
+    if is_only_on_fullest
+        && totals.explicit_records > 0
+        && let Some(partition_count) = PartitionCount::new(totals.partitions)
+    {
+        facts.extend(explain_empty_key_skew(fullest.partition, partition_count));
+    } else {
+        facts.extend(key_health_hint(spread, KeyAspect::Empty));
     }
-    let fix = fix_for(spread, KeyAspect::Cardinality);
-    facts.extend(if fix.is_empty() { fix_for(spread, KeyAspect::Evenness) } else { fix });
     Some(facts)
+}
+
+/// Applies if the hottest key is on the fullest partition, and has more records than the average
+/// partition.
+///
+/// With 2100 records on 12 partitions, it applies to a key with 900 records, but not with 150.
+fn explain_hot_key(spread: &Spread) -> Option<Vec<Fact>> {
+    let fullest = spread.fullest_load()?;
+    let hottest = spread.hottest_key.as_ref()?;
+    if hottest.records as f64 <= spread.totals.mean || !hottest.lies_on.contains(&fullest.partition)
+    {
+        return None;
+    }
+
+    let percent = format_percent(hottest.share);
+    let cause = format!("one key has {percent} of the records: {}", hottest.key.to_text());
+    let is_null_like =
+        NULL_LIKE_TEXTS.iter().any(|text| hottest.key.bytes() == Some(text.as_bytes()));
+    let aspect = if is_null_like { KeyAspect::NullLike } else { KeyAspect::Evenness };
+
+    let mut facts = vec![("cause", cause)];
+    facts.extend(key_health_hint(spread, aspect));
+    Some(facts)
+}
+
+/// Applies if the partitioner hashes only a part of each key. The statistics count entire keys, so
+/// the later explainers cannot judge such a partitioner.
+fn explain_hashed_key_part(spread: &Spread) -> Option<Vec<Fact>> {
+    let name = spread.totals.partitioner;
+    let key_part = Partitioner::find(name)?.rule()?.key_part();
+    key_part.is_some().then(|| {
+        let cause = format!(
+            "with {name}, all keys with the same part share a partition, so a large part or too \
+             few parts make the load uneven"
+        );
+        let hint = "place by a part that has more values; that moves keys";
+        vec![("cause", cause), ("fix", hint.into())]
+    })
+}
+
+/// Applies if the input's partitions show a [`LoadStep`]. Added partitions cause such a step,
+/// because they have only the newer records.
+fn explain_added_partitions(spread: &Spread) -> Option<Vec<Fact>> {
+    if spread.totals.explicit_records == 0 {
+        return None;
+    }
+    let partition_records: Vec<u64> =
+        spread.per_partition.iter().map(|load| load.records).collect();
+    let LoadStep { old_partitions, old_mean, new_mean } = find_load_step(&partition_records)?;
+
+    let old_load = match old_partitions {
+        1 => format!("the first partition has {old_mean:.0} records"),
+        _ => format!("the first {old_partitions} partitions have {old_mean:.0} records each"),
+    };
+    let cause = format!("{old_load}, and each of the others {new_mean:.0}");
+    let reason = format!(
+        "partitions were probably added when the topic had {old_partitions}: new ones have only \
+         newer records"
+    );
+    let hint = "none needed. To see the load since then, add --since TIME";
+    Some(vec![("cause", cause), ("why", reason), ("fix", hint.into())])
+}
+
+/// A load with two levels: the first partitions share a high level, and the others a lower one.
+struct LoadStep {
+    /// The number of partitions on the high level.
+    old_partitions: usize,
+    /// The mean record count on the high level.
+    old_mean: f64,
+    /// The mean record count on the low level.
+    new_mean: f64,
+}
+
+/// Finds the first position that divides the partitions into a high and a clearly lower level.
+///
+/// It finds a step in `[7500, 7500, 2500, 2500]`, but none in `[7500, 2500, 7500, 2500]`. Empty
+/// partitions do not count as a level.
+fn find_load_step(partition_records: &[u64]) -> Option<LoadStep> {
+    // One of two partitions may have more records for many reasons.
+    if partition_records.len() <= 2 {
+        return None;
+    }
+
+    (1..partition_records.len()).find_map(|old_partitions| {
+        let (old_records, new_records) = partition_records.split_at_checked(old_partitions)?;
+        let old_mean = mean_if_level(old_records)?;
+        let new_mean = mean_if_level(new_records)?;
+
+        // Each level has the tolerance of `mean_if_level`, so the step must exceed it twice.
+        let noise = 2.0 * NOISE_STANDARD_DEVIATIONS * old_mean.sqrt();
+        let min_old_mean = new_mean * MIN_NOTABLE_RATIO * MIN_NOTABLE_RATIO + noise;
+        let is_step = new_mean > 0.0 && old_mean > min_old_mean;
+        is_step.then_some(LoadStep { old_partitions, old_mean, new_mean })
+    })
+}
+
+/// Returns the mean of the record counts, if each of them differs from it by no more than
+/// [`MIN_NOTABLE_RATIO`] plus [`NOISE_STANDARD_DEVIATIONS`] allow.
+fn mean_if_level(partition_records: &[u64]) -> Option<f64> {
+    let mean = partition_records.iter().sum::<u64>() as f64 / partition_records.len().max(1) as f64;
+    let tolerance = mean * (MIN_NOTABLE_RATIO - 1.0) + NOISE_STANDARD_DEVIATIONS * mean.sqrt();
+    let is_level =
+        partition_records.iter().all(|&records| (records as f64 - mean).abs() <= tolerance);
+    is_level.then_some(mean)
+}
+
+/// Applies if the fullest partition has at least [`MIN_NOTABLE_RATIO`] times the average number of
+/// keys, or of records per key.
+///
+/// It applies to 24 keys that a hash spreads unevenly over 12 partitions. It does not apply if
+/// another partition has more keyed records than the fullest one.
+fn explain_many_or_busy_keys(spread: &Spread) -> Option<Vec<Fact>> {
+    let fullest = spread.fullest_load()?;
+    let factors = spread.keys.fullest.as_ref()?;
+    if fullest.partition != factors.partition {
+        return None;
+    }
+    if let Some(facts) = explain_keys_on_one_partition(spread, fullest, factors) {
+        return Some(facts);
+    }
+
+    let has_many_keys = factors.by_keys >= MIN_NOTABLE_RATIO;
+    let mut excesses = Vec::new();
+    if has_many_keys {
+        excesses.push(format!("{:.1} times as many keys as the average", factors.by_keys));
+    }
+    if factors.by_weight >= MIN_NOTABLE_RATIO {
+        excesses.push(format!("{:.1} times as many records per key", factors.by_weight));
+    }
+    if excesses.is_empty() {
+        return None;
+    }
+
+    let cause = format!("partition {} has {}", fullest.partition, excesses.join(", and "));
+    let mut facts = vec![("cause", cause)];
+    if has_many_keys && let Some(test) = &spread.keys.hash_chance {
+        facts.extend(explain_uneven_key_counts(spread, test));
+    } else {
+        facts.extend(better_key_hint(spread));
+    }
+    Some(facts)
+}
+
+/// Applies if the input's partitions show that a producer sends most keys to one partition: the
+/// uniformity test fails, and the fullest partition has at least half of the keys that a fair hash
+/// would put elsewhere.
+///
+/// With 6 partitions, it applies if one has 60% of the keys, but not if one has 50%.
+fn explain_keys_on_one_partition(
+    spread: &Spread,
+    fullest: &PartitionLoad,
+    factors: &FullestPartition,
+) -> Option<Vec<Fact>> {
+    // In units of one partition's fair share of the keys, the fullest partition has `by_keys - 1`
+    // too many, and the others together should have `partitions - 1`.
+    let has_most_keys = (factors.by_keys - 1.0) * 2.0 >= f64::from(spread.totals.partitions - 1);
+    let is_uneven = spread.uniformity_verdict() == Some(ChanceVerdict::Uneven);
+    if spread.totals.explicit_records == 0 || !is_uneven || !has_most_keys {
+        return None;
+    }
+
+    let total_keys = spread.keys.keys;
+    let how_many = if fullest.keys == total_keys {
+        format!("all {total_keys}")
+    } else {
+        format!("{} of {total_keys}", fullest.keys)
+    };
+    let mut facts =
+        vec![("cause", format!("{how_many} keys are on partition {}", fullest.partition))];
+    facts.extend(explain_constant_partition(fullest.partition));
+    Some(facts)
+}
+
+/// Returns the reason why a partition has more keys than others, according to the uniformity test,
+/// and a hint if there is one.
+fn explain_uneven_key_counts(spread: &Spread, test: &HashChance) -> Vec<Fact> {
+    let reason = match test.verdict {
+        ChanceVerdict::NotByKey => return explain_split_keys(spread),
+        ChanceVerdict::TooEven => return Vec::new(),
+        ChanceVerdict::Even | ChanceVerdict::TooFewKeys => format!(
+            "coincidence: with {} keys, {:.0} to {:.0} per partition are normal",
+            spread.keys.keys, test.fewest, test.most
+        ),
+        ChanceVerdict::Uneven if spread.totals.explicit_records == 0 => {
+            "no coincidence: this partitioner puts many of these keys on the same partition".into()
+        }
+        ChanceVerdict::Uneven => {
+            "no coincidence: two partitioners wrote this topic, partitions were added, or the hash \
+             puts many of these keys on the same partition"
+                .into()
+        }
+    };
+
+    let mut facts = vec![("why", reason)];
+    facts.extend(better_key_hint(spread));
+    facts
 }
 
 /// Explains keys that are on several partitions. Choosing another key would not fix that.
-fn explain_split_keys(spread: &Spread) -> Facts {
-    let (why, fix) = match spread.totals.explicit_records {
-        0 => ("this partitioner ignores the key", "use a partitioner that uses the key"),
-        _ => (
-            "the same key is on several partitions: two partitioners wrote this topic, partitions were \
-             added, or a producer ignores the key",
+fn explain_split_keys(spread: &Spread) -> Vec<Fact> {
+    let (reason, hint) = if spread.totals.explicit_records == 0 {
+        ("this partitioner ignores the key", "use a partitioner that uses the key")
+    } else {
+        (
+            "the same key is on several partitions: two partitioners wrote this topic, partitions \
+             were added, or a producer ignores the key",
             "first find out which of these it is: copartition identify",
-        ),
+        )
     };
-    vec![("why", why.into()), ("fix", fix.into())]
+    vec![("why", reason.into()), ("fix", hint.into())]
 }
 
-/// Returns the fix for an aspect of the keys, or no line if there is none.
-fn fix_for(spread: &Spread, aspect: KeyAspect) -> Facts {
-    let finding = spread.keys.key_health.iter().find(|finding| finding.aspect == aspect);
-    finding.iter().filter_map(|finding| Some(("fix", finding.advice.clone()?))).collect()
+/// Returns the hint of the cardinality check, or else that of the evenness check.
+fn better_key_hint(spread: &Spread) -> Option<Fact> {
+    key_health_hint(spread, KeyAspect::Cardinality)
+        .or_else(|| key_health_hint(spread, KeyAspect::Evenness))
 }
 
-impl Spread {
-    /// The first of equally full partitions.
-    fn fullest(&self) -> Option<&PartitionLoad> {
-        self.per_partition.iter().find(|load| load.records == self.totals.max)
-    }
+/// Returns the advice of a key health check as a `fix` line, or `None` if the check has no advice.
+fn key_health_hint(spread: &Spread, aspect: KeyAspect) -> Option<Fact> {
+    let health = spread.keys.key_health.iter().find(|health| health.aspect == aspect)?;
+    Some(("fix", health.advice.clone()?))
 }

@@ -1,15 +1,22 @@
+//! Counts a topic's records and keys, and assembles the [`Spread`] result from the counts.
+//!
+//! The first `impl` block of [`SpreadCounter`] runs for every record, and the second one computes
+//! the result. The [parent module](super) defines row, weight, explicit and placed.
+
 use copartition::{PartitionCount, Placement, Resolved};
 
-use super::SimulatedAssigner;
-use super::key_counts::Hint;
-use super::key_health::{FormCounts, KeyStatistics, findings};
-use super::key_sketch::{KeptKeys, KeyHash};
+use super::form_counts::FormCounts;
+use super::key_counts::LookupHint;
+use super::key_health::{KeyStatistics, check_key_health};
+use super::key_sketch::{KeyHashes, KeySketch};
 use super::key_weight::KeyWeight;
 use super::load_pattern::LoadPattern;
-use super::offset_gaps::Offsets;
+use super::offset_gaps::OffsetGaps;
 use super::record_counter::RecordCounter;
-use super::result::{FullestPartition, KeyTotals, KeylessLoad, PartitionLoad, Spread};
-use super::time_range::Times;
+use super::record_counts::{RecordTotals, fraction};
+use super::result::{FullestPartition, HotKey, KeyTotals, KeylessLoad, PartitionLoad, Spread};
+use super::simulated_assigner::SimulatedAssigner;
+use super::time_range::TimeRangeTracker;
 use super::uniformity_test::HashChance;
 use crate::answer::SCHEMA_VERSION;
 use crate::error::Error;
@@ -18,31 +25,38 @@ use crate::key::{HashedForm, KeyDisplay, NULL_LIKE_TEXTS};
 use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::records::{BatchPlacements, LineError, Record, RecordSource, for_each_batch};
 
-/// A topic looks compacted if this share of its keys has one record. It is below 1, because
-/// compaction leaves the newest records alone.
-const LEAST_SINGLE_SHARE: f64 = 0.95;
-/// This share of the offsets must be missing too. Smaller gaps may be the markers of transactions.
-const LEAST_GONE: f64 = 0.05;
-/// With fewer records nothing is known about a topic.
-const LEAST_ROWS: u64 = 20;
+/// The fraction of the keys that must have exactly one record for a topic to look compacted. It is
+/// below 1, because compaction skips the newest records. Raising it would miss compacted topics
+/// that have recent duplicates.
+const MIN_COMPACTED_SINGLE_RECORD_FRACTION: f64 = 0.95;
 
-/// How many keys are looked up at once: their data stays in the first-level cache.
-const KEYS_PER_LOOKUP: usize = 64;
+/// The fraction of the offsets that must be missing for a topic to look compacted. Lowering it
+/// would mistake transaction markers, which also take up offsets, for compaction.
+const MIN_COMPACTED_MISSING_FRACTION: f64 = 0.05;
 
-/// Counts the records and the keys of each partition, and which keys are hot.
+/// The number of input rows below which no topic is called compacted, for lack of evidence.
+const MIN_COMPACTED_ROWS: u64 = 20;
+
+/// How many keys are prefetched together. The data of this many keys fits in the L1 cache.
+const KEYS_PER_PREFETCH: usize = 64;
+
+/// Counts the records and the distinct keys of each partition, and finds the hot keys.
 ///
-/// Memory is bounded: [`MAX_KEYS`](Self::MAX_KEYS) distinct keys are counted exactly, in at most
-/// [`DEFAULT_KEY_MEMORY`]. Of more, their number is an estimate (HyperLogLog,
-/// with a standard error of 0.4 %), the hot keys have a guaranteed error (Space-Saving: at most 128
-/// in `MAX_KEYS` of all records), and all other numbers about keys come from a sample.
+/// Memory is bounded. Up to [`MAX_KEYS`](Self::MAX_KEYS) distinct keys are counted exactly, in at
+/// most [`DEFAULT_KEY_MEMORY`] bytes. Beyond those limits:
+///
+/// - the number of distinct keys is a HyperLogLog estimate, with a standard error of 0.4%;
+/// - a hot key's record count is too low by at most 128 / `MAX_KEYS` of all records
+///   (Space-Saving);
+/// - all other key statistics come from a sample of the keys.
 ///
 /// ```
 /// use copartition::{PartitionCount, resolve};
 /// use copartition_input::{ReadOptions, InputFormat, open};
 /// use copartition_analysis::{KeyDisplay, SimulatedAssigner, SpreadCounter};
 ///
-/// let (java, n) = (resolve("java")?, PartitionCount::try_from(6)?);
-/// let mut counter = SpreadCounter::new(&java, n, SimulatedAssigner::Apart, 0)?;
+/// let (java, partition_count) = (resolve("java")?, PartitionCount::try_from(6)?);
+/// let mut counter = SpreadCounter::new(&java, partition_count, SimulatedAssigner::Apart, 0)?;
 /// let keys = Box::new(&b"user-1\nuser-2\nuser-3\nuser-1\n"[..]);
 /// let mut lines = open(InputFormat::Lines, "keys.txt", keys, &ReadOptions::default())?;
 /// counter.read_source(lines.as_mut())?;
@@ -54,90 +68,107 @@ const KEYS_PER_LOOKUP: usize = 64;
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 pub struct SpreadCounter {
-    records: RecordCounter,
-    /// The bytes of each partition, and its records that no key has placed.
-    loads: Vec<Load>,
-    keys: KeptKeys,
-    offsets: Offsets,
-    times: Times,
+    record_counter: RecordCounter,
+    /// The sums that `record_counter` does not keep, indexed by partition.
+    partition_sums: Vec<PartitionSums>,
+    keys: KeySketch,
+    offset_gaps: OffsetGaps,
+    timestamps: TimeRangeTracker,
+    /// The number of rows whose key is not null.
     keyed_rows: u64,
-    /// Rows of a partition without the size of the value.
-    unsized_rows: u64,
+    /// The number of placed rows for which the input does not have the value's size.
+    rows_without_value_size: u64,
 }
 
+/// The running sums of one partition, other than its record count.
 #[derive(Clone, Copy, Default)]
-struct Load {
+struct PartitionSums {
+    /// The total size of the keys and values.
     bytes: u64,
-    keyless: u64,
+    /// The records that have a null key, or that the simulated assigner placed.
+    keyless_records: u64,
 }
 
+// Counting records.
 impl SpreadCounter {
-    /// The default for the most distinct keys that are counted exactly.
+    /// The default limit on the number of distinct keys that are counted exactly.
     pub const MAX_KEYS: usize = 500_000;
 
-    /// Starts with no records. `seed` is for assigners that choose at random: the same seed gives
-    /// the same choices.
+    /// Creates a counter without records. `seed` makes the assigner's random choices repeatable.
     ///
     /// # Errors
     ///
-    /// More partitions than [`MAX_COUNTED_PARTITIONS`](crate::limits::MAX_COUNTED_PARTITIONS).
+    /// Fails if there are more partitions than
+    /// [`MAX_COUNTED_PARTITIONS`](crate::limits::MAX_COUNTED_PARTITIONS).
     pub fn new(
-        by: &Resolved,
-        count: PartitionCount,
+        resolved: &Resolved,
+        partition_count: PartitionCount,
         assigner: SimulatedAssigner,
         seed: u64,
     ) -> Result<Self, Error> {
-        RecordCounter::new(by, count, assigner, seed).map(Self::wrapping)
+        RecordCounter::new(resolved, partition_count, assigner, seed).map(Self::from_record_counter)
     }
 
-    /// Counts keys in addition to what a new `records` counts.
-    pub(super) fn wrapping(records: RecordCounter) -> Self {
+    /// Wraps a record counter that has not counted anything yet.
+    pub(super) fn from_record_counter(record_counter: RecordCounter) -> Self {
+        let partition_count = record_counter.partition_count.get() as usize;
         Self {
-            loads: vec![Load::default(); records.count.get() as usize],
-            records,
-            keys: KeptKeys::new(Self::MAX_KEYS, DEFAULT_KEY_MEMORY),
-            offsets: Offsets::default(),
-            times: Times::default(),
+            record_counter,
+            partition_sums: vec![PartitionSums::default(); partition_count],
+            keys: KeySketch::new(Self::MAX_KEYS, DEFAULT_KEY_MEMORY),
+            offset_gaps: OffsetGaps::default(),
+            timestamps: TimeRangeTracker::default(),
             keyed_rows: 0,
-            unsized_rows: 0,
+            rows_without_value_size: 0,
         }
     }
 
-    /// Sets how many distinct keys are counted exactly, instead of [`MAX_KEYS`](Self::MAX_KEYS), and
-    /// the memory for them in bytes, instead of [`DEFAULT_KEY_MEMORY`]. Keys that were counted before are
-    /// forgotten.
+    /// Sets the limits for exact counting: the number of distinct keys, instead of
+    /// [`MAX_KEYS`](Self::MAX_KEYS), and their memory in bytes, instead of [`DEFAULT_KEY_MEMORY`].
+    ///
+    /// Keys that were counted before this call are discarded.
     pub fn with_limits(mut self, max_keys: usize, key_memory: usize) -> Self {
-        self.keys = KeptKeys::new(max_keys, key_memory);
+        self.keys = KeySketch::new(max_keys, key_memory);
         self
     }
 
     /// Counts every record of a source.
     ///
-    /// A record is counted on the partition that the source has. Only without one does the key
-    /// decide.
+    /// A record is counted on the partition that the source gives it. If the source gives none, the
+    /// partition is computed from the key.
     ///
     /// # Errors
     ///
-    /// What the source finds malformed, a partition outside `0 .. n`, weights that add up to 2^64
-    /// or more, and a record that the client refuses, with its line number.
+    /// Fails, with the line number, on a malformed record, a partition that the topic does not
+    /// have, weights that add up to 2^64 or more, or a record that the client would reject.
     pub fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
-        let (mut placed, mut hashes, mut hints) =
-            (BatchPlacements::default(), Vec::new(), Vec::new());
+        // These buffers are reused for all batches.
+        let mut placements = BatchPlacements::default();
+        let mut key_hashes = Vec::new();
+        let mut lookup_hints = Vec::new();
+
         for_each_batch(source, |batch| {
-            self.records.require_inputs(batch)?;
-            match batch.has_only_keys() {
-                true => placed.compute(batch, self.records.partitioner, self.records.count),
-                false => placed.clear(),
+            let counter = &self.record_counter;
+            counter.check_hashed_inputs(batch)?;
+            if batch.has_only_keys() {
+                placements.compute(batch, counter.partitioner, counter.partition_count);
+            } else {
+                placements.clear();
             }
+
             let mut records = batch.records().enumerate();
-            for first in (0..batch.len()).step_by(KEYS_PER_LOOKUP) {
-                let rows = first..batch.len().min(first + KEYS_PER_LOOKUP);
-                hashes.clear();
-                hashes.extend(rows.map(|row| self.keys.hash(batch.key(row).unwrap_or_default())));
-                self.keys.look_up(&hashes, &mut hints);
-                let hashes = hashes.iter().zip(&hints);
-                for ((&hash, &hint), (row, record)) in hashes.zip(&mut records) {
-                    self.count(&record, placed.get(row), hash, hint)
+            for first_row in (0..batch.len()).step_by(KEYS_PER_PREFETCH) {
+                // Prefetch a group of keys, so that their cache misses overlap.
+                let rows = first_row..batch.len().min(first_row + KEYS_PER_PREFETCH);
+                key_hashes.clear();
+                key_hashes
+                    .extend(rows.map(|row| self.keys.hash(batch.key(row).unwrap_or_default())));
+                self.keys.prefetch(&key_hashes, &mut lookup_hints);
+
+                // Count the group. `records` comes last, so that `zip` takes no record too many.
+                let prefetched = key_hashes.iter().zip(&lookup_hints);
+                for ((&hashes, &hint), (row, record)) in prefetched.zip(&mut records) {
+                    self.count_record(&record, placements.get(row), hashes, hint)
                         .map_err(LineError::at_line(record.line))?;
                 }
             }
@@ -145,213 +176,279 @@ impl SpreadCounter {
         })
     }
 
-    /// Returns the answer so far, with the `top` keys that have the most records.
-    pub fn to_result(&self, top: usize, shown: &KeyDisplay) -> Spread {
-        let totals = self.records.totals();
-        let keys = self.keys_of_partitions();
-        let has_bytes = totals.placed_records > 0 && self.unsized_rows == 0;
-        let seen = self.times.seen();
-        let per_second = |amount: Option<u64>| Some(seen?.per_second(amount?));
-        let loads = self.loads().zip(&keys).zip(0..);
-        let per_partition = loads.map(|(((records, load), &keys), partition)| {
-            let bytes = has_bytes.then_some(load.bytes);
-            PartitionLoad {
-                partition,
-                records,
-                share: share(records, totals.placed_records),
-                keys: keys.round() as u64,
-                bytes,
-                keyless: load.keyless,
-                records_per_second: per_second(Some(records)),
-                bytes_per_second: per_second(bytes),
+    /// Counts one row. `key_placement` is the placement of its key, if the caller has computed it.
+    #[inline]
+    fn count_record(
+        &mut self,
+        record: &Record<'_>,
+        key_placement: Option<Placement>,
+        hashes: KeyHashes,
+        hint: LookupHint,
+    ) -> Result<(), String> {
+        let bytes = key_and_value_bytes(record);
+        let partition_sums = &mut self.partition_sums;
+        let update_sums = |partition: u32, records: u64, is_simulated: bool| {
+            if let Some(sums) = partition_sums.get_mut(partition as usize) {
+                sums.bytes = sums.bytes.saturating_add(records.saturating_mul(bytes));
+                let is_keyless = is_simulated || record.key.is_none();
+                sums.keyless_records += if is_keyless { records } else { 0 };
             }
-        });
-        let heaviest = self.keys.hottest(1, totals.records, shown).pop();
-        let heaviest = heaviest.filter(|key| key.records > 0);
-        let keyed = totals.records - totals.null_key_records;
-        let key_weight = heaviest.as_ref().map(|heaviest| KeyWeight {
-            effective_keys: (keyed as f64).powi(2) / self.keys.squares(),
-            heaviest_share: heaviest.share,
-            keys_above_even: self.keys.above(totals.records / u64::from(totals.partitions)),
-            most_even_partitions: totals.records / heaviest.records,
-        });
-        let single_share = self.single_share();
-        let survivors = self.survivors(totals.rows, single_share);
-        let (by, n) = (self.records.partitioner, self.records.count);
-        let hashed = self.hashed();
-        let key_health = findings(&KeyStatistics {
-            n: totals.partitions,
-            // The partitioner is not known if the input has the partitions.
-            placement_of_empty: (totals.explicit_records == 0).then(|| by.place(Some(b""), n)),
-            records: totals.records,
-            missing: totals.null_key_records,
-            empty: totals.empty_key_records,
-            null_like: self.null_like_keys().iter().map(|(_, records)| records).sum(),
-            distinct: self.keys.distinct(),
-            single_share,
-            is_compacted: survivors.is_some(),
-            weight: key_weight.as_ref(),
-            forms: self.forms(hashed),
-        });
-        let choices = self.keys.distinct() as u64 + totals.null_key_records;
-        let (sample, scale) = (self.keys.sample(), self.keys.scale());
+        };
+        let placement = self.record_counter.count_record(record, key_placement, update_sums)?;
+
+        if let Some(key) = record.key {
+            self.keys.add(key, hashes, hint, record.weight, placement.partition);
+            self.keyed_rows += 1;
+        }
+        if let Some(partition) = record.partition {
+            self.offset_gaps.add(partition, &record.metadata);
+        }
+        if placement.is_placed {
+            self.rows_without_value_size += u64::from(record.metadata.value_bytes.is_none());
+            self.timestamps.add(&record.metadata);
+        }
+        Ok(())
+    }
+}
+
+// Computing the result.
+impl SpreadCounter {
+    /// Returns the result for the records that were counted so far. It lists the `top` keys that
+    /// have the most records.
+    pub fn to_result(&self, top: usize, key_display: &KeyDisplay) -> Spread {
+        let totals = self.record_counter.totals();
+        let partition_keys = self.distinct_keys_per_partition();
+        // Rows may have a weight of 0, so even the hottest key can be without records.
+        let hottest_key = self.keys.hottest_keys(1, totals.records, key_display).pop();
+        let hottest_key = hottest_key.filter(|key| key.records > 0);
+
         Spread {
             schema: SCHEMA_VERSION,
-            per_partition: per_partition.collect(),
-            hot_keys: self.keys.hottest(top, totals.records, shown),
-            keys: KeyTotals {
-                keys: self.keys.distinct().round() as u64,
-                keys_exact: self.keys.is_exact(),
-                hash_chance: HashChance::test(sample, hashed, totals.partitions, scale),
-                key_weight,
-                fullest: self.fullest(&keys),
-                keyless: self.keyless(totals.placed_records),
-                pattern: LoadPattern::find(&self.records.partition_records, choices),
-                survivors,
-                first_timestamp: seen.map(|seen| seen.first),
-                last_timestamp: seen.map(|seen| seen.last),
-                key_health,
-            },
+            per_partition: self.partition_loads(&totals, &partition_keys),
+            hot_keys: self.keys.hottest_keys(top, totals.records, key_display),
+            keys: self.key_totals(&totals, &partition_keys, hottest_key.as_ref()),
             totals,
-            heaviest,
+            hottest_key,
             is_partial: false,
         }
     }
 
-    /// Returns the keys with a text that programs write for a null key, and their records.
+    /// Returns each key such as the text `null` or `None` that occurred, with its record count.
     pub fn null_like_keys(&self) -> Vec<(&'static str, u64)> {
-        let texts =
-            NULL_LIKE_TEXTS.into_iter().map(|text| (text, self.keys.records(text.as_bytes())));
-        texts.filter(|(_, records)| *records > 0).collect()
+        NULL_LIKE_TEXTS
+            .into_iter()
+            .map(|text| (text, self.keys.min_records(text.as_bytes())))
+            .filter(|&(_, records)| records > 0)
+            .collect()
     }
 
-    #[inline]
-    fn count(
-        &mut self,
-        record: &Record<'_>,
-        placed: Option<Placement>,
-        hash: KeyHash,
-        hint: Hint,
-    ) -> Result<(), String> {
-        let (loads, bytes) = (&mut self.loads, bytes_of(record));
-        let counted = self.records.count(record, placed, |partition, records, is_assigned| {
-            if let Some(load) = loads.get_mut(partition as usize) {
-                load.bytes = load.bytes.saturating_add(records.saturating_mul(bytes));
-                load.keyless += if is_assigned || record.key.is_none() { records } else { 0 };
-            }
-        })?;
-        if let Some(key) = record.key {
-            self.keys.add(key, hash, hint, record.weight, counted.partition);
-            self.keyed_rows += 1;
-        }
-        if let Some(partition) = record.partition {
-            self.offsets.add(partition, &record.metadata);
-        }
-        if counted.is_placed {
-            self.unsized_rows += u64::from(record.metadata.value_bytes.is_none());
-            self.times.add(&record.metadata);
-        }
-        Ok(())
-    }
-
-    /// The records of each partition, and what else it holds.
-    fn loads(&self) -> impl DoubleEndedIterator<Item = (u64, &Load)> + ExactSizeIterator {
-        self.records.partition_records.iter().copied().zip(&self.loads)
-    }
-
-    /// The distinct keys of each partition, as far as they are known.
-    fn keys_of_partitions(&self) -> Vec<f64> {
-        let mut keys = vec![0.0; self.loads.len()];
-        let scale = self.keys.scale();
-        for key in self.keys.sample().iter() {
-            for partition in key.partitions.iter() {
-                if let Some(keys) = keys.get_mut(partition as usize) {
+    /// Returns the number of distinct keys on each partition, extrapolated from the sample.
+    fn distinct_keys_per_partition(&self) -> Vec<f64> {
+        let mut partition_keys = vec![0.0; self.partition_sums.len()];
+        let scale = self.keys.sample_scale();
+        for counted in self.keys.sample().iter() {
+            for partition in counted.partitions.iter() {
+                if let Some(keys) = partition_keys.get_mut(partition as usize) {
                     *keys += scale;
                 }
             }
         }
-        keys
+        partition_keys
     }
 
-    /// Finds the partition with the most keyed records, and whether it has more keys or busier
-    /// ones.
-    fn fullest(&self, keys: &[f64]) -> Option<FullestPartition> {
-        let keyed = |(records, load): (u64, &Load)| records - load.keyless;
-        let all = self.loads().map(keyed).sum::<u64>() as f64;
-        let all_keys: f64 = keys.iter().sum();
-        let loads = self.loads().zip(keys).enumerate();
-        // `max_by_key` returns the last of equal ones; the first one is wanted.
-        let (partition, (load, &keys)) = loads.rev().max_by_key(|(_, (load, _))| keyed(*load))?;
-        let partition = partition as u32;
-        let n = f64::from(self.records.count.get());
-        let (times_mean, by_keys) = (keyed(load) as f64 / all * n, keys / all_keys * n);
-        // A partition may have no key of the sample.
-        let is_known = all > 0.0 && by_keys > 0.0;
+    fn partition_loads(&self, totals: &RecordTotals, partition_keys: &[f64]) -> Vec<PartitionLoad> {
+        let are_sizes_known = totals.placed_records > 0 && self.rows_without_value_size == 0;
+        let time_range = self.timestamps.range();
+        let per_second = |amount: u64| time_range.map(|range| range.per_second(amount));
+
+        let mut loads = Vec::with_capacity(partition_keys.len());
+        let counts = self.record_counter.partition_records.iter().zip(partition_keys);
+        for (partition, ((&records, keys), sums)) in counts.zip(&self.partition_sums).enumerate() {
+            let bytes = are_sizes_known.then_some(sums.bytes);
+            loads.push(PartitionLoad {
+                partition: partition as u32,
+                records,
+                share: fraction(records, totals.placed_records),
+                keys: keys.round() as u64,
+                bytes,
+                keyless: sums.keyless_records,
+                records_per_second: per_second(records),
+                bytes_per_second: bytes.and_then(per_second),
+            });
+        }
+        loads
+    }
+
+    fn key_totals(
+        &self,
+        totals: &RecordTotals,
+        partition_keys: &[f64],
+        hottest_key: Option<&HotKey>,
+    ) -> KeyTotals {
+        let distinct_keys = self.keys.distinct_keys();
+        let key_weight = hottest_key.map(|hottest_key| self.key_weight(totals, hottest_key));
+        let single_record_fraction = self.single_record_fraction();
+        let compacted_fraction = self.compacted_fraction(totals.rows, single_record_fraction);
+        let hashed_form = self.detect_hashed_form();
+
+        let key_health = check_key_health(&KeyStatistics {
+            partition_count: totals.partitions,
+            empty_key_placement: self.empty_key_placement(totals),
+            records: totals.records,
+            null_key_records: totals.null_key_records,
+            empty_key_records: totals.empty_key_records,
+            null_like_records: self.null_like_keys().iter().map(|(_, records)| records).sum(),
+            distinct_keys,
+            single_record_fraction,
+            is_compacted: compacted_fraction.is_some(),
+            key_weight: key_weight.as_ref(),
+            forms: self.count_key_forms(hashed_form),
+        });
+
+        let (sample, scale) = (self.keys.sample(), self.keys.sample_scale());
+        let placements = distinct_keys as u64 + totals.null_key_records;
+        let time_range = self.timestamps.range();
+        KeyTotals {
+            keys: distinct_keys.round() as u64,
+            keys_exact: self.keys.is_exact(),
+            hash_chance: HashChance::from_sample(sample, hashed_form, totals.partitions, scale),
+            key_weight,
+            fullest: self.find_fullest_partition(partition_keys),
+            keyless: self.keyless_load(totals.placed_records),
+            pattern: LoadPattern::detect(&self.record_counter.partition_records, placements),
+            survivors: compacted_fraction,
+            first_timestamp: time_range.map(|range| range.first),
+            last_timestamp: time_range.map(|range| range.last),
+            key_health,
+        }
+    }
+
+    /// Measures how concentrated the load is. `hottest_key` must have at least one record.
+    fn key_weight(&self, totals: &RecordTotals, hottest_key: &HotKey) -> KeyWeight {
+        let keyed_records = totals.keyed_records() as f64;
+        let records_per_partition = totals.records / u64::from(totals.partitions);
+        KeyWeight {
+            effective_keys: keyed_records.powi(2) / self.keys.sum_of_squared_records(),
+            heaviest_share: hottest_key.share,
+            keys_above_even: self.keys.count_keys_above(records_per_partition),
+            most_even_partitions: totals.records / hottest_key.records,
+        }
+    }
+
+    /// Returns where the partitioner puts an empty key. It is `None` if the input has partitions,
+    /// because an unknown partitioner chose those.
+    fn empty_key_placement(&self, totals: &RecordTotals) -> Option<Placement> {
+        if totals.explicit_records > 0 {
+            return None;
+        }
+        let counter = &self.record_counter;
+        Some(counter.partitioner.place(Some(b""), counter.partition_count))
+    }
+
+    /// Finds the partition with the most keyed records, and measures whether it has more keys than
+    /// average or busier ones. The lowest partition wins a tie.
+    fn find_fullest_partition(&self, partition_keys: &[f64]) -> Option<FullestPartition> {
+        let keyed_records: Vec<u64> = self
+            .record_counter
+            .partition_records
+            .iter()
+            .zip(&self.partition_sums)
+            .map(|(records, sums)| records - sums.keyless_records)
+            .collect();
+        let max_records = *keyed_records.iter().max()?;
+        let partition = keyed_records.iter().position(|&records| records == max_records)?;
+        let keys = *partition_keys.get(partition)?;
+        // The partition can have records but no keys, if none of its keys is in the sample.
+        if max_records == 0 || keys == 0.0 {
+            return None;
+        }
+
+        let partition_count = f64::from(self.record_counter.partition_count.get());
+        let total_records = keyed_records.iter().sum::<u64>() as f64;
+        let total_keys: f64 = partition_keys.iter().sum();
+        let times_mean = max_records as f64 / total_records * partition_count;
+        let by_keys = keys / total_keys * partition_count;
         let by_weight = times_mean / by_keys;
-        is_known.then_some(FullestPartition { partition, times_mean, by_keys, by_weight })
+        Some(FullestPartition { partition: partition as u32, times_mean, by_keys, by_weight })
     }
 
-    fn keyless(&self, placed_records: u64) -> Option<KeylessLoad> {
-        let keyless = || self.loads.iter().map(|load| load.keyless);
-        let records = keyless().sum();
-        (records > 0).then(|| KeylessLoad {
+    /// Summarizes the placed records that no key placed, or returns `None` if there are none.
+    fn keyless_load(&self, placed_records: u64) -> Option<KeylessLoad> {
+        let per_partition = || self.partition_sums.iter().map(|sums| sums.keyless_records);
+        let records = per_partition().sum();
+        if records == 0 {
+            return None;
+        }
+        Some(KeylessLoad {
             records,
-            share: share(records, placed_records),
-            min: keyless().min().unwrap_or(0),
-            max: keyless().max().unwrap_or(0),
+            share: fraction(records, placed_records),
+            min: per_partition().min().unwrap_or(0),
+            max: per_partition().max().unwrap_or(0),
         })
     }
 
-    /// The share of the keys that have one record; 0 without keys.
-    fn single_share(&self) -> f64 {
-        let single_share = self.keys.sample().iter().filter(|key| key.records == 1).count();
-        share(single_share as u64, self.keys.sample().len() as u64)
-    }
-
-    /// Returns the share of missing offsets if the topic looks compacted.
-    fn survivors(&self, rows: u64, single_share: f64) -> Option<f64> {
-        let gone = self.offsets.gone()?;
-        let looks_compacted = self.keyed_rows == rows
-            && rows >= LEAST_ROWS
-            && single_share >= LEAST_SINGLE_SHARE
-            && gone >= LEAST_GONE;
-        looks_compacted.then_some(gone)
-    }
-
-    /// Which bytes of the keys decide their partitions: in Kafka's own topics, not all.
-    fn hashed(&self) -> HashedForm {
-        let (sample, n) = (self.keys.sample(), self.records.count);
-        let keys = sample.iter().filter_map(|it| Some((it.key, it.partitions.iter().next()?)));
-        let layout = InternalKeyLayout::detect_from_keys(keys, sample.len(), n, "")
-            .filter(|layout| layout.is_inner_key_hashed);
-        layout.map_or(HashedForm::WholeKey, |layout| layout.form)
-    }
-
-    /// What the hashed bytes of some of the keys look like.
-    fn forms(&self, hashed: HashedForm) -> FormCounts {
-        let step = self.keys.sample().len().div_ceil(FormCounts::MOST).max(1);
-        let mut forms = FormCounts::default();
+    /// Returns the fraction of the keys that have exactly one record, or 0 if there are no keys.
+    fn single_record_fraction(&self) -> f64 {
         let sample = self.keys.sample();
-        let keys = || {
-            sample
-                .iter()
-                .step_by(step)
-                .map(|counted| hashed.inner_key(counted.key).unwrap_or(counted.key))
+        let single_record_keys = sample.iter().filter(|counted| counted.records == 1).count();
+        fraction(single_record_keys as u64, sample.len() as u64)
+    }
+
+    /// Returns the fraction of the offsets that are missing, if the topic looks compacted: every
+    /// row has a key, nearly every key has one record, and the offsets have gaps.
+    ///
+    /// 300 different keys at every seventh offset look compacted. The same keys at consecutive
+    /// offsets do not, and neither do 90 keys that repeat.
+    fn compacted_fraction(&self, rows: u64, single_record_fraction: f64) -> Option<f64> {
+        let missing_fraction = self.offset_gaps.missing_fraction()?;
+        let looks_compacted = self.keyed_rows == rows
+            && rows >= MIN_COMPACTED_ROWS
+            && single_record_fraction >= MIN_COMPACTED_SINGLE_RECORD_FRACTION
+            && missing_fraction >= MIN_COMPACTED_MISSING_FRACTION;
+        looks_compacted.then_some(missing_fraction)
+    }
+
+    /// Detects which bytes of the keys decide their partitions. That is the whole key, except in
+    /// Kafka's internal topics, which hash only an inner key.
+    fn detect_hashed_form(&self) -> HashedForm {
+        let sample = self.keys.sample();
+        let observations = sample
+            .iter()
+            .filter_map(|counted| Some((counted.key, counted.partitions.iter().next()?)));
+        let partition_count = self.record_counter.partition_count;
+        let topic_name = "";
+
+        match InternalKeyLayout::detect_from_keys(
+            observations,
+            sample.len(),
+            partition_count,
+            topic_name,
+        ) {
+            Some(layout) if layout.is_inner_key_hashed => layout.form,
+            _ => HashedForm::WholeKey,
+        }
+    }
+
+    /// Classifies the hashed bytes of up to [`FormCounts::MAX_KEYS`] evenly spaced keys.
+    fn count_key_forms(&self, hashed_form: HashedForm) -> FormCounts {
+        let sample = self.keys.sample();
+        let step = sample.len().div_ceil(FormCounts::MAX_KEYS).max(1);
+        let hashed_keys = || {
+            let keys = sample.iter().step_by(step).map(|counted| counted.key);
+            keys.map(|key| hashed_form.inner_key(key).unwrap_or(key))
         };
-        let numbers = NumberRanges::from_keys(keys());
-        for key in keys() {
-            forms.add(key, &numbers);
+
+        let number_ranges = NumberRanges::from_keys(hashed_keys());
+        let mut forms = FormCounts::default();
+        for key in hashed_keys() {
+            forms.add(key, &number_ranges);
         }
         forms
     }
 }
 
-/// The size of a record's key and value.
-fn bytes_of(record: &Record<'_>) -> u64 {
-    let key = record.key.map_or(0, <[u8]>::len) as u64;
-    key.saturating_add(record.metadata.value_bytes.unwrap_or(0))
-}
-
-fn share(part: u64, of: u64) -> f64 {
-    if of == 0 { 0.0 } else { part as f64 / of as f64 }
+/// Returns the size of a record's key plus that of its value. An unknown value size counts as 0.
+fn key_and_value_bytes(record: &Record<'_>) -> u64 {
+    let key_bytes = record.key.map_or(0, <[u8]>::len) as u64;
+    key_bytes.saturating_add(record.metadata.value_bytes.unwrap_or(0))
 }

@@ -1,58 +1,44 @@
-//! The statistics of a spread, each with its meaning.
+//! Words the "Statistics" section of `spread`'s report: one sentence for each statistic of a
+//! [`Spread`], with its numbers and what they mean.
 
-use super::key_health::LEAST_RECORDS;
 use super::key_weight::KeyWeight;
-use super::result::Spread;
+use super::record_counts::MIN_RECORDS_TO_JUDGE;
+use super::result::{FullestPartition, HotKey, KeylessLoad, Spread};
 use super::uniformity_test::{ChanceVerdict, HashChance};
 use crate::arguments::format_timestamp;
 use crate::report::format_percent;
 
-/// Returns a label and a sentence for each statistic. No sentence contains a key.
+/// Returns a label and a sentence for each statistic that is known. No sentence contains a key.
 pub(super) fn describe_statistics(spread: &Spread) -> Vec<(&'static str, String)> {
-    let (totals, keys) = (&spread.totals, &spread.keys);
-    // With few records, many partitions are equally full.
-    let is_meaningful =
-        totals.partitions > 1 && totals.records - totals.null_key_records >= LEAST_RECORDS;
-    let fullest = keys.fullest.as_ref().filter(|_| is_meaningful).map(|fullest| {
-        format!(
-            "partition {} has {:.2} times the mean of the keyed records: {:.2} times the keys, and \
-             {:.2} times the records per key",
-            fullest.partition, fullest.times_mean, fullest.by_keys, fullest.by_weight
-        )
-    });
-    let keyless = keys.keyless.as_ref().map(|keyless| {
-        format!(
-            "{} records ({}) not placed by their key, {} to {} per partition",
-            keyless.records,
-            format_percent(keyless.share),
-            keyless.min,
-            keyless.max
-        )
-    });
-    let estimates = (!keys.keys_exact).then(|| {
-        let unseen = spread.hot_keys.iter().map(|key| key.records_at_most - key.records);
-        format!(
-            "there are more distinct keys than are counted exactly: the numbers of keys are \
-             estimates, and a hot key may have up to {} more records",
-            unseen.max().unwrap_or(0)
-        )
-    });
-    let chance = keys.hash_chance.as_ref();
-    [
-        ("keys", chance.map(|chance| describe_chance(chance, totals.partitions, keys.keys))),
-        ("hot keys", keys.key_weight.as_ref().filter(|_| is_meaningful).map(describe_weight)),
-        ("fullest", fullest),
-        ("no key", keyless),
-        ("rate", rate(spread)),
-        ("estimates", estimates),
-    ]
-    .into_iter()
-    .filter_map(|(about, sentence)| Some((about, sentence?)))
-    .collect()
+    let Spread { totals, keys, .. } = spread;
+    let mut facts = Vec::new();
+
+    if let Some(test) = &keys.hash_chance {
+        facts.push(("keys", describe_uniformity_test(test, totals.partitions, keys.keys)));
+    }
+    // With few records, many partitions tie for the fullest, so these two would mean nothing.
+    if totals.partitions > 1 && totals.keyed_records() >= MIN_RECORDS_TO_JUDGE {
+        if let Some(weight) = &keys.key_weight {
+            facts.push(("hot keys", describe_key_weight(weight)));
+        }
+        if let Some(fullest) = &keys.fullest {
+            facts.push(("fullest", describe_fullest_partition(fullest)));
+        }
+    }
+    if let Some(keyless) = &keys.keyless {
+        facts.push(("no key", describe_keyless_load(keyless)));
+    }
+    if let Some(sentence) = describe_busiest_rate(spread) {
+        facts.push(("rate", sentence));
+    }
+    if !keys.keys_exact {
+        facts.push(("estimates", describe_estimation_error(&spread.hot_keys)));
+    }
+    facts
 }
 
-fn describe_chance(chance: &HashChance, n: u32, keys: u64) -> String {
-    let verdict = match chance.verdict {
+fn describe_uniformity_test(test: &HashChance, partition_count: u32, total_keys: u64) -> String {
+    let verdict = match test.verdict {
         ChanceVerdict::Even => "are spread as evenly as a hash does it",
         ChanceVerdict::Uneven => "are spread less evenly than a hash does it",
         ChanceVerdict::TooEven => {
@@ -60,75 +46,120 @@ fn describe_chance(chance: &HashChance, n: u32, keys: u64) -> String {
         }
         ChanceVerdict::TooFewKeys => "are too few for a test",
         ChanceVerdict::NotByKey => {
-            return "not tested: the same key is on several partitions, so the key does not decide the \
-                    partition"
+            return "not tested: the same key is on several partitions, so the key does not decide \
+                    the partition"
                 .into();
         }
     };
-    let test = chance.chi_square.zip(chance.p).map(|(chi_square, p)| {
-        let freedom = chance.degrees_of_freedom;
-        format!(" (chi-square {chi_square:.1}, {freedom} degrees of freedom, {})", p_value(p))
-    });
-    let tested = match chance.keys < keys {
-        true => format!("{} of {keys} keys", chance.keys),
-        false => format!("{keys} {}", if keys == 1 { "key" } else { "keys" }),
+
+    let tested_keys = if test.keys < total_keys {
+        format!("{} of {total_keys} keys", test.keys)
+    } else if total_keys == 1 {
+        "1 key".into()
+    } else {
+        format!("{total_keys} keys")
     };
-    let unused = match chance.expected_used.round() as u32 {
-        used if used < n => format!(" on {:.1} partitions", chance.expected_used),
+    let test_values = match (test.chi_square, test.p) {
+        (Some(chi_square), Some(p_value)) => format!(
+            " (chi-square {chi_square:.1}, {} degrees of freedom, {})",
+            test.degrees_of_freedom,
+            format_p_value(p_value)
+        ),
         _ => String::new(),
     };
+    let expects_empty_partitions = (test.expected_used.round() as u32) < partition_count;
+    let used_partitions = if expects_empty_partitions {
+        format!(" on {:.1} partitions", test.expected_used)
+    } else {
+        String::new()
+    };
+
     format!(
-        "{tested} {verdict}{}; expected: {:.0} to {:.0} keys per partition (95 %){unused}",
-        test.unwrap_or_default(),
-        chance.fewest,
-        chance.most
+        "{tested_keys} {verdict}{test_values}; expected: {:.0} to {:.0} keys per partition \
+         (95 %){used_partitions}",
+        test.fewest, test.most
     )
 }
 
-fn describe_weight(weight: &KeyWeight) -> String {
-    let heaviest = format!(
+fn describe_key_weight(weight: &KeyWeight) -> String {
+    let concentration = format!(
         "the busiest key has {} of the records; the load is as concentrated as if there were {:.0} \
          equally busy keys",
         format_percent(weight.heaviest_share),
         weight.effective_keys
     );
-    match weight.keys_above_even {
-        0 => heaviest,
-        keys => format!(
-            "{heaviest}; keys with more records than the average partition: {keys}. More partitions do \
-             not help (with more than {} partitions the load is never even)",
-            weight.most_even_partitions
-        ),
+    if weight.keys_above_even == 0 {
+        return concentration;
     }
+    format!(
+        "{concentration}; keys with more records than the average partition: {}. More partitions \
+         do not help (with more than {} partitions the load is never even)",
+        weight.keys_above_even, weight.most_even_partitions
+    )
 }
 
-/// The rate that a consumer of the busiest partition must be able to process.
-fn rate(spread: &Spread) -> Option<String> {
-    let (first, last) = spread.keys.first_timestamp.zip(spread.keys.last_timestamp)?;
-    // `max_by_key` returns the last of equal ones; the first one is wanted.
-    let loads = spread.per_partition.iter().rev();
-    let busiest = loads.max_by_key(|load| (load.bytes, load.records))?;
-    let bytes = busiest.bytes_per_second.map(|rate| format!(" and {} bytes", decimals(rate)));
+fn describe_fullest_partition(fullest: &FullestPartition) -> String {
+    format!(
+        "partition {} has {:.2} times the mean of the keyed records: {:.2} times the keys, and \
+         {:.2} times the records per key",
+        fullest.partition, fullest.times_mean, fullest.by_keys, fullest.by_weight
+    )
+}
+
+fn describe_keyless_load(keyless: &KeylessLoad) -> String {
+    format!(
+        "{} records ({}) not placed by their key, {} to {} per partition",
+        keyless.records,
+        format_percent(keyless.share),
+        keyless.min,
+        keyless.max
+    )
+}
+
+/// Describes the rate that a consumer of the busiest partition must be able to process, or returns
+/// `None` if the timestamps give no rate.
+fn describe_busiest_rate(spread: &Spread) -> Option<String> {
+    let first_timestamp = spread.keys.first_timestamp?;
+    let last_timestamp = spread.keys.last_timestamp?;
+    // `max_by_key` returns the last maximum, so reversing lets the lowest partition win a tie.
+    let busiest =
+        spread.per_partition.iter().rev().max_by_key(|load| (load.bytes, load.records))?;
+
+    let record_rate = format_rate(busiest.records_per_second?);
+    let byte_rate = match busiest.bytes_per_second {
+        Some(rate) => format!(" and {} bytes", format_rate(rate)),
+        None => String::new(),
+    };
     Some(format!(
-        "the busiest partition, {}, gets {} records{} per second (from {} to {}, by their \
-         timestamps, if the log still has all records of that time)",
+        "the busiest partition, {}, gets {record_rate} records{byte_rate} per second (from {} to \
+         {}, by their timestamps, if the log still has all records of that time)",
         busiest.partition,
-        decimals(busiest.records_per_second?),
-        bytes.unwrap_or_default(),
-        format_timestamp(first),
-        format_timestamp(last)
+        format_timestamp(first_timestamp),
+        format_timestamp(last_timestamp)
     ))
 }
 
-/// Rounds a rate to about three digits.
-fn decimals(rate: f64) -> String {
+fn describe_estimation_error(hot_keys: &[HotKey]) -> String {
+    let max_uncounted = hot_keys.iter().map(|key| key.records_at_most - key.records).max();
+    format!(
+        "there are more distinct keys than are counted exactly: the numbers of keys are \
+         estimates, and a hot key may have up to {} more records",
+        max_uncounted.unwrap_or(0)
+    )
+}
+
+/// Formats a rate with two decimals if it rounds to less than 10, and as an integer otherwise.
+fn format_rate(rate: f64) -> String {
     if rate < 9.995 { format!("{rate:.2}") } else { format!("{rate:.0}") }
 }
 
-fn p_value(p: f64) -> String {
-    match p {
-        p if p < 0.001 => "p < 0.001".into(),
-        p if p > 0.999 => "p > 0.999".into(),
-        p => format!("p {p:.3}"),
+/// Formats a p-value with three decimals, or as a bound if it is within 0.001 of 0 or 1.
+fn format_p_value(p_value: f64) -> String {
+    if p_value < 0.001 {
+        "p < 0.001".into()
+    } else if p_value > 0.999 {
+        "p > 0.999".into()
+    } else {
+        format!("p {p_value:.3}")
     }
 }

@@ -1,42 +1,49 @@
+//! Tracks the time that the records span, so that `spread` can report rates per second.
+
 use crate::records::RecordMetadata;
 
-/// The time from the first record to the last, by their timestamps. These come from the producers,
-/// unless the topic uses `LogAppendTime`.
+/// The time from the earliest record timestamp to the latest, in milliseconds since 1970.
+///
+/// Timestamps come from the producers, unless the topic uses `LogAppendTime`.
 #[derive(Clone, Copy)]
-pub(super) struct TimeSeen {
-    /// The first timestamp, in milliseconds since 1970.
+pub(super) struct TimeRange {
     pub(super) first: i64,
-    /// The last one, which is later.
     pub(super) last: i64,
 }
 
-impl TimeSeen {
-    /// Returns the amount per second, such as the bytes of a partition.
+impl TimeRange {
+    /// Divides an amount, such as the bytes of a partition, by the range's length in seconds.
     pub(super) fn per_second(&self, amount: u64) -> f64 {
         amount as f64 * 1000.0 / (self.last as f64 - self.first as f64)
     }
 }
 
-/// The timestamps so far.
+/// Builds a [`TimeRange`] from records in any order.
 #[derive(Default)]
-pub(super) struct Times {
-    seen: Option<TimeSeen>,
-    untimed_records: bool,
+pub(super) struct TimeRangeTracker {
+    range: Option<TimeRange>,
+    has_record_without_timestamp: bool,
 }
 
-impl Times {
+impl TimeRangeTracker {
+    /// Extends the range to include a record's timestamp.
     #[inline]
-    pub(super) fn add(&mut self, log: &RecordMetadata) {
-        let Some(time) = log.timestamp else {
-            self.untimed_records = true;
+    pub(super) fn add(&mut self, metadata: &RecordMetadata) {
+        let Some(timestamp) = metadata.timestamp else {
+            self.has_record_without_timestamp = true;
             return;
         };
-        let seen = self.seen.get_or_insert(TimeSeen { first: time, last: time });
-        (seen.first, seen.last) = (seen.first.min(time), seen.last.max(time));
+        let range = self.range.get_or_insert(TimeRange { first: timestamp, last: timestamp });
+        range.first = range.first.min(timestamp);
+        range.last = range.last.max(timestamp);
     }
 
-    /// Returns the period; `None` if a record has no timestamp, or all have the same one.
-    pub(super) fn seen(&self) -> Option<TimeSeen> {
-        self.seen.filter(|seen| !self.untimed_records && seen.first < seen.last)
+    /// Returns the range, or `None` if no rate can be computed from it: a record has no timestamp,
+    /// or there are no two different timestamps.
+    pub(super) fn range(&self) -> Option<TimeRange> {
+        if self.has_record_without_timestamp {
+            return None;
+        }
+        self.range.filter(|range| range.first < range.last)
     }
 }
