@@ -1,44 +1,51 @@
-//! The keys that tools for change data capture write. They name the changed row's table.
+//! Parses the keys that the change data capture (CDC) tools Maxwell and TiCDC write.
+//!
+//! These tools do not hash the record's key. They hash the database name, the table name or the
+//! primary key of the changed row. Their keys contain some of those values, so `rule_input` can
+//! recompute the partition from a parsed key.
 
 use indexmap::IndexMap;
 use serde_json::Value;
 
-/// What such a key says.
+/// The content of a key that a CDC tool wrote.
 #[derive(Debug)]
 pub(crate) enum CdcKey {
-    /// A changed row.
+    /// The key of a changed row.
     Row(ChangedRow),
-    /// An event that TiCDC sends to any partition or to all: a change of a schema, or its progress.
+    /// The key of an event that TiCDC sends to any partition or to all of them: a schema change or
+    /// a progress marker.
     Broadcast,
 }
 
-/// A row, as far as its key describes it.
+/// What a CDC key says about the database row that changed.
 #[derive(Debug)]
 pub(crate) struct ChangedRow {
-    /// The client that writes such keys.
+    /// The tool that writes such keys: `maxwell` or `ticdc`.
     pub(crate) client: &'static str,
     pub(crate) database: String,
-    /// `None` for a change of the whole database.
+    /// `None` for a change of the entire database.
     pub(crate) table: Option<String>,
-    /// The values of the primary key in its order; `None` if the key does not have them.
+    /// The values of the primary key's columns, in order; `None` if the key does not have them.
     primary_key: Option<Vec<Value>>,
 }
 
-/// The first bytes of a key in TiCDC's open protocol: its version.
-const OPEN_PROTOCOL: [u8; 8] = 1_u64.to_be_bytes();
-/// The protocol's type of a changed row.
-const ROW_EVENT: u64 = 1;
+/// The protocol version with which every key in TiCDC's open protocol starts.
+const OPEN_PROTOCOL_VERSION: [u8; 8] = 1_u64.to_be_bytes();
+
+/// The open protocol's event type for a changed row.
+const ROW_EVENT_TYPE: u64 = 1;
 
 impl CdcKey {
-    /// Reads a key; `None` if no known tool writes such keys.
+    /// Parses a key, or returns `None` if no known CDC tool writes such keys.
     pub(crate) fn parse(key: &[u8]) -> Option<Self> {
         match key.first()? {
-            b'{' => maxwell_object(key).map(Self::Row),
-            b'[' => maxwell_array(key).map(Self::Row),
-            _ => open_protocol(key.strip_prefix(&OPEN_PROTOCOL)?),
+            b'{' => parse_maxwell_object(key).map(Self::Row),
+            b'[' => parse_maxwell_array(key).map(Self::Row),
+            _ => parse_open_protocol_event(key.strip_prefix(&OPEN_PROTOCOL_VERSION)?),
         }
     }
 
+    /// Returns the name of the tool that writes such keys.
     pub(crate) const fn client(&self) -> &'static str {
         match self {
             Self::Row(row) => row.client,
@@ -48,54 +55,68 @@ impl CdcKey {
 }
 
 impl ChangedRow {
-    /// Returns the text that Maxwell hashes for the primary key; `None` if Java would write one of its
-    /// values differently than JSON does.
+    /// Returns the text that Maxwell hashes when it partitions by primary key.
+    ///
+    /// Returns `None` if the key lacks the values, or if Java would format one of them differently
+    /// than JSON does, as it may a float.
     ///
     /// Behaviour: zendesk/maxwell 1.45.0 `RowIdentity.toConcatString`.
-    pub(crate) fn primary_key(&self) -> Option<String> {
+    pub(crate) fn primary_key_text(&self) -> Option<String> {
         let values = self.primary_key.as_ref()?;
         if values.is_empty() {
             return Some(format!("{}{}", self.database, self.table.as_deref()?));
         }
-        let text = |value: &Value| match value {
-            Value::Null => Some(String::new()),
-            Value::String(text) => Some(text.clone()),
-            Value::Number(number) if !number.is_f64() => Some(number.to_string()),
-            _ => None,
-        };
-        let joined: String = values.iter().map(text).collect::<Option<_>>()?;
-        Some(if joined.is_empty() { "None".into() } else { joined })
+
+        let mut text = String::new();
+        for value in values {
+            match value {
+                Value::Null => {}
+                Value::String(string) => text.push_str(string),
+                Value::Number(number) if !number.is_f64() => text.push_str(&number.to_string()),
+                _ => return None,
+            }
+        }
+        Some(if text.is_empty() { "None".into() } else { text })
     }
 }
 
-/// Reads `{"database":"shop","table":"users","pk.id":7}`. A table without a primary key has `_uuid`.
-fn maxwell_object(key: &[u8]) -> Option<ChangedRow> {
-    let mut members: IndexMap<String, Value> = serde_json::from_slice(key).ok()?;
-    let database = members.shift_remove("database")?.as_str()?.into();
-    let table = members.shift_remove("table")?.as_str().map(String::from);
-    members.shift_remove("_uuid");
-    let has_only_columns = members.keys().all(|name| name.starts_with("pk."));
-    let primary_key = Some(members.into_values().collect());
-    has_only_columns.then_some(ChangedRow { client: "maxwell", database, table, primary_key })
+/// Parses Maxwell's default key format, such as `{"database":"shop","table":"users","pk.id":7}`.
+///
+/// A row of a table without a primary key has `_uuid` instead of `pk.` fields. An object with any
+/// other field is not Maxwell's.
+fn parse_maxwell_object(key: &[u8]) -> Option<ChangedRow> {
+    let mut fields: IndexMap<String, Value> = serde_json::from_slice(key).ok()?;
+    let database = fields.shift_remove("database")?.as_str()?.into();
+    let table = fields.shift_remove("table")?.as_str().map(String::from);
+    fields.shift_remove("_uuid");
+    if !fields.keys().all(|name| name.starts_with("pk.")) {
+        return None;
+    }
+
+    let primary_key = Some(fields.into_values().collect());
+    Some(ChangedRow { client: "maxwell", database, table, primary_key })
 }
 
-/// Reads `["shop","users",[{"id":7}]]`, which `kafka_key_format=array` writes.
-fn maxwell_array(key: &[u8]) -> Option<ChangedRow> {
+/// Parses the keys of Maxwell's `kafka_key_format=array`, such as `["shop","users",[{"id":7}]]`.
+fn parse_maxwell_array(key: &[u8]) -> Option<ChangedRow> {
     let (database, table, columns): (_, _, Vec<IndexMap<String, Value>>) =
         serde_json::from_slice(key).ok()?;
     let primary_key = Some(columns.into_iter().flat_map(IndexMap::into_values).collect());
     Some(ChangedRow { client: "maxwell", database, table, primary_key })
 }
 
-/// Reads the first event of a batch: its length in eight bytes, then `{"ts":1,"scm":"shop","tbl":"users","t":1}`.
-fn open_protocol(events: &[u8]) -> Option<CdcKey> {
+/// Parses the first event of a batch in TiCDC's open protocol. An event is an eight-byte length,
+/// followed by JSON such as `{"ts":1,"scm":"shop","tbl":"users","t":1}`.
+fn parse_open_protocol_event(events: &[u8]) -> Option<CdcKey> {
     let (length, rest) = events.split_first_chunk()?;
-    let event = rest.get(..usize::try_from(u64::from_be_bytes(*length)).ok()?)?;
-    let event: IndexMap<String, Value> = serde_json::from_slice(event).ok()?;
-    if event.get("t")?.as_u64()? != ROW_EVENT {
+    let length = usize::try_from(u64::from_be_bytes(*length)).ok()?;
+    let event: IndexMap<String, Value> = serde_json::from_slice(rest.get(..length)?).ok()?;
+    if event.get("t")?.as_u64()? != ROW_EVENT_TYPE {
         return Some(CdcKey::Broadcast);
     }
-    let text = |name: &str| Some(event.get(name)?.as_str()?.to_owned());
-    let (database, table) = (text("scm")?, text("tbl"));
+
+    let string_field = |name: &str| Some(event.get(name)?.as_str()?.to_owned());
+    let database = string_field("scm")?;
+    let table = string_field("tbl");
     Some(CdcKey::Row(ChangedRow { client: "ticdc", database, table, primary_key: None }))
 }

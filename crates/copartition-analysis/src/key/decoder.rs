@@ -1,15 +1,19 @@
-//! Decodes keys that have a schema. The command provides this, since it needs a registry or a file.
+//! The interface through which reports decode Avro, Protobuf and JSON Schema keys for display.
+//!
+//! Decoding needs a schema registry or a schema file, and this crate does no I/O. So the CLI
+//! supplies the implementation.
 
 use std::fmt;
 use std::panic::RefUnwindSafe;
 
 /// Decodes keys that start with a schema id.
 pub trait KeyDecoder: Sync + RefUnwindSafe {
-    /// Returns the key's value as JSON; `None` if its schema is not known or does not fit.
+    /// Returns the key's value as JSON, or `None` if its schema is unknown or does not match it.
     fn decode(&self, key: &[u8]) -> Option<String>;
 }
 
-/// Refers to a [`KeyDecoder`], so that the options for showing keys can still be copied and compared.
+/// A reference to a [`KeyDecoder`] that is compared by address. It lets
+/// [`KeyDisplay`](super::KeyDisplay) hold a decoder and still be `Copy` and `Eq`.
 #[derive(Clone, Copy)]
 pub struct KeyDecoderRef(pub &'static dyn KeyDecoder);
 

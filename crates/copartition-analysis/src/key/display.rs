@@ -1,3 +1,8 @@
+//! Formats key bytes as text for reports and CSV, or redacts them.
+//!
+//! [`KeyDisplay`] holds the user's choices: a [`KeyDisplayFormat`], and whether to replace each key
+//! with a digest. Every key that a result prints goes through it.
+
 use std::fmt::Write as _;
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
@@ -5,29 +10,35 @@ use copartition::key::candidates;
 use sha2::{Digest, Sha256};
 
 use super::decoder::KeyDecoderRef;
-use super::hashed_form::as_printable_text;
+use super::key_form::as_printable_text;
 use super::schema_id_prefix::{PrefixDetection, SchemaIdPrefix};
 use crate::invisible::{escape_invisible, is_invisible};
 
-/// How key bytes are shown to people.
+/// The number of hexadecimal digits in a [`redacted_digest`].
+const REDACTED_DIGEST_DIGITS: usize = 12;
+
+/// How key bytes are formatted for people.
+///
+/// The formats from `Int` to `UuidBytes` fall back to `0x` and hexadecimal for a key that is not
+/// such a value.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum KeyDisplayFormat {
-    /// Text where the bytes are UTF-8 without control characters, else `0x` and hexadecimal. Other
-    /// characters that cannot be seen are escaped, such as `\u{200b}`.
+    /// Text if the bytes are UTF-8 without control characters, else `0x` and hexadecimal. Other
+    /// invisible characters are escaped, such as `\u{200b}`.
     #[default]
     Auto,
-    /// Text, with `\xNN` for what is not UTF-8 or cannot be seen.
+    /// Text, with `\xNN` for invalid UTF-8 and for invisible characters.
     Utf8,
     /// Two lower-case hexadecimal digits per byte.
     Hex,
     /// Standard base64 with padding.
     Base64,
-    /// Four bytes as a signed number, any other length as `0x` and hexadecimal; so with all below.
+    /// Four bytes as a signed integer.
     Int,
-    /// Eight bytes as a signed number.
+    /// Eight bytes as a signed integer.
     Long,
-    /// Two bytes as a signed number.
+    /// Two bytes as a signed integer.
     Short,
     /// Four bytes as a 32-bit float.
     Float,
@@ -37,12 +48,13 @@ pub enum KeyDisplayFormat {
     Boolean,
     /// 16 bytes as a UUID's text.
     UuidBytes,
-    /// The value and the schema id of a key whose schema is known, and any other key as with `Auto`.
+    /// The value and the schema id of a key whose schema is known, and any other key as with
+    /// `Auto`.
     Decoded(KeyDecoderRef),
 }
 
 impl KeyDisplayFormat {
-    /// Every way that has no decoder, the default first.
+    /// Every format except `Decoded`, with the default first.
     pub const ALL: [Self; 11] = [
         Self::Auto,
         Self::Utf8,
@@ -57,7 +69,7 @@ impl KeyDisplayFormat {
         Self::UuidBytes,
     ];
 
-    /// Returns the name, such as `auto`; of a form, that of its
+    /// Returns the format's name, such as `auto`. A format such as `int` has the same name as its
     /// [`KeyFormat`](copartition::key::KeyFormat).
     pub const fn name(self) -> &'static str {
         match self {
@@ -76,12 +88,12 @@ impl KeyDisplayFormat {
         }
     }
 
-    /// Finds a way by its name.
+    /// Returns the format in [`ALL`](Self::ALL) that has this name.
     pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|show| show.name() == name)
+        Self::ALL.into_iter().find(|format| format.name() == name)
     }
 
-    /// Returns the key as text.
+    /// Formats a key as text.
     ///
     /// ```
     /// use copartition_analysis::KeyDisplayFormat;
@@ -95,92 +107,103 @@ impl KeyDisplayFormat {
     /// ```
     pub fn format_key(self, key: &[u8]) -> String {
         match self {
-            Self::Auto => as_printable_text(key)
-                .map_or_else(|| format!("0x{}", key_hex(key)), |it| escape_invisible(it).into()),
+            Self::Auto => match as_printable_text(key) {
+                Some(text) => escape_invisible(text).into(),
+                None => format_prefixed_hex(key),
+            },
             Self::Decoded(KeyDecoderRef(decoder)) => {
-                let id = SchemaIdPrefix::split(key, PrefixDetection::Lenient)
-                    .and_then(|it| it.0.confluent_id());
-                match decoder.decode(key).zip(id) {
-                    Some((value, id)) => format!("{} (schema id {id})", escape_invisible(&value)),
-                    None => Self::Auto.format_key(key),
+                let schema_id = SchemaIdPrefix::split(key, PrefixDetection::Lenient)
+                    .and_then(|(prefix, _)| prefix.confluent_id());
+                match (decoder.decode(key), schema_id) {
+                    (Some(value), Some(id)) => {
+                        format!("{} (schema id {id})", escape_invisible(&value))
+                    }
+                    _ => Self::Auto.format_key(key),
                 }
             }
-            Self::Utf8 => escaped(key),
+            Self::Utf8 => format_escaped_utf8(key),
             Self::Hex => key_hex(key),
             Self::Base64 => BASE64_STANDARD.encode(key),
+            // The core crate decodes the remaining formats, and knows them by the same names.
             _ => {
-                let mut forms = candidates(key).into_iter();
-                let form = forms.find(|form| form.form() == self.name());
-                form.map_or_else(|| format!("0x{}", key_hex(key)), |form| form.value())
+                match candidates(key).into_iter().find(|candidate| candidate.form() == self.name())
+                {
+                    Some(candidate) => candidate.value(),
+                    None => format_prefixed_hex(key),
+                }
             }
         }
     }
 }
 
-/// How keys are shown in tables, documents and reports.
+/// How keys are shown in reports, CSV and JSON.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct KeyDisplay {
-    /// How key bytes are shown to people; documents always have them in hexadecimal too.
+    /// How keys are formatted for people. CSV and JSON also have the bytes in hexadecimal.
     pub format: KeyDisplayFormat,
     /// Whether to show a short digest instead of each key.
     pub redact: bool,
 }
 
 impl KeyDisplay {
-    /// Returns the key for people. An empty or null key is named in brackets.
+    /// Formats a key for a report. An empty or null key is described in parentheses.
     ///
     /// ```
     /// use copartition_analysis::KeyDisplay;
     ///
-    /// let shown = KeyDisplay::default();
-    /// assert_eq!(shown.format_key(Some(b"user-3")), "user-3");
-    /// assert_eq!(shown.format_key(Some(b"")), "(empty key)");
-    /// assert_eq!(shown.format_key(None), "(null key)");
-    /// assert_eq!(KeyDisplay { redact: true, ..shown }.format_key(Some(b"user-3")), "92303aa08483");
+    /// let key_display = KeyDisplay::default();
+    /// assert_eq!(key_display.format_key(Some(b"user-3")), "user-3");
+    /// assert_eq!(key_display.format_key(Some(b"")), "(empty key)");
+    /// assert_eq!(key_display.format_key(None), "(null key)");
+    ///
+    /// let redacted = KeyDisplay { redact: true, ..key_display };
+    /// assert_eq!(redacted.format_key(Some(b"user-3")), "92303aa08483");
     /// ```
     pub fn format_key(&self, key: Option<&[u8]>) -> String {
         match key {
             None => "(null key)".into(),
             Some([]) => "(empty key)".into(),
-            Some(key) => self.plain(key),
+            Some(key) => self.format_or_redact(key),
         }
     }
 
-    /// Returns the key's two fields of a row: as shown, and in hexadecimal or as a digest; `null` is
-    /// no key.
+    /// Returns a key's two CSV cells: the formatted key, and its bytes in hexadecimal.
+    ///
+    /// A redacted key has an empty cell and its digest. A null key has an empty cell and `null`.
     pub fn csv_cells(&self, key: Option<&[u8]>) -> [String; 2] {
         match key {
             None => ["".into(), "null".into()],
             Some(key) if self.redact => ["".into(), redacted_digest(key)],
-            Some(key) => [self.plain(key), key_hex(key)],
+            Some(key) => [self.format_or_redact(key), key_hex(key)],
         }
     }
 
-    /// Returns the names of [`csv_cells`](Self::csv_cells).
+    /// Returns the column names for [`csv_cells`](Self::csv_cells).
     pub fn csv_columns(&self) -> [&'static str; 2] {
         ["key", if self.redact { "key_digest" } else { "key_hex" }]
     }
 
-    /// Returns the key's hash, unless keys are redacted: a short key can be computed from it.
+    /// Returns a key's hash, or `None` if keys are redacted, because a hash reveals a short key.
     pub fn visible_hash(&self, hash: Option<u32>) -> Option<u32> {
-        hash.filter(|_| !self.redact)
+        if self.redact { None } else { hash }
     }
 
-    fn plain(&self, key: &[u8]) -> String {
+    fn format_or_redact(&self, key: &[u8]) -> String {
         if self.redact { redacted_digest(key) } else { self.format.format_key(key) }
     }
 }
 
 /// Returns the key in lower-case hexadecimal.
 pub fn key_hex(key: &[u8]) -> String {
-    key.iter().fold(String::with_capacity(key.len() * 2), |mut hex, byte| {
+    let mut hex = String::with_capacity(key.len() * 2);
+    for byte in key {
         // Writing to a String cannot fail.
         let _ = write!(hex, "{byte:02x}");
-        hex
-    })
+    }
+    hex
 }
 
-/// Returns a short digest that stands for the key: the first 12 hexadecimal digits of its SHA-256.
+/// Returns the digest that replaces a redacted key: the first 12 hexadecimal digits of its SHA-256.
 ///
 /// It hides a key from readers, but not from someone who can guess it: a guess can be checked.
 ///
@@ -188,26 +211,32 @@ pub fn key_hex(key: &[u8]) -> String {
 /// assert_eq!(copartition_analysis::redacted_digest(b"user-3"), "92303aa08483");
 /// ```
 pub fn redacted_digest(key: &[u8]) -> String {
-    key_hex(&Sha256::digest(key)).chars().take(12).collect()
+    key_hex(&Sha256::digest(key)).chars().take(REDACTED_DIGEST_DIGITS).collect()
 }
 
-fn escaped(key: &[u8]) -> String {
+fn format_prefixed_hex(key: &[u8]) -> String {
+    format!("0x{}", key_hex(key))
+}
+
+/// Formats a key as text, with `\xNN` for each byte of invalid UTF-8 or of an invisible character.
+fn format_escaped_utf8(key: &[u8]) -> String {
     let mut text = String::new();
     for chunk in key.utf8_chunks() {
-        for c in chunk.valid().chars() {
-            if is_invisible(c) {
-                let mut bytes = [0; 4];
-                c.encode_utf8(&mut bytes).bytes().for_each(|byte| escape(byte, &mut text));
+        for character in chunk.valid().chars() {
+            if is_invisible(character) {
+                push_escaped_bytes(&mut text, character.encode_utf8(&mut [0; 4]).as_bytes());
             } else {
-                text.push(c);
+                text.push(character);
             }
         }
-        chunk.invalid().iter().for_each(|&byte| escape(byte, &mut text));
+        push_escaped_bytes(&mut text, chunk.invalid());
     }
     text
 }
 
-fn escape(byte: u8, text: &mut String) {
-    // Writing to a String cannot fail.
-    let _ = write!(text, "\\x{byte:02x}");
+fn push_escaped_bytes(text: &mut String, bytes: &[u8]) {
+    for byte in bytes {
+        // Writing to a String cannot fail.
+        let _ = write!(text, "\\x{byte:02x}");
+    }
 }

@@ -1,213 +1,303 @@
-//! Which entity a key names: what is left of it without the choices of its serializer.
+//! Extracts the entity that a key identifies, independently of how the key was serialized.
+//!
+//! The text `42`, the JSON `{"id":42}` and the big-endian `long` 42 are three keys to Kafka, but
+//! probably one entity to the application. This module reduces each of them to the text `42`, and
+//! takes a digest of that. `forms` compares the digests to find ids that are written in two forms.
 
 use std::collections::BTreeMap;
 
 use copartition::key::uuid;
 use serde_json::Value;
 
-use super::key_form::{KeyBody, KeyForm, MAX_CLASSIFIED_KEY_BYTES, STRUCT, is_text};
+use super::key_form::{KeyBody, KeyForm, MAX_CLASSIFIED_KEY_BYTES, STRUCT_PREFIX, is_text};
 use super::schema_id_prefix::PrefixDetection;
-use super::spelling::{swapped, with_lower_uuids};
+use super::uuids::{swap_guid_byte_order, with_lowercase_uuids};
 use crate::digest::digest;
 
-/// An entity that a key may name. Without the schema, a payload has several readings.
+/// The length from which a value is unlikely to be an id of two different types by coincidence.
+/// Ids that count up from 1 are shorter: there is both a user 42 and an order 42. Lowering it would
+/// treat more such coincidences as evidence.
+const MIN_DISTINCTIVE_BYTES: usize = 8;
+
+/// The largest number of fields for which [`EntityCandidates::before_added_field`] is computed.
+/// Each field adds one candidate, so this bounds the work per key.
+pub(crate) const MAX_KEY_FIELDS: usize = 8;
+
+/// The tag of Protobuf's field 1 if it is a string.
+const PROTOBUF_STRING_FIELD_1: u8 = 0x0a;
+/// The tag of Protobuf's field 1 if it is a varint.
+const PROTOBUF_VARINT_FIELD_1: u8 = 0x08;
+/// Confluent's message index for the first message type of a `.proto` file.
+const PROTOBUF_FIRST_MESSAGE_INDEX: u8 = 0;
+/// The index of the second branch of an Avro union such as `["null", "string"]`, zigzag-encoded.
+const AVRO_SECOND_UNION_BRANCH: u8 = 2;
+
+/// The fields of a structured key, from name to value as text.
+type Fields = BTreeMap<String, String>;
+
+/// One interpretation of what a key identifies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Entity {
-    /// A digest of the value as text.
+    /// A digest of the value as text. Keys with equal digests may identify the same thing.
     pub(crate) digest: u64,
-    /// Digests of the names of its schema and of its only field, where the key has them.
-    names: [Option<u64>; 2],
-    /// Whether the value is so long that the ids of two types are not the same by chance.
+    /// A digest of the schema's name, if the key contains it.
+    schema_name: Option<u64>,
+    /// A digest of the field's name, if the key has exactly one named field.
+    field_name: Option<u64>,
+    /// Whether the value has at least [`MIN_DISTINCTIVE_BYTES`].
     pub(crate) is_distinctive: bool,
-    /// Whether it is a guess at what a payload of Avro or Protobuf means.
+    /// Whether the value was decoded from Avro or Protobuf without knowing the schema.
     pub(crate) is_guess: bool,
 }
 
-/// Numbers that count up from 1 are shorter.
-const DISTINCTIVE_BYTES: usize = 8;
-
 impl Entity {
-    fn new(value: &[u8]) -> Self {
-        let value = with_lower_uuids(value);
-        let is_distinctive = value.len() >= DISTINCTIVE_BYTES;
-        Self { digest: digest(&value), names: [None; 2], is_distinctive, is_guess: false }
+    /// Creates the entity for a value as text. The case of UUIDs is ignored.
+    fn from_value(value: &[u8]) -> Self {
+        let value = with_lowercase_uuids(value);
+        Self {
+            digest: digest(&value),
+            schema_name: None,
+            field_name: None,
+            is_distinctive: value.len() >= MIN_DISTINCTIVE_BYTES,
+            is_guess: false,
+        }
     }
 
-    /// The same for bytes that are not decoded. The byte of Avro's 25 is not the text `2`.
-    fn undecoded(bytes: &[u8]) -> Self {
+    /// Creates the entity for binary data that is compared as it is.
+    fn from_raw_bytes(bytes: &[u8]) -> Self {
         match bytes {
-            &[byte] => Self::new(&[0xff, byte]),
-            _ => Self::new(bytes),
+            // Avro encodes 25 as the byte 0x32, which must not match the text `2`. No text contains
+            // the byte 0xff.
+            &[byte] => Self::from_value(&[0xff, byte]),
+            _ => Self::from_value(bytes),
         }
     }
 
-    /// The same for the fields of an object, in any order. An only field is the same as its value.
-    fn of_fields(fields: &Fields, schema: Option<u64>) -> Self {
-        if let Some((name, value)) = fields.first_key_value().filter(|_| fields.len() == 1) {
-            return Self {
-                names: [schema, Some(digest(name.as_bytes()))],
-                ..Self::new(value.as_bytes())
-            };
+    /// Creates the entity for the fields of an object, whose order does not matter. An object with
+    /// a single field has the same digest as that field's value.
+    fn from_fields(fields: &Fields, schema_name: Option<u64>) -> Self {
+        if fields.len() == 1
+            && let Some((name, value)) = fields.first_key_value()
+        {
+            let field_name = Some(digest(name.as_bytes()));
+            return Self { schema_name, field_name, ..Self::from_value(value.as_bytes()) };
         }
-        let all: String = fields.iter().map(|(name, value)| format!("{name}\0{value}\0")).collect();
-        let is_distinctive = fields.values().any(|value| value.len() >= DISTINCTIVE_BYTES);
-        Self { names: [schema, None], is_distinctive, ..Self::new(all.as_bytes()) }
+
+        let joined: String =
+            fields.iter().map(|(name, value)| format!("{name}\0{value}\0")).collect();
+        let is_distinctive = fields.values().any(|value| value.len() >= MIN_DISTINCTIVE_BYTES);
+        Self { schema_name, is_distinctive, ..Self::from_value(joined.as_bytes()) }
     }
 
-    /// Whether names show that two keys are of different types, as `{"order":1}` and `{"user":1}` are.
+    /// Returns whether schema names or field names show that two keys identify different types of
+    /// things. That holds for `{"order":1}` and `{"user":1}`, but not for `{"user":1}` and `1`.
     pub(crate) fn is_different_type(&self, other: &Self) -> bool {
-        self.names
-            .iter()
-            .zip(other.names)
-            .any(|(one, other)| one.zip(other).is_some_and(|(a, b)| a != b))
+        let are_known_and_differ = |left: Option<u64>, right: Option<u64>| {
+            left.is_some() && right.is_some() && left != right
+        };
+        are_known_and_differ(self.schema_name, other.schema_name)
+            || are_known_and_differ(self.field_name, other.field_name)
     }
 }
 
-/// Returns a digest of the entity that a key most likely names: the same in each form of the key.
+/// Returns a digest of the entity that a key most likely identifies. Different forms of one id have
+/// the same digest, and whitespace at the end of a text key is ignored.
 pub(crate) fn entity_digest(key: &[u8]) -> u64 {
     let key = if is_text(key) { key.trim_ascii_end() } else { key };
-    let form = (key.len() <= MAX_CLASSIFIED_KEY_BYTES)
-        .then(|| KeyForm::detect(key, PrefixDetection::Strict));
-    let named = form.map(|form| EntityCandidates::from_key(key, form, &[]));
-    named.and_then(|named| Some(named.current.first()?.digest)).unwrap_or_else(|| digest(key))
+    if key.len() > MAX_CLASSIFIED_KEY_BYTES {
+        return digest(key);
+    }
+
+    let form = KeyForm::detect(key, PrefixDetection::Strict);
+    let candidates = EntityCandidates::from_key(key, form, &[]);
+    candidates.current.first().map_or_else(|| digest(key), |entity| entity.digest)
 }
 
-/// What a key names.
+/// The entities that a key may identify. There can be several, because the schema is unknown.
 #[derive(Default)]
 pub(crate) struct EntityCandidates {
-    /// Its readings, the most likely first.
+    /// The interpretations of the entire key, the most likely first.
     pub(crate) current: Vec<Entity>,
-    /// What it would have been before a field was added to its schema, each with a number for that field's
-    /// place, from 1 to [`MAX_KEY_FIELDS`].
+    /// What the key would have identified before a field was added to its schema. Each entity comes
+    /// with the position of the omitted field, from 1 to [`MAX_KEY_FIELDS`].
     pub(crate) before_added_field: Vec<(usize, Entity)>,
 }
 
-type Fields = BTreeMap<String, String>;
-
-/// A key with more fields is not tried without each of them.
-pub(crate) const MAX_KEY_FIELDS: usize = 8;
-
 impl EntityCandidates {
-    /// Reads a key of this form. `lengths` are those of the payloads that it may have had before.
-    pub(crate) fn from_key(key: &[u8], form: KeyForm, lengths: &[usize]) -> Self {
-        let bytes = form.payload(key);
-        let mut named = Self::default();
+    /// Lists the interpretations of a key that has the given form.
+    ///
+    /// `earlier_payload_lengths` are the lengths that an Avro or Protobuf payload may have had
+    /// before a field was added.
+    pub(crate) fn from_key(key: &[u8], form: KeyForm, earlier_payload_lengths: &[usize]) -> Self {
+        let payload = form.payload(key);
+        let has_schema_prefix = form.schema_prefix.is_some();
+        let mut candidates = Self::default();
+
         match form.body {
             KeyBody::Quoted | KeyBody::Json(_) | KeyBody::Envelope(_) => {
-                named.json(bytes, form.body)
+                candidates.add_json(payload, form.body);
             }
-            KeyBody::Struct(_) => named.fields(&struct_fields(bytes), None),
+            KeyBody::Struct(_) => candidates.add_fields(&parse_struct_fields(payload), None),
             KeyBody::UuidHex => {
-                let digits = std::str::from_utf8(bytes).unwrap_or_default();
+                let digits = std::str::from_utf8(payload).unwrap_or_default();
                 let number = u128::from_str_radix(digits, 16).unwrap_or(0);
-                named.add(&uuid(number.to_be_bytes()));
+                candidates.add_value(&uuid(number.to_be_bytes()));
             }
-            KeyBody::Int | KeyBody::Long | KeyBody::UuidBytes => named.fixed_width(bytes),
-            KeyBody::Binary if form.schema_prefix.is_some() => {
-                named.payload(bytes);
-                named.current.iter_mut().for_each(|entity| entity.is_guess = true);
-                named.shorter_payloads(bytes, lengths);
+            KeyBody::Int | KeyBody::Long | KeyBody::UuidBytes => {
+                candidates.add_fixed_width(payload)
+            }
+            KeyBody::Binary if has_schema_prefix => {
+                candidates.add_protobuf_field(payload);
+                candidates.add_avro_field(payload);
+                for entity in &mut candidates.current {
+                    entity.is_guess = true;
+                }
+                candidates.add_shortened_payloads(payload, earlier_payload_lengths);
             }
             KeyBody::Text | KeyBody::Binary => {}
         }
-        // With the schema id in a header, the key is only the payload.
-        named.current.push(match form.body {
-            KeyBody::Binary => Entity::undecoded(bytes),
-            _ => Entity::new(bytes),
+
+        // The undecoded payload is always a candidate. It matches the keys of a producer that puts
+        // the schema id in a header, and sends only the payload as the key.
+        candidates.current.push(match form.body {
+            KeyBody::Binary => Entity::from_raw_bytes(payload),
+            _ => Entity::from_value(payload),
         });
-        if form.schema_prefix.is_some() && key.len() == 8 {
-            named.fixed_width(key);
+        // What looks like a schema id may be the start of a `long`.
+        if has_schema_prefix && key.len() == size_of::<i64>() {
+            candidates.add_fixed_width(key);
         }
-        named
+        candidates
     }
 
-    fn add(&mut self, value: &[u8]) {
-        self.current.push(Entity::new(value));
+    fn add_value(&mut self, value: &[u8]) {
+        self.current.push(Entity::from_value(value));
     }
 
-    fn fixed_width(&mut self, bytes: &[u8]) {
+    /// Adds a big-endian `int` or `long`, or a 16-byte UUID in the standard and .NET byte orders.
+    fn add_fixed_width(&mut self, bytes: &[u8]) {
         if let Ok(bytes) = bytes.try_into() {
-            self.add(i32::from_be_bytes(bytes).to_string().as_bytes());
+            self.add_value(i32::from_be_bytes(bytes).to_string().as_bytes());
         } else if let Ok(bytes) = bytes.try_into() {
-            self.add(i64::from_be_bytes(bytes).to_string().as_bytes());
+            self.add_value(i64::from_be_bytes(bytes).to_string().as_bytes());
         } else if let Ok(bytes) = bytes.try_into() {
-            self.add(&uuid(bytes));
-            self.add(&uuid(swapped(bytes)));
+            self.add_value(&uuid(bytes));
+            self.add_value(&uuid(swap_guid_byte_order(bytes)));
         }
     }
 
-    fn json(&mut self, bytes: &[u8], body: KeyBody) {
+    /// Adds a JSON value. Of Kafka Connect's envelope, only the payload and the schema name count.
+    fn add_json(&mut self, bytes: &[u8], body: KeyBody) {
         let Ok(json) = serde_json::from_slice::<Value>(bytes) else { return };
-        let payload = json.get("payload").filter(|_| matches!(body, KeyBody::Envelope(_)));
-        let schema = payload.and(json.pointer("/schema/name")).and_then(Value::as_str);
-        let schema = schema.map(|name| digest(name.as_bytes()));
-        match payload.unwrap_or(&json) {
-            Value::Object(members) => {
-                let fields = members.iter().map(|(name, value)| (name.clone(), plain(value)));
-                self.fields(&fields.collect(), schema);
+        let (value, schema_name) = match (body, json.get("payload")) {
+            (KeyBody::Envelope(_), Some(payload)) => {
+                let name = json.pointer("/schema/name").and_then(Value::as_str);
+                (payload, name.map(|name| digest(name.as_bytes())))
             }
-            value => self.add(plain(value).as_bytes()),
+            _ => (&json, None),
+        };
+
+        if let Value::Object(object) = value {
+            let fields = object.iter().map(|(name, value)| (name.clone(), to_plain_text(value)));
+            self.add_fields(&fields.collect(), schema_name);
+        } else {
+            self.add_value(to_plain_text(value).as_bytes());
         }
     }
 
-    fn fields(&mut self, fields: &Fields, schema: Option<u64>) {
-        self.current.push(Entity::of_fields(fields, schema));
-        let is_tried = (2..=MAX_KEY_FIELDS).contains(&fields.len());
-        for (place, added) in (1..).zip(fields.keys()).filter(|_| is_tried) {
-            let mut before = fields.clone();
-            before.remove(added);
-            self.before_added_field.push((place, Entity::of_fields(&before, schema)));
+    /// Adds an object, and each variant of it that lacks one field.
+    fn add_fields(&mut self, fields: &Fields, schema_name: Option<u64>) {
+        self.current.push(Entity::from_fields(fields, schema_name));
+        if !(2..=MAX_KEY_FIELDS).contains(&fields.len()) {
+            return;
+        }
+
+        for (position, name) in (1..).zip(fields.keys()) {
+            let mut other_fields = fields.clone();
+            other_fields.remove(name);
+            self.before_added_field
+                .push((position, Entity::from_fields(&other_fields, schema_name)));
         }
     }
 
-    /// Reads Avro or Protobuf with one field: a string or a number.
-    fn payload(&mut self, bytes: &[u8]) {
-        // Protobuf: the index of the file's first message, which kafkajs leaves out, and field 1.
-        match bytes.strip_prefix(&[0]).unwrap_or(bytes) {
-            [0x0a, rest @ ..] => self.string(rest, 1),
-            [0x08, rest @ ..] => {
-                if let Some((number, [])) = varint(rest) {
-                    self.add(number.cast_signed().to_string().as_bytes());
+    /// Adds the value of a Protobuf message, if its only field is a string or an integer.
+    ///
+    /// It reads `00 08 2a` as 42, and adds nothing for `00 08 2a 10 01`, which has a second field.
+    fn add_protobuf_field(&mut self, payload: &[u8]) {
+        // Confluent's serializers write the message index, but kafkajs leaves it out.
+        let message = payload.strip_prefix(&[PROTOBUF_FIRST_MESSAGE_INDEX]).unwrap_or(payload);
+        match message {
+            [PROTOBUF_STRING_FIELD_1, field @ ..] => {
+                if let Some((length, text)) = split_varint(field) {
+                    self.add_string_of_length(text, length);
                 }
             }
-            // Protobuf leaves out a field that is 0.
-            [] => self.add(b"0"),
+            [PROTOBUF_VARINT_FIELD_1, field @ ..] => {
+                if let Some((number, [])) = split_varint(field) {
+                    self.add_value(number.cast_signed().to_string().as_bytes());
+                }
+            }
+            // Protobuf leaves out a field whose value is 0.
+            [] => self.add_value(b"0"),
             _ => {}
         }
-        // Avro: a field that may be null has the number of its branch before it.
-        for bytes in [Some(bytes), bytes.strip_prefix(&[2])].into_iter().flatten() {
-            let known = self.current.len();
-            self.string(bytes, 2);
-            if let Some((zigzag, [])) = varint(bytes).filter(|(zigzag, _)| zigzag % 2 == 0) {
-                self.add((zigzag / 2).to_string().as_bytes());
-            }
-            if self.current.len() > known {
-                break;
-            }
+    }
+
+    /// Adds the value of an Avro record, if its only field is a string or a non-negative integer.
+    ///
+    /// It reads `54` as 42, and adds nothing for `54 54`, which has a second field.
+    fn add_avro_field(&mut self, payload: &[u8]) {
+        let count_before = self.current.len();
+        self.add_avro_value(payload);
+
+        // A nullable field is a union, whose value follows the index of its branch.
+        let has_added_value = self.current.len() > count_before;
+        if !has_added_value && let Some(value) = payload.strip_prefix(&[AVRO_SECOND_UNION_BRANCH]) {
+            self.add_avro_value(value);
         }
     }
 
-    /// Reads a string after its length. Avro writes twice the length, and Protobuf the length.
-    fn string(&mut self, bytes: &[u8], times: u64) {
-        if let Some((length, text @ [_, ..])) = varint(bytes)
-            && length == text.len() as u64 * times
-        {
-            self.add(text);
+    /// Adds an Avro integer or string that takes up all of `bytes`.
+    fn add_avro_value(&mut self, bytes: &[u8]) {
+        // Both start with a zigzag varint, which stores a non-negative number n as 2n.
+        let Some((zigzag, rest)) = split_varint(bytes) else { return };
+        if !zigzag.is_multiple_of(2) {
+            return;
+        }
+
+        let number = zigzag / 2;
+        if rest.is_empty() {
+            self.add_value(number.to_string().as_bytes());
+        } else {
+            self.add_string_of_length(rest, number);
         }
     }
 
-    /// Avro and Protobuf write one field after the other, so that an added one is at an end.
-    fn shorter_payloads(&mut self, bytes: &[u8], lengths: &[usize]) {
-        for &length in lengths.iter().rev().filter(|length| **length < bytes.len()) {
-            let ends = [bytes.get(..length), bytes.get(bytes.len() - length..)];
-            self.before_added_field
-                .extend((1..).zip(ends.into_iter().flatten().map(Entity::undecoded)));
+    /// Adds `text` if it is not empty and has the length that was encoded before it.
+    fn add_string_of_length(&mut self, text: &[u8], encoded_length: u64) {
+        if !text.is_empty() && text.len() as u64 == encoded_length {
+            self.add_value(text);
+        }
+    }
+
+    /// Adds the start and the end of a payload, for each of the shorter `lengths`.
+    ///
+    /// Avro and Protobuf write their fields one after the other. So if a field was added last or
+    /// first, the old payload is the start (position 1) or the end (position 2) of the new one.
+    fn add_shortened_payloads(&mut self, payload: &[u8], lengths: &[usize]) {
+        for &length in lengths.iter().rev().filter(|&&length| length < payload.len()) {
+            if let Some(start) = payload.get(..length) {
+                self.before_added_field.push((1, Entity::from_raw_bytes(start)));
+            }
+            if let Some(end) = payload.get(payload.len() - length..) {
+                self.before_added_field.push((2, Entity::from_raw_bytes(end)));
+            }
         }
     }
 }
 
-/// A value as people write it: a string has no quotes, and an object's members are sorted.
-fn plain(value: &Value) -> String {
+/// Formats a JSON value for comparison: a string without quotes, and objects with sorted fields.
+fn to_plain_text(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
         _ => {
@@ -218,27 +308,34 @@ fn plain(value: &Value) -> String {
     }
 }
 
-/// Reads `Struct{id=1,region=eu}`. Connect escapes nothing, so a comma may be a part of a value.
-fn struct_fields(bytes: &[u8]) -> Fields {
-    let inside = bytes.strip_prefix(STRUCT).and_then(|rest| rest.strip_suffix(b"}"));
+/// Parses Kafka Connect's text for a struct, such as `Struct{id=1,region=eu}`.
+///
+/// Connect escapes nothing, so a value may contain commas. A segment between commas that does not
+/// introduce a new field name is therefore appended to the previous value.
+fn parse_struct_fields(bytes: &[u8]) -> Fields {
+    let content = bytes.strip_prefix(STRUCT_PREFIX).and_then(|rest| rest.strip_suffix(b"}"));
     let mut fields: Vec<(String, String)> = Vec::new();
-    for part in String::from_utf8_lossy(inside.unwrap_or(bytes)).split(',') {
-        match part.split_once('=') {
-            Some((name, value)) if !fields.iter().any(|(known, _)| known == name) => {
-                fields.push((name.into(), value.into()));
-            }
-            _ => match fields.last_mut() {
-                Some((_, value)) => value.extend([",", part]),
-                None => fields.push((String::new(), part.into())),
-            },
+    for segment in String::from_utf8_lossy(content.unwrap_or(bytes)).split(',') {
+        if let Some((name, value)) = segment.split_once('=')
+            && !fields.iter().any(|(existing, _)| existing == name)
+        {
+            fields.push((name.into(), value.into()));
+        } else if let Some((_, previous_value)) = fields.last_mut() {
+            previous_value.extend([",", segment]);
+        } else {
+            fields.push((String::new(), segment.into()));
         }
     }
     fields.into_iter().collect()
 }
 
-/// Reads a number of seven bits per byte, the lowest first, and the bytes after it.
-fn varint(bytes: &[u8]) -> Option<(u64, &[u8])> {
-    let last = bytes.iter().take(10).position(|byte| *byte < 0x80)?;
-    let (number, rest) = bytes.split_at_checked(last + 1)?;
-    Some((number.iter().rev().fold(0, |all, byte| all << 7 | u64::from(byte & 0x7f)), rest))
+/// Decodes the varint at the start of `bytes`, and returns it with the bytes that follow.
+///
+/// A varint stores seven bits per byte, the lowest first. Its last byte has the top bit clear.
+fn split_varint(bytes: &[u8]) -> Option<(u64, &[u8])> {
+    const MAX_VARINT_BYTES: usize = 10;
+    let last_index = bytes.iter().take(MAX_VARINT_BYTES).position(|byte| *byte < 0x80)?;
+    let (varint, rest) = bytes.split_at_checked(last_index + 1)?;
+    let number = varint.iter().rev().fold(0, |number, byte| (number << 7) | u64::from(byte & 0x7f));
+    Some((number, rest))
 }

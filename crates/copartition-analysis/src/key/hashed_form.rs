@@ -1,61 +1,68 @@
-//! Which bytes of a key are hashed.
+//! Which bytes a producer hashed to choose a key's partition, if not the key's own.
+//!
+//! When no partitioner explains a topic's whole keys, `inference` tries each [`HashedForm`]. The
+//! *internal* forms are those of the topics that Kafka and Kafka Streams write themselves. Their
+//! keys wrap an *inner key*, such as a user's key plus a window time, and only that is hashed.
 
 use copartition::key::{self, Candidate, candidates};
 use copartition::{PartitionCount, Partitioner, Placement, Rule, group_partition};
 use serde::{Serialize, Serializer};
 
+use super::key_form::as_printable_text;
 use super::rule_input::RuleInput;
 use super::schema_id_prefix::{PrefixDetection, SchemaIdPrefix};
-use super::window::{after_time, strip_window_times};
+use super::window::{strip_leading_time, strip_window_times};
 
-/// Which bytes were hashed: the key's own or others.
+/// The bytes that were hashed to choose a key's partition: the key itself, or something derived
+/// from it.
 ///
-/// A producer may hash other bytes than it writes: a number as text, a key without its schema id, or a text
-/// before it is quoted. Or the key was read with the wrong deserializer. Kafka's own topics hash only
-/// the key inside their keys; these forms are from the sources of Apache Kafka 4.1.
+/// A producer may hash other bytes than it writes: a number as text, a key without its schema id,
+/// or a text before it is quoted. The key may also have been read with the wrong deserializer.
+/// Kafka's internal topics hash only an inner key; those forms are taken from the sources of Apache
+/// Kafka 4.1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum HashedForm {
     /// The key as it is.
     WholeKey,
-    /// What stands behind a schema id.
+    /// The payload that follows a schema id.
     SchemaPayload,
-    /// What stands inside a windowed key.
+    /// The key before the start time of a window.
     TimeWindow,
-    /// The text inside JSON's quotes.
+    /// The content of a key that is a JSON string.
     Unquoted,
-    /// The text in JSON's quotes.
+    /// A text key, quoted as a JSON string.
     Quoted,
-    /// A number in decimal, where the key is its bytes.
+    /// The decimal digits of a key that is a binary `int` or `long`.
     Decimal,
-    /// A decimal number as four bytes.
+    /// The four-byte `int` for a key of decimal digits.
     Int,
-    /// A decimal number as eight bytes.
+    /// The eight-byte `long` for a key of decimal digits.
     Long,
-    /// A UUID's 16 bytes, where the key is its text.
+    /// The 16 bytes of a key that is a UUID as text.
     UuidBytes,
-    /// A UUID's text, where the key is its 16 bytes.
+    /// The text of a key that is a UUID as 16 bytes.
     UuidText,
     /// The group or transactional id in a key of `__consumer_offsets` or `__transaction_state`.
     Coordinator,
     /// The key before the end and the start of a session (`SessionKeySchema`).
     SessionWindow,
-    /// The key before a time and a sequence number, in the changelog of a window store or of a join of
-    /// streams (`WindowKeySchema.toStoreKeyBinary`).
+    /// The key before a time and a sequence number, in the changelog of a window store or of a
+    /// stream-stream join (`WindowKeySchema.toStoreKeyBinary`).
     WindowStore,
-    /// The key after a time and a side, in the changelog of an outer join
+    /// The key after a time and a join side, in the changelog of an outer join
     /// (`TimestampedKeyAndJoinSideSerializer`).
     OuterJoin,
-    /// The key between a time and a sequence number, in the changelog of a join with a grace period
-    /// (`TimeFirstWindowKeySchema`).
+    /// The key between a time and a sequence number, in the changelog of a join with a grace
+    /// period (`TimeFirstWindowKeySchema`).
     JoinBuffer,
-    /// The foreign key after its length and before the primary key, in the changelog of a foreign-key
-    /// join (`CombinedKeySchema`).
+    /// The foreign key after its length and before the primary key, in the changelog of a
+    /// foreign-key join (`CombinedKeySchema`).
     ForeignKey,
 }
 
 impl HashedForm {
-    /// Every form, the key itself first.
+    /// Every form, with `WholeKey` first.
     pub const ALL: [Self; 16] = [
         Self::WholeKey,
         Self::SchemaPayload,
@@ -75,7 +82,7 @@ impl HashedForm {
         Self::ForeignKey,
     ];
 
-    /// The forms of Kafka's own topics. Of two that a key can both have, the stricter one is first.
+    /// The forms of Kafka's internal topics. If a key can match two, the stricter form comes first.
     pub(crate) const INTERNAL: [Self; 7] = [
         Self::SessionWindow,
         Self::TimeWindow,
@@ -88,15 +95,15 @@ impl HashedForm {
 
     /// Returns the form's name, such as `int`.
     pub const fn name(self) -> &'static str {
-        self.names().0
+        self.name_and_description().0
     }
 
-    /// Returns what was hashed, in words.
+    /// Describes what was hashed, such as `the number in decimal`.
     pub const fn description(self) -> &'static str {
-        self.names().1
+        self.name_and_description().1
     }
 
-    const fn names(self) -> (&'static str, &'static str) {
+    const fn name_and_description(self) -> (&'static str, &'static str) {
         match self {
             Self::WholeKey => ("itself", "the key bytes themselves"),
             Self::SchemaPayload => ("payload", "the payload behind the schema id"),
@@ -119,93 +126,116 @@ impl HashedForm {
         }
     }
 
-    /// Returns whether Kafka itself hashes keys in this form.
+    /// Returns whether this is the form of one of Kafka's internal topics.
     pub fn is_internal(self) -> bool {
         Self::INTERNAL.contains(&self)
     }
 
+    /// Returns whether keys of this form have the times of a window after their inner key.
     pub(crate) const fn is_window(self) -> bool {
         matches!(self, Self::TimeWindow | Self::SessionWindow | Self::WindowStore)
     }
 
-    /// Returns the key inside a key of one of Kafka's own forms; `None` if it has another form.
+    /// Extracts the inner key. Returns `None` if this form is not internal, or if the key does not
+    /// have this form's layout.
     pub(crate) fn inner_key(self, key: &[u8]) -> Option<&[u8]> {
-        let inner = match self {
-            Self::TimeWindow => strip_window_times(key, 1),
-            Self::SessionWindow => strip_window_times(key, 2),
-            Self::WindowStore => strip_window_times(without_sequence(key)?, 1),
-            Self::OuterJoin => match after_time(key)? {
-                [0 | 1, inner @ ..] => Some(inner),
-                _ => None,
+        let inner_key = match self {
+            Self::TimeWindow => strip_window_times(key, 1)?,
+            Self::SessionWindow => strip_window_times(key, 2)?,
+            Self::WindowStore => strip_window_times(strip_sequence_number(key)?, 1)?,
+            Self::OuterJoin => match strip_leading_time(key)? {
+                // One byte says which side of the join the record is from.
+                [0 | 1, inner_key @ ..] => inner_key,
+                _ => return None,
             },
-            Self::JoinBuffer => without_sequence(after_time(key.strip_prefix(&[0])?)?),
-            Self::ForeignKey => foreign_key(key),
-            Self::Coordinator => return coordinated(key),
-            _ => None,
+            Self::JoinBuffer => {
+                strip_sequence_number(strip_leading_time(key.strip_prefix(&[0])?)?)?
+            }
+            Self::ForeignKey => extract_foreign_key(key)?,
+            // This is the only inner key that may be empty.
+            Self::Coordinator => return extract_coordinator_id(key),
+            _ => return None,
         };
-        inner.filter(|inner| !inner.is_empty())
+        if inner_key.is_empty() { None } else { Some(inner_key) }
     }
 
-    /// Returns where a rule puts a key if it hashes this form; `None` for a key that has no such form.
+    /// Returns the partition that a rule gives a key when it hashes this form, or `None` if the key
+    /// does not have this form.
     #[inline]
-    pub(crate) fn partition(self, rule: &Rule, key: &[u8], n: PartitionCount) -> Option<u32> {
+    pub(crate) fn partition(
+        self,
+        rule: &Rule,
+        key: &[u8],
+        partition_count: PartitionCount,
+    ) -> Option<u32> {
         match self {
-            Self::WholeKey => Some(rule.partition(key, n)),
-            // No producer places these records.
-            Self::Coordinator => Some(group_partition(as_printable_text(self.inner_key(key)?)?, n)),
-            _ if self.is_internal() => Some(rule.partition(self.inner_key(key)?, n)),
-            _ => Some(rule.partition(&self.hashed_bytes(key)?, n)),
+            Self::WholeKey => Some(rule.partition(key, partition_count)),
+            // The broker places these records with a fixed formula, so the rule does not matter.
+            Self::Coordinator => {
+                let id = as_printable_text(self.inner_key(key)?)?;
+                Some(group_partition(id, partition_count))
+            }
+            _ if self.is_internal() => Some(rule.partition(self.inner_key(key)?, partition_count)),
+            _ => Some(rule.partition(&self.hashed_bytes(key)?, partition_count)),
         }
     }
 
-    /// Returns where a record belongs in a topic of this form. A key of another form belongs nowhere:
-    /// somebody else wrote it.
+    /// Returns where a record belongs in a topic that hashes the whole key or an inner key.
+    ///
+    /// If an inner key is needed and the key has none, the result is [`Placement::Refused`]: some
+    /// other producer must have written the record.
     pub(crate) fn place(
         self,
-        by: &Partitioner,
+        partitioner: &Partitioner,
         key: Option<&[u8]>,
-        n: PartitionCount,
+        partition_count: PartitionCount,
     ) -> Placement {
-        let Some(key) = key.filter(|_| self != Self::WholeKey) else {
-            return RuleInput::from_key(by, key).place(by, n);
+        let key = match key {
+            Some(key) if self != Self::WholeKey => key,
+            _ => return RuleInput::from_key(partitioner, key).place(partitioner, partition_count),
         };
-        match (self, self.inner_key(key)) {
-            (_, None) => Placement::Refused,
-            (Self::Coordinator, Some(id)) => {
-                Placement::Partition(group_partition(&String::from_utf8_lossy(id), n))
-            }
-            (_, inner) => by.place(inner, n),
+        let Some(inner_key) = self.inner_key(key) else { return Placement::Refused };
+
+        if self == Self::Coordinator {
+            let id = String::from_utf8_lossy(inner_key);
+            Placement::Partition(group_partition(&id, partition_count))
+        } else {
+            partitioner.place(Some(inner_key), partition_count)
         }
     }
 
-    /// Returns the bytes that a key has in this form; `None` for a key that has no such form.
-    pub fn hashed_bytes(self, bytes: &[u8]) -> Option<Vec<u8>> {
-        let number = || {
-            let text = std::str::from_utf8(bytes).ok()?;
-            let number: i64 = text.parse().ok()?;
-            (number.to_string() == text).then_some(number)
-        };
+    /// Returns the bytes that this form hashes for a key, or `None` if the key does not have this
+    /// form.
+    pub fn hashed_bytes(self, key: &[u8]) -> Option<Vec<u8>> {
         match self {
-            Self::WholeKey => return Some(bytes.to_vec()),
+            Self::WholeKey => Some(key.to_vec()),
             Self::SchemaPayload => {
-                return Some(SchemaIdPrefix::split(bytes, PrefixDetection::Lenient)?.1.to_vec());
+                let (_, payload) = SchemaIdPrefix::split(key, PrefixDetection::Lenient)?;
+                Some(payload.to_vec())
             }
-            _ if self.is_internal() => return self.inner_key(bytes).map(<[u8]>::to_vec),
-            _ => {}
+            _ if self.is_internal() => self.inner_key(key).map(<[u8]>::to_vec),
+            _ => candidates(key).into_iter().find_map(|candidate| self.reserialize(candidate)),
         }
-        candidates(bytes).into_iter().find_map(|candidate| match (self, candidate) {
+    }
+
+    /// Serializes a decoded key in this form, or returns `None` if this form does not apply to it.
+    fn reserialize(self, candidate: Candidate<'_>) -> Option<Vec<u8>> {
+        match (self, candidate) {
             (Self::Unquoted, Candidate::Json(text)) => Some(text.into_bytes()),
             (Self::Quoted, Candidate::Utf8(text)) => Some(key::json_string(text).into_bytes()),
             (Self::Decimal, Candidate::Int(number)) => Some(number.to_string().into_bytes()),
             (Self::Decimal, Candidate::Long(number)) => Some(number.to_string().into_bytes()),
-            (Self::Int, Candidate::Utf8(_)) => {
-                number().and_then(|number| number.try_into().ok()).map(|n| key::int(n).to_vec())
+            (Self::Int, Candidate::Utf8(text)) => {
+                let number = i32::try_from(parse_canonical_integer(text)?).ok()?;
+                Some(key::int(number).to_vec())
             }
-            (Self::Long, Candidate::Utf8(_)) => number().map(|number| key::long(number).to_vec()),
+            (Self::Long, Candidate::Utf8(text)) => {
+                Some(key::long(parse_canonical_integer(text)?).to_vec())
+            }
             (Self::UuidBytes, Candidate::Uuid(uuid)) => Some(uuid.to_vec()),
             (Self::UuidText, Candidate::UuidBytes(uuid)) => Some(key::uuid(uuid).to_vec()),
             _ => None,
-        })
+        }
     }
 }
 
@@ -215,33 +245,54 @@ impl Serialize for HashedForm {
     }
 }
 
-/// The key without a sequence number, which has four bytes and is never negative.
-fn without_sequence(key: &[u8]) -> Option<&[u8]> {
-    let (rest, &[..0x80, _, _, _]) = key.split_last_chunk()? else { return None };
-    Some(rest)
+/// Parses an integer that is written as a program would print it: `42`, but not `042` or `+42`.
+fn parse_canonical_integer(text: &str) -> Option<i64> {
+    let number: i64 = text.parse().ok()?;
+    (number.to_string() == text).then_some(number)
 }
 
-/// The bytes after their length of four bytes, if more follow them.
-fn foreign_key(key: &[u8]) -> Option<&[u8]> {
-    let (&[0, 0, high, low], both) = key.split_first_chunk()? else { return None };
-    let (foreign, primary) = both.split_at_checked(usize::from(high) << 8 | usize::from(low))?;
-    // Every long from 2^32 to 2^34 starts like that.
-    let is_long = key.len() == 8 && as_printable_text(both).is_none();
-    (!primary.is_empty() && !is_long).then_some(foreign)
+/// Removes the four-byte sequence number from the end of a key. Returns `None` if those bytes are
+/// a negative number, which a sequence number never is.
+fn strip_sequence_number(key: &[u8]) -> Option<&[u8]> {
+    let (rest, sequence_number) = key.split_last_chunk()?;
+    (i32::from_be_bytes(*sequence_number) >= 0).then_some(rest)
 }
 
-/// The text behind a record type of two bytes and a length of two bytes.
-fn coordinated(bytes: &[u8]) -> Option<&[u8]> {
-    // Apache Kafka 4.2 has types to 16.
-    let (&[0, kind @ 0..=31, high, low], bytes) = bytes.split_first_chunk()? else { return None };
-    let id = bytes.get(..usize::from(high) << 8 | usize::from(low))?;
-    // Only a consumer that commits without joining a group can have an empty id.
-    as_printable_text(id)
-        .filter(|id| !id.is_empty() || kind == 1 && !bytes.is_empty())
-        .map(str::as_bytes)
+/// Extracts the foreign key from a key that consists of a four-byte length below 2^16, a foreign
+/// key of that length, and a primary key.
+///
+/// For `00 00 00 02 "eu" "order-7"` it returns `eu`. It rejects a key with no primary key.
+fn extract_foreign_key(key: &[u8]) -> Option<&[u8]> {
+    let (&[0, 0, length_high, length_low], both_keys) = key.split_first_chunk()? else {
+        return None;
+    };
+    let length = usize::from(u16::from_be_bytes([length_high, length_low]));
+    let (foreign_key, primary_key) = both_keys.split_at_checked(length)?;
+
+    // Every `long` from 2^32 to 2^34 has this layout too, so an eight-byte key must contain text.
+    let may_be_long = key.len() == size_of::<i64>() && as_printable_text(both_keys).is_none();
+    (!primary_key.is_empty() && !may_be_long).then_some(foreign_key)
 }
 
-/// The key as text; `None` if it is binary.
-pub(crate) fn as_printable_text(key: &[u8]) -> Option<&str> {
-    std::str::from_utf8(key).ok().filter(|text| !text.contains(char::is_control))
+/// Extracts the group or transactional id from a key that starts with a two-byte record type, a
+/// two-byte length, and an id of that length.
+///
+/// For `00 02 00 03 "app"` it returns `app`. It rejects a key whose id is not printable text.
+fn extract_coordinator_id(key: &[u8]) -> Option<&[u8]> {
+    // Apache Kafka 4.2 has record types up to 16, so this leaves room for new ones.
+    const MAX_RECORD_TYPE: u8 = 31;
+    const OFFSET_COMMIT_TYPE: u8 = 1;
+
+    let (&[0, record_type @ 0..=MAX_RECORD_TYPE, length_high, length_low], rest) =
+        key.split_first_chunk()?
+    else {
+        return None;
+    };
+    let length = usize::from(u16::from_be_bytes([length_high, length_low]));
+    let id = as_printable_text(rest.get(..length)?)?;
+
+    // Only a consumer that commits without joining a group can have an empty id. The key of an
+    // offset commit continues after the id.
+    let may_be_empty = record_type == OFFSET_COMMIT_TYPE && !rest.is_empty();
+    (!id.is_empty() || may_be_empty).then_some(id.as_bytes())
 }

@@ -1,48 +1,55 @@
+//! Lists every way to decode a key's bytes, for showing to a user who has only the bytes.
+//!
+//! The core crate's [`candidates`] decodes one layer: eight bytes may be a `long` or a `double`,
+//! and a key may be a schema id plus a payload. This module also decodes the nested layers. Unlike
+//! `key_form`, it does not choose among the interpretations.
+
 use copartition::key::{Candidate, candidates};
 
-/// What a key's bytes could be, from [`interpret_key`].
+/// All interpretations of a key's bytes, from [`interpret_key`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct KeyInterpretations<'a> {
-    /// Every candidate, each followed by those of its payload or inner key.
+    /// Every interpretation, each followed by those of its payload or inner key.
     pub interpretations: Vec<KeyInterpretation<'a>>,
-    /// How many ways there are to read the whole key; 0 if no known serializer writes such bytes.
+    /// The number of ways to decode the entire key; 0 if no known serializer writes such bytes.
     pub count: usize,
 }
 
-/// One candidate, for the whole key or for a part of it.
+/// One way to decode a key, or a payload or inner key that is nested in it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct KeyInterpretation<'a> {
-    /// The form and the value.
+    /// The serialization format and the decoded value.
     pub candidate: Candidate<'a>,
-    /// The forms around it, the outermost first; none for the whole key.
+    /// The formats of the enclosing layers, the outermost first; empty for the entire key.
     pub outer_forms: Vec<&'static str>,
-    /// The bytes of this reading: the key, its payload or its inner key.
+    /// The bytes that were decoded: the key, its payload or its inner key.
     pub key: &'a [u8],
 }
 
 impl KeyInterpretations<'_> {
-    /// Returns whether the bytes have several readings.
+    /// Returns whether the bytes can be decoded in several ways.
     pub const fn is_ambiguous(&self) -> bool {
         self.count > 1
     }
 
-    /// Returns in one sentence how many readings there are.
+    /// Returns a sentence that says how many interpretations there are.
     ///
     /// ```
-    /// let read = copartition_analysis::interpret_key(b"user-3");
-    /// assert_eq!(read.summary(), "these bytes have one known reading");
+    /// let result = copartition_analysis::interpret_key(b"user-3");
+    /// assert_eq!(result.summary(), "these bytes have one known reading");
     /// ```
     pub fn summary(&self) -> String {
         match self.count {
             0 => "these bytes have no known reading".into(),
             1 => "these bytes have one known reading".into(),
-            ways => format!("ambiguous: these bytes have {ways} known readings"),
+            count => format!("ambiguous: these bytes have {count} known readings"),
         }
     }
 }
 
 impl<'a> KeyInterpretation<'a> {
-    /// Returns the payload or the inner key, which has its own readings.
+    /// Returns the nested bytes, if there are any: the payload after a schema id, or the inner key
+    /// of a windowed key.
     pub const fn inner(&self) -> Option<&'a [u8]> {
         match self.candidate {
             Candidate::SchemaIdPrefix { payload, .. }
@@ -60,9 +67,9 @@ impl<'a> KeyInterpretation<'a> {
     }
 }
 
-/// Returns everything that a key's bytes could be, payloads and inner keys included.
+/// Returns every interpretation of a key's bytes, including those of payloads and inner keys.
 ///
-/// Serializers nest in one way only: a window may hold a schema id, and either a plain form. Other
+/// Serializers nest in only one order: a window, then a schema id, then a plain value. Other
 /// nestings are left out.
 ///
 /// ```
@@ -70,42 +77,48 @@ impl<'a> KeyInterpretation<'a> {
 /// use copartition_analysis::interpret_key;
 ///
 /// let key = schema_id_prefix(7, b"user-3");
-/// let read = interpret_key(&key);
-/// let shown: Vec<_> = read.interpretations.iter().map(|it| it.candidate.to_string()).collect();
-/// assert_eq!(shown, ["schema-id-prefix id 7, 6 bytes", "utf8 user-3"]);
-/// assert_eq!(read.interpretations[1].outer_forms, ["schema-id-prefix"]);
-/// assert!(!read.is_ambiguous());
+/// let result = interpret_key(&key);
+/// let texts: Vec<_> =
+///     result.interpretations.iter().map(|layer| layer.candidate.to_string()).collect();
+/// assert_eq!(texts, ["schema-id-prefix id 7, 6 bytes", "utf8 user-3"]);
+/// assert_eq!(result.interpretations[1].outer_forms, ["schema-id-prefix"]);
+/// assert!(!result.is_ambiguous());
 /// assert!(interpret_key(&[0; 8]).is_ambiguous());
 /// ```
 pub fn interpret_key(key: &[u8]) -> KeyInterpretations<'_> {
-    let mut readings = Vec::new();
-    let ways = read(key, &[], true, &mut readings);
-    KeyInterpretations { interpretations: readings, count: ways }
+    let mut interpretations = Vec::new();
+    let count = collect_interpretations(key, &[], &mut interpretations);
+    KeyInterpretations { interpretations, count }
 }
 
-/// Appends the readings of a part, and counts the ways to read it.
-fn read<'a>(
+/// Appends the interpretations of `key`, which is nested in `outer_forms`, and recurses into its
+/// own nested bytes. Returns the number of ways to decode `key` completely.
+fn collect_interpretations<'a>(
     key: &'a [u8],
-    within: &[&'static str],
-    may_be_window: bool,
-    readings: &mut Vec<KeyInterpretation<'a>>,
+    outer_forms: &[&'static str],
+    interpretations: &mut Vec<KeyInterpretation<'a>>,
 ) -> usize {
-    let mut ways = 0;
+    let is_nested = !outer_forms.is_empty();
+    let is_after_schema_id = outer_forms.iter().any(|form| form.starts_with("schema-id-prefix"));
+
+    let mut count = 0;
     for candidate in candidates(key) {
-        let reading = KeyInterpretation { candidate, outer_forms: within.to_vec(), key };
-        let (inner, is_window) = (reading.inner(), reading.is_window());
-        let is_frame = inner.is_some() && !is_window;
-        if is_window && !may_be_window || is_frame && within.iter().any(|form| is_prefix(form)) {
+        let interpretation =
+            KeyInterpretation { candidate, outer_forms: outer_forms.to_vec(), key };
+        let inner = interpretation.inner();
+        let is_window = interpretation.is_window();
+        let is_schema_id = inner.is_some() && !is_window;
+        if (is_window && is_nested) || (is_schema_id && is_after_schema_id) {
             continue;
         }
-        let within = [within, &[reading.candidate.form()]].concat();
-        readings.push(reading);
-        // An inner key without a known serializer still counts as one reading.
-        ways += inner.map_or(1, |inner| read(inner, &within, false, readings).max(1));
-    }
-    ways
-}
 
-fn is_prefix(form: &str) -> bool {
-    form.starts_with("schema-id-prefix")
+        let forms = [outer_forms, &[interpretation.candidate.form()]].concat();
+        interpretations.push(interpretation);
+        count += match inner {
+            // Nested bytes that no known serializer writes still count as one interpretation.
+            Some(inner) => collect_interpretations(inner, &forms, interpretations).max(1),
+            None => 1,
+        };
+    }
+    count
 }

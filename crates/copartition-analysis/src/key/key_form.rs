@@ -1,209 +1,185 @@
-//! How a key is written. It is cheap to find, since it is asked of every distinct key.
+//! Classifies how a key is serialized: as text, JSON, a binary number, with a schema id, and so on.
+//!
+//! `forms` groups a topic's keys by their [`KeyForm`] to find producers that serialize the same id
+//! differently. Every distinct key is classified, so detection only looks at bytes and never
+//! parses.
 
+use super::json_shape::{
+    describe_json_difference, envelope_schema_digest, is_envelope, shape_digest,
+};
 use super::schema_id_prefix::{PrefixDetection, SchemaIdPrefix};
-use crate::digest::digest;
+use super::uuids::is_hex_uuid;
 
-/// How a key is written. One producer writes all its keys of one type in one form, or in very few.
+/// The length above which callers do not classify a key. It leaves room for Kafka Connect's
+/// envelope, which has a few hundred bytes.
+pub(crate) const MAX_CLASSIFIED_KEY_BYTES: usize = 4096;
+
+/// The start of the text that Kafka Connect's `StringConverter` writes for a struct.
+pub(super) const STRUCT_PREFIX: &[u8] = b"Struct{";
+
+/// How a key is serialized. One producer writes all its keys of one type in one form, or very few.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct KeyForm {
-    /// What a schema registry's serializer wrote before the body.
+    /// The schema id that a schema registry's serializer wrote before the body, if any.
     pub(crate) schema_prefix: Option<SchemaIdPrefix>,
     pub(crate) body: KeyBody,
 }
 
-/// What a key is without its frame.
+/// The format of a key's bytes, after any schema id prefix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum KeyBody {
+    /// Text that is none of the other variants.
     Text,
     /// A UUID without its hyphens.
     UuidHex,
     /// A JSON string.
     Quoted,
-    /// A JSON object or array, with a digest of all but its values.
+    /// A JSON object or array, with its [`shape_digest`].
     Json(u64),
-    /// The schema and the payload of Connect's `JsonConverter`, with a digest of all but the payload's
-    /// values.
+    /// The schema and payload that Kafka Connect's `JsonConverter` writes, with a digest of
+    /// everything except the payload's values.
     Envelope(u64),
-    /// A struct as Connect's `StringConverter` writes it, with the number of its fields.
+    /// A struct as Kafka Connect's `StringConverter` writes it, with its number of fields.
     Struct(usize),
+    /// Four bytes that are not text.
     Int,
+    /// Eight bytes that are not text.
     Long,
+    /// Sixteen bytes that are not text.
     UuidBytes,
-    /// Avro, Protobuf or something unknown.
+    /// Avro, Protobuf or an unknown binary format.
     Binary,
 }
 
-/// The longest key whose form is looked at. Connect's envelope has some hundred bytes.
-pub(crate) const MAX_CLASSIFIED_KEY_BYTES: usize = 4096;
-
 impl KeyBody {
-    /// Returns its name in answers, and how a sentence says it.
-    const fn names(self) -> (&'static str, &'static str) {
+    /// Classifies a key's bytes, from which any schema id prefix has been removed.
+    fn detect(body: &[u8], has_schema_prefix: bool) -> Self {
+        match body {
+            [b'{', .., b'}'] | [b'[', .., b']'] if is_text(body) => Self::from_json(body),
+            [b'"', .., b'"'] if is_text(body) => Self::Quoted,
+            // An Avro string can look like text, because its length byte may be any character.
+            _ if has_schema_prefix => Self::Binary,
+            _ if !is_text(body) => match body.len() {
+                4 => Self::Int,
+                8 => Self::Long,
+                16 => Self::UuidBytes,
+                _ => Self::Binary,
+            },
+            [b'S', .., b'}'] if body.starts_with(STRUCT_PREFIX) => {
+                Self::Struct(memchr::memchr_iter(b'=', body).count())
+            }
+            _ if is_hex_uuid(body) => Self::UuidHex,
+            _ => Self::Text,
+        }
+    }
+
+    fn from_json(json: &[u8]) -> Self {
+        if is_envelope(json) {
+            Self::Envelope(shape_digest(json) ^ envelope_schema_digest(json))
+        } else {
+            Self::Json(shape_digest(json))
+        }
+    }
+
+    /// Returns the format's name in results.
+    const fn name(self) -> &'static str {
         match self {
-            Self::Text => ("text", "as text"),
-            Self::UuidHex => ("uuid-hex", "as UUIDs without hyphens"),
-            Self::Quoted => ("json", "as text in quotes"),
-            Self::Json(_) => ("json-object", "as plain JSON"),
-            Self::Envelope(_) => ("envelope", "in Connect's envelope of schema and payload"),
-            Self::Struct(_) => ("struct", "as Connect's Struct{...}"),
-            Self::Int => ("int", "as 4-byte numbers"),
-            Self::Long => ("long", "as 8-byte numbers"),
-            Self::UuidBytes => ("uuid-bytes", "as 16-byte UUIDs"),
-            Self::Binary => ("binary", "without a schema id"),
+            Self::Text => "text",
+            Self::UuidHex => "uuid-hex",
+            Self::Quoted => "json",
+            Self::Json(_) => "json-object",
+            Self::Envelope(_) => "envelope",
+            Self::Struct(_) => "struct",
+            Self::Int => "int",
+            Self::Long => "long",
+            Self::UuidBytes => "uuid-bytes",
+            Self::Binary => "binary",
+        }
+    }
+
+    /// Returns the words that complete "the keys are written ...".
+    const fn description(self) -> &'static str {
+        match self {
+            Self::Text => "as text",
+            Self::UuidHex => "as UUIDs without hyphens",
+            Self::Quoted => "as text in quotes",
+            Self::Json(_) => "as plain JSON",
+            Self::Envelope(_) => "in Connect's envelope of schema and payload",
+            Self::Struct(_) => "as Connect's Struct{...}",
+            Self::Int => "as 4-byte numbers",
+            Self::Long => "as 8-byte numbers",
+            Self::UuidBytes => "as 16-byte UUIDs",
+            Self::Binary => "without a schema id",
         }
     }
 }
 
 impl KeyForm {
-    /// Returns the form of a key.
-    pub(crate) fn detect(key: &[u8], strictness: PrefixDetection) -> Self {
-        let (frame, payload) = SchemaIdPrefix::split(key, strictness).unzip();
-        let bytes = payload.unwrap_or(key);
-        let body = match bytes {
-            [b'{', .., b'}'] | [b'[', .., b']'] if is_text(bytes) => json(bytes),
-            [b'"', .., b'"'] if is_text(bytes) => KeyBody::Quoted,
-            // The length before an Avro string may be any character.
-            _ if frame.is_some() => KeyBody::Binary,
-            _ if !is_text(bytes) => match bytes.len() {
-                4 => KeyBody::Int,
-                8 => KeyBody::Long,
-                16 => KeyBody::UuidBytes,
-                _ => KeyBody::Binary,
-            },
-            [b'S', .., b'}'] if bytes.starts_with(STRUCT) => {
-                KeyBody::Struct(memchr::memchr_iter(b'=', bytes).count())
-            }
-            _ if is_hex_uuid(bytes) => KeyBody::UuidHex,
-            _ => KeyBody::Text,
-        };
-        Self { schema_prefix: frame, body }
+    /// Classifies a key. `prefix_detection` says how readily its start is taken for a schema id.
+    ///
+    /// `user-42` is [`KeyBody::Text`], and `00 00 00 2a` is [`KeyBody::Int`]. A binary number whose
+    /// bytes are all printable is classified as text, because one key cannot show the difference.
+    pub(crate) fn detect(key: &[u8], prefix_detection: PrefixDetection) -> Self {
+        let (schema_prefix, payload) = SchemaIdPrefix::split(key, prefix_detection).unzip();
+        let body = KeyBody::detect(payload.unwrap_or(key), schema_prefix.is_some());
+        Self { schema_prefix, body }
     }
 
-    /// Returns a key of this form without its frame.
+    /// Removes the schema id prefix, if this form has one, from a key of this form.
     pub(crate) fn payload(self, key: &[u8]) -> &[u8] {
-        key.get(self.schema_prefix.map_or(0, SchemaIdPrefix::byte_len)..).unwrap_or(key)
+        let prefix_len = self.schema_prefix.map_or(0, SchemaIdPrefix::byte_len);
+        key.get(prefix_len..).unwrap_or(key)
     }
 
-    /// Returns the form's name in answers.
+    /// Returns the form's name in results, such as `schema-id` or `text`.
     pub(crate) fn name(self) -> &'static str {
-        self.schema_prefix.map_or(self.body.names().0, |frame| frame.format().name)
+        match self.schema_prefix {
+            Some(prefix) => prefix.format().name,
+            None => self.body.name(),
+        }
     }
 
-    /// Returns what tells this form from another one, such as `with schema id 7`. The keys are one of
-    /// each form, and name the same entity.
-    pub(crate) fn describe_difference(self, beside: Self, [key, other]: [&[u8]; 2]) -> String {
-        if let Some(frame) =
-            self.schema_prefix.filter(|_| self.schema_prefix != beside.schema_prefix)
+    /// Describes what sets this form apart from another one, such as `with schema id 7`.
+    ///
+    /// `key` has this form and `other_key` has `other_form`. Both identify the same entity.
+    pub(crate) fn describe_difference(
+        self,
+        other_form: Self,
+        [key, other_key]: [&[u8]; 2],
+    ) -> String {
+        if let Some(prefix) = self.schema_prefix
+            && self.schema_prefix != other_form.schema_prefix
         {
-            return frame.describe();
+            return prefix.describe();
         }
-        match (self.body, beside.body) {
-            _ if beside.payload(other) == key => "without a schema id".into(),
-            (KeyBody::Json(_), KeyBody::Json(_)) => json_words(key, other).into(),
+        if other_form.payload(other_key) == key {
+            return "without a schema id".into();
+        }
+
+        match (self.body, other_form.body) {
+            (KeyBody::Json(_), KeyBody::Json(_)) => describe_json_difference(key, other_key).into(),
             (KeyBody::Envelope(_), KeyBody::Envelope(_)) => {
-                format!("in Connect's envelope with the schema {:08x}", schema(key) >> 32)
+                let short_digest = envelope_schema_digest(key) >> 32;
+                format!("in Connect's envelope with the schema {short_digest:08x}")
             }
-            (KeyBody::Struct(fields), KeyBody::Struct(_)) => {
-                format!("as Connect's Struct{{...}} of {fields}")
+            (KeyBody::Struct(field_count), KeyBody::Struct(_)) => {
+                format!("as Connect's Struct{{...}} of {field_count}")
             }
-            (body, _) => body.names().1.into(),
+            (body, _) => body.description().into(),
         }
     }
 }
 
-/// How the text of a struct starts.
-pub(crate) const STRUCT: &[u8] = b"Struct{";
-
-/// Returns whether bytes are UTF-8 without other control characters than tabs and line ends.
+/// Returns whether bytes are UTF-8 with no control characters other than tabs and line endings.
 pub(crate) fn is_text(bytes: &[u8]) -> bool {
     let is_allowed = |c: char| !c.is_control() || matches!(c, '\n' | '\r' | '\t');
+    // Most keys are printable ASCII, which is faster to check.
     bytes.iter().all(|byte| matches!(byte, b' '..=b'~'))
         || std::str::from_utf8(bytes).is_ok_and(|text| text.chars().all(is_allowed))
 }
 
-fn is_hex_uuid(bytes: &[u8]) -> bool {
-    bytes.len() == 32 && bytes.iter().all(u8::is_ascii_hexdigit)
-}
-
-/// Returns the version of a UUID; `None` for bytes that RFC 9562 does not give one.
-pub(crate) fn uuid_version(uuid: &[u8; 16]) -> Option<u8> {
-    let [_, _, _, _, _, _, version @ 0x10..0x90, _, 0x80..0xc0, ..] = uuid else { return None };
-    Some(version >> 4)
-}
-
-/// Returns where a text has UUIDs. One without hyphens counts only if it is the whole text.
-pub(crate) fn uuids(text: &[u8]) -> impl Iterator<Item = std::ops::Range<usize>> {
-    let is_uuid = |uuid: &[u8]| {
-        uuid.iter().enumerate().all(|(at, byte)| match at {
-            8 | 13 | 18 | 23 => *byte == b'-',
-            _ => byte.is_ascii_hexdigit(),
-        })
-    };
-    let starts = 0..text.len().saturating_sub(35);
-    let starts = starts.filter(|at| text.get(at + 8) == Some(&b'-'));
-    let all =
-        starts.map(|at| at..at + 36).filter(move |at| text.get(at.clone()).is_some_and(is_uuid));
-    all.chain(is_hex_uuid(text).then_some(0..32))
-}
-
-fn json(bytes: &[u8]) -> KeyBody {
-    let start = bytes.get(1..).unwrap_or_default().trim_ascii_start();
-    match start.starts_with(b"\"schema\"") && before_payload(bytes).is_some() {
-        true => KeyBody::Envelope(skeleton(bytes) ^ schema(bytes)),
-        false => KeyBody::Json(skeleton(bytes)),
-    }
-}
-
-fn before_payload(envelope: &[u8]) -> Option<&[u8]> {
-    envelope.get(..memchr::memmem::rfind(envelope, b"\"payload\"")?)
-}
-
-/// A digest of an envelope's schema.
-fn schema(envelope: &[u8]) -> u64 {
-    before_payload(envelope).map_or(0, digest)
-}
-
-/// A digest of a JSON text without its values: names, their order, spaces, quotes and escapes.
-fn skeleton(json: &[u8]) -> u64 {
-    let mix = |all: u64, byte: u8| (all ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-    // `before` is the digest before the last string, which is kept only if a colon follows it.
-    let (mut all, mut before, mut has_escapes) = (1, None, false);
-    let mut bytes = json.iter().copied();
-    while let Some(byte) = bytes.next() {
-        match byte {
-            b'"' => {
-                all = mix(all, byte);
-                before = Some(all);
-                while let Some(byte) = bytes.next().filter(|byte| *byte != b'"') {
-                    if byte == b'\\' {
-                        has_escapes = true;
-                        bytes.next();
-                    }
-                    all = mix(all, byte);
-                }
-            }
-            b':' => (all, before) = (mix(all, byte), None),
-            b',' | b'}' | b']' => all = mix(before.take().unwrap_or(all), byte),
-            b'{' | b'[' | b' ' | b'\n' | b'\r' | b'\t' => all = mix(all, byte),
-            _ => {}
-        }
-    }
-    mix(all, has_escapes.into())
-}
-
-/// What tells one JSON text from another one for the same entity.
-fn json_words(key: &[u8], other: &[u8]) -> &'static str {
-    let count = |is_it: fn(&u8) -> bool| {
-        let [here, there] = [key, other].map(|of| of.iter().filter(|byte| is_it(byte)).count());
-        here.cmp(&there)
-    };
-    let differences = [
-        (count(|byte| *byte == b':'), ["as JSON with fewer members", "as JSON with more members"]),
-        (count(u8::is_ascii_whitespace), ["as JSON without spaces", "as JSON with spaces"]),
-        (count(|byte| *byte == b'\\'), ["as JSON without escapes", "as JSON with escapes"]),
-        (count(|byte| *byte == b'"'), ["as JSON with a number", "as JSON with a number in quotes"]),
-        (key.cmp(other), ["as JSON with one order of members", "as JSON with another order"]),
-    ];
-    let first = differences.into_iter().find(|(order, _)| order.is_ne());
-    first.map_or("as JSON", |(order, [less, more])| if order.is_lt() { less } else { more })
+/// Returns a key as text if it is UTF-8 without any control characters. Unlike [`is_text`], this
+/// rejects tabs and line endings.
+pub(crate) fn as_printable_text(key: &[u8]) -> Option<&str> {
+    std::str::from_utf8(key).ok().filter(|text| !text.contains(char::is_control))
 }

@@ -1,15 +1,17 @@
-//! A key's form: how it is shown, which entity it names, and which of its bytes are hashed.
+//! Everything that can be learned from the bytes of a single key.
 //!
-//! | question | where |
+//! | question | modules |
 //! |---|---|
-//! | which bytes of one key can be hashed | `hashed_form` |
-//! | whether it has the times of a window | `window` |
-//! | what a tool hashes that does not hash the key | `rule_input`, with `cdc_key` and `input_evidence` |
-//! | how one key is written | `key_form`, with the tables in `schema_id_prefix` and `spelling` |
-//! | which entity it names | `entity` |
+//! | How is the key serialized? | `key_form`, `schema_id_prefix`, `json_shape`, `uuids` |
+//! | Does it have a variant spelling, such as trailing spaces? | `spelling` |
+//! | Which entity does it identify, whatever its serializer? | `entity` |
+//! | Which bytes may a producer have hashed? | `hashed_form`, `window` |
+//! | What does a tool hash instead of the key? | `rule_input`, `cdc_key`, `input_evidence` |
+//! | How is it shown to the user? | `display`, `shown_key`, `decoder`, `notes` |
+//! | What are all the ways to decode it? | `interpretations` |
+//! | Which key is a value under each version of its schema? | `schema_key` |
 //!
-//! The core's `candidates` lists all that bytes could be, and `interpretations` shows that list. This module
-//! decides which of them a key is. What many keys of a topic show together is in `forms`.
+//! Conclusions that need many keys of a topic are drawn in the crate's `forms` module.
 
 mod cdc_key;
 mod decoder;
@@ -18,6 +20,7 @@ pub(crate) mod entity;
 mod hashed_form;
 mod input_evidence;
 mod interpretations;
+mod json_shape;
 pub(crate) mod key_form;
 mod notes;
 mod rule_input;
@@ -25,6 +28,7 @@ pub(crate) mod schema_id_prefix;
 mod schema_key;
 mod shown_key;
 pub(crate) mod spelling;
+mod uuids;
 pub(crate) mod window;
 
 pub(crate) use cdc_key::CdcKey;
@@ -32,10 +36,9 @@ pub use decoder::{KeyDecoder, KeyDecoderRef};
 pub use display::{KeyDisplay, KeyDisplayFormat, key_hex, redacted_digest};
 pub(crate) use entity::entity_digest;
 pub use hashed_form::HashedForm;
-pub(crate) use hashed_form::as_printable_text;
 pub(crate) use input_evidence::HashedInputEvidence;
 pub use interpretations::{KeyInterpretation, KeyInterpretations, interpret_key};
-pub(crate) use key_form::{KeyBody, KeyForm, uuid_version};
+pub(crate) use key_form::{KeyBody, KeyForm, as_printable_text};
 pub(crate) use notes::NULL_LIKE_TEXTS;
 pub use notes::{delivery_note, key_notes};
 pub(crate) use rule_input::{
@@ -45,4 +48,5 @@ pub use rule_input::{hashed_input_note, place_record, placement_kind};
 pub(crate) use schema_id_prefix::PrefixDetection;
 pub use schema_key::{KeyVersion, SchemaKey};
 pub use shown_key::ShownKey;
+pub(crate) use uuids::uuid_version;
 pub(crate) use window::strip_window_times;

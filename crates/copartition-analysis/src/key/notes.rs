@@ -1,9 +1,14 @@
+//! Warnings about a single key, which commands print next to the key's partition.
+//!
+//! They point out that a key is probably not what the user meant, or that a client cannot send it.
+
 use copartition::{PartitionCount, Partitioner};
 
 /// The texts that programs write in place of a null key.
 pub(crate) const NULL_LIKE_TEXTS: [&str; 5] = ["null", "NULL", "None", "nil", "undefined"];
 
-/// Returns what is suspicious about a key's bytes, one sentence each.
+/// Returns one sentence for each suspicious trait of a key: it is text such as `null`, is in
+/// quotes, contains a NUL byte, or is not UTF-8.
 ///
 /// ```
 /// use copartition_analysis::key_notes;
@@ -21,24 +26,31 @@ pub fn key_notes(key: &[u8]) -> Vec<String> {
              null"
         ));
     }
-    let mut note = |is_so: bool, text: &str| notes.extend(is_so.then(|| text.to_string()));
-    note(
-        matches!(key, [b'"', .., b'"'] | [b'\'', .., b'\'']),
-        "the quotes are part of the key: without them it is another key",
-    );
-    note(key.contains(&0), "probably binary: a number, a schema id or a windowed key");
-    note(std::str::from_utf8(key).is_err(), "not UTF-8: binary, or text in another encoding");
+    if matches!(key, [b'"', .., b'"'] | [b'\'', .., b'\'']) {
+        notes.push("the quotes are part of the key: without them it is another key".into());
+    }
+    if key.contains(&0) {
+        notes.push("probably binary: a number, a schema id or a windowed key".into());
+    }
+    if std::str::from_utf8(key).is_err() {
+        notes.push("not UTF-8: binary, or text in another encoding".into());
+    }
     notes
 }
 
-/// Warns of a key that the client cannot deliver, although its rule gives a partition.
+/// Returns a warning if the client cannot deliver a key, although its rule gives a partition.
 ///
-/// Old Beats negates a negative hash, which leaves the smallest number negative.
-pub fn delivery_note(by: &Partitioner, key: &[u8], n: PartitionCount) -> Option<&'static str> {
-    let is_stuck = by.name().starts_with("beats@7.12.0")
-        && by.hash(key).is_ok_and(|hash| hash.cast_signed() == i32::MIN)
-        && !n.get().is_power_of_two();
-    is_stuck.then_some(
+/// Beats up to 7.12.0 makes a hash positive by negating it, which leaves `i32::MIN` negative. The
+/// partition is then negative too, unless the partition count is a power of two.
+pub fn delivery_note(
+    partitioner: &Partitioner,
+    key: &[u8],
+    partition_count: PartitionCount,
+) -> Option<&'static str> {
+    let is_undeliverable = partitioner.name().starts_with("beats@7.12.0")
+        && partitioner.hash(key).is_ok_and(|hash| hash.cast_signed() == i32::MIN)
+        && !partition_count.get().is_power_of_two();
+    is_undeliverable.then_some(
         "Beats up to 7.12.0 computes a negative partition for this key, and never delivers it: \
          update to 7.12.1 or later, which moves other keys",
     )

@@ -1,4 +1,9 @@
-//! From a record's key to the bytes that a partitioner hashes. The core's table says what these are.
+//! Derives from a record's key the bytes that a partitioner hashes.
+//!
+//! Most clients hash the key itself. Some tools hash something else, which
+//! [`Partitioner::hashed_input`] names: Maxwell hashes the database name by default. That *input*
+//! may be contained in the key, may have been typed by the user in place of a key, or may be
+//! unavailable. [`RuleInput`] says which case applies, and computes the partition.
 
 use std::borrow::Cow;
 
@@ -9,41 +14,49 @@ use super::cdc_key::{CdcKey, ChangedRow};
 use super::schema_id_prefix::{PrefixDetection, SchemaIdPrefix};
 use crate::error::{Error, ErrorKind};
 
-/// What a record's key says about the input of a partitioner's rule.
+/// The bytes that a partitioner hashes for a record, as far as the record's key shows them.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum RuleInput<'a> {
-    /// The key is the input, or contains it.
+    /// The key is the input, or contains it. `None` is a null key.
     Known(Option<Cow<'a, [u8]>>),
-    /// The bytes may be the input, such as a database's bare name. Only their partition can confirm it.
+    /// The key may be the input, such as a bare database name. Only the record's actual partition
+    /// can confirm that.
     Assumed(Cow<'a, [u8]>),
-    /// The tool sends such a record to any partition.
+    /// The tool hashes nothing for such a record, and sends it to any partition.
     Unassigned,
-    /// The input is elsewhere.
+    /// The key does not contain the input, so the partition cannot be computed.
     Missing,
 }
 
 impl<'a> RuleInput<'a> {
+    /// Extracts the partitioner's input from a record's key.
     #[inline]
-    pub(crate) fn from_key(by: &Partitioner, key: Option<&'a [u8]>) -> Self {
-        match by.hashed_input() {
+    pub(crate) fn from_key(partitioner: &Partitioner, key: Option<&'a [u8]>) -> Self {
+        match partitioner.hashed_input() {
             HashedInput::Key => Self::Known(key.map(Cow::Borrowed)),
-            _ => Self::of_another_input(by, key),
+            _ => Self::extract_other_input(partitioner, key),
         }
     }
 
-    /// Returns where the record belongs; unassigned if the input is missing.
+    /// Returns where the record belongs. A missing input gives [`Placement::Unassigned`].
     #[inline]
-    pub(crate) fn place(&self, by: &Partitioner, n: PartitionCount) -> Placement {
+    pub(crate) fn place(
+        &self,
+        partitioner: &Partitioner,
+        partition_count: PartitionCount,
+    ) -> Placement {
         match self {
-            Self::Known(_) | Self::Assumed(_) => by.place(self.bytes(), n),
+            Self::Known(_) | Self::Assumed(_) => partitioner.place(self.bytes(), partition_count),
             Self::Unassigned | Self::Missing => Placement::Unassigned,
         }
     }
 
-    pub(crate) fn hash(&self, by: &Partitioner) -> Option<u32> {
-        by.hash(self.bytes()?).ok()
+    /// Returns the partitioner's hash of the input, or `None` if there is no input or no hash.
+    pub(crate) fn hash(&self, partitioner: &Partitioner) -> Option<u32> {
+        partitioner.hash(self.bytes()?).ok()
     }
 
+    /// Returns the bytes to hash, if there are any.
     #[inline]
     pub(crate) fn bytes(&self) -> Option<&[u8]> {
         match self {
@@ -53,92 +66,116 @@ impl<'a> RuleInput<'a> {
         }
     }
 
+    /// Handles the partitioners that do not hash the key itself. It is not inlined, so that the
+    /// common case stays small.
     #[inline(never)]
-    fn of_another_input(by: &Partitioner, key: Option<&'a [u8]>) -> Self {
-        let input = by.hashed_input();
+    fn extract_other_input(partitioner: &Partitioner, key: Option<&'a [u8]>) -> Self {
+        let input = partitioner.hashed_input();
         if input == HashedInput::KeyWithoutSchemaId {
-            return key.map_or(Self::Known(None), Self::without_schema_id);
+            return key.map_or(Self::Known(None), Self::strip_schema_id);
         }
-        let (Some(key), Some(rule)) = (key, by.rule()) else { return Self::Missing };
+        let (Some(key), Some(rule)) = (key, partitioner.rule()) else { return Self::Missing };
         if input == HashedInput::PartitionKey {
             return Self::Assumed(key.into());
         }
+
         match CdcKey::parse(key) {
-            Some(CdcKey::Row(row)) => of_row(&row, input, rule)
-                .map_or(Self::Missing, |text| Self::Known(Some(text.into_bytes().into()))),
+            Some(CdcKey::Row(row)) => match input_from_changed_row(&row, input, rule) {
+                Some(text) => Self::Known(Some(text.into_bytes().into())),
+                None => Self::Missing,
+            },
             Some(CdcKey::Broadcast) => Self::Unassigned,
+            // A serializer wrote such a key, so it is not a bare name or a column's value.
             None if is_json_object(key) => Self::Missing,
-            None => typed(key, input, rule).map_or(Self::Missing, Self::Assumed),
+            None => parse_typed_input(key, input, rule).map_or(Self::Missing, Self::Assumed),
         }
     }
 
-    fn without_schema_id(key: &'a [u8]) -> Self {
-        let framed = SchemaIdPrefix::split(key, PrefixDetection::Lenient);
-        let payload = framed.filter(|(frame, _)| frame.confluent_id() > Some(0)).map(|it| it.1);
-        match payload {
-            // A large number of eight bytes starts like a schema id.
-            Some(payload) if key.len() == size_of::<i64>() => Self::Assumed(payload.into()),
-            payload => Self::Known(Some(payload.unwrap_or(key).into())),
+    /// Returns the payload after a Confluent schema id, or the entire key if it has no such id.
+    fn strip_schema_id(key: &'a [u8]) -> Self {
+        if let Some((prefix, payload)) = SchemaIdPrefix::split(key, PrefixDetection::Lenient)
+            && prefix.confluent_id().is_some_and(|id| id > 0)
+        {
+            // A large `long` also starts like a schema id, so eight bytes are ambiguous.
+            if key.len() == size_of::<i64>() {
+                return Self::Assumed(payload.into());
+            }
+            return Self::Known(Some(payload.into()));
         }
+        Self::Known(Some(key.into()))
     }
 }
 
-/// Returns where a partitioner puts the record with this key. Unlike [`Partitioner::place`], it takes
-/// from the key what the client hashes.
+/// Returns where a partitioner puts a record with this key.
+///
+/// Unlike [`Partitioner::place`], this first extracts from the key what the client hashes, such as
+/// the database name in a Maxwell key.
 ///
 /// # Errors
 ///
-/// [`ErrorKind::CannotTell`] if the key does not have that.
+/// Fails with [`ErrorKind::CannotTell`] if the key does not contain what the client hashes.
 ///
 /// ```
 /// use copartition::{PartitionCount, Partitioner, Placement};
 /// use copartition_analysis::place_record;
 ///
-/// let (maxwell, n) = (Partitioner::named("maxwell")?, PartitionCount::try_from(20)?);
+/// let maxwell = Partitioner::named("maxwell")?;
+/// let partition_count = PartitionCount::try_from(20)?;
 /// let key = br#"{"database":"shop","table":"users","pk.id":7}"#;
-/// assert_eq!(place_record(maxwell, Some(key), n)?, Placement::Partition(2));
-/// assert!(place_record(maxwell, None, n).is_err());
+/// assert_eq!(place_record(maxwell, Some(key), partition_count)?, Placement::Partition(2));
+/// assert!(place_record(maxwell, None, partition_count).is_err());
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[inline]
 pub fn place_record(
-    by: &Partitioner,
+    partitioner: &Partitioner,
     key: Option<&[u8]>,
-    n: PartitionCount,
+    partition_count: PartitionCount,
 ) -> Result<Placement, Error> {
-    match RuleInput::from_key(by, key) {
-        RuleInput::Missing => Err(missing_input_error(by)),
-        input => Ok(input.place(by, n)),
+    match RuleInput::from_key(partitioner, key) {
+        RuleInput::Missing => Err(missing_input_error(partitioner)),
+        input => Ok(input.place(partitioner, partition_count)),
     }
 }
 
-/// Says how keys are read for a partitioner that does not hash the key itself; `None` if it does.
-pub fn hashed_input_note(by: &Partitioner) -> Option<String> {
-    let (name, input) = (by.name(), by.hashed_input());
-    let to_give = match input {
-        HashedInput::Key => return None,
-        _ if by.rule().is_none() => return None,
-        HashedInput::KeyWithoutSchemaId => {
-            return Some(format!("{name} hashes {}", input_description(input)));
-        }
-        _ if input.can_be_the_key() => "give that as the key",
-        _ => "give that as the key, or the record's key if it contains that",
+/// Returns a note that says what a partitioner hashes instead of the key, and what to pass as the
+/// key. Returns `None` if the partitioner hashes the key itself, or has no hash rule.
+pub fn hashed_input_note(partitioner: &Partitioner) -> Option<String> {
+    let name = partitioner.name();
+    let input = partitioner.hashed_input();
+    if input == HashedInput::Key || partitioner.rule().is_none() {
+        return None;
+    }
+    if input == HashedInput::KeyWithoutSchemaId {
+        return Some(format!("{name} hashes {}", input_description(input)));
+    }
+
+    let hint = if input.can_be_the_key() {
+        "give that as the key"
+    } else {
+        "give that as the key, or the record's key if it contains that"
     };
-    Some(format!("{name} hashes {}, not the record's key: {to_give}", describe_hashed_input(by)))
+    let description = describe_hashed_input(partitioner);
+    Some(format!("{name} hashes {description}, not the record's key: {hint}"))
 }
 
-/// Returns the input and its setting: `the database's name (producer_partition_by)`.
-pub(crate) fn describe_hashed_input(by: &Partitioner) -> String {
-    let setting = by.input_setting().map(|setting| format!(" ({setting})"));
-    format!("{}{}", input_description(by.hashed_input()), setting.unwrap_or_default())
+/// Describes what a partitioner hashes, with the setting that selects it, such as
+/// `the database's name (producer_partition_by)`.
+pub(crate) fn describe_hashed_input(partitioner: &Partitioner) -> String {
+    let description = input_description(partitioner.hashed_input());
+    match partitioner.input_setting() {
+        Some(setting) => format!("{description} ({setting})"),
+        None => description.into(),
+    }
 }
 
-/// Makes the error for keys that do not have the input, with what to pass instead.
+/// Creates the error for a key that does not contain the partitioner's input. The message says what
+/// to pass instead.
 #[cold]
-pub(crate) fn missing_input_error(by: &Partitioner) -> Error {
-    let has_separator = by.rule().and_then(Rule::separator).is_some();
-    let needed = match by.hashed_input() {
-        _ if by.rule().is_none() => "The partition cannot be computed here",
+pub(crate) fn missing_input_error(partitioner: &Partitioner) -> Error {
+    let has_separator = partitioner.rule().and_then(Rule::separator).is_some();
+    let hint = match partitioner.hashed_input() {
+        _ if partitioner.rule().is_none() => "The partition cannot be computed here",
         HashedInput::DatabaseAndTable => "Give both as the key, such as shop.orders",
         HashedInput::DatabaseAndColumns => {
             r"Give them as the key with tabs between them, such as $'shop\t42'"
@@ -152,11 +189,14 @@ pub(crate) fn missing_input_error(by: &Partitioner) -> Error {
         }
         _ => "Give that as the key",
     };
-    let (name, hashed) = (by.name(), describe_hashed_input(by));
-    Error::new(format_args!("cannot tell: {name} hashes {hashed}, not the record's key. {needed}"))
+
+    let name = partitioner.name();
+    let input = describe_hashed_input(partitioner);
+    Error::new(format_args!("cannot tell: {name} hashes {input}, not the record's key. {hint}"))
         .with_kind(ErrorKind::CannotTell)
 }
 
+/// Returns the words for a hashed input in messages, such as `the table's name`.
 pub(crate) const fn input_description(input: HashedInput) -> &'static str {
     match input {
         HashedInput::KeyWithoutSchemaId => "the key without its schema id",
@@ -175,42 +215,50 @@ pub(crate) const fn input_description(input: HashedInput) -> &'static str {
     }
 }
 
-fn of_row(row: &ChangedRow, input: HashedInput, rule: &Rule) -> Option<String> {
+/// Returns the text that a CDC tool hashes for a changed row, or `None` if the row's key lacks it.
+fn input_from_changed_row(row: &ChangedRow, input: HashedInput, rule: &Rule) -> Option<String> {
     match input {
         HashedInput::Database => Some(row.database.clone()),
-        // Maxwell falls back to the database.
+        // Maxwell hashes the database name for a change that has no table.
         HashedInput::Table => Some(row.table.as_ref().unwrap_or(&row.database).clone()),
         HashedInput::DatabaseAndTable => {
             let separator = char::from(rule.separator()?);
             Some(format!("{}{separator}{}", row.database, row.table.as_ref()?))
         }
-        HashedInput::PrimaryKey => row.primary_key(),
+        HashedInput::PrimaryKey => row.primary_key_text(),
         _ => None,
     }
 }
 
-/// Reads an input as a person gives it; `None` if it has too few values.
-fn typed<'a>(key: &'a [u8], input: HashedInput, rule: &Rule) -> Option<Cow<'a, [u8]>> {
+/// Interprets a key as an input that the user typed, with the rule's separator between its values.
+/// Returns `None` if the number of values is wrong for this input.
+///
+/// For a database and a table, it accepts `shop.orders` and rejects `orders`.
+fn parse_typed_input<'a>(key: &'a [u8], input: HashedInput, rule: &Rule) -> Option<Cow<'a, [u8]>> {
     let Some(separator) = rule.separator() else { return Some(key.into()) };
-    let values = key.split(|byte| *byte == separator).count();
-    match input {
-        HashedInput::DatabaseAndTable if values == 1 => {
-            let names: Vec<&[u8]> = key.split(|byte| *byte == b'.').collect();
-            (names.len() == 2).then(|| names.join(&separator).into())
-        }
-        HashedInput::DatabaseAndTable => (values == 2).then_some(key.into()),
-        HashedInput::DatabaseAndColumns => (values >= 2).then_some(key.into()),
-        HashedInput::TableAndColumns => values.is_multiple_of(2).then_some(key.into()),
-        _ => Some(key.into()),
+    let value_count = key.split(|byte| *byte == separator).count();
+
+    // A database and a table may also be typed with a dot between them.
+    if input == HashedInput::DatabaseAndTable && value_count == 1 {
+        let names: Vec<&[u8]> = key.split(|byte| *byte == b'.').collect();
+        return (names.len() == 2).then(|| names.join(&separator).into());
     }
+
+    let is_complete = match input {
+        HashedInput::DatabaseAndTable => value_count == 2,
+        HashedInput::DatabaseAndColumns => value_count >= 2,
+        // The database and the table are followed by a name and a value for each column.
+        HashedInput::TableAndColumns => value_count.is_multiple_of(2),
+        _ => true,
+    };
+    is_complete.then_some(key.into())
 }
 
-/// Such a key was written by a serializer, and is not a name or a column's value.
 fn is_json_object(key: &[u8]) -> bool {
     key.starts_with(b"{") && serde_json::from_slice::<IgnoredAny>(key).is_ok()
 }
 
-/// Returns what a placement is: `partition`, `unassigned` or `refused`.
+/// Returns the name of a placement's variant: `partition`, `unassigned` or `refused`.
 pub const fn placement_kind(placement: Placement) -> &'static str {
     match placement {
         Placement::Partition(_) => "partition",
@@ -219,6 +267,7 @@ pub const fn placement_kind(placement: Placement) -> &'static str {
     }
 }
 
+/// Returns a placement's partition, or `None` if the record is unassigned or refused.
 pub(crate) const fn assigned_partition(placement: Placement) -> Option<u32> {
     match placement {
         Placement::Partition(partition) => Some(partition),

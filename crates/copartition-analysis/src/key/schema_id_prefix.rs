@@ -1,120 +1,155 @@
-//! What the serializers of a schema registry write before a payload: fixed bytes, and then an id.
+//! Recognizes the prefix that a schema registry's serializer writes before a key's payload.
+//!
+//! The prefix is a few magic bytes and then the id of the schema. Most clients hash it with the
+//! rest of the key, so a new schema version moves every key to another partition.
 
 use copartition::key::uuid;
 
-/// One registry's way to write the schema's id.
+/// The layout of one registry's prefix.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct PrefixFormat {
-    start: &'static [u8],
-    /// The id is big-endian.
+    /// The bytes before the id.
+    magic: &'static [u8],
+    /// The size of the id, which is big-endian.
     id_bytes: usize,
-    /// Its name in answers.
+    /// The format's name in results.
     pub(crate) name: &'static str,
-    /// What stands before the id in a sentence.
-    words: &'static str,
+    /// The words that precede the id in a sentence.
+    id_label: &'static str,
 }
 
-/// A key has the first framing that fits.
-const FRAMINGS: [PrefixFormat; 4] = [
-    // Apicurio's `DefaultIdHandler` before version 3, then `Legacy8ByteIdHandler`: a zero and a long. Ids
-    // count up from 1, so the upper half of the long is zero.
-    PrefixFormat { start: &[0; 5], id_bytes: 4, name: "apicurio", words: "Apicurio's 8-byte id" },
-    // Confluent's, which is also the default of Apicurio 3.
-    PrefixFormat { start: &[0], id_bytes: 4, name: CONFLUENT, words: "schema id" },
-    // AWS Glue's `SerializationDataEncoder`: the header's version, 0 or 5 for zlib, and a UUID.
-    PrefixFormat { start: &[3, 0], id_bytes: 16, name: "glue", words: "Glue's schema version" },
+/// The name of Confluent's format.
+const CONFLUENT_FORMAT_NAME: &str = "schema-id";
+
+/// The known formats. A key has the first one that matches.
+const PREFIX_FORMATS: [PrefixFormat; 4] = [
+    // Apicurio's `DefaultIdHandler` before version 3, and `Legacy8ByteIdHandler` since: a zero byte
+    // and a `long`. Ids count up from 1, so the upper half of the `long` is zero too.
     PrefixFormat {
-        start: &[3, 5],
+        magic: &[0; 5],
+        id_bytes: 4,
+        name: "apicurio",
+        id_label: "Apicurio's 8-byte id",
+    },
+    // Confluent's format, which is also the default of Apicurio 3.
+    PrefixFormat { magic: &[0], id_bytes: 4, name: CONFLUENT_FORMAT_NAME, id_label: "schema id" },
+    // AWS Glue's `SerializationDataEncoder`: the header version 3, a compression byte that is 0 for
+    // none or 5 for zlib, and a UUID.
+    PrefixFormat { magic: &[3, 0], id_bytes: 16, name: "glue", id_label: "Glue's schema version" },
+    PrefixFormat {
+        magic: &[3, 5],
         id_bytes: 16,
         name: "glue",
-        words: "zlib and Glue's schema version",
+        id_label: "zlib and Glue's schema version",
     },
 ];
 
-const CONFLUENT: &str = "schema-id";
+/// The smallest id that looks like random bytes instead of a counter. Lowering it would make strict
+/// detection take more 16-byte keys with a real schema id for UUIDs.
+const MIN_LARGE_ID: u128 = 1 << 24;
 
-/// When the start of a key counts as a frame. Many binary keys only start like one.
+/// How readily the start of a key is taken for a schema id prefix. Many binary keys only look as if
+/// they had one: so does every `long` from 0 to 2^56.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PrefixDetection {
-    /// Whenever a serializer can write them, for a caller that has other evidence, such as the partitions.
+    /// Accept whatever a serializer could have written. This is for callers that have other
+    /// evidence, such as the partitions.
     Lenient,
-    /// Only if they are not rather a number or a UUID.
+    /// Reject keys that are more likely a number or a UUID.
     Strict,
-    /// Never, since the topic's other keys show that they are no frame.
+    /// Accept nothing, because the topic's other keys show that there is no prefix.
     Disabled,
 }
 
-/// The framing and the schema's id in one key.
+/// The prefix of one key: its format and its schema id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct SchemaIdPrefix {
-    row: u8,
-    /// A shorter id is at the end.
+    /// An index into [`PREFIX_FORMATS`].
+    format_index: u8,
+    /// The big-endian id, padded with leading zeros.
     id: [u8; 16],
 }
 
 impl SchemaIdPrefix {
-    /// Splits a key into its frame and its payload.
-    pub(crate) fn split(key: &[u8], strictness: PrefixDetection) -> Option<(Self, &[u8])> {
-        let (frame, payload) = FRAMINGS.iter().zip(0..).find_map(|(framing, row)| {
-            let rest = key.strip_prefix(framing.start)?;
-            let (written, payload) = rest.split_at_checked(framing.id_bytes)?;
-            let mut id = [0; 16];
-            id.get_mut(16 - written.len()..)?.copy_from_slice(written);
-            Some((Self { row, id }, payload))
-        })?;
-        let is_frame = match strictness {
+    /// Splits a key into its prefix and its payload, or returns `None` if it has no prefix.
+    pub(crate) fn split(key: &[u8], detection: PrefixDetection) -> Option<(Self, &[u8])> {
+        let (prefix, payload) =
+            PREFIX_FORMATS.iter().zip(0..).find_map(|(format, format_index)| {
+                let rest = key.strip_prefix(format.magic)?;
+                let (id_bytes, payload) = rest.split_at_checked(format.id_bytes)?;
+                let mut id = [0; 16];
+                id.get_mut(16 - id_bytes.len()..)?.copy_from_slice(id_bytes);
+                Some((Self { format_index, id }, payload))
+            })?;
+
+        let is_accepted = match detection {
             PrefixDetection::Lenient => true,
-            // No registry gives out the id 0, a payload that starts with two zeros is rather a number of
-            // fixed width, and one random UUID in 256 starts with a zero.
-            PrefixDetection::Strict => {
-                frame.id != [0; 16]
-                    && !matches!(payload, [] | [0, 0, ..])
-                    && !(key.len() == 16 && frame.has_large_id())
-            }
+            PrefixDetection::Strict => prefix.is_plausible(key, payload),
             PrefixDetection::Disabled => false,
         };
-        is_frame.then_some((frame, payload))
+        is_accepted.then_some((prefix, payload))
     }
 
+    /// Returns whether a key is more likely this prefix and a payload than a number or a UUID.
+    ///
+    /// It accepts `00 00 00 00 07` followed by `user-3`. It rejects the `long` 42, whose id would
+    /// be 0.
+    fn is_plausible(self, key: &[u8], payload: &[u8]) -> bool {
+        // No registry assigns the id 0.
+        let has_valid_id = self.id != [0; 16];
+        // A payload that starts with two zeros is more likely the rest of a fixed-width number.
+        let has_valid_payload = !matches!(payload, [] | [0, 0, ..]);
+        // One random UUID in 256 starts with a zero byte.
+        let may_be_uuid = key.len() == 16 && self.has_large_id();
+        has_valid_id && has_valid_payload && !may_be_uuid
+    }
+
+    /// Returns the layout of this prefix.
     pub(crate) fn format(self) -> &'static PrefixFormat {
-        FRAMINGS.get(usize::from(self.row)).unwrap_or(&FRAMINGS[0])
+        PREFIX_FORMATS.get(usize::from(self.format_index)).unwrap_or(&PREFIX_FORMATS[0])
     }
 
-    /// Returns how many bytes of the key it takes.
+    /// Returns the length of the prefix in the key.
     pub(crate) fn byte_len(self) -> usize {
-        self.format().start.len() + self.format().id_bytes
+        self.format().magic.len() + self.format().id_bytes
     }
 
-    /// Returns the id, if it is a number.
+    /// Returns the schema id if it is an integer, or `None` if it is a UUID.
     pub(crate) fn numeric_id(self) -> Option<u32> {
-        self.id
-            .last_chunk()
-            .filter(|_| self.format().id_bytes == 4)
-            .map(|id| u32::from_be_bytes(*id))
+        if self.format().id_bytes != size_of::<u32>() {
+            return None;
+        }
+        self.id.last_chunk().map(|id| u32::from_be_bytes(*id))
     }
 
-    /// Returns the id, if it is in Confluent's framing.
+    /// Returns the schema id if the prefix has Confluent's format.
     pub(crate) fn confluent_id(self) -> Option<u32> {
-        self.numeric_id().filter(|_| self.format().name == CONFLUENT)
+        if self.format().name == CONFLUENT_FORMAT_NAME { self.numeric_id() } else { None }
     }
 
-    /// Returns whether the id is as large as random bytes are.
+    /// Returns whether the id is at least [`MIN_LARGE_ID`], as nearly all random bytes are.
     pub(crate) fn has_large_id(self) -> bool {
-        u128::from_be_bytes(self.id) >= 1 << 24
+        u128::from_be_bytes(self.id) >= MIN_LARGE_ID
     }
 
-    /// Returns whether two frames may be an `int` or a `long`, such as a tenant's, and the first byte of
-    /// what follows it.
+    /// Returns whether two prefixes may really be an `int` or a `long`, such as a tenant id, plus
+    /// the first byte of the next field.
+    ///
+    /// That byte would be the id's lowest, and the same in both. So it holds for the ids 0x0141 and
+    /// 0x0241, but not for 7 and 8.
     pub(crate) fn may_be_numbers(self, other: Self) -> bool {
-        self.numeric_id()
-            .zip(other.numeric_id())
-            .is_some_and(|(one, other)| one % 256 == other % 256)
+        match (self.numeric_id(), other.numeric_id()) {
+            (Some(id), Some(other_id)) => id % 256 == other_id % 256,
+            _ => false,
+        }
     }
 
-    /// Returns such words as `with schema id 7`.
+    /// Describes the prefix for a report, such as `with schema id 7`.
     pub(crate) fn describe(self) -> String {
-        let as_uuid = || String::from_utf8_lossy(&uuid(self.id)).into_owned();
-        let id = self.numeric_id().map_or_else(as_uuid, |id| id.to_string());
-        format!("with {} {id}", self.format().words)
+        let id = match self.numeric_id() {
+            Some(id) => id.to_string(),
+            None => String::from_utf8_lossy(&uuid(self.id)).into_owned(),
+        };
+        format!("with {} {id}", self.format().id_label)
     }
 }

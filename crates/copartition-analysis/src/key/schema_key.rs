@@ -1,27 +1,31 @@
-//! The keys that one value has under the versions of its schema.
+//! The key bytes and the partition that one value gets under each version of its schema.
+//!
+//! The schema id is part of the key's bytes, so each version may put the same value on another
+//! partition. Commands that locate a key list all versions for that reason.
 
 use copartition::{PartitionCount, Partitioner};
 use serde::Serialize;
 
+use super::display::KeyDisplay;
 use super::rule_input::{RuleInput, assigned_partition};
-use super::{KeyDisplay, ShownKey};
+use super::shown_key::ShownKey;
 use crate::error::Error;
 
-/// The key bytes of a value under one version of its schema. The command makes them: the libraries for
-/// schemas are not in this crate.
+/// A value, serialized as a key with one version of its schema. The CLI creates these, because this
+/// crate does not depend on the schema libraries.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SchemaKey {
-    /// The schema's id, which is in the bytes.
+    /// The schema's id, which is also contained in `key`.
     pub schema_id: u32,
     /// The schema's version in its subject, if that is known.
     pub version: Option<u32>,
-    /// `avro`, `protobuf` or `json-schema`.
+    /// The schema's type: `avro`, `protobuf` or `json-schema`.
     pub format: &'static str,
-    /// The bytes.
+    /// The serialized key.
     pub key: Vec<u8>,
 }
 
-/// The key that a value is under one version of its schema.
+/// The key and the partition that a value gets under one version of its schema.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct KeyVersion {
@@ -29,30 +33,32 @@ pub struct KeyVersion {
     pub schema_id: u32,
     /// The schema's version in its subject; null if the schema was given by its id.
     pub version: Option<u32>,
-    /// The key.
+    /// The serialized key.
     #[serde(flatten)]
     pub key: ShownKey,
-    /// The key's partition; null where the client chooses when it sends.
+    /// The key's partition; null if the client chooses it at send time.
     pub partition: Option<u32>,
 }
 
 impl SchemaKey {
-    /// Returns the last of the versions, which are given the oldest first.
+    /// Returns the newest of `versions`, which are ordered oldest first. Fails if there is none.
     pub(crate) fn newest(versions: &[Self]) -> Result<&Self, Error> {
         versions.last().ok_or_else(|| Error::new("a schema must have a version, got none"))
     }
 
+    /// Computes the key's partition, and returns the key as it appears in a result.
     pub(crate) fn to_key_version(
         &self,
-        by: &Partitioner,
-        n: PartitionCount,
-        shown: &KeyDisplay,
+        partitioner: &Partitioner,
+        partition_count: PartitionCount,
+        key_display: &KeyDisplay,
     ) -> KeyVersion {
+        let input = RuleInput::from_key(partitioner, Some(&self.key));
         KeyVersion {
             schema_id: self.schema_id,
             version: self.version,
-            key: ShownKey::new(Some(&self.key), shown),
-            partition: assigned_partition(RuleInput::from_key(by, Some(&self.key)).place(by, n)),
+            key: ShownKey::new(Some(&self.key), key_display),
+            partition: assigned_partition(input.place(partitioner, partition_count)),
         }
     }
 }

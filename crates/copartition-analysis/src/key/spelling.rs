@@ -1,38 +1,51 @@
-//! The ways to spell one id differently within one form, and how to get the plain spelling of each.
+//! The small ways in which two producers can write the same id as different bytes.
+//!
+//! `user-1` with a trailing space, in UTF-16 or in capitals is a different key to Kafka than plain
+//! `user-1`. Each such deviation is a [`Spelling`], and [`SPELLINGS`] lists them. `forms`
+//! normalizes every key that has a spelling. If the topic also has the normalized key, the id is
+//! duplicated.
 
-use super::key_form::{is_text, uuid_version, uuids};
+use super::key_form::is_text;
 use super::schema_id_prefix::{PrefixDetection, SchemaIdPrefix};
+use super::uuids::{
+    HEX_UUID_LEN, find_uuids, swap_guid_byte_order, uuid_version, with_lowercase_uuids,
+};
 
-/// A departure from the plain spelling of a key.
+/// One way in which a key can deviate from the plain spelling of its id.
 #[derive(Debug)]
 pub(crate) struct Spelling {
-    /// Its name in answers.
+    /// The spelling's name in results.
     pub(crate) name: &'static str,
-    /// What makes the producers agree.
+    /// The suggested fix that makes the producers agree.
     pub(crate) hint: &'static str,
-    /// How keys are written with it, and how without.
+    /// The words for keys that have this spelling, and then for keys that do not.
     pub(crate) descriptions: [&'static str; 2],
-    /// Whether only text can have it, so that it means nothing in a binary number.
+    /// Whether only text can have this spelling, so that a match in a binary number means nothing.
     pub(crate) needs_text: bool,
-    /// Whether a key has it. This is asked of every distinct key, so it must be cheap.
-    pub(crate) matches: KeyTest,
-    /// Returns such a key without it.
+    /// Returns whether a key has this spelling. It runs for every distinct key, so it must be
+    /// cheap.
+    pub(crate) matches: KeyPredicate,
+    /// Converts a key that has this spelling to the plain spelling.
     pub(crate) normalize: fn(&[u8]) -> Vec<u8>,
-    /// If one id can have it in several ways, this says in which way a key has it.
+    /// Set if one id can have this spelling in several variants, such as with one trailing space or
+    /// with two. The function describes a key's variant.
     pub(crate) describe_variant: Option<fn(&[u8]) -> String>,
-    /// `None` if it never tells two ids apart. Otherwise it is only a notice, and this says whether a key
-    /// looks as if it were meant.
-    pub(crate) looks_intentional: Option<KeyTest>,
-    /// If a topic has many keys of each of these two kinds, a few look like twins by chance.
-    pub(crate) lookalike_tests: Option<[KeyTest; 2]>,
-    /// Whether a key is the same with and without it. Such keys show how many twins are chance.
-    pub(crate) is_symmetric: KeyTest,
+    /// Set if applications may use this spelling on purpose, to tell two ids apart. Duplicates are
+    /// then a notice instead of a fault. The function returns whether a key looks intentional.
+    pub(crate) looks_intentional: Option<KeyPredicate>,
+    /// Set if unrelated keys can look like duplicates by chance. That happens if many keys on the
+    /// side with the spelling pass the first test, and many on the plain side pass the second.
+    pub(crate) lookalike_tests: Option<[KeyPredicate; 2]>,
+    /// Returns whether a key is the same with and without this spelling. The number of such keys
+    /// shows how many duplicates to expect by chance.
+    pub(crate) is_symmetric: KeyPredicate,
 }
 
-type KeyTest = fn(&[u8]) -> bool;
+type KeyPredicate = fn(&[u8]) -> bool;
 
-/// The defaults of a row: a spelling of text without variants, which is never meant and never a coincidence.
-const FAULT: Spelling = Spelling {
+/// The defaults for the entries of [`SPELLINGS`]: a spelling of text that has no variants, is never
+/// intentional, and never matches by chance.
+const DEFAULTS: Spelling = Spelling {
     name: "",
     hint: "",
     descriptions: [""; 2],
@@ -45,97 +58,93 @@ const FAULT: Spelling = Spelling {
     is_symmetric: |_| false,
 };
 
+/// All known spellings. `forms` relies on `uuid-upper` being the first.
 pub(crate) static SPELLINGS: [Spelling; 10] = [
     Spelling {
         name: "uuid-upper",
         hint: "write UUIDs in the same case in all producers",
         descriptions: ["with UUIDs in upper case", "with UUIDs in lower case"],
         matches: has_upper_uuid,
-        normalize: with_lower_uuids,
-        ..FAULT
+        normalize: with_lowercase_uuids,
+        ..DEFAULTS
     },
     Spelling {
         name: "uuid-bytes-le",
-        needs_text: false,
-        hint: "use one byte order in all producers. The standard one is Guid.ToByteArray(true) in .NET 8",
+        hint: "use one byte order in all producers. The standard one is Guid.ToByteArray(true) in \
+               .NET 8",
         descriptions: [
             "as 16-byte UUIDs in .NET's byte order",
             "as 16-byte UUIDs in the standard order",
         ],
-        matches: |key| key.try_into().is_ok_and(|guid| uuid_version(&swapped(guid)).is_some()),
-        normalize: |key| key.try_into().map_or_else(|_| key.into(), |guid| swapped(guid).into()),
-        ..FAULT
+        needs_text: false,
+        matches: is_dotnet_guid,
+        normalize: to_standard_uuid_order,
+        ..DEFAULTS
     },
     Spelling {
         name: "message-indexes",
-        needs_text: false,
         hint: "write the message index in all producers, as Confluent's serializers do, or in none",
         descriptions: ["with Protobuf's message index", "without Protobuf's message index"],
-        matches: |key| around_indexes(key).is_some(),
-        normalize: |key| around_indexes(key).map_or_else(|| key.into(), |parts| parts.concat()),
-        ..FAULT
+        needs_text: false,
+        matches: |key| split_around_message_indexes(key).is_some(),
+        normalize: strip_message_indexes,
+        ..DEFAULTS
     },
     Spelling {
         name: "trailing-space",
         hint: "trim the key in all producers",
         descriptions: ["with white space at the end", "without white space at the end"],
-        matches: |key| {
-            matches!(key, [.., b' ' | b'\t'..=b'\r'])
-                && !key.trim_ascii_end().is_empty()
-                && is_text(key)
-        },
+        matches: has_trailing_whitespace,
         normalize: |key| key.trim_ascii_end().into(),
-        describe_variant: Some(|key| {
-            let end = key.get(key.trim_ascii_end().len()..).unwrap_or_default();
-            format!("with \"{}\" at the end", end.escape_ascii())
-        }),
-        ..FAULT
+        describe_variant: Some(describe_trailing_whitespace),
+        ..DEFAULTS
     },
     Spelling {
         name: "trailing-nul",
-        hint: "send the text without NUL bytes. In C, the key's length is strlen, not strlen + 1 or sizeof",
+        hint: "send the text without NUL bytes. In C, the key's length is strlen, not strlen + 1 \
+               or sizeof",
         descriptions: ["with NUL bytes at the end", "without NUL bytes at the end"],
-        matches: |key| matches!(key, [1..=0xff, .., 0]) && is_text(without_nuls(key)),
-        normalize: |key| without_nuls(key).into(),
+        matches: has_trailing_nuls,
+        normalize: |key| trim_trailing_nuls(key).into(),
         describe_variant: Some(|key| format!("with NUL bytes up to a length of {}", key.len())),
-        // Among numbers of different widths, 0x4100 looks like 0x41 and a NUL.
-        lookalike_tests: Some([|key| !is_text(without_nuls(key)), |_| true]),
-        ..FAULT
+        // Among binary numbers of different widths, 0x4100 looks like 0x41 followed by a NUL.
+        lookalike_tests: Some([|key| !is_text(trim_trailing_nuls(key)), |_| true]),
+        ..DEFAULTS
     },
     Spelling {
         name: "little-endian",
-        needs_text: false,
-        hint: "if both keys mean one id, use one byte order in all producers. Java's is big-endian: in C, call htobe64 or htonl",
+        hint: "if both keys mean one id, use one byte order in all producers. Java's is \
+               big-endian: in C, call htobe64 or htonl",
         descriptions: ["as little-endian numbers", "as big-endian numbers"],
-        // Of the two orders, the one that gives the smaller number is taken as the right one.
-        matches: |key| matches!(key.len(), 4 | 8) && key.iter().rev().lt(key) && !is_text(key),
+        needs_text: false,
+        matches: is_little_endian_number,
         normalize: |key| key.iter().rev().copied().collect(),
-        // Ids of one order that count upwards fill both ends only once there are very many. They
-        // do not crowd among the longs whose last half is zero, so there a single twin counts.
+        // Ids that count upwards in one byte order are non-zero at both ends only once there are
+        // very many of them, and some are then each other's reverse. That does not happen among
+        // `long`s whose last four bytes are zero, so there a single duplicate is evidence.
         lookalike_tests: Some([
             |key| !key.starts_with(&[0]) && !key.ends_with(&[0; 4]),
             |key| !key.ends_with(&[0]),
         ]),
-        is_symmetric: |key| {
-            matches!(key.len(), 4 | 8) && key.iter().rev().eq(key) && key.iter().any(|it| *it != 0)
-        },
-        ..FAULT
+        is_symmetric: is_palindromic_number,
+        ..DEFAULTS
     },
     Spelling {
         name: "utf-16le",
-        hint: "write text as UTF-8 in all producers. In .NET, that is Encoding.UTF8, not Encoding.Unicode",
+        hint: "write text as UTF-8 in all producers. In .NET, that is Encoding.UTF8, not \
+               Encoding.Unicode",
         descriptions: ["in UTF-16LE", "in UTF-8"],
-        matches: |key| from_utf16(key, u16::from_le_bytes).is_some(),
-        normalize: |key| from_utf16(key, u16::from_le_bytes).unwrap_or_else(|| key.into()),
-        ..FAULT
+        matches: |key| utf16_to_utf8(key, u16::from_le_bytes).is_some(),
+        normalize: |key| utf16_to_utf8(key, u16::from_le_bytes).unwrap_or_else(|| key.into()),
+        ..DEFAULTS
     },
     Spelling {
         name: "utf-16be",
         hint: "write text as UTF-8 in all producers. In Java, that is StandardCharsets.UTF_8",
         descriptions: ["in UTF-16BE", "in UTF-8"],
-        matches: |key| from_utf16(key, u16::from_be_bytes).is_some(),
-        normalize: |key| from_utf16(key, u16::from_be_bytes).unwrap_or_else(|| key.into()),
-        ..FAULT
+        matches: |key| utf16_to_utf8(key, u16::from_be_bytes).is_some(),
+        normalize: |key| utf16_to_utf8(key, u16::from_be_bytes).unwrap_or_else(|| key.into()),
+        ..DEFAULTS
     },
     Spelling {
         name: "capitals",
@@ -143,82 +152,144 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
         descriptions: ["with capital letters", "in lower case"],
         matches: |key| has_capital(key) && is_text(key) && !has_upper_uuid(key),
         normalize: |key| String::from_utf8_lossy(key).to_lowercase().into(),
-        // People capitalize a word's start or all of it. Base62 and base64 have capitals anywhere.
-        looks_intentional: Some(|key| {
-            key.windows(2).any(|pair| matches!(pair, [b'a'..=b'z' | b'0'..=b'9', b'A'..=b'Z']))
-                && key.iter().any(u8::is_ascii_lowercase)
-        }),
-        ..FAULT
+        looks_intentional: Some(looks_case_sensitive),
+        ..DEFAULTS
     },
     Spelling {
         name: "leading-zeros",
         hint: "pad the number in all producers, or in none",
         descriptions: ["with leading zeros", "without leading zeros"],
         matches: |key| matches!(key, [b'0', _, ..]) && key.iter().all(u8::is_ascii_digit),
-        normalize: |key| {
-            let zeros = key.iter().take(key.len() - 1).take_while(|digit| **digit == b'0').count();
-            key.iter().skip(zeros).copied().collect()
-        },
+        normalize: strip_leading_zeros,
         describe_variant: Some(|key| format!("with {} digits", key.len())),
+        // `007` and `7` may be different ids, but no single key can show that.
         looks_intentional: Some(|_| false),
-        ..FAULT
+        ..DEFAULTS
     },
 ];
 
-fn without_nuls(key: &[u8]) -> &[u8] {
+/// Returns whether a key contains a UUID that has a capital letter.
+pub(crate) fn has_upper_uuid(key: &[u8]) -> bool {
+    key.len() >= HEX_UUID_LEN
+        && has_capital(key)
+        && find_uuids(key).any(|range| key.get(range).is_some_and(has_capital))
+}
+
+/// Returns whether a key is 16 bytes that are a valid UUID when read in .NET's byte order.
+fn is_dotnet_guid(key: &[u8]) -> bool {
+    key.try_into().is_ok_and(|guid| uuid_version(&swap_guid_byte_order(guid)).is_some())
+}
+
+fn to_standard_uuid_order(key: &[u8]) -> Vec<u8> {
+    match key.try_into() {
+        Ok(guid) => swap_guid_byte_order(guid).into(),
+        Err(_) => key.into(),
+    }
+}
+
+fn strip_message_indexes(key: &[u8]) -> Vec<u8> {
+    match split_around_message_indexes(key) {
+        Some((prefix, message)) => [prefix, message].concat(),
+        None => key.into(),
+    }
+}
+
+/// Returns the schema id prefix before a key's Protobuf message indexes, and the message after
+/// them. Returns `None` if the key has no such indexes.
+///
+/// The indexes select a message type in the `.proto` file. They are a single zero for the first
+/// type. Otherwise they are their doubled count, of which up to three are recognized, and then the
+/// indexes. After a prefix, this accepts `00 08 2a` and rejects the bare message `08 2a`.
+fn split_around_message_indexes(key: &[u8]) -> Option<(&[u8], &[u8])> {
+    let (prefix, payload) = SchemaIdPrefix::split(key, PrefixDetection::Strict)?;
+    let [doubled_count @ (0 | 2 | 4 | 6), rest @ ..] = payload else { return None };
+    let message = rest.get(usize::from(doubled_count / 2)..)?;
+
+    // A message starts with a tag and a value. The tag is a field number from 1, followed by three
+    // bits for the wire type.
+    let [tag, _, ..] = message else { return None };
+    let (field_number, wire_type) = (tag >> 3, tag & 0b111);
+    if field_number == 0 || !matches!(wire_type, 0 | 1 | 2 | 5) {
+        return None;
+    }
+    Some((key.get(..prefix.byte_len())?, message))
+}
+
+/// Returns whether a key is text that ends with whitespace, and is not only whitespace.
+fn has_trailing_whitespace(key: &[u8]) -> bool {
+    matches!(key, [.., b' ' | b'\t'..=b'\r']) && !key.trim_ascii_end().is_empty() && is_text(key)
+}
+
+fn describe_trailing_whitespace(key: &[u8]) -> String {
+    let whitespace = key.get(key.trim_ascii_end().len()..).unwrap_or_default();
+    format!("with \"{}\" at the end", whitespace.escape_ascii())
+}
+
+/// Returns whether a key is text followed by NUL bytes, like a C string with its terminator.
+fn has_trailing_nuls(key: &[u8]) -> bool {
+    matches!(key, [1..=0xff, .., 0]) && is_text(trim_trailing_nuls(key))
+}
+
+fn trim_trailing_nuls(key: &[u8]) -> &[u8] {
     key.iter().rposition(|byte| *byte != 0).and_then(|last| key.get(..=last)).unwrap_or_default()
 }
 
-/// Returns UTF-16 text as UTF-8, without a byte order mark. Nearly any bytes are valid UTF-16, so at least
-/// half of the characters must be ASCII.
-fn from_utf16(key: &[u8], unit: fn([u8; 2]) -> u16) -> Option<Vec<u8>> {
+/// Returns whether a key is a binary `int` or `long` that is smaller when read as little-endian.
+///
+/// Ids tend to be small, so the byte order that gives the smaller number is taken to be the real
+/// one. This accepts `2a 00 00 00` and rejects `00 00 00 2a`.
+fn is_little_endian_number(key: &[u8]) -> bool {
+    matches!(key.len(), 4 | 8) && key.iter().rev().lt(key) && !is_text(key)
+}
+
+/// Returns whether a key is a non-zero `int` or `long` that is the same in both byte orders.
+fn is_palindromic_number(key: &[u8]) -> bool {
+    matches!(key.len(), 4 | 8) && key.iter().rev().eq(key) && key.iter().any(|byte| *byte != 0)
+}
+
+/// Converts a key from UTF-16 to UTF-8 without a byte order mark, or returns `None` if it does not
+/// look like UTF-16 text. `decode_unit` selects the byte order.
+///
+/// Nearly any bytes are valid UTF-16, so at least half of the characters must be printable ASCII.
+/// As little-endian, this accepts `69 00 64 00` (`id`) and rejects `01 00 64 37`.
+fn utf16_to_utf8(key: &[u8], decode_unit: fn([u8; 2]) -> u16) -> Option<Vec<u8>> {
     const BYTE_ORDER_MARK: u16 = 0xfeff;
+    // Each ASCII character has one zero byte, and text does not start with a NUL character.
     if matches!(key, [0, 0, ..]) || !key.contains(&0) {
         return None;
     }
-    let (pairs @ [first, rest @ ..], []) = key.as_chunks() else { return None };
-    let pairs = if unit(*first) == BYTE_ORDER_MARK { rest } else { pairs };
-    let units = || pairs.iter().map(|pair| unit(*pair));
-    let ascii = || units().filter(|unit| (0x20..0x7f).contains(unit)).count();
-    if ascii() * 2 < pairs.len() {
+
+    let (byte_pairs, []) = key.as_chunks::<2>() else { return None };
+    let (first_pair, later_pairs) = byte_pairs.split_first()?;
+    let byte_pairs =
+        if decode_unit(*first_pair) == BYTE_ORDER_MARK { later_pairs } else { byte_pairs };
+    let code_units = || byte_pairs.iter().map(|pair| decode_unit(*pair));
+
+    let ascii_count = code_units().filter(|unit| (0x20..0x7f).contains(unit)).count();
+    if ascii_count * 2 < byte_pairs.len() {
         return None;
     }
-    let text: String = char::decode_utf16(units()).collect::<Result<_, _>>().ok()?;
-    Some(text.into_bytes()).filter(|text| is_text(text))
+    let text: String = char::decode_utf16(code_units()).collect::<Result<_, _>>().ok()?;
+    if is_text(text.as_bytes()) { Some(text.into_bytes()) } else { None }
 }
 
 fn has_capital(bytes: &[u8]) -> bool {
-    // Without an early exit, the compiler looks at many bytes at once.
-    bytes.iter().fold(false, |has, byte| has | byte.is_ascii_uppercase())
+    // Unlike `any`, this has no early exit, so the compiler can vectorize it.
+    bytes.iter().fold(false, |found, byte| found | byte.is_ascii_uppercase())
 }
 
-pub(crate) fn has_upper_uuid(key: &[u8]) -> bool {
-    key.len() >= 32 && has_capital(key) && uuids(key).any(|at| key.get(at).is_some_and(has_capital))
+/// Returns whether a key looks like a case-sensitive id, such as base62 or base64.
+///
+/// People capitalize the start of a word or all of it, but such ids have capitals anywhere. This
+/// accepts `x7Kq9aB`, and rejects `Alice` and `ALICE`.
+fn looks_case_sensitive(key: &[u8]) -> bool {
+    let has_capital_inside_word =
+        key.windows(2).any(|pair| matches!(pair, [b'a'..=b'z' | b'0'..=b'9', b'A'..=b'Z']));
+    has_capital_inside_word && key.iter().any(u8::is_ascii_lowercase)
 }
 
-pub(crate) fn with_lower_uuids(key: &[u8]) -> Vec<u8> {
-    let mut lower = key.to_vec();
-    for at in uuids(key) {
-        lower.get_mut(at).into_iter().for_each(<[u8]>::make_ascii_lowercase);
-    }
-    lower
-}
-
-/// Changes between a UUID's bytes and those of .NET's `Guid.ToByteArray()`, whose first three groups are
-/// little-endian.
-pub(crate) const fn swapped(uuid: [u8; 16]) -> [u8; 16] {
-    let [a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p] = uuid;
-    [d, c, b, a, f, e, h, g, i, j, k, l, m, n, o, p]
-}
-
-/// Returns the frame before Protobuf's message indexes, and the message after them. They are a zero for
-/// the file's first message, or twice their number and then each of them.
-fn around_indexes(key: &[u8]) -> Option<[&[u8]; 2]> {
-    let (frame, payload) = SchemaIdPrefix::split(key, PrefixDetection::Strict)?;
-    let [count @ (0 | 2 | 4 | 6), rest @ ..] = payload else { return None };
-    let message @ [tag @ 8..=0xff, _, ..] = rest.get(usize::from(count / 2)..)? else {
-        return None;
-    };
-    // The lowest three bits of a field's tag are its wire type.
-    matches!(tag % 8, 0 | 1 | 2 | 5).then_some([key.get(..frame.byte_len())?, message])
+/// Removes the leading zeros of a decimal number. The last digit is kept, so `000` becomes `0`.
+fn strip_leading_zeros(key: &[u8]) -> Vec<u8> {
+    let zeros = key.iter().take(key.len() - 1).take_while(|digit| **digit == b'0').count();
+    key.iter().skip(zeros).copied().collect()
 }
