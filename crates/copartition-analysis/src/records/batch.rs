@@ -1,106 +1,122 @@
+//! The buffer in which records travel from a [`RecordSource`](super::RecordSource) to an analysis.
+//!
+//! A [`Batch`] stores its records in columns, so that the core crate can hash all keys in one call.
+//! A source fills it in one of two ways:
+//!
+//! - record by record, with [`Batch::key_buffer`] and [`Batch::push`];
+//! - with [`Batch::read_lines`], if each line of the input is a key. The lines are not copied.
+
 use std::ops::Sub;
 
 use copartition::{Kernel, Keys, Validity};
 
-use super::LineBlockReader;
-use super::key_table::PREFETCHED_KEYS;
+use super::key_table::KEYS_PER_PREFETCH;
+use super::line_blocks::LineBlockReader;
 use crate::error::Error;
 
-/// Records in columns: key bytes with offsets and validity, in Arrow's layout.
+/// The number of records at which a batch is full.
+const FULL_BATCH_RECORDS: usize = 16 * 1024;
+
+/// The total size of the keys at which a batch is full.
+const FULL_BATCH_KEY_BYTES: usize = 256 * 1024;
+
+/// A group of records, stored in columns. The keys have Apache Arrow's layout: bytes, offsets and a
+/// validity bitmap.
 ///
-/// One batch is reused for all records and keeps its memory.
+/// One batch is reused for all records of an input, and keeps its allocations.
 #[derive(Debug)]
 pub struct Batch {
     len: usize,
-    /// Key `i` is `bytes[offsets[i] .. offsets[i + 1]]`, unless there are lines.
-    bytes: Vec<u8>,
-    offsets: Vec<i64>,
-    /// The lines that are the keys, as they were read.
-    block: Block,
-    /// One bit per key, the lowest first: 0 for a null key. Empty if no key is null.
+    /// The pushed keys. Key `i` is `key_bytes[key_offsets[i]..key_offsets[i + 1]]`.
+    key_bytes: Vec<u8>,
+    key_offsets: Vec<i64>,
+    /// The keys from `read_lines`. If it has any, `key_bytes` and `line_numbers` are unused.
+    line_block: LineBlock,
+    /// One bit per key, the lowest bit first, which is 0 for a null key. Empty if no key is null.
     validity: Vec<u8>,
-    lines: Vec<u64>,
-    // Ends at the last record that has such data. Files that have only keys have none, and empty
-    // entries would fill the processor's cache.
+    line_numbers: Vec<u64>,
+
+    // Each of these columns ends at the last record that has a value other than the default. They
+    // stay empty for an input that has only keys, where defaults would just fill the CPU cache.
     partitions: Vec<Option<u32>>,
     weights: Vec<u64>,
-    log: Vec<RecordMetadata>,
-    forwarded: Vec<bool>,
+    metadata: Vec<RecordMetadata>,
+    on_source_partition: Vec<bool>,
 }
 
-/// Lines, each after a line end.
+/// Consecutive lines of an input, each of which is a key.
 #[derive(Debug, Default)]
-struct Block {
-    bytes: Vec<u8>,
+struct LineBlock {
+    /// The lines, each preceded by a line feed. Only `buffer[..end]` belongs to this block.
+    buffer: Vec<u8>,
     end: usize,
-    /// Line `i` is `bytes[separators[i] + 1 .. separators[i + 1]]`; empty where there are no lines.
+    /// The positions of the line feeds: line `i` is `buffer[separators[i] + 1..separators[i + 1]]`.
+    /// Empty if the block has no lines.
     separators: Vec<i32>,
-    /// The number of the first line.
-    first: u64,
+    first_line_number: u64,
 }
 
-/// One record of a batch.
+/// One record of a [`Batch`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Record<'a> {
-    /// The key's bytes; `None` is no key, zero bytes are an empty key.
+    /// The key's bytes; `None` is a null key, and zero bytes are an empty key.
     pub key: Option<&'a [u8]>,
-    /// The partition from the input, unchecked; `None` if the input does not have it.
+    /// The partition from the input, if it has one. It is not checked against the partition count.
     pub partition: Option<u32>,
-    /// How many records this one stands for.
+    /// The number of records that this row of the input stands for; usually 1.
     pub weight: u64,
-    /// The line on which the record starts in its file, from 1; in a topic its offset.
+    /// The line on which the record starts in its file, from 1. For a live topic it is the offset.
     pub line: u64,
-    /// Further data from the input.
+    /// The record's offset, timestamp and other optional data.
     pub metadata: RecordMetadata,
 }
 
-/// The data of a record in a topic's log besides its key. Each is absent if the input does not have
-/// it.
+/// The optional data of a record. Each field is `None` if the input does not have it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RecordMetadata {
     /// The record's offset in its partition.
     pub offset: Option<i64>,
-    /// Its timestamp in milliseconds since 1970: the producer's, unless the topic uses
+    /// The timestamp in milliseconds since 1970. It comes from the producer, unless the topic uses
     /// `LogAppendTime`.
     pub timestamp: Option<i64>,
-    /// The bytes of its value; 0 without a value.
+    /// The size of the value in bytes; 0 for a null value.
     pub value_bytes: Option<u64>,
-    /// Whether it has no value: on a compacted topic it deletes its key.
+    /// Whether the value is null. On a compacted topic, such a record deletes its key.
     pub tombstone: Option<bool>,
-    /// The record's label, as an index of [`SourceInfo::labels`](super::SourceInfo::labels).
+    /// The record's label, as an index into [`SourceInfo::labels`](super::SourceInfo::labels).
     pub label: Option<u32>,
 }
 
 impl RecordMetadata {
-    /// Returns what orders the records of a partition: the offset, or else the timestamp.
+    /// Returns the key that sorts the records of a partition: by offset, and then by timestamp.
     pub(crate) fn sort_key(&self) -> (Option<i64>, Option<i64>) {
         (self.offset, self.timestamp)
     }
 
-    /// Returns whether offsets or timestamps show that this record is before another one of the same
-    /// partition. It is false if the two have neither in common.
+    /// Returns whether offsets or timestamps show that this record precedes another one on the
+    /// same partition. It is `false` unless both have an offset or both have a timestamp.
     pub(crate) fn is_before(&self, other: &Self) -> bool {
         if self.offset.is_some() && other.offset.is_some() {
             return self.sort_key() < other.sort_key();
         }
-        matches!((self.timestamp, other.timestamp), (Some(own), Some(other)) if own < other)
+        self.timestamp.zip(other.timestamp).is_some_and(|(time, other_time)| time < other_time)
     }
 }
 
 impl Batch {
-    /// Makes an empty batch.
+    /// Creates an empty batch.
     pub fn new() -> Self {
         Self {
             len: 0,
-            bytes: Vec::new(),
-            offsets: vec![0],
-            block: Block::default(),
+            key_bytes: Vec::new(),
+            key_offsets: vec![0],
+            line_block: LineBlock::default(),
             validity: Vec::new(),
-            lines: Vec::new(),
+            line_numbers: Vec::new(),
             partitions: Vec::new(),
             weights: Vec::new(),
-            log: Vec::new(),
-            forwarded: Vec::new(),
+            metadata: Vec::new(),
+            on_source_partition: Vec::new(),
         }
     }
 
@@ -109,7 +125,7 @@ impl Batch {
         self.len
     }
 
-    /// Returns whether there is no record.
+    /// Returns whether the batch has no records.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
@@ -119,23 +135,26 @@ impl Batch {
         (0..self.len).map(|row| self.record(row))
     }
 
-    /// Returns the keys as one column.
+    /// Returns the keys as one column, for the core crate's batch functions.
     ///
     /// # Errors
     ///
-    /// None for a batch that a [`RecordSource`](super::RecordSource) filled: its columns are valid.
+    /// Fails if the columns are inconsistent. That never happens for a batch that a
+    /// [`RecordSource`](super::RecordSource) filled.
     pub fn keys(&self) -> Result<Keys<'_>, copartition::Error> {
-        let keys = match self.block.is_empty() {
-            true => Keys::with_large_offsets(&self.bytes, &self.offsets)?,
-            false => Keys::separated(self.block.bytes(), &self.block.separators)?,
+        let keys = if self.line_block.is_empty() {
+            Keys::with_large_offsets(&self.key_bytes, &self.key_offsets)?
+        } else {
+            Keys::separated(self.line_block.bytes(), &self.line_block.separators)?
         };
-        match self.validity.is_empty() {
-            true => Ok(keys),
-            false => keys.with_validity(Validity::new(&self.validity, 0, self.len)?),
+
+        if self.validity.is_empty() {
+            return Ok(keys);
         }
+        keys.with_validity(Validity::new(&self.validity, 0, self.len)?)
     }
 
-    /// Returns whether the input has only keys: no partitions and no weights.
+    /// Returns whether no record has a partition, or a weight other than 1.
     pub fn has_only_keys(&self) -> bool {
         self.partitions.is_empty() && self.weights.is_empty()
     }
@@ -144,136 +163,155 @@ impl Batch {
     pub(crate) fn count_null_and_empty_keys(&self) -> (u64, u64) {
         if !self.validity.is_empty() {
             let keys = || self.records().map(|record| record.key);
-            let missing = keys().filter(Option::is_none).count();
-            return (missing as u64, keys().filter(|key| *key == Some(b"")).count() as u64);
+            let null_keys = keys().filter(Option::is_none).count();
+            let empty_keys = keys().filter(|key| *key == Some(b"")).count();
+            return (null_keys as u64, empty_keys as u64);
         }
-        (
-            0,
-            match self.block.is_empty() {
-                true => pairs_apart_by(0, &self.offsets),
-                false => pairs_apart_by(1, &self.block.separators),
-            },
-        )
+
+        // Without null keys, the boundaries alone show which keys are empty.
+        let empty_keys = if self.line_block.is_empty() {
+            count_gaps_of_size(&self.key_offsets, 0)
+        } else {
+            count_gaps_of_size(&self.line_block.separators, 1)
+        };
+        (0, empty_keys)
     }
 
-    /// Returns the keys to prefetch before a row: those of the next few rows, once for all of them.
+    /// Returns the keys to prefetch before processing `row`.
+    ///
+    /// Rows are prefetched in groups of [`KEYS_PER_PREFETCH`]. This returns the group's keys for
+    /// its first row, and `None` for its other rows.
     #[inline]
     pub(crate) fn keys_to_prefetch(&self, row: usize) -> Option<impl Iterator<Item = &[u8]>> {
-        let next = row..self.len.min(row + PREFETCHED_KEYS);
-        row.is_multiple_of(PREFETCHED_KEYS).then(|| next.filter_map(|row| self.key(row)))
+        if !row.is_multiple_of(KEYS_PER_PREFETCH) {
+            return None;
+        }
+        let group = row..self.len.min(row + KEYS_PER_PREFETCH);
+        Some(group.filter_map(|row| self.key(row)))
     }
 
     /// Returns the key of a row; `None` is a null key.
     #[inline]
     pub(crate) fn key(&self, row: usize) -> Option<&[u8]> {
-        let is_missing = |validity: &u8| validity >> (row % 8) & 1 == 0;
-        if !self.validity.is_empty() && self.validity.get(row / 8).is_some_and(is_missing) {
+        let is_null = |bits: &u8| (bits >> (row % 8)) & 1 == 0;
+        if !self.validity.is_empty() && self.validity.get(row / 8).is_some_and(is_null) {
             return None;
         }
-        if !self.block.is_empty() {
-            return self.block.line(row);
+        if !self.line_block.is_empty() {
+            return self.line_block.line(row);
         }
-        let (start, end) = (self.offsets.get(row)?, self.offsets.get(row + 1)?);
-        self.bytes.get(*start as usize..*end as usize)
+        let (start, end) = (self.key_offsets.get(row)?, self.key_offsets.get(row + 1)?);
+        self.key_bytes.get(*start as usize..*end as usize)
     }
 
     #[inline]
     fn record(&self, row: usize) -> Record<'_> {
+        let line_in_block = self.line_block.first_line_number + row as u64;
         Record {
             key: self.key(row),
             partition: self.partitions.get(row).copied().flatten(),
             weight: self.weights.get(row).copied().unwrap_or(1),
-            line: self.lines.get(row).copied().unwrap_or(self.block.first + row as u64),
-            metadata: self.log.get(row).copied().unwrap_or_default(),
+            line: self.line_numbers.get(row).copied().unwrap_or(line_in_block),
+            metadata: self.metadata.get(row).copied().unwrap_or_default(),
         }
     }
 
-    /// Removes all records; the memory is kept.
+    /// Removes all records, and keeps the allocations.
     pub fn clear(&mut self) {
         self.len = 0;
-        self.bytes.clear();
-        self.offsets.truncate(1);
-        self.block.separators.clear();
+        self.key_bytes.clear();
+        self.key_offsets.truncate(1);
+        self.line_block.separators.clear();
         self.validity.clear();
-        self.lines.clear();
+        self.line_numbers.clear();
         self.partitions.clear();
         self.weights.clear();
-        self.log.clear();
-        self.forwarded.clear();
+        self.metadata.clear();
+        self.on_source_partition.clear();
     }
 
-    /// Notes that the last record is on the partition that it had in its source, as one of
-    /// [`SOURCE_PARTITION_HEADERS`](crate::SOURCE_PARTITION_HEADERS) says.
+    /// Marks the last record as a dead letter that kept its partition: it has the same partition as
+    /// in its source topic, according to one of the
+    /// [`SOURCE_PARTITION_HEADERS`](crate::SOURCE_PARTITION_HEADERS).
     pub fn mark_on_source_partition(&mut self) {
-        self.forwarded.resize(self.len.saturating_sub(1), false);
-        self.forwarded.push(true);
+        self.on_source_partition.resize(self.len.saturating_sub(1), false);
+        self.on_source_partition.push(true);
     }
 
-    /// Returns whether [`mark_on_source_partition`](Self::mark_on_source_partition) was called for a row.
+    /// Returns whether a row was marked by
+    /// [`mark_on_source_partition`](Self::mark_on_source_partition).
     #[inline]
     pub(crate) fn is_on_source_partition(&self, row: usize) -> bool {
-        self.forwarded.get(row) == Some(&true)
+        self.on_source_partition.get(row) == Some(&true)
     }
 
-    /// Returns whether it was called for any row.
+    /// Returns whether any row was marked by
+    /// [`mark_on_source_partition`](Self::mark_on_source_partition).
     pub(crate) fn has_any_on_source_partition(&self) -> bool {
-        !self.forwarded.is_empty()
+        !self.on_source_partition.is_empty()
     }
 
-    /// Reads the next whole lines of an input as keys; `false` at the end. `line` is the number of
-    /// the last line before them, and `name` the input's.
+    /// Replaces the records with the next lines of an input, one key per line. Returns `false` at
+    /// the end of the input.
+    ///
+    /// `input_name` is for error messages, and `lines_read` is the number of lines read so far.
     pub fn read_lines(
         &mut self,
-        blocks: &mut LineBlockReader,
-        name: &str,
-        line: u64,
+        reader: &mut LineBlockReader,
+        input_name: &str,
+        lines_read: u64,
     ) -> Result<bool, Error> {
         self.clear();
-        let Some(end) = blocks.next_into(&mut self.block.bytes, name, line)? else {
+        let block = &mut self.line_block;
+        let Some(end) = reader.swap_next_block(&mut block.buffer, input_name, lines_read)? else {
             return Ok(false);
         };
-        self.block.end = end;
-        self.block.first = line + 1;
-        self.block.find_lines();
-        self.len = self.block.separators.len() - 1;
+
+        block.end = end;
+        block.first_line_number = lines_read + 1;
+        block.find_separators();
+        self.len = block.separators.len() - 1;
         Ok(true)
     }
 
-    /// Makes every key with this text a null key.
+    /// Turns every key that equals `null_token` into a null key.
     pub fn nullify_keys_equal_to(&mut self, null_token: &[u8]) {
         for row in 0..self.len {
-            let is_missing = self.key(row) == Some(null_token);
-            self.set_validity(row, !is_missing);
+            let is_null = self.key(row) == Some(null_token);
+            self.set_validity(row, !is_null);
         }
     }
 
-    /// Returns the lines that [`read_lines`](Self::read_lines) read, after a line end.
+    /// Returns the text that [`read_lines`](Self::read_lines) read, preceded by one line feed.
     pub fn lines_text(&self) -> &[u8] {
-        self.block.bytes()
+        self.line_block.bytes()
     }
 
-    /// The end of the key column, where the next record's key is written before it is pushed.
+    /// Returns the buffer to which the next record's key must be appended, before calling
+    /// [`push`](Self::push). It already holds the earlier keys.
     #[inline]
     pub fn key_buffer(&mut self) -> &mut Vec<u8> {
-        &mut self.bytes
+        &mut self.key_bytes
     }
 
-    /// Adds a record, whose key was written to [`key_buffer`](Self::key_buffer). Unknown data is
-    /// `None`, and an unknown weight is 1.
+    /// Adds a record, whose key was appended to [`key_buffer`](Self::key_buffer).
+    ///
+    /// `has_key` is `false` for a null key. The other arguments are the fields of [`Record`].
     #[inline]
     pub fn push(
         &mut self,
-        valid: bool,
+        has_key: bool,
         partition: Option<u32>,
         weight: u64,
         line: u64,
-        log: RecordMetadata,
+        metadata: RecordMetadata,
     ) {
         let row = self.len;
         self.len += 1;
-        self.offsets.push(self.bytes.len() as i64);
-        self.lines.push(line);
-        self.set_validity(row, valid);
+        self.key_offsets.push(self.key_bytes.len() as i64);
+        self.line_numbers.push(line);
+        self.set_validity(row, has_key);
+
         if partition.is_some() {
             self.partitions.resize(row, None);
             self.partitions.push(partition);
@@ -282,63 +320,65 @@ impl Batch {
             self.weights.resize(row, 1);
             self.weights.push(weight);
         }
-        if log != RecordMetadata::default() {
-            self.log.resize(row, RecordMetadata::default());
-            self.log.push(log);
+        if metadata != RecordMetadata::default() {
+            self.metadata.resize(row, RecordMetadata::default());
+            self.metadata.push(metadata);
         }
     }
 
-    /// Sets whether the key of a row is there. Rows must be set in their order.
+    /// Sets a row's bit in the validity bitmap. Rows must be set in ascending order.
     #[inline]
-    fn set_validity(&mut self, row: usize, valid: bool) {
-        if valid && self.validity.is_empty() {
+    fn set_validity(&mut self, row: usize, has_key: bool) {
+        if has_key && self.validity.is_empty() {
             return;
         }
         self.validity.resize(row / 8 + 1, u8::MAX);
-        if let Some(bits) = self.validity.get_mut(row / 8).filter(|_| !valid) {
+        if !has_key && let Some(bits) = self.validity.get_mut(row / 8) {
             *bits &= !(1 << (row % 8));
         }
     }
 
-    /// Returns whether a source should return the batch before it reads more.
+    /// Returns whether a source should return the batch instead of adding more records.
     #[inline]
     pub fn is_full(&self) -> bool {
-        self.len() >= 16 * 1024 || self.bytes.len() >= 256 * 1024
+        self.len() >= FULL_BATCH_RECORDS || self.key_bytes.len() >= FULL_BATCH_KEY_BYTES
     }
 }
 
-impl Block {
+impl LineBlock {
     fn is_empty(&self) -> bool {
         self.separators.is_empty()
     }
 
     fn bytes(&self) -> &[u8] {
-        self.bytes.get(..self.end).unwrap_or_default()
+        self.buffer.get(..self.end).unwrap_or_default()
     }
 
     #[inline]
     fn line(&self, row: usize) -> Option<&[u8]> {
-        let (before, end) = (self.separators.get(row)?, self.separators.get(row + 1)?);
-        self.bytes.get(*before as usize + 1..*end as usize)
+        let (before, after) = (self.separators.get(row)?, self.separators.get(row + 1)?);
+        self.buffer.get(*before as usize + 1..*after as usize)
     }
 
-    fn find_lines(&mut self) {
-        let bytes = self.bytes.get(..self.end).unwrap_or_default();
+    /// Fills `separators`, using the fastest SIMD kernel that the CPU supports.
+    fn find_separators(&mut self) {
+        let bytes = self.buffer.get(..self.end).unwrap_or_default();
         self.separators.clear();
         let kernel = Kernel::available().next().unwrap_or(Kernel::PORTABLE);
         kernel.line_ends(bytes, 0, &mut self.separators);
+
+        // The input's last line may be unterminated. The cast is safe: a block is far below 2 GiB.
         if bytes.last() != Some(&b'\n') {
-            // A block is far below 2^31 bytes.
             self.separators.push(bytes.len() as i32);
         }
     }
 }
 
-/// Counts the neighbors in `places` whose distance is `apart`.
-fn pairs_apart_by<N: Copy + PartialEq + Sub<Output = N>>(apart: N, places: &[N]) -> u64 {
-    let pairs = places.iter().zip(places.iter().skip(1));
-    // 32 bits: with 64, the processor would count only half as many at once.
-    let count: u32 = pairs.map(|(before, after)| u32::from(*after - *before == apart)).sum();
+/// Counts the adjacent pairs of `positions` that are exactly `size` apart.
+fn count_gaps_of_size<N: Copy + PartialEq + Sub<Output = N>>(positions: &[N], size: N) -> u64 {
+    let pairs = positions.iter().zip(positions.iter().skip(1));
+    // Summing `u32` instead of `u64` lets each SIMD instruction count twice as many pairs.
+    let count: u32 = pairs.map(|(before, after)| u32::from(*after - *before == size)).sum();
     count.into()
 }
 

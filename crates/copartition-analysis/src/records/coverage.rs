@@ -1,30 +1,33 @@
-//! Decides whether enough of an input was read.
+//! Decides whether enough of an input was read to trust a check's result.
 //!
-//! A check judges the records that it gets, and [`Coverage`] knows which records it did not get. The
-//! rule is the same for every command. A fault in the records that were read stands. Any other
-//! result becomes "cannot tell", however few records are missing, because one record can split a key.
+//! A check judges only the records that it receives. [`Coverage`] lists the *gaps*: the reasons why
+//! it did not receive others. Every command applies the same rule. A fault that was found in the
+//! records that were read still counts. Any other result becomes "cannot tell", however few records
+//! are missing, because a single record can split a key.
 //!
-//! A period or a sample that the user asked for is not a gap: the result is about those records.
+//! A time range or a sample that the user asked for is not a gap, because the result is then about
+//! those records.
 
 use super::{LostKeys, SkippedLines};
 use crate::status::Status;
 
-/// The gaps in what was read of an input. The default has no gap.
+/// The parts of an input that were not read or not checked. The default has no gaps.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Coverage {
     /// Whether reading was stopped before the end, such as by Ctrl-C.
     pub is_interrupted: bool,
-    /// The records whose key bytes a dump has lost.
+    /// The records that were left out, because the dump does not have their original key bytes.
     pub lost_keys: Option<LostKeys>,
     /// The first skipped line that may be a record.
     pub possible_record_line: Option<SkippedLines>,
-    /// The offsets behind a transaction that stayed open.
+    /// The offsets that could not be read because a transaction stayed open.
     pub hidden_offsets: Option<HiddenOffsets>,
     /// Whether a sample was too small to reach the end of each partition.
     pub is_missing_newest: bool,
     /// Whether a check that makes a claim about every key has seen only a sample of the keys.
     pub is_missing_keys: bool,
-    /// Whether the keys of several inputs are compared with each other.
+    /// Whether the keys of several inputs are compared with each other. This is not a gap, but it
+    /// makes lost keys more serious.
     pub is_comparison: bool,
 }
 
@@ -38,14 +41,14 @@ pub struct HiddenOffsets {
 }
 
 impl HiddenOffsets {
-    /// Returns `None` if no offset is hidden.
+    /// Creates the value, or returns `None` if `count` is 0.
     pub fn new(count: u64, readable: u64) -> Option<Self> {
         (count > 0).then_some(Self { count, readable })
     }
 }
 
 impl Coverage {
-    /// Adds the gaps of another source.
+    /// Adds the gaps of another source. Where only one gap of a kind is kept, it is the first.
     pub fn merge(&mut self, other: Self) {
         self.is_interrupted |= other.is_interrupted;
         self.lost_keys = LostKeys::merge(self.lost_keys, other.lost_keys);
@@ -60,49 +63,59 @@ impl Coverage {
         self.describe_gap().is_none()
     }
 
-    /// Returns whether the newest records were read, which alone show whether a producer still writes.
+    /// Returns whether the newest records were read. Only they show whether a producer is active.
     pub(crate) const fn has_newest(&self) -> bool {
         !self.is_interrupted && self.hidden_offsets.is_none() && !self.is_missing_newest
     }
 
-    /// Returns the status of the whole input, given the status of the records that were read.
-    pub fn adjust_status(&self, read: Status) -> Status {
-        let stands = self.is_complete() || read == Status::Failed && self.can_prove_fault();
-        if stands { read } else { Status::Unknown }
+    /// Returns the status of the entire input, given the status of the records that were read.
+    pub fn adjust_status(&self, status: Status) -> Status {
+        let is_proven_fault = status == Status::Failed && self.can_prove_fault();
+        if self.is_complete() || is_proven_fault { status } else { Status::Unknown }
     }
 
-    /// Describes the most important gap and the way out; `None` if enough was read.
+    /// Describes the most important gap, with a hint if there is one. Returns `None` without gaps.
     pub fn describe_gap(&self) -> Option<String> {
-        Some(if self.is_interrupted {
-            "the input was not read to its end".into()
-        } else if let Some(lost) = self.lost_keys {
-            lost.to_string()
-        } else if let Some(HiddenOffsets { count, readable }) = self.hidden_offsets {
-            format!(
+        if self.is_interrupted {
+            return Some("the input was not read to its end".into());
+        }
+        if let Some(lost_keys) = self.lost_keys {
+            return Some(lost_keys.to_string());
+        }
+        if let Some(HiddenOffsets { count, readable }) = self.hidden_offsets {
+            return Some(format!(
                 "the newest {count} of {} offsets are behind an open transaction; \
                  -X isolation.level=read_uncommitted reads them",
                 readable.saturating_add(count)
-            )
-        } else if self.is_missing_newest {
-            "the sample is too small for the newest records of each partition; raise --sample"
-                .into()
-        } else if self.is_missing_keys {
-            "only a sample of the keys was checked".into()
-        } else {
-            self.possible_record_line?.data_loss_warning()?
-        })
+            ));
+        }
+        if self.is_missing_newest {
+            return Some(
+                "the sample is too small for the newest records of each partition; raise --sample"
+                    .into(),
+            );
+        }
+        if self.is_missing_keys {
+            return Some("only a sample of the keys was checked".into());
+        }
+        self.possible_record_line?.data_loss_warning()
     }
 
-    /// Returns whether a fault in the records that were read is a fault of the topic. A dump that
-    /// has changed keys may itself be the reason why two inputs differ.
+    /// Returns whether a fault in the records that were read is a fault of the topic.
+    ///
+    /// That holds unless the dump has lost every key, or has lost some while two inputs are
+    /// compared. A dump that alters keys may itself be the reason why the inputs differ.
     pub(crate) fn can_prove_fault(&self) -> bool {
-        self.lost_keys
-            .is_none_or(|keys| keys.lost_records < keys.keyed_records && !self.is_comparison)
+        let Some(lost_keys) = self.lost_keys else { return true };
+        let has_intact_keys = lost_keys.lost_records < lost_keys.keyed_records;
+        has_intact_keys && !self.is_comparison
     }
 
-    /// Returns whether a scan has read enough topics to pass. Few users may read every topic of a
-    /// cluster, so half of the topics are enough, and the scan lists the others.
-    pub(crate) const fn has_enough_topics(unread: usize, all: usize) -> bool {
-        unread * 2 <= all
+    /// Returns whether a scan has read enough topics to pass.
+    ///
+    /// Few users are authorized to read every topic of a cluster, so half of the topics are enough,
+    /// and the scan lists the others. Of 10 topics, 5 may be unread, but not 6.
+    pub(crate) const fn has_enough_topics(unread_topics: usize, total_topics: usize) -> bool {
+        unread_topics * 2 <= total_topics
     }
 }

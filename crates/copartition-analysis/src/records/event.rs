@@ -1,4 +1,9 @@
-//! Events without a chosen key: the fields of a record, and how to join several into one key.
+//! Events, the input of `choose-key`: records that have named fields, but no key yet.
+//!
+//! An event travels through a [`Batch`] encoded as its record's key, so that any [`RecordSource`]
+//! can return events. [`push_event_field`] encodes a field, and `event_fields` decodes them all.
+//! Each field is its name and then its value, and both are a little-endian `u32` length followed by
+//! that many bytes. [`join_key`] builds a key from the values of several fields.
 
 use serde_json::{Map, Value};
 
@@ -6,11 +11,23 @@ use super::{Batch, RecordMetadata, RecordSource};
 use crate::arguments::parse_unsigned;
 use crate::error::Error;
 
-/// The default separator between the values of several fields.
+/// The length to which a field's value is truncated, which bounds memory. A longer value would not
+/// be a sensible key.
+const MAX_VALUE_BYTES: usize = 512;
+
+/// The size of an encoded event beyond which further fields are dropped. Such an event has too many
+/// fields to compare them.
+const MAX_EVENT_BYTES: usize = 1 << 20;
+
+/// The encoded length that stands for a null value.
+const NULL_LENGTH: u32 = u32::MAX;
+
+/// The default separator between the values of a key that is made of several fields.
 pub const KEY_SEPARATOR: &str = ":";
 
-/// Writes the values of several fields as one key, with a separator between them; `false` if one of
-/// them is missing: then there is no key.
+/// Appends the values of several fields to `key`, with a separator between them.
+///
+/// If a value is missing, the record has no key: this returns `false` and leaves `key` unchanged.
 ///
 /// ```
 /// use copartition_analysis::records::join_key;
@@ -25,12 +42,12 @@ pub fn join_key<'a>(
     key: &mut Vec<u8>,
 ) -> bool {
     let start = key.len();
-    for (at, value) in values.into_iter().enumerate() {
+    for (index, value) in values.into_iter().enumerate() {
         let Some(value) = value else {
             key.truncate(start);
             return false;
         };
-        if at > 0 {
+        if index > 0 {
             key.extend_from_slice(separator.as_bytes());
         }
         key.extend_from_slice(value);
@@ -38,125 +55,141 @@ pub fn join_key<'a>(
     true
 }
 
-/// A longer text is not a sensible key. Only its first bytes are kept, so that memory is bounded.
-const LONGEST_VALUE: usize = 512;
-
-/// An event with more than this has too many fields to compare them: the others are left out.
-const MOST_BYTES: usize = 1 << 20;
-
-/// Adds a field to an event. An event is written as the key of its record, so that every source of
-/// records can return events.
+/// Appends a field to an encoded event. A `value` of `None` is a null.
+///
+/// A long value is truncated, and the field is dropped if the event is already very large.
 pub fn push_event_field(event: &mut Vec<u8>, name: &[u8], value: Option<&[u8]>) {
-    let value = value.map(|value| value.get(..LONGEST_VALUE).unwrap_or(value));
-    if event.len() + name.len() > MOST_BYTES {
+    if event.len() + name.len() > MAX_EVENT_BYTES {
         return;
     }
-    for part in [Some(name), value] {
-        let length = part.map_or(MISSING, |part| part.len() as u32);
-        event.extend_from_slice(&length.to_le_bytes());
-        event.extend_from_slice(part.unwrap_or_default());
+    push_length_prefixed(event, Some(name));
+    push_length_prefixed(event, value.map(|value| value.get(..MAX_VALUE_BYTES).unwrap_or(value)));
+}
+
+fn push_length_prefixed(event: &mut Vec<u8>, bytes: Option<&[u8]>) {
+    let length = bytes.map_or(NULL_LENGTH, |bytes| bytes.len() as u32);
+    event.extend_from_slice(&length.to_le_bytes());
+    event.extend_from_slice(bytes.unwrap_or_default());
+}
+
+/// Decodes an event into the name and the value of each field. A value of `None` is a null.
+pub(crate) fn event_fields(event: &[u8]) -> impl Iterator<Item = (&[u8], Option<&[u8]>)> {
+    let mut remaining = event;
+    std::iter::from_fn(move || {
+        let (name, after_name) = split_length_prefixed(remaining)?;
+        let (value, after_value) = split_length_prefixed(after_name)?;
+        remaining = after_value;
+        Some((name?, value))
+    })
+}
+
+/// Decodes the name or value at the start of `encoded`, and returns it with the bytes that follow.
+/// Returns `None` at the end of the event.
+fn split_length_prefixed(encoded: &[u8]) -> Option<(Option<&[u8]>, &[u8])> {
+    let (length, rest) = encoded.split_first_chunk()?;
+    match u32::from_le_bytes(*length) {
+        NULL_LENGTH => Some((None, rest)),
+        length => {
+            let (bytes, rest) = rest.split_at_checked(length as usize)?;
+            Some((Some(bytes), rest))
+        }
     }
 }
 
-/// Calls `put` with each field of a JSON object. Nested members have a dotted path; arrays are left
-/// out.
+/// Calls `visit` with the name and the value of each field of a JSON object.
+///
+/// A nested field is named by its dotted path, such as `user.id`. A null is passed as `None`, and
+/// arrays are skipped.
 pub fn for_each_json_field(
-    members: &Map<String, Value>,
-    put: &mut impl FnMut(&str, Option<&[u8]>),
+    object: &Map<String, Value>,
+    visit: &mut impl FnMut(&str, Option<&[u8]>),
 ) {
-    members_of(&mut String::new(), members, put);
+    visit_json_fields(&mut String::new(), object, visit);
 }
 
-/// `path` is that of the object with a dot, and is the same afterwards.
-fn members_of(
+/// Visits the fields of an object recursively. `path` is the object's own path with a trailing dot,
+/// or empty at the top level. It is restored before returning.
+fn visit_json_fields(
     path: &mut String,
-    members: &Map<String, Value>,
-    put: &mut impl FnMut(&str, Option<&[u8]>),
+    object: &Map<String, Value>,
+    visit: &mut impl FnMut(&str, Option<&[u8]>),
 ) {
-    let parent = path.len();
-    for (name, value) in members {
+    let parent_len = path.len();
+    for (name, value) in object {
         path.push_str(name);
         match value {
-            Value::Object(members) => {
+            Value::Object(nested) => {
                 path.push('.');
-                members_of(path, members, put);
+                visit_json_fields(path, nested, visit);
             }
             Value::Array(_) => {}
-            Value::Null => put(path, None),
-            Value::String(text) => put(path, Some(text.as_bytes())),
-            value => put(path, Some(value.to_string().as_bytes())),
+            Value::Null => visit(path, None),
+            Value::String(text) => visit(path, Some(text.as_bytes())),
+            value => visit(path, Some(value.to_string().as_bytes())),
         }
-        path.truncate(parent);
+        path.truncate(parent_len);
     }
 }
 
-/// Reads events from JSON objects, which another source returns as its keys.
+/// A source of events that wraps another source, whose keys are the texts of JSON objects.
 pub struct JsonEventSource<'a> {
-    texts: &'a mut dyn RecordSource,
-    /// The field with the number of records that an event stands for.
-    weight: Option<String>,
-    batch: Batch,
+    json_source: &'a mut dyn RecordSource,
+    /// The name of the field that has the number of records that an event stands for.
+    weight_field: Option<String>,
+    /// The buffer for the records of `json_source`.
+    json_batch: Batch,
 }
 
 impl<'a> JsonEventSource<'a> {
-    /// Reads them from `texts`.
-    pub fn new(texts: &'a mut dyn RecordSource, weight: Option<String>) -> Self {
-        Self { texts, weight, batch: Batch::new() }
+    /// Wraps a source of JSON texts. `weight_field` names the field that has each event's weight.
+    pub fn new(json_source: &'a mut dyn RecordSource, weight_field: Option<String>) -> Self {
+        Self { json_source, weight_field, json_batch: Batch::new() }
     }
 
-    fn event_into(&self, text: &[u8], event: &mut Vec<u8>) -> Result<u64, Error> {
-        let Ok(Value::Object(members)) = serde_json::from_slice(text) else {
-            let got = String::from_utf8_lossy(text);
-            return Err(Error::invalid_value("event must be an object of fields", got));
+    /// Appends the fields of a JSON object to `event`, and returns the event's weight.
+    fn encode_event(&self, json: &[u8], event: &mut Vec<u8>) -> Result<u64, Error> {
+        let Ok(Value::Object(object)) = serde_json::from_slice(json) else {
+            let text = String::from_utf8_lossy(json);
+            return Err(Error::invalid_value("event must be an object of fields", text));
         };
-        let (mut weight, named) = (Ok(1), self.weight.as_deref());
-        for_each_json_field(&members, &mut |name, value| match named == Some(name) {
-            true => weight = value.and_then(parse_unsigned).ok_or_else(|| shown(value)),
-            false => push_event_field(event, name.as_bytes(), value),
+
+        let mut weight = Ok(1);
+        for_each_json_field(&object, &mut |name, value| {
+            if self.weight_field.as_deref() == Some(name) {
+                weight = parse_weight(name, value);
+            } else {
+                push_event_field(event, name.as_bytes(), value);
+            }
         });
-        let wanted = |field| format!("weight in field {field} must be a whole number");
-        weight.map_err(|got| Error::invalid_value(wanted(named.unwrap_or_default()), got))
+        weight
     }
 }
 
-fn shown(value: Option<&[u8]>) -> String {
-    String::from_utf8_lossy(value.unwrap_or(b"null")).into_owned()
+fn parse_weight(field: &str, value: Option<&[u8]>) -> Result<u64, Error> {
+    value.and_then(parse_unsigned).ok_or_else(|| {
+        let text = String::from_utf8_lossy(value.unwrap_or(b"null"));
+        Error::invalid_value(format!("weight in field {field} must be a whole number"), text)
+    })
 }
 
 impl RecordSource for JsonEventSource<'_> {
     fn name(&self) -> &str {
-        self.texts.name()
+        self.json_source.name()
     }
 
     fn location(&self, line: u64) -> String {
-        self.texts.location(line)
+        self.json_source.location(line)
     }
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
         batch.clear();
-        let is_there = self.texts.read(&mut self.batch)?;
-        for record in self.batch.records() {
-            let weight = self.event_into(record.key.unwrap_or(b"{}"), batch.key_buffer());
-            let weight =
-                weight.map_err(|why| Error::in_source(&self.location(record.line), why))?;
+        let has_more = self.json_source.read(&mut self.json_batch)?;
+        for record in self.json_batch.records() {
+            let weight = self
+                .encode_event(record.key.unwrap_or(b"{}"), batch.key_buffer())
+                .map_err(|error| Error::in_source(&self.location(record.line), error))?;
             batch.push(true, None, weight, record.line, RecordMetadata::default());
         }
-        Ok(is_there)
+        Ok(has_more)
     }
-}
-
-/// Reads the fields of an event: each name and its value, `None` for a missing one.
-pub(crate) fn event_fields(mut event: &[u8]) -> impl Iterator<Item = (&[u8], Option<&[u8]>)> {
-    std::iter::from_fn(move || Some((next(&mut event)??, next(&mut event)?)))
-}
-
-const MISSING: u32 = u32::MAX;
-
-fn next<'a>(event: &mut &'a [u8]) -> Option<Option<&'a [u8]>> {
-    let (length, behind) = event.split_first_chunk()?;
-    let length = u32::from_le_bytes(*length);
-    let (part, rest) =
-        behind.split_at_checked(if length == MISSING { 0 } else { length as usize })?;
-    *event = rest;
-    Some((length != MISSING).then_some(part))
 }

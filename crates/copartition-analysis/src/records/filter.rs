@@ -1,42 +1,50 @@
+//! Restricts a [`RecordSource`] to a time range or to a sample of its keys, and stops it on
+//! request.
+//!
+//! The filter wraps the source, so it works with every input format and every analysis.
+
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::{Batch, KeySample, Record, RecordSource, SourceInfo};
 use crate::error::Error;
 
-/// Which records of a source are read: all by default.
+/// Selects which records of a source are read. The default selects all.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RecordFilter {
-    /// A share of the keys, each with all its records. The samples of two topics have the same keys.
+    /// Keeps only a fraction of the keys, each with all its records. The same keys are chosen in
+    /// every topic.
     pub key_sample: Option<KeySample>,
-    /// Those of this time or later, in milliseconds since 1970.
+    /// Keeps only records with this timestamp or a later one, in milliseconds since 1970.
     pub since: Option<i64>,
-    /// Those before this time.
+    /// Keeps only records with a timestamp before this one.
     pub until: Option<i64>,
-    /// Once this is true, no further ones.
+    /// Ends the input early once the flag is set, such as by a Ctrl-C handler.
     pub stop_flag: Option<&'static AtomicBool>,
 }
 
 impl RecordFilter {
-    fn holds(&self, record: &Record<'_>) -> Result<bool, Error> {
+    /// Returns whether a record passes. Fails if there is a time range and it has no timestamp.
+    fn matches(&self, record: &Record<'_>) -> Result<bool, Error> {
         if self.since.is_some() || self.until.is_some() {
-            let time = record.metadata.timestamp.ok_or_else(Error::missing_timestamp)?;
-            let is_before = self.since.is_some_and(|since| time < since);
-            if is_before || self.until.is_some_and(|until| time >= until) {
+            let timestamp = record.metadata.timestamp.ok_or_else(Error::missing_timestamp)?;
+            let is_too_early = self.since.is_some_and(|since| timestamp < since);
+            let is_too_late = self.until.is_some_and(|until| timestamp >= until);
+            if is_too_early || is_too_late {
                 return Ok(false);
             }
         }
-        Ok(self.key_sample.is_none_or(|share| share.holds(record)))
+        Ok(self.key_sample.is_none_or(|sample| sample.contains(record)))
     }
 
     fn is_stopped(&self) -> bool {
-        self.stop_flag.is_some_and(|stopped| stopped.load(Ordering::Relaxed))
+        self.stop_flag.is_some_and(|flag| flag.load(Ordering::Relaxed))
     }
 
-    fn is_all(&self) -> bool {
+    fn keeps_all_records(&self) -> bool {
         self.key_sample.is_none() && self.since.is_none() && self.until.is_none()
     }
 
-    /// Calls `each` with this part of a source.
+    /// Calls `consume` with a filtered view of `source`, and returns its result.
     ///
     /// ```
     /// use copartition_analysis::records::{Batch, RecordFilter, RecordSource};
@@ -60,20 +68,27 @@ impl RecordFilter {
     pub fn apply<T>(
         &self,
         source: &mut dyn RecordSource,
-        each: impl FnOnce(&mut dyn RecordSource) -> T,
+        consume: impl FnOnce(&mut dyn RecordSource) -> T,
     ) -> T {
-        each(&mut PartOf { source, part: *self, whole: Batch::new(), has_read: false })
+        consume(&mut FilteredSource {
+            source,
+            filter: *self,
+            unfiltered: Batch::new(),
+            is_first_read: true,
+        })
     }
 }
 
-struct PartOf<'a> {
+/// A source that returns only those records of another source that pass a filter.
+struct FilteredSource<'a> {
     source: &'a mut dyn RecordSource,
-    part: RecordFilter,
-    whole: Batch,
-    has_read: bool,
+    filter: RecordFilter,
+    /// The buffer for the records of `source`.
+    unfiltered: Batch,
+    is_first_read: bool,
 }
 
-impl RecordSource for PartOf<'_> {
+impl RecordSource for FilteredSource<'_> {
     fn name(&self) -> &str {
         self.source.name()
     }
@@ -83,29 +98,37 @@ impl RecordSource for PartOf<'_> {
     }
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
-        // A file's first records were read already, to detect its format.
-        if std::mem::replace(&mut self.has_read, true) && self.part.is_stopped() {
+        // The first batch is returned even after a stop, because a file's first records have
+        // already been read to detect its format.
+        let is_first_read = std::mem::replace(&mut self.is_first_read, false);
+        if !is_first_read && self.filter.is_stopped() {
             batch.clear();
             return Ok(false);
         }
-        if self.part.is_all() {
+        if self.filter.keeps_all_records() {
             return self.source.read(batch);
         }
-        let read = self.source.read(&mut self.whole);
+
+        // If reading fails, the records before the error must still be passed on.
+        let read_result = self.source.read(&mut self.unfiltered);
         batch.clear();
-        for (row, record) in self.whole.records().enumerate() {
-            let is_held = self.part.holds(&record);
-            if !is_held.map_err(|why| why.with_context(&self.source.location(record.line)))? {
+        for (row, record) in self.unfiltered.records().enumerate() {
+            let is_match = self
+                .filter
+                .matches(&record)
+                .map_err(|error| error.with_context(&self.source.location(record.line)))?;
+            if !is_match {
                 continue;
             }
-            batch.key_buffer().extend_from_slice(record.key.unwrap_or_default());
-            let Record { key, partition, weight, line, metadata: log } = record;
-            batch.push(key.is_some(), partition, weight, line, log);
-            if self.whole.is_on_source_partition(row) {
+
+            let Record { key, partition, weight, line, metadata } = record;
+            batch.key_buffer().extend_from_slice(key.unwrap_or_default());
+            batch.push(key.is_some(), partition, weight, line, metadata);
+            if self.unfiltered.is_on_source_partition(row) {
                 batch.mark_on_source_partition();
             }
         }
-        read
+        read_result
     }
 
     fn is_compacted(&self) -> Option<bool> {
@@ -113,12 +136,12 @@ impl RecordSource for PartOf<'_> {
     }
 
     fn info(&self) -> SourceInfo<'_> {
-        let whole = self.source.info();
+        let info = self.source.info();
         SourceInfo {
-            is_key_sample: whole.is_key_sample || self.part.key_sample.is_some(),
-            skips_older_records: whole.skips_older_records || self.part.since.is_some(),
-            is_interrupted: whole.is_interrupted || self.part.is_stopped(),
-            ..whole
+            is_key_sample: info.is_key_sample || self.filter.key_sample.is_some(),
+            skips_older_records: info.skips_older_records || self.filter.since.is_some(),
+            is_interrupted: info.is_interrupted || self.filter.is_stopped(),
+            ..info
         }
     }
 }

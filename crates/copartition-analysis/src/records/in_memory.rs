@@ -1,10 +1,13 @@
+//! A [`RecordSource`] for records that are already in memory.
+//!
+//! The language bindings use it to pass lists and arrays to an analysis.
+
 use super::{Batch, LabelInterner, LabelSource, RecordMetadata, RecordSource, SourceInfo};
 use crate::error::Error;
 
-/// Returns records from a program's memory, such as lists in another language, instead of from a
-/// file or topic.
+/// A source whose records come from a callback, instead of from a file or a topic.
 ///
-/// Records are counted from 0, like the places in those lists: messages have `keys[2]`.
+/// Records are numbered from 0, so that an error names its record like a list element: `keys[2]`.
 ///
 /// ```
 /// use copartition::PartitionCount;
@@ -12,39 +15,44 @@ use crate::error::Error;
 /// use copartition_analysis::records::{InMemorySource, RecordMetadata};
 ///
 /// let mut records = [("user-1", 2), ("user-2", 2), ("user-3", 6)].into_iter();
-/// let mut given = InMemorySource::new("keys", |rows| {
-///     while !rows.is_full()
+/// let mut source = InMemorySource::new("keys", |writer| {
+///     while !writer.is_full()
 ///         && let Some((key, partition)) = records.next()
 ///     {
-///         rows.push(Some(key.as_bytes()), Some(partition), 1, None, RecordMetadata::default());
+///         writer.push(Some(key.as_bytes()), Some(partition), 1, None, RecordMetadata::default());
 ///     }
 ///     Ok(())
 /// });
 /// let mut observed = ObservedTopic::new(PartitionCount::try_from(6)?, usize::MAX);
-/// let why = observed.read_source(&mut given).map_err(|why| why.to_string());
-/// assert_eq!(why, Err("keys[2]: partition must be a whole number below 6, the partition count, got 6".into()));
+/// let result = observed.read_source(&mut source).map_err(|error| error.to_string());
+/// let expected = "keys[2]: partition must be a whole number below 6, the partition count, got 6";
+/// assert_eq!(result, Err(expected.into()));
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub struct InMemorySource<F> {
     name: String,
     labels: LabelInterner,
-    given: u64,
+    /// The index of the next record, counted over all batches.
+    next_index: u64,
     fill: F,
 }
 
-/// Takes the next records of a [`InMemorySource`].
+/// The handle through which the callback of an [`InMemorySource`] adds records to a batch.
 pub struct RecordWriter<'a> {
     name: &'a str,
     batch: &'a mut Batch,
     labels: &'a mut LabelInterner,
-    next: &'a mut u64,
+    next_index: &'a mut u64,
 }
 
 impl<F: FnMut(&mut RecordWriter<'_>) -> Result<(), Error>> InMemorySource<F> {
-    /// Makes a source of this name; `fill` is called for the next records until it pushes none.
+    /// Creates a source that has `name` in error messages.
+    ///
+    /// `fill` is called once per batch to push the next records. The source ends when it pushes
+    /// none.
     pub fn new(name: &str, fill: F) -> Self {
         let labels = LabelInterner::new_unchecked(Some(LabelSource::Field("label".into())));
-        Self { name: name.into(), labels, given: 0, fill }
+        Self { name: name.into(), labels, next_index: 0, fill }
     }
 }
 
@@ -54,13 +62,13 @@ impl<F: FnMut(&mut RecordWriter<'_>) -> Result<(), Error>> RecordSource for InMe
     }
 
     fn location(&self, line: u64) -> String {
-        place(&self.name, line)
+        format_location(&self.name, line)
     }
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
         batch.clear();
-        let Self { name, labels, given, fill } = self;
-        fill(&mut RecordWriter { name, batch, labels, next: given })?;
+        let Self { name, labels, next_index, fill } = self;
+        fill(&mut RecordWriter { name, batch, labels, next_index })?;
         Ok(!batch.is_empty())
     }
 
@@ -70,48 +78,46 @@ impl<F: FnMut(&mut RecordWriter<'_>) -> Result<(), Error>> RecordSource for InMe
 }
 
 impl RecordWriter<'_> {
-    /// Adds a record: its key, `None` for none; its partition, unchecked, `None` where it is not
-    /// known; how many records it stands for; its label; and further data.
+    /// Adds a record. `key`, `partition` and `weight` are as in [`Record`](super::Record).
     ///
-    /// `log` needs no label. After a thousand labels, all others share one. A negative timestamp
-    /// means that there is none, as in Kafka.
+    /// `label` replaces the label in `metadata`. After 1000 distinct labels, all further ones are
+    /// merged into one. A negative timestamp means that there is none, as in Kafka.
     pub fn push(
         &mut self,
         key: Option<&[u8]>,
         partition: Option<u32>,
         weight: u64,
         label: Option<&str>,
-        log: RecordMetadata,
+        metadata: RecordMetadata,
     ) {
-        let timestamp = log.timestamp.filter(|time| *time >= 0);
-        let label = label.and_then(|label| self.labels.intern(None, Some(label.as_bytes())));
+        let metadata = RecordMetadata {
+            timestamp: metadata.timestamp.filter(|timestamp| *timestamp >= 0),
+            label: label.and_then(|label| self.labels.intern(None, Some(label.as_bytes()))),
+            ..metadata
+        };
+
         self.batch.key_buffer().extend_from_slice(key.unwrap_or_default());
-        self.batch.push(
-            key.is_some(),
-            partition,
-            weight,
-            *self.next,
-            RecordMetadata { label, timestamp, ..log },
-        );
-        *self.next += 1;
+        self.batch.push(key.is_some(), partition, weight, *self.next_index, metadata);
+        *self.next_index += 1;
     }
 
-    /// Returns whether the batch is full and should be processed first.
+    /// Returns whether the batch is full. The callback should then return, and will be called
+    /// again.
     pub fn is_full(&self) -> bool {
         self.batch.is_full()
     }
 
-    /// Returns the number of records so far, which is the index of the next one.
+    /// Returns the index of the next record, which is the number of records pushed so far.
     pub fn next_index(&self) -> u64 {
-        *self.next
+        *self.next_index
     }
 
-    /// Makes the error for the next record.
-    pub fn record_error(&self, why: impl std::fmt::Display) -> Error {
-        Error::new(why).with_context(&place(self.name, *self.next))
+    /// Creates an error about the record that would be pushed next, prefixed with its location.
+    pub fn record_error(&self, message: impl std::fmt::Display) -> Error {
+        Error::new(message).with_context(&format_location(self.name, *self.next_index))
     }
 }
 
-fn place(name: &str, index: u64) -> String {
+fn format_location(name: &str, index: u64) -> String {
     format!("{name}[{index}]")
 }

@@ -1,3 +1,8 @@
+//! Samples a percentage of a topic's keys, at the user's request.
+//!
+//! Sampling keys instead of records keeps every record of a sampled key, so split keys are still
+//! found. [`RecordFilter`](super::RecordFilter) applies the sample.
+
 use std::fmt;
 use std::str::FromStr;
 
@@ -5,34 +10,40 @@ use twox_hash::XxHash3_64;
 
 use super::Record;
 
-/// A share of all keys, picked by a digest: the same keys in every input.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct KeySample(f64);
+/// The seed of the sampling digest. Tables that run out of memory also sample their keys, by the
+/// unseeded digest. A different seed keeps the two samples independent.
+const DIGEST_SEED: u64 = 0x6b65_7973;
 
-impl KeySample {
-    pub(super) fn holds(self, record: &Record<'_>) -> bool {
-        let digest = match record.key {
-            Some(key) => XxHash3_64::oneshot_with_seed(SEED, key),
-            // Records without a key are sampled too, so that their share stays the same.
-            None => {
-                let [line, partition] = [record.line, record.partition.map_or(0, u64::from)];
-                let at = [line.to_le_bytes(), partition.to_le_bytes()];
-                XxHash3_64::oneshot_with_seed(SEED, at.as_flattened())
-            }
-        };
-        (digest as f64) < self.0 / 100.0 * TWO_TO_THE_64
-    }
+/// The number of possible digests, 2^64.
+const DIGEST_RANGE: f64 = 18_446_744_073_709_551_616.0;
+
+/// A percentage of all keys. Keys are chosen by their digest, so every input yields the same keys.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct KeySample {
+    percent: f64,
 }
 
-const TWO_TO_THE_64: f64 = 18_446_744_073_709_551_616.0;
-
-/// Tables that run out of memory sample by the unseeded digest. The seed keeps both independent.
-const SEED: u64 = 0x6b65_7973;
+impl KeySample {
+    /// Returns whether a record is in the sample.
+    pub(super) fn contains(self, record: &Record<'_>) -> bool {
+        let digest = match record.key {
+            Some(key) => XxHash3_64::oneshot_with_seed(DIGEST_SEED, key),
+            // Records with a null key are sampled by their location, so that they keep their
+            // proportion of the records.
+            None => {
+                let partition = record.partition.map_or(0, u64::from);
+                let location = [record.line.to_le_bytes(), partition.to_le_bytes()];
+                XxHash3_64::oneshot_with_seed(DIGEST_SEED, location.as_flattened())
+            }
+        };
+        (digest as f64) < self.percent / 100.0 * DIGEST_RANGE
+    }
+}
 
 impl FromStr for KeySample {
     type Err = &'static str;
 
-    /// Reads a share such as `1%` or `0.5%`.
+    /// Parses a percentage above 0 and up to 100, such as `1%` or `0.5%`.
     ///
     /// ```
     /// use copartition_analysis::records::KeySample;
@@ -42,16 +53,21 @@ impl FromStr for KeySample {
     /// # Ok::<(), &str>(())
     /// ```
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let is_number =
-            |text: &&str| text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
-        let percent = text.strip_suffix('%').filter(is_number).and_then(|text| text.parse().ok());
-        let share = percent.filter(|percent| *percent > 0.0 && *percent <= 100.0);
-        share.map(Self).ok_or("must be a share above 0% and up to 100%")
+        // `parse` alone would also accept signs and exponents.
+        if let Some(number) = text.strip_suffix('%')
+            && number.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.')
+            && let Ok(percent) = number.parse::<f64>()
+            && percent > 0.0
+            && percent <= 100.0
+        {
+            return Ok(Self { percent });
+        }
+        Err("must be a share above 0% and up to 100%")
     }
 }
 
 impl fmt::Display for KeySample {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}%", self.0)
+        write!(f, "{}%", self.percent)
     }
 }

@@ -1,174 +1,216 @@
+//! A map from record keys to values, which switches to a sample of the keys when it gets too large.
+//!
+//! Analyses such as `ObservedTopic` keep their per-key state in it. A key's digest decides whether
+//! it is in the sample, and the sample only ever shrinks. So a key that is in the table at the end
+//! has received all of its updates.
+
 use std::hint::black_box;
 
-use super::TableKey;
 use super::key_index::KeyIndex;
+use super::table_key::TableKey;
 use crate::digest::digest;
 
-/// A map from record keys to values.
+/// The largest number of keys that one call to [`KeyTable::prefetch`] handles.
+pub(super) const KEYS_PER_PREFETCH: usize = 64;
+
+/// The number of keys from which a table is prefetched. A smaller one is in the CPU cache anyway.
+pub(super) const MIN_KEYS_FOR_PREFETCH: usize = 1 << 15;
+
+/// The memory that is budgeted for the index per entry, including the old slots while it grows.
+const INDEX_BYTES_PER_ENTRY: usize = 32;
+
+/// The value of [`KeyTable::digest_limit`] while all keys are kept.
+const NO_DIGEST_LIMIT: u64 = u64::MAX;
+
+/// A map from record keys to values, in bounded memory.
 ///
-/// Memory is bounded: if there are too many keys, or too long ones, those with the smallest digests
-/// are kept. The samples of two topics then have the same keys.
+/// If the keys are too many or too large, only those with the smallest digests are kept. The
+/// samples of two topics therefore have the same keys.
 #[derive(Clone)]
 pub(crate) struct KeyTable<V> {
-    /// A plain hash table would take up to three times the memory of its entries while it grows.
-    keys: Vec<(TableKey, V)>,
+    /// The entries in insertion order. They are outside the index, because a plain hash table needs
+    /// up to three times the memory of its entries while it grows.
+    entries: Vec<(TableKey, V)>,
     index: KeyIndex,
     max_keys: usize,
     max_bytes: usize,
-    /// How many bytes the keys and their values take.
-    bytes: usize,
-    /// Only keys whose digest is below this are kept.
-    digest_below: u64,
-    /// Whether the table has ever exceeded `max_bytes`.
-    is_full: bool,
+    /// The estimated memory use of all entries.
+    used_bytes: usize,
+    /// Only keys whose digest is below this are kept, unless it is [`NO_DIGEST_LIMIT`].
+    digest_limit: u64,
+    /// Whether `used_bytes` has ever exceeded `max_bytes`.
+    has_exceeded_max_bytes: bool,
 }
 
-/// How many keys [`KeyTable::prefetch`] takes at once.
-pub(super) const PREFETCHED_KEYS: usize = 64;
-
-/// A table with fewer keys is in the cache anyway.
-pub(super) const CACHED_KEYS: usize = 1 << 15;
-
-/// A value that reports its memory on the heap, so that the table can keep its limit.
+/// A value that reports its heap memory, so that a [`KeyTable`] can stay within its limit.
 pub(crate) trait HeapBytes {
-    /// The bytes that an answer needs for each such value, such as its place in a sorted list.
+    /// The memory to reserve per value for building the result, such as an element of a sorted
+    /// list.
     const RESULT_BYTES: usize = 0;
 
+    /// Returns the size of the value's heap allocation.
     fn heap_bytes(&self) -> usize;
 }
 
 impl<V: Default + HeapBytes> KeyTable<V> {
-    /// The bytes of an entry, with its share of the index while that grows.
-    const ENTRY: usize = size_of::<(TableKey, V)>() + 32 + V::RESULT_BYTES;
+    /// The memory use of one entry, without the heap allocations of its key and its value.
+    const BYTES_PER_ENTRY: usize =
+        size_of::<(TableKey, V)>() + INDEX_BYTES_PER_ENTRY + V::RESULT_BYTES;
 
-    /// Starts without keys, and keeps at most `max_keys` in at most `max_bytes`.
+    /// Creates an empty table that keeps at most `max_keys` keys in at most `max_bytes`.
     pub(crate) fn new(max_keys: usize, max_bytes: usize) -> Self {
-        let (keys, index) = Default::default();
-        let max_keys = max_keys.min(KeyIndex::MOST);
-        Self { keys, index, max_keys, max_bytes, bytes: 0, digest_below: u64::MAX, is_full: false }
+        Self {
+            entries: Vec::new(),
+            index: KeyIndex::default(),
+            max_keys: max_keys.min(KeyIndex::MAX_ENTRIES),
+            max_bytes,
+            used_bytes: 0,
+            digest_limit: NO_DIGEST_LIMIT,
+            has_exceeded_max_bytes: false,
+        }
     }
 
-    /// Calls `change` with the value of a key; not if the key is not in the sample.
-    pub(crate) fn update(&mut self, key: &[u8], change: impl FnOnce(&mut V)) {
+    /// Calls `modify` with a key's value, which starts as the default. It does nothing if the key
+    /// is outside the sample.
+    pub(crate) fn update(&mut self, key: &[u8], modify: impl FnOnce(&mut V)) {
         if !self.is_in_sample(key) {
             return;
         }
+
         let hash = self.index.hash(key);
-        let at = self.find(hash, key).unwrap_or_else(|| {
-            let key = TableKey::from(key);
-            self.bytes += Self::ENTRY + allocated(key.heap_bytes());
-            self.index.push(hash);
-            self.keys.push((key, V::default()));
-            self.keys.len() - 1
-        });
-        let Some((_, value)) = self.keys.get_mut(at) else { return };
-        let before = allocated(value.heap_bytes());
-        change(value);
-        self.bytes = self.bytes + allocated(value.heap_bytes()) - before;
+        let entry_index = self.find(hash, key).unwrap_or_else(|| self.push_entry(hash, key));
+        let Some((_, value)) = self.entries.get_mut(entry_index) else { return };
+
+        let bytes_before = allocation_size(value.heap_bytes());
+        modify(value);
+        self.used_bytes = self.used_bytes + allocation_size(value.heap_bytes()) - bytes_before;
+
         if self.is_over_limit() {
-            self.is_full |= self.bytes > self.max_bytes;
+            self.has_exceeded_max_bytes |= self.used_bytes > self.max_bytes;
             self.shrink_sample();
         }
     }
 
-    /// Brings the entries of the next few keys into the processor's cache. In a large table each look-up
-    /// waits for memory two or three times, and here these waits overlap.
+    /// Loads the entries of up to [`KEYS_PER_PREFETCH`] keys into the CPU cache.
+    ///
+    /// In a large table, each lookup has two or three cache misses. Performing each step for all
+    /// keys before the next step lets those misses overlap.
     pub(crate) fn prefetch<'a>(&self, keys: impl Iterator<Item = &'a [u8]>) {
-        if self.keys.len() < CACHED_KEYS {
+        if self.entries.len() < MIN_KEYS_FOR_PREFETCH {
             return;
         }
-        let (mut hashes, mut held) = ([0; PREFETCHED_KEYS], 0);
-        for key in keys.take(PREFETCHED_KEYS) {
-            if let Some(hash) = hashes.get_mut(held) {
+
+        let mut hashes = [0; KEYS_PER_PREFETCH];
+        let mut sampled_count = 0;
+        for key in keys.take(KEYS_PER_PREFETCH) {
+            if let Some(hash) = hashes.get_mut(sampled_count) {
                 *hash = self.index.hash(key);
             }
             // A key outside the sample is overwritten by the next one, which avoids a branch.
-            held += usize::from(self.is_in_sample(key));
+            sampled_count += usize::from(self.is_in_sample(key));
         }
-        let hashes = hashes.get(..held).unwrap_or_default();
+        let hashes = hashes.get(..sampled_count).unwrap_or_default();
+
+        // Load the index slots, and find each key's probable entry without comparing key bytes.
         self.index.prefetch(hashes);
-        let mut entries = [None; PREFETCHED_KEYS];
+        let mut entries = [None; KEYS_PER_PREFETCH];
         for (entry, hash) in entries.iter_mut().zip(hashes) {
-            *entry = self.index.find(*hash, |_| true).and_then(|at| self.keys.get(at));
+            *entry = self.index.find(*hash, |_| true).and_then(|index| self.entries.get(index));
         }
+
+        // Load the entries and both ends of their keys.
         for (key, value) in entries.into_iter().flatten() {
             let key = key.bytes();
             black_box((key.first().copied(), key.last().copied(), value.heap_bytes()));
         }
     }
 
+    /// Returns the index of a key's entry.
     #[inline]
     fn find(&self, hash: u32, key: &[u8]) -> Option<usize> {
-        let is_key = |(other, _): &(TableKey, V)| other.bytes() == key;
-        self.index.find(hash, |at| self.keys.get(at).is_some_and(is_key))
+        let has_key = |(entry_key, _): &(TableKey, V)| entry_key.bytes() == key;
+        self.index.find(hash, |entry_index| self.entries.get(entry_index).is_some_and(has_key))
     }
 
-    /// Whether it has half of the keys, or of the bytes, that it may have.
+    /// Adds an entry with the default value for a new key, and returns the entry's index.
+    #[inline]
+    fn push_entry(&mut self, hash: u32, key: &[u8]) -> usize {
+        let key = TableKey::from(key);
+        self.used_bytes += Self::BYTES_PER_ENTRY + allocation_size(key.heap_bytes());
+        self.index.push(hash);
+        self.entries.push((key, V::default()));
+        self.entries.len() - 1
+    }
+
+    /// Returns whether the table has reached half of its key limit or half of its memory limit.
     pub(crate) fn is_half_full(&self) -> bool {
-        self.keys.len() >= self.max_keys / 2 || self.bytes >= self.max_bytes / 2
+        self.entries.len() >= self.max_keys / 2 || self.used_bytes >= self.max_bytes / 2
     }
 
     fn is_over_limit(&self) -> bool {
-        self.keys.len() > self.max_keys || self.bytes > self.max_bytes
+        self.entries.len() > self.max_keys || self.used_bytes > self.max_bytes
     }
 
+    /// Halves the sampling rate until the table is within its limits, and rebuilds the index.
     #[cold]
     fn shrink_sample(&mut self) {
+        let entry_bytes = |(key, value): &(TableKey, V)| {
+            Self::BYTES_PER_ENTRY
+                + allocation_size(key.heap_bytes())
+                + allocation_size(value.heap_bytes())
+        };
         while self.is_over_limit() {
-            self.digest_below = match self.digest_below {
-                u64::MAX => 1 << 63,
-                below => below / 2,
-            };
-            let below = self.digest_below;
-            self.keys.retain(|(key, _)| digest(key.bytes()) < below);
-            let size = |(key, value): &(TableKey, V)| {
-                Self::ENTRY + allocated(key.heap_bytes()) + allocated(value.heap_bytes())
-            };
-            self.bytes = self.keys.iter().map(size).sum();
+            let limit = if self.is_sampled() { self.digest_limit / 2 } else { 1 << 63 };
+            self.digest_limit = limit;
+            self.entries.retain(|(key, _)| digest(key.bytes()) < limit);
+            self.used_bytes = self.entries.iter().map(entry_bytes).sum();
         }
+
         self.index.clear();
-        for (key, _) in &self.keys {
+        for (key, _) in &self.entries {
             self.index.push(self.index.hash(key.bytes()));
         }
     }
 
-    /// Whether some keys were left out.
+    /// Returns whether the table keeps only a sample of the keys.
     pub(crate) fn is_sampled(&self) -> bool {
-        self.digest_below != u64::MAX
+        self.digest_limit != NO_DIGEST_LIMIT
     }
 
-    /// Whether some keys were left out because they needed too much memory.
+    /// Returns whether keys were dropped because of the memory limit, as opposed to the key limit.
     pub(crate) fn is_memory_full(&self) -> bool {
-        self.is_full
+        self.has_exceeded_max_bytes
     }
 
-    /// Which share of all keys is kept.
+    /// Returns the fraction of all keys that is kept: 1, 1/2, 1/4 and so on.
     pub(crate) fn sampling_rate(&self) -> f64 {
-        self.digest_below as f64 / u64::MAX as f64
+        self.digest_limit as f64 / u64::MAX as f64
     }
 
-    /// Whether a key would be kept.
+    /// Returns whether the table would keep a key, whether or not it has the key.
     pub(crate) fn is_in_sample(&self, key: &[u8]) -> bool {
-        !self.is_sampled() || digest(key) < self.digest_below
+        !self.is_sampled() || digest(key) < self.digest_limit
     }
 
-    /// The number of keys that were kept.
+    /// Returns the number of keys in the table.
     pub(crate) fn len(&self) -> usize {
-        self.keys.len()
+        self.entries.len()
     }
 
+    /// Returns a key's value, or `None` if the key was never added or is outside the sample.
     pub(crate) fn get(&self, key: &[u8]) -> Option<&V> {
-        Some(&self.keys.get(self.find(self.index.hash(key), key)?)?.1)
+        let entry_index = self.find(self.index.hash(key), key)?;
+        self.entries.get(entry_index).map(|(_, value)| value)
     }
 
-    /// The keys that were kept, in the order in which they were first seen.
+    /// Returns the keys and their values, in the order in which the keys were first seen.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&[u8], &V)> {
-        self.keys.iter().map(|(key, value)| (key.bytes(), value))
+        self.entries.iter().map(|(key, value)| (key.bytes(), value))
     }
 }
 
-/// How much memory an allocator takes for so many bytes.
-fn allocated(bytes: usize) -> usize {
+/// Estimates the memory that an allocation uses: its size plus an 8-byte header, rounded up to 16.
+fn allocation_size(bytes: usize) -> usize {
     if bytes == 0 { 0 } else { (bytes + 8).next_multiple_of(16) }
 }
 
@@ -183,20 +225,24 @@ mod tests {
     }
 
     #[test]
-    fn keys_and_values_stay_within_their_memory() {
-        const MOST: usize = 1 << 20;
-        let mut table: KeyTable<Vec<u8>> = KeyTable::new(usize::MAX, MOST);
+    fn large_keys_and_values_are_sampled_to_stay_within_the_memory_limit() {
+        const MAX_BYTES: usize = 1 << 20;
+        let mut table: KeyTable<Vec<u8>> = KeyTable::new(usize::MAX, MAX_BYTES);
         for number in 0..3000_usize {
-            // Long keys, then long values.
-            let key = number.to_string().into_bytes().repeat(if number < 1500 { 500 } else { 1 });
-            table.update(&key, |value| value.resize(if number < 1500 { 0 } else { 2000 }, 0));
+            // The first half has long keys, and the second half has long values.
+            let (key_repeats, value_len) = if number < 1500 { (500, 0) } else { (1, 2000) };
+            let key = number.to_string().into_bytes().repeat(key_repeats);
+            table.update(&key, |value| value.resize(value_len, 0));
+
             let bytes: usize = table.iter().map(|(key, value)| key.len() + value.len()).sum();
-            assert!(bytes <= MOST, "{bytes}");
+            assert!(bytes <= MAX_BYTES, "{bytes}");
         }
         assert!(table.is_memory_full() && table.len() > 100, "{}", table.len());
-        // A key in the sample has all that was added to it.
-        assert!(
-            table.iter().all(|(key, value)| value.len() == if key.len() > 4 { 0 } else { 2000 })
-        );
+
+        // Every key that remains in the sample has its complete value.
+        for (key, value) in table.iter() {
+            let is_long_key = key.len() > 4;
+            assert_eq!(value.len(), if is_long_key { 0 } else { 2000 });
+        }
     }
 }

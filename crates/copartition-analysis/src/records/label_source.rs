@@ -1,11 +1,17 @@
+//! The value of the `--by` option: where the label that groups records comes from.
+//!
+//! Grouping by a header such as `service`, or by the hour, shows which producer wrote misplaced
+//! records, or when. [`LabelInterner`](super::LabelInterner) turns each record's value into a
+//! label.
+
 use std::fmt;
 
-/// What records are grouped by.
+/// The property of a record that is used as its label.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LabelSource {
     /// The text of the last header of this name.
     Header(String),
-    /// The hour of their timestamp, in UTC.
+    /// The hour of the record's timestamp, in UTC.
     Hour,
     /// The text of the CSV column, JSON field or Parquet column of this name.
     Field(String),
@@ -14,12 +20,13 @@ pub enum LabelSource {
 }
 
 impl LabelSource {
-    /// Finds a choice by its name: `header:NAME`, `hour`, `producer-id` or `field:NAME`.
+    /// Parses a label source: `header:NAME`, `hour`, `producer-id` or `field:NAME`.
     ///
     /// ```
     /// use copartition_analysis::records::LabelSource;
     ///
-    /// assert_eq!(LabelSource::from_name("header:service"), Some(LabelSource::Header("service".into())));
+    /// let expected = LabelSource::Header("service".into());
+    /// assert_eq!(LabelSource::from_name("header:service"), Some(expected));
     /// assert_eq!(LabelSource::from_name("header:"), None);
     /// ```
     pub fn from_name(name: &str) -> Option<Self> {

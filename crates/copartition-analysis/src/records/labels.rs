@@ -1,3 +1,8 @@
+//! Assigns a small integer to each distinct label, so that a record can store its label cheaply.
+//!
+//! A *label* is the value by which `--by` groups records: a header, a field, a producer id or an
+//! hour. Each source owns a [`LabelInterner`], and puts its indexes into the records' metadata.
+
 use hashbrown::HashMap;
 
 use super::LabelSource;
@@ -5,42 +10,60 @@ use crate::arguments::format_timestamp;
 use crate::error::Error;
 use crate::key::redacted_digest;
 
-/// Numbers the labels of records as they are first read. A label is the value that `--by` groups
-/// records by: a header, a field, a producer id or an hour.
-pub struct LabelInterner {
-    by: Option<LabelSource>,
-    texts: Vec<String>,
-    known: HashMap<Vec<u8>, u32>,
-    /// The last record's hour since 1970 and its label: the next record usually has the same hour.
-    last_hour: Option<(i64, u32)>,
-}
+/// The number of distinct labels after which all further ones become [`OTHER_LABELS`]. A header
+/// with a new value in every record is useless as a label, and must not take all memory.
+const MAX_LABELS: usize = 1000;
 
-/// A header with another value in each record is useless as a label, and must not take all memory.
-const MOST_LABELS: usize = 1000;
-const OTHERS: &[u8] = b"(others)";
+/// The length to which a label is truncated.
+const MAX_LABEL_BYTES: usize = 1000;
+
+// The placeholder labels.
+const OTHER_LABELS: &[u8] = b"(others)";
 const NO_HEADER: &[u8] = b"(no such header)";
 const NO_FIELD: &[u8] = b"(no such field)";
-/// Of a longer label only the start counts.
-const LONGEST_LABEL: usize = 1000;
+const NO_PRODUCER_ID: &[u8] = b"(no producer id)";
+const NO_TIMESTAMP: &[u8] = b"(no timestamp)";
 
-const HOUR: i64 = 3_600_000;
+const MILLIS_PER_HOUR: i64 = 3_600_000;
+
+/// Maps the labels of records to indexes, in the order in which the labels are first seen.
+pub struct LabelInterner {
+    /// `None` if records are not grouped.
+    label_source: Option<LabelSource>,
+    /// The text of each label, by index.
+    texts: Vec<String>,
+    indexes: HashMap<Vec<u8>, u32>,
+    /// The previous record's hour since 1970, and that hour's index. The next record usually has
+    /// the same hour, which then need not be formatted again.
+    previous_hour: Option<(i64, u32)>,
+}
 
 impl LabelInterner {
-    /// Starts without labels. `has` is whether records of this `format` have what `by` needs.
+    /// Creates an interner for an input, after checking that its format has the labels.
+    ///
+    /// `is_supported` returns whether the format has a label source. `input_name` and `format` are
+    /// for the error message.
     ///
     /// # Errors
     ///
-    /// A format that does not have this.
+    /// Fails if the format does not have `label_source`, as CSV has no headers.
     pub fn new(
-        by: Option<&LabelSource>,
-        name: &str,
+        label_source: Option<&LabelSource>,
+        input_name: &str,
         format: &str,
-        has: impl FnOnce(&LabelSource) -> bool,
+        is_supported: impl FnOnce(&LabelSource) -> bool,
     ) -> Result<Self, Error> {
-        let Some(by) = by.filter(|by| !has(by)) else {
-            return Ok(Self::new_unchecked(by.cloned()));
-        };
-        let why = match by {
+        if let Some(source) = label_source
+            && !is_supported(source)
+        {
+            return Err(Error::in_source(input_name, Self::describe_unsupported(source, format)));
+        }
+        Ok(Self::new_unchecked(label_source.cloned()))
+    }
+
+    /// Explains that an input format does not have a label source, and what to use instead.
+    fn describe_unsupported(label_source: &LabelSource, format: &str) -> String {
+        match label_source {
             LabelSource::Header(header) => {
                 format!("{format} has no headers; for a column use --by field:{header}")
             }
@@ -53,85 +76,94 @@ impl LabelInterner {
             LabelSource::Hour => {
                 "--by hour needs timestamps: name their field with --timestamp-field".into()
             }
-        };
-        Err(Error::in_source(name, why))
+        }
     }
 
-    /// The same for records that always have what `by` needs.
-    pub fn new_unchecked(by: Option<LabelSource>) -> Self {
-        Self { by, texts: Vec::new(), known: HashMap::new(), last_hour: None }
+    /// Creates an interner for an input that is known to have `label_source`.
+    pub fn new_unchecked(label_source: Option<LabelSource>) -> Self {
+        Self { label_source, texts: Vec::new(), indexes: HashMap::new(), previous_hour: None }
     }
 
     /// Returns what the records are grouped by.
     pub fn label_source(&self) -> Option<&LabelSource> {
-        self.by.as_ref()
+        self.label_source.as_ref()
     }
 
-    /// Returns the labels, by their numbers.
+    /// Returns the text of each label, by index.
     pub fn texts(&self) -> &[String] {
         &self.texts
     }
 
-    /// Returns a record's label. `value` is that of its header or field, if it has one.
+    /// Returns the index of a record's label, or `None` if records are not grouped.
+    ///
+    /// `value` is the record's header, field or producer id, if it has the one that is asked for.
     pub fn intern(&mut self, timestamp: Option<i64>, value: Option<&[u8]>) -> Option<u32> {
-        Some(match self.by.as_ref()? {
-            LabelSource::Header(_) => self.index(value.unwrap_or(NO_HEADER)),
-            LabelSource::Field(_) => self.index(value.unwrap_or(NO_FIELD)),
-            LabelSource::ProducerId => self.index(value.unwrap_or(b"(no producer id)")),
-            LabelSource::Hour => match timestamp.map(|timestamp| timestamp.div_euclid(HOUR)) {
-                Some(hour) => match self.last_hour {
-                    Some((last, label)) if last == hour => label,
-                    _ => {
-                        let label = self.index(hour_text(hour).as_bytes());
-                        self.last_hour = Some((hour, label));
-                        label
-                    }
-                },
-                None => self.index(b"(no timestamp)"),
-            },
+        Some(match self.label_source.as_ref()? {
+            LabelSource::Header(_) => self.intern_text(value.unwrap_or(NO_HEADER)),
+            LabelSource::Field(_) => self.intern_text(value.unwrap_or(NO_FIELD)),
+            LabelSource::ProducerId => self.intern_text(value.unwrap_or(NO_PRODUCER_ID)),
+            LabelSource::Hour => self.intern_hour(timestamp),
         })
     }
 
-    /// Returns a digest for the value of a header or a field, which may hold a key. The labels that stand
-    /// for no value stay.
+    /// Replaces a label from a header or a field with a digest, because it may contain a key.
+    /// Placeholders such as `(no such header)` are returned unchanged.
     pub(crate) fn redact(label: &str) -> String {
         match label.as_bytes() {
-            OTHERS | NO_HEADER | NO_FIELD => label.into(),
+            OTHER_LABELS | NO_HEADER | NO_FIELD => label.into(),
             value => redacted_digest(value),
         }
     }
 
-    fn index(&mut self, label: &[u8]) -> u32 {
-        let label = label.get(..LONGEST_LABEL).unwrap_or(label);
-        if let Some(&at) = self.known.get(label) {
-            return at;
+    fn intern_hour(&mut self, timestamp: Option<i64>) -> u32 {
+        let Some(timestamp) = timestamp else { return self.intern_text(NO_TIMESTAMP) };
+        let hour = timestamp.div_euclid(MILLIS_PER_HOUR);
+        if let Some((previous_hour, index)) = self.previous_hour
+            && previous_hour == hour
+        {
+            return index;
         }
-        let label = if self.texts.len() < MOST_LABELS { label } else { OTHERS };
-        *self.known.entry(label.to_vec()).or_insert_with(|| {
+
+        let index = self.intern_text(format_hour(hour).as_bytes());
+        self.previous_hour = Some((hour, index));
+        index
+    }
+
+    fn intern_text(&mut self, label: &[u8]) -> u32 {
+        let label = label.get(..MAX_LABEL_BYTES).unwrap_or(label);
+        if let Some(&index) = self.indexes.get(label) {
+            return index;
+        }
+
+        let label = if self.texts.len() < MAX_LABELS { label } else { OTHER_LABELS };
+        *self.indexes.entry(label.to_vec()).or_insert_with(|| {
             self.texts.push(String::from_utf8_lossy(label).into_owned());
             (self.texts.len() - 1) as u32
         })
     }
 }
 
-/// Returns an hour since 1970 such as `2026-11-30T04:00Z`.
-fn hour_text(hour: i64) -> String {
-    let text = format_timestamp(hour.saturating_mul(HOUR));
-    text.split_once(':').map(|(hour, _)| format!("{hour}:00Z")).unwrap_or(text)
+/// Formats a number of hours since 1970 as a time such as `2026-11-30T04:00Z`.
+fn format_hour(hour: i64) -> String {
+    let timestamp = format_timestamp(hour.saturating_mul(MILLIS_PER_HOUR));
+    match timestamp.split_once(':') {
+        Some((date_and_hour, _)) => format!("{date_and_hour}:00Z"),
+        None => timestamp,
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn labels(by: &LabelSource) -> Result<LabelInterner, Error> {
-        LabelInterner::new(Some(by), "in", "csv", |_| true)
+    fn new_interner(label_source: &LabelSource) -> Result<LabelInterner, Error> {
+        LabelInterner::new(Some(label_source), "in", "csv", |_| true)
     }
 
     #[test]
-    fn an_hour_is_a_date_and_an_hour_in_utc() -> Result<(), Error> {
-        let mut labels = labels(&LabelSource::Hour)?;
-        for (at, milliseconds, expected) in [
+    fn timestamps_in_the_same_utc_hour_share_a_label() -> Result<(), Error> {
+        let mut labels = new_interner(&LabelSource::Hour)?;
+        for (index, milliseconds, expected) in [
             (0, 0, "1970-01-01T00:00Z"),
             (1, -1, "1969-12-31T23:00Z"),
             (2, 951_782_399_999, "2000-02-28T23:00Z"),
@@ -140,8 +172,8 @@ mod tests {
             (4, 1_796_011_199_999, "2026-11-30T03:00Z"),
             (1, -3_600_000, "1969-12-31T23:00Z"),
         ] {
-            assert_eq!(labels.intern(Some(milliseconds), None), Some(at), "{milliseconds}");
-            assert_eq!(labels.texts().get(at as usize).map(String::as_str), Some(expected));
+            assert_eq!(labels.intern(Some(milliseconds), None), Some(index), "{milliseconds}");
+            assert_eq!(labels.texts().get(index as usize).map(String::as_str), Some(expected));
         }
         assert_eq!(labels.intern(None, None), Some(5));
         assert_eq!(labels.texts().last().map(String::as_str), Some("(no timestamp)"));
@@ -153,11 +185,11 @@ mod tests {
     }
 
     #[test]
-    fn labels_beyond_a_thousand_are_one() -> Result<(), Error> {
-        let mut labels = labels(&LabelSource::Field("f".into()))?;
+    fn labels_after_the_first_thousand_are_merged_into_others() -> Result<(), Error> {
+        let mut labels = new_interner(&LabelSource::Field("f".into()))?;
         for number in 0..5000_u32 {
-            let at = labels.intern(None, Some(number.to_string().as_bytes()));
-            assert_eq!(at, Some(number.min(1000)));
+            let index = labels.intern(None, Some(number.to_string().as_bytes()));
+            assert_eq!(index, Some(number.min(1000)));
         }
         assert_eq!(labels.texts().len(), 1001);
         assert_eq!(labels.texts().last().map(String::as_str), Some("(others)"));
@@ -166,11 +198,11 @@ mod tests {
     }
 
     #[test]
-    fn unsupported_fields_are_refused() {
-        let by = LabelSource::Header("service".into());
-        let refused = LabelInterner::new(Some(&by), "in", "csv", |_| false).err();
-        let refused = refused.map(|why| why.to_string());
+    fn a_label_source_that_the_format_lacks_is_an_error_with_a_hint() {
+        let header = LabelSource::Header("service".into());
+        let error = LabelInterner::new(Some(&header), "in", "csv", |_| false).err();
+        let message = error.map(|error| error.to_string());
         let expected = "in: csv has no headers; for a column use --by field:service";
-        assert_eq!(refused.as_deref(), Some(expected));
+        assert_eq!(message.as_deref(), Some(expected));
     }
 }

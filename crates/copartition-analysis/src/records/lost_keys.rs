@@ -1,40 +1,52 @@
+//! Reports the records of a dump whose original key bytes cannot be recovered.
+//!
+//! A tool that prints a topic may alter keys, such as by replacing invalid UTF-8. The partition of
+//! such a *lost key* cannot be checked, so the source leaves its record out and counts it here.
+
 use std::fmt;
 
-/// The records that a source left out, because the tool that wrote its dump changed their keys.
+const EXACT_DUMP_HINT: &str = "For an exact dump: kcat -C -J -e -b BROKERS -t TOPIC";
+
+/// The number of records that a source left out, because the dump tool altered their keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LostKeys {
-    /// How many records.
+    /// The number of records that were left out.
     pub lost_records: u64,
-    /// All records with a key.
+    /// The number of records that have a key, including the lost ones.
     pub keyed_records: u64,
-    /// What happened to the first of these keys.
+    /// How the first lost key was altered.
     pub reason: &'static str,
 }
 
-const EXACT_DUMP: &str = "For an exact dump: kcat -C -J -e -b BROKERS -t TOPIC";
-
 impl LostKeys {
-    /// Returns the error about one key, for a command that cannot leave it out.
-    pub fn single_key_message(why: &str) -> String {
+    /// Returns the error message for one lost key, for a command that cannot leave records out.
+    pub fn single_key_message(reason: &str) -> String {
         format!(
-            "key must be the bytes that were sent, but the dump has lost those of some keys ({why}). {EXACT_DUMP}"
+            "key must be the bytes that were sent, but the dump has lost those of some keys \
+             ({reason}). {EXACT_DUMP_HINT}"
         )
     }
 
-    /// Adds the losses of two inputs.
-    pub fn merge(one: Option<Self>, other: Option<Self>) -> Option<Self> {
-        let add = |one: Self, other: Self| Self {
-            lost_records: one.lost_records + other.lost_records,
-            keyed_records: one.keyed_records + other.keyed_records,
-            ..one
-        };
-        one.into_iter().chain(other).reduce(add)
+    /// Adds up the lost keys of two inputs. If both have some, the first one's reason is kept.
+    pub fn merge(first: Option<Self>, second: Option<Self>) -> Option<Self> {
+        match (first, second) {
+            (Some(first), Some(second)) => Some(Self {
+                lost_records: first.lost_records + second.lost_records,
+                keyed_records: first.keyed_records + second.keyed_records,
+                reason: first.reason,
+            }),
+            _ => first.or(second),
+        }
     }
 }
 
 impl fmt::Display for LostKeys {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { lost_records: lost, keyed_records: of, reason: why } = self;
-        write!(f, "the dump has lost the key bytes of {lost} of {of} records ({why}). {EXACT_DUMP}")
+        let Self { lost_records, keyed_records, reason } = self;
+        write!(
+            f,
+            "the dump has lost the key bytes of {lost_records} of {keyed_records} records \
+             ({reason}). {EXACT_DUMP_HINT}"
+        )
     }
 }

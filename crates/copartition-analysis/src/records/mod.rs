@@ -1,7 +1,14 @@
-//! Records in batches, read from any kind of input.
+//! The interface between inputs and analyses.
 //!
-//! A [`RecordSource`] returns them in batches, so that there is no call and no allocation per record.
-//! Keys stay bytes from the input to the answer.
+//! An input, such as a file or a live topic, implements [`RecordSource`]. It returns its records
+//! one [`Batch`] at a time, so that there is no dynamic call and no allocation per record. Keys
+//! stay bytes all the way from the input to the result.
+//!
+//! - [`SourceInfo`] and [`Coverage`] say what a source knows besides its records, and what it could
+//!   not read.
+//! - [`RecordFilter`] restricts a source, and [`InMemorySource`] turns a callback into one.
+//! - [`LineBlockReader`] and [`LabelInterner`] help to implement a source.
+//! - The crate-private `KeyTable` and `KeyDigestMap` hold per-key state in bounded memory.
 
 mod batch;
 mod batch_placements;
@@ -42,30 +49,29 @@ pub use lost_keys::LostKeys;
 pub(crate) use read_ahead::{LineError, for_each_batch};
 pub use skipped::{SkippedKind, SkippedLines};
 pub use source_info::{KeyFidelity, SourceInfo};
-pub(crate) use table_key::TableKey;
 pub(crate) use validation::{checked_add_records, partition_range_error};
 
 use crate::error::Error;
 
-/// Returns records, batch by batch.
+/// An input that returns its records in batches.
 pub trait RecordSource {
-    /// Returns the name that messages give this source, such as its file's.
+    /// Returns the source's name in messages, such as a file name.
     fn name(&self) -> &str;
 
-    /// Returns the place of a record for messages, from its [`line`](Record::line).
+    /// Formats a record's [`line`](Record::line) for messages, such as `keys.csv:12`.
     fn location(&self, line: u64) -> String {
         format!("{}:{line}", self.name())
     }
 
-    /// Replaces the batch's records with the next ones; `false` when there are no more.
+    /// Replaces the batch's records with the next ones. Returns `false` at the end of the input.
     ///
     /// A batch may be empty although more follow. If the input is interactive, the records that are
     /// ready are returned at once.
     ///
     /// # Errors
     ///
-    /// An input that cannot be read, or a malformed record, with its line number. The batch then
-    /// holds the records before it.
+    /// Fails if the input cannot be read, or with the line number if a record is malformed. The
+    /// batch then holds the records before the error.
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error>;
 
     /// Returns what the source knows besides its records, as far as it has read.
@@ -73,9 +79,10 @@ pub trait RecordSource {
         SourceInfo::default()
     }
 
-    /// Returns whether the topic's `cleanup.policy` has `compact`, if the source can find out.
+    /// Returns whether the topic's `cleanup.policy` includes `compact`, if the source can find out.
     ///
-    /// This is no part of the description, because a live topic has to ask its broker and wait.
+    /// This is not part of [`info`](Self::info), because a live topic must wait for a broker's
+    /// response.
     fn is_compacted(&self) -> Option<bool> {
         None
     }

@@ -1,3 +1,8 @@
+//! Feeds the batches of a [`RecordSource`] to a callback, reading and processing in parallel.
+//!
+//! The calling thread reads and parses the input, while a worker thread runs the callback.
+//! Processed batches are sent back to be refilled, so that their allocations are reused.
+
 use std::panic::resume_unwind;
 use std::sync::mpsc::{channel, sync_channel};
 use std::thread;
@@ -5,76 +10,91 @@ use std::thread;
 use super::{Batch, RecordSource};
 use crate::error::Error;
 
-/// An error in a record, and its line.
+/// The number of batches that may wait for the worker. With several, one thread can continue for a
+/// while when the other gets no CPU time. Each one costs the memory of a batch.
+const MAX_QUEUED_BATCHES: usize = 4;
+
+/// An error about one record, with the record's line.
+///
+/// The worker thread has no access to the source, so the line is formatted as a location later.
 pub(crate) struct LineError {
     line: u64,
-    why: Error,
+    error: Error,
 }
 
 impl LineError {
-    /// Adds the line to an error.
-    pub(crate) fn at_line<W: Into<Error>>(line: u64) -> impl Fn(W) -> Self {
-        move |why| Self { line, why: why.into() }
+    /// Returns a function for `map_err` that attaches `line` to an error.
+    pub(crate) fn at_line<E: Into<Error>>(line: u64) -> impl Fn(E) -> Self {
+        move |error| Self { line, error: error.into() }
+    }
+
+    /// Prefixes the error with the record's location in `source`.
+    fn into_located_error(self, source: &dyn RecordSource) -> Error {
+        Error::in_source(&source.location(self.line), self.error)
     }
 }
 
-/// How many batches are read ahead. With several, neither thread has to wait for the other at once
-/// when the processor is busy.
-const AHEAD: usize = 4;
-
-/// Calls `each` with every batch of a source in turn, while the next one is read.
+/// Calls `process` with each batch of a source in order, while later batches are being read.
 ///
-/// `each` runs in another thread and should rarely allocate: glibc would request that thread's memory
-/// from the system and return it again and again. The source stays in this thread; an input of one
-/// batch needs no second one. There are at most [`AHEAD`] + 2 batches at a time.
+/// From the second batch on, `process` runs in a worker thread, so a small input needs no thread.
+/// `process` should rarely allocate, because glibc would repeatedly request that thread's memory
+/// from the system and return it. At most [`MAX_QUEUED_BATCHES`] + 2 batches exist at a time.
 pub(crate) fn for_each_batch(
     source: &mut dyn RecordSource,
-    mut each: impl FnMut(&Batch) -> Result<(), LineError> + Send,
+    mut process: impl FnMut(&Batch) -> Result<(), LineError> + Send,
 ) -> Result<(), Error> {
+    let has_threads = !cfg!(target_family = "wasm");
     let mut batch = Batch::new();
-    let mut is_first = true;
+    let mut is_first_batch = true;
     while source.read(&mut batch)? {
-        // WebAssembly has no threads.
-        if !is_first && !cfg!(target_family = "wasm") {
-            return continue_in_two_threads(source, batch, each);
+        if has_threads && !is_first_batch {
+            return process_in_worker_thread(source, batch, process);
         }
-        each(&batch).map_err(|at| Error::in_source(&source.location(at.line), at.why))?;
-        is_first = false;
+        process(&batch).map_err(|error| error.into_located_error(source))?;
+        is_first_batch = false;
     }
     Ok(())
 }
 
-fn continue_in_two_threads(
+/// Processes `batch` and all remaining batches of `source` in a worker thread.
+fn process_in_worker_thread(
     source: &mut dyn RecordSource,
     mut batch: Batch,
-    mut each: impl FnMut(&Batch) -> Result<(), LineError> + Send,
+    mut process: impl FnMut(&Batch) -> Result<(), LineError> + Send,
 ) -> Result<(), Error> {
-    let (processed, read) = thread::scope(|scope| {
-        let (ready, to_process) = sync_channel::<Batch>(AHEAD);
-        let (done, to_fill) = channel::<Batch>();
-        let worker = scope.spawn(move || {
-            for batch in to_process {
-                each(&batch)?;
-                // The batch goes back to be filled again, unless reading has ended.
-                let _ = done.send(batch);
+    let (process_result, read_result) = thread::scope(|scope| {
+        let (filled_sender, filled_receiver) = sync_channel::<Batch>(MAX_QUEUED_BATCHES);
+        let (recycle_sender, recycle_receiver) = channel::<Batch>();
+
+        let worker = scope.spawn(move || -> Result<(), LineError> {
+            for batch in filled_receiver {
+                process(&batch)?;
+                // If reading has ended, nobody needs the batch any more.
+                let _ = recycle_sender.send(batch);
             }
             Ok(())
         });
-        let read = loop {
-            // The receiver is gone after it has found an error.
-            if ready.send(batch).is_err() {
+
+        let read_result = loop {
+            // Sending fails if the worker has stopped at an error, which `join` then returns.
+            if filled_sender.send(batch).is_err() {
                 break Ok(());
             }
-            batch = to_fill.try_recv().unwrap_or_default();
+            batch = recycle_receiver.try_recv().unwrap_or_default();
             match source.read(&mut batch) {
                 Ok(true) => {}
-                ended => break ended.map(drop),
+                Ok(false) => break Ok(()),
+                Err(error) => break Err(error),
             }
         };
-        drop(ready);
-        (worker.join().unwrap_or_else(|panic| resume_unwind(panic)), read)
+
+        // Closing the channel ends the worker's loop.
+        drop(filled_sender);
+        let process_result = worker.join().unwrap_or_else(|panic| resume_unwind(panic));
+        (process_result, read_result)
     });
-    // An error in a record comes before a read error after it.
-    processed.map_err(|at: LineError| Error::in_source(&source.location(at.line), at.why))?;
-    read
+
+    // The worker's error takes precedence, because its record comes before any read error.
+    process_result.map_err(|error| error.into_located_error(source))?;
+    read_result
 }

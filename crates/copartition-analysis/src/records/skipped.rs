@@ -1,3 +1,8 @@
+//! Describes the lines of an input that a reader skipped, such as comments and log messages.
+//!
+//! Most skipped lines are harmless. Those that may have been records are a gap in the input's
+//! [`Coverage`](super::Coverage), which keeps a check from passing.
+
 use std::fmt;
 
 use serde::Serialize;
@@ -5,15 +10,15 @@ use serde::Serialize;
 /// The lines or elements of an input that were skipped for the same reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct SkippedLines {
-    /// What they are.
+    /// The reason for skipping them.
     pub kind: SkippedKind,
-    /// How many they are.
+    /// The number of skipped lines or elements.
     pub count: u64,
-    /// The line of the first one.
+    /// The line number of the first of them.
     pub first_line: u64,
 }
 
-/// Why a part of an input is neither a record nor a header.
+/// The reason why a line or element of an input was read neither as a record nor as a header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -28,39 +33,40 @@ pub enum SkippedKind {
     Message,
     /// A line after a record, in a format that does not show where a value ends.
     Continuation,
-    /// A table's row of sums.
+    /// A table's row of totals.
     Total,
     /// An element of a JSON document that is not in an array of records.
     Element,
-    /// A byte order mark at the start of a later line, as in files that were joined.
+    /// A byte order mark at the start of a later line, as in concatenated files.
     ByteOrderMark,
-    /// The broker's mark for the end of a transaction.
+    /// The control record that marks the end of a transaction.
     TransactionMarker,
-    /// A record whose key the input does not have.
+    /// A record whose original key bytes cannot be recovered from the input.
     LostKey,
-    /// A last line without a line end, whose key or partition may be incomplete.
+    /// An unterminated last line, whose key or partition may be truncated.
     CutLine,
-    /// Any other line, such as one of an index that kafka-dump-log printed.
+    /// Any other line, such as an index entry that kafka-dump-log printed.
     Unknown,
-    /// A line in the place of a title or of a row of sums that is a valid record too.
+    /// A line that is positioned like a title or a row of totals, but is also a valid record.
     PossibleRecord,
-    /// A printed table's mark for the rows that it leaves out.
+    /// A printed table's marker for the rows that it omits.
     OmittedRows,
-    /// A line with a part of a binary key, which has a line end or a separator among its bytes.
+    /// A line with a fragment of a binary key whose bytes include a line ending or a separator.
     CutKey,
 }
 
 impl SkippedLines {
-    /// Returns why an answer about the other records may not hold for the whole input. Lost keys
-    /// are left to [`LostKeys`](super::LostKeys), which knows more about them.
+    /// Returns a warning if these lines may have held records, so that a result may not apply to
+    /// the entire input. Lost keys get no warning here, because [`LostKeys`](super::LostKeys)
+    /// reports them in more detail.
     pub fn data_loss_warning(&self) -> Option<String> {
-        let why = match self.kind {
+        let explanation = match self.kind {
             SkippedKind::CutLine => {
                 "has no line end and may be cut, so it was not read. If it is whole, add a line end"
             }
             SkippedKind::PossibleRecord => {
-                "may be a record, a title or a total, so it was not read. If it is a record, move it \
-                 right below the header; if not, remove it"
+                "may be a record, a title or a total, so it was not read. If it is a record, move \
+                 it right below the header; if not, remove it"
             }
             SkippedKind::OmittedRows => {
                 "shows that the printed table leaves out rows. Export it as CSV to read them all"
@@ -71,13 +77,13 @@ impl SkippedLines {
             }
             _ => return None,
         };
-        Some(format!("line {} {why}", self.first_line))
+        Some(format!("line {} {explanation}", self.first_line))
     }
 }
 
 impl fmt::Display for SkippedLines {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let what = match self.kind {
+        let description = match self.kind {
             SkippedKind::Blank => "empty lines",
             SkippedKind::Comment => "comments",
             SkippedKind::Title => "lines above the records",
@@ -95,8 +101,10 @@ impl fmt::Display for SkippedLines {
             SkippedKind::OmittedRows => "marks where the printed table leaves out rows",
         };
         match self.count {
-            1 => write!(f, "skipped {what}: 1, in line {}", self.first_line),
-            count => write!(f, "skipped {what}: {count}, the first in line {}", self.first_line),
+            1 => write!(f, "skipped {description}: 1, in line {}", self.first_line),
+            count => {
+                write!(f, "skipped {description}: {count}, the first in line {}", self.first_line)
+            }
         }
     }
 }

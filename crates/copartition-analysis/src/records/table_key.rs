@@ -1,40 +1,43 @@
-/// A key in a hash table. Most keys are short and are stored in place, so that a look-up needs one
-/// memory access and no allocation.
+//! The owned key type of a [`KeyTable`](super::KeyTable), which stores short keys inline.
+
+/// The longest key that is stored inline. With its length and the enum's tag it takes 24 bytes,
+/// which the `Heap` variant needs anyway.
+const MAX_INLINE_BYTES: usize = 22;
+
+/// The bytes of a record key. Most keys are short enough to be stored inline, where they need no
+/// allocation and no further memory access.
 #[derive(Clone)]
 pub(crate) enum TableKey {
-    Short { len: u8, bytes: [u8; SHORT] },
-    Long(Box<[u8]>),
+    Inline { len: u8, bytes: [u8; MAX_INLINE_BYTES] },
+    Heap(Box<[u8]>),
 }
-
-/// The most bytes that fit beside the length without making the type larger.
-const SHORT: usize = 22;
 
 impl TableKey {
     pub(super) fn bytes(&self) -> &[u8] {
         match self {
-            Self::Short { len, bytes } => bytes.get(..usize::from(*len)).unwrap_or_default(),
-            Self::Long(bytes) => bytes,
+            Self::Inline { len, bytes } => bytes.get(..usize::from(*len)).unwrap_or_default(),
+            Self::Heap(bytes) => bytes,
         }
     }
 
-    /// Returns how many bytes the key takes besides its place in the table.
+    /// Returns the size of the key's heap allocation, which is 0 for an inline key.
     pub(super) fn heap_bytes(&self) -> usize {
         match self {
-            Self::Short { .. } => 0,
-            Self::Long(bytes) => bytes.len(),
+            Self::Inline { .. } => 0,
+            Self::Heap(bytes) => bytes.len(),
         }
     }
 }
 
 impl From<&[u8]> for TableKey {
     fn from(key: &[u8]) -> Self {
-        let mut bytes = [0; SHORT];
+        let mut bytes = [0; MAX_INLINE_BYTES];
         match (bytes.get_mut(..key.len()), u8::try_from(key.len())) {
-            (Some(short), Ok(len)) => {
-                short.copy_from_slice(key);
-                Self::Short { len, bytes }
+            (Some(destination), Ok(len)) => {
+                destination.copy_from_slice(key);
+                Self::Inline { len, bytes }
             }
-            _ => Self::Long(key.into()),
+            _ => Self::Heap(key.into()),
         }
     }
 }

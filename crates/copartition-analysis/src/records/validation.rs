@@ -1,14 +1,19 @@
-//! Checks that all questions share, so that their errors have the same text.
+//! The checks of a record's partition and weight. All analyses share them, so that their error
+//! messages are the same.
 
-/// Returns the error for a partition outside `0 .. n`; `None` if it is inside.
-pub(crate) fn partition_range_error(partition: u32, n: u32) -> Option<String> {
-    (partition >= n).then(|| {
-        format!("partition must be a whole number below {n}, the partition count, got {partition}")
-    })
+/// Returns an error message if a topic with `partition_count` partitions has no such partition.
+pub(crate) fn partition_range_error(partition: u32, partition_count: u32) -> Option<String> {
+    if partition < partition_count {
+        return None;
+    }
+    Some(format!(
+        "partition must be a whole number below {partition_count}, the partition count, got \
+         {partition}"
+    ))
 }
 
-/// Adds `more` records. A record may have a weight, so that the sum could overflow: that is an
-/// error.
-pub(crate) fn checked_add_records(records: u64, more: u64) -> Result<u64, &'static str> {
-    records.checked_add(more).ok_or("records must add up to less than 2^64")
+/// Adds a row's weight to a record count. Fails on overflow, which huge weights in an input can
+/// cause.
+pub(crate) fn checked_add_records(records: u64, weight: u64) -> Result<u64, &'static str> {
+    records.checked_add(weight).ok_or("records must add up to less than 2^64")
 }
