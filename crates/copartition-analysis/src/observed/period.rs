@@ -1,55 +1,69 @@
-//! When some records were written.
+//! The time span of a set of records, and whether it starts or ends clearly inside the topic's
+//! span.
+//!
+//! "Clearly" depends on the records' rate. An hour without records is significant for a producer
+//! that writes every second, but not for one that writes twice a day.
 
-use super::KeyOccurrence;
+use super::occurrence::KeyOccurrence;
 
-/// One minute, in milliseconds.
-pub(crate) const MINUTE_MILLIS: i64 = 60_000;
-/// A gap is far longer than a pause if it lasts this many times as long.
-pub(super) const FAR_LONGER: i64 = 10;
+/// A gap is significant if it is more than this many times as long as a producer's usual gap.
+///
+/// If records arrive at random (a Poisson process), only one gap in e^10, or about 22,000, exceeds
+/// ten times the mean. Lowering this reports sooner that a producer stopped, and more often
+/// wrongly.
+pub(super) const SIGNIFICANT_GAP_FACTOR: i64 = 10;
 
-/// The times of the first and the last of some records, in milliseconds since 1970.
+/// The time span of some records, and their number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Period {
+    /// The earliest timestamp, in milliseconds since 1970.
     pub(crate) first: i64,
+    /// The latest timestamp, in milliseconds since 1970.
     pub(crate) last: i64,
     pub(crate) records: u64,
 }
 
 impl Period {
-    /// Returns `None` if no record has a time.
+    /// Returns the period of the occurrences' records, or `None` if none has timestamps.
     pub(crate) fn from_occurrences<'a>(
-        seen: impl IntoIterator<Item = &'a KeyOccurrence>,
+        occurrences: impl IntoIterator<Item = &'a KeyOccurrence>,
     ) -> Option<Self> {
-        Self::spanning(seen.into_iter().filter_map(|seen| {
-            let (one, other) = (seen.first().timestamp?, seen.last().timestamp?);
-            Some(Self { first: one.min(other), last: one.max(other), records: seen.records })
+        Self::spanning(occurrences.into_iter().filter_map(|occurrence| {
+            // Producers set the timestamps, so the first record in the log may have the later time.
+            let (start, end) = (occurrence.first().timestamp?, occurrence.last().timestamp?);
+            Some(Self { first: start.min(end), last: start.max(end), records: occurrence.records })
         }))
     }
 
-    /// Returns the period that contains all of these.
+    /// Returns the smallest period that contains all `periods`, or `None` if there are none.
     pub(crate) fn spanning(periods: impl IntoIterator<Item = Self>) -> Option<Self> {
-        periods.into_iter().reduce(|one, other| Self {
-            first: one.first.min(other.first),
-            last: one.last.max(other.last),
-            records: one.records.saturating_add(other.records),
+        periods.into_iter().reduce(|left, right| Self {
+            first: left.first.min(right.first),
+            last: left.last.max(right.last),
+            records: left.records.saturating_add(right.records),
         })
     }
 
-    /// Returns the first time, if these records began clearly later than those of the whole topic.
+    /// Returns the first timestamp, if these records begin clearly later than the `topic`'s.
+    ///
+    /// For hourly records, a start one day after the topic's is late, and five hours after is not.
     pub(crate) fn late_start_within(self, topic: Self) -> Option<i64> {
-        (self.first.saturating_sub(topic.first) > self.longest_random_gap()).then_some(self.first)
+        let delay = self.first.saturating_sub(topic.first);
+        (delay > self.longest_random_gap()).then_some(self.first)
     }
 
-    /// Returns the last time, if these records end clearly earlier than those of the whole topic. Their
+    /// Returns the last timestamp, if these records end clearly earlier than the `topic`'s. Their
     /// producer may still come back.
     pub(crate) fn early_end_within(self, topic: Self) -> Option<i64> {
-        (topic.last.saturating_sub(self.last) > self.longest_random_gap()).then_some(self.last)
+        let silence = topic.last.saturating_sub(self.last);
+        (silence > self.longest_random_gap()).then_some(self.last)
     }
 
-    /// Returns the longest gap that a steady producer of these records leaves by chance. Only one gap in
-    /// e^10 is longer.
+    /// Returns the longest gap, in milliseconds, that a steady producer of these records plausibly
+    /// leaves by chance.
     pub(super) fn longest_random_gap(self) -> i64 {
         let records = i64::try_from(self.records).unwrap_or(i64::MAX).max(1);
-        (self.last.saturating_sub(self.first) / records).saturating_mul(FAR_LONGER)
+        let mean_gap = self.last.saturating_sub(self.first) / records;
+        mean_gap.saturating_mul(SIGNIFICANT_GAP_FACTOR)
     }
 }

@@ -1,0 +1,121 @@
+//! Stores the occurrences of one key: one [`KeyOccurrence`] for each partition and label.
+//!
+//! A list exists for every distinct key, and is updated for every record. Most keys have a single
+//! occurrence, which is stored without a heap allocation. Long lists get a hash index.
+
+use hashbrown::HashMap;
+
+use super::occurrence::KeyOccurrence;
+use crate::records::{HeapBytes, RecordMetadata};
+
+/// The longest list that is searched linearly. For longer lists, a hash index is faster.
+const MAX_LINEAR_SEARCH: usize = 64;
+
+/// What identifies an occurrence within a list.
+type PartitionAndLabel = (u32, Option<u32>);
+
+/// The occurrences of one key, in the order of their first records.
+#[derive(Clone, Default)]
+pub(super) struct OccurrenceList {
+    storage: Storage,
+    /// The position of each occurrence in `storage`, once there are more than
+    /// [`MAX_LINEAR_SEARCH`]. The map is boxed to keep the common case small.
+    index: Option<Box<HashMap<PartitionAndLabel, usize>>>,
+}
+
+impl OccurrenceList {
+    #[inline]
+    pub(super) fn as_slice(&self) -> &[KeyOccurrence] {
+        self.storage.as_slice()
+    }
+
+    /// Adds records to the occurrence with this partition and label, which is created if necessary.
+    #[inline]
+    pub(super) fn add(&mut self, partition: u32, records: u64, metadata: RecordMetadata) {
+        let Self { storage, index } = self;
+        let id = (partition, metadata.label);
+        let position = match index {
+            Some(index) => index.get(&id).copied(),
+            None => {
+                storage.as_slice().iter().position(|occurrence| occurrence_id(occurrence) == id)
+            }
+        };
+        if let Some(position) = position
+            && let Some(occurrence) = storage.as_mut_slice().get_mut(position)
+        {
+            occurrence.add(records, metadata);
+            return;
+        }
+
+        storage.push(KeyOccurrence::new(partition, records, metadata));
+        let occurrences = storage.as_slice();
+        if let Some(index) = index {
+            index.insert(id, occurrences.len() - 1);
+        } else if occurrences.len() > MAX_LINEAR_SEARCH {
+            *index = Some(Box::new(occurrences.iter().map(occurrence_id).zip(0..).collect()));
+        }
+    }
+}
+
+impl HeapBytes for OccurrenceList {
+    const RESULT_BYTES: usize = size_of::<(&[u8], &[KeyOccurrence])>();
+
+    fn heap_bytes(&self) -> usize {
+        let index_capacity = self.index.as_ref().map_or(0, |index| index.capacity());
+        self.storage.heap_bytes() + index_capacity * size_of::<(PartitionAndLabel, usize)>()
+    }
+}
+
+#[inline]
+fn occurrence_id(occurrence: &KeyOccurrence) -> PartitionAndLabel {
+    (occurrence.partition, occurrence.label)
+}
+
+/// A vector that stores a single element inline.
+#[derive(Clone)]
+enum Storage {
+    Inline(KeyOccurrence),
+    /// No occurrence yet, or several.
+    Heap(Vec<KeyOccurrence>),
+}
+
+impl Default for Storage {
+    fn default() -> Self {
+        Self::Heap(Vec::new())
+    }
+}
+
+impl Storage {
+    #[inline]
+    fn as_slice(&self) -> &[KeyOccurrence] {
+        match self {
+            Self::Inline(occurrence) => std::slice::from_ref(occurrence),
+            Self::Heap(occurrences) => occurrences,
+        }
+    }
+
+    #[inline]
+    fn as_mut_slice(&mut self) -> &mut [KeyOccurrence] {
+        match self {
+            Self::Inline(occurrence) => std::slice::from_mut(occurrence),
+            Self::Heap(occurrences) => occurrences,
+        }
+    }
+
+    #[inline]
+    fn push(&mut self, occurrence: KeyOccurrence) {
+        match self {
+            Self::Heap(occurrences) if occurrences.is_empty() => *self = Self::Inline(occurrence),
+            Self::Heap(occurrences) => occurrences.push(occurrence),
+            Self::Inline(first) => *self = Self::Heap(vec![*first, occurrence]),
+        }
+    }
+
+    #[inline]
+    fn heap_bytes(&self) -> usize {
+        match self {
+            Self::Inline(_) => 0,
+            Self::Heap(occurrences) => occurrences.capacity() * size_of::<KeyOccurrence>(),
+        }
+    }
+}
