@@ -1,8 +1,11 @@
-//! What the forms of a topic's keys show: one entity under two keys, and scattered windows.
+//! Runs the checks of this stage on one topic, and words their findings for reports.
+//!
+//! [`KeyFormFindings`] collects duplicate ids, damaged keys, and inner keys that are split across
+//! partitions. [`TwoEncodings`] and [`KeysOfForm`] are the serialized form of duplicate ids.
 
 use serde::Serialize;
 
-use super::damaged_keys::{DAMAGED_KEYS_HINT, count_damaged_keys, has_replacement};
+use super::damaged_keys::{DAMAGED_KEYS_HINT, count_damaged_keys, has_replacement_character};
 use super::duplicate_ids::{DuplicateIds, FormGroup, find_duplicate_ids};
 use super::internal_layout::InternalKeyLayout;
 use crate::key::schema_id_prefix::SchemaIdPrefix;
@@ -10,222 +13,262 @@ use crate::key::{KeyDisplay, ShownKey};
 use crate::observed::{Activity, ObservedTopic};
 use crate::report::{format_key_count, format_time, truncate_for_display};
 
-/// Ids that are in a topic as two different keys, because their serializer or their schema differs.
+/// The most pairs of forms that a report describes. The JSON result has all of them.
+const MAX_REPORTED_PAIRS: usize = 3;
+
+/// Ids that occur in a topic as two different keys, because their serializer or schema differs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TwoEncodings {
-    /// The encoding of one key: that of the newer form, or that of the older one if the newer is text.
+    /// The encoding of the newer form, or that of the older form if the newer form is text.
     pub encoding: &'static str,
-    /// How many such ids there are.
+    /// The number of ids that occur in both forms.
     pub ids: usize,
-    /// How many of them have records on more than one partition.
+    /// How many of these ids have records on more than one partition.
     pub split_ids: usize,
-    /// How many of them are deleted under one key, and still have a value that is not newer under the other.
+    /// How many of these ids have a tombstone under one key, while the other key still has a value
+    /// that is not newer than the tombstone.
     pub undead_ids: usize,
-    /// Whether these numbers are estimated from a sample of the keys.
+    /// Whether the counts are estimated from a sample of the keys.
     pub estimated: bool,
     /// The two forms, the older one first.
     pub forms: Vec<KeysOfForm>,
+    /// The suggested fix.
     #[serde(skip)]
     pub(crate) hint: &'static str,
 }
 
-/// The keys of a topic that are written in one way.
+/// The keys of a topic that are serialized in the same way.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct KeysOfForm {
     /// The encoding: text, int, long, uuid-bytes, uuid-upper, uuid-hex, json (a string in quotes),
-    /// json-object, envelope, struct, schema-id, apicurio, glue, binary, uuid-bytes-le (.NET's byte order),
-    /// trailing-space, trailing-nul, little-endian, utf-16le, utf-16be, capitals or leading-zeros.
+    /// json-object, envelope, struct, schema-id, apicurio, glue, binary, uuid-bytes-le (.NET's byte
+    /// order), trailing-space, trailing-nul, little-endian, utf-16le, utf-16be, capitals or
+    /// leading-zeros.
     pub encoding: &'static str,
-    /// The id of their schema in its registry; null if they have none, or if it is a UUID, as in AWS Glue.
+    /// The id of the keys' schema in its registry; null if they have none, or if the id is a UUID,
+    /// as in AWS Glue.
     pub schema_id: Option<u32>,
-    /// What tells them from the other form, in words.
+    /// A description of what distinguishes these keys from the other form.
     pub written: String,
-    /// The time of their first record in milliseconds since 1970; null if the input has no times.
+    /// The time of the first record in milliseconds since 1970; null if the input has no
+    /// timestamps.
     pub first_timestamp: Option<i64>,
-    /// The same for their last record.
+    /// The time of the last record in milliseconds since 1970; null if the input has no timestamps.
     pub last_timestamp: Option<i64>,
-    /// One of the keys, for the same id in both forms; null in an answer that lists no keys.
+    /// One of the keys. The examples of both forms have the same id. Null in a result that lists no
+    /// keys.
     pub example: Option<ShownKey>,
+    /// The number of records that `activity` covers.
     #[serde(skip)]
     pub(crate) records: u64,
+    /// When the records were written.
     #[serde(skip)]
     pub(crate) activity: Option<Activity>,
 }
 
-impl TwoEncodings {
-    fn new(twins: &DuplicateIds, shown: Option<&KeyDisplay>) -> Self {
-        let form = |((group, written), key): ((&FormGroup, String), &Vec<u8>)| KeysOfForm {
-            encoding: group.name(key),
-            schema_id: group.form.schema_prefix.and_then(SchemaIdPrefix::numeric_id),
-            written,
-            records: group.records,
-            activity: group.log.build(),
-            first_timestamp: group.times.map(|[first, _]| first),
-            last_timestamp: group.times.map(|[_, last]| last),
-            example: shown.map(|shown| ShownKey::new(Some(key), shown)),
-        };
-        let forms = twins.groups.iter().zip(twins.describe_forms()).zip(&twins.examples);
-        let forms: Vec<KeysOfForm> = forms.map(form).collect();
+impl KeysOfForm {
+    fn new(
+        group: &FormGroup,
+        description: String,
+        example: &[u8],
+        key_display: Option<&KeyDisplay>,
+    ) -> Self {
         Self {
-            encoding: forms
-                .iter()
-                .map(|it| it.encoding)
-                .rfind(|it| *it != "text")
-                .unwrap_or("text"),
-            ids: twins.id_count,
-            split_ids: twins.split_id_count,
-            undead_ids: twins.undead_ids,
-            estimated: twins.is_estimate,
-            forms,
-            hint: twins.hint(),
+            encoding: group.encoding_name(example),
+            schema_id: group.form.schema_prefix.and_then(SchemaIdPrefix::numeric_id),
+            written: description,
+            records: group.records,
+            activity: group.activity.build(),
+            first_timestamp: group.timestamps.map(|range| range.first),
+            last_timestamp: group.timestamps.map(|range| range.last),
+            example: key_display.map(|key_display| ShownKey::new(Some(example), key_display)),
         }
     }
 
-    /// `with schema id 2 and with schema id 3`.
-    fn both(&self) -> String {
+    /// Describes the form, with its time range and its example if they are known.
+    fn describe(&self) -> String {
+        let mut text = self.written.clone();
+        if self.first_timestamp.is_some() {
+            let first = format_time(self.first_timestamp);
+            let last = format_time(self.last_timestamp);
+            text += &format!(", {first} to {last}");
+        }
+        if let Some(example) = &self.example {
+            text += &format!(": {}", truncate_for_display(example.to_text()));
+        }
+        text
+    }
+}
+
+impl TwoEncodings {
+    fn new(duplicates: &DuplicateIds, key_display: Option<&KeyDisplay>) -> Self {
+        let [older_group, newer_group] = &duplicates.groups;
+        let [older_description, newer_description] = duplicates.describe_forms();
+        let [older_example, newer_example] = &duplicates.examples;
+        let older = KeysOfForm::new(older_group, older_description, older_example, key_display);
+        let newer = KeysOfForm::new(newer_group, newer_description, newer_example, key_display);
+        Self {
+            encoding: if newer.encoding == "text" { older.encoding } else { newer.encoding },
+            ids: duplicates.id_count,
+            split_ids: duplicates.split_id_count,
+            undead_ids: duplicates.ineffective_tombstone_count,
+            estimated: duplicates.is_estimate,
+            forms: vec![older, newer],
+            hint: duplicates.hint(),
+        }
+    }
+
+    /// Describes both forms, such as `with schema id 2 and with schema id 3`.
+    fn describe_forms(&self) -> String {
         self.forms.iter().map(|form| form.written.as_str()).collect::<Vec<_>>().join(" and ")
     }
 
-    /// `3 ids occur with leading zeros and without leading zeros`.
-    fn occurrence(&self) -> String {
-        let occur = if self.ids == 1 { "id occurs" } else { "ids occur" };
-        format!("{} {occur} {}", self.format_count(self.ids), self.both())
+    /// Returns a clause such as `3 ids occur with leading zeros and without leading zeros`.
+    fn summarize(&self) -> String {
+        let ids_occur = if self.ids == 1 { "id occurs" } else { "ids occur" };
+        format!("{} {ids_occur} {}", self.format_count(self.ids), self.describe_forms())
     }
 
+    /// Formats one of the counts, with "about" before it if the counts are estimates.
     pub(crate) fn format_count(&self, ids: usize) -> String {
         format!("{}{ids}", if self.estimated { "about " } else { "" })
     }
 
-    /// Describes both forms, and when each was written.
-    fn facts(&self) -> Vec<(&'static str, String)> {
-        let mut facts = Vec::new();
-        for (label, form) in ["written", "and"].into_iter().zip(&self.forms) {
-            let mut text = form.written.clone();
-            if form.first_timestamp.is_some() {
-                text += &format!(
-                    ", {} to {}",
-                    format_time(form.first_timestamp),
-                    format_time(form.last_timestamp)
-                );
-            }
-            text.extend(
-                form.example.iter().map(|key| format!(": {}", truncate_for_display(key.to_text()))),
-            );
-            facts.push((label, text));
-        }
-        let (split, ids) = (self.format_count(self.split_ids), self.ids);
-        facts.push(("split", format!("{split} of {ids} ids are on more than one partition")));
+    /// Returns the report's labels and texts for both forms, and for the split ids.
+    fn to_facts(&self) -> Vec<(&'static str, String)> {
+        let descriptions = self.forms.iter().map(KeysOfForm::describe);
+        let mut facts: Vec<_> = ["written", "and"].into_iter().zip(descriptions).collect();
+        let split = self.format_count(self.split_ids);
+        facts
+            .push(("split", format!("{split} of {} ids are on more than one partition", self.ids)));
         facts
     }
 }
 
-/// What the forms of a topic's keys show.
+/// The faults and notices that follow from how a topic's keys are serialized.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KeyFormFindings {
+    /// The layout of the keys, if they are those of an internal Kafka topic.
     pub(crate) internal_layout: Option<InternalKeyLayout>,
+    /// Duplicate ids that are a fault.
     pub(crate) two_encodings: Vec<TwoEncodings>,
-    /// Ids that differ only in letter case or in leading zeros. That may be meant, so it is no fault.
+    /// Ids that differ only in letter case or leading zeros. That may be intentional, so it is only
+    /// a notice.
     pub(crate) two_spellings: Vec<TwoEncodings>,
-    /// Ids in two schemas that may as well be of two types.
+    /// Ids in two schemas that may equally be the ids of two types. This is only a notice.
     pub(crate) ambiguous_schemas: Vec<TwoEncodings>,
-    /// The keys inside a layout whose records are on more than one partition, and all of them.
+    /// The number of inner keys of `internal_layout` whose records are on more than one partition.
     pub(crate) split_inner_keys: usize,
+    /// The number of distinct inner keys of `internal_layout`.
     inner_keys: usize,
     /// The number of binary keys in which a UTF-8 decoder has replaced bytes.
     pub(crate) damaged_keys: usize,
 }
 
-/// More pairs of forms are read in JSON.
-const MOST_TOLD: usize = 3;
-
 impl KeyFormFindings {
-    /// Looks at the keys of a topic. Without `shown`, no key is an example.
-    pub(crate) fn find(observed: &ObservedTopic, shown: Option<&KeyDisplay>) -> Self {
-        let mut found = Self {
+    /// Checks the keys of a topic. Without a `key_display`, the findings have no example keys.
+    pub(crate) fn find(observed: &ObservedTopic, key_display: Option<&KeyDisplay>) -> Self {
+        let mut findings = Self {
             internal_layout: InternalKeyLayout::detect(observed),
             damaged_keys: count_damaged_keys(observed),
             ..Self::default()
         };
-        let inner = found.internal_layout.map(|layout| layout.unwrap_keys(observed));
-        if let Some(inner) = &inner {
-            found.inner_keys = inner.key_count();
-            found.split_inner_keys = inner.split_key_count();
+
+        // In an internal topic, the entities are the inner keys.
+        let unwrapped = findings.internal_layout.map(|layout| layout.unwrap_keys(observed));
+        if let Some(unwrapped) = &unwrapped {
+            findings.inner_keys = unwrapped.key_count();
+            findings.split_inner_keys = unwrapped.split_key_count();
         }
-        for twins in find_duplicate_ids(&[inner.as_ref().unwrap_or(observed)]) {
-            // Replacement characters can look like a schema id.
-            if found.damaged_keys > 0 && twins.examples.iter().any(|key| has_replacement(key)) {
+
+        for duplicates in find_duplicate_ids(&[unwrapped.as_ref().unwrap_or(observed)]) {
+            // The bytes of replacement characters can look like a schema id.
+            if findings.damaged_keys > 0
+                && duplicates.examples.iter().any(|key| has_replacement_character(key))
+            {
                 continue;
             }
-            let all = match twins.may_be_different_types {
-                true => &mut found.ambiguous_schemas,
-                false if twins.may_be_intentional() => &mut found.two_spellings,
-                false => &mut found.two_encodings,
-            };
-            all.push(TwoEncodings::new(&twins, shown));
+            let finding = TwoEncodings::new(&duplicates, key_display);
+            if duplicates.may_be_different_types {
+                findings.ambiguous_schemas.push(finding);
+            } else if duplicates.may_be_intentional() {
+                findings.two_spellings.push(finding);
+            } else {
+                findings.two_encodings.push(finding);
+            }
         }
-        found
+        findings
     }
 
-    /// What to add to an answer's sentence.
+    /// Returns the text to append to a report's headline: one clause per fault, each after `; `.
     pub(crate) fn headline_suffix(&self) -> String {
-        // With three forms, one id is in three pairs.
-        let most = self.two_encodings.iter().max_by_key(|it| it.ids);
-        let mut text = match most {
-            None => String::new(),
-            Some(it) if it.ids == 1 => "; 1 id is written in two ways".into(),
-            Some(it) => format!("; {} ids are written in two ways", it.format_count(it.ids)),
-        };
+        self.describe_faults("").iter().flat_map(|clause| ["; ", clause]).collect()
+    }
+
+    /// Returns the faults in one line, for a report about something else, or `None` if there are no
+    /// faults. Unlike the headline, it names the two forms of duplicate ids.
+    pub(crate) fn fault_summary(&self) -> Option<String> {
+        let forms = self.two_encodings.first().map(|pair| format!(" ({})", pair.describe_forms()));
+        let clauses = self.describe_faults(&forms.unwrap_or_default());
+        if clauses.is_empty() { None } else { Some(clauses.join("; ")) }
+    }
+
+    /// Returns one clause per fault. `forms_note` is appended to the clause about duplicate ids.
+    fn describe_faults(&self, forms_note: &str) -> Vec<String> {
+        let mut clauses = Vec::new();
+        // The pairs are not added up, because an id with three forms is in three pairs.
+        if let Some(largest) = self.two_encodings.iter().max_by_key(|pair| pair.ids) {
+            let subject = match largest.ids {
+                1 => "1 id is".to_string(),
+                ids => format!("{} ids are", largest.format_count(ids)),
+            };
+            clauses.push(format!("{subject} written in two ways{forms_note}"));
+        }
         if self.damaged_keys > 0 {
             let keys = format_key_count(self.damaged_keys);
-            text += &format!("; replacement characters (U+FFFD, ef bf bd) have damaged {keys}");
+            clauses.push(format!("replacement characters (U+FFFD, ef bf bd) have damaged {keys}"));
         }
-        if let Some(layout) = self.internal_layout.filter(|_| self.split_inner_keys > 0) {
-            let Self { split_inner_keys: scattered, inner_keys, .. } = self;
-            let what = if layout.form.is_window() { "windows" } else { "records" };
-            text += &format!(
-                "; the {what} of {scattered} of {inner_keys} inner keys are on more than one partition"
-            );
+        if self.split_inner_keys > 0
+            && let Some(layout) = self.internal_layout
+        {
+            let Self { split_inner_keys, inner_keys, .. } = self;
+            let noun = if layout.form.is_window() { "windows" } else { "records" };
+            clauses.push(format!(
+                "the {noun} of {split_inner_keys} of {inner_keys} inner keys are on more than one \
+                 partition"
+            ));
         }
-        text
+        clauses
     }
 
-    /// Describes the forms in which ids are written twice, and damaged keys.
+    /// Returns the report's labels and texts for duplicate ids, damaged keys, and the notices.
     pub(crate) fn to_facts(&self) -> impl Iterator<Item = (&'static str, String)> {
-        let faults = self.two_encodings.iter().take(MOST_TOLD).flat_map(TwoEncodings::facts);
-        let mut damage = Vec::new();
+        let reported_pairs = self.two_encodings.iter().take(MAX_REPORTED_PAIRS);
+        let mut fault_facts: Vec<_> = reported_pairs.flat_map(TwoEncodings::to_facts).collect();
         if self.damaged_keys > 0 {
-            let harm = "joins miss these keys, and different ids can become one key, of which compaction keeps one value";
-            damage = vec![("harm", harm.into()), ("fix", DAMAGED_KEYS_HINT.into())];
+            let harm = "joins miss these keys, and different ids can become one key, of which \
+                        compaction keeps one value";
+            fault_facts.push(("harm", harm.into()));
+            fault_facts.push(("fix", DAMAGED_KEYS_HINT.into()));
         }
-        faults.chain(damage).chain(self.notice_facts())
+        fault_facts.into_iter().chain(self.notice_facts())
     }
 
-    /// What may be a fault, and may be meant.
+    /// Returns the report's labels and texts for the duplicate ids that may be intentional.
     pub(crate) fn notice_facts(&self) -> impl Iterator<Item = (&'static str, String)> {
-        let of_types = self.ambiguous_schemas.iter().take(1).map(|it| {
-            let fine = "That is fine for two types of keys. If they are two versions of one schema";
-            format!("{}, side by side. {fine}, each id is two keys", it.occurrence())
-        });
-        let of_spellings = self.two_spellings.iter().map(|it| {
+        let schema_notice = self.ambiguous_schemas.iter().take(1).map(|pair| {
             format!(
-                "{}. That is fine if they are different ids. If not, {}",
-                it.occurrence(),
-                it.hint
+                "{}, side by side. That is fine for two types of keys. If they are two versions of \
+                 one schema, each id is two keys",
+                pair.summarize()
             )
         });
-        of_types.chain(of_spellings).map(|text| ("check", text))
-    }
-
-    /// The fault in one line, for an answer about something else.
-    pub(crate) fn fault_summary(&self) -> Option<String> {
-        let both = self.two_encodings.first().map(|it| format!(" ({})", it.both()));
-        let told = self.headline_suffix();
-        Some(told.strip_prefix("; ")?.replacen(
-            "two ways",
-            &format!("two ways{}", both.unwrap_or_default()),
-            1,
-        ))
+        let spelling_notices = self.two_spellings.iter().map(|pair| {
+            let summary = pair.summarize();
+            format!("{summary}. That is fine if they are different ids. If not, {}", pair.hint)
+        });
+        schema_notice.chain(spelling_notices).map(|text| ("check", text))
     }
 }

@@ -1,12 +1,18 @@
-//! What the keys of a topic show together, without a partitioner. `key` looks at one key at a time.
+//! Finds how a topic's keys are serialized, by looking at all of them together.
 //!
-//! | question | where |
+//! The `key` module classifies one key at a time, which is often ambiguous: four bytes can be an
+//! `int` or text. The other keys of the topic resolve that. This stage runs before the inference,
+//! and needs no partitioner from the user.
+//!
+//! | question | module |
 //! |---|---|
-//! | which bytes of the keys are hashed | `internal_layout` |
-//! | which keys name the same entity | `duplicate_ids`, and `findings` for the answer |
-//! | which printable keys are binary numbers | `number_ranges` |
-//! | whether binary keys were decoded as text | `damaged_keys` |
-//! | whether the keys gained a prefix | `added_prefix` |
+//! | Is this an internal topic, which hashes only an inner key? | `internal_layout` |
+//! | Which different keys name the same entity? | `duplicate_ids` |
+//! | Which printable keys are really binary numbers? | `number_ranges` |
+//! | Were binary keys damaged by decoding them as text? | `damaged_keys` |
+//! | Did the keys gain a prefix at some time? | `added_prefix` |
+//!
+//! `findings` runs these checks for one topic, and turns them into result fields and report text.
 
 mod added_prefix;
 mod damaged_keys;

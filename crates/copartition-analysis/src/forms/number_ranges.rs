@@ -1,31 +1,43 @@
-//! Tells a topic's binary numbers from its text keys.
+//! Distinguishes a topic's binary numbers from its text keys.
 //!
-//! One key cannot show what it is: the `int` 1798400032 is also the text `k1h `. But the numbers around
-//! it have the same width and a similar most significant byte, and many of them are not printable.
+//! One key cannot show what it is: the `int` 1798400032 is also the text `k1h `. But the numbers
+//! around it have the same width and a similar most significant byte, and many of them are not
+//! printable.
+//!
+//! So keys are counted in *ranges*, by their width and their four most significant bits. A
+//! printable key in a range with enough unprintable keys is taken as a number.
+
+use std::cmp::Ordering;
 
 use crate::key::key_form::is_text;
 
 /// The width of the widest number, in bytes.
 const MAX_WIDTH: usize = 16;
-/// Numbers that are written without leading zeros differ in width. Only up to this width are they so
-/// dense that one is the start of another.
+
+/// The largest width at which two keys of different widths may both be numbers. Numbers without
+/// leading zero bytes vary in width, but only short ones are so dense that one is a prefix of
+/// another.
 const MAX_DENSE_WIDTH: usize = 3;
-/// A range holds numbers if at least one in this many of its keys is binary.
+
+/// A range holds numbers if at least one in this many of its keys is binary. Raising this takes
+/// more text keys for numbers, which hides duplicates among them.
 const MAX_KEYS_PER_BINARY_KEY: usize = 10;
 
 /// The ranges of values in which the keys of a topic are binary numbers.
 #[derive(Default)]
 pub(crate) struct NumberRanges {
-    /// The counts for each width, read as big-endian and as little-endian.
+    /// For each width, the histograms of the keys read as big-endian and as little-endian.
     by_width: [[Histogram; 2]; MAX_WIDTH + 1],
 }
 
 /// The keys of one width, counted by their four most significant bits.
 type Histogram = [RangeCount; 16];
 
+/// The number of distinct keys in one range.
 #[derive(Clone, Copy, Default)]
 struct RangeCount {
     keys: usize,
+    /// How many of the keys are not text.
     binary_keys: usize,
 }
 
@@ -45,19 +57,20 @@ impl NumberRanges {
             }
         }
 
-        // The end that varies more is the least significant one, which says nothing about the range.
+        // Keep only the likelier byte order. The end of the keys that varies more is the least
+        // significant one, which says nothing about the range.
         for [big_endian, little_endian] in &mut ranges.by_width {
-            match binary_range_count(big_endian).cmp(&binary_range_count(little_endian)) {
-                std::cmp::Ordering::Less => *little_endian = Histogram::default(),
-                std::cmp::Ordering::Greater => *big_endian = Histogram::default(),
-                std::cmp::Ordering::Equal => {}
+            match count_binary_ranges(big_endian).cmp(&count_binary_ranges(little_endian)) {
+                Ordering::Less => *little_endian = Histogram::default(),
+                Ordering::Greater => *big_endian = Histogram::default(),
+                Ordering::Equal => {}
             }
         }
         ranges
     }
 
-    /// Returns whether a key lies among binary numbers. `k1h ` does among the Unix seconds of 2026, and
-    /// does not among the `int`s from 1 to 100,000.
+    /// Returns whether a key lies among binary numbers. `k1h ` does among the Unix seconds of 2026,
+    /// and does not among the `int`s from 1 to 100,000.
     pub(crate) fn contains(&self, key: &[u8]) -> bool {
         let histograms = self.by_width.get(key.len()).into_iter().flatten();
         histograms
@@ -68,20 +81,23 @@ impl NumberRanges {
             })
     }
 
-    /// Returns whether a key is a binary number that reads as another number: the `short` 13362 is `42`.
+    /// Returns whether a key is a binary number that reads as another number: the `short` 13362 is
+    /// `42`.
     pub(crate) fn is_binary_number_resembling_digits(&self, key: &[u8]) -> bool {
         key.strip_prefix(b"-").unwrap_or(key).iter().all(u8::is_ascii_digit) && self.contains(key)
     }
 }
 
-/// Returns whether two keys that look like one text are two numbers. Each comes with its topic's ranges.
+/// Returns whether two keys that look like the same text are really two different binary numbers.
+/// Each key comes with the ranges of its topic.
 pub(super) fn are_numbers(keys: [(&[u8], &NumberRanges); 2]) -> bool {
-    let [one, other] = keys.map(|(key, _)| key.len());
-    (one == other || one.max(other) <= MAX_DENSE_WIDTH)
+    let [first_width, second_width] = keys.map(|(key, _)| key.len());
+    (first_width == second_width || first_width.max(second_width) <= MAX_DENSE_WIDTH)
         && keys.iter().all(|(key, ranges)| ranges.contains(key))
 }
 
-/// Returns a key's index in the histogram of each byte order. All keys of one byte are in one range.
+/// Returns a key's index in the histogram of each byte order. All keys of one byte are in one
+/// range.
 fn range_indexes(key: &[u8]) -> [usize; 2] {
     match key {
         [first, .., last] => [first, last].map(|byte| usize::from(byte >> 4)),
@@ -89,6 +105,7 @@ fn range_indexes(key: &[u8]) -> [usize; 2] {
     }
 }
 
-fn binary_range_count(histogram: &Histogram) -> usize {
+/// Returns the number of ranges that contain a binary key.
+fn count_binary_ranges(histogram: &Histogram) -> usize {
     histogram.iter().filter(|count| count.binary_keys > 0).count()
 }

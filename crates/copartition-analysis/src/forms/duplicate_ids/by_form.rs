@@ -1,0 +1,112 @@
+//! Finds entities that are written in two key forms, such as the text `42` and the `long` 42.
+//!
+//! Nearly every topic has a single form, and then no key is decoded. With several forms, a bounded
+//! sample of each form's keys goes into an [`EntityIndex`], and every key is looked up there.
+
+use std::cmp::Reverse;
+
+use hashbrown::{HashMap, HashSet};
+
+use super::entity_index::{EntityIndex, GroupedKey, MAX_GROUPS, MatchesByPair, sampling_interval};
+use super::form_classifier::FormClassifier;
+use super::group::FormGroup;
+use super::result::DuplicateIds;
+use crate::forms::number_ranges::NumberRanges;
+use crate::key::key_form::KeyForm;
+use crate::observed::ObservedTopic;
+
+/// Returns the duplicate ids for each two groups of keys that have different forms.
+/// `number_ranges` has one entry per topic.
+pub(super) fn find_form_duplicates(
+    topics: &[&ObservedTopic],
+    number_ranges: &[NumberRanges],
+) -> Vec<DuplicateIds> {
+    let classifiers: Vec<_> = topics.iter().map(|topic| FormClassifier::new(topic)).collect();
+    let Some(mut groups) = build_groups(&classifiers) else { return Vec::new() };
+    let group_indexes: HashMap<(usize, KeyForm), usize> =
+        groups.iter().map(|group| (group.topic_index, group.form)).zip(0..).collect();
+
+    let index =
+        EntityIndex::new(&mut groups, number_ranges, grouped_keys(&classifiers, &group_indexes));
+    let mut matches_by_pair = MatchesByPair::new();
+    for key in grouped_keys(&classifiers, &group_indexes) {
+        index.look_up(&groups, key, &mut matches_by_pair);
+    }
+
+    let is_in_every_topic = |group: &FormGroup| {
+        (0..topics.len()).all(|topic_index| group_indexes.contains_key(&(topic_index, group.form)))
+    };
+    let mut all_duplicates = Vec::new();
+    for (pair, matches) in matches_by_pair {
+        let (Some(indexed), Some(other)) =
+            (groups.get(pair.indexed_group), groups.get(pair.other_group))
+        else {
+            continue;
+        };
+        // A match needs both keys to be in their topics' samples, and the first key in the index.
+        let sampling_rate: f64 = [indexed, other]
+            .iter()
+            .filter_map(|group| topics.get(group.topic_index))
+            .map(|topic| topic.sampling_rate())
+            .product();
+        let scale = sampling_interval(indexed, groups.len()) as f64 / sampling_rate;
+
+        if let Some(mut duplicates) =
+            matches.into_duplicate_ids([indexed, other], pair.has_added_field(), scale)
+        {
+            duplicates.both_topics_have_both_forms =
+                is_in_every_topic(indexed) && is_in_every_topic(other);
+            all_duplicates.push(duplicates);
+        }
+    }
+
+    keep_best_per_group_pair(&mut all_duplicates);
+    all_duplicates
+}
+
+/// Returns one group per topic and form, the smallest first, or `None` if there is only one form.
+/// Only the [`MAX_GROUPS`] largest groups are kept.
+fn build_groups(classifiers: &[FormClassifier<'_>]) -> Option<Vec<FormGroup>> {
+    let mut key_counts: HashMap<(usize, KeyForm), usize> = HashMap::new();
+    for (topic_index, classifier) in classifiers.iter().enumerate() {
+        for (form, _) in classifier.classify_keys() {
+            *key_counts.entry((topic_index, form)).or_default() += 1;
+        }
+    }
+    let distinct_forms: HashSet<KeyForm> = key_counts.keys().map(|(_, form)| *form).collect();
+    if distinct_forms.len() < 2 {
+        return None;
+    }
+
+    let mut groups: Vec<FormGroup> = key_counts
+        .into_iter()
+        .map(|((topic_index, form), key_count)| FormGroup::new(topic_index, form, key_count))
+        .collect();
+    groups.sort_unstable_by_key(|group| (group.key_count, group.topic_index, group.form));
+    groups.drain(..groups.len().saturating_sub(MAX_GROUPS));
+    Some(groups)
+}
+
+/// Returns every key of every topic that belongs to a group. `group_indexes` maps a topic's index
+/// and a form to the group's index.
+fn grouped_keys<'a>(
+    classifiers: &[FormClassifier<'a>],
+    group_indexes: &HashMap<(usize, KeyForm), usize>,
+) -> impl Iterator<Item = GroupedKey<'a>> {
+    classifiers.iter().enumerate().flat_map(move |(topic_index, classifier)| {
+        classifier.classify_keys().filter_map(move |(form, key)| {
+            let group_index = *group_indexes.get(&(topic_index, form))?;
+            Some(GroupedKey { group_index, key })
+        })
+    })
+}
+
+/// Sorts by the number of ids, descending, and keeps the first entry for each pair of groups. Two
+/// groups can match in several ways, such as with different added fields, but only one is right.
+fn keep_best_per_group_pair(all_duplicates: &mut Vec<DuplicateIds>) {
+    all_duplicates.sort_by_key(|duplicates| Reverse(duplicates.id_count));
+    let mut reported = HashSet::new();
+    all_duplicates.retain(|duplicates| {
+        reported.insert(duplicates.groups.each_ref().map(|group| (group.topic_index, group.form)))
+    });
+}

@@ -1,0 +1,231 @@
+//! An index from entities to keys, for matching the keys of different forms.
+//!
+//! Each key is decoded into the entities that it may name. The text `42` and the `long` 42 both
+//! give the entity 42, so looking up one key finds the other. A key also gives the entities that it
+//! would have named without one of its fields, which finds a schema that gained a field.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::group::{FormGroup, MAX_INDEXED_KEYS, ObservedKey};
+use super::matches::MatchCounter;
+use crate::forms::number_ranges::{NumberRanges, are_numbers};
+use crate::key::entity::{Entity, EntityCandidates, MAX_KEY_FIELDS};
+use crate::key::key_form::{KeyBody, is_text};
+
+/// The most groups that are compared, which is also the number of bits in a [`GroupSet`]. Keys with
+/// more forms, such as JSON objects whose field names are ids, do not come from a few producers.
+pub(super) const MAX_GROUPS: usize = 64;
+
+/// The most payload lengths that are tried as the length before a field was added, shortest first.
+const MAX_PAYLOAD_LENGTHS: usize = 16;
+
+/// The value of [`GroupPair::added_field`] if the keys match as they are.
+const NO_ADDED_FIELD: usize = 0;
+
+/// A set of groups, in which bit `i` stands for group `i`.
+type GroupSet = u64;
+
+/// A key, and the index of its [`FormGroup`].
+#[derive(Clone, Copy)]
+pub(super) struct GroupedKey<'a> {
+    pub(super) group_index: usize,
+    pub(super) key: ObservedKey<'a>,
+}
+
+/// Two groups, and the way in which their keys match.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct GroupPair {
+    /// The group whose keys were found in the index.
+    pub(super) indexed_group: usize,
+    /// The group whose keys were looked up.
+    pub(super) other_group: usize,
+    /// The position, from 1, of the field that only `other_group` has, or [`NO_ADDED_FIELD`].
+    added_field: usize,
+}
+
+impl GroupPair {
+    pub(super) const fn has_added_field(self) -> bool {
+        self.added_field != NO_ADDED_FIELD
+    }
+}
+
+/// The matches that the lookups have found so far.
+pub(super) type MatchesByPair = BTreeMap<GroupPair, MatchCounter>;
+
+/// Returns n, such that every n-th key of the group is indexed. Each of the `group_count` groups
+/// gets an equal share of [`MAX_INDEXED_KEYS`].
+pub(super) fn sampling_interval(group: &FormGroup, group_count: usize) -> usize {
+    group.key_count.div_ceil(MAX_INDEXED_KEYS / group_count).max(1)
+}
+
+/// A sample of each group's keys, searchable by the entities that they may name.
+pub(super) struct EntityIndex<'a> {
+    keys: Vec<GroupedKey<'a>>,
+    /// Each entity with the index of its key in `keys`, sorted by the entity's digest.
+    entities: Vec<(Entity, usize)>,
+    /// The distinct lengths of the indexed payloads that follow a schema id, ascending.
+    payload_lengths: Vec<usize>,
+    /// The ranges of binary numbers in each topic.
+    number_ranges: &'a [NumberRanges],
+}
+
+/// One side of a possible match: a key, its group, and the entity that it was decoded into.
+#[derive(Clone, Copy)]
+struct DecodedKey<'a> {
+    bytes: &'a [u8],
+    group: &'a FormGroup,
+    entity: &'a Entity,
+}
+
+impl<'a> EntityIndex<'a> {
+    /// Indexes a sample of `all_keys`. In the same pass, adds every key's records to its group.
+    pub(super) fn new(
+        groups: &mut [FormGroup],
+        number_ranges: &'a [NumberRanges],
+        all_keys: impl Iterator<Item = GroupedKey<'a>>,
+    ) -> Self {
+        let group_count = groups.len();
+        let mut visited_by_group = vec![0_usize; group_count];
+        let mut keys = Vec::new();
+        let mut entities = Vec::new();
+        let mut payload_lengths = BTreeSet::new();
+        for GroupedKey { group_index, key } in all_keys {
+            let (Some(group), Some(visited)) =
+                (groups.get_mut(group_index), visited_by_group.get_mut(group_index))
+            else {
+                continue;
+            };
+            group.add_records(key);
+
+            if visited.is_multiple_of(sampling_interval(group, group_count)) {
+                let candidates = EntityCandidates::from_key(key.bytes, group.form, &[]);
+                entities.extend(candidates.current.into_iter().map(|entity| (entity, keys.len())));
+                keys.push(GroupedKey { group_index, key });
+                if group.form.schema_prefix.is_some() {
+                    payload_lengths.insert(group.form.payload(key.bytes).len());
+                }
+            }
+            *visited += 1;
+        }
+
+        entities.sort_unstable();
+        let payload_lengths = payload_lengths.into_iter().take(MAX_PAYLOAD_LENGTHS).collect();
+        Self { keys, entities, payload_lengths, number_ranges }
+    }
+
+    /// Finds the indexed keys that name the same entity as `query`, and counts them in `matches`.
+    ///
+    /// For each position of an added field, the key matches at most one key of each other group. A
+    /// group that matches without an added field is not tried with one.
+    pub(super) fn look_up(
+        &self,
+        groups: &[FormGroup],
+        query: GroupedKey<'_>,
+        matches: &mut MatchesByPair,
+    ) {
+        let GroupedKey { group_index, key } = query;
+        let Some(group) = groups.get(group_index) else { return };
+        let EntityCandidates { current, before_added_field } =
+            EntityCandidates::from_key(key.bytes, group.form, &self.payload_lengths);
+        let interpretations =
+            current.into_iter().map(|entity| (NO_ADDED_FIELD, entity)).chain(before_added_field);
+
+        let mut matched_groups_by_field: [GroupSet; MAX_KEY_FIELDS + 1] = [0; MAX_KEY_FIELDS + 1];
+        for (added_field, entity) in interpretations {
+            let matched_directly = matched_groups_by_field[NO_ADDED_FIELD];
+            let Some(matched_groups) = matched_groups_by_field.get_mut(added_field) else {
+                continue;
+            };
+            let decoded_query = DecodedKey { bytes: key.bytes, group, entity: &entity };
+
+            for (hit_entity, hit_index) in self.entries_with_digest(entity.digest) {
+                let Some(hit) = self.keys.get(*hit_index) else { continue };
+                let Some(hit_group) = groups.get(hit.group_index) else { continue };
+                let decoded_hit =
+                    DecodedKey { bytes: hit.key.bytes, group: hit_group, entity: hit_entity };
+                let group_bit: GroupSet = 1 << hit.group_index;
+                let is_already_matched = (matched_directly | *matched_groups) & group_bit != 0;
+                if is_already_matched || !self.is_same_entity(decoded_hit, decoded_query) {
+                    continue;
+                }
+                *matched_groups |= group_bit;
+
+                // A direct match is found from both of its keys, and must count once. It counts
+                // when the hit is in the smaller group, which has the lower index and the denser
+                // sample.
+                let pair = GroupPair {
+                    indexed_group: hit.group_index,
+                    other_group: group_index,
+                    added_field,
+                };
+                if pair.has_added_field() || hit.group_index < group_index {
+                    matches.entry(pair).or_default().add(
+                        *hit_index,
+                        [hit.key, key],
+                        entity.is_distinctive,
+                    );
+                }
+            }
+        }
+    }
+
+    /// Returns up to [`MAX_GROUPS`] entries of `entities` that have this digest.
+    fn entries_with_digest(&self, digest: u64) -> impl Iterator<Item = &(Entity, usize)> {
+        let start = self.entities.partition_point(|(entity, _)| entity.digest < digest);
+        let entries = self.entities.iter().skip(start).take(MAX_GROUPS);
+        entries.take_while(move |(entity, _)| entity.digest == digest)
+    }
+
+    /// Returns whether two keys whose entities have the same digest are one entity in two forms.
+    ///
+    /// The text `42` and the `long` 42 are. Within one topic, `{"order":1}` and `{"user":1}` are
+    /// not.
+    fn is_same_entity(&self, hit: DecodedKey<'_>, query: DecodedKey<'_>) -> bool {
+        if hit.group.form == query.group.form || hit.bytes == query.bytes {
+            return false;
+        }
+        // Types are compared only within a topic. Two topics have different types anyway, and a
+        // join compares their values.
+        let is_same_topic = hit.group.topic_index == query.group.topic_index;
+        if is_same_topic
+            && (is_unreliable_guess(hit, query) || query.entity.is_different_type(hit.entity))
+        {
+            return false;
+        }
+        !self.is_binary_number_misread_as_text(hit, query)
+    }
+
+    /// Returns whether two keys match only because a binary number was decoded as text.
+    fn is_binary_number_misread_as_text(&self, hit: DecodedKey<'_>, query: DecodedKey<'_>) -> bool {
+        let (Some(hit_ranges), Some(query_ranges)) = (
+            self.number_ranges.get(hit.group.topic_index),
+            self.number_ranges.get(query.group.topic_index),
+        ) else {
+            return false;
+        };
+        if hit.group.topic_index != query.group.topic_index
+            && (hit_ranges.is_binary_number_resembling_digits(hit.bytes)
+                || query_ranges.is_binary_number_resembling_digits(query.bytes))
+        {
+            return true;
+        }
+        // Two `int`s whose bytes read as `[1 ]` and `[ 1]` are not the same JSON array.
+        is_text(hit.bytes)
+            && is_text(query.bytes)
+            && are_numbers([(hit.bytes, hit_ranges), (query.bytes, query_ranges)])
+    }
+}
+
+/// Returns whether two binary payloads with schema ids match only through a guess at a short value.
+///
+/// Without the schema, two small fields look like one nullable field. So such payloads must be
+/// equal as bytes, unless the value is distinctive.
+fn is_unreliable_guess(hit: DecodedKey<'_>, query: DecodedKey<'_>) -> bool {
+    let is_binary_payload = |key: DecodedKey<'_>| {
+        key.group.form.schema_prefix.is_some() && key.group.form.body == KeyBody::Binary
+    };
+    is_binary_payload(hit)
+        && is_binary_payload(query)
+        && (query.entity.is_guess || hit.entity.is_guess)
+        && !query.entity.is_distinctive
+}

@@ -1,0 +1,54 @@
+//! Finds *duplicate ids*: entities that occur under two different keys, in one topic or in two.
+//!
+//! Kafka compares keys as bytes. If customer 42 is written both as the text `42` and as a `long`,
+//! joins, ordering and compaction treat it as two customers. The keys can differ in two ways:
+//!
+//! | the keys have two | for example | searched by |
+//! |---|---|---|
+//! | **forms** (serializers or schemas) | text and `long`; schema ids 7 and 8 | `by_form` |
+//! | **spellings** (variants within a form) | with and without a trailing space | `by_spelling` |
+//!
+//! Both searches divide the keys into groups (`group`) and count the matches between two groups
+//! (`matches`). Each pair of groups with enough matches becomes a [`DuplicateIds`] (`result`),
+//! which `wording` describes for reports.
+
+mod by_form;
+mod by_spelling;
+mod entity_index;
+mod form_classifier;
+mod group;
+mod matches;
+mod result;
+mod wording;
+
+use std::cmp::Reverse;
+
+use hashbrown::HashSet;
+
+use self::by_form::find_form_duplicates;
+use self::by_spelling::find_spelling_duplicates;
+pub(crate) use self::group::FormGroup;
+pub(crate) use self::result::DuplicateIds;
+use super::number_ranges::NumberRanges;
+use crate::observed::ObservedTopic;
+
+/// Finds the duplicate ids within each topic and between the topics. The pair of groups with the
+/// most ids comes first.
+pub(crate) fn find_duplicate_ids(topics: &[&ObservedTopic]) -> Vec<DuplicateIds> {
+    let number_ranges: Vec<NumberRanges> = topics
+        .iter()
+        .map(|topic| NumberRanges::from_keys(topic.unsorted_keys().map(|(key, _)| key)))
+        .collect();
+    let mut all_duplicates = find_form_duplicates(topics, &number_ranges);
+    all_duplicates.extend(find_spelling_duplicates(topics, &number_ranges));
+    all_duplicates.sort_by_key(|duplicates| Reverse(duplicates.id_count));
+
+    // The same two keys can have two explanations: a digit followed by a NUL is also UTF-16. Only
+    // the explanation that covers more ids is kept.
+    let mut reported = HashSet::new();
+    all_duplicates.retain(|duplicates| {
+        let topic_indexes = duplicates.groups.each_ref().map(|group| group.topic_index);
+        reported.insert((topic_indexes, duplicates.examples.clone()))
+    });
+    all_duplicates
+}

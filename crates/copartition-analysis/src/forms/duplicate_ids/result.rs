@@ -1,0 +1,66 @@
+//! The result of the search for duplicate ids: two groups of keys, and the entities that they
+//! share.
+
+use super::group::FormGroup;
+use crate::key::key_form::{KeyBody, KeyForm};
+use crate::key::spelling::Spelling;
+
+/// The entities that have a key in each of two groups.
+#[derive(Clone, Debug)]
+pub(crate) struct DuplicateIds {
+    /// The two groups, ordered by topic, and then the older group first.
+    pub(crate) groups: [FormGroup; 2],
+    /// One entity's key in each group.
+    pub(crate) examples: [Vec<u8>; 2],
+    /// The number of entities.
+    pub(crate) id_count: usize,
+    /// The number of entities whose records are on more than one partition.
+    pub(crate) split_id_count: usize,
+    /// The number of entities that have a tombstone under one key, but still exist under the other.
+    pub(crate) ineffective_tombstone_count: usize,
+    /// Whether the counts are estimated from a sample.
+    pub(crate) is_estimate: bool,
+    /// Whether one form has one more field than the other.
+    pub(super) has_added_field: bool,
+    /// Whether the keys may equally be the ids of two types, such as customer 1 and order 1.
+    pub(crate) may_be_different_types: bool,
+    /// Whether every topic has both forms. If no single topic has duplicates, the forms are then
+    /// two types of keys.
+    pub(crate) both_topics_have_both_forms: bool,
+}
+
+impl DuplicateIds {
+    /// Returns the spelling in which the keys differ, or `None` if they differ in their form.
+    pub(super) fn spelling(&self) -> Option<&'static Spelling> {
+        self.groups.iter().find_map(|group| group.spelling)
+    }
+
+    /// Returns whether the keys differ in a way that may distinguish two ids, such as letter case.
+    pub(crate) fn may_be_intentional(&self) -> bool {
+        self.spelling().is_some_and(|spelling| spelling.looks_intentional.is_some())
+    }
+
+    /// Returns whether `other` has the same spelling difference, or the same two forms.
+    pub(crate) fn has_same_forms(&self, other: &Self) -> bool {
+        let own_spelling = self.spelling().map(|spelling| spelling.name);
+        let other_spelling = other.spelling().map(|spelling| spelling.name);
+        if own_spelling.is_some() || other_spelling.is_some() {
+            return own_spelling == other_spelling;
+        }
+        let is_in_other = |form| other.groups.iter().any(|group| group.form == form);
+        self.groups.iter().all(|group| is_in_other(group.form))
+    }
+
+    /// Returns whether the keys differ in their schema, as opposed to their serializer.
+    pub(super) fn has_two_schemas(&self) -> bool {
+        let [first, second] = self.groups.each_ref().map(|group| group.form);
+        let has_two_schema_ids = first
+            .schema_prefix
+            .zip(second.schema_prefix)
+            .is_some_and(|(left, right)| left != right && left.format() == right.format());
+        let is_envelope = |form: KeyForm| matches!(form.body, KeyBody::Envelope(_));
+        let has_two_envelopes =
+            is_envelope(first) && is_envelope(second) && first.body != second.body;
+        self.has_added_field || has_two_schema_ids || has_two_envelopes
+    }
+}

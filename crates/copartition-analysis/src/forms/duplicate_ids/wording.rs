@@ -1,0 +1,64 @@
+//! Describes duplicate ids for results and reports: how each group is written, and how to fix it.
+
+use super::group::FormGroup;
+use super::result::DuplicateIds;
+use crate::key::spelling::{SPELLINGS, has_upper_uuid};
+
+impl DuplicateIds {
+    /// Describes how each of the two groups is written, such as `with schema id 7`.
+    pub(crate) fn describe_forms(&self) -> [String; 2] {
+        let [first, second] = &self.groups;
+        let [first_key, second_key] = &self.examples;
+        [
+            first.describe_difference(second, [first_key, second_key]),
+            second.describe_difference(first, [second_key, first_key]),
+        ]
+    }
+
+    /// Returns the suggested fix that makes all producers write the same keys.
+    pub(crate) fn hint(&self) -> &'static str {
+        match self.spelling() {
+            Some(spelling) => spelling.hint,
+            None if self.has_two_schemas() => {
+                "use one key schema in all producers, and never change it. With a registry, set \
+                 auto.register.schemas=false"
+            }
+            None => "use the same key serializer, with the same settings, in all producers",
+        }
+    }
+}
+
+impl FormGroup {
+    /// Returns the `encoding` that a result reports for `key`, which is one of this group's keys.
+    pub(crate) fn encoding_name(&self, key: &[u8]) -> &'static str {
+        let [upper_case_uuid, ..] = &SPELLINGS;
+        match (self.form.name(), self.spelling) {
+            ("text" | "uuid-bytes" | "int" | "long", Some(spelling)) => spelling.name,
+            ("text", None) if has_upper_uuid(key) => upper_case_uuid.name,
+            (form_name, _) => form_name,
+        }
+    }
+
+    /// Describes what distinguishes this group from `other`. `examples` has one entity's key in
+    /// this group, and then its key in `other`.
+    fn describe_difference(&self, other: &Self, examples: [&[u8]; 2]) -> String {
+        let [own_key, _] = examples;
+        match (self.spelling, other.spelling) {
+            (Some(spelling), other_spelling) => {
+                // If both groups have the spelling, they are two variants of it.
+                if other_spelling.is_some()
+                    && let Some(describe_variant) = spelling.describe_variant
+                {
+                    return describe_variant(own_key);
+                }
+                let [with_spelling, _] = spelling.descriptions;
+                with_spelling.into()
+            }
+            (None, Some(spelling)) => {
+                let [_, without_spelling] = spelling.descriptions;
+                without_spelling.into()
+            }
+            (None, None) => self.form.describe_difference(other.form, examples),
+        }
+    }
+}
