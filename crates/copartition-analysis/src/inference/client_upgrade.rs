@@ -1,16 +1,30 @@
-//! Finds a client whose own upgrade explains why two rules wrote a topic.
+//! Finds a client whose upgrade explains why two rules wrote a topic.
+//!
+//! Some clients changed their default partitioner between versions. A topic with both of those
+//! rules may then have a single application whose instances run different versions.
 
 use std::sync::LazyLock;
 
 use copartition::{CLIENTS, Client, Partitioner, Rule};
 use serde::Serialize;
 
-use super::Part;
+use super::component::Part;
 use crate::answer::as_json;
 use crate::clients::clients_using;
 use crate::key::HashedForm;
 
-/// A client that changed its default from one rule of the topic to another.
+/// The upgrades that [`Upgrade::find`] considers. They are cached because `scan` needs them for
+/// each topic, and searching the client catalog takes longer than analyzing a topic.
+static PLAUSIBLE_UPGRADES: LazyLock<Vec<Upgrade>> = LazyLock::new(|| {
+    CLIENTS
+        .iter()
+        .filter(|client| client.default)
+        .filter_map(Upgrade::from_new_default)
+        .filter(Upgrade::is_plausible)
+        .collect()
+});
+
+/// A client that changed its default from one of the topic's rules to another.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Upgrade {
@@ -29,21 +43,21 @@ pub struct Upgrade {
 }
 
 impl Upgrade {
-    /// Finds an upgrade that explains two of the parts.
-    pub(super) fn find(parts: &[Part]) -> Option<Self> {
-        // `scan` asks for each topic, and going through the catalogue takes longer than judging one.
-        static LIKELY: LazyLock<Vec<Upgrade>> = LazyLock::new(|| {
-            let upgrades = CLIENTS.iter().filter(|row| row.default).filter_map(Upgrade::to);
-            upgrades.filter(Upgrade::is_likely).collect()
-        });
-        let found = LIKELY.iter().find(|upgrade| {
-            let mut olds = parts_of(upgrade.old_rule, parts);
-            olds.any(|old| parts_of(upgrade.new_rule, parts).any(|new| may_follow(old, new)))
-        });
-        found.cloned()
+    /// Finds an upgrade whose old and new rules are two of the components, in a possible order.
+    pub(super) fn find(components: &[Part]) -> Option<Self> {
+        let with_rule = |rule: &'static Rule| {
+            components.iter().filter(move |component| {
+                component.hashed_form == HashedForm::WholeKey && component.has_rule(rule)
+            })
+        };
+        let fits = |upgrade: &&Self| {
+            with_rule(upgrade.old_rule)
+                .any(|old| with_rule(upgrade.new_rule).any(|new| may_precede(old, new)))
+        };
+        PLAUSIBLE_UPGRADES.iter().find(fits).cloned()
     }
 
-    /// Returns what to tell a reader, as a name and a value.
+    /// Returns the label and the text that describe the upgrade in a report.
     pub(crate) fn to_fact(&self) -> (&'static str, String) {
         let Self { client, version, old_rule, new_rule } = self;
         let text = format!(
@@ -55,30 +69,27 @@ impl Upgrade {
         ("upgrade", text)
     }
 
-    /// The upgrade that leads to a default, if it changes the rule.
-    fn to(new: &'static Client) -> Option<Self> {
-        let rule = |row: &Client| row.partitioner().and_then(Partitioner::rule);
-        let (old_rule, new_rule) = (rule(new.earlier_default()?)?, rule(new)?);
-        let upgrade = Self { client: new.name, version: new.since?, old_rule, new_rule };
-        (old_rule.name() != new_rule.name()).then_some(upgrade)
+    /// Returns the upgrade that introduced a client's default, or `None` if it kept the rule.
+    fn from_new_default(client: &'static Client) -> Option<Self> {
+        let rule_of = |client: &Client| client.partitioner().and_then(Partitioner::rule);
+        let old_rule = rule_of(client.earlier_default()?)?;
+        let new_rule = rule_of(client)?;
+        if old_rule.name() == new_rule.name() {
+            return None;
+        }
+        Some(Self { client: client.name, version: client.since?, old_rule, new_rule })
     }
 
-    /// Where more common clients have both rules, two producers are the better guess.
-    fn is_likely(&self) -> bool {
-        let commonest = |rule| clients_using(rule).first().map(|row| row.name);
-        [self.old_rule, self.new_rule].map(commonest).contains(&Some(self.client))
+    /// Returns whether this client is the most common user of at least one of the two rules. If
+    /// more common clients use both rules, two different producers are the likelier explanation.
+    fn is_plausible(&self) -> bool {
+        let most_common_client = |rule| clients_using(rule).first().map(|client| client.name);
+        [self.old_rule, self.new_rule].map(most_common_client).contains(&Some(self.client))
     }
 }
 
-fn parts_of<'a>(rule: &'static Rule, parts: &'a [Part]) -> impl Iterator<Item = &'a Part> {
-    parts.iter().filter(|part| {
-        part.hashed_form == HashedForm::WholeKey
-            && part.candidates.first().is_some_and(|first| first.rule.name() == rule.name())
-    })
-}
-
-/// Whether the times allow that one part is the older: it neither started later nor stopped later.
-fn may_follow(old: &Part, new: &Part) -> bool {
-    let end = |part: &Part| part.until.unwrap_or(i64::MAX);
+/// Returns whether `old` can be the older component: it neither began nor ended later than `new`.
+fn may_precede(old: &Part, new: &Part) -> bool {
+    let end = |component: &Part| component.until.unwrap_or(i64::MAX);
     old.since <= new.since && end(old) <= end(new)
 }

@@ -1,34 +1,42 @@
+//! Finds when a topic's partition count changed, as a pair of offsets on each partition.
+//!
+//! A change shows as two components with the same rule and different partition counts. Only records
+//! that fit exactly one of the two counts can locate it. `growth` later discards doubtful changes.
+
 use std::collections::BTreeMap;
 
 use copartition::PartitionCount;
 use serde::Serialize;
 
 use super::hypothesis::Hypothesis;
-use super::mixture_weights::Fits;
-use super::{LogPosition, Pair, explains};
+use super::log_spans::LogPosition;
+use super::mixture_weights::Memberships;
+use super::observation::Observation;
 use crate::answer::as_json;
 
-/// A change to a greater partition count: partitions were added, or the records were copied from a topic
-/// with fewer partitions.
+/// An increase of the partition count: partitions were added, or the records were copied from a
+/// topic with fewer partitions.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct CountChange {
-    /// The count before.
+    /// The partition count before the change.
     #[serde(serialize_with = "as_json::count")]
     #[cfg_attr(feature = "schema", schemars(with = "u32"))]
     pub from: PartitionCount,
-    /// The count after.
+    /// The partition count after the change.
     #[serde(serialize_with = "as_json::count")]
     #[cfg_attr(feature = "schema", schemars(with = "u32"))]
     pub to: PartitionCount,
-    /// Between which records the change is on each partition; empty without offsets.
+    /// The records just before and after the change on each partition; empty if the input has no
+    /// offsets.
     pub bounds: Vec<CountBound>,
 }
 
-/// Between which records of a partition the count changed.
+/// The two records of one partition between which the partition count changed.
 ///
-/// Offsets decide, since producers set the timestamps. A producer uses the old count until it reads the
-/// topic's metadata again. So the last record with the old count can come after the first with the new one.
+/// Records are ordered by offset, because producers set the timestamps. A producer uses the old
+/// count until it refreshes its metadata, so the last record with the old count can come after the
+/// first record with the new count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct CountBound {
@@ -40,55 +48,69 @@ pub struct CountBound {
     pub first_after: Option<LogPosition>,
 }
 
-/// Finds the changes between the counts of the first part's rule, up to the topic's count today.
-pub(super) fn changes(
-    parts: &[Hypothesis],
-    fits: &Fits,
-    pairs: &[&Pair<'_>],
-    n: PartitionCount,
+/// Returns the changes between the partition counts that the first component's rule was used with,
+/// in ascending order and up to `topic_count`.
+pub(super) fn find_count_changes(
+    components: &[Hypothesis],
+    memberships: &Memberships,
+    observations: &[&Observation<'_>],
+    topic_count: PartitionCount,
 ) -> Vec<CountChange> {
-    let Some(first) = parts.first() else { return Vec::new() };
-    let is_same =
-        |part: &Hypothesis| (part.rule.name(), part.form) == (first.rule.name(), first.form);
-    let mut counts: Vec<PartitionCount> =
-        parts.iter().filter(|part| is_same(part)).map(|part| part.count).collect();
-    counts.push(n);
+    let Some(first) = components.first() else { return Vec::new() };
+    let has_first_rule = |component: &Hypothesis| {
+        component.rule.name() == first.rule.name() && component.form == first.form
+    };
+    let index_with_count = |count| {
+        components
+            .iter()
+            .position(|component| has_first_rule(component) && component.partition_count == count)
+    };
+
+    let mut counts: Vec<PartitionCount> = components
+        .iter()
+        .filter(|component| has_first_rule(component))
+        .map(|component| component.partition_count)
+        .chain([topic_count])
+        .collect();
     counts.sort_unstable();
     counts.dedup();
-    let place = |count| parts.iter().position(|part| is_same(part) && part.count == count);
-    let change = |counts: &[PartitionCount]| {
-        let &[from, to] = counts else { return None };
-        let [before, after] = [from, to].map(|count| Hypothesis { count, ..*first });
-        let of_both: Vec<usize> = [from, to].into_iter().filter_map(place).collect();
-        let bounds = bounds(&before, &after, fits.among(&of_both, pairs));
-        Some(CountChange { from, to, bounds })
-    };
-    counts.windows(2).filter_map(change).collect()
+
+    let mut changes = Vec::new();
+    for (&from, &to) in counts.iter().zip(counts.iter().skip(1)) {
+        let indexes: Vec<usize> = [from, to].into_iter().filter_map(index_with_count).collect();
+        let exclusive = memberships.exclusive_to(&indexes, observations);
+        let bounds = find_bounds(&first.with_count(from), &first.with_count(to), exclusive);
+        changes.push(CountChange { from, to, bounds });
+    }
+    changes
 }
 
-fn bounds<'a, 'b: 'a>(
-    before: &Hypothesis,
-    after: &Hypothesis,
-    pairs: impl Iterator<Item = &'a Pair<'b>>,
+/// Returns, for each partition, the last record that only `old` explains and the first record that
+/// only `new` explains.
+fn find_bounds<'a, 'key: 'a>(
+    old: &Hypothesis,
+    new: &Hypothesis,
+    observations: impl Iterator<Item = &'a Observation<'key>>,
 ) -> Vec<CountBound> {
     let mut bounds: BTreeMap<u32, CountBound> = BTreeMap::new();
-    for pair in pairs {
-        let is_before = explains(before, pair);
-        if is_before == explains(after, pair) {
+    for observation in observations {
+        let fits_old = old.explains(observation);
+        if fits_old == new.explains(observation) {
             continue;
         }
-        for seen in pair.seen.iter().filter(|seen| seen.first().offset.is_some()) {
-            let partition = pair.partition;
-            let unknown = CountBound { partition, last_before: None, first_after: None };
-            let bound = bounds.entry(partition).or_insert(unknown);
-            if is_before {
-                let last = seen.last();
-                let last = bound.last_before.map_or(last.into(), |before| before.later(last));
-                bound.last_before = Some(last);
+
+        let partition = observation.partition;
+        for occurrence in &observation.occurrences {
+            let (first, last) = (occurrence.first(), occurrence.last());
+            if first.offset.is_none() {
+                continue;
+            }
+            let empty_bound = CountBound { partition, last_before: None, first_after: None };
+            let bound = bounds.entry(partition).or_insert(empty_bound);
+            if fits_old {
+                bound.last_before = Some(bound.last_before.unwrap_or(last.into()).later(last));
             } else {
-                let first = seen.first();
-                let first = bound.first_after.map_or(first.into(), |after| after.earlier(first));
-                bound.first_after = Some(first);
+                bound.first_after = Some(bound.first_after.unwrap_or(first.into()).earlier(first));
             }
         }
     }

@@ -1,218 +1,328 @@
-//! Partitioners that people write themselves instead of using a client's.
+//! Recognizes partitioning formulas that people write themselves instead of using a client's.
+//!
+//! Three families are tested:
+//!
+//! - a number derived from the key, modulo the partition count, such as `user-17` on partition
+//!   `17 % 6`;
+//! - a textbook hash of the whole key, from `custom_hash`;
+//! - a client's default rule applied to a part of the key, from `key_part`.
+//!
+//! A formula must explain every observation, so one misplaced key rejects it. The exception is
+//! [`ByHand::find_rival_hash`].
 
 use std::collections::HashSet;
 
 use copartition::{PartitionCount, Rule, Usage};
 use serde::Serialize;
 
-use super::custom_hash::{self, HomemadeHash};
-use super::hypothesis::{Hypothesis, bytes_in};
-use super::key_part::KeyPart;
-use super::{MAX_CHANCE_OF_A_RARE_ONE, Pair, explains, partitioner_name_for_rule, significance};
+use super::custom_hash::{CustomHash, TESTED_HASH_VARIANTS};
+use super::hypothesis::Hypothesis;
+use super::key_part::CustomKeyPart;
+use super::observation::{ByteSet, Observation, keys_with_partitions};
+use super::p_value_limits::MAX_RARE_P_VALUE;
+use super::significance::exact_fit_p_value;
 use crate::clients::ranked_rules;
 
-/// Leads to `split-keys`, which needs no partitioner.
+/// The text that introduces a `split-keys` command, which needs no partitioner name.
 pub(crate) const UNNAMED_FORMULA_HINT: &str =
     "-P has no name for this formula. To check that each key stays on one partition";
 
-/// A formula that no client uses and that gives the right partitions.
+/// A custom formula that gives the observed partitions, and that no known client uses.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ByHand {
-    /// What the formula uses of the key: number, last_number, first_number, digits, byte_sum, byte_xor,
-    /// first_byte, last_byte, length, hash or part.
+    /// What the formula takes from the key: number, last_number, first_number, digits, byte_sum,
+    /// byte_xor, first_byte, last_byte, length, hash or part.
     pub of: &'static str,
     /// The formula in words, such as `the number in the key % 6`.
     pub formula: String,
     /// The client's rule that the formula uses; null if it uses none.
     pub rule: Option<&'static str>,
-    /// The formula's name, such as `java+before=:`, if it is the topic's only partitioner; otherwise null.
+    /// The formula's partitioner name, such as `java+before=:`, if it is the topic's only
+    /// partitioner; otherwise null.
     pub partitioner: Option<&'static str>,
 }
 
+/// A formula that explains every observation, and the probability that it does so by chance.
+pub(super) struct FormulaFit {
+    pub(super) formula: ByHand,
+    pub(super) p_value: f64,
+}
+
 impl ByHand {
-    /// Describes a rule over a part of the key. It is in `parts` too, but programs also read it here.
-    pub(crate) fn from_key_part_rule(rule: &'static Rule) -> Option<Self> {
-        let (whole, _) = rule.name().split_once('+')?;
-        let formula = format!("{whole} of {}", KeyPart::Named(rule.key_part()?).words());
-        Some(Self {
-            of: "part",
-            formula,
-            rule: Some(whole),
-            partitioner: Some(partitioner_name_for_rule(rule)),
-        })
+    /// Finds a formula that explains every observation with a significant p-value.
+    pub(super) fn find(
+        observations: &[&Observation<'_>],
+        partition_count: PartitionCount,
+    ) -> Option<FormulaFit> {
+        find_whole_key_formulas(observations, partition_count)
+            .find(|fit| fit.p_value <= MAX_RARE_P_VALUE)
+            .or_else(|| find_key_part_formula(observations, partition_count))
     }
 
-    /// Finds a formula that gives the same partitions for these keys as a client's rule that fits.
-    pub(super) fn in_place_of_a_client(pairs: &[&Pair<'_>], n: PartitionCount) -> Option<Self> {
-        let found = formulas(pairs, n).next().or_else(|| Self::find_part(pairs, n));
-        found.map(|(found, _)| found)
-    }
-
-    /// Finds a formula that gives every partition, with its chance of coincidence.
-    pub(super) fn find(pairs: &[&Pair<'_>], n: PartitionCount) -> Option<(Self, f64)> {
-        let found = formulas(pairs, n).find(|(_, chance)| *chance <= MAX_CHANCE_OF_A_RARE_ONE);
-        found.or_else(|| Self::find_part(pairs, n))
-    }
-
-    /// Finds a formula that fits as well as a client that hashes other bytes than the key's own. With 4, 8
-    /// or 16 partitions, different text around a key may leave its CRC-32 on the same partition.
-    pub(super) fn in_place_of_other_bytes(
-        &Hypothesis { rule, count, form }: &Hypothesis,
-        pairs: &[&Pair<'_>],
+    /// Finds a formula that explains the same keys as a client's rule that fits them all.
+    ///
+    /// A formula over the whole key need not be significant here, because it is only reported as an
+    /// alternative to the client.
+    pub(super) fn find_equivalent(
+        observations: &[&Observation<'_>],
+        partition_count: PartitionCount,
     ) -> Option<Self> {
-        let is_found = |byte: u8| {
-            let before = |key| Some([[byte].as_slice(), &form.hashed_bytes(key)?].concat());
-            let behind = |key| Some([key, [byte].as_slice()].concat());
-            let places = |bytes: Option<Vec<u8>>, pair: &Pair<'_>| {
-                bytes.is_some_and(|bytes| rule.partition(&bytes, count) == pair.partition)
-            };
-            pairs.iter().all(|pair| places(before(pair.key), pair))
-                || pairs.iter().all(|pair| places(behind(pair.key), pair))
+        find_whole_key_formulas(observations, partition_count)
+            .next()
+            .or_else(|| find_key_part_formula(observations, partition_count))
+            .map(|fit| fit.formula)
+    }
+
+    /// Finds an alternative to a hypothesis that hashes bytes other than the whole key: the same
+    /// rule with some other text around the key.
+    ///
+    /// With 4, 8 or 16 partitions, different text around a key may leave its CRC-32 on the same
+    /// partition. This is detected by trying each possible byte as a prefix and as a suffix.
+    pub(super) fn find_affixed_key(
+        hypothesis: &Hypothesis,
+        observations: &[&Observation<'_>],
+    ) -> Option<Self> {
+        let Hypothesis { rule, form, partition_count } = *hypothesis;
+        let fits_with_prefix = |byte: u8| {
+            observations.iter().all(|observation| {
+                form.hashed_bytes(observation.key).is_some_and(|hashed| {
+                    let prefixed = [[byte].as_slice(), &hashed].concat();
+                    rule.partition(&prefixed, partition_count) == observation.partition
+                })
+            })
         };
-        (0..=u8::MAX).any(is_found).then(|| {
-            let formula = format!("{} of the key with something else around it", rule.name());
-            Self { of: "hash", formula, rule: Some(rule.name()), partitioner: None }
-        })
+        let fits_with_suffix = |byte: u8| {
+            observations.iter().all(|observation| {
+                let suffixed = [observation.key, [byte].as_slice()].concat();
+                rule.partition(&suffixed, partition_count) == observation.partition
+            })
+        };
+        if !(0..=u8::MAX).any(|byte| fits_with_prefix(byte) || fits_with_suffix(byte)) {
+            return None;
+        }
+
+        let formula = format!("{} of the key with something else around it", rule.name());
+        Some(Self { of: "hash", formula, rule: Some(rule.name()), partitioner: None })
     }
 
-    /// Finds a hash that explains as many keys as the only client that explains some of them.
-    pub(super) fn in_place_of_a_part(client: &Hypothesis, pairs: &[&Pair<'_>]) -> Option<Self> {
-        let (hash, explained) = HomemadeHash::best(&placed(pairs), client.count)?;
-        let by_client = pairs.iter().filter(|pair| explains(client, pair)).count();
-        (explained >= by_client).then(|| Self::hash(hash, client.count))
+    /// Finds a custom hash that explains at least as many observations as `client`, which is the
+    /// only component of a mixture.
+    pub(super) fn find_rival_hash(
+        client: &Hypothesis,
+        observations: &[&Observation<'_>],
+    ) -> Option<Self> {
+        let inputs = keys_with_partitions(observations);
+        let (hash, explained) = CustomHash::find_best_fit(&inputs, client.partition_count)?;
+        if explained < client.count_explained(observations) {
+            return None;
+        }
+        Some(Self::from_custom_hash(hash, client.partition_count))
     }
 
-    fn hash(hash: &HomemadeHash, n: PartitionCount) -> Self {
-        let formula = format!("the hash {} % {}", hash.words, n.get());
+    fn from_custom_hash(hash: &CustomHash, partition_count: PartitionCount) -> Self {
+        let formula = format!("the hash {} % {}", hash.description, partition_count.get());
         Self { of: "hash", formula, rule: None, partitioner: None }
     }
+}
 
-    /// Finds a part of the key, such as the tenant in `tenant:order`, from which a client's default
-    /// rule gives every partition.
-    fn find_part(pairs: &[&Pair<'_>], n: PartitionCount) -> Option<(Self, f64)> {
-        let defaults = || ranked_rules().iter().filter(|(_, usage)| *usage == Some(Usage::Default));
-        let tried = KeyPart::all().count() * defaults().count();
-        let cuts = |part: &KeyPart| pairs.iter().any(|pair| part.of(pair.key) != Some(pair.key));
-        let bytes = bytes_in(pairs);
-        let occurs = |part: &KeyPart| match part {
-            KeyPart::Named(part) => bytes.get(usize::from(part.separator())) == Some(&true),
-            _ => pairs.first().is_some_and(|pair| part.of(pair.key).is_some()),
+/// Returns the formulas over the whole key that explain every observation, significant or not.
+pub(super) fn find_whole_key_formulas(
+    observations: &[&Observation<'_>],
+    partition_count: PartitionCount,
+) -> impl Iterator<Item = FormulaFit> {
+    KEY_NUMBERS
+        .iter()
+        .filter_map(move |key_number| fit_remainder(key_number, observations, partition_count))
+        .chain(fit_custom_hash(observations, partition_count))
+}
+
+/// Finds a part of the key, such as the tenant in `tenant:order`, from which a client's default
+/// rule gives every partition with a significant p-value.
+fn find_key_part_formula(
+    observations: &[&Observation<'_>],
+    partition_count: PartitionCount,
+) -> Option<FormulaFit> {
+    let default_rules: Vec<&'static Rule> = ranked_rules()
+        .iter()
+        .filter(|(_, usage)| *usage == Some(Usage::Default))
+        .map(|(rule, _)| *rule)
+        .collect();
+    let tested = CustomKeyPart::all().count() * default_rules.len();
+    let keys = || observations.iter().map(|observation| observation.key);
+    let key_bytes = ByteSet::from_keys(observations);
+
+    for part in CustomKeyPart::all() {
+        let is_present = match part {
+            CustomKeyPart::Named(named) => key_bytes.contains(named.separator()),
+            _ => keys().next().is_some_and(|key| part.extract(key).is_some()),
         };
-        KeyPart::all().filter(occurs).filter(cuts).find_map(|part| {
-            let places = |rule: &Rule, pair: &&Pair<'_>| {
-                part.of(pair.key).is_some_and(|part| rule.partition(part, n) == pair.partition)
-            };
-            let (rule, _) =
-                defaults().find(|(rule, _)| pairs.iter().all(|pair| places(rule, pair)))?;
-            // A key that stays whole also fits the plain client, so it is no evidence for a part.
-            let parts =
-                pairs.iter().filter_map(|pair| part.of(pair.key).filter(|it| *it != pair.key));
-            let hashes: HashSet<Option<u32>> =
-                parts.filter(|it| !it.is_empty()).map(|it| rule.hash(it)).collect();
-            let chance = significance::of_inputs(tried, hashes.len(), n);
-            let formula = format!("{} of {}", rule.name(), part.words());
-            (chance <= MAX_CHANCE_OF_A_RARE_ONE).then(|| {
-                (Self { of: "part", formula, rule: Some(rule.name()), partitioner: None }, chance)
+        if !is_present || keys().all(|key| part.extract(key) == Some(key)) {
+            continue;
+        }
+
+        let explains_all = |rule: &&Rule| {
+            observations.iter().all(|observation| {
+                part.extract(observation.key).map(|bytes| rule.partition(bytes, partition_count))
+                    == Some(observation.partition)
             })
-        })
+        };
+        let Some(rule) = default_rules.iter().copied().find(explains_all) else { continue };
+
+        // A key that stays whole also fits the plain client, so it is no evidence for a key part.
+        let hashes: HashSet<Option<u32>> = keys()
+            .filter_map(|key| part.extract(key).filter(|bytes| *bytes != key && !bytes.is_empty()))
+            .map(|bytes| rule.hash(bytes))
+            .collect();
+        let p_value = exact_fit_p_value(tested, hashes.len(), partition_count);
+        if p_value <= MAX_RARE_P_VALUE {
+            let formula = format!("{} of {}", rule.name(), part.describe());
+            let formula =
+                ByHand { of: "part", formula, rule: Some(rule.name()), partitioner: None };
+            return Some(FormulaFit { formula, p_value });
+        }
     }
+    None
 }
 
-/// Every formula over the whole key that gives every partition, with its chance of coincidence.
-pub(super) fn formulas(
-    pairs: &[&Pair<'_>],
-    n: PartitionCount,
-) -> impl Iterator<Item = (ByHand, f64)> {
-    let remainders = NUMBERS.iter().filter_map(move |number| remainder(number, pairs, n));
-    remainders.chain(hash(pairs, n))
+/// A way to derive a number from a key.
+struct KeyNumber {
+    /// The value of [`ByHand::of`].
+    name: &'static str,
+    description: &'static str,
+    /// Returns a key's number, or `None` if the key has no such number. A number that could
+    /// overflow is reduced by the second argument, which is a multiple of the partition count.
+    extract: fn(&[u8], u128) -> Option<u128>,
 }
 
-/// Makes a number of a key, reduced by the second argument, a multiple of the partition count. `None` if
-/// the key has no such number.
-type Number = fn(&[u8], u128) -> Option<u128>;
-
-/// The numbers whose remainder people use, the most common first.
-const NUMBERS: [(&str, &str, Number); 9] = [
-    ("number", "the number in the key", only_number),
-    ("last_number", "the last number in the key", |key, modulus| {
-        numbers(key).last().map(|digits| number(digits, modulus))
-    }),
-    ("first_number", "the first number in the key", |key, modulus| {
-        numbers(key).next().map(|digits| number(digits, modulus))
-    }),
-    ("digits", "all digits of the key as one number", |key, modulus| {
-        numbers(key).next()?;
-        Some(number(&numbers(key).collect::<Vec<_>>().concat(), modulus))
-    }),
-    ("byte_sum", "the sum of the key's bytes", |key, _| {
-        Some(key.iter().map(|byte| u128::from(*byte)).sum())
-    }),
-    ("byte_xor", "the XOR of the key's bytes", |key, _| {
-        Some(key.iter().fold(0, |all, byte| all ^ u128::from(*byte)))
-    }),
-    ("first_byte", "the key's first byte", |key, _| Some((*key.first()?).into())),
-    ("last_byte", "the key's last byte", |key, _| Some((*key.last()?).into())),
-    ("length", "the key's length", |key, _| Some(key.len() as u128)),
+/// The numbers whose remainder people use as the partition, the most common first.
+const KEY_NUMBERS: [KeyNumber; 9] = [
+    KeyNumber {
+        name: "number",
+        description: "the number in the key",
+        extract: extract_only_number,
+    },
+    KeyNumber {
+        name: "last_number",
+        description: "the last number in the key",
+        extract: |key, modulus| digit_runs(key).last().map(|digits| parse_modulo(digits, modulus)),
+    },
+    KeyNumber {
+        name: "first_number",
+        description: "the first number in the key",
+        extract: |key, modulus| digit_runs(key).next().map(|digits| parse_modulo(digits, modulus)),
+    },
+    KeyNumber {
+        name: "digits",
+        description: "all digits of the key as one number",
+        extract: |key, modulus| {
+            let digits: Vec<u8> = key.iter().copied().filter(u8::is_ascii_digit).collect();
+            if digits.is_empty() { None } else { Some(parse_modulo(&digits, modulus)) }
+        },
+    },
+    KeyNumber {
+        name: "byte_sum",
+        description: "the sum of the key's bytes",
+        extract: |key, _| Some(key.iter().map(|byte| u128::from(*byte)).sum()),
+    },
+    KeyNumber {
+        name: "byte_xor",
+        description: "the XOR of the key's bytes",
+        extract: |key, _| Some(key.iter().fold(0, |xor, byte| xor ^ u128::from(*byte))),
+    },
+    KeyNumber {
+        name: "first_byte",
+        description: "the key's first byte",
+        extract: |key, _| key.first().copied().map(u128::from),
+    },
+    KeyNumber {
+        name: "last_byte",
+        description: "the key's last byte",
+        extract: |key, _| key.last().copied().map(u128::from),
+    },
+    KeyNumber {
+        name: "length",
+        description: "the key's length",
+        extract: |key, _| Some(key.len() as u128),
+    },
 ];
 
-/// The digits of each number in a text.
-fn numbers(key: &[u8]) -> impl Iterator<Item = &[u8]> {
+/// Returns each run of ASCII digits in a key.
+fn digit_runs(key: &[u8]) -> impl Iterator<Item = &[u8]> {
     key.split(|byte| !byte.is_ascii_digit()).filter(|digits| !digits.is_empty())
 }
 
-fn number(digits: &[u8], modulus: u128) -> u128 {
-    digits.iter().fold(0, |number, digit| (number * 10 + u128::from(digit & 15)) % modulus)
+/// Parses ASCII digits as a decimal number, modulo `modulus`.
+fn parse_modulo(digits: &[u8], modulus: u128) -> u128 {
+    digits.iter().fold(0, |number, digit| (number * 10 + u128::from(digit - b'0')) % modulus)
 }
 
-/// The only number in a text, or four or eight bytes as a big-endian number.
-fn only_number(key: &[u8], modulus: u128) -> Option<u128> {
-    let mut numbers = numbers(key);
-    match (numbers.next(), numbers.next()) {
-        (Some(digits), None) if !key.contains(&0) => Some(number(digits, modulus)),
-        _ if matches!(key.len(), 4 | 8) => {
-            Some(key.iter().fold(0, |number, byte| number << 8 | u128::from(*byte)) % modulus)
-        }
-        _ => None,
+/// Returns the only number in a text key, or else a key of four or eight bytes as a big-endian
+/// integer.
+fn extract_only_number(key: &[u8], modulus: u128) -> Option<u128> {
+    let mut runs = digit_runs(key);
+    if let (Some(digits), None) = (runs.next(), runs.next())
+        && !key.contains(&0)
+    {
+        return Some(parse_modulo(digits, modulus));
     }
+    if matches!(key.len(), 4 | 8) {
+        return Some(
+            key.iter().fold(0, |number, byte| (number << 8) | u128::from(*byte)) % modulus,
+        );
+    }
+    None
 }
 
-/// Finds out whether the partitions are a number's remainders, perhaps moved by a constant.
-fn remainder(
-    &(of, words, number): &(&'static str, &str, Number),
-    pairs: &[&Pair<'_>],
-    n: PartitionCount,
-) -> Option<(ByHand, f64)> {
-    let count = u128::from(n.get());
-    // Large enough to tell different numbers from each other.
+/// Tests whether every partition is `(number + shift) % partition_count` for one constant shift.
+fn fit_remainder(
+    key_number: &KeyNumber,
+    observations: &[&Observation<'_>],
+    partition_count: PartitionCount,
+) -> Option<FormulaFit> {
+    let KeyNumber { name, description, extract } = *key_number;
+    let count = u128::from(partition_count.get());
+    // This multiple of the count preserves remainders, and is large enough to keep numbers
+    // distinct.
     let modulus = count << 32;
-    let first = pairs.first()?;
-    let moved = (u128::from(first.partition) + count - number(first.key, modulus)? % count) % count;
-    let mut inputs = HashSet::new();
-    for pair in pairs {
-        let number = number(pair.key, modulus)?;
-        if (number + moved) % count != pair.partition.into() {
+    let first = observations.first()?;
+    let shift =
+        (u128::from(first.partition) + count - extract(first.key, modulus)? % count) % count;
+
+    let mut distinct_numbers = HashSet::new();
+    for observation in observations {
+        let number = extract(observation.key, modulus)?;
+        if (number + shift) % count != u128::from(observation.partition) {
             return None;
         }
-        inputs.insert(number);
+        distinct_numbers.insert(number);
     }
-    let formula = match moved {
-        0 => format!("{words} % {count}"),
-        _ if moved * 2 > count => format!("({words} - {}) % {count}", count - moved),
-        _ => format!("({words} + {moved}) % {count}"),
+
+    let formula = if shift == 0 {
+        format!("{description} % {count}")
+    } else if shift * 2 > count {
+        format!("({description} - {}) % {count}", count - shift)
+    } else {
+        format!("({description} + {shift}) % {count}")
     };
-    // The first key determined the constant, so it is no evidence.
-    let chance = significance::of_inputs(NUMBERS.len(), inputs.len() - 1, n);
-    Some((ByHand { of, formula, rule: None, partitioner: None }, chance))
+    // The first key determined the shift, so that key is no evidence.
+    let p_value = exact_fit_p_value(KEY_NUMBERS.len(), distinct_numbers.len() - 1, partition_count);
+    Some(FormulaFit {
+        formula: ByHand { of: name, formula, rule: None, partitioner: None },
+        p_value,
+    })
 }
 
-fn hash(pairs: &[&Pair<'_>], n: PartitionCount) -> Option<(ByHand, f64)> {
-    let hash = HomemadeHash::find(&placed(pairs), n)?;
-    let hashes: HashSet<u32> = pairs.iter().map(|pair| hash.of(pair.key) as u32).collect();
-    let chance = significance::of_inputs(custom_hash::TRIED, hashes.len(), n);
-    Some((ByHand::hash(hash, n), chance))
-}
-
-fn placed<'a>(pairs: &[&Pair<'a>]) -> Vec<(&'a [u8], u32)> {
-    pairs.iter().map(|pair| (pair.key, pair.partition)).collect()
+/// Tests whether a textbook hash of the whole key gives every partition.
+fn fit_custom_hash(
+    observations: &[&Observation<'_>],
+    partition_count: PartitionCount,
+) -> Option<FormulaFit> {
+    let hash = CustomHash::find_exact_fit(&keys_with_partitions(observations), partition_count)?;
+    let distinct_hashes: HashSet<u32> =
+        observations.iter().map(|observation| hash.compute(observation.key) as u32).collect();
+    Some(FormulaFit {
+        formula: ByHand::from_custom_hash(hash, partition_count),
+        p_value: exact_fit_p_value(TESTED_HASH_VARIANTS, distinct_hashes.len(), partition_count),
+    })
 }

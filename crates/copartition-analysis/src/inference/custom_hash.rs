@@ -1,117 +1,147 @@
-//! Hashes that people write themselves or copy from a textbook, and that no client uses.
+//! Hashes that people write themselves or copy from a textbook, and that no known client uses.
+//!
+//! `custom_formula` uses them to name a producer's formula. `coincidence` uses them as a control
+//! group: if they also fit the keys, a client's partial fit means little.
 
 use copartition::{PartitionCount, Reduction};
 
-/// A hash that reads a key byte by byte.
-pub(super) struct HomemadeHash {
-    /// Its name, or what it does for each byte.
-    pub(super) words: &'static str,
-    start: u64,
-    step: fn(u64, u8) -> u64,
-    /// Whether it begins with the last byte.
-    backwards: bool,
+/// A hash that folds a key into a 64-bit state, one byte at a time.
+pub(super) struct CustomHash {
+    /// The hash's name, or its update step as a formula. Reports show this text.
+    pub(super) description: &'static str,
+    seed: u64,
+    /// Returns the next state, given the current state and a byte.
+    update: fn(u64, u8) -> u64,
+    /// Whether the hash begins with the key's last byte.
+    is_reversed: bool,
 }
 
-const fn forwards(words: &'static str, start: u64, step: fn(u64, u8) -> u64) -> HomemadeHash {
-    HomemadeHash { words, start, step, backwards: false }
-}
-
-const fn backwards(words: &'static str, step: fn(u64, u8) -> u64) -> HomemadeHash {
-    HomemadeHash { words, start: 0, step, backwards: true }
-}
-
-/// `factor * h + byte`.
-fn times<const FACTOR: u64>(h: u64, byte: u8) -> u64 {
-    h.wrapping_mul(FACTOR).wrapping_add(byte.into())
-}
-
-fn adler32(h: u64, byte: u8) -> u64 {
-    let low = ((h & 0xffff) + u64::from(byte)) % 65_521;
-    (((h >> 16) + low) % 65_521) << 16 | low
-}
-
-fn crc16(h: u64, byte: u8) -> u64 {
-    let shifted = |h: u64| h << 1 ^ if h & 0x8000 == 0 { 0 } else { 0x1_1021 };
-    (0..8).fold(h ^ u64::from(byte) << 8, |h, _| shifted(h))
-}
-
-/// `h = 31 * h + byte` from 0 or 1 is missing: clients use that, it is Java's.
-const HASHES: [HomemadeHash; 23] = [
-    forwards("h = h + byte", 0, times::<1>),
-    forwards("h = 10 * h + byte", 0, times::<10>),
-    forwards("h = 16 * h + byte", 0, times::<16>),
-    forwards("h = 256 * h + byte", 0, times::<256>),
-    forwards("h = 31 * h + byte from 7", 7, times::<31>),
-    forwards("h = 31 * h + byte from 17", 17, times::<31>),
-    forwards("h = 31 * h + byte - 'a'", 0, |h, byte| {
-        times::<31>(h, byte).wrapping_sub(b'a'.into())
+/// The hashes that are tried. `h = 31 * h + byte` from 0 or 1 is absent, because it is Java's hash,
+/// which clients use.
+const HASHES: [CustomHash; 23] = [
+    CustomHash::forward("h = h + byte", 0, multiply_add::<1>),
+    CustomHash::forward("h = 10 * h + byte", 0, multiply_add::<10>),
+    CustomHash::forward("h = 16 * h + byte", 0, multiply_add::<16>),
+    CustomHash::forward("h = 256 * h + byte", 0, multiply_add::<256>),
+    CustomHash::forward("h = 31 * h + byte from 7", 7, multiply_add::<31>),
+    CustomHash::forward("h = 31 * h + byte from 17", 17, multiply_add::<31>),
+    CustomHash::forward("h = 31 * h + byte - 'a'", 0, |state, byte| {
+        multiply_add::<31>(state, byte).wrapping_sub(b'a'.into())
     }),
-    forwards("h = 33 * h + byte", 0, times::<33>),
-    forwards("h = 33 * h + byte from 5381", 5381, times::<33>),
-    forwards("h = 33 * h ^ byte from 5381", 5381, |h, byte| times::<33>(h, 0) ^ u64::from(byte)),
-    forwards("h = 37 * h + byte", 0, times::<37>),
-    forwards("h = 131 * h + byte", 0, times::<131>),
-    forwards("h = 65599 * h + byte", 0, times::<65_599>),
-    forwards("FNV-1 of 32 bits", 0x811c_9dc5, |h, byte| {
-        times::<0x0100_0193>(h, 0) ^ u64::from(byte)
+    CustomHash::forward("h = 33 * h + byte", 0, multiply_add::<33>),
+    CustomHash::forward("h = 33 * h + byte from 5381", 5381, multiply_add::<33>),
+    CustomHash::forward("h = 33 * h ^ byte from 5381", 5381, |state, byte| {
+        state.wrapping_mul(33) ^ u64::from(byte)
     }),
-    forwards("FNV-1a of 64 bits", 0xcbf2_9ce4_8422_2325, |h, byte| {
-        times::<0x0100_0000_01b3>(h ^ u64::from(byte), 0)
+    CustomHash::forward("h = 37 * h + byte", 0, multiply_add::<37>),
+    CustomHash::forward("h = 131 * h + byte", 0, multiply_add::<131>),
+    CustomHash::forward("h = 65599 * h + byte", 0, multiply_add::<65_599>),
+    CustomHash::forward("FNV-1 of 32 bits", 0x811c_9dc5, |state, byte| {
+        state.wrapping_mul(0x0100_0193) ^ u64::from(byte)
     }),
-    forwards("Adler-32", 1, adler32),
-    forwards("CRC-16", 0, crc16),
-    forwards("CRC-16 from 0xffff", 0xffff, crc16),
-    backwards("h = h + byte * 31^place", times::<31>),
-    backwards("h = h + byte * 33^place", times::<33>),
-    backwards("h = h + byte * 37^place", times::<37>),
-    backwards("h = h + byte * 131^place", times::<131>),
-    backwards("h = h + byte * 256^place", times::<256>),
+    CustomHash::forward("FNV-1a of 64 bits", 0xcbf2_9ce4_8422_2325, |state, byte| {
+        (state ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
+    }),
+    CustomHash::forward("Adler-32", 1, update_adler32),
+    CustomHash::forward("CRC-16", 0, update_crc16),
+    CustomHash::forward("CRC-16 from 0xffff", 0xffff, update_crc16),
+    CustomHash::reversed("h = h + byte * 31^place", multiply_add::<31>),
+    CustomHash::reversed("h = h + byte * 33^place", multiply_add::<33>),
+    CustomHash::reversed("h = h + byte * 37^place", multiply_add::<37>),
+    CustomHash::reversed("h = h + byte * 131^place", multiply_add::<131>),
+    CustomHash::reversed("h = h + byte * 256^place", multiply_add::<256>),
 ];
 
-/// How 32 bits become a partition; `None` for all 64.
+/// The ways to turn a hash into a partition. `None` takes the remainder of all 64 bits, and the
+/// others use the low 32 bits.
 const REDUCTIONS: [Option<Reduction>; 4] =
     [None, Some(Reduction::Unsigned), Some(Reduction::Mask), Some(Reduction::Abs)];
 
-/// The number of formulas in this file.
-pub(super) const TRIED: usize = HASHES.len() * REDUCTIONS.len();
+/// The number of tested combinations of a hash and a reduction, for correcting a p-value.
+pub(super) const TESTED_HASH_VARIANTS: usize = HASHES.len() * REDUCTIONS.len();
 
-impl HomemadeHash {
-    /// Returns one that gives every key's partition.
-    pub(super) fn find(placed: &[(&[u8], u32)], n: PartitionCount) -> Option<&'static Self> {
-        let places_all = |hash: &Self, reduction| {
-            placed.iter().all(|(key, at)| reduced(hash.of(key), reduction, n) == *at)
-        };
-        HASHES.iter().find(|hash| REDUCTIONS.into_iter().any(|it| places_all(hash, it)))
+impl CustomHash {
+    const fn forward(description: &'static str, seed: u64, update: fn(u64, u8) -> u64) -> Self {
+        Self { description, seed, update, is_reversed: false }
     }
 
-    /// Returns the hash that gives the right partition for the most keys, and for how many.
-    pub(super) fn best(
-        placed: &[(&[u8], u32)],
-        n: PartitionCount,
+    const fn reversed(description: &'static str, update: fn(u64, u8) -> u64) -> Self {
+        Self { description, seed: 0, update, is_reversed: true }
+    }
+
+    /// Returns the first hash that, with one reduction, maps every key in `inputs` to its
+    /// partition.
+    pub(super) fn find_exact_fit(
+        inputs: &[(&[u8], u32)],
+        partition_count: PartitionCount,
+    ) -> Option<&'static Self> {
+        let explains_all = |hash: &Self, reduction| {
+            inputs.iter().all(|(key, partition)| {
+                reduce(hash.compute(key), reduction, partition_count) == *partition
+            })
+        };
+        HASHES
+            .iter()
+            .find(|hash| REDUCTIONS.into_iter().any(|reduction| explains_all(hash, reduction)))
+    }
+
+    /// Returns the hash that maps the most keys in `inputs` to their partitions, and the number of
+    /// those keys. The last hash wins a tie.
+    pub(super) fn find_best_fit(
+        inputs: &[(&[u8], u32)],
+        partition_count: PartitionCount,
     ) -> Option<(&'static Self, usize)> {
-        let explained = HASHES.iter().flat_map(|hash| {
-            let hashes: Vec<(u64, u32)> =
-                placed.iter().map(|(key, at)| (hash.of(key), *at)).collect();
+        let scores = HASHES.iter().flat_map(|hash| {
+            let values: Vec<(u64, u32)> =
+                inputs.iter().map(|(key, partition)| (hash.compute(key), *partition)).collect();
             REDUCTIONS.map(|reduction| {
-                let right = |(of_key, at): &&(u64, u32)| reduced(*of_key, reduction, n) == *at;
-                (hash, hashes.iter().filter(right).count())
+                let matches = values.iter().filter(|(value, partition)| {
+                    reduce(*value, reduction, partition_count) == *partition
+                });
+                (hash, matches.count())
             })
         });
-        explained.max_by_key(|(_, explained)| *explained)
+        scores.max_by_key(|(_, explained)| *explained)
     }
 
-    pub(super) fn of(&self, key: &[u8]) -> u64 {
-        let add = |h, byte: &u8| (self.step)(h, *byte);
-        match self.backwards {
-            false => key.iter().fold(self.start, add),
-            true => key.iter().rev().fold(self.start, add),
+    /// Returns the hash of a key.
+    pub(super) fn compute(&self, key: &[u8]) -> u64 {
+        let bytes = key.iter().copied();
+        if self.is_reversed {
+            bytes.rev().fold(self.seed, self.update)
+        } else {
+            bytes.fold(self.seed, self.update)
         }
     }
 }
 
-fn reduced(hash: u64, reduction: Option<Reduction>, n: PartitionCount) -> u32 {
+/// Turns a hash into a partition with one of [`REDUCTIONS`].
+fn reduce(hash: u64, reduction: Option<Reduction>, partition_count: PartitionCount) -> u32 {
     match reduction {
-        Some(reduction) => reduction.partition(hash as u32, n),
-        None => (hash % u64::from(n.get())) as u32,
+        Some(reduction) => reduction.partition(hash as u32, partition_count),
+        None => (hash % u64::from(partition_count.get())) as u32,
     }
+}
+
+/// Returns `FACTOR * state + byte`, the update step of a polynomial hash.
+fn multiply_add<const FACTOR: u64>(state: u64, byte: u8) -> u64 {
+    state.wrapping_mul(FACTOR).wrapping_add(byte.into())
+}
+
+/// Adds a byte to an Adler-32 checksum, whose state is two 16-bit sums.
+fn update_adler32(state: u64, byte: u8) -> u64 {
+    const MODULUS: u64 = 65_521;
+    let low = ((state & 0xffff) + u64::from(byte)) % MODULUS;
+    let high = ((state >> 16) + low) % MODULUS;
+    (high << 16) | low
+}
+
+/// Adds a byte to a CRC-16 with the CCITT polynomial.
+fn update_crc16(state: u64, byte: u8) -> u64 {
+    const POLYNOMIAL: u64 = 0x1_1021;
+    let mut crc = state ^ (u64::from(byte) << 8);
+    for _ in 0..8 {
+        crc = if crc & 0x8000 == 0 { crc << 1 } else { (crc << 1) ^ POLYNOMIAL };
+    }
+    crc
 }

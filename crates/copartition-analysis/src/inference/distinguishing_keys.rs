@@ -1,102 +1,129 @@
-//! The keys that tell candidates apart.
+//! Finds keys and partition counts that tell rules apart.
+//!
+//! If several rules explain a topic, the user can send a *distinguishing key* with the producer.
+//! The partition that the key lands on shows which rule the producer has.
 
 use std::collections::BTreeMap;
 
 use copartition::{PartitionCount, Rule};
 use serde::{Serialize, Serializer};
 
-use super::CandidateRule;
 use crate::key::as_printable_text;
 
-/// A key that candidates put on different partitions. Send it with the producer: its partition shows which
-/// candidate is right.
+/// The most probe numbers that are tried before two rules are treated as indistinguishable.
+const MAX_PROBES: u32 = 10_000;
+
+/// The most keys that [`generate_similar_keys`] reads, and the most that it returns.
+const MAX_SIMILAR_KEYS: usize = 256;
+
+/// The most partition counts that [`find_diverging_count`] tries.
+const MAX_LARGER_COUNTS: usize = 64;
+
+/// A key that the candidate rules send to different partitions. Send it with the producer, and its
+/// partition shows which candidate is right.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct DecidingKey {
-    /// The key, which is text.
+    /// The key, as text.
     pub key: String,
-    /// Where each rule puts it: rule -> partition.
-    #[serde(serialize_with = "by_name")]
+    /// The key's partition under each rule, by the rule's name.
+    #[serde(serialize_with = "serialize_by_rule_name")]
     #[cfg_attr(feature = "schema", schemars(with = "BTreeMap<String, u32>"))]
     pub partitions: Vec<(&'static Rule, u32)>,
 }
 
-fn by_name<S: Serializer>(
+fn serialize_by_rule_name<S: Serializer>(
     partitions: &[(&'static Rule, u32)],
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
     let by_name: BTreeMap<&str, u32> =
-        partitions.iter().map(|(rule, at)| (rule.name(), *at)).collect();
+        partitions.iter().map(|(rule, partition)| (rule.name(), *partition)).collect();
     by_name.serialize(serializer)
 }
 
-/// How many keys are tried until two candidates count as the same.
-const PROBES: u32 = 10_000;
-/// How many keys are made that look like those of the topic.
-const LIKE_THESE: usize = 256;
-/// How many larger partition counts are tried for one with which two rules differ.
-const LARGER_COUNTS: usize = 64;
-
-/// Finds a few keys that together tell all candidates apart, if that is possible.
-pub(super) fn deciding_keys(candidates: &[CandidateRule], n: PartitionCount) -> Vec<DecidingKey> {
-    let rules: Vec<&'static Rule> = candidates.iter().map(|candidate| candidate.rule).collect();
-    find_distinguishing_keys(&rules, n, 0)
-}
-
-/// Finds keys that tell apart all rules that differ with `n` partitions, and at least `at_least` of them.
+/// Finds a few keys, but at least `min_keys`, that together tell apart all rules that differ with
+/// this partition count.
+///
+/// The search is greedy. It tries `probe-0`, `probe-1` and so on, and keeps each key that separates
+/// two rules which no earlier key separated.
 pub(crate) fn find_distinguishing_keys(
     rules: &[&'static Rule],
-    n: PartitionCount,
-    at_least: usize,
+    partition_count: PartitionCount,
+    min_keys: usize,
 ) -> Vec<DecidingKey> {
-    let mut together: Vec<(usize, usize)> = Vec::new();
-    for (one, rule) in rules.iter().enumerate() {
-        let others = rules.iter().enumerate().skip(one + 1);
-        let part = others.filter(|(_, other)| !rule.agrees_with(other, n));
-        together.extend(part.map(|(other, _)| (one, other)));
+    // The indexes of each two rules that can differ, and that no key has separated so far.
+    let mut unseparated: Vec<(usize, usize)> = Vec::new();
+    for (i, rule) in rules.iter().enumerate() {
+        for (j, other) in rules.iter().enumerate().skip(i + 1) {
+            if !rule.agrees_with(other, partition_count) {
+                unseparated.push((i, j));
+            }
+        }
     }
-    let mut keys = Vec::new();
+
     // Some rules differ only for text that is not ASCII.
-    let probes = (0..PROBES).flat_map(|i| [format!("probe-{i}"), format!("prob\u{e9}-{i}\u{e9}")]);
+    let probes =
+        (0..MAX_PROBES).flat_map(|i| [format!("probe-{i}"), format!("prob\u{e9}-{i}\u{e9}")]);
+    let mut keys = Vec::new();
     for key in probes {
-        if together.is_empty() && keys.len() >= at_least {
+        if unseparated.is_empty() && keys.len() >= min_keys {
             break;
         }
-        let at: Vec<u32> = rules.iter().map(|rule| rule.partition(key.as_bytes(), n)).collect();
-        let before = together.len();
-        together.retain(|&(one, other)| at.get(one) == at.get(other));
-        if together.len() < before || keys.len() < at_least {
-            let partitions = rules.iter().copied().zip(at).collect();
+        let partitions: Vec<u32> =
+            rules.iter().map(|rule| rule.partition(key.as_bytes(), partition_count)).collect();
+        let unseparated_before = unseparated.len();
+        unseparated.retain(|&(i, j)| partitions.get(i) == partitions.get(j));
+        if unseparated.len() < unseparated_before || keys.len() < min_keys {
+            let partitions = rules.iter().copied().zip(partitions).collect();
             keys.push(DecidingKey { key, partitions });
         }
     }
     keys
 }
 
-/// A larger partition count at which two rules differ that are the same at `n`.
-pub(super) fn parting_count(one: &Rule, other: &Rule, n: PartitionCount) -> PartitionCount {
-    let half_as_many_again = n.get().saturating_add(n.get() / 2);
-    let larger = std::iter::once(half_as_many_again).chain(n.get()..=PartitionCount::MAX);
-    larger
+/// Returns a larger partition count at which two rules differ that agree at `partition_count`.
+///
+/// It tries 1.5 times the count first, and then the next larger counts. If the rules agree at all
+/// of them, it returns `partition_count`.
+pub(super) fn find_diverging_count(
+    rule: &Rule,
+    other: &Rule,
+    partition_count: PartitionCount,
+) -> PartitionCount {
+    let current = partition_count.get();
+    std::iter::once(current.saturating_add(current / 2))
+        .chain(current..=PartitionCount::MAX)
         .filter_map(PartitionCount::new)
-        .take(LARGER_COUNTS)
-        .find(|count| !one.agrees_with(other, *count))
-        .unwrap_or(n)
+        .take(MAX_LARGER_COUNTS)
+        .find(|count| !rule.agrees_with(other, *count))
+        .unwrap_or(partition_count)
 }
 
-/// Makes similar keys: each is one of the given keys with one byte taken from another one as long. A
-/// number's byte in a text would be a key that nobody sends, and so would a byte of a schema's id.
-pub(super) fn keys_like<'a>(keys: impl Iterator<Item = &'a [u8]>) -> Vec<Vec<u8>> {
-    let keys: Vec<&[u8]> = keys.take(LIKE_THESE).collect();
-    let like = |i: usize| {
-        let mut key = keys.get(i % keys.len().max(1))?.to_vec();
-        let others = keys.iter().cycle().skip((i * 13 + 5) % keys.len()).take(keys.len());
-        let other = others.into_iter().find(|other| other.len() == key.len())?;
-        let at = (i * 7 + i / keys.len().max(1)) % key.len().max(1);
-        let byte = *other.get((i * 11 + 3) % other.len().max(1))?;
-        let is_out_of_place = !byte.is_ascii() && as_printable_text(other).is_none();
-        *key.get_mut(at)? = if is_out_of_place { *other.get(at)? } else { byte };
-        Some(key)
-    };
-    (0..LIKE_THESE).filter_map(like).collect()
+/// Generates keys that resemble a topic's keys, to test whether two rules would also agree on the
+/// keys that the topic may get later.
+pub(super) fn generate_similar_keys<'a>(keys: impl Iterator<Item = &'a [u8]>) -> Vec<Vec<u8>> {
+    let keys: Vec<&[u8]> = keys.take(MAX_SIMILAR_KEYS).collect();
+    (0..MAX_SIMILAR_KEYS).filter_map(|seed| mutate_key(&keys, seed)).collect()
+}
+
+/// Returns one of `keys` with one byte replaced by a byte from a donor key of the same length.
+///
+/// `seed` selects the key, the donor and both positions. The small constants below only make these
+/// choices vary independently and reproducibly.
+fn mutate_key(keys: &[&[u8]], seed: usize) -> Option<Vec<u8>> {
+    if keys.is_empty() {
+        return None;
+    }
+    let mut key = keys.get(seed % keys.len())?.to_vec();
+    let mut donors = keys.iter().cycle().skip((seed * 13 + 5) % keys.len()).take(keys.len());
+    let donor = donors.find(|donor| donor.len() == key.len())?;
+
+    let target_index = (seed * 7 + seed / keys.len()) % key.len().max(1);
+    let donor_byte = *donor.get((seed * 11 + 3) % donor.len().max(1))?;
+    // Moving a byte of a binary number or of a schema id into text would give a key that nobody
+    // sends. In that case, the donor's byte at the same position is used instead.
+    let is_binary_byte = !donor_byte.is_ascii() && as_printable_text(donor).is_none();
+    *key.get_mut(target_index)? =
+        if is_binary_byte { *donor.get(target_index)? } else { donor_byte };
+    Some(key)
 }

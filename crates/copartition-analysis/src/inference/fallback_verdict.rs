@@ -1,72 +1,112 @@
-//! What can be said about a topic if no rule explains any part of it.
+//! Chooses the verdict for a topic in which no rule explains any records.
+//!
+//! The producer then either ignores the keys (it uses one partition, round robin, or random
+//! partitions), or it has a formula that we do not know.
 
-use copartition::PartitionCount;
 use hashbrown::HashMap;
 
-use super::{MAX_CHANCE_OF_A_PART, Pair, Verdict, only_partition, records};
-use crate::observed::ObservedTopic;
+use super::observation::{Observation, count_records, group_by_key, only_partition};
+use super::p_value_limits::MAX_COMPONENT_P_VALUE;
+use super::verdict::Verdict;
+use crate::observed::{ObservedTopic, Period};
 
-/// The least share of records that are in turn with round robin: a few are sent again.
-const IN_TURN: f64 = 0.9;
-/// One or two keys on two partitions may have been moved by hand.
-const LEAST_SPLIT: usize = 3;
-/// If keys are ignored, they stay on a partition at most twice as often as they return to it. This is
-/// twice that ratio.
-const STAYS_PER_RETURN: usize = 4;
-/// If keys are ignored, they reach at least this share of the further partitions that chance gives them.
-const REACHED_SHARE: f64 = 0.7;
+/// Round robin requires that more than this fraction of the records are on the partition after the
+/// previous record's. It is below 1 because retries disturb the order: one retry in 30 records is
+/// accepted, and one in 6 is not.
+const MIN_ROUND_ROBIN_FRACTION: f64 = 0.9;
 
-/// Returns the verdict if no rule explains anything, and the chance of coincidence.
-pub(super) fn verdict(
+/// The fewest split keys that show that keys are ignored. One or two may have been moved manually.
+const MIN_SPLIT_KEYS: usize = 3;
+
+/// The largest ratio of uninterrupted stays on a partition to interleaved stays at which keys may
+/// be ignored. Random partitions give a ratio of at most 2, and this limit is twice that.
+const MAX_STAYS_PER_INTERLEAVING: usize = 4;
+
+/// If keys are ignored, they reach at least this fraction of the additional partitions that random
+/// partitioning would give them. Lowering it reports more topics with split keys as ignoring keys.
+const MIN_SCATTER_RATIO: f64 = 0.7;
+
+/// Returns the verdict and its p-value, which is 0 except for [`Verdict::Constant`].
+///
+/// With two partitions, 22 keys on one partition are [`Verdict::Constant`], but 20 may be chance.
+pub(super) fn choose_fallback_verdict(
     observed: &ObservedTopic,
-    pairs: &[&Pair<'_>],
-    keys: usize,
-    n: PartitionCount,
+    observations: &[&Observation<'_>],
+    key_count: usize,
 ) -> (Verdict, f64) {
-    let by_accident = |following: f64| f64::from(n.get()).powf(-following);
-    let all_on_one = by_accident(keys.saturating_sub(1) as f64);
-    if only_partition(pairs).is_some() && all_on_one <= MAX_CHANCE_OF_A_PART {
-        return (Verdict::Constant, all_on_one);
+    let partitions = f64::from(observed.partition_count().get());
+    let probability_of_matches = |matches: f64| partitions.powf(-matches);
+
+    // The first key may be on any partition, and all others must match it.
+    let constant_p_value = probability_of_matches(key_count.saturating_sub(1) as f64);
+    if only_partition(observations).is_some() && constant_p_value <= MAX_COMPONENT_P_VALUE {
+        return (Verdict::Constant, constant_p_value);
     }
-    let in_turn = observed.round_robin_fraction();
-    let all_in_turn = by_accident(in_turn * observed.record_count() as f64);
-    if in_turn > IN_TURN && all_in_turn <= MAX_CHANCE_OF_A_PART {
+
+    let round_robin_fraction = observed.round_robin_fraction();
+    let round_robin_records = round_robin_fraction * observed.record_count() as f64;
+    if round_robin_fraction > MIN_ROUND_ROBIN_FRACTION
+        && probability_of_matches(round_robin_records) <= MAX_COMPONENT_P_VALUE
+    {
         return (Verdict::RoundRobin, 0.0);
     }
-    let split = pairs.chunk_by(|one, other| one.key == other.key).filter(|it| it.len() > 1).count();
-    let are_ignored =
-        split >= LEAST_SPLIT && !stay_on_few_partitions(pairs, keys) && !never_return(pairs);
-    (if are_ignored { Verdict::KeysIgnored } else { Verdict::None }, 0.0)
+
+    let split_keys = group_by_key(observations).filter(|group| group.len() > 1).count();
+    let are_keys_ignored = split_keys >= MIN_SPLIT_KEYS
+        && !is_less_scattered_than_random(observations, key_count)
+        && !do_keys_move_in_phases(observations);
+    let verdict = if are_keys_ignored { Verdict::KeysIgnored } else { Verdict::None };
+    (verdict, 0.0)
 }
 
-/// Whether keys stay on a partition for several records, and seldom come back once they have left it. They
-/// then moved at some moments, such as deployments.
-fn never_return(pairs: &[&Pair<'_>]) -> bool {
-    let (mut stays, mut returns) = (0, 0);
-    for of_key in pairs.chunk_by(|one, other| one.key == other.key).filter(|it| it.len() > 1) {
-        let places: Vec<_> = of_key.iter().filter_map(|pair| pair.period()).collect();
-        for place in places.iter().filter(|place| place.first < place.last) {
-            let was_left = places
+/// Returns whether split keys stay on a partition for several records, and seldom return to it.
+///
+/// Such keys moved at certain moments, such as deployments, and are not ignored. A key whose
+/// records go to partitions 1, 1, 2, 2 has two uninterrupted stays. With 1, 2, 1, 2, both are
+/// interleaved.
+fn do_keys_move_in_phases(observations: &[&Observation<'_>]) -> bool {
+    let mut uninterrupted = 0;
+    let mut interleaved = 0;
+    for group in group_by_key(observations).filter(|group| group.len() > 1) {
+        let stays: Vec<Period> =
+            group.iter().filter_map(|observation| observation.period()).collect();
+        for stay in stays.iter().filter(|stay| stay.first < stay.last) {
+            let overlaps_another = stays
                 .iter()
-                .any(|it| it != place && it.first < place.last && place.first < it.last);
-            *(if was_left { &mut returns } else { &mut stays }) += 1;
+                .any(|other| other != stay && other.first < stay.last && stay.first < other.last);
+            if overlaps_another {
+                interleaved += 1;
+            } else {
+                uninterrupted += 1;
+            }
         }
     }
-    // If partitions are random, a key's third record is between the two others once in three times.
-    stays > STAYS_PER_RETURN * (returns + 1)
+    // With random partitions, a key's third record lies between the other two once in three times.
+    uninterrupted > MAX_STAYS_PER_INTERLEAVING * (interleaved + 1)
 }
 
-/// Whether keys are on fewer partitions than if each record went to any of the partitions in use.
-fn stay_on_few_partitions(pairs: &[&Pair<'_>], keys: usize) -> bool {
-    let mut shares: HashMap<u32, f64> = HashMap::new();
-    let all = records(pairs) as f64;
-    for pair in pairs {
-        *shares.entry(pair.partition).or_default() += pair.records as f64 / all;
+/// Returns whether the keys are on clearly fewer partitions than if each record had gone to a
+/// random partition, with the topic's observed distribution.
+///
+/// Take 300 keys with two records each, on two partitions. Random partitioning splits about 150 of
+/// them. 100 split keys are clearly fewer, and 130 are not.
+fn is_less_scattered_than_random(observations: &[&Observation<'_>], key_count: usize) -> bool {
+    let total_records = count_records(observations) as f64;
+    let mut share_by_partition: HashMap<u32, f64> = HashMap::new();
+    for observation in observations {
+        *share_by_partition.entry(observation.partition).or_default() +=
+            observation.records as f64 / total_records;
     }
-    let reached = |of_key: &[&Pair<'_>]| {
-        let records = records(of_key) as f64;
-        shares.values().map(|share| 1.0 - (1.0 - share).max(0.0).powf(records)).sum::<f64>()
+
+    // A key with r records misses a partition with the probability (1 - share)^r.
+    let expected_partitions = |group: &[&Observation<'_>]| -> f64 {
+        let records = count_records(group) as f64;
+        share_by_partition.values().map(|share| 1.0 - (1.0 - share).max(0.0).powf(records)).sum()
     };
-    let by_chance: f64 = pairs.chunk_by(|one, other| one.key == other.key).map(reached).sum();
-    ((pairs.len() - keys) as f64) < REACHED_SHARE * (by_chance - keys as f64)
+    let expected_observations: f64 = group_by_key(observations).map(expected_partitions).sum();
+
+    // Each key has a first partition, so only the additional partitions are compared.
+    let actual_additional = (observations.len() - key_count) as f64;
+    let expected_additional = expected_observations - key_count as f64;
+    actual_additional < MIN_SCATTER_RATIO * expected_additional
 }

@@ -1,82 +1,109 @@
-//! Whether known rules explain the partitions of some keys beyond chance.
+//! A quick test of whether known rules explain the partitions of some keys better than chance.
 //!
-//! A partition is a checksum of its key. So a fit proves that a dump was read in the right way.
+//! A partition acts as a checksum of its key. So if a rule fits, the keys and partitions of a dump
+//! were parsed correctly. The input readers use this to choose among candidate formats. Unlike the
+//! full inference, this test needs no record counts or times, and not even the partition count.
 
 use std::cmp::Reverse;
 use std::collections::HashSet;
 
 use copartition::{PartitionCount, Rule};
 
-use super::coincidence::is_matched;
-use super::hypothesis::{Hypothesis, ranked, simple};
-use super::{HashedForm, MAX_CHANCE_OF_A_RARE_ONE, Pair, explains, screened, significance};
+use super::coincidence::is_rivaled_by_custom_hash;
+use super::hypothesis::Hypothesis;
+use super::observation::{Observation, sample_evenly};
+use super::p_value_limits::MAX_RARE_P_VALUE;
+use super::search_space::{
+    ScoredHypothesis, common_hypotheses, find_best_hypothesis, rank_hypotheses,
+};
+use super::significance::{binomial_p_value, count_distinct_predictions, partial_fit_p_value};
+use crate::key::HashedForm;
+
+/// The most consecutive partition counts that are tried besides the likely counts. This limits the
+/// run time.
+const MAX_OTHER_COUNTS: usize = 64;
+
+/// Popular large partition counts, which are also tried if the topic's count is unknown.
+const POPULAR_COUNTS: [u32; 7] = [72, 96, 100, 120, 128, 200, 256];
 
 /// The rules that explain the partitions of more keys than a coincidence would.
 #[derive(Clone, Debug)]
 pub struct RuleFit {
-    /// One rule, or two that each placed a part of the keys.
+    /// One rule, or two rules that each explain some of the keys.
     pub rules: Vec<&'static Rule>,
     /// The bytes that the first rule hashes.
     pub hashed_form: HashedForm,
-    /// How many of the checked observations they explain.
+    /// How many of the checked observations the rules explain.
     pub explained: usize,
     /// How many distinct observations were checked: at most a few hundred.
     pub checked: usize,
 }
 
-/// How many other partition counts are tried. This limits the time.
-const OTHER_COUNTS: usize = 64;
-/// Greater counts that are tried if the topic's is not known.
-const ROUND_COUNTS: [u32; 7] = [72, 96, 100, 120, 128, 200, 256];
-
 impl RuleFit {
-    /// Finds what explains keys and their partitions; `None` if every fit may be a coincidence.
+    /// Finds the rules that explain keys and their partitions, or returns `None` if every fit may
+    /// be a coincidence.
     ///
-    /// The records may be the first ones of a topic: from a few of its partitions only, or from before it
-    /// grew to `count`. `readings` is the number of sets of observations among which the caller chooses,
-    /// since each of them is another chance for a coincidence.
+    /// The observations may be the first records of a topic, so they may come from only a few
+    /// partitions, or from before the topic grew to `partition_count`. `candidate_formats` is the
+    /// number of sets of observations among which the caller chooses. It multiplies the p-value,
+    /// because each set is another opportunity for a coincidence.
     ///
     /// ```
     /// use copartition_analysis::RuleFit;
     ///
     /// let keys = ["user-1", "user-2", "user-3", "user-4", "user-5", "user-6"].map(str::as_bytes);
-    /// let placed = |partitions: [u32; 6]| keys.into_iter().zip(partitions).collect::<Vec<_>>();
-    /// assert_eq!(RuleFit::find(&placed([2, 2, 5, 1, 4, 5]), None, 1).map(|it| it.explained), Some(6));
-    /// assert!(RuleFit::find(&placed([2, 2, 5, 0, 0, 3]), None, 1).is_none());
+    /// let find = |partitions: [u32; 6]| {
+    ///     let observations: Vec<_> = keys.into_iter().zip(partitions).collect();
+    ///     RuleFit::find(&observations, None, 1)
+    /// };
+    /// assert_eq!(find([2, 2, 5, 1, 4, 5]).map(|fit| fit.explained), Some(6));
+    /// assert!(find([2, 2, 5, 0, 0, 3]).is_none());
     /// ```
     pub fn find(
         observations: &[(&[u8], u32)],
-        count: Option<PartitionCount>,
-        readings: usize,
+        partition_count: Option<PartitionCount>,
+        candidate_formats: usize,
     ) -> Option<Self> {
-        let all = distinct_pairs(observations);
-        let pairs = screened(&all.iter().collect::<Vec<_>>());
-        let (likely, others) = counts(pairs.iter().map(|pair| pair.partition).max()?, count);
-        let trial = Trial { pairs: &pairs, readings };
-        let defaults = simple(&pairs, *likely.first().or(others.first())?);
-        let defaults: Vec<_> = defaults.into_iter().filter(Hypothesis::is_common).collect();
-        let with = |counts: &[PartitionCount]| -> Vec<Hypothesis> {
-            let at = |&count| defaults.iter().map(move |it| Hypothesis { count, ..*it });
-            counts.iter().flat_map(at).collect()
-        };
+        let distinct = to_distinct_observations(observations);
+        let sample = sample_evenly(&distinct.iter().collect::<Vec<_>>());
+        let max_partition = sample.iter().map(|observation| observation.partition).max()?;
+        let counts = PossibleCounts::new(max_partition, partition_count);
+        let common = common_hypotheses(&sample, *counts.likely.first().or(counts.other.first())?);
+        let test = FitTest { sample: &sample, candidate_formats };
 
-        // There are few defaults of clients, so that few keys prove one.
-        let usual = with(&likely);
-        // A small count explains more keys by chance, so each count has its own best default.
-        let best: Vec<_> = likely.iter().filter_map(|it| trial.best(&with(&[*it]))).collect();
-        let tried = significance::predictions(&usual, &pairs);
-        let of_one = best.iter().filter_map(|best| trial.of_one(*best, tried));
-        let of_one = of_one.min_by_key(|fit| Reverse(fit.explained));
-        if of_one.as_ref().is_some_and(Self::explains_all) {
-            return of_one;
+        // First try the clients' defaults with the likely counts. These hypotheses are few, so a
+        // few keys are significant. A small count explains more keys by chance, so each count has
+        // its own winner.
+        let likely = Hypothesis::with_each_count(&common, &counts.likely);
+        let winners: Vec<ScoredHypothesis> = counts
+            .likely
+            .iter()
+            .filter_map(|&count| {
+                find_best_hypothesis(Hypothesis::with_each_count(&common, &[count]), &sample)
+            })
+            .collect();
+        let tested = count_distinct_predictions(&likely, &sample);
+        let likely_fit =
+            best_fit(winners.iter().filter_map(|&winner| test.test_one(winner, tested)));
+        if likely_fit.as_ref().is_some_and(Self::explains_all) {
+            return likely_fit;
         }
-        let of_two = best.iter().find_map(|(first, _)| trial.of_two(first, &usual));
 
-        let seen: Vec<_> = pairs.iter().map(|pair| (pair.key, pair.partition)).collect();
-        let (rare, resized) = (ranked(&seen, &likely, &HashedForm::ALL), with(&others));
-        let best = rare.first().copied().into_iter().chain(trial.best(&resized));
-        let of_any = best.filter_map(|best| trial.of_one(best, rare.len() + resized.len()));
-        of_one.into_iter().chain(of_any).chain(of_two).min_by_key(|fit| Reverse(fit.explained))
+        // Then try two defaults together.
+        let two_rule_fit =
+            winners.iter().find_map(|winner| test.test_two(&winner.hypothesis, &likely));
+
+        // Last, try all rules and hashed forms, and the defaults with the other counts.
+        let ranking = rank_hypotheses(&sample, &counts.likely);
+        let with_other_counts = Hypothesis::with_each_count(&common, &counts.other);
+        let tested = ranking.len() + with_other_counts.len();
+        let unlikely_fits =
+            [ranking.first().copied(), find_best_hypothesis(with_other_counts, &sample)]
+                .into_iter()
+                .flatten()
+                .filter_map(|winner| test.test_one(winner, tested));
+
+        best_fit(likely_fit.into_iter().chain(unlikely_fits).chain(two_rule_fit))
     }
 
     /// Returns whether every checked observation is explained.
@@ -85,105 +112,154 @@ impl RuleFit {
     }
 }
 
-/// The test of hypotheses on one set of observations.
-struct Trial<'a> {
-    pairs: &'a [&'a Pair<'a>],
-    readings: usize,
+/// Returns the fit that explains the most observations. The first wins a tie.
+fn best_fit(fits: impl Iterator<Item = RuleFit>) -> Option<RuleFit> {
+    fits.min_by_key(|fit| Reverse(fit.explained))
 }
 
-impl Trial<'_> {
-    /// Returns the first hypothesis that explains the most pairs, and their number.
-    fn best(&self, hypotheses: &[Hypothesis]) -> Option<(Hypothesis, usize)> {
-        let counted = hypotheses.iter().map(|it| (*it, self.explained(&[it])));
-        counted.min_by_key(|(_, explained)| Reverse(*explained))
-    }
+/// The significance tests on one sample of observations.
+struct FitTest<'a> {
+    sample: &'a [&'a Observation<'a>],
+    /// The number of samples among which the caller chooses. It multiplies every p-value.
+    candidate_formats: usize,
+}
 
-    fn explained(&self, hypotheses: &[&Hypothesis]) -> usize {
-        self.pairs.iter().filter(|pair| hypotheses.iter().any(|it| explains(it, pair))).count()
-    }
-
-    /// Tests the best of `tried` hypotheses.
-    fn of_one(&self, (best, explained): (Hypothesis, usize), tried: usize) -> Option<RuleFit> {
-        let (pairs, tried) = (self.pairs, tried * self.readings);
-        // A hash that scatters keys is right for one in n, even if the sample has only one partition.
-        let by_chance = match best.follows_digits() {
-            true => significance::of_matches(explained, pairs, &best, tried),
-            false => significance::of_trials(explained, pairs, &best, by_accident(&best), tried),
+impl FitTest<'_> {
+    /// Returns the fit of the best of `tested` hypotheses, if it is significant.
+    fn test_one(&self, winner: ScoredHypothesis, tested: usize) -> Option<RuleFit> {
+        let ScoredHypothesis { hypothesis, explained } = winner;
+        let tested = tested * self.candidate_formats;
+        let p_value = if hypothesis.has_weak_hash() {
+            partial_fit_p_value(&hypothesis, explained, self.sample, tested)
+        } else {
+            // A good hash matches one key in n, even if the sample has only one partition.
+            let match_probability = hypothesis.random_match_probability();
+            binomial_p_value(&hypothesis, explained, self.sample, match_probability, tested)
         };
-        let is_proved = match explained == pairs.len() {
-            true => by_chance <= best.max_chance() && !self.may_be_counter(&best),
-            false => by_chance <= max_chance_of_a_part(&best) && !self.is_regular(&best),
+
+        let is_significant = if explained == self.sample.len() {
+            p_value <= hypothesis.max_p_value() && !self.may_be_counter(&hypothesis)
+        } else {
+            p_value <= max_partial_fit_p_value(&hypothesis) && !self.may_be_correlated(&hypothesis)
         };
-        is_proved.then(|| self.fit(&best, None, explained))
+        if !is_significant {
+            return None;
+        }
+        Some(self.build_fit(&hypothesis, None, explained))
     }
 
-    /// Tests two partitioners together. With few partitions, neither explains enough without the other.
-    fn of_two(&self, first: &Hypothesis, usual: &[Hypothesis]) -> Option<RuleFit> {
-        let counted = usual.iter().map(|second| (second, self.explained(&[first, second])));
-        let (second, explained) = counted.min_by_key(|(_, explained)| Reverse(*explained))?;
-        let right = 1.0 - (1.0 - by_accident(first)) * (1.0 - by_accident(second));
-        let tried = usual.len() * usual.len() / 2 * self.readings;
-        let by_chance = significance::of_trials(explained, self.pairs, first, right, tried);
-        // A second rule always explains some of the rest by chance, so it must explain all of it.
-        let is_needed = explained == self.pairs.len() && second.rule.name() != first.rule.name();
-        (is_needed && by_chance <= MAX_CHANCE_OF_A_RARE_ONE)
-            .then(|| self.fit(first, Some(second), explained))
+    /// Returns the fit of `first` together with the best of `partners`, if it is significant. With
+    /// few partitions, neither of two partitioners explains enough without the other.
+    fn test_two(&self, first: &Hypothesis, partners: &[Hypothesis]) -> Option<RuleFit> {
+        let count_explained_with = |second: &Hypothesis| {
+            let is_explained = |observation: &&&Observation<'_>| {
+                first.explains(observation) || second.explains(observation)
+            };
+            self.sample.iter().filter(is_explained).count()
+        };
+        let (second, explained) = partners
+            .iter()
+            .map(|second| (second, count_explained_with(second)))
+            .min_by_key(|(_, explained)| Reverse(*explained))?;
+        // A second rule always explains some of the residual by chance, so it must explain all of
+        // it.
+        if explained < self.sample.len() || second.rule.name() == first.rule.name() {
+            return None;
+        }
+
+        let neither_matches =
+            (1.0 - first.random_match_probability()) * (1.0 - second.random_match_probability());
+        let tested = partners.len() * partners.len() / 2 * self.candidate_formats;
+        let p_value =
+            binomial_p_value(first, explained, self.sample, 1.0 - neither_matches, tested);
+        (p_value <= MAX_RARE_P_VALUE).then(|| self.build_fit(first, Some(second), explained))
     }
 
-    /// Whether the keys are so regular that the rule agrees with another formula over their digits.
-    /// Murmur2 mixes too well for that.
-    fn is_regular(&self, hypothesis: &Hypothesis) -> bool {
-        !hypothesis.rule.name().starts_with("murmur2") && is_matched(hypothesis, self.pairs)
+    /// Returns whether the keys are so regular that the rule may only correlate with another
+    /// formula over their digits.
+    fn may_be_correlated(&self, hypothesis: &Hypothesis) -> bool {
+        !hypothesis.uses_murmur2() && is_rivaled_by_custom_hash(hypothesis, self.sample)
     }
 
-    /// Whether the numbers may only count along with the keys. A hash that follows the digits of `user-7`
-    /// then gives them too.
+    /// Returns whether the supposed partitions may be a counter that runs along with the keys.
+    ///
+    /// A weak hash maps `user-1`, `user-2`, `user-3` to consecutive numbers, so it also fits a
+    /// column of row numbers. That is suspected if removing the digits leaves at most half as many
+    /// distinct keys as there are observations.
     fn may_be_counter(&self, hypothesis: &Hypothesis) -> bool {
-        let without_digits = |pair: &&Pair<'_>| -> Vec<u8> {
-            pair.key.iter().copied().filter(|byte| !byte.is_ascii_digit()).collect()
+        let without_digits = |observation: &&Observation<'_>| -> Vec<u8> {
+            observation.key.iter().copied().filter(|byte| !byte.is_ascii_digit()).collect()
         };
-        let texts: HashSet<_> = self.pairs.iter().map(without_digits).collect();
-        hypothesis.follows_digits() && 2 * texts.len() <= self.pairs.len()
+        let key_patterns: HashSet<_> = self.sample.iter().map(without_digits).collect();
+        hypothesis.has_weak_hash() && 2 * key_patterns.len() <= self.sample.len()
     }
 
-    fn fit(&self, first: &Hypothesis, second: Option<&Hypothesis>, explained: usize) -> RuleFit {
-        let rules = [first].into_iter().chain(second).map(|it| it.rule).collect();
-        RuleFit { rules, hashed_form: first.form, explained, checked: self.pairs.len() }
-    }
-}
-
-fn by_accident(hypothesis: &Hypothesis) -> f64 {
-    1.0 / f64::from(hypothesis.count.get())
-}
-
-/// A fit does not claim a mixture, so a client's default needs less evidence than a part of one.
-fn max_chance_of_a_part(hypothesis: &Hypothesis) -> f64 {
-    if hypothesis.is_common() {
-        MAX_CHANCE_OF_A_RARE_ONE
-    } else {
-        hypothesis.max_chance_of_a_part()
+    fn build_fit(
+        &self,
+        first: &Hypothesis,
+        second: Option<&Hypothesis>,
+        explained: usize,
+    ) -> RuleFit {
+        let rules = [first].into_iter().chain(second).map(|hypothesis| hypothesis.rule).collect();
+        RuleFit { rules, hashed_form: first.form, explained, checked: self.sample.len() }
     }
 }
 
-/// Clients treat an empty key in their own ways, so it is left out.
-fn distinct_pairs<'a>(observations: &[(&'a [u8], u32)]) -> Vec<Pair<'a>> {
-    let mut distinct: Vec<_> = observations.iter().filter(|(key, _)| !key.is_empty()).collect();
+/// Returns the largest p-value at which a hypothesis that explains only some keys is accepted.
+///
+/// A [`RuleFit`] does not claim that producers disagree, so a client's default needs less evidence
+/// here than as a component of a mixture.
+fn max_partial_fit_p_value(hypothesis: &Hypothesis) -> f64 {
+    if hypothesis.is_common() { MAX_RARE_P_VALUE } else { hypothesis.max_component_p_value() }
+}
+
+/// Sorts and deduplicates keys with their partitions. The empty key is left out, because each
+/// client treats it differently.
+fn to_distinct_observations<'a>(keys: &[(&'a [u8], u32)]) -> Vec<Observation<'a>> {
+    let mut distinct: Vec<_> = keys.iter().filter(|(key, _)| !key.is_empty()).collect();
     distinct.sort_unstable();
     distinct.dedup();
-    let pair = |&(key, partition)| Pair { key, partition, records: 1, seen: Vec::new() };
-    distinct.into_iter().map(pair).collect()
+    distinct
+        .into_iter()
+        .map(|&(key, partition)| Observation {
+            key,
+            partition,
+            records: 1,
+            occurrences: Vec::new(),
+        })
+        .collect()
 }
 
-/// Returns the likely partition counts of records whose greatest partition is `last`, and the other
-/// possible ones.
-fn counts(last: u32, given: Option<PartitionCount>) -> (Vec<PartitionCount>, Vec<PartitionCount>) {
-    let least = last.saturating_add(1);
-    let given = given.map(PartitionCount::get).filter(|given| *given >= least);
-    let others: Vec<u32> = match given {
-        Some(given) => (2..given).rev().take(OTHER_COUNTS).collect(),
-        None => (least..u32::MAX).skip(1).take(OTHER_COUNTS).chain(ROUND_COUNTS).collect(),
-    };
-    let likely = given.into_iter().chain(Some(least).filter(|least| Some(*least) != given));
-    let valid = |count: u32| PartitionCount::new(count).filter(|_| count > 1);
-    (likely.filter_map(valid).collect(), others.into_iter().filter_map(valid).collect())
+/// The partition counts that the producer of some records may have used. All are at least 2.
+struct PossibleCounts {
+    /// The topic's count, if it is known, and the smallest count that contains every partition
+    /// seen.
+    likely: Vec<PartitionCount>,
+    /// Counts below the topic's if that is known, and otherwise counts above the smallest.
+    other: Vec<PartitionCount>,
+}
+
+impl PossibleCounts {
+    /// Lists the counts for records on partitions up to `max_partition`. A `topic_count` that is
+    /// too small for that partition is ignored.
+    fn new(max_partition: u32, topic_count: Option<PartitionCount>) -> Self {
+        let min_count = max_partition.saturating_add(1);
+        let topic_count = topic_count.map(PartitionCount::get).filter(|count| *count >= min_count);
+
+        let likely = match topic_count {
+            Some(count) if count != min_count => vec![count, min_count],
+            _ => vec![min_count],
+        };
+        let other: Vec<u32> = match topic_count {
+            Some(count) => (2..count).rev().take(MAX_OTHER_COUNTS).collect(),
+            None => {
+                (min_count..u32::MAX).skip(1).take(MAX_OTHER_COUNTS).chain(POPULAR_COUNTS).collect()
+            }
+        };
+
+        let to_valid_counts = |counts: Vec<u32>| {
+            counts.into_iter().filter(|count| *count > 1).filter_map(PartitionCount::new).collect()
+        };
+        Self { likely: to_valid_counts(likely), other: to_valid_counts(other) }
+    }
 }

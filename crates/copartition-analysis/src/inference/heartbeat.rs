@@ -1,56 +1,79 @@
-//! Recognizes the few keys that a producer sends to every partition on purpose, such as a heartbeat.
+//! Recognizes the few keys that a producer deliberately sends to every partition, such as a
+//! heartbeat. Such keys are split, but they are no fault.
+//!
+//! A key with ten records on each of a topic's twelve partitions is a heartbeat. A key that misses
+//! a partition is not, and neither are keys of a topic in which most keys are on every partition.
 
-use super::Pair;
+use super::observation::{Observation, group_by_key};
 use crate::observed::{KeyOccurrence, ObservedTopic};
 
-/// If more than one in so many keys are on every partition, a producer rather ignores its keys.
-const HEARTBEAT_ONE_IN: usize = 10;
-/// A key with fewer records can reach all of three or four partitions by a few misplaced records.
-const LEAST_RECORDS: u64 = 6;
+/// A topic needs at least this many keys for each heartbeat key. If more of its keys are on every
+/// partition, the producer probably ignores keys.
+const MIN_KEYS_PER_HEARTBEAT: usize = 10;
 
-/// Counts the split keys, if they are few and each is on every partition about equally.
+/// The fewest records of a heartbeat, counted as its minimum per partition times the partitions. A
+/// key with fewer can reach all of three or four partitions through a few misplaced records.
+const MIN_HEARTBEAT_RECORDS: u64 = 6;
+
+/// Returns the number of split keys, if there are a few and all of them are heartbeats.
 pub(crate) fn count_heartbeat_keys(observed: &ObservedTopic) -> Option<usize> {
-    let split = observed.nonempty_keys().filter(|(_, seen)| KeyOccurrence::spans_partitions(seen));
-    count_if_few(split.map(|(_, seen)| is_heartbeat(seen, observed)), observed)
-}
-
-/// Counts the keys of these pairs under the same condition.
-pub(super) fn among(pairs: &[&Pair<'_>], observed: &ObservedTopic) -> Option<usize> {
-    let is_one = |of_key: &[&Pair<'_>]| match of_key.first().map(|it| observed.occurrences(it.key))
-    {
-        // The sample lacks this key, so its records on the partition of the main rule are not known.
-        None | Some([]) => {
-            let records: Vec<u64> = of_key.iter().map(|pair| pair.records).collect();
-            are_even(&records, observed.partition_count().get() - 1, observed)
+    let mut heartbeats = 0;
+    for (_, occurrences) in observed.nonempty_keys() {
+        if KeyOccurrence::spans_partitions(occurrences) {
+            if !is_heartbeat(occurrences, observed) {
+                return None;
+            }
+            heartbeats += 1;
         }
-        Some(seen) => is_heartbeat(seen, observed),
+    }
+    is_plausible_heartbeat_count(heartbeats, observed).then_some(heartbeats)
+}
+
+/// Returns whether the `residual` observations have a few keys, all of which are heartbeats.
+pub(super) fn are_heartbeats(residual: &[&Observation<'_>], observed: &ObservedTopic) -> bool {
+    let is_heartbeat_group = |group: &[&Observation<'_>]| {
+        match group.first().map(|observation| observed.occurrences(observation.key)) {
+            // The key is an outlier that the sample lacks. Its records on the partition that the
+            // main rule gives it were not kept, so one partition is missing.
+            None | Some([]) => {
+                let records = group.iter().map(|observation| observation.records).collect();
+                is_spread_evenly(records, observed.partition_count().get() - 1, observed)
+            }
+            Some(occurrences) => is_heartbeat(occurrences, observed),
+        }
     };
-    count_if_few(pairs.chunk_by(|one, other| one.key == other.key).map(is_one), observed)
+    group_by_key(residual).all(is_heartbeat_group)
+        && is_plausible_heartbeat_count(group_by_key(residual).count(), observed)
 }
 
-fn count_if_few(
-    mut are_heartbeats: impl Iterator<Item = bool>,
+/// Returns whether there is at least one heartbeat key, and few compared with the topic's keys.
+fn is_plausible_heartbeat_count(heartbeats: usize, observed: &ObservedTopic) -> bool {
+    (1..=observed.key_count() / MIN_KEYS_PER_HEARTBEAT).contains(&heartbeats)
+}
+
+/// Returns whether one key's records are on every partition about equally.
+fn is_heartbeat(occurrences: &[KeyOccurrence], observed: &ObservedTopic) -> bool {
+    let by_partition = KeyOccurrence::merge_by_partition(occurrences);
+    let records = by_partition.iter().map(|occurrence| occurrence.records).collect();
+    is_spread_evenly(records, observed.partition_count().get(), observed)
+}
+
+/// Returns whether a key is on `expected_partitions` partitions, with at most 1.5 times as many
+/// records on one as on another.
+///
+/// At least three partitions are required, because two partitioners can put any key on two.
+fn is_spread_evenly(
+    mut records_by_partition: Vec<u64>,
+    expected_partitions: u32,
     observed: &ObservedTopic,
-) -> Option<usize> {
-    let keys = are_heartbeats.try_fold(0, |keys, is_heartbeat| is_heartbeat.then_some(keys + 1))?;
-    (1..=observed.key_count() / HEARTBEAT_ONE_IN).contains(&keys).then_some(keys)
-}
+) -> bool {
+    // The fullest partition is ignored, because a copy of the topic puts all old heartbeats there.
+    records_by_partition.sort_unstable();
+    let [min, .., max, _fullest] = records_by_partition.as_slice() else { return false };
 
-fn is_heartbeat(seen: &[KeyOccurrence], observed: &ObservedTopic) -> bool {
-    let records: Vec<u64> =
-        KeyOccurrence::merge_by_partition(seen).iter().map(|on| on.records).collect();
-    are_even(&records, observed.partition_count().get(), observed)
-}
-
-/// Whether this many partitions have about the same number of records. It takes three, because two
-/// partitioners can put a key on two.
-fn are_even(records: &[u64], partitions: u32, observed: &ObservedTopic) -> bool {
-    // The fullest partition is left out, because a copy of the topic puts all old heartbeats there.
-    let mut sorted = records.to_vec();
-    sorted.sort_unstable();
-    let [least, .., most, _] = sorted.as_slice() else { return false };
-    records.len() == partitions as usize
-        && least.saturating_mul(partitions.into()) >= LEAST_RECORDS
-        // The stretches of a sample cover different times on each partition.
-        && (most - least <= least / 2 || observed.metadata().is_partial)
+    // A partial read covers different times on each partition, so its counts need not be even.
+    let is_even = max - min <= min / 2 || observed.metadata().is_partial;
+    records_by_partition.len() == expected_partitions as usize
+        && min.saturating_mul(expected_partitions.into()) >= MIN_HEARTBEAT_RECORDS
+        && is_even
 }

@@ -1,63 +1,71 @@
-//! Where in the log, and when, each part of a mixture wrote.
+//! Finds the range of offsets and timestamps that a component's records cover on each partition, so
+//! that a user can look those records up.
 
 use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::Pair;
+use super::observation::Observation;
 use crate::records::RecordMetadata;
 
-/// Where a part's records are on one partition.
+/// The first and the last of a part's records on one partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct LogSpan {
     /// The partition.
     pub partition: u32,
-    /// The first of these records.
+    /// The part's first record on this partition.
     pub first: LogPosition,
-    /// The last of these records.
+    /// The part's last record on this partition.
     pub last: LogPosition,
 }
 
-/// Where a record is in the log, and when it was sent.
+/// A record's offset and timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct LogPosition {
     /// The offset; null if the input has none.
     pub offset: Option<i64>,
-    /// The producer's time in milliseconds since 1970; null if the input has none.
+    /// The record's timestamp in milliseconds since 1970; null if the input has none.
     pub timestamp: Option<i64>,
 }
 
 impl From<RecordMetadata> for LogPosition {
-    fn from(log: RecordMetadata) -> Self {
-        Self { offset: log.offset, timestamp: log.timestamp }
+    fn from(metadata: RecordMetadata) -> Self {
+        Self { offset: metadata.offset, timestamp: metadata.timestamp }
     }
 }
 
 impl LogPosition {
+    /// Returns the earlier of two positions, by offset and then by timestamp.
     pub(super) fn earlier(self, other: RecordMetadata) -> Self {
         if other.sort_key() < (self.offset, self.timestamp) { other.into() } else { self }
     }
 
+    /// Returns the later of two positions, by offset and then by timestamp.
     pub(super) fn later(self, other: RecordMetadata) -> Self {
         if other.sort_key() > (self.offset, self.timestamp) { other.into() } else { self }
     }
 }
 
-/// Where these pairs are in the log, by partition.
-pub(super) fn spans(pairs: &[&Pair<'_>]) -> Vec<LogSpan> {
+/// Returns the span of the observations' records on each partition, in the order of the partitions.
+/// Records with neither an offset nor a timestamp are skipped.
+pub(super) fn find_log_spans(observations: &[&Observation<'_>]) -> Vec<LogSpan> {
     let mut spans: BTreeMap<u32, LogSpan> = BTreeMap::new();
-    for pair in pairs {
-        let partition = pair.partition;
-        for seen in pair.seen.iter().filter(|seen| seen.first().sort_key() != (None, None)) {
-            let (first, last) = (seen.first(), seen.last());
-            let span = spans.entry(partition);
-            span.and_modify(|span| {
-                span.first = span.first.earlier(first);
-                span.last = span.last.later(last);
-            })
-            .or_insert(LogSpan { partition, first: first.into(), last: last.into() });
+    for observation in observations {
+        let partition = observation.partition;
+        for occurrence in &observation.occurrences {
+            let (first, last) = (occurrence.first(), occurrence.last());
+            if first.sort_key() == (None, None) {
+                continue;
+            }
+            spans
+                .entry(partition)
+                .and_modify(|span| {
+                    span.first = span.first.earlier(first);
+                    span.last = span.last.later(last);
+                })
+                .or_insert(LogSpan { partition, first: first.into(), last: last.into() });
         }
     }
     spans.into_values().collect()

@@ -1,220 +1,352 @@
-//! Finds the parts of a mixture, one after the other.
-
-use std::cmp::Reverse;
+//! Finds the components of a topic that no single whole-key rule explains.
+//!
+//! The search is greedy. It takes the hypothesis that explains the most observations, removes those
+//! observations, and repeats on the residual until no hypothesis is significant. For a topic that
+//! Java and librdkafka both write, it finds `murmur2` and then `crc32`. For keys on random
+//! partitions, it finds nothing.
+//!
+//! `mixture_weights` then estimates each component's share of the records.
 
 use copartition::PartitionCount;
 
-use super::coincidence::is_matched;
-use super::hypothesis::{Hypothesis, of_key_parts, ranked, simple};
-use super::{
-    Found, HashedForm, MAX_CHANCE_OF_A_RARE_ONE, MAX_P_VALUE, Pair, candidates, explains,
-    has_split_key, only_partition, significance,
+use super::candidates::{ComponentFit, MixtureFit};
+use super::coincidence::is_rivaled_by_custom_hash;
+use super::hypothesis::Hypothesis;
+use super::mixture_key_part::find_key_part_component;
+use super::observation::{Observation, sample_evenly};
+use super::p_value_limits::{MAX_COMPONENT_P_VALUE, MAX_P_VALUE, MAX_RARE_P_VALUE};
+use super::search_space::{
+    MAX_TESTED_COUNTS, ScoredHypothesis, find_best_hypothesis, is_explained_by_smaller_count,
+    rank_hypotheses, whole_key_hypotheses,
 };
-use crate::key::as_printable_text;
+use super::significance::{exact_fit_p_value, partial_fit_p_value};
+use crate::observed::KeyOccurrence;
+use crate::records::RecordMetadata;
 
-/// How many pairs are checked against every hypothesis: enough to find two partitioners that wrote half of
-/// a topic each with 2 partitions, and one that wrote a sixth with 25.
-pub(super) const SCREENED: usize = 256;
-/// How many partition counts are tried, the greatest first. This limits the time.
-const MOST_COUNTS: usize = 1024;
-/// Two partitioners in a topic that grew twice are six parts.
-const MOST_PARTS: usize = 6;
-/// The greatest chance of coincidence at which a hypothesis is a part of a mixture. A mixture means that
-/// producers disagree: that needs better evidence than one partitioner for everything.
-pub(super) const MAX_CHANCE_OF_A_PART: f64 = 1e-6;
+/// The most components that are searched for. Two partitioners in a topic that grew twice are six.
+const MAX_COMPONENTS: usize = 6;
 
-/// A hash that follows the digits of a key often agrees with another formula over the same digits. So it
-/// counts only if no more than this share of the keys is unexplained.
-const FEW_STRAYS: f64 = 0.05;
+/// The largest fraction of the observations that may stay unexplained beside a
+/// [weak hash](Hypothesis::has_weak_hash). Above it, the hash probably only correlates with the
+/// producer's formula. `java-string-abs` is named if it wrote 97% of the keys, but not at 92%.
+const MAX_UNEXPLAINED_FRACTION_FOR_WEAK_HASH: f64 = 0.05;
 
-/// Finds the parts of a mixture: each time the hypothesis that explains the most of the remaining pairs.
+/// How many of the hypotheses that fit the sample best are scored again on the entire residual.
+/// This limits the run time.
+const MAX_FINALISTS: usize = 4;
+
+/// Finds the components of a mixture, which may be none or one.
 ///
-/// Sets `chance` to the greatest chance of coincidence among them.
-pub(super) fn split_up(pairs: &[&Pair<'_>], n: PartitionCount, chance: &mut f64) -> Vec<Found> {
-    let counts: Vec<PartitionCount> =
-        (2..=n.get()).rev().take(MOST_COUNTS).filter_map(PartitionCount::new).collect();
-    let mut found: Vec<Found> = Vec::new();
-    let mut rest: Vec<&Pair<'_>> = pairs.to_vec();
-    while !rest.is_empty() && found.len() < MOST_PARTS {
-        if let Some(only) = found.first().and_then(|first| first.before_growth(&rest, pairs)) {
-            found.push(only);
-            rest.clear();
-            break;
+/// The p-value is the largest among the components of the greedy search, or 1 if it found none.
+pub(super) fn find_mixture(
+    observations: &[&Observation<'_>],
+    partition_count: PartitionCount,
+) -> MixtureFit {
+    let counts = (2..=partition_count.get()).rev().take(MAX_TESTED_COUNTS);
+    let mut search = MixtureSearch {
+        observations,
+        partition_count,
+        counts: counts.filter_map(PartitionCount::new).collect(),
+        components: Vec::new(),
+        residual: observations.to_vec(),
+        p_value: 1.0,
+    };
+    search.add_significant_components();
+    search.replace_rare_rules();
+    search.add_other_counts();
+    search.remove_unsupported_components();
+    MixtureFit { components: search.components, p_value: search.p_value }
+}
+
+/// The state of [`find_mixture`].
+struct MixtureSearch<'a> {
+    observations: &'a [&'a Observation<'a>],
+    /// The topic's current partition count.
+    partition_count: PartitionCount,
+    /// The partition counts to try, from the current count downwards.
+    counts: Vec<PartitionCount>,
+    components: Vec<ComponentFit>,
+    /// The observations that no component explains so far.
+    residual: Vec<&'a Observation<'a>>,
+    p_value: f64,
+}
+
+/// A hypothesis that explains a significant fraction of the residual.
+struct SignificantFit {
+    hypothesis: Hypothesis,
+    p_value: f64,
+    /// All hypotheses that explain equally many of the sampled observations, including this one.
+    ties: Vec<Hypothesis>,
+}
+
+impl MixtureSearch<'_> {
+    /// Repeatedly moves the best explained observations from the residual into a new component.
+    fn add_significant_components(&mut self) {
+        while !self.residual.is_empty() && self.components.len() < MAX_COMPONENTS {
+            if let Some(component) = self.find_single_partition_component() {
+                self.components.push(component);
+                self.residual.clear();
+                return;
+            }
+
+            let sample = sample_evenly(&self.residual);
+            let fit = self.find_ranked_fit(&sample).or_else(|| self.find_key_part_fit(&sample));
+            let Some(fit) = fit else { return };
+            self.add_component(fit);
         }
-        let few = screened(&rest);
-        let seen: Vec<(&[u8], u32)> = few.iter().map(|pair| (pair.key, pair.partition)).collect();
-        let ranked = ranked(&seen, &counts, &HashedForm::ALL);
-        let of_whole_key = best(&ranked, &few, &rest).and_then(|(best, explained)| {
-            let by_chance = significance::of_matches(explained, &few, &best, ranked.len());
-            let whole = found.is_empty() && rest.iter().all(|pair| explains(&best, pair));
-            let limit = if whole { best.max_chance() } else { best.max_chance_of_a_part() };
-            let equals = ranked.iter().filter(|(_, as_many)| *as_many == explained);
-            (by_chance <= limit).then(|| (best, by_chance, equals.map(|it| it.0).collect()))
+    }
+
+    fn add_component(&mut self, fit: SignificantFit) {
+        let SignificantFit { hypothesis, p_value, mut ties } = fit;
+        self.p_value = if self.components.is_empty() { p_value } else { self.p_value.max(p_value) };
+
+        let (members, residual): (Vec<_>, Vec<_>) =
+            self.residual.iter().copied().partition(|observation| hypothesis.explains(observation));
+        self.residual = residual;
+        ties.retain(|tie| has_same_form_and_count(tie, &hypothesis) && tie.explains_all(&members));
+        self.components.push(ComponentFit::new(hypothesis, &ties, &members));
+    }
+
+    /// Returns a component for the time when the topic had a single partition.
+    ///
+    /// Every rule fits one partition, so the ranking cannot find this component. It is accepted if
+    /// the entire residual is on partition 0, is too large to be there by chance, and was written
+    /// before any other partition had records. It gets the first component's rule.
+    fn find_single_partition_component(&self) -> Option<ComponentFit> {
+        let first = self.components.first()?.hypothesis;
+        let p_value = f64::from(first.partition_count.get()).powf(-(self.residual.len() as f64));
+        let is_on_partition_zero =
+            self.residual.iter().all(|observation| observation.partition == 0);
+        if p_value > MAX_COMPONENT_P_VALUE || !is_on_partition_zero {
+            return None;
+        }
+
+        let mut on_other_partitions = self.observations.to_vec();
+        on_other_partitions.retain(|observation| observation.partition > 0);
+        let residual_end = timestamps(&self.residual, KeyOccurrence::last)?.into_iter().max()?;
+        let others_start =
+            timestamps(&on_other_partitions, KeyOccurrence::first)?.into_iter().min()?;
+        if residual_end > others_start {
+            return None;
+        }
+
+        let hypothesis = first.with_count(PartitionCount::new(1)?);
+        Some(ComponentFit::new(hypothesis, &[hypothesis], &self.residual))
+    }
+
+    /// Ranks all rules, hashed forms and counts on a `sample` of the residual, and returns the
+    /// winner if it is significant.
+    fn find_ranked_fit(&self, sample: &[&Observation<'_>]) -> Option<SignificantFit> {
+        let ranking = rank_hypotheses(sample, &self.counts);
+        let ScoredHypothesis { hypothesis, explained } =
+            choose_winner(&ranking, sample, &self.residual)?;
+
+        let p_value = partial_fit_p_value(&hypothesis, explained, sample, ranking.len());
+        let explains_entire_topic =
+            self.components.is_empty() && hypothesis.explains_all(&self.residual);
+        let max_p_value = if explains_entire_topic {
+            hypothesis.max_p_value()
+        } else {
+            hypothesis.max_component_p_value()
+        };
+        if p_value > max_p_value {
+            return None;
+        }
+
+        let ties = ranking.iter().filter(|scored| scored.explained == explained);
+        let ties = ties.map(|scored| scored.hypothesis).collect();
+        Some(SignificantFit { hypothesis, p_value, ties })
+    }
+
+    /// Returns a significant rule over a key part, unless an old partition count explains the
+    /// residual too.
+    fn find_key_part_fit(&self, sample: &[&Observation<'_>]) -> Option<SignificantFit> {
+        let (hypothesis, p_value) =
+            find_key_part_component(self.observations, sample, &self.counts)?;
+        if is_explained_by_smaller_count(&self.residual, self.partition_count) {
+            return None;
+        }
+        Some(SignificantFit { hypothesis, p_value, ties: vec![hypothesis] })
+    }
+
+    /// Replaces a rare rule with a common rule that explains all observations exclusive to its
+    /// component. The rare rule won only because it also matched some of another component's
+    /// observations by chance.
+    fn replace_rare_rules(&mut self) {
+        for index in 0..self.components.len() {
+            let hypotheses: Vec<Hypothesis> = self.hypotheses().collect();
+            let Some(component) = self.components.get_mut(index) else { continue };
+            if component.hypothesis.is_common() {
+                continue;
+            }
+
+            let mut exclusive = self.observations.to_vec();
+            exclusive.retain(|observation| {
+                let mut indexed = hypotheses.iter().enumerate();
+                indexed.all(|(i, hypothesis)| hypothesis.explains(observation) == (i == index))
+            });
+            let mut fits = whole_key_hypotheses(&exclusive, component.hypothesis.partition_count);
+            fits.retain(|fit| fit.explains_all(&exclusive));
+            if let Some(&replacement) = fits.first()
+                && replacement.is_common()
+                && !exclusive.is_empty()
+            {
+                *component = ComponentFit::new(replacement, &fits, &exclusive);
+            }
+        }
+    }
+
+    /// Adds components in which a client that was already found used another partition count.
+    fn add_other_counts(&mut self) {
+        while self.components.len() < MAX_COMPONENTS
+            && let Some(hypothesis) = self.find_other_count()
+        {
+            self.components.push(ComponentFit::new(hypothesis, &[hypothesis], &self.residual));
+            self.residual.retain(|observation| !hypothesis.explains(observation));
+        }
+    }
+
+    /// Returns a component's common or key-part rule with another partition count, if that explains
+    /// enough of the residual.
+    ///
+    /// This tests far fewer hypotheses than the full ranking, so fewer observations are
+    /// significant.
+    fn find_other_count(&self) -> Option<Hypothesis> {
+        let current_count = *self.counts.first()?;
+        let known: Vec<Hypothesis> = self
+            .hypotheses()
+            .filter(|hypothesis| hypothesis.is_common() || hypothesis.hashes_key_part())
+            .collect();
+
+        // After partitions were added, each client is expected with the current count and with the
+        // other components' counts. If those explain the entire residual, no test is needed.
+        let component_counts = self.hypotheses().map(|hypothesis| hypothesis.partition_count);
+        let expected_counts: Vec<_> = component_counts.chain([current_count]).collect();
+        let expected = Hypothesis::with_each_count(&known, &expected_counts);
+        let is_explained_by_growth = self
+            .residual
+            .iter()
+            .all(|observation| expected.iter().any(|hypothesis| hypothesis.explains(observation)));
+
+        let hypotheses = if is_explained_by_growth {
+            expected
+        } else {
+            Hypothesis::with_each_count(&known, &self.counts)
+        };
+        let sample = sample_evenly(&self.residual);
+        let ScoredHypothesis { hypothesis: best, explained } =
+            find_best_hypothesis(hypotheses, &sample)?;
+        if explained == 0 {
+            return None;
+        }
+        if is_explained_by_growth {
+            return Some(best);
+        }
+
+        let tested_counts =
+            if best.partition_count == current_count { 1 } else { self.counts.len() };
+        let tested = known.len() * tested_counts;
+        if explained == sample.len() {
+            let distinct_hashes = best.count_distinct_hashes(&sample);
+            if exact_fit_p_value(tested, distinct_hashes, best.partition_count) <= MAX_P_VALUE {
+                return Some(best);
+            }
+        }
+        let p_value = partial_fit_p_value(&best, explained, &sample, tested);
+        (p_value <= MAX_RARE_P_VALUE).then_some(best)
+    }
+
+    /// Removes the components whose fit does not show that such a producer exists.
+    fn remove_unsupported_components(&mut self) {
+        let max_residual = MAX_UNEXPLAINED_FRACTION_FOR_WEAK_HASH * self.observations.len() as f64;
+        if self.residual.len() as f64 > max_residual {
+            self.components.retain(|component| !component.hypothesis.has_weak_hash());
+        }
+
+        // Beside a rule over a key part, the plain client also fits the keys without a separator.
+        // It stays only if it explains an observation that no key-part rule explains.
+        let key_part_rules: Vec<_> =
+            self.hypotheses().filter(Hypothesis::hashes_key_part).collect();
+        self.components.retain(|ComponentFit { hypothesis, .. }| {
+            hypothesis.hashes_key_part()
+                || self.observations.iter().any(|observation| {
+                    hypothesis.explains(observation)
+                        && !key_part_rules.iter().any(|rule| rule.explains(observation))
+                })
         });
-        let of_key_part = || {
-            best_cut(pairs, &few, &counts)
-                .filter(|_| !fit_a_smaller_count(&rest, n))
-                .map(|(it, odds)| (it, odds, vec![it]))
-        };
-        let Some((best, by_chance, mut fits)) = of_whole_key.or_else(of_key_part) else { break };
-        *chance = if found.is_empty() { by_chance } else { chance.max(by_chance) };
-        let (of_part, others): (Vec<_>, Vec<_>) =
-            rest.into_iter().partition(|pair| explains(&best, pair));
-        rest = others;
-        fits.retain(|fit| (fit.form, fit.count) == (best.form, best.count));
-        fits.retain(|fit| of_part.iter().all(|pair| explains(fit, pair)));
-        let candidates = candidates(&fits, &of_part, best.count);
-        found.push(Found { hypothesis: best, candidates });
     }
-    prefer_common(&mut found, pairs);
-    while let Some(next) = other_count(&found, &rest, &counts).filter(|_| found.len() < MOST_PARTS)
+
+    fn hypotheses(&self) -> impl Iterator<Item = Hypothesis> {
+        self.components.iter().map(|component| component.hypothesis)
+    }
+}
+
+/// Picks the next component from a `ranking` on a `sample` of the `residual`. The returned score is
+/// that on the sample.
+///
+/// On the sample, a rare rule may by chance explain one observation more than the true rule. So the
+/// leaders are scored again on the entire residual, and a rare rule must clearly beat a common one.
+fn choose_winner(
+    ranking: &[ScoredHypothesis],
+    sample: &[&Observation<'_>],
+    residual: &[&Observation<'_>],
+) -> Option<ScoredHypothesis> {
+    // If regular keys made a rare rule come first, no rare rule can be trusted.
+    let top = ranking.first()?.hypothesis;
+    let trust_only_common = !top.is_common() && is_rivaled_by_custom_hash(&top, sample);
+    let trusted = || {
+        ranking.iter().copied().filter(|scored| !trust_only_common || scored.hypothesis.is_common())
+    };
+
+    let leader = trusted().next()?.hypothesis;
+    let finalists: Vec<ScoredHypothesis> = trusted()
+        .filter(|scored| has_same_form_and_count(&scored.hypothesis, &leader))
+        .take(MAX_FINALISTS)
+        .collect();
+    let best = *finalists
+        .iter()
+        .min_by_key(|scored| std::cmp::Reverse(scored.hypothesis.count_explained(residual)))?;
+
+    if !best.hypothesis.is_common()
+        && let Some(common) = finalists.iter().find(|scored| scored.hypothesis.is_common())
+        && !is_significantly_better(&best.hypothesis, &common.hypothesis, residual)
     {
-        rest.retain(|pair| !explains(&next.hypothesis, pair));
-        found.push(next);
+        return Some(*common);
     }
-    if rest.len() as f64 > FEW_STRAYS * pairs.len() as f64 {
-        found.retain(|found| !found.hypothesis.follows_digits());
-    }
-    // A plain client also fits the keys that have no separator, which does not show that it wrote any.
-    let cuts: Vec<_> = found.iter().map(|it| it.hypothesis).filter(Hypothesis::cuts_keys).collect();
-    let others = || pairs.iter().filter(|pair| !cuts.iter().any(|cut| explains(cut, pair)));
-    found.retain(|it| it.hypothesis.cuts_keys() || others().any(|at| explains(&it.hypothesis, at)));
-    found
+    Some(best)
 }
 
-/// Whether a common client gives every key's partition with a smaller count than `n`.
+/// Returns whether a rare rule explains all, or significantly many, of the observations on which it
+/// disagrees with a common rule.
 ///
-/// Cutting off a fixed prefix flips fixed bits of a CRC-32. So does half the count, for the keys that it
-/// misplaces. Only these keys are left beside a right producer, and in `verify`.
-pub(super) fn fit_a_smaller_count(pairs: &[&Pair<'_>], n: PartitionCount) -> bool {
-    let counts = || (2..n.get()).rev().take(MOST_COUNTS).filter_map(PartitionCount::new);
-    let common = simple(pairs, n).into_iter().filter(Hypothesis::is_common);
-    let mut tried = common.flat_map(|it| counts().map(move |count| Hypothesis { count, ..it }));
-    tried.any(|it| pairs.iter().all(|pair| explains(&it, pair)))
+/// Explaining merely more of them is not enough. If a third producer wrote those observations,
+/// either rule gets more of them by chance.
+fn is_significantly_better(
+    rare: &Hypothesis,
+    common: &Hypothesis,
+    observations: &[&Observation<'_>],
+) -> bool {
+    let mut disputed = observations.to_vec();
+    disputed
+        .retain(|observation| rare.partition(observation.key) != common.partition(observation.key));
+    let explained = rare.count_explained(&disputed);
+    explained == disputed.len()
+        || partial_fit_p_value(rare, explained, &disputed, 1) <= MAX_RARE_P_VALUE
 }
 
-/// Returns the rule over a part of the key that explains the most of a `few` pairs, and its chance of
-/// coincidence, if that is small enough. `counts` starts with the topic's own.
-fn best_cut(
-    all: &[&Pair<'_>],
-    few: &[&Pair<'_>],
-    counts: &[PartitionCount],
-) -> Option<(Hypothesis, f64)> {
-    let n = *counts.first()?;
-    let rules = of_key_parts(all, n);
-    let with = |&count| rules.iter().map(move |it| Hypothesis { count, ..*it });
-    let own = |it: Hypothesis| {
-        few.iter().filter(move |at| it.rule.partition(at.key, it.count) == at.partition)
-    };
-    let best = counts.iter().flat_map(with).min_by_key(|it| Reverse(own(*it).count()))?;
-    let (by_chance, share) = significance::of_groups(&best, few);
-    let own: Vec<_> = own(best).copied().collect();
-    let (followers, right) = (own.len() - best.inputs(&own), 1.0 / f64::from(n.get()));
-    let has_large_groups =
-        significance::at_least(followers, few.len(), right) <= MAX_CHANCE_OF_A_PART;
-    // In a binary key, a byte is a separator only by chance.
-    if !has_large_groups && own.iter().all(|pair| as_printable_text(pair.key).is_none()) {
-        return None;
-    }
-    // CRC-32 and FNV agree in part with many formulas over the same digits.
-    let may_be_formula = !best.rule.name().starts_with("murmur2")
-        && (share < 0.9 && !has_large_groups || best.count.get() == 2 || is_matched(&best, few));
-    // A few large groups that each share a partition prove the cut, and leave only the hash in question.
-    // That is enough if keys are split, because a repair with a plain client would scatter these groups.
-    let is_cut_proved = (share, best.count) == (1.0, n)
-        && has_large_groups
-        && only_partition(&own).is_none()
-        && has_split_key(all);
-    let rivals =
-        rules.iter().filter(|it| !is_cut_proved || it.rule.key_part() == best.rule.key_part());
-    let tried = rivals.count() * if best.count == n { 1 } else { counts.len() };
-    let limit = if is_cut_proved { MAX_P_VALUE } else { best.max_chance() };
-    Some((best, by_chance * tried as f64)).filter(|(_, chance)| *chance <= limit && !may_be_formula)
+fn has_same_form_and_count(left: &Hypothesis, right: &Hypothesis) -> bool {
+    left.form == right.form && left.partition_count == right.partition_count
 }
 
-/// Replaces a rare rule by a common one that explains all of its own pairs. The rare one came first only
-/// because it also fits some pairs of another part by chance.
-fn prefer_common(found: &mut [Found], pairs: &[&Pair<'_>]) {
-    for place in 0..found.len() {
-        let all: Vec<Hypothesis> = found.iter().map(|it| it.hypothesis).collect();
-        let Some(rare) = found.get_mut(place).filter(|it| !it.hypothesis.is_common()) else {
-            continue;
-        };
-        let is_own = |pair: &&Pair<'_>| {
-            all.iter().enumerate().all(|(at, it)| explains(it, pair) == (at == place))
-        };
-        let own: Vec<&Pair<'_>> = pairs.iter().copied().filter(is_own).collect();
-        let mut fits = simple(&own, rare.hypothesis.count);
-        fits.retain(|it| own.iter().all(|pair| explains(it, pair)));
-        if let Some(&hypothesis) = fits.first().filter(|it| it.is_common() && !own.is_empty()) {
-            *rare = Found { hypothesis, candidates: candidates(&fits, &own, hypothesis.count) };
-        }
-    }
-}
-
-/// Finds a common client of the parts again, with another partition count. These are few hypotheses, so
-/// that fewer pairs are evidence. `counts` starts with the topic's own.
-fn other_count(found: &[Found], rest: &[&Pair<'_>], counts: &[PartitionCount]) -> Option<Found> {
-    let few = screened(rest);
-    let known =
-        || found.iter().map(|it| it.hypothesis).filter(|it| it.is_common() || it.cuts_keys());
-    let explained = |it: &Hypothesis| few.iter().filter(|pair| explains(it, pair)).count();
-    // After a growth, each client is expected with today's count and with those of the others. Then it is
-    // enough that they leave nothing over.
-    let today = *counts.first()?;
-    let expected: Vec<_> = found.iter().map(|it| it.hypothesis.count).chain([today]).collect();
-    let with = |counts: &[PartitionCount]| -> Vec<Hypothesis> {
-        counts.iter().flat_map(|&count| known().map(move |it| Hypothesis { count, ..it })).collect()
-    };
-    let after_growth = with(&expected);
-    let is_growth = rest.iter().all(|pair| after_growth.iter().any(|it| explains(it, pair)));
-    let tried = if is_growth { after_growth } else { with(counts) };
-    let tried = tried.into_iter().map(|it| (it, explained(&it)));
-    let (best, explained) = tried.min_by_key(|(_, explained)| Reverse(*explained))?;
-    let tried = known().count() * if best.count == today { 1 } else { counts.len() };
-    let is_shown = is_growth
-        || explained == few.len()
-            && significance::of_inputs(tried, best.inputs(&few), best.count) <= MAX_P_VALUE
-        || significance::of_matches(explained, &few, &best, tried) <= MAX_CHANCE_OF_A_RARE_ONE;
-    (is_shown && explained > 0)
-        .then(|| Found { hypothesis: best, candidates: candidates(&[best], rest, best.count) })
-}
-
-/// Some of the pairs, evenly from all.
-pub(super) fn screened<'a, 'b>(pairs: &[&'a Pair<'b>]) -> Vec<&'a Pair<'b>> {
-    let few = pairs.len().min(SCREENED);
-    (0..few).filter_map(|i| pairs.get(i * pairs.len() / few).copied()).collect()
-}
-
-/// How many rules are checked against every pair, see [`best`]. This limits the time.
-const FINALISTS: usize = 4;
-
-/// Returns the hypothesis that explains the most and is not a coincidence of regular keys.
-///
-/// Of a few pairs, a rare rule may explain one more than the right one. So all pairs decide.
-fn best(
-    ranked: &[(Hypothesis, usize)],
-    few: &[&Pair<'_>],
-    all: &[&Pair<'_>],
-) -> Option<(Hypothesis, usize)> {
-    let (first, _) = ranked.first()?;
-    let is_accident = !first.is_common() && is_matched(first, few);
-    let mut others = ranked.iter().filter(|(it, _)| !is_accident || it.is_common());
-    let first = others.next()?;
-    let alike = others.filter(|(it, _)| (it.form, it.count) == (first.0.form, first.0.count));
-    let explained = |it: &Hypothesis| all.iter().filter(|pair| explains(it, pair)).count();
-    let finalists = || std::iter::once(first).chain(alike.clone()).take(FINALISTS);
-    let best = finalists().min_by_key(|(it, _)| Reverse(explained(it)))?;
-    let plain = finalists().find(|(it, _)| it.is_common() && !best.0.is_common());
-    Some(*plain.filter(|(plain, _)| !is_better(&best.0, plain, all)).unwrap_or(best))
-}
-
-/// Whether a rare rule is right where it differs from a common one. If another producer placed those
-/// pairs, either of the two gets more of them by chance.
-fn is_better(rare: &Hypothesis, common: &Hypothesis, pairs: &[&Pair<'_>]) -> bool {
-    let differ = |pair: &&Pair<'_>| rare.partition(pair.key) != common.partition(pair.key);
-    let telling: Vec<&Pair<'_>> = pairs.iter().copied().filter(differ).collect();
-    let explained = telling.iter().filter(|pair| explains(rare, pair)).count();
-    explained == telling.len()
-        || significance::of_matches(explained, &telling, rare, 1) <= MAX_CHANCE_OF_A_RARE_ONE
+/// Returns the timestamp of the record that `select_record` picks from each occurrence, or `None`
+/// if any of those records has no timestamp.
+fn timestamps(
+    observations: &[&Observation<'_>],
+    select_record: fn(&KeyOccurrence) -> RecordMetadata,
+) -> Option<Vec<i64>> {
+    observations
+        .iter()
+        .flat_map(|observation| &observation.occurrences)
+        .map(|occurrence| select_record(occurrence).timestamp)
+        .collect()
 }

@@ -1,122 +1,220 @@
-//! Who wrote how much of a mixture.
+//! Estimates how many records each component of a mixture wrote, by expectation maximization (EM).
+//!
+//! Counting is not enough, because with n partitions, one n-th of each component's keys also fit
+//! another component by chance. If the largest component got all of those, its share would be too
+//! high. EM divides them in proportion to the components' sizes. If 600 records fit only Java, 200
+//! fit only librdkafka and 100 fit both, the estimates are 675 and 225.
 
 use std::collections::BTreeMap;
 
 use copartition::PartitionCount;
 
 use super::hypothesis::Hypothesis;
-use super::{Pair, explains};
+use super::observation::Observation;
+use crate::observed::ObservedTopic;
 
-/// Which parts explain each pair: one bit per part.
-pub(super) struct Fits {
-    masks: Vec<u8>,
-    parts: usize,
+/// The most components that get a bit in a [`ComponentMask`]. Further components are ignored.
+const MAX_MASK_COMPONENTS: usize = 7;
+
+/// The most EM iterations, in case the estimates converge slowly.
+const MAX_ITERATIONS: usize = 1_000;
+
+/// EM stops once an iteration moves less than this fraction of the records.
+const CONVERGENCE_TOLERANCE: f64 = 1e-6;
+
+/// A set of components, in which bit `i` stands for component `i`.
+type ComponentMask = u8;
+
+/// The mask of an observation that no component explains.
+const UNEXPLAINED: ComponentMask = 0;
+
+/// For each set of components, the number of records that exactly those components explain.
+type RecordsByMask = BTreeMap<ComponentMask, f64>;
+
+/// Which components explain each observation. The methods must be given the same observations, in
+/// the same order, as [`Memberships::new`].
+pub(super) struct Memberships {
+    /// One mask per observation.
+    masks: Vec<ComponentMask>,
+    component_count: usize,
 }
 
-/// The records of a part: all of them, and those with each label.
+/// The estimated number of records of one component, or of the residual.
 #[derive(Clone, Default)]
-pub(super) struct Shared {
+pub(super) struct RecordEstimate {
     pub(super) records: f64,
-    pub(super) labels: Vec<f64>,
+    /// The records with each label, indexed like [`ObservedTopic::labels`].
+    pub(super) records_by_label: Vec<f64>,
 }
 
-impl Fits {
-    /// Uses the first seven parts.
-    pub(super) fn new(parts: &[Hypothesis], pairs: &[&Pair<'_>]) -> Self {
-        let mask = |pair: &&Pair<'_>| {
-            let bits = parts.iter().take(7).enumerate();
-            bits.fold(0, |mask, (i, part)| mask | u8::from(explains(part, pair)) << i)
+impl Memberships {
+    /// Checks each observation against each component.
+    pub(super) fn new(components: &[Hypothesis], observations: &[&Observation<'_>]) -> Self {
+        let to_mask = |observation: &&Observation<'_>| {
+            let mut mask = UNEXPLAINED;
+            for (index, component) in components.iter().take(MAX_MASK_COMPONENTS).enumerate() {
+                mask |= u8::from(component.explains(observation)) << index;
+            }
+            mask
         };
-        Self { masks: pairs.iter().map(mask).collect(), parts: parts.len().min(7) }
+        Self {
+            masks: observations.iter().map(to_mask).collect(),
+            component_count: components.len().min(MAX_MASK_COMPONENTS),
+        }
     }
 
-    /// The pairs that only this part explains.
-    pub(super) fn alone<'a, 'b>(&self, part: usize, pairs: &[&'a Pair<'b>]) -> Vec<&'a Pair<'b>> {
-        self.among(&[part], pairs).collect()
-    }
-
-    /// The pairs that only these parts explain.
-    pub(super) fn among<'a, 'b>(
+    /// Returns the observations that no component outside `component_indexes` explains. These
+    /// include the observations that no component explains at all.
+    pub(super) fn exclusive_to<'a, 'key>(
         &self,
-        parts: &[usize],
-        pairs: &[&'a Pair<'b>],
-    ) -> impl Iterator<Item = &'a Pair<'b>> {
-        let wanted: u8 = parts.iter().map(|part| 1 << part).sum();
-        let pairs = self.masks.iter().zip(pairs);
-        pairs.filter(move |(mask, _)| **mask & !wanted == 0).map(|(_, pair)| *pair)
+        component_indexes: &[usize],
+        observations: &[&'a Observation<'key>],
+    ) -> impl Iterator<Item = &'a Observation<'key>> {
+        let allowed: ComponentMask = component_indexes.iter().map(|index| 1 << index).sum();
+        self.masks
+            .iter()
+            .zip(observations)
+            .filter(move |(mask, _)| **mask & !allowed == 0)
+            .map(|(_, observation)| *observation)
     }
 
-    /// Shares the records out among the parts; the last entry is what no part wrote.
+    /// Returns one estimate per component, followed by one for the residual.
     ///
-    /// Records that fit two parts are divided in the ratio of those that fit only one of them. If the
-    /// biggest part got them all, it would have one n-th of every other part's records. Records that fit a
-    /// part by chance are divided in the same way. This is expectation maximization. It is done for each
-    /// label separately, since a service rarely changes its partitioner.
-    pub(super) fn shared(&self, pairs: &[&Pair<'_>], n: PartitionCount) -> Vec<Shared> {
-        let mut groups: BTreeMap<Option<u32>, BTreeMap<u8, f64>> = BTreeMap::new();
-        for (mask, pair) in self.masks.iter().zip(pairs) {
-            for seen in &pair.seen {
-                let group = groups.entry(seen.label).or_default();
-                *group.entry(*mask).or_default() += seen.records as f64;
+    /// EM runs once on all records, and then separately for each label, starting from the overall
+    /// result. A label such as a service's name usually has a single partitioner.
+    pub(super) fn estimate_records(
+        &self,
+        observations: &[&Observation<'_>],
+        partition_count: PartitionCount,
+    ) -> Vec<RecordEstimate> {
+        let mut by_label: BTreeMap<Option<u32>, RecordsByMask> = BTreeMap::new();
+        for (mask, observation) in self.masks.iter().zip(observations) {
+            for occurrence in &observation.occurrences {
+                let records_by_mask = by_label.entry(occurrence.label).or_default();
+                *records_by_mask.entry(*mask).or_default() += occurrence.records as f64;
             }
         }
-        let mut all: BTreeMap<u8, f64> = BTreeMap::new();
-        for (mask, records) in groups.values().flatten() {
-            *all.entry(*mask).or_default() += records;
+        let mut overall = RecordsByMask::new();
+        for (mask, records) in by_label.values().flatten() {
+            *overall.entry(*mask).or_default() += records;
         }
-        let even = vec![1.0; self.parts + 1];
-        // One stray in n fits a part by chance. Among a few keys probably none does, however busy they are.
-        let strays = self.masks.iter().filter(|mask| **mask == 0).count() as f64;
-        let n = f64::from(n.get());
-        let by_chance = if strays * 2.0 < n - 1.0 { 0.0 } else { 1.0 / n };
-        let weights = self.likeliest(&all, &even, by_chance);
-        let mut shared = vec![Shared::default(); self.parts + 1];
-        for (label, group) in groups {
-            let records = self.likeliest(&group, &weights, by_chance);
-            for (of, records) in shared.iter_mut().zip(records) {
-                of.records += records;
+
+        let match_probability = self.residual_match_probability(partition_count);
+        let equal_weights = vec![1.0; self.component_count + 1];
+        let overall_weights = self.run_em(&overall, &equal_weights, match_probability);
+
+        let mut estimates = vec![RecordEstimate::default(); self.component_count + 1];
+        for (label, records_by_mask) in by_label {
+            let weights = self.run_em(&records_by_mask, &overall_weights, match_probability);
+            for (estimate, records) in estimates.iter_mut().zip(weights) {
+                estimate.records += records;
                 if let Some(label) = label {
-                    let at = label as usize;
-                    of.labels.resize(of.labels.len().max(at + 1), 0.0);
-                    of.labels.iter_mut().skip(at).take(1).for_each(|of| *of += records);
+                    add_to_label(&mut estimate.records_by_label, label, records);
                 }
             }
         }
-        shared
+        estimates
     }
 
-    /// The most likely number of records of each part and of none, starting from given weights.
-    fn likeliest(&self, group: &BTreeMap<u8, f64>, start: &[f64], by_chance: f64) -> Vec<f64> {
-        const MOST_STEPS: usize = 1_000;
-        let all: f64 = group.values().sum();
-        let mut records = start.to_vec();
-        // If every record is explained, none is there by chance.
-        if let Some(rest) = records.last_mut()
-            && !group.contains_key(&0)
+    /// Returns the probability that a key of an unknown producer fits a component by chance.
+    ///
+    /// That is 1/n, so each unexplained key suggests 1/(n-1) further keys that matched by chance.
+    /// If this comes to less than half a key in total, probably none matched, however many records
+    /// the unexplained keys have. The result is then 0.
+    fn residual_match_probability(&self, partition_count: PartitionCount) -> f64 {
+        let unexplained = self.masks.iter().filter(|mask| **mask == UNEXPLAINED).count() as f64;
+        let partitions = f64::from(partition_count.get());
+        if unexplained * 2.0 < partitions - 1.0 { 0.0 } else { 1.0 / partitions }
+    }
+
+    /// Returns the maximum-likelihood number of records of each component, and then the residual's.
+    fn run_em(
+        &self,
+        records_by_mask: &RecordsByMask,
+        initial_weights: &[f64],
+        match_probability: f64,
+    ) -> Vec<f64> {
+        let total_records: f64 = records_by_mask.values().sum();
+        let mut weights = initial_weights.to_vec();
+        // If every record is explained, there is no unknown producer whose keys match by chance.
+        if !records_by_mask.contains_key(&UNEXPLAINED)
+            && let Some(residual_weight) = weights.last_mut()
         {
-            *rest = 0.0;
+            *residual_weight = 0.0;
         }
-        for _ in 0..MOST_STEPS {
-            let mut next = vec![0.0; records.len()];
-            for (mask, of_mask) in group {
-                let likely = |i: usize, weight: f64| match i == self.parts {
-                    true if *mask == 0 => 1.0,
-                    true => weight * by_chance,
-                    false if mask >> i & 1 == 1 => weight,
-                    false => 0.0,
-                };
-                let sum: f64 = records.iter().enumerate().map(|(i, of)| likely(i, *of)).sum();
-                for (i, (next, of)) in next.iter_mut().zip(&records).enumerate() {
-                    *next += of_mask * likely(i, *of) / if sum > 0.0 { sum } else { 1.0 };
-                }
-            }
-            let moved: f64 =
-                next.iter().zip(&records).map(|(one, other)| (one - other).abs()).sum();
-            records = next;
-            if moved < 1e-6 * all {
+
+        for _ in 0..MAX_ITERATIONS {
+            let next_weights = self.reassign_records(records_by_mask, &weights, match_probability);
+            let moved_records: f64 =
+                next_weights.iter().zip(&weights).map(|(next, old)| (next - old).abs()).sum();
+            weights = next_weights;
+            if moved_records < CONVERGENCE_TOLERANCE * total_records {
                 break;
             }
         }
-        records
+        weights
+    }
+
+    /// Runs one EM iteration: divides each mask's records among their possible sources in
+    /// proportion to the current `weights`, and returns each source's total as its new weight.
+    fn reassign_records(
+        &self,
+        records_by_mask: &RecordsByMask,
+        weights: &[f64],
+        match_probability: f64,
+    ) -> Vec<f64> {
+        let mut next_weights = vec![0.0; weights.len()];
+        for (&mask, records) in records_by_mask {
+            let likelihoods = weights.iter().enumerate().map(|(source, &weight)| {
+                let is_residual = source == self.component_count;
+                if is_residual && mask == UNEXPLAINED {
+                    1.0
+                } else if is_residual {
+                    weight * match_probability
+                } else if (mask >> source) & 1 == 1 {
+                    weight
+                } else {
+                    0.0
+                }
+            });
+
+            let sum: f64 = likelihoods.clone().sum();
+            let normalizer = if sum > 0.0 { sum } else { 1.0 };
+            for (next_weight, likelihood) in next_weights.iter_mut().zip(likelihoods) {
+                *next_weight += records * likelihood / normalizer;
+            }
+        }
+        next_weights
+    }
+}
+
+/// Returns the number of records with each label, indexed like [`ObservedTopic::labels`].
+pub(super) fn count_records_by_label(observations: &[&Observation<'_>]) -> Vec<f64> {
+    let mut records_by_label = Vec::new();
+    for occurrence in observations.iter().flat_map(|observation| &observation.occurrences) {
+        if let Some(label) = occurrence.label {
+            add_to_label(&mut records_by_label, label, occurrence.records as f64);
+        }
+    }
+    records_by_label
+}
+
+/// Rounds record counts that are indexed by label, and keys them by the labels' names.
+pub(super) fn to_named_counts(
+    records_by_label: &[f64],
+    observed: &ObservedTopic,
+) -> BTreeMap<String, u64> {
+    let counts = records_by_label.iter().map(|records| records.round() as u64);
+    observed.labels().iter().cloned().zip(counts).collect()
+}
+
+/// Adds `records` to a label's count, and extends the list if the label is new.
+fn add_to_label(records_by_label: &mut Vec<f64>, label: u32, records: f64) {
+    let index = label as usize;
+    if records_by_label.len() <= index {
+        records_by_label.resize(index + 1, 0.0);
+    }
+    if let Some(count) = records_by_label.get_mut(index) {
+        *count += records;
     }
 }

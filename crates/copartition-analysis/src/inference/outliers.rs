@@ -1,77 +1,79 @@
-//! The few records that a sample of the keys would miss.
+//! Adds to an inference the few misplaced records that a sample of the keys would miss.
+//!
+//! A sample of 20,000 keys probably has none of the 10 misplaced keys among 10 million. So while a
+//! large topic is read, [`ObservedTopic`] also keeps the *outliers*: the records that the dominant
+//! rule does not explain. They get an inference of their own, which this module merges into the
+//! inference from the sample.
 
-use copartition::{PartitionCount, Rule};
+use copartition::Rule;
 
-use super::{HashedForm, Inference, Verdict, infer};
-use crate::limits::IDENTIFY_KEY_MEMORY;
+use super::component::Part;
+use super::result::Inference;
+use super::verdict::Verdict;
 use crate::observed::ObservedTopic;
 
-/// With more, the sample shows them too, and tells better how many there are.
-const MOST: f64 = 0.01;
+/// The largest fraction of the keyed records that is treated as outliers. Above it, the sample
+/// contains enough misplaced records, and gives a better estimate of their share.
+const MAX_OUTLIER_FRACTION: f64 = 0.01;
 
-/// Starts to collect what [`infer`] needs of a topic: a sample of its keys, and every record that is not
-/// where the partitioner of the others puts it.
-pub(crate) fn new_sample_for_inference(count: PartitionCount, key_memory: usize) -> ObservedTopic {
-    ObservedTopic::with_memory_limit(count, ObservedTopic::MAX_INFERENCE_KEYS, key_memory)
-        .with_outlier_tracking(main_rule)
-}
+/// The largest unexplained share that is taken for a floating-point rounding error.
+const MAX_ROUNDING_ERROR: f64 = 1e-12;
 
-/// Infers from no more keys than [`new_sample_for_inference`] keeps, since all keys of a large topic would take long.
-pub(crate) fn infer_from_sample(observed: &ObservedTopic) -> Inference {
-    match observed.key_count() {
-        ..=ObservedTopic::MAX_INFERENCE_KEYS => infer(observed),
-        _ => {
-            infer(&observed.copy_into(new_sample_for_inference(
-                observed.partition_count(),
-                IDENTIFY_KEY_MEMORY,
-            )))
-        }
+/// Returns the outliers' fraction of the keyed records, if they should be merged into `inference`.
+///
+/// That requires at least one outlier, at most [`MAX_OUTLIER_FRACTION`], and that `main_rule`,
+/// which selected the outliers, is still the rule of the largest component.
+pub(super) fn outlier_fraction_to_merge(
+    inference: &Inference,
+    main_rule: &Rule,
+    outliers: &ObservedTopic,
+    observed: &ObservedTopic,
+) -> Option<f64> {
+    let fraction = outliers.record_count() as f64 / count_keyed_records(observed).max(1) as f64;
+    let is_still_main = inference.components.first()?.rule()?.name() == main_rule.name();
+    if outliers.record_count() == 0 || fraction > MAX_OUTLIER_FRACTION || !is_still_main {
+        return None;
     }
-}
-
-/// The rule that placed most keys, and which of their bytes it hashed.
-fn main_rule(observed: &ObservedTopic) -> Option<(&'static Rule, HashedForm)> {
-    let found = infer(observed);
-    let main = found.components.first()?;
-    let is_usual = main.hashed_form == HashedForm::WholeKey || main.hashed_form.is_internal();
-    let is_most = main.share > 0.5 && is_usual && main.partition_count == found.partition_count;
-    main.candidates.first().filter(|_| is_most).map(|candidate| (candidate.rule, main.hashed_form))
+    Some(fraction)
 }
 
 impl Inference {
-    /// Adds the records that are not where `rule` puts them, if that explains most others. Returns whether
-    /// it did.
-    pub(super) fn add_rest(
+    /// Turns this inference into a mixture of its largest component and the outliers' components.
+    ///
+    /// The outliers are `outlier_records` records, which is `outlier_fraction` of the keyed records
+    /// of `observed`.
+    pub(super) fn merge_outliers(
         &mut self,
-        rule: &Rule,
-        rest: &ObservedTopic,
+        outlier_inference: Self,
+        outlier_records: u64,
+        outlier_fraction: f64,
         observed: &ObservedTopic,
-    ) -> bool {
-        let keyed =
-            observed.record_count() - observed.null_key_records() - observed.empty_key_records();
-        let share = rest.record_count() as f64 / keyed.max(1) as f64;
-        let is_main = self.components.first().and_then(|main| main.candidates.first());
-        if rest.record_count() == 0
-            || share > MOST
-            || is_main.is_none_or(|main| main.rule.name() != rule.name())
-        {
-            return false;
-        }
-        let found = infer(rest);
+    ) {
         self.components.truncate(1);
-        for main in &mut self.components {
-            main.records = keyed - rest.record_count();
-            main.share = 1.0 - share;
+        if let Some(main) = self.components.first_mut() {
+            main.records = count_keyed_records(observed) - outlier_records;
+            main.share = 1.0 - outlier_fraction;
         }
-        let is_known = found.verdict != Verdict::TooFew && found.custom_formula.is_none();
-        let parts = found.components.into_iter().filter(|_| is_known);
-        self.components.extend(parts.map(|part| super::Part { share: part.share * share, ..part }));
-        let explained: f64 = self.components.iter().map(|part| part.share).sum();
-        // Without the last bits of the sum.
-        self.unexplained_share = if 1.0 - explained > 1e-12 { 1.0 - explained } else { 0.0 };
+
+        let is_conclusive = outlier_inference.verdict != Verdict::TooFew
+            && outlier_inference.custom_formula.is_none();
+        if is_conclusive {
+            for component in outlier_inference.components {
+                let share = component.share * outlier_fraction;
+                self.components.push(Part { share, ..component });
+            }
+        }
+
+        let explained_share: f64 = self.components.iter().map(|component| component.share).sum();
+        let remainder = 1.0 - explained_share;
+        self.unexplained_share = if remainder > MAX_ROUNDING_ERROR { remainder } else { 0.0 };
         self.verdict = Verdict::Mixture;
         self.are_shares_sampled = observed.is_source_sampled();
         self.distinguishing_keys.clear();
-        true
     }
+}
+
+/// Returns the number of records whose key is neither null nor empty.
+fn count_keyed_records(observed: &ObservedTopic) -> u64 {
+    observed.record_count() - observed.null_key_records() - observed.empty_key_records()
 }

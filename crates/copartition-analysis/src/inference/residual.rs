@@ -1,84 +1,138 @@
-//! The records that no part of a mixture explains.
+//! Describes the residual of a mixture: the records that no component explains.
+//!
+//! They may still have a pattern that points to their producer. They may all be on one partition,
+//! be heartbeats, or fit a rule although they are too few to be a component.
 
 use std::collections::HashSet;
 
 use copartition::{PartitionCount, Rule};
 
-use super::hypothesis::{Hypothesis, of_key_parts, simple};
-use super::{MAX_P_VALUE, Pair, Part, explains, heartbeat, only_partition, significance};
+use super::component::Part;
+use super::heartbeat::are_heartbeats;
+use super::hypothesis::Hypothesis;
+use super::observation::{Observation, combined_activity, group_by_key, only_partition};
+use super::p_value_limits::MAX_P_VALUE;
+use super::search_space::{common_hypotheses, key_part_hypotheses};
+use super::significance::exact_fit_p_value;
 use crate::observed::{Activity, KeyOccurrence, ObservedTopic, Period};
 
-/// What the records that no part explains have in common.
+/// The fewest distinct key parts, such as tenants, for which a key-part rule is suggested.
+const MIN_KEY_GROUPS: usize = 2;
+
+/// The stricter minimum if all keys are on one partition, which a constant partition explains too.
+const MIN_KEY_GROUPS_ON_ONE_PARTITION: usize = 3;
+
+/// What the records that no component explains have in common.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Residual {
+    /// The number of distinct keys among the unexplained records.
     pub(crate) key_count: usize,
-    /// The partition that all of them are on, if that is no coincidence.
+    /// The partition that all unexplained records are on, if that is no coincidence.
     pub(crate) only_partition: Option<u32>,
-    /// Whether they are all on one partition of a sample that has too few other partitions of their time.
+    /// Whether the unexplained records are all on one partition, but possibly only because too few
+    /// other partitions were read for their period.
     pub(crate) is_undersampled: bool,
-    /// Whether each of their keys is on every partition about equally.
+    /// Whether each unexplained key is on every partition about equally.
     pub(crate) are_heartbeats: bool,
-    /// A common rule that fits all of them, although they are too few to be a part.
+    /// A common rule that fits all unexplained records, although they are too few to be a
+    /// component.
     pub(crate) probable_rule: Option<&'static Rule>,
+    /// When the unexplained records were written.
     pub(crate) activity: Option<Activity>,
 }
 
 impl Residual {
-    pub(super) fn from_pairs(pairs: &[&Pair<'_>], observed: &ObservedTopic) -> Self {
-        let activity =
-            Activity::from_occurrences(pairs.iter().flat_map(|pair| pair.seen.iter().copied()));
-        let by_accident =
-            f64::from(observed.partition_count().get()).powf(1.0 - pairs.len() as f64);
-        let partition = only_partition(pairs).filter(|_| by_accident <= MAX_P_VALUE);
-        let is_one_stretch = partition.is_some()
-            && observed.metadata().is_partial
-            && !activity.is_some_and(|it| were_most_partitions_read(it.period, observed));
-        Self {
-            key_count: pairs.chunk_by(|one, other| one.key == other.key).count(),
-            only_partition: partition.filter(|_| !is_one_stretch),
-            is_undersampled: is_one_stretch,
-            are_heartbeats: heartbeat::among(pairs, observed).is_some(),
-            probable_rule: probable_rule(pairs, observed.partition_count())
-                .filter(|_| partition.is_none()),
-            activity,
+    /// Describes the `unexplained` observations of a topic.
+    pub(super) fn from_observations(
+        unexplained: &[&Observation<'_>],
+        observed: &ObservedTopic,
+    ) -> Self {
+        let partition_count = observed.partition_count();
+        let mut residual = Self {
+            key_count: group_by_key(unexplained).count(),
+            are_heartbeats: are_heartbeats(unexplained, observed),
+            activity: combined_activity(unexplained),
+            ..Self::default()
+        };
+
+        // This is the probability that all other observations land on the first one's partition.
+        let p_value = f64::from(partition_count.get()).powf(1.0 - unexplained.len() as f64);
+        if let Some(partition) = only_partition(unexplained)
+            && p_value <= MAX_P_VALUE
+        {
+            let was_read_widely =
+                |activity: Activity| were_most_partitions_read(activity.period, observed);
+            if observed.metadata().is_partial && !residual.activity.is_some_and(was_read_widely) {
+                residual.is_undersampled = true;
+            } else {
+                residual.only_partition = Some(partition);
+            }
+        } else {
+            residual.probable_rule = find_probable_rule(unexplained, partition_count);
         }
+        residual
     }
 }
 
-/// Any producer seems to write one partition, if only that partition was read at its time.
-fn were_most_partitions_read(period: Period, observed: &ObservedTopic) -> bool {
-    let is_in_period = |seen: &&KeyOccurrence| {
-        let mut times = [seen.first(), seen.last()].into_iter().filter_map(|it| it.timestamp);
-        times.any(|time| (period.first..=period.last).contains(&time))
-    };
-    let seen = observed.unsorted_keys().flat_map(|(_, seen)| seen);
-    let read: HashSet<u32> = seen.filter(is_in_period).map(|seen| seen.partition).collect();
-    read.len() * 2 > observed.partition_count().get() as usize
-}
-
-/// Finds a rule over a part of the key that fits all pairs that `parts` do not explain.
+/// Returns whether records from `period` were read on more than half of the partitions.
 ///
-/// Three tenants with 20 keys each are enough, although they prove nothing. Keys that all start with
-/// `order-` are not, because some rule fits any one partition.
-pub(super) fn find_possible_key_part(
-    pairs: &[Pair<'_>],
-    parts: &[Part],
-    n: PartitionCount,
-) -> Option<&'static Rule> {
-    let is_unexplained =
-        |pair: &&Pair<'_>| !parts.iter().any(|part| part.explains(pair.key, pair.partition));
-    let pairs: Vec<_> = pairs.iter().filter(is_unexplained).collect();
-    let min_groups = if only_partition(&pairs).is_some() { 3 } else { 2 };
-    let fits = |hypothesis: &Hypothesis| {
-        pairs.iter().all(|pair| explains(hypothesis, pair))
-            && (min_groups..=pairs.len() / 2).contains(&hypothesis.inputs(&pairs))
+/// If only one partition was read for a period, every producer of that period seems to write to
+/// only that partition.
+fn were_most_partitions_read(period: Period, observed: &ObservedTopic) -> bool {
+    let is_in_period = |occurrence: &&KeyOccurrence| {
+        [occurrence.first(), occurrence.last()]
+            .into_iter()
+            .filter_map(|record| record.timestamp)
+            .any(|timestamp| (period.first..=period.last).contains(&timestamp))
     };
-    of_key_parts(&pairs, n).into_iter().find(fits).map(|hypothesis| hypothesis.rule)
+    let read_partitions: HashSet<u32> = observed
+        .unsorted_keys()
+        .flat_map(|(_, occurrences)| occurrences)
+        .filter(is_in_period)
+        .map(|occurrence| occurrence.partition)
+        .collect();
+    read_partitions.len() * 2 > observed.partition_count().get() as usize
 }
 
-/// Only the few common rules are tried, so that fewer keys are evidence than for a part.
-fn probable_rule(pairs: &[&Pair<'_>], n: PartitionCount) -> Option<&'static Rule> {
-    let common: Vec<_> = simple(pairs, n).into_iter().filter(Hypothesis::is_common).collect();
-    let fit = common.iter().find(|it| pairs.iter().all(|pair| explains(it, pair)))?;
-    (significance::of_inputs(common.len(), fit.inputs(pairs), n) <= MAX_P_VALUE).then_some(fit.rule)
+/// Finds a rule over a key part that fits all observations which `components` do not explain.
+///
+/// This is a suggestion, not a significance test. It needs a few distinct key parts, with at least
+/// two observations each on average. Three tenants with 20 keys each are enough. Keys that all
+/// start with `order-` are not, because some rule fits any single partition.
+pub(super) fn find_possible_key_part(
+    observations: &[Observation<'_>],
+    components: &[Part],
+    partition_count: PartitionCount,
+) -> Option<&'static Rule> {
+    let is_explained = |observation: &Observation<'_>| {
+        components
+            .iter()
+            .any(|component| component.explains(observation.key, observation.partition))
+    };
+    let unexplained: Vec<_> =
+        observations.iter().filter(|observation| !is_explained(observation)).collect();
+
+    let is_on_one_partition = only_partition(&unexplained).is_some();
+    let min_groups =
+        if is_on_one_partition { MIN_KEY_GROUPS_ON_ONE_PARTITION } else { MIN_KEY_GROUPS };
+    let max_groups = unexplained.len() / 2;
+    let fits = |hypothesis: &Hypothesis| {
+        hypothesis.explains_all(&unexplained)
+            && (min_groups..=max_groups).contains(&hypothesis.count_distinct_hashes(&unexplained))
+    };
+    key_part_hypotheses(&unexplained, partition_count).into_iter().find(fits).map(|fit| fit.rule)
+}
+
+/// Finds a common rule that explains all `unexplained` observations with a significant p-value.
+///
+/// Only the few common rules are tested, so this needs fewer keys than a component does.
+fn find_probable_rule(
+    unexplained: &[&Observation<'_>],
+    partition_count: PartitionCount,
+) -> Option<&'static Rule> {
+    let common = common_hypotheses(unexplained, partition_count);
+    let fit = common.iter().find(|hypothesis| hypothesis.explains_all(unexplained))?;
+    let p_value =
+        exact_fit_p_value(common.len(), fit.count_distinct_hashes(unexplained), partition_count);
+    (p_value <= MAX_P_VALUE).then_some(fit.rule)
 }

@@ -1,39 +1,52 @@
-//! The value that inference returns.
+//! [`Inference`], the result of this stage, with its simple queries.
+//!
+//! The queries about time are in `timeline`, and those about partition counts are in `growth`.
 
 use std::collections::BTreeMap;
 
-use copartition::{PartitionCount, Rule, Usage};
-use serde::Serialize;
+use copartition::{PartitionCount, Rule};
 
-use super::{ByHand, CountChange, DecidingKey, HashedForm, LogSpan, Residual, Tool, Upgrade};
-use crate::answer::as_json;
-use crate::clients::{rule_usage, serialize_rule_with_clients};
-use crate::observed::{Activity, ObservationWindow};
+use super::client_upgrade::Upgrade;
+use super::component::Part;
+use super::count_change::CountChange;
+use super::custom_formula::ByHand;
+use super::distinguishing_keys::DecidingKey;
+use super::hypothesis::window_form;
+use super::residual::Residual;
+use super::tool::Tool;
+use super::verdict::Verdict;
+use crate::key::HashedForm;
+use crate::observed::{Activity, ObservationWindow, Period};
 
-/// Which rules explain which records of a topic. Only this module writes it.
+/// Which rules explain which records of a topic. Later stages only read it.
 #[derive(Clone, Debug)]
 pub(crate) struct Inference {
     pub(crate) verdict: Verdict,
-    /// The topic's partition count today.
+    /// The topic's current partition count.
     pub(crate) partition_count: PartitionCount,
-    /// The number of distinct keys, without the empty one.
+    /// The number of distinct keys that were tested, which excludes the empty key.
     pub(crate) key_count: usize,
+    /// How many of the tested keys are on more than one partition.
     pub(crate) split_key_count: usize,
-    /// The chance that the fit is a coincidence.
+    /// The probability that the fit is a coincidence.
     pub(crate) p_value: f64,
-    /// The groups of records that one rule explains, the biggest first.
+    /// The sets of records that one hypothesis explains, the largest first.
     pub(crate) components: Vec<Part>,
-    /// The share of the keyed records that no part explains.
+    /// The fraction of the keyed records that no component explains.
     pub(crate) unexplained_share: f64,
-    /// What these records have in common, if there are parts beside them.
+    /// What the unexplained records have in common. Set only in a mixture.
     pub(crate) residual: Residual,
-    /// A rule over a part of the key that fits the unexplained records, with too few parts to be sure.
+    /// A rule over a key part that fits the unexplained records, but is not significant.
     pub(crate) possible_key_part_rule: Option<&'static Rule>,
+    /// A custom formula that explains the keys, either alone or as well as a client's rule does.
     pub(crate) custom_formula: Option<ByHand>,
+    /// A client whose upgrade would explain two of the components.
     pub(crate) upgrade: Option<Upgrade>,
+    /// A tool that may have hashed something other than the key.
     pub(crate) tool: Option<Tool>,
     /// The changes of the partition count that the records show, the earliest first.
     pub(crate) count_changes: Vec<CountChange>,
+    /// Keys that would tell the candidate rules apart, if there are several.
     pub(crate) distinguishing_keys: Vec<DecidingKey>,
     /// The number of keyed records with each label.
     pub(crate) records_by_label: BTreeMap<String, u64>,
@@ -41,130 +54,118 @@ pub(crate) struct Inference {
     pub(crate) only_partition: Option<u32>,
     /// Whether the keys are a sample.
     pub(crate) is_sampled: bool,
-    /// Whether the shares are those of this sample. A few misplaced records are counted among all records.
+    /// Whether the shares come from a sample. They may be exact although the keys are a sample,
+    /// because outliers are counted among all records.
     pub(crate) are_shares_sampled: bool,
-    /// A partitioner's name and its share, if it placed too few of the records to be a part.
+    /// The description and the share of a client that explains too few records to be a component.
     pub(crate) partial_fit: Option<(String, f64)>,
+    /// The time that the keyed records cover, or `None` if they have no timestamps.
     pub(crate) observation_window: Option<ObservationWindow>,
-    /// Whether compaction has removed the records that tell a growth from a stale partition count.
+    /// Whether compaction has removed the records that would tell added partitions from a producer
+    /// with a stale partition count.
     pub(crate) is_growth_ambiguous: bool,
 }
 
-/// The kind of answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
-pub enum Verdict {
-    /// No record has a key of one byte or more.
-    NoKeys,
-    /// Too few keys: a rule that fits may fit by chance.
-    TooFew,
-    /// One candidate explains every key.
-    One,
-    /// Several candidates explain every key. More keys, or another partition count, would decide.
-    Several,
-    /// One rule explains every key at another partition count than the topic's.
-    OtherCount,
-    /// One rule explains every key over other bytes than the key's own.
-    OtherBytes,
-    /// No client, but a formula that people write by hand.
-    ByHand,
-    /// Several rules together explain the records: several producers, or the partition count changed.
-    Mixture,
-    /// Keys are ignored: all are on one partition.
-    Constant,
-    /// Keys are ignored: records of one key go to one partition after the other.
-    RoundRobin,
-    /// Keys are ignored: records of one key are on many partitions.
-    KeysIgnored,
-    /// No known rule: explicit partitions, a custom partitioner or other key bytes.
-    None,
-}
-
-impl Verdict {
-    /// Returns the verdict's name, such as `other_count`.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::NoKeys => "no_keys",
-            Self::TooFew => "too_few",
-            Self::One => "one",
-            Self::Several => "several",
-            Self::OtherCount => "other_count",
-            Self::OtherBytes => "other_bytes",
-            Self::ByHand => "by_hand",
-            Self::Mixture => "mixture",
-            Self::Constant => "constant",
-            Self::RoundRobin => "round_robin",
-            Self::KeysIgnored => "keys_ignored",
-            Self::None => "none",
-        }
+impl Inference {
+    /// Returns whether any component sends `key` to `partition`.
+    pub(crate) fn explains(&self, key: &[u8], partition: u32) -> bool {
+        self.components.iter().any(|component| component.explains(key, partition))
     }
-}
 
-/// A part of the records, and what explains it.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct Part {
-    /// The partition count under which it fits.
-    #[serde(rename = "partitions", serialize_with = "as_json::count")]
-    #[cfg_attr(feature = "schema", schemars(with = "u32"))]
-    pub partition_count: PartitionCount,
-    /// Which bytes were hashed: the key itself, or a form of it.
-    #[serde(rename = "hashed")]
-    #[cfg_attr(feature = "schema", schemars(with = "String"))]
-    pub hashed_form: HashedForm,
-    /// The records that it explains. For a mixture this is an estimate: some records fit several parts.
-    pub records: u64,
-    /// Their share of the keyed records, from 0 to 1.
-    pub share: f64,
-    /// The time of the first of them in milliseconds since 1970, if it began after the others; null if it
-    /// wrote from the start, or if the input has no times.
-    pub since: Option<i64>,
-    /// The time of the last of them in milliseconds since 1970, if the others wrote clearly later; otherwise
-    /// null. Its producer may still come back.
-    pub until: Option<i64>,
-    /// The rules that explain it, the most common first; more than one if these keys cannot decide.
-    pub candidates: Vec<CandidateRule>,
-    /// The number of these records with each label.
-    pub labels: BTreeMap<String, u64>,
-    /// Where in the log the records are that only this part explains, by partition; empty without offsets.
-    pub spans: Vec<LogSpan>,
-    /// When the records were written that only this part explains; `None` if it explains all records.
-    #[serde(skip)]
-    pub(crate) activity: Option<Activity>,
-}
+    /// Returns when the keyed records were written.
+    pub(crate) fn period(&self) -> Option<Period> {
+        self.observation_window.map(|window| window.period)
+    }
 
-/// A rule that explains the keys.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct CandidateRule {
-    /// The rule; if several are the same for keys like these, the most common one.
-    #[serde(flatten, serialize_with = "serialize_rule_with_clients")]
-    #[cfg_attr(feature = "schema", schemars(with = "crate::clients::RuleAndClients"))]
-    pub rule: &'static Rule,
-    /// Other rules that are the same for keys like these.
-    pub same_here: Vec<SameRule>,
-}
+    /// Returns the largest component's key form, if it is that of an internal Kafka topic.
+    pub(crate) fn internal_form(&self) -> Option<HashedForm> {
+        let main = self.components.first()?;
+        let form = main.rule().and_then(window_form).unwrap_or(main.hashed_form);
+        form.is_internal().then_some(form)
+    }
 
-/// A rule that gives the same partitions as another one for keys like these.
-#[derive(Clone, Copy, Debug, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct SameRule {
-    /// The rule.
-    #[serde(serialize_with = "as_json::rule")]
-    #[cfg_attr(feature = "schema", schemars(with = "String"))]
-    pub rule: &'static Rule,
-    /// If the two are the same for every key with this partition count: another count with which they
-    /// differ. Null if they differ for other keys.
-    #[serde(serialize_with = "as_json::optional_count")]
-    #[cfg_attr(feature = "schema", schemars(with = "Option<u32>"))]
-    pub part_at: Option<PartitionCount>,
-}
+    /// Returns the rule of the largest component that hashes only a part of the key, if any does.
+    pub(crate) fn key_part_rule(&self) -> Option<&'static Rule> {
+        self.components.iter().filter_map(Part::rule).find(|rule| rule.key_part().is_some())
+    }
 
-impl CandidateRule {
-    /// Returns the most common way in which the rule is used; `None` where no client is known.
-    pub fn usage(&self) -> Option<Usage> {
-        rule_usage(self.rule)
+    /// Returns the custom formula that explains all keys, if no client's partitioner does.
+    pub(crate) fn sole_custom_formula(&self) -> Option<&ByHand> {
+        if self.verdict == Verdict::ByHand { self.custom_formula.as_ref() } else { None }
+    }
+
+    /// Returns whether a custom formula is as plausible as the one client that fits. That is the
+    /// only remaining reason for [`Verdict::Several`] if there is a single candidate.
+    pub(crate) fn has_competing_formula(&self) -> bool {
+        let [component] = self.components.as_slice() else { return false };
+        self.verdict == Verdict::Several
+            && component.candidates.len() == 1
+            && self.equivalent_defaults().is_none()
+    }
+
+    /// Returns the only candidate rule, a client's default rule that agrees with it for every key
+    /// with the current partition count, and a partition count at which the two differ.
+    pub(crate) fn equivalent_defaults(&self) -> Option<(&'static Rule, &'static Rule, u32)> {
+        let [component] = self.components.as_slice() else { return None };
+        let [candidate] = component.candidates.as_slice() else { return None };
+        let equivalent = candidate.same_here.iter().find(|equivalent| equivalent.is_default())?;
+        Some((candidate.rule, equivalent.rule, equivalent.part_at?.get()))
+    }
+
+    /// Returns whether a recognized tool may have hashed something that the keys do not contain.
+    ///
+    /// This is false if any key is split, because that is a fault whichever tool wrote the topic.
+    pub(crate) fn may_hash_hidden_input(&self) -> bool {
+        let is_undecided =
+            matches!(self.verdict, Verdict::NoKeys | Verdict::TooFew | Verdict::None);
+        self.tool.as_ref().is_some_and(|tool| tool.partitioner.is_none())
+            && is_undecided
+            && self.split_key_count == 0
+    }
+
+    /// Groups the components by partitioner. The group with the largest component comes first.
+    pub(crate) fn components_by_partitioner(&self) -> Vec<Vec<&Part>> {
+        let mut groups: Vec<Vec<&Part>> = Vec::new();
+        for component in &self.components {
+            let group = groups
+                .iter_mut()
+                .find(|group| group.iter().any(|other| other.has_same_partitioner(component)));
+            match group {
+                Some(group) => group.push(component),
+                None => groups.push(vec![component]),
+            }
+        }
+        groups
+    }
+
+    /// Returns the distinct rules whose hashed form is the whole key, the largest component's
+    /// first.
+    ///
+    /// Other forms are left out, because no partitioner setting changes which bytes a rule is
+    /// given.
+    pub(crate) fn whole_key_rules(&self) -> Vec<&'static Rule> {
+        self.components_by_partitioner()
+            .into_iter()
+            .filter_map(|group| group.first().copied())
+            .filter(|component| component.hashed_form == HashedForm::WholeKey)
+            .filter_map(Part::rule)
+            .collect()
+    }
+
+    /// Returns the components that have this rule, with any partition count.
+    pub(crate) fn components_with_rule(&self, rule: &Rule) -> impl Iterator<Item = &Part> {
+        self.components.iter().filter(|component| component.has_rule(rule))
+    }
+
+    /// Returns the fraction of the keyed records that a rule explains, with any partition count.
+    pub(crate) fn rule_share(&self, rule: &Rule) -> f64 {
+        self.components_with_rule(rule).map(|component| component.share).sum()
+    }
+
+    /// Returns when producers with this rule wrote records, with any partition count.
+    pub(crate) fn rule_activity(&self, rule: &Rule) -> Option<Activity> {
+        Activity::combine(
+            self.components_with_rule(rule).filter_map(|component| component.activity),
+        )
     }
 }

@@ -1,112 +1,200 @@
-//! Finds two producers in a topic with a few busy keys.
+//! Finds two producers in a topic that has only a few, busy keys.
 //!
-//! Each of the two explains only about half of the places, which is no evidence with a dozen keys. That
-//! both together explain every place is, and more so if one explains the old places and one the new.
+//! The search in `mixture` tests one hypothesis at a time. With a dozen keys, a hypothesis that
+//! explains half of the observations is not significant. So this module tests pairs of hypotheses,
+//! which together must explain every observation. The evidence is stronger still if one explains
+//! the old records and the other the new records.
 
 use copartition::PartitionCount;
 
-use super::hypothesis::{Hypothesis, simple};
-use super::timeline::LONGEST_REFRESH;
-use super::{Found, MAX_CHANCE_OF_A_RARE_ONE, MAX_P_VALUE, Pair, SCREENED, candidates, explains};
+use super::candidates::{ComponentFit, MixtureFit};
+use super::growth::MAX_METADATA_REFRESH_MILLIS;
+use super::hypothesis::Hypothesis;
+use super::observation::{MAX_SAMPLE_SIZE, Observation, group_by_key};
+use super::p_value_limits::{MAX_P_VALUE, MAX_RARE_P_VALUE};
+use super::search_space::{common_hypotheses, smaller_counts};
 
-/// How many smaller partition counts are tried.
-const MOST_COUNTS: usize = 64;
+/// The most partition counts below the topic's that are tried.
+const MAX_SMALLER_COUNTS: usize = 64;
 
-/// Returns two common clients, or one with two partition counts, that explain all pairs, and the chance of
-/// coincidence. Some key must be on two partitions, which proves that one rule is not enough.
-pub(super) fn two_producers(pairs: &[&Pair<'_>], n: PartitionCount) -> Option<(Vec<Found>, f64)> {
-    let keys: Vec<&[&Pair<'_>]> = pairs.chunk_by(|a, b| a.key == b.key).collect();
-    if pairs.len() > SCREENED || keys.iter().map(|places| places.len()).max() != Some(2) {
+/// Two hypotheses. The first has the topic's current partition count.
+type HypothesisPair = [Hypothesis; 2];
+
+/// Finds two common clients, or one client with two partition counts, that together explain every
+/// observation.
+///
+/// Some key must be on two partitions, which proves that one rule is not enough. No key may be on
+/// three, which two rules cannot cause. Six keys that both `murmur2` and `crc32` wrote to ten
+/// partitions are accepted. Five keys that moved from `murmur2` to a custom formula are not.
+pub(super) fn find_two_producers(
+    observations: &[&Observation<'_>],
+    partition_count: PartitionCount,
+) -> Option<MixtureFit> {
+    let max_partitions_per_key = group_by_key(observations).map(<[_]>::len).max();
+    if observations.len() > MAX_SAMPLE_SIZE || max_partitions_per_key != Some(2) {
         return None;
     }
-    let at_any_time = |[one, other]: &[Hypothesis; 2]| {
-        let [by_one, by_other] = [one, other].map(by_accident);
-        let of_key = |places: &&[&Pair<'_>]| {
-            let fit = places.iter().all(|at| explains(one, at) || explains(other, at));
-            fit.then_some(if places.len() == 1 {
-                by_one + by_other
-            } else {
-                2.0 * by_one * by_other
+
+    let test_concurrent = |pair: &HypothesisPair| concurrent_fit_probability(pair, observations);
+    let concurrent = find_pair(observations, partition_count, test_concurrent, MAX_RARE_P_VALUE);
+    if concurrent.is_some() {
+        return concurrent;
+    }
+
+    let handover = Handover::find(observations)?;
+    let test_successive = |pair: &HypothesisPair| handover.fit_probability(pair, observations);
+    find_pair(observations, partition_count, test_successive, MAX_P_VALUE)
+}
+
+/// Returns the probability that two hypotheses explain every observation by chance, regardless of
+/// time. Returns `None` if they leave an observation unexplained.
+fn concurrent_fit_probability(
+    [first, second]: &HypothesisPair,
+    observations: &[&Observation<'_>],
+) -> Option<f64> {
+    let first_match = first.random_match_probability();
+    let second_match = second.random_match_probability();
+    let mut probability = 1.0;
+    for group in group_by_key(observations) {
+        if !group
+            .iter()
+            .all(|observation| first.explains(observation) || second.explains(observation))
+        {
+            return None;
+        }
+        // On one partition, either hypothesis may match. On two, both must, in either order.
+        let is_split = group.len() > 1;
+        probability *=
+            if is_split { 2.0 * first_match * second_match } else { first_match + second_match };
+    }
+
+    // A pair of rules is tested in both orders, which are one explanation if time is ignored.
+    if first.partition_count == second.partition_count {
+        probability /= 2.0;
+    }
+    Some(probability)
+}
+
+/// The interval in which all split keys moved from one partition to another. Times are in
+/// milliseconds since 1970.
+struct Handover {
+    /// Records up to this time must fit the old hypothesis.
+    old_until: i64,
+    /// Records from this time on must fit the new hypothesis.
+    new_since: i64,
+}
+
+impl Handover {
+    /// Returns the handover, or `None` if a split key has no timestamps, or if the old and the new
+    /// partitions were in use together for longer than a metadata refresh.
+    fn find(observations: &[&Observation<'_>]) -> Option<Self> {
+        let mut last_old_record = i64::MIN;
+        let mut first_new_record = i64::MAX;
+        for group in group_by_key(observations) {
+            let [left, right] = group else { continue };
+            let (left, right) = (left.period()?, right.period()?);
+            last_old_record = last_old_record.max(left.last.min(right.last));
+            first_new_record = first_new_record.min(left.first.max(right.first));
+        }
+
+        let overlap = last_old_record.saturating_sub(first_new_record);
+        if overlap < 0 {
+            Some(Self { old_until: last_old_record, new_since: first_new_record })
+        } else if overlap <= MAX_METADATA_REFRESH_MILLIS {
+            // Producers learn of new partitions one after another, so a short overlap is normal.
+            Some(Self {
+                old_until: first_new_record.saturating_sub(1),
+                new_since: last_old_record.saturating_add(1),
             })
-        };
-        let by_chance: f64 = keys.iter().map(of_key).product::<Option<f64>>()?;
-        // Two rules are tried in both orders, which are one explanation here.
-        Some(if one.count == other.count { by_chance / 2.0 } else { by_chance })
-    };
-    both(pairs, n, at_any_time, MAX_CHANCE_OF_A_RARE_ONE).or_else(|| {
-        let (from, to) = handover(&keys)?;
-        let in_turn = |[new, old]: &[Hypothesis; 2]| {
-            let of_pair = |at: &&Pair<'_>| {
-                let period = at.period()?;
-                match (period.first <= from, period.last >= to) {
-                    (false, false) => (explains(old, at) || explains(new, at))
-                        .then(|| by_accident(old) + by_accident(new)),
-                    (is_old, is_new) => ((!is_old || explains(old, at))
-                        && (!is_new || explains(new, at)))
-                    .then(|| by_accident(if is_new { new } else { old })),
+        } else {
+            None
+        }
+    }
+
+    /// Returns the probability that, by chance, `old` explains the records before the handover and
+    /// `new` those after it. Returns `None` if they do not, or if a record has no timestamp.
+    fn fit_probability(
+        &self,
+        [new, old]: &HypothesisPair,
+        observations: &[&Observation<'_>],
+    ) -> Option<f64> {
+        let old_match = old.random_match_probability();
+        let new_match = new.random_match_probability();
+        let mut probability = 1.0;
+        for observation in observations {
+            let period = observation.period()?;
+            let has_old_records = period.first <= self.old_until;
+            let has_new_records = period.last >= self.new_since;
+            let (is_explained, match_probability) = match (has_old_records, has_new_records) {
+                (true, true) => (old.explains(observation) && new.explains(observation), new_match),
+                (true, false) => (old.explains(observation), old_match),
+                (false, true) => (new.explains(observation), new_match),
+                (false, false) => {
+                    (old.explains(observation) || new.explains(observation), old_match + new_match)
                 }
             };
-            pairs.iter().map(of_pair).product()
-        };
-        both(pairs, n, in_turn, MAX_P_VALUE)
-    })
-}
-
-fn by_accident(hypothesis: &Hypothesis) -> f64 {
-    1.0 / f64::from(hypothesis.count.get())
-}
-
-/// Returns two times between which all split keys left one partition for another, if they did.
-fn handover(keys: &[&[&Pair<'_>]]) -> Option<(i64, i64)> {
-    let (mut last_old, mut first_new) = (i64::MIN, i64::MAX);
-    for places in keys {
-        let [one, other] = places else { continue };
-        let (one, other) = (one.period()?, other.period()?);
-        last_old = last_old.max(one.last.min(other.last));
-        first_new = first_new.min(one.first.max(other.first));
-    }
-    match last_old.saturating_sub(first_new) {
-        ..0 => Some((last_old, first_new)),
-        // Producers learn of new partitions one after the other.
-        0..=LONGEST_REFRESH => Some((first_new.saturating_sub(1), last_old.saturating_add(1))),
-        _ => None,
+            if !is_explained {
+                return None;
+            }
+            probability *= match_probability;
+        }
+        Some(probability)
     }
 }
 
-/// Finds two hypotheses that fit, of which the first has the topic's count. `fit` returns how often two
-/// fit by chance, or `None` if these do not.
-fn both(
-    pairs: &[&Pair<'_>],
-    n: PartitionCount,
-    fit: impl Fn(&[Hypothesis; 2]) -> Option<f64>,
-    max_chance: f64,
-) -> Option<(Vec<Found>, f64)> {
-    let common: Vec<Hypothesis> =
-        simple(pairs, n).into_iter().filter(Hypothesis::is_common).collect();
-    let two_rules = common.iter().flat_map(|one| {
-        let others = common.iter().filter(|other| other.rule.name() != one.rule.name());
-        others.map(|other| [*one, *other])
+/// Finds a pair of common hypotheses that fits with a p-value of at most `max_p_value`.
+///
+/// `fit_probability` returns the probability that a pair fits by chance, or `None` if the pair does
+/// not fit.
+fn find_pair(
+    observations: &[&Observation<'_>],
+    partition_count: PartitionCount,
+    fit_probability: impl Fn(&HypothesisPair) -> Option<f64>,
+    max_p_value: f64,
+) -> Option<MixtureFit> {
+    let common = common_hypotheses(observations, partition_count);
+    let mut two_rules: Vec<HypothesisPair> = Vec::new();
+    let mut two_counts: Vec<HypothesisPair> = Vec::new();
+    for &first in &common {
+        let others = common.iter().filter(|other| other.rule.name() != first.rule.name());
+        two_rules.extend(others.map(|&second| [first, second]));
+        let counts = smaller_counts(partition_count, MAX_SMALLER_COUNTS);
+        two_counts.extend(counts.map(|count| [first, first.with_count(count)]));
+    }
+
+    // Two rules are the simpler explanation. They are tested first, so that the many pairs of
+    // counts do not inflate their p-value.
+    let mut tested = 0;
+    for pairs in [two_rules, two_counts] {
+        tested += pairs.len();
+        let first_fit = pairs.iter().find_map(|pair| Some((pair, fit_probability(pair)?)));
+        let Some((pair, probability)) = first_fit else { continue };
+
+        let p_value = tested as f64 * probability;
+        if p_value <= max_p_value {
+            let components =
+                pair.map(|hypothesis| build_component(hypothesis, &common, observations));
+            return Some(MixtureFit { components: components.into(), p_value });
+        }
+    }
+    None
+}
+
+/// Returns the component of `hypothesis`. Its candidates are the `common` rules that explain
+/// exactly the same observations.
+fn build_component(
+    hypothesis: Hypothesis,
+    common: &[Hypothesis],
+    observations: &[&Observation<'_>],
+) -> ComponentFit {
+    let mut members = observations.to_vec();
+    members.retain(|observation| hypothesis.explains(observation));
+
+    let mut fits = Hypothesis::with_each_count(common, &[hypothesis.partition_count]);
+    fits.retain(|fit| {
+        observations
+            .iter()
+            .all(|observation| fit.explains(observation) == hypothesis.explains(observation))
     });
-    let two_counts = common.iter().flat_map(|one| {
-        let counts = (2..n.get()).rev().take(MOST_COUNTS).filter_map(PartitionCount::new);
-        counts.map(move |count| [*one, Hypothesis { count, ..*one }])
-    });
-    // Two clients are the simpler explanation, so the many counts do not weaken its evidence.
-    let mut tried = 0;
-    [two_rules.collect::<Vec<_>>(), two_counts.collect()].into_iter().find_map(|ways| {
-        tried += ways.len();
-        let (both, by_chance) = ways.into_iter().find_map(|both| Some((both, fit(&both)?)))?;
-        let chance = tried as f64 * by_chance;
-        let found = both.map(|hypothesis| {
-            let own: Vec<&Pair<'_>> =
-                pairs.iter().copied().filter(|pair| explains(&hypothesis, pair)).collect();
-            let fits = common.iter().map(|it| Hypothesis { count: hypothesis.count, ..*it });
-            let fits = fits.filter(|fit| {
-                pairs.iter().all(|pair| explains(fit, pair) == explains(&hypothesis, pair))
-            });
-            let candidates = candidates(&fits.collect::<Vec<_>>(), &own, hypothesis.count);
-            Found { hypothesis, candidates }
-        });
-        (chance <= max_chance).then(|| (found.into(), chance))
-    })
+    ComponentFit::new(hypothesis, &fits, &members)
 }

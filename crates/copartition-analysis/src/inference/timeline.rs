@@ -1,308 +1,182 @@
-//! Who wrote a topic when, as far as its parts show.
+//! Finds when each component of a mixture was written, and whether one producer replaced another.
+//!
+//! A component is dated only by the observations that no other component explains. A single record
+//! that matches by chance would otherwise make a stopped producer look active.
 
-use copartition::Rule;
+use super::component::Part;
+use super::observation::{Observation, combined_activity};
+use super::residual::Residual;
+use super::result::Inference;
+use crate::observed::{Activity, KeyOccurrence, ObservedTopic, Period};
 
-use super::{HashedForm, Inference, Pair, Part, Residual};
-use crate::observed::{Activity, KeyOccurrence, MINUTE_MILLIS, ObservedTopic, Period};
+/// The gap between one producer's end and another's start is a handover if it is at most the
+/// topic's time span divided by this number. A larger divisor requires a quicker handover.
+const HANDOVER_SPAN_DIVISOR: u64 = 20;
 
-/// Clients learn of new partitions within 5 minutes by default. One that takes twice as long never will.
-pub(super) const LONGEST_REFRESH: i64 = 10 * MINUTE_MILLIS;
-/// A handover takes at most one of so many parts of the topic's time.
-const HANDOVER_PARTS: u64 = 20;
-/// Fewer keys do not show whether compaction has removed a producer's older records.
-const LEAST_THINNED_KEYS: usize = 20;
-
-impl Part {
-    /// Returns the most common of the rules that explain it.
-    pub(crate) fn rule(&self) -> Option<&'static Rule> {
-        self.candidates.first().map(|first| first.rule)
-    }
-
-    /// Whether its producers put a key on this partition.
-    pub(crate) fn explains(&self, key: &[u8], partition: u32) -> bool {
-        self.rule().and_then(|rule| self.hashed_form.partition(rule, key, self.partition_count))
-            == Some(partition)
-    }
-
-    /// Whether both have the same partitioner, with any partition count.
-    pub(crate) fn has_same_partitioner(&self, other: &Self) -> bool {
-        self.hashed_form == other.hashed_form
-            && self.rule().map(Rule::name) == other.rule().map(Rule::name)
-    }
-
-    /// Returns when the records were written that only this part of a mixture explains.
-    pub(crate) fn period(&self) -> Option<Period> {
-        self.activity.map(|activity| activity.period)
-    }
-
-    /// Whether less than a quarter of its keys are from the first half of its time. Then compaction has
-    /// removed its older records, and the first one that is left does not show when it began.
-    fn is_thinned_out(&self, observed: &ObservedTopic) -> bool {
-        let Some(Period { first, last, .. }) = self.period() else { return false };
-        let own = observed.unsorted_keys().filter_map(|(key, seen)| {
-            Period::from_occurrences(seen.iter().filter(|on| self.explains(key, on.partition)))
-        });
-        let starts: Vec<i64> = own.map(|it| it.first).filter(|start| *start >= first).collect();
-        let early = starts.iter().filter(|start| **start < first.midpoint(last)).count();
-        starts.len() >= LEAST_THINNED_KEYS && early * 4 < starts.len()
-    }
-}
+/// The fewest keys of a component from which [`is_thinned_by_compaction`] draws a conclusion.
+const MIN_KEYS_TO_DETECT_THINNING: usize = 20;
 
 impl Inference {
-    /// Finds when each part of a mixture wrote, and describes the unexplained records. `main` has the
-    /// pairs of the biggest part, and `rest` has all others.
-    pub(super) fn add_times(
+    /// Sets each component's `activity`, `since` and `until`, and describes the residual.
+    ///
+    /// `main_observations` must contain the largest component's observations, and
+    /// `minority_observations` all others. They are the same list unless outliers were merged.
+    pub(super) fn add_timeline(
         &mut self,
-        main: &[Pair<'_>],
-        rest: &[Pair<'_>],
+        main_observations: &[Observation<'_>],
+        minority_observations: &[Observation<'_>],
         observed: &ObservedTopic,
     ) {
-        let fits = |pair: &Pair<'_>| {
-            self.components.iter().filter(|it| it.explains(pair.key, pair.partition)).count()
+        let unexplained: Vec<&Observation<'_>> = minority_observations
+            .iter()
+            .filter(|observation| self.count_explaining_components(observation) == 0)
+            .collect();
+        let residual = Residual::from_observations(&unexplained, observed);
+
+        // An unknown producer's key lands on a component's partition once in n times. Twice that,
+        // plus one, is a generous estimate of such random matches.
+        let max_random_matches = if unexplained.is_empty() || residual.are_heartbeats {
+            0
+        } else {
+            (2 * unexplained.len()).div_ceil(self.partition_count.get() as usize) + 1
         };
-        let unexplained: Vec<_> = rest.iter().filter(|pair| fits(pair) == 0).collect();
-        // A misplaced key lands on a part's partition once in n times. Twice that is an upper estimate.
-        let by_chance = match unexplained.len() {
-            0 => 0,
-            pairs => (2 * pairs).div_ceil(self.partition_count.get() as usize) + 1,
+        // A record that was sent to an explicit partition says nothing about the rule that it fits.
+        let has_explicit_partition = |observation: &Observation<'_>| {
+            let is_heartbeat = residual.are_heartbeats
+                && unexplained.binary_search_by_key(&observation.key, |other| other.key).is_ok();
+            is_heartbeat || ends_with_resent_tombstone(observation, observed)
         };
-        let unexplained_records = Residual::from_pairs(&unexplained, observed);
-        // These records have an explicit partition, and so say nothing about the part that they fit.
-        let is_placed_by_hand = |pair: &Pair<'_>| {
-            let is_heartbeat = unexplained_records.are_heartbeats
-                && unexplained.binary_search_by_key(&pair.key, |it| it.key).is_ok();
-            is_heartbeat || is_repeated_delete(pair, observed)
-        };
-        let by_chance = if unexplained_records.are_heartbeats { 0 } else { by_chance };
-        let activities = self.components.iter().enumerate().map(|(place, part)| {
-            let pairs = if place == 0 { main } else { rest };
-            let own = pairs.iter().filter(|it| {
-                part.explains(it.key, it.partition) && fits(it) == 1 && !is_placed_by_hand(it)
+
+        let mut activities = Vec::new();
+        for (index, component) in self.components.iter().enumerate() {
+            let observations = if index == 0 { main_observations } else { minority_observations };
+            let exclusive = observations.iter().filter(|observation| {
+                component.explains(observation.key, observation.partition)
+                    && self.count_explaining_components(observation) == 1
+                    && !has_explicit_partition(observation)
             });
-            activity_without_coincidences(own.collect(), by_chance)
-        });
-        let activities: Vec<_> = activities.collect();
-        self.residual = unexplained_records;
-        let all = activities.iter().chain([&self.residual.activity]).flatten();
-        let Some(all) = Period::spanning(all.map(|activity| activity.period)) else { return };
-        for (part, activity) in self.components.iter_mut().zip(activities) {
-            part.activity = activity;
-            part.since = part.period().and_then(|own| own.late_start_within(all));
-            part.until = part.period().and_then(|own| own.early_end_within(all));
+            activities.push(estimate_activity(exclusive.collect(), max_random_matches));
         }
-    }
+        self.residual = residual;
 
-    /// Whether any part puts a key on this partition.
-    pub(crate) fn explains(&self, key: &[u8], partition: u32) -> bool {
-        self.components.iter().any(|part| part.explains(key, partition))
-    }
-
-    /// Returns when the records with a key were written.
-    pub(crate) fn period(&self) -> Option<Period> {
-        self.observation_window.map(|frame| frame.period)
-    }
-
-    /// Returns the partition counts of the parts, in ascending order.
-    pub(crate) fn partition_counts(&self) -> Vec<u32> {
-        let mut counts: Vec<u32> =
-            self.components.iter().map(|part| part.partition_count.get()).collect();
-        counts.sort_unstable();
-        counts.dedup();
-        counts
-    }
-
-    /// Whether all parts leave out the last partitions, and other records were there all along. These
-    /// partitions are then reserved, such as for a tenant, and were not added.
-    pub(crate) fn has_reserved_partitions(&self, observed: &ObservedTopic) -> bool {
-        let &[count] = self.partition_counts().as_slice() else { return false };
-        if count == self.partition_count.get() {
-            return false;
-        }
-        let all = observed.nonempty_keys().flat_map(|(_, seen)| seen);
-        let beyond: Vec<&KeyOccurrence> = all.filter(|on| on.partition >= count).collect();
-        let hashed = Period::spanning(self.components.iter().filter_map(Part::period));
-        !beyond.is_empty()
-            && Period::from_occurrences(beyond)
-                .zip(hashed)
-                .is_none_or(|(it, hashed)| it.first < hashed.last)
-    }
-
-    /// Forgets the changes from counts that the topic may never have had: a producer can have any number.
-    pub(super) fn forget_doubtful_changes(&mut self, observed: &ObservedTopic) {
-        // Compaction removes the first records of a busy producer, so that it seems to have begun late.
-        let is_compacted = observed.metadata().is_compacted == Some(true);
-        let is_overwritten = |old: &Part| {
-            let is_newer = |key, on: &KeyOccurrence| {
-                self.components.iter().any(|part| {
-                    part.partition_count > old.partition_count && part.explains(key, on.partition)
-                })
-            };
-            observed.unsorted_keys().all(|(key, seen)| {
-                seen.iter().any(|on| is_newer(key, on))
-                    || !seen.iter().any(|on| old.explains(key, on.partition))
-            })
+        let all_activities = activities.iter().chain([&residual.activity]).flatten();
+        let Some(topic_period) = Period::spanning(all_activities.map(|activity| activity.period))
+        else {
+            return;
         };
-        let is_doubtful = |old: &&Part| match self.is_stale(old) {
-            true => is_compacted || !self.predates_larger_counts(old),
-            false => {
-                is_compacted
-                    && self.period_with_larger_count(old).is_some()
-                    && old.until.is_none()
-                    && is_overwritten(old)
-            }
-        };
-        let doubtful: Vec<_> =
-            self.components.iter().filter(is_doubtful).map(|it| it.partition_count).collect();
-        self.is_growth_ambiguous = !doubtful.is_empty() && self.stale_component().is_none();
-        let are_reserved = self.has_reserved_partitions(observed);
-        self.count_changes.retain(|change| !are_reserved && !doubtful.contains(&change.from));
-    }
-
-    /// Whether the records with a greater count began later than the topic.
-    pub(crate) fn predates_larger_counts(&self, old: &Part) -> bool {
-        self.period_with_larger_count(old)
-            .zip(self.period())
-            .is_some_and(|(newer, all)| newer.late_start_within(all).is_some())
-    }
-
-    /// Returns the parts of each partitioner, the one with the biggest part first.
-    pub(crate) fn components_by_partitioner(&self) -> Vec<Vec<&Part>> {
-        let mut groups: Vec<Vec<&Part>> = Vec::new();
-        for part in &self.components {
-            match groups
-                .iter_mut()
-                .find(|group| group.iter().any(|other| other.has_same_partitioner(part)))
-            {
-                Some(group) => group.push(part),
-                None => groups.push(vec![part]),
-            }
+        for (component, activity) in self.components.iter_mut().zip(activities) {
+            component.activity = activity;
+            let period = component.period();
+            component.since = period.and_then(|period| period.late_start_within(topic_period));
+            component.until = period.and_then(|period| period.early_end_within(topic_period));
         }
-        groups
     }
 
-    /// Returns the rules that were given the keys themselves, the biggest part first. No setting changes
-    /// which bytes a rule gets.
-    pub(crate) fn whole_key_rules(&self) -> Vec<&'static Rule> {
-        let firsts =
-            self.components_by_partitioner().into_iter().filter_map(|parts| parts.first().copied());
-        firsts
-            .filter(|part| part.hashed_form == HashedForm::WholeKey)
-            .filter_map(Part::rule)
-            .collect()
+    fn count_explaining_components(&self, observation: &Observation<'_>) -> usize {
+        let Observation { key, partition, .. } = *observation;
+        self.components.iter().filter(|component| component.explains(key, partition)).count()
     }
 
-    pub(crate) fn components_with_rule(&self, rule: &Rule) -> impl Iterator<Item = &Part> {
-        self.components.iter().filter(|part| part.rule().is_some_and(|it| it.name() == rule.name()))
-    }
-
-    /// Returns the share of the keyed records that a rule placed, with any partition count.
-    pub(crate) fn rule_share(&self, rule: &Rule) -> f64 {
-        self.components_with_rule(rule).map(|part| part.share).sum()
-    }
-
-    /// Returns when a rule placed records, with any partition count.
-    pub(crate) fn rule_activity(&self, rule: &Rule) -> Option<Activity> {
-        Activity::combine(self.components_with_rule(rule).filter_map(|part| part.activity))
-    }
-
-    /// Whether a part that still writes began about when another partitioner fell silent. To begin late
-    /// is not enough: compaction removes the first records of any busy producer.
+    /// Returns whether a component that is still written began about when another partitioner
+    /// stopped.
+    ///
+    /// Java on days 0 to 14 and librdkafka from day 15 is a handover. A late start beside a
+    /// producer that continues is not, because compaction removes the first records of any busy
+    /// producer.
     pub(crate) fn has_producer_handover(&self, observed: &ObservedTopic) -> bool {
-        let Some(frame) = self.observation_window else { return false };
-        let near = frame.period.last.abs_diff(frame.period.first) / HANDOVER_PARTS;
-        let follows_another = |new: &&Part| {
-            let mut others =
-                self.whole_key_rules().into_iter().filter_map(|rule| self.rule_activity(rule));
-            new.since.is_some_and(|start| {
-                others.any(|old| {
-                    start.abs_diff(old.period.last) <= near
-                        && old.period.first < start
-                        && old.period.early_end_within(frame.period).is_some()
-                        && old.is_ongoing(start, frame) != Some(true)
-                })
-            })
+        let Some(window) = self.observation_window else { return false };
+        let max_gap = window.period.last.abs_diff(window.period.first) / HANDOVER_SPAN_DIVISOR;
+        let stopped_at = |old: Activity, start: i64| {
+            start.abs_diff(old.period.last) <= max_gap
+                && old.period.first < start
+                && old.period.early_end_within(window.period).is_some()
+                && old.is_ongoing(start, window) != Some(true)
         };
-        let current = self.components.iter().filter(|part| part.until.is_none());
-        current.filter(follows_another).any(|part| !part.is_thinned_out(observed))
-    }
 
-    /// Returns when records were placed with more partitions than this part's.
-    pub(crate) fn period_with_larger_count(&self, old: &Part) -> Option<Period> {
-        let newer =
-            self.components.iter().filter(|part| part.partition_count > old.partition_count);
-        Period::spanning(newer.filter_map(Part::period))
-    }
-
-    /// Returns a part whose producers kept an old partition count long after others had a greater one.
-    pub(crate) fn stale_component(&self) -> Option<&Part> {
-        self.components.iter().find(|old| self.is_stale(old))
-    }
-
-    fn is_stale(&self, old: &Part) -> bool {
-        old.period().zip(self.period_with_larger_count(old)).is_some_and(|(own, newer)| {
-            own.last.saturating_sub(newer.first) > LONGEST_REFRESH && !self.is_before_in_log(old)
+        self.components.iter().any(|component| {
+            let (Some(start), None) = (component.since, component.until) else { return false };
+            let mut activities =
+                self.whole_key_rules().into_iter().filter_map(|rule| self.rule_activity(rule));
+            activities.any(|old| stopped_at(old, start))
+                && !is_thinned_by_compaction(component, observed)
         })
     }
-
-    /// Whether times or offsets show that each smaller partition count was in use before the greater ones.
-    pub(crate) fn is_growth_confirmed(&self) -> bool {
-        let is_earlier = |old: &Part| {
-            let periods = old.period().zip(self.period_with_larger_count(old));
-            self.predates_larger_counts(old)
-                || self.is_before_in_log(old)
-                || periods.is_some_and(|(own, newer)| own.last < newer.first)
-        };
-        let greatest = self.components.iter().map(|part| part.partition_count).max();
-        !self.is_growth_ambiguous
-            && self
-                .components
-                .iter()
-                .filter(|it| Some(it.partition_count) < greatest)
-                .all(is_earlier)
-    }
-
-    /// Whether the offsets show that a count was only used before the next one. A backfill has old times.
-    fn is_before_in_log(&self, old: &Part) -> bool {
-        let changes = self.count_changes.iter().filter(|change| change.from == old.partition_count);
-        let in_order = changes
-            .flat_map(|change| &change.bounds)
-            .filter_map(|bound| Some(bound.last_before?.offset? < bound.first_after?.offset?));
-        in_order.reduce(|one, other| one && other) == Some(true)
-    }
 }
 
-/// Returns when a part's pairs were written. Up to `by_chance` of them may be another producer's, and would
-/// hide that the part has stopped. So its newest pairs are left out, if they are far more sparse than the others.
-fn activity_without_coincidences(mut pairs: Vec<&Pair<'_>>, by_chance: usize) -> Option<Activity> {
-    let activity = |pairs: &[&Pair<'_>]| {
-        Activity::from_occurrences(pairs.iter().flat_map(|it| it.seen.iter().copied()))
-    };
-    let all = activity(&pairs)?;
-    if by_chance == 0 || pairs.len() < 2 * by_chance {
-        return Some(all);
-    }
-    pairs.sort_by_cached_key(|pair| pair.period().map(|period| period.last));
-    pairs.truncate(pairs.len() - by_chance);
-    let has_stopped = |certain: &Activity| {
-        // Leaving pairs out makes a gap, so the silence must be as many times longer.
-        let thinned =
-            Period { records: certain.period.records / by_chance as u64, ..certain.period };
-        let silence = all.period.last.saturating_sub(certain.period.last);
-        thinned.early_end_within(all.period).is_some() && silence / 2 > certain.longest_pause
-    };
-    activity(&pairs).filter(has_stopped).or(Some(all))
+/// Returns whether fewer than a quarter of a component's keys first appear in the first half of its
+/// period.
+///
+/// That suggests that compaction has removed its older records, so its oldest remaining record does
+/// not show when its producer began.
+fn is_thinned_by_compaction(component: &Part, observed: &ObservedTopic) -> bool {
+    let Some(Period { first, last, .. }) = component.period() else { return false };
+    let key_starts: Vec<i64> = observed
+        .unsorted_keys()
+        .filter_map(|(key, occurrences)| {
+            let is_explained =
+                |occurrence: &&KeyOccurrence| component.explains(key, occurrence.partition);
+            Period::from_occurrences(occurrences.iter().filter(is_explained))
+        })
+        .map(|period| period.first)
+        .filter(|start| *start >= first)
+        .collect();
+    let early_keys = key_starts.iter().filter(|start| **start < first.midpoint(last)).count();
+    key_starts.len() >= MIN_KEYS_TO_DETECT_THINNING && early_keys * 4 < key_starts.len()
 }
 
-/// Whether a pair ends with a delete that had missed its value on another partition, and was sent again.
-fn is_repeated_delete(pair: &Pair<'_>, observed: &ObservedTopic) -> bool {
-    let deleted_at =
-        |on: &KeyOccurrence| on.last().timestamp.filter(|_| on.last().tombstone == Some(true));
-    pair.seen.iter().filter_map(|on| deleted_at(on)).any(|again| {
-        let others =
-            observed.occurrences(pair.key).iter().filter(|on| on.partition != pair.partition);
-        // The key may have got a new value there since.
-        others
-            .filter(|on| on.has_tombstone)
-            .any(|on| deleted_at(on).or(on.first().timestamp) < Some(again))
-    })
+/// Returns when a component's observations were written, ignoring random matches at the end.
+///
+/// Up to `max_random_matches` of the observations may be another producer's, and would hide that
+/// the component has stopped. So that many of the newest observations are left out, if they are far
+/// sparser than the others. For example, 300 keys that end on day 5 and two keys on day 9 end on
+/// day
+/// 5. A steady stream of keys until day 9 ends on day 9.
+fn estimate_activity(
+    mut observations: Vec<&Observation<'_>>,
+    max_random_matches: usize,
+) -> Option<Activity> {
+    let untrimmed = combined_activity(&observations)?;
+    if max_random_matches == 0 || observations.len() < 2 * max_random_matches {
+        return Some(untrimmed);
+    }
+
+    observations.sort_by_cached_key(|observation| observation.period().map(|period| period.last));
+    observations.truncate(observations.len() - max_random_matches);
+    let Some(trimmed) = combined_activity(&observations) else { return Some(untrimmed) };
+
+    // Removing k observations itself leaves a gap, so the silence must be k times as long as usual.
+    // Dividing the record count by k has that effect.
+    let records = trimmed.period.records / max_random_matches as u64;
+    let ends_early =
+        Period { records, ..trimmed.period }.early_end_within(untrimmed.period).is_some();
+    let silence = untrimmed.period.last.saturating_sub(trimmed.period.last);
+    let has_stopped = ends_early && silence / 2 > trimmed.longest_pause;
+    Some(if has_stopped { trimmed } else { untrimmed })
+}
+
+/// Returns whether an observation ends with a tombstone that was sent again, after an earlier
+/// tombstone for the key had gone to another partition and missed the value.
+fn ends_with_resent_tombstone(observation: &Observation<'_>, observed: &ObservedTopic) -> bool {
+    let has_earlier_tombstone = |resent_at: i64| {
+        let mut elsewhere = observed
+            .occurrences(observation.key)
+            .iter()
+            .filter(|other| other.partition != observation.partition && other.has_tombstone);
+        // If the key has since got a new value there, the tombstone's time is unknown. The time of
+        // the key's first record there stands in for it.
+        elsewhere
+            .any(|other| final_tombstone_time(other).or(other.first().timestamp) < Some(resent_at))
+    };
+    observation
+        .occurrences
+        .iter()
+        .copied()
+        .filter_map(final_tombstone_time)
+        .any(has_earlier_tombstone)
+}
+
+/// Returns the timestamp of an occurrence's last record, if that record is a tombstone.
+fn final_tombstone_time(occurrence: &KeyOccurrence) -> Option<i64> {
+    let last = occurrence.last();
+    if last.tombstone == Some(true) { last.timestamp } else { None }
 }

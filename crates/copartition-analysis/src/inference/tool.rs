@@ -1,4 +1,9 @@
-//! Recognizes a tool that does not hash the record's key, by the shape of its records.
+//! Recognizes tools that hash something other than the record's key.
+//!
+//! Change data capture tools and Beats can partition by a database name, a table name or a field.
+//! No rule over the key explains such a topic, but the JSON of its keys or values reveals the tool.
+//! For example, values with the fields `database`, `table`, `type` and an object in `data` are
+//! Maxwell's.
 
 use std::collections::HashSet;
 
@@ -6,168 +11,200 @@ use copartition::{PartitionCount, Partitioner, Placement, client_rows};
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{Inference, MAX_P_VALUE, Pair, Verdict};
-use crate::key::{CdcKey, RuleInput, describe_hashed_input};
+use super::observation::Observation;
+use super::p_value_limits::MAX_P_VALUE;
+use super::verdict::Verdict;
+use crate::key::{CdcKey, RuleInput};
 use crate::observed::ObservedTopic;
 
-/// A tool whose records look like the topic's, and which can hash something else than the key.
+/// The most keys that are parsed to recognize a tool.
+const MAX_SAMPLED_KEYS: usize = 64;
+
+/// A tool whose records look like the topic's, and which can hash something other than the key.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Tool {
     /// The client's name.
     pub client: &'static str,
-    /// What it hashes, such as database: with the partitioner that fits, or else with its usual setting.
+    /// What the tool hashes, such as database: with the partitioner that fits, or else with the
+    /// tool's usual setting.
     pub hashed_input: &'static str,
-    /// The tool's setting that chooses this.
+    /// The tool's setting that chooses what is hashed.
     pub input_setting: Option<&'static str>,
-    /// The tool's partitioner that puts every key where it is; null if none does, or if the keys do not
+    /// The tool's partitioner that explains every key; null if none does, or if the keys do not
     /// contain what is hashed.
     pub partitioner: Option<&'static str>,
+    /// The partitioner that fits, or else the tool's usual partitioner.
     #[serde(skip)]
-    by: &'static Partitioner,
+    pub(super) assumed_partitioner: &'static Partitioner,
 }
 
-type HasShape = fn(&Value) -> bool;
+/// How to recognize one tool's record values.
+struct ValueSignature {
+    /// The name of the tool's usual partitioner that does not hash the key.
+    partitioner: &'static str,
+    matches: fn(&Value) -> bool,
+}
 
-/// Each tool's usual partitioner that does not hash the key, and how the tool's values look. TiCDC is
-/// first, because it also writes the formats of Canal and Debezium.
-const SHAPES: [(&str, HasShape); 5] = [
-    ("ticdc", |it| {
-        has(it, &["/_tidb"])
-            || has(it, &["/commitTs", "/buildTs"])
-            || payload(it).pointer("/source/connector").is_some_and(|name| name == "TiCDC")
-    }),
-    ("canal", |it| {
-        has(it, &["/database", "/table"]) && (has(it, &["/data/0"]) || has(it, &["/isDdl"]))
-    }),
-    ("maxwell", |it| has(it, &["/database", "/table", "/type", "/data"])),
-    ("debezium:partition_routing", |it| has(payload(it), &["/source/connector", "/op"])),
-    ("beats:fields", |it| {
-        let agent = it.pointer("/agent/type").and_then(Value::as_str);
-        has(it, &["/@metadata/beat"])
-            || has(it, &["/@timestamp", "/beat/name"])
-            || agent.is_some_and(|name| name.ends_with("beat"))
-    }),
+/// The signatures, in the order in which they are tried. TiCDC comes first, because it also writes
+/// the formats of Canal and Debezium.
+const VALUE_SIGNATURES: [ValueSignature; 5] = [
+    ValueSignature {
+        partitioner: "ticdc",
+        matches: |value| {
+            let connector = connect_payload(value).pointer("/source/connector");
+            has_fields(value, &["/_tidb"])
+                || has_fields(value, &["/commitTs", "/buildTs"])
+                || connector.is_some_and(|name| name == "TiCDC")
+        },
+    },
+    ValueSignature {
+        partitioner: "canal",
+        matches: |value| {
+            has_fields(value, &["/database", "/table"])
+                && (has_fields(value, &["/data/0"]) || has_fields(value, &["/isDdl"]))
+        },
+    },
+    ValueSignature {
+        partitioner: "maxwell",
+        matches: |value| has_fields(value, &["/database", "/table", "/type", "/data"]),
+    },
+    ValueSignature {
+        partitioner: "debezium:partition_routing",
+        matches: |value| has_fields(connect_payload(value), &["/source/connector", "/op"]),
+    },
+    ValueSignature {
+        partitioner: "beats:fields",
+        matches: |value| {
+            let agent = value.pointer("/agent/type").and_then(Value::as_str);
+            has_fields(value, &["/@metadata/beat"])
+                || has_fields(value, &["/@timestamp", "/beat/name"])
+                || agent.is_some_and(|name| name.ends_with("beat"))
+        },
+    },
 ];
 
-/// So many keys are enough to see their shape.
-const ASKED_KEYS: usize = 64;
-
 impl Tool {
-    /// Looks for the tool if no rule over the keys explains the topic.
+    /// Looks for a tool, unless `verdict` says that a rule over the keys explains the topic.
     pub(super) fn find(
-        found: &Inference,
+        verdict: Verdict,
         observed: &ObservedTopic,
-        pairs: &[&Pair<'_>],
+        observations: &[&Observation<'_>],
     ) -> Option<Self> {
-        use Verdict::{Constant, KeysIgnored, NoKeys, RoundRobin, TooFew};
-        let n = found.partition_count;
-        let is_open = [NoKeys, TooFew, Constant, RoundRobin, KeysIgnored, Verdict::None];
-        if n.get() == 1 || !is_open.contains(&found.verdict) {
+        let partition_count = observed.partition_count();
+        let is_unexplained = matches!(
+            verdict,
+            Verdict::NoKeys
+                | Verdict::TooFew
+                | Verdict::Constant
+                | Verdict::RoundRobin
+                | Verdict::KeysIgnored
+                | Verdict::None
+        );
+        if partition_count.get() == 1 || !is_unexplained {
             return None;
         }
-        let name = of_keys(pairs).or_else(|| of_values(&observed.metadata().first_values))?;
-        let client = name.split(':').next()?;
-        let fit = fit(client, pairs, n);
-        let by = fit.or(Partitioner::find(name))?;
-        // These tools hash the key unless they are told otherwise, and some rule fits it.
-        if found.verdict == TooFew && by.hashed_input().can_be_the_key() {
+
+        let usual_name = recognize_by_keys(observations)
+            .or_else(|| recognize_by_values(&observed.metadata().first_values))?;
+        let client = usual_name.split(':').next()?;
+        let fitting = find_fitting_partitioner(client, observations, partition_count);
+        let assumed_partitioner = fitting.or(Partitioner::find(usual_name))?;
+        // Such a tool hashes the key unless it is configured otherwise, and some rule fits the
+        // keys.
+        if verdict == Verdict::TooFew && assumed_partitioner.hashed_input().can_be_the_key() {
             return None;
         }
+
         Some(Self {
             client,
-            hashed_input: by.hashed_input().name(),
-            input_setting: by.input_setting(),
-            partitioner: fit.map(Partitioner::name),
-            by,
+            hashed_input: assumed_partitioner.hashed_input().name(),
+            input_setting: assumed_partitioner.input_setting(),
+            partitioner: fitting.map(Partitioner::name),
+            assumed_partitioner,
         })
     }
-
-    /// Says what it hashes, in words.
-    pub(crate) fn describe_hashed_input(&self) -> String {
-        describe_hashed_input(self.by).to_string()
-    }
-
-    /// Names the setting that chooses what the tool hashes. A tool's user cannot change more than that.
-    pub(crate) fn setting_hint(&self) -> Option<String> {
-        Some(format!("if it is {}, {} chooses what it hashes", self.client, self.input_setting?))
-    }
-
-    /// Returns the answer in one sentence, given that of the keys alone.
-    pub(crate) fn describe(&self, found: &Inference, of_keys: &str) -> String {
-        let (client, hashed) = (self.client, self.describe_hashed_input());
-        if let Some(name) = self.partitioner {
-            return format!("placed like {name}, which hashes {hashed}, not the record's key");
-        }
-        let also = if client == "canal" { " (or of ticdc, with canal-json)" } else { "" };
-        let tool = format!(
-            "the records look like those of {client}{also}, which can hash {hashed} instead of the key"
-        );
-        match found.may_hash_hidden_input() {
-            true => format!("cannot tell by the keys: {tool}"),
-            false => format!("{of_keys}; {tool}"),
-        }
-    }
 }
 
-impl Inference {
-    /// Whether a tool may have hashed something that the keys do not show. Split keys are a fault
-    /// whichever tool wrote them.
-    pub(crate) fn may_hash_hidden_input(&self) -> bool {
-        let is_open = matches!(self.verdict, Verdict::NoKeys | Verdict::TooFew | Verdict::None);
-        self.tool.as_ref().is_some_and(|tool| tool.partitioner.is_none())
-            && is_open
-            && self.split_key_count == 0
-    }
+/// Returns the name of the tool whose key format most of the sampled keys have.
+fn recognize_by_keys(observations: &[&Observation<'_>]) -> Option<&'static str> {
+    let votes: Vec<_> = observations
+        .iter()
+        .step_by(observations.len() / MAX_SAMPLED_KEYS + 1)
+        .map(|observation| Some(CdcKey::parse(observation.key)?.client()))
+        .collect();
+    find_majority(&votes)
 }
 
-fn of_keys(pairs: &[&Pair<'_>]) -> Option<&'static str> {
-    let asked = pairs.iter().step_by(pairs.len() / ASKED_KEYS + 1);
-    of_most(&asked.map(|pair| Some(CdcKey::parse(pair.key)?.client())).collect::<Vec<_>>())
-}
-
-fn of_values(values: &[Vec<u8>]) -> Option<&'static str> {
-    let shape = |value: &Vec<u8>| {
-        let value: Value = serde_json::from_slice(value).ok()?;
-        SHAPES.iter().find(|(_, is_its)| is_its(&value)).map(|(name, _)| *name)
+/// Returns the usual partitioner's name for the tool whose signature most of the values have.
+fn recognize_by_values(values: &[Vec<u8>]) -> Option<&'static str> {
+    let recognize = |bytes: &Vec<u8>| {
+        let value: Value = serde_json::from_slice(bytes).ok()?;
+        let signature = VALUE_SIGNATURES.iter().find(|signature| (signature.matches)(&value))?;
+        Some(signature.partitioner)
     };
-    of_most(&values.iter().map(shape).collect::<Vec<_>>())
+    let votes: Vec<_> = values.iter().map(recognize).collect();
+    find_majority(&votes)
 }
 
-/// Returns the name that more than half of the records have.
-fn of_most(names: &[Option<&'static str>]) -> Option<&'static str> {
-    let count = |name: &str| names.iter().filter(|other| **other == Some(name)).count();
-    names.iter().flatten().copied().find(|name| count(name) * 2 > names.len())
+/// Returns the name that has more than half of the votes. `None` is a vote for no tool.
+fn find_majority(votes: &[Option<&'static str>]) -> Option<&'static str> {
+    let count_votes = |name: &str| votes.iter().filter(|vote| **vote == Some(name)).count();
+    votes.iter().flatten().copied().find(|name| count_votes(name) * 2 > votes.len())
 }
 
-/// Finds the client's partitioner that explains every key by what the key contains. One database is
-/// enough for the default, but with many settings one would fit it by chance.
-fn fit(client: &str, pairs: &[&Pair<'_>], n: PartitionCount) -> Option<&'static Partitioner> {
-    let mut rows = client_rows(client).ok()?.filter(|row| row.is_current());
-    rows.find_map(|row| {
-        let (by, mut inputs) = (row.partitioner()?, HashSet::new());
-        by.input_setting()?;
-        for pair in pairs {
-            match RuleInput::from_key(by, Some(pair.key)) {
-                RuleInput::Unassigned => {}
-                RuleInput::Known(Some(input))
-                    if by.place(Some(&input), n) == Placement::Partition(pair.partition) =>
-                {
-                    inputs.insert(input);
-                }
-                _ => return None,
+/// Finds the client's partitioner that explains every observation from what the key contains.
+///
+/// For the client's default, one distinct input, such as a single database, is enough. Any other
+/// setting must be significant, because one of many settings would fit a single input by chance.
+fn find_fitting_partitioner(
+    client: &str,
+    observations: &[&Observation<'_>],
+    partition_count: PartitionCount,
+) -> Option<&'static Partitioner> {
+    for row in client_rows(client).ok()?.filter(|row| row.is_current()) {
+        if let Some(partitioner) = row.partitioner()
+            && partitioner.input_setting().is_some()
+            && let Some(inputs) = count_explained_inputs(partitioner, observations, partition_count)
+        {
+            let p_value = f64::from(partition_count.get()).powf(-(inputs as f64));
+            if p_value <= MAX_P_VALUE || (row.default && inputs > 0) {
+                return Some(partitioner);
             }
         }
-        let chance = f64::from(n.get()).powf(-(inputs.len() as f64));
-        (chance <= MAX_P_VALUE || row.default && !inputs.is_empty()).then_some(by)
-    })
+    }
+    None
 }
 
-fn has(value: &Value, paths: &[&str]) -> bool {
-    paths.iter().all(|path| value.pointer(path).is_some())
+/// Returns the number of distinct inputs that the partitioner hashes for these keys, or `None` if a
+/// key lacks the input or is on another partition.
+fn count_explained_inputs(
+    partitioner: &'static Partitioner,
+    observations: &[&Observation<'_>],
+    partition_count: PartitionCount,
+) -> Option<usize> {
+    let mut inputs = HashSet::new();
+    for observation in observations {
+        let input = match RuleInput::from_key(partitioner, Some(observation.key)) {
+            RuleInput::Unassigned => continue,
+            RuleInput::Known(Some(input)) => input,
+            _ => return None,
+        };
+        let placement = partitioner.place(Some(&input), partition_count);
+        if placement != Placement::Partition(observation.partition) {
+            return None;
+        }
+        inputs.insert(input);
+    }
+    Some(inputs.len())
 }
 
-/// Kafka Connect can put a value into an envelope, beside its schema.
-fn payload(value: &Value) -> &Value {
+/// Returns whether a JSON value has something at each of the JSON pointers.
+fn has_fields(value: &Value, pointers: &[&str]) -> bool {
+    pointers.iter().all(|pointer| value.pointer(pointer).is_some())
+}
+
+/// Returns the payload of a Kafka Connect envelope, or the value itself if it has no envelope.
+fn connect_payload(value: &Value) -> &Value {
     value.get("payload").unwrap_or(value)
 }

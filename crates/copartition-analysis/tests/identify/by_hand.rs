@@ -129,7 +129,7 @@ fn custom_code_is_reported_and_no_client_named() -> Outcome {
     Ok(())
 }
 
-/// `MARGIN` and `SCREENED`.
+/// `SAFETY_FACTOR` and `MAX_SAMPLE_SIZE`.
 #[test]
 fn two_halves_are_found_with_as_many_keys_as_the_answer_wants() -> Outcome {
     let (kafkajs, librdkafka) = (rule("kafkajs-legacy")?, rule("crc32")?);

@@ -6,7 +6,7 @@ use fastrand::Rng;
 
 use super::{Outcome, firsts, identified, rule, topic};
 
-/// `MAX_CHANCE`.
+/// `MAX_P_VALUE`.
 #[test]
 fn a_common_client_needs_five_keys_with_six_partitions() -> Outcome {
     let (mut rng, crc32) = (Rng::with_seed(1), rule("crc32")?);
@@ -17,7 +17,7 @@ fn a_common_client_needs_five_keys_with_six_partitions() -> Outcome {
     Ok(())
 }
 
-/// `MAX_CHANCE_OF_A_RARE_ONE`.
+/// `MAX_RARE_P_VALUE`.
 #[test]
 fn five_ids_in_turn_are_not_by_a_client_that_few_run() -> Outcome {
     let (legacy, n) = (rule("kafkajs-legacy")?, PartitionCount::try_from(9)?);
@@ -33,7 +33,7 @@ fn five_ids_in_turn_are_not_by_a_client_that_few_run() -> Outcome {
     Ok(())
 }
 
-/// `MAX_CHANCE_OF_A_PART`.
+/// `MAX_COMPONENT_P_VALUE`.
 #[test]
 fn twenty_keys_on_one_of_two_partitions_may_be_chance() -> Outcome {
     let mut rng = Rng::with_seed(2);
@@ -60,25 +60,25 @@ fn is_named_from(name: &str, enough: u32, too_few: u32) -> Outcome {
     Ok(())
 }
 
-/// `MOST`.
+/// `MAX_UNEXPLAINED_FRACTION`.
 #[test]
 fn a_common_client_is_named_that_wrote_more_than_half() -> Outcome {
     is_named_from("murmur2", 55, 45)
 }
 
-/// `LITTLE`.
+/// `MAX_UNEXPLAINED_FRACTION_IF_DOUBTFUL`.
 #[test]
 fn a_rare_client_is_named_beside_less_than_a_fifth() -> Outcome {
     is_named_from("kafkajs-legacy", 85, 75)
 }
 
-/// `FEW_STRAYS`.
+/// `MAX_UNEXPLAINED_FRACTION_FOR_WEAK_HASH`.
 #[test]
 fn a_hash_that_follows_digits_is_named_beside_a_few_strays() -> Outcome {
     is_named_from("java-string-abs", 97, 92)
 }
 
-/// `AS_GOOD`, if it is too high: by 3, a number leaves what the sum of its digits does.
+/// `MAX_CUSTOM_HASH_RATIO`, if it is too high: by 3, a number leaves what the sum of its digits does.
 #[test]
 fn numbers_by_their_remainder_are_no_clients_though_a_few_are_elsewhere() -> Outcome {
     let placed = (1_000..1_300).map(|i| (i.to_string(), (i + u32::from(i % 25 == 0)) % 3));
@@ -87,7 +87,7 @@ fn numbers_by_their_remainder_are_no_clients_though_a_few_are_elsewhere() -> Out
     Ok(())
 }
 
-/// `AS_GOOD`, if it is too low: by accident, a homemade hash explains nearly half as many of these keys.
+/// `MAX_CUSTOM_HASH_RATIO`, if it is too low: by accident, a homemade hash explains nearly half as many of these keys.
 #[test]
 fn a_rare_client_is_found_though_a_homemade_hash_explains_some_of_its_keys() -> Outcome {
     let by = [rule("kafkajs-legacy")?, rule("crc32")?];
@@ -110,7 +110,7 @@ fn a_remainder_with_a_smaller_count_is_not_a_client() -> Outcome {
     Ok(())
 }
 
-/// `MOST_PARTS` and `FINALISTS`.
+/// `MAX_COMPONENTS` and `MAX_FINALISTS`.
 #[test]
 fn two_clients_in_a_topic_that_grew_twice_are_six_parts() -> Outcome {
     let (mut rng, by) = (Rng::with_seed(3), [rule("murmur2")?, rule("crc32")?]);
@@ -128,7 +128,7 @@ fn two_clients_in_a_topic_that_grew_twice_are_six_parts() -> Outcome {
     Ok(())
 }
 
-/// `IN_TURN`, and a test that a few records can be in turn by accident.
+/// `MIN_ROUND_ROBIN_FRACTION`, and a test that a few records can be in turn by accident.
 #[test]
 fn round_robin_is_found_despite_retries() -> Outcome {
     let mut rng = Rng::with_seed(4);
@@ -145,7 +145,7 @@ fn round_robin_is_found_despite_retries() -> Outcome {
     Ok(())
 }
 
-/// `LEAST_SPLIT` and `SPLIT_SHARE`.
+/// `MIN_SPLIT_KEYS` and `MIN_SCATTER_RATIO`.
 #[test]
 fn keys_are_ignored_where_those_with_two_records_are_on_two_partitions() -> Outcome {
     let mut rng = Rng::with_seed(5);

@@ -1,0 +1,148 @@
+//! The unit of evidence for the inference: one distinct key on one partition.
+//!
+//! The records of a key are not independent evidence, because a partitioner sends all of them to
+//! one partition. So the tests count observations, and only the reported shares count records.
+//!
+//! Lists of observations are sorted by key, so the observations of one key are adjacent.
+
+use hashbrown::HashMap;
+
+use crate::digest::digest;
+use crate::limits::{MAX_HASHED_BYTES, MAX_HASHED_KEY_BYTES};
+use crate::observed::{Activity, KeyOccurrence, ObservedTopic, Period};
+
+/// The most observations that are kept of one key. This many partitions already show that the
+/// producer ignores the key.
+const MAX_PARTITIONS_PER_KEY: usize = 1000;
+
+/// The size of the sample against which every hypothesis is tested.
+///
+/// It is enough to find two partitioners that each wrote half of a topic with 2 partitions, and a
+/// partitioner that wrote a sixth of a topic with 25. A larger sample finds smaller components, and
+/// takes longer.
+pub(super) const MAX_SAMPLE_SIZE: usize = 256;
+
+/// One distinct key on one partition.
+pub(super) struct Observation<'a> {
+    pub(super) key: &'a [u8],
+    pub(super) partition: u32,
+    /// The number of records with this key on this partition.
+    pub(super) records: u64,
+    /// The offsets and times of those records, with one entry per label.
+    pub(super) occurrences: Vec<&'a KeyOccurrence>,
+}
+
+impl<'a> Observation<'a> {
+    /// Returns the observations of a topic, sorted by key and then by partition.
+    pub(super) fn from_topic(observed: &'a ObservedTopic) -> Vec<Self> {
+        let mut observations: Vec<Self> = Vec::new();
+        let mut index_by_partition: HashMap<u32, usize> = HashMap::new();
+        for (key, occurrences) in select_keys_to_hash(observed) {
+            index_by_partition.clear();
+            for occurrence in occurrences {
+                let &KeyOccurrence { partition, records, .. } = occurrence;
+                let is_full = index_by_partition.len() == MAX_PARTITIONS_PER_KEY;
+                if is_full && !index_by_partition.contains_key(&partition) {
+                    continue;
+                }
+
+                let index = *index_by_partition.entry(partition).or_insert(observations.len());
+                if let Some(observation) = observations.get_mut(index) {
+                    observation.records = observation.records.saturating_add(records);
+                    observation.occurrences.push(occurrence);
+                } else {
+                    let occurrences = vec![occurrence];
+                    observations.push(Self { key, partition, records, occurrences });
+                }
+            }
+        }
+
+        // Without this sort, the order of the records would decide what `sample_evenly` picks.
+        observations.sort_unstable_by_key(|observation| (observation.key, observation.partition));
+        observations
+    }
+
+    /// Returns when the records were written, or `None` if they have no timestamps.
+    pub(super) fn period(&self) -> Option<Period> {
+        Period::from_occurrences(self.occurrences.iter().copied())
+    }
+}
+
+/// Returns the keys that the inference uses, in ascending order.
+///
+/// Empty and oversized keys are left out. Each key is hashed many times, so if the keys exceed
+/// [`MAX_HASHED_BYTES`] together, they are sampled by their digest.
+fn select_keys_to_hash(observed: &ObservedTopic) -> Vec<(&[u8], &[KeyOccurrence])> {
+    let mut keys = observed.sorted_keys();
+    keys.retain(|(key, _)| !key.is_empty() && key.len() <= MAX_HASHED_KEY_BYTES);
+
+    let total_bytes: usize = keys.iter().map(|(key, _)| key.len()).sum();
+    let sampling_interval = total_bytes.div_ceil(MAX_HASHED_BYTES).max(1) as u64;
+    keys.retain(|(key, _)| digest(key) <= u64::MAX / sampling_interval);
+    keys
+}
+
+/// Splits sorted observations into one slice per key.
+pub(super) fn group_by_key<'a, 'b, 'key>(
+    observations: &'a [&'b Observation<'key>],
+) -> impl Iterator<Item = &'a [&'b Observation<'key>]> {
+    observations.chunk_by(|left, right| left.key == right.key)
+}
+
+/// Returns up to [`MAX_SAMPLE_SIZE`] evenly spaced observations (a systematic sample).
+pub(super) fn sample_evenly<'a, 'key>(
+    observations: &[&'a Observation<'key>],
+) -> Vec<&'a Observation<'key>> {
+    let size = observations.len().min(MAX_SAMPLE_SIZE);
+    (0..size).filter_map(|i| observations.get(i * observations.len() / size).copied()).collect()
+}
+
+/// Returns the key and the partition of each observation.
+pub(super) fn keys_with_partitions<'key>(
+    observations: &[&Observation<'key>],
+) -> Vec<(&'key [u8], u32)> {
+    observations.iter().map(|observation| (observation.key, observation.partition)).collect()
+}
+
+/// Returns the total number of records behind the observations.
+pub(super) fn count_records(observations: &[&Observation<'_>]) -> u64 {
+    observations.iter().map(|observation| observation.records).sum()
+}
+
+/// Returns when the observations' records were written, or `None` if they have no timestamps.
+pub(super) fn combined_activity(observations: &[&Observation<'_>]) -> Option<Activity> {
+    let occurrences = observations.iter().flat_map(|observation| &observation.occurrences);
+    Activity::from_occurrences(occurrences.copied())
+}
+
+/// Returns the partition that all observations are on, or `None` unless there is exactly one.
+pub(super) fn only_partition(observations: &[&Observation<'_>]) -> Option<u32> {
+    let first = observations.first()?.partition;
+    observations.iter().all(|observation| observation.partition == first).then_some(first)
+}
+
+/// Returns whether any key is on more than one partition.
+pub(super) fn has_split_key(observations: &[&Observation<'_>]) -> bool {
+    group_by_key(observations).any(|group| group.len() > 1)
+}
+
+/// The set of byte values that occur in some keys, for skipping separators that no key contains.
+pub(super) struct ByteSet([bool; 256]);
+
+impl ByteSet {
+    /// Collects the bytes of the observations' keys.
+    pub(super) fn from_keys(observations: &[&Observation<'_>]) -> Self {
+        let mut is_present = [false; 256];
+        for &byte in observations.iter().flat_map(|observation| observation.key) {
+            if let Some(slot) = is_present.get_mut(usize::from(byte)) {
+                *slot = true;
+            }
+        }
+        Self(is_present)
+    }
+
+    /// Returns whether any of the keys contains `byte`.
+    pub(super) fn contains(&self, byte: u8) -> bool {
+        self.0.get(usize::from(byte)) == Some(&true)
+    }
+}
