@@ -1,27 +1,29 @@
-//! A question about records, while it reads them.
+//! The trait of the analyses that read records, such as those behind `identify` and `verify`.
 
 use crate::answer::AnalysisResult;
 use crate::error::Error;
 use crate::records::RecordSource;
 
-/// Reads records, and then answers a question about them. The question's options start it, such as
+/// An analysis in progress, which reads records and then produces a result. Create one with the
+/// `start` method of an options type, such as
 /// [`VerifyOptions::start`](crate::VerifyOptions::start).
 pub trait Analysis {
-    /// The question's answer.
+    /// The result of the analysis.
     type Output: AnalysisResult;
 
     /// Reads a source to its end. Several sources are read as one topic.
     ///
     /// # Errors
     ///
-    /// What the source finds malformed, and a record that does not fit the question, such as one
-    /// whose partition is not below the count. The error has the record's place.
+    /// Fails if the source has malformed input, or if a record is invalid for this analysis, such
+    /// as one whose partition is not below the partition count. The error includes the record's
+    /// location.
     fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error>;
 
-    /// Returns the answer about all records that were added.
+    /// Returns the result for all records that were read.
     ///
     /// # Errors
     ///
-    /// An option that does not fit the records, such as a field that no event has.
+    /// Fails if an option does not fit the records, such as a field that no event has.
     fn finish(self) -> Result<Self::Output, Error>;
 }

@@ -1,8 +1,9 @@
-//! The hash by which keys are sampled and compared.
+//! The 64-bit hash by which the analyses sample keys and compare them without storing them.
 
 use twox_hash::XxHash3_64;
 
-/// A hash that no partitioner uses, and that is the same in every run.
+/// Returns the XXH3 hash of a key. No partitioner uses XXH3, so sampling by it favors no partition.
+/// It has no random seed, so every run samples the same keys.
 pub(crate) fn digest(key: &[u8]) -> u64 {
     XxHash3_64::oneshot(key)
 }

@@ -69,7 +69,7 @@
 
 #![cfg_attr(
     not(feature = "command"),
-    allow(dead_code, unused_imports, reason = "only the command's questions use some functions")
+    allow(dead_code, unused_imports, reason = "only the CLI's questions use some functions")
 )]
 
 mod advice;

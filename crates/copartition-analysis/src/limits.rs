@@ -1,42 +1,47 @@
-//! The limits that no input exceeds, so that none takes all memory. A limit that only one module needs
-//! is in that module.
+//! Size limits that keep any input from exhausting memory. A limit that only one module needs is
+//! defined in that module.
 
 pub use copartition_message::MAX_SETTINGS;
 
-/// The most bytes that a line or a row may have: an input without line ends, such as a disk image,
-/// must not take all memory.
+/// The maximum size of a line or row, in bytes. Without it, an input with no line endings, such as
+/// a disk image, would be buffered in full.
 pub const MAX_LINE_BYTES: usize = 64 << 20;
 
-/// The most fields that a row may have.
+/// The maximum number of fields in a row.
 pub const MAX_FIELDS: usize = 100_000;
 
-/// The default for the memory of the keys that are kept, with what is known about each. If they need
-/// more, a sample is kept.
+/// The default memory budget, in bytes, for the stored keys and what is known about each. If the
+/// keys need more, only a sample of them is kept.
 pub const DEFAULT_KEY_MEMORY: usize = 256 << 20;
 
-/// The same for all live topics of a command together, which often runs in a small container.
+/// The default memory budget, in bytes, for the keys of all live topics of one command together. It
+/// is below [`DEFAULT_KEY_MEMORY`] because such a command often runs in a small container.
 pub const LIVE_KEY_MEMORY: usize = 64 << 20;
 
-/// The same for `identify`, which hashes each key many times.
+/// The memory budget, in bytes, for the keys of `identify`, which hashes each key many times.
 pub const IDENTIFY_KEY_MEMORY: usize = 64 << 20;
 
-/// The same for the keys that `scan` keeps of all topics, to find those that share keys.
+/// The memory budget, in bytes, for the keys that `scan` keeps of all topics together, in order to
+/// find topics that share keys.
 pub const SCAN_KEY_MEMORY: usize = 32 << 20;
 
-/// The most partitions for which something is counted one by one. Kafka has fewer in a whole cluster.
+/// The largest partition count for which per-partition counters are kept. A whole Kafka cluster has
+/// fewer partitions.
 pub const MAX_COUNTED_PARTITIONS: u32 = 1 << 20;
 
-/// The most records that `find` keeps to list them in one answer.
+/// The maximum number of records that `find` lists in one result.
 pub const MAX_LISTED_RECORDS: usize = 100_000;
 
-/// The most bytes of keys that `verify` keeps to list their records.
+/// The maximum total size, in bytes, of the keys that `verify` stores to list misplaced records.
 pub const MAX_LISTED_BYTES: usize = 64 << 20;
 
-/// The most digests of keys that `verify` keeps to count them.
+/// The maximum number of key digests that `verify` stores to count distinct keys.
 pub const MAX_DIGESTS: usize = 1 << 20;
 
-/// The most bytes of keys that are hashed with every known rule.
+/// The budget, in bytes, for the keys that inference hashes with every known rule. If the keys are
+/// larger in total, a sample is hashed.
 pub const MAX_HASHED_BYTES: usize = 8 << 20;
 
-/// The longest key that is: Kafka refuses records above a megabyte by default.
+/// The length, in bytes, of the longest key that inference hashes. By default, Kafka rejects
+/// records above about a megabyte.
 pub const MAX_HASHED_KEY_BYTES: usize = 1 << 20;

@@ -1,3 +1,6 @@
+//! The JSON Schemas of all results. The JSON reference, Python's classes and TypeScript's
+//! interfaces are generated from them.
+
 use schemars::{JsonSchema, Schema, generate::SchemaSettings};
 
 use crate::clients::{Clients, Settings};
@@ -19,9 +22,10 @@ use crate::questions::verify::Verified;
 use crate::questions::watch::WatchFinding;
 use crate::questions::where_key::WhereKey;
 
-/// Describes every document in JSON Schema, as pairs of the command that prints it and its schema.
-/// The schema's `title` is the document's name, and its `$defs` has the parts; parts with the same
-/// name are the same in all schemas.
+/// Returns each CLI command with the JSON Schema of the result that it prints.
+///
+/// A schema's `title` is the name of the result type, and its `$defs` has the nested types. Nested
+/// types with the same name are identical in all schemas.
 pub fn schemas() -> Vec<(&'static str, Schema)> {
     vec![
         ("spread", schema::<Spread>()),
@@ -47,8 +51,8 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
     ]
 }
 
-/// For writing, not for reading: a field that may be absent is not required, one that may be null
-/// is.
+/// Returns the schema of `T` as it is serialized: a field that may be omitted is optional, and a
+/// field that may be null is required.
 fn schema<T: JsonSchema>() -> Schema {
     SchemaSettings::draft2020_12().for_serialize().into_generator().into_root_schema_for::<T>()
 }

@@ -1,18 +1,18 @@
-//! How a check ended, which is also the exit status of its command.
+//! The outcome of a check, which determines the CLI's exit status.
 
-/// How a check ended, the worst first.
+/// The outcome of a check. The variants are ordered from worst to best, so `min` returns the worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Status {
     /// A difference was found.
     Failed,
-    /// The records say too little.
+    /// The records are not enough to decide.
     Unknown,
     /// Nothing failed.
     Passed,
 }
 
 impl Status {
-    /// Returns the exit status of a command.
+    /// Returns the CLI's exit status for this outcome.
     pub const fn exit_code(self) -> u8 {
         match self {
             Self::Passed => 0,
@@ -21,8 +21,12 @@ impl Status {
         }
     }
 
-    /// Returns whether the check passed; `None` if it cannot tell.
+    /// Returns whether the check passed, or `None` if the outcome is unknown.
     pub fn passed(self) -> Option<bool> {
-        (self != Self::Unknown).then_some(self == Self::Passed)
+        match self {
+            Self::Passed => Some(true),
+            Self::Failed => Some(false),
+            Self::Unknown => None,
+        }
     }
 }

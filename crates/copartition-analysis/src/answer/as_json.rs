@@ -1,12 +1,15 @@
-//! Writes the core's types in JSON, by their names and numbers.
+//! Functions for `#[serde(serialize_with)]` that serialize types of the core crate, which do not
+//! implement `Serialize`.
 
 use copartition::{PartitionCount, Partitioner, Rule};
 use serde::Serializer;
 
+/// Serializes a rule as its name, such as `"murmur2"`.
 pub(crate) fn rule<S: Serializer>(rule: &&Rule, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(rule.name())
 }
 
+/// Serializes a partitioner as its name, such as `"java"`.
 pub(crate) fn partitioner<S: Serializer>(
     partitioner: &&Partitioner,
     serializer: S,
@@ -14,6 +17,7 @@ pub(crate) fn partitioner<S: Serializer>(
     serializer.serialize_str(partitioner.name())
 }
 
+/// Serializes a partition count as an integer.
 pub(crate) fn count<S: Serializer>(
     count: &PartitionCount,
     serializer: S,
@@ -21,6 +25,7 @@ pub(crate) fn count<S: Serializer>(
     serializer.serialize_u32(count.get())
 }
 
+/// Serializes a partition count as an integer, and `None` as null.
 pub(crate) fn optional_count<S: Serializer>(
     count: &Option<PartitionCount>,
     serializer: S,

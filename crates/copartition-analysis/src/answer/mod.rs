@@ -1,4 +1,5 @@
-//! What every answer about a topic can do.
+//! [`AnalysisResult`], the trait that converts the result of any analysis to its output formats: a
+//! JSON document, a stream of JSON rows, CSV, or a report for people.
 
 pub(crate) mod as_json;
 
@@ -8,66 +9,69 @@ use crate::key::key_hex;
 use crate::report::Report;
 use crate::status::Status;
 
-/// The version of every document's shape. It changes when a member is removed or changes its
+/// The version of the JSON format of all results. It changes when a field is removed or changes its
 /// meaning.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// An answer to a question: serialized, it is the JSON document that every host returns.
+/// The result of an analysis. Serializing it gives the JSON document that the CLI and every binding
+/// return.
 pub trait AnalysisResult: Serialize {
-    /// Returns how the check ended, which is the command's exit status. An answer that checks nothing
-    /// has passed.
+    /// Returns the outcome of the check, which determines the CLI's exit status. A result that
+    /// checks nothing has passed.
     fn status(&self) -> Status {
         Status::Passed
     }
 
-    /// Returns the answer as a report for people. `name` is the topic or the input; at most `most`
-    /// keys and records are listed.
-    fn to_report(&self, name: &str, most: usize) -> Report;
+    /// Returns the result as a report for people. `name` is the name of the topic or input. The
+    /// report lists at most `max_items` keys and records.
+    fn to_report(&self, name: &str, max_items: usize) -> Report;
 
-    /// Gives the parts of a long answer one by one, then its totals.
+    /// Writes the result as a sequence of rows, for line-based JSON output: the items of a long
+    /// result one by one, and then its totals.
     ///
     /// # Errors
     ///
-    /// What `rows` returns.
+    /// Returns the first error of `rows`.
     fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error>;
 
-    /// Returns the answer as a table for programs.
+    /// Returns the result as a table for CSV output.
     fn to_csv(&self) -> CsvTable<'_>;
 }
 
-/// Takes the parts of an answer.
+/// A destination for the rows that [`AnalysisResult::write_rows`] produces.
 pub trait RowSink {
-    /// Why a part cannot be taken.
+    /// The error for a row that cannot be written.
     type Error;
 
-    /// Takes one part; `name` says what it is.
+    /// Writes one row of a result. `name` is the kind of row, such as `client`.
     ///
     /// # Errors
     ///
-    /// What the implementation returns.
-    fn write_row(&mut self, name: &'static str, part: &impl Serialize) -> Result<(), Self::Error>;
+    /// Fails if the destination cannot take the row.
+    fn write_row(&mut self, name: &'static str, row: &impl Serialize) -> Result<(), Self::Error>;
 
-    /// Takes a short answer, or a part that repeats the whole question.
+    /// Writes a value that is complete by itself: a short result, or a row that repeats the query.
     ///
     /// # Errors
     ///
-    /// What the implementation returns.
-    fn write_standalone(&mut self, answer: &impl Serialize) -> Result<(), Self::Error>;
+    /// Fails if the destination cannot take the row.
+    fn write_standalone(&mut self, value: &impl Serialize) -> Result<(), Self::Error>;
 }
 
-/// A part of an answer, with the question, so that each line can be read without the others.
+/// One row of a result, merged with the query that produced it, so that each output line can be
+/// read without the others.
 #[derive(Serialize)]
 pub(crate) struct StandaloneRow<'a, Q, P> {
     schema: u32,
     #[serde(flatten)]
-    asked: &'a Q,
+    query: &'a Q,
     #[serde(flatten)]
-    part: &'a P,
+    row: &'a P,
 }
 
 impl<'a, Q, P> StandaloneRow<'a, Q, P> {
-    pub(crate) const fn new(asked: &'a Q, part: &'a P) -> Self {
-        Self { schema: SCHEMA_VERSION, asked, part }
+    pub(crate) const fn new(query: &'a Q, row: &'a P) -> Self {
+        Self { schema: SCHEMA_VERSION, query, row }
     }
 }
 
@@ -75,7 +79,7 @@ impl<'a, Q, P> StandaloneRow<'a, Q, P> {
 pub struct CsvTable<'a> {
     /// The names of the columns.
     pub header: Vec<&'static str>,
-    /// The rows, made while they are read.
+    /// The rows, which are computed lazily.
     pub rows: Box<dyn Iterator<Item = Vec<String>> + 'a>,
 }
 
@@ -87,7 +91,8 @@ impl<'a> CsvTable<'a> {
         Self { header: header.into_iter().collect(), rows: Box::new(rows) }
     }
 
-    /// Adds last columns, so that the others keep their places.
+    /// Appends columns, so that the existing columns keep their positions. `cells` yields the new
+    /// cells of each row.
     pub(crate) fn with_columns<const N: usize>(
         mut self,
         names: [&'static str; N],
@@ -98,10 +103,12 @@ impl<'a> CsvTable<'a> {
         Self::new(self.header, rows)
     }
 
-    /// Appends the column `NAME_hex`, with the bytes of the column `NAME`. A user's text needs it,
-    /// since it is escaped when it is printed.
+    /// Appends the column `name`, such as `topic_hex`, with the bytes of the column without that
+    /// suffix (`topic`) in hexadecimal. User-supplied text is escaped when it is printed, so
+    /// scripts need this column to get the exact bytes.
     pub(crate) fn with_hex_column(mut self, name: &'static str) -> Self {
-        let column = self.header.iter().position(|it| name.strip_suffix("_hex") == Some(it));
+        let column =
+            self.header.iter().position(|heading| name.strip_suffix("_hex") == Some(heading));
         self.header.push(name);
         let rows = self.rows.map(move |mut row| {
             let text = column.and_then(|column| row.get(column));
@@ -111,7 +118,7 @@ impl<'a> CsvTable<'a> {
         Self::new(self.header, rows)
     }
 
-    /// A cell; empty for what is not known.
+    /// Returns the text of a cell, which is empty for `None`.
     pub(crate) fn optional_cell(value: Option<impl ToString>) -> String {
         value.map(|value| value.to_string()).unwrap_or_default()
     }

@@ -1,9 +1,15 @@
+//! A topic's partition count history, as the option `--history` gives it.
+//!
+//! Adding partitions changes where keys go, so a record must be checked against the count that the
+//! topic had when the record was sent.
+
 use copartition::PartitionCount;
 
 use super::{parse_timestamp_or_age, parse_unsigned};
 use crate::error::Error;
 
-/// A partition count, and until when a topic had it.
+/// A period during which a topic had one partition count. It starts when the previous period of the
+/// history ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PartitionCountPeriod {
     /// The topic's partition count.
@@ -14,96 +20,105 @@ pub struct PartitionCountPeriod {
 }
 
 impl PartitionCountPeriod {
-    /// Reads the partition counts that a topic had, the oldest first: `12,24@TIME` is 12 until TIME
-    /// and 24 since then. Without `@TIME` the time of the change is not known. [`parse_timestamp_or_age`] reads
-    /// the time.
+    /// Parses the partition counts that a topic had, the oldest first. `12,24@TIME` means 12 until
+    /// TIME and 24 since then. Without `@TIME`, the time of the change is unknown. TIME is parsed
+    /// by [`parse_timestamp_or_age`].
     ///
     /// # Errors
     ///
-    /// An invalid count or time, a first count with a time, and times that are not in ascending
-    /// order.
+    /// Fails if a count or time is invalid, the first count has a time, or the times do not ascend.
     ///
     /// ```
     /// use copartition_analysis::PartitionCountPeriod;
     ///
-    /// let eras = PartitionCountPeriod::parse_history("12,24@2026-11-30T00:00:00Z")?;
-    /// assert_eq!((eras[0].partition_count.get(), eras[0].until), (12, Some(1_795_996_800_000)));
-    /// assert_eq!((eras[1].partition_count.get(), eras[1].until), (24, None));
+    /// let periods = PartitionCountPeriod::parse_history("12,24@2026-11-30T00:00:00Z")?;
+    /// let (old, new) = (periods[0], periods[1]);
+    /// assert_eq!((old.partition_count.get(), old.until), (12, Some(1_795_996_800_000)));
+    /// assert_eq!((new.partition_count.get(), new.until), (24, None));
     /// # Ok::<(), copartition_analysis::Error>(())
     /// ```
     pub fn parse_history(text: &str) -> Result<Vec<Self>, Error> {
-        let mut eras: Vec<Self> = Vec::new();
+        let mut periods: Vec<Self> = Vec::new();
         let mut last_change = None;
-        for era in text.split(',') {
-            let (count, since) = match era.split_once('@') {
-                Some((count, since)) => (count, Some(parse_timestamp_or_age(since)?)),
-                None => (era, None),
+        for entry in text.split(',') {
+            let (count, start) = match entry.split_once('@') {
+                Some((count, start)) => (count, Some(parse_timestamp_or_age(start)?)),
+                None => (entry, None),
             };
-            let count = match parse_unsigned::<i64>(count.as_bytes()) {
-                Some(number) => PartitionCount::try_from(number),
-                None => Err(copartition::Error::partition_count(count)),
-            };
-            let count = count.map_err(Error::new)?;
-            match (eras.last_mut(), since) {
-                (None, None) => {}
-                (None, Some(_)) => {
+            let partition_count = parse_partition_count(count)?;
+
+            // The time at which this count started is the end of the previous period.
+            if let Some(start) = start {
+                let Some(previous) = periods.last_mut() else {
                     return Err(invalid_history(text, "the first count without a time"));
+                };
+                if last_change.is_some_and(|last_change| start <= last_change) {
+                    return Err(invalid_history(text, "times that ascend"));
                 }
-                (Some(before), since) => {
-                    if since.is_some_and(|since| {
-                        last_change.is_some_and(|last_change| since <= last_change)
-                    }) {
-                        return Err(invalid_history(text, "times that ascend"));
-                    }
-                    last_change = since.or(last_change);
-                    before.until = since;
-                }
+                previous.until = Some(start);
+                last_change = Some(start);
             }
-            eras.push(Self { partition_count: count, until: None });
+            periods.push(Self { partition_count, until: None });
         }
-        Ok(eras)
+        Ok(periods)
     }
 
-    /// Reads the partition counts of a topic that has `now`; without a text it always had that many.
+    /// Parses the history of a topic that now has `current_count` partitions. If `text` is `None`,
+    /// the topic always had that count.
     ///
     /// # Errors
     ///
-    /// As [`parse_history`](Self::parse_history), and a history that ends with another count.
+    /// Fails like [`parse_history`](Self::parse_history), and if the last count is not
+    /// `current_count`.
     pub fn parse_history_ending_with(
         text: Option<&str>,
-        now: PartitionCount,
+        current_count: PartitionCount,
     ) -> Result<Vec<Self>, Error> {
         let Some(text) = text else {
-            return Ok(vec![Self { partition_count: now, until: None }]);
+            return Ok(vec![Self { partition_count: current_count, until: None }]);
         };
         let history = Self::parse_history(text)?;
         match history.last() {
-            Some(last) if last.partition_count != now => Err(Error::new(format_args!(
+            Some(last) if last.partition_count != current_count => Err(Error::new(format_args!(
                 "history must end with the topic's partition count {}, got {}",
-                now.get(),
+                current_count.get(),
                 last.partition_count.get()
             ))),
             _ => Ok(history),
         }
     }
 
-    /// Finds the eras of a history in which a record of this timestamp may have been sent: one, or
-    /// more where it is not known when a count changed; all of them without a timestamp.
+    /// Returns the periods of `history` in which a record with this timestamp may have been sent.
+    ///
+    /// That is one period if the times of the changes are known, and all periods if the record has
+    /// no timestamp. For the history `6,12,24@200`, time 150 gives the counts 6 and 12, and time
+    /// 200 gives 24.
     pub fn possible_at(history: &[Self], timestamp: Option<i64>) -> &[Self] {
         let Some(time) = timestamp else {
             return history;
         };
-        let is_over = |era: &Self| era.until.is_some_and(|until| time >= until);
-        let over = history.iter().rposition(is_over).map_or(0, |last| last + 1);
-        let open = history.get(over..).unwrap_or_default();
-        // Where the end of an era is not known, the next one may have begun.
-        let last = open.iter().position(|era| era.until.is_some()).map_or(open.len(), |at| at + 1);
-        open.get(..last).unwrap_or_default()
+        let has_ended = |period: &Self| period.until.is_some_and(|until| time >= until);
+        let ended_count = history.iter().rposition(has_ended).map_or(0, |index| index + 1);
+        let remaining = history.get(ended_count..).unwrap_or_default();
+
+        // A period with an unknown end may have been followed by the next one already. The first
+        // period with a known end is therefore the last candidate.
+        let last_candidate = remaining.iter().position(|period| period.until.is_some());
+        let candidate_count = last_candidate.map_or(remaining.len(), |index| index + 1);
+        remaining.get(..candidate_count).unwrap_or_default()
     }
 }
 
-fn invalid_history(text: &str, wanted: &str) -> Error {
-    Error::new(format_args!("history must be like 12,24@TIME, with {wanted}, got {text:?}"))
+fn parse_partition_count(text: &str) -> Result<PartitionCount, Error> {
+    let count = match parse_unsigned::<i64>(text.as_bytes()) {
+        Some(number) => PartitionCount::try_from(number),
+        None => Err(copartition::Error::partition_count(text)),
+    };
+    count.map_err(Error::new)
+}
+
+fn invalid_history(text: &str, requirement: &str) -> Error {
+    Error::new(format_args!("history must be like 12,24@TIME, with {requirement}, got {text:?}"))
 }
 
 #[cfg(test)]
@@ -114,12 +129,12 @@ mod tests {
         let history = PartitionCountPeriod::parse_history(history)?;
         Ok(PartitionCountPeriod::possible_at(&history, time)
             .iter()
-            .map(|era| era.partition_count.get())
+            .map(|period| period.partition_count.get())
             .collect())
     }
 
     #[test]
-    fn a_records_time_decides_its_era() -> Result<(), Error> {
+    fn possible_at_returns_the_periods_that_can_contain_the_timestamp() -> Result<(), Error> {
         for (history, time, expected) in [
             ("12", Some(5), &[12][..]),
             ("12,24@100", Some(99), &[12]),
@@ -138,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn a_history_that_is_none_is_an_error() {
+    fn malformed_history_is_rejected() {
         for text in ["", "0", "12,", "12@5", "12,24@", "12,24@5,48@5", "12;24", "12,24@soon"] {
             assert!(PartitionCountPeriod::parse_history(text).is_err(), "{text}");
         }

@@ -1,7 +1,9 @@
+//! Strict parsing of non-negative integers.
+
 use std::str::FromStr;
 
-/// Reads the digits of a whole number of 0 or more; `None` for anything else, also for a sign,
-/// which Rust's own parser accepts.
+/// Parses a non-negative integer that consists only of ASCII digits. Returns `None` for anything
+/// else, including a leading `+`, which `str::parse` accepts.
 ///
 /// ```
 /// use copartition_analysis::parse_unsigned;
@@ -11,5 +13,8 @@ use std::str::FromStr;
 /// ```
 pub fn parse_unsigned<N: FromStr>(text: &[u8]) -> Option<N> {
     let text = std::str::from_utf8(text).ok()?;
-    text.bytes().all(|byte| byte.is_ascii_digit()).then(|| text.parse().ok())?
+    if !text.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    text.parse().ok()
 }

@@ -1,3 +1,5 @@
+//! The number or percentage of misplaced records that a check such as `verify` tolerates.
+
 use std::fmt;
 use std::str::FromStr;
 
@@ -24,20 +26,21 @@ pub enum MismatchLimit {
 }
 
 impl MismatchLimit {
-    /// Reads the text of an option; `name` is its name in the error.
+    /// Parses the value of an option, such as `5` or `0.5%`. `name` is the option's name, for the
+    /// error message.
     ///
     /// # Errors
     ///
-    /// A text that is neither a whole number nor a share.
+    /// Fails unless the text is a non-negative integer or a percentage from 0 to 100.
     pub fn parse_option(name: &str, text: &str) -> Result<Self, Error> {
-        text.parse().map_err(|why| Error::new(format_args!("{name} {why}, got {text}")))
+        text.parse().map_err(|error| Error::new(format_args!("{name} {error}, got {text}")))
     }
 
-    /// Returns whether this many wrong records are allowed.
-    pub fn allows(self, wrong: u64, of: u64) -> bool {
+    /// Returns whether `misplaced` records out of `total` are within the limit.
+    pub fn allows(self, misplaced: u64, total: u64) -> bool {
         match self {
-            Self::Records(most) => wrong <= most,
-            Self::Percent(most) => wrong as f64 * 100.0 <= most * of as f64,
+            Self::Records(limit) => misplaced <= limit,
+            Self::Percent(limit) => misplaced as f64 * 100.0 <= limit * total as f64,
         }
     }
 }
@@ -51,8 +54,8 @@ impl Default for MismatchLimit {
 impl fmt::Display for MismatchLimit {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Records(most) => write!(f, "{most}"),
-            Self::Percent(most) => write!(f, "{most}%"),
+            Self::Records(limit) => write!(f, "{limit}"),
+            Self::Percent(limit) => write!(f, "{limit}%"),
         }
     }
 }
@@ -61,14 +64,18 @@ impl FromStr for MismatchLimit {
     type Err = &'static str;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let number = match text.strip_suffix('%') {
-            Some(share) => {
-                let is_number = share.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
-                let percent = share.parse().ok().filter(|most| is_number && *most <= 100.0);
-                percent.map(Self::Percent)
-            }
+        let limit = match text.strip_suffix('%') {
+            Some(percent) => parse_percent(percent).map(Self::Percent),
             None => parse_unsigned(text.as_bytes()).map(Self::Records),
         };
-        number.ok_or("must be a whole number of 0 or more, or a share from 0% to 100%")
+        limit.ok_or("must be a whole number of 0 or more, or a share from 0% to 100%")
     }
+}
+
+/// Parses a decimal number from 0 to 100. Signs, exponents and `NaN` are rejected.
+fn parse_percent(text: &str) -> Option<f64> {
+    if !text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
+        return None;
+    }
+    text.parse().ok().filter(|percent| *percent <= 100.0)
 }

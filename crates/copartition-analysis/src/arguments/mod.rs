@@ -1,4 +1,5 @@
-//! Reads arguments from text: numbers, times, a topic's partition counts.
+//! Parsers for option values that the CLI and the bindings share: integers, times, mismatch limits
+//! and partition count histories.
 
 mod history;
 mod integer;

@@ -1,39 +1,43 @@
+//! Parses and formats times, such as the value of `--since`. Every timestamp is in milliseconds
+//! since 1970, as in Kafka.
+
 use std::sync::OnceLock;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use chrono::{DateTime, Datelike, Timelike};
 
+use super::parse_unsigned;
 use crate::error::Error;
 
-const DAY: i64 = 86_400_000;
+const MILLIS_PER_DAY: i64 = 86_400_000;
 
-/// Reads the time of a question: how long ago, such as `90s`, `30m`, `1h` or `2d`, or a time as
-/// [`parse_timestamp`] reads it.
+/// Parses a time option, and returns milliseconds since 1970. The text is an age, such as `90s`,
+/// `30m`, `1h` or `2d` before now, or a time that [`parse_timestamp`] accepts.
 ///
 /// # Errors
 ///
-/// Anything else, and a number that is probably in seconds.
+/// Fails for any other text, and for an integer that is probably in seconds.
 ///
 /// ```
 /// use copartition_analysis::parse_timestamp_or_age;
 ///
 /// assert!(parse_timestamp_or_age("1h")? < parse_timestamp_or_age("1m")?);
-/// let why = parse_timestamp_or_age("1796004608").unwrap_err().to_string();
-/// assert!(why.contains("1796004608000"), "{why}");
+/// let message = parse_timestamp_or_age("1796004608").unwrap_err().to_string();
+/// assert!(message.contains("1796004608000"), "{message}");
 /// # Ok::<(), copartition_analysis::Error>(())
 /// ```
 pub fn parse_timestamp_or_age(text: &str) -> Result<i64, Error> {
-    if let Some(ago) = ago(text) {
-        return Ok(now_millis() - ago);
+    if let Some(age) = parse_age_millis(text) {
+        return Ok(now_millis() - age);
     }
     let Ok(time) = parse_timestamp(text) else {
         return Err(Error::new(format_args!(
-            "time must be like 1h (an hour ago), 2026-11-30T02:10 (UTC) or milliseconds since 1970, \
-             got {text:?}"
+            "time must be like 1h (an hour ago), 2026-11-30T02:10 (UTC) or milliseconds since \
+             1970, got {text:?}"
         )));
     };
-    // Read as milliseconds, such a number would be in 1970, which the user hardly means.
-    if SECONDS.contains(&time) && text.bytes().all(|byte| byte.is_ascii_digit()) {
+    // Read as milliseconds, such a number would be in 1970, which is almost certainly a mistake.
+    if LIKELY_SECONDS.contains(&time) && text.bytes().all(|byte| byte.is_ascii_digit()) {
         return Err(Error::new(format_args!(
             "time must be in milliseconds since 1970, got seconds: write {text}000"
         )));
@@ -41,12 +45,12 @@ pub fn parse_timestamp_or_age(text: &str) -> Result<i64, Error> {
     Ok(time)
 }
 
-/// Checks that a period can hold a record. Otherwise a check of it would always pass.
-/// The times are in milliseconds since 1970, the end is excluded, and `None` means no limit.
+/// Checks that a time range is not empty, since a check of an empty range would always pass. The
+/// times are in milliseconds since 1970, the end is exclusive, and `None` means no limit.
 ///
 /// # Errors
 ///
-/// The period does not end after its start.
+/// Fails if the period does not end after its start.
 pub fn check_period(start: Option<i64>, end: Option<i64>) -> Result<(), Error> {
     match start.zip(end) {
         Some((start, end)) if start >= end => Err(Error::new(format_args!(
@@ -58,17 +62,19 @@ pub fn check_period(start: Option<i64>, end: Option<i64>) -> Result<(), Error> {
     }
 }
 
-/// The current time, in milliseconds since 1970.
+/// Returns the current time, in milliseconds since 1970.
 pub(crate) fn now_millis() -> i64 {
     CLOCK.get_or_init(|| system_time)()
 }
 
-/// Gives [`parse_timestamp_or_age`] a clock, in milliseconds since 1970. WebAssembly needs this before the first
-/// question, since it has none of its own.
+/// Sets the function that returns the current time in milliseconds since 1970, as
+/// [`parse_timestamp_or_age`] needs it. WebAssembly has no system clock, so it must call this
+/// before the first analysis. The call has no effect once a clock has been set or used.
 pub fn set_clock(now: fn() -> i64) {
     CLOCK.get_or_init(|| now);
 }
 
+/// The source of the current time: the function given to [`set_clock`], or else the system clock.
 static CLOCK: OnceLock<fn() -> i64> = OnceLock::new();
 
 fn system_time() -> i64 {
@@ -76,24 +82,26 @@ fn system_time() -> i64 {
     i64::try_from(now).unwrap_or(i64::MAX)
 }
 
-/// The years 1973 to 2286 in seconds.
-const SECONDS: std::ops::Range<i64> = 100_000_000..10_000_000_000;
+/// Integers that are probably timestamps in seconds. As seconds, they cover the years 1973 to 2286;
+/// as milliseconds, they are all in 1970.
+const LIKELY_SECONDS: std::ops::Range<i64> = 100_000_000..10_000_000_000;
 
-/// Reads a duration, in milliseconds.
-fn ago(text: &str) -> Option<i64> {
-    let units = [('s', 1000), ('m', 60_000), ('h', 3_600_000), ('d', DAY)];
-    let (number, unit) =
-        units.iter().find_map(|(unit, it)| Some((text.strip_suffix(*unit)?, it)))?;
-    super::parse_unsigned::<i64>(number.as_bytes())?.checked_mul(*unit)
+/// Parses a duration such as `30m`, and returns it in milliseconds.
+fn parse_age_millis(text: &str) -> Option<i64> {
+    let units = [('s', 1000), ('m', 60_000), ('h', 3_600_000), ('d', MILLIS_PER_DAY)];
+    let (digits, unit_millis) =
+        units.iter().find_map(|(suffix, millis)| Some((text.strip_suffix(*suffix)?, millis)))?;
+    parse_unsigned::<i64>(digits.as_bytes())?.checked_mul(*unit_millis)
 }
 
-/// Reads a time: milliseconds since 1970, a date such as `2026-11-30`, or a date and a time as RFC
-/// 3339 has them, such as `2026-11-30T02:10:08.5Z` or `2026-11-30T02:10:08+01:00`. Without an offset
-/// it is UTC, and the seconds may be left out. Digits after the milliseconds are dropped.
+/// Parses a time, and returns milliseconds since 1970. The text is that integer, a date such as
+/// `2026-11-30`, or an RFC 3339 time such as `2026-11-30T02:10:08.5Z` or
+/// `2026-11-30T02:10:08+01:00`. The offset defaults to UTC, and the seconds are optional. Digits
+/// after the milliseconds are dropped.
 ///
 /// # Errors
 ///
-/// Anything else.
+/// Fails for any other text.
 ///
 /// ```
 /// use copartition_analysis::{parse_timestamp, format_timestamp};
@@ -105,8 +113,8 @@ fn ago(text: &str) -> Option<i64> {
 /// # Ok::<(), copartition_analysis::Error>(())
 /// ```
 pub fn parse_timestamp(text: &str) -> Result<i64, Error> {
-    let milliseconds = text.bytes().all(|byte| byte.is_ascii_digit());
-    let time = if milliseconds { text.parse().ok() } else { rfc_3339(text) };
+    let is_integer = text.bytes().all(|byte| byte.is_ascii_digit());
+    let time = if is_integer { text.parse().ok() } else { parse_rfc_3339(text) };
     time.ok_or_else(|| {
         Error::new(format_args!(
             "time must be milliseconds since 1970, or in UTC like 2026-11-30 or \
@@ -115,8 +123,8 @@ pub fn parse_timestamp(text: &str) -> Result<i64, Error> {
     })
 }
 
-/// Writes a time in milliseconds since 1970 as RFC 3339 has it, in UTC. A client can send any 64 bits
-/// as a timestamp: beyond about 262,000 years it stays a number.
+/// Formats milliseconds since 1970 as an RFC 3339 time in UTC. A client can send any 64 bits as a
+/// timestamp, so a value beyond chrono's range of about 262,000 years is printed as an integer.
 pub fn format_timestamp(milliseconds: i64) -> String {
     let Some(time) = DateTime::from_timestamp_millis(milliseconds) else {
         return milliseconds.to_string();
@@ -128,11 +136,12 @@ pub fn format_timestamp(milliseconds: i64) -> String {
     format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{millis:03}Z")
 }
 
-/// Adds what a short form leaves out, since chrono only reads the complete one.
-fn rfc_3339(text: &str) -> Option<i64> {
+/// Parses an RFC 3339 time whose time of day, seconds or offset may be omitted. The missing pieces
+/// are filled in first, because chrono accepts only the complete form.
+fn parse_rfc_3339(text: &str) -> Option<i64> {
     let (date, rest) = text.split_at_checked("2026-11-30".len())?;
     let (time, offset) = match rest.find(['Z', 'z', '+', '-']) {
-        Some(at) => rest.split_at_checked(at)?,
+        Some(index) => rest.split_at_checked(index)?,
         None if rest.is_empty() => ("T00:00", "Z"),
         None => (rest, "Z"),
     };
@@ -146,10 +155,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_time_is_read_as_it_is_written() {
-        let mut times = 0;
+    fn formatted_timestamps_and_rfc_3339_variants_are_parsed() {
+        let mut checked_count = 0;
         for day in (-800_000..800_000).step_by(97) {
-            let time = day * DAY + day.rem_euclid(86_400) * 1000 + 123;
+            let time = day * MILLIS_PER_DAY + day.rem_euclid(86_400) * 1000 + 123;
             // The year 0 starts on this day.
             if day >= -719_528 {
                 assert_eq!(
@@ -158,10 +167,10 @@ mod tests {
                     "{}",
                     format_timestamp(time)
                 );
-                times += 1;
+                checked_count += 1;
             }
         }
-        assert!(times > 10_000);
+        assert!(checked_count > 10_000);
         for (text, expected) in [
             ("1970-01-01T00:00:00Z", 0),
             ("1969-12-31t23:59:59.999z", -1),
@@ -181,14 +190,14 @@ mod tests {
     }
 
     #[test]
-    fn a_timestamp_in_a_smaller_unit_is_still_written() {
+    fn timestamps_in_microseconds_or_nanoseconds_can_be_formatted() {
         assert_eq!(format_timestamp(1_796_004_608_500_000), "58883-02-13T09:01:40.000Z");
         assert_eq!(format_timestamp(1_796_004_608_500_000_000), "1796004608500000000");
         assert_eq!(format_timestamp(i64::MIN), i64::MIN.to_string());
     }
 
     #[test]
-    fn a_time_that_is_none_is_an_error() {
+    fn malformed_timestamp_is_rejected_and_quoted() {
         for text in [
             "",
             "yesterday",
@@ -212,30 +221,35 @@ mod tests {
             "2026-11-30T02:10:08Z ",
             "+026-11-30T02:10:08Z",
         ] {
-            let why = parse_timestamp(text).map_err(|why| why.to_string());
-            assert!(why.is_err_and(|why| why.ends_with(&format!("got {text:?}"))), "{text}");
+            let message = parse_timestamp(text).map_err(|error| error.to_string());
+            assert!(
+                message.is_err_and(|message| message.ends_with(&format!("got {text:?}"))),
+                "{text}"
+            );
         }
     }
 
     #[test]
-    fn a_moment_may_be_an_age_and_is_never_in_seconds() -> Result<(), Error> {
+    fn ages_are_accepted_and_timestamps_in_seconds_are_rejected() -> Result<(), Error> {
         let ages = ["3600s", "60m", "1h", "2d"].map(parse_timestamp_or_age);
         let [seconds, minutes, hour, days] = ages;
         let (hour, days) = (hour?, days?);
-        for same in [seconds?, minutes?] {
-            assert!((same - hour).abs() < 60_000);
+        for also_hour in [seconds?, minutes?] {
+            assert!((also_hour - hour).abs() < 60_000);
         }
         assert!((hour - days - 47 * 3_600_000).abs() < 60_000);
-        for (given, expected) in [
+        for (text, expected) in [
             ("1796004608", "got seconds: write 1796004608000"),
             ("1x", "got \"1x\""),
             ("h", "got \"h\""),
             ("-1h", "got \"-1h\""),
             ("9223372036854775807d", "got \"9223372036854775807d\""),
         ] {
-            let why =
-                parse_timestamp_or_age(given).err().map(|why| why.to_string()).unwrap_or_default();
-            assert!(why.ends_with(expected), "{given}: {why}");
+            let message = parse_timestamp_or_age(text)
+                .err()
+                .map(|error| error.to_string())
+                .unwrap_or_default();
+            assert!(message.ends_with(expected), "{text}: {message}");
         }
         assert_eq!(parse_timestamp_or_age("0")?, 0);
         assert_eq!(parse_timestamp_or_age("2026-11-30T00:00")?, parse_timestamp("2026-11-30")?);
