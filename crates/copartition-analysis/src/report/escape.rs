@@ -1,14 +1,18 @@
-//! Escapes text for a page.
+//! HTML escaping for all text that a report shows.
 
 use std::fmt::Write;
 
 use crate::invisible::is_invisible;
 
-/// Escapes text for an element or an attribute in double quotes.
+/// The first code point of Unicode's Control Pictures, which has a visible symbol for each ASCII
+/// control character in order, such as `␀` for NUL.
+const CONTROL_PICTURES_START: u32 = 0x2400;
+
+/// Escapes text for use in an HTML element or a double-quoted attribute.
 ///
-/// Control characters are shown as their Unicode pictures, and other invisible characters as their
-/// numbers: a key must not look like another one.
-pub(super) fn escaped(text: &str) -> String {
+/// Control characters become their Unicode pictures, and other invisible characters become escapes
+/// such as `\u{200b}`, so that two different keys never look the same.
+pub(super) fn escape_html(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for character in text.chars() {
         match character {
@@ -18,7 +22,7 @@ pub(super) fn escaped(text: &str) -> String {
             '"' => escaped += "&quot;",
             '\'' => escaped += "&#39;",
             '\0'..='\x1f' => {
-                let picture = char::from_u32(0x2400 + u32::from(character));
+                let picture = char::from_u32(CONTROL_PICTURES_START + u32::from(character));
                 escaped.push(picture.unwrap_or(char::REPLACEMENT_CHARACTER));
             }
             _ if is_invisible(character) => {

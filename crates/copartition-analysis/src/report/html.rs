@@ -1,171 +1,193 @@
-//! A report as HTML: a whole page, a fragment with its style, or one whose details are folded.
+//! Renders a [`Report`] as HTML: as a complete page, as a fragment with its style sheet, or with
+//! its details collapsed.
+//!
+//! All text goes through [`escape_html`]. The class names are those of `style.css`.
 
-use super::escape::escaped;
-use super::{CheckItem, Report, ReportBlock, Severity, Table, TableColumn, TableRow, charts};
+use super::escape::escape_html;
+use super::{
+    CheckItem, Instruction, NextStep, Report, ReportBlock, Severity, Table, TableColumn, TableRow,
+    charts, flow_chart,
+};
 
 const STYLE: &str = include_str!("style.css");
 
-/// Even if a text were not escaped, nothing would be loaded and no script would run.
-const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'";
+/// A second line of defense: even if some text were not escaped, the browser would load nothing and
+/// run no script.
+const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'";
 
-pub(super) fn page(report: &Report) -> String {
+/// Renders a complete HTML document.
+pub(super) fn render_page(report: &Report) -> String {
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
-         <meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\">\n\
+         <meta http-equiv=\"Content-Security-Policy\" content=\"{CONTENT_SECURITY_POLICY}\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <meta name=\"color-scheme\" content=\"light dark\">\n\
          <meta name=\"generator\" content=\"copartition {}\">\n<title>{}</title>\n\
          <style>\n{STYLE}</style>\n</head>\n<body class=\"copartition-page\">\n<main>\n\
          {}</main>\n</body>\n</html>\n",
         env!("CARGO_PKG_VERSION"),
-        escaped(&report.title),
-        body(report),
+        escape_html(&report.title),
+        render_body(report),
     )
 }
 
-pub(super) fn fragment(report: &Report) -> String {
-    format!("<style>\n{STYLE}</style>\n{}", body(report))
+/// Renders the style sheet and the report, for embedding in another page.
+pub(super) fn render_fragment(report: &Report) -> String {
+    format!("<style>\n{STYLE}</style>\n{}", render_body(report))
 }
 
-pub(super) fn folded(report: &Report) -> String {
-    let (first, details) =
-        report.blocks.split_at(report.details_from.unwrap_or(report.blocks.len()));
-    let mut folded = format!("<div class=\"copartition\">\n{}", verdict(report));
-    folded.extend(first.iter().map(|block| block_html(block, &report.input)));
+/// Renders only the headline and the blocks, with the details inside a `<details>` element.
+pub(super) fn render_folded(report: &Report) -> String {
+    let (summary, details) =
+        report.blocks.split_at(report.details_start.unwrap_or(report.blocks.len()));
+    let mut folded = format!("<div class=\"copartition\">\n{}", render_headline(report));
+    folded.extend(summary.iter().map(|block| render_block(block, &report.input)));
     if !details.is_empty() {
         folded += "<details>\n<summary>Details</summary>\n";
-        folded.extend(details.iter().map(|block| block_html(block, &report.input)));
+        folded.extend(details.iter().map(|block| render_block(block, &report.input)));
         folded += "</details>\n";
     }
     folded + "</div>\n"
 }
 
-fn verdict(report: &Report) -> String {
-    let (class, verdict) = (class(report.mood), escaped(&report.verdict));
-    format!("<p class=\"verdict {class}\">{verdict}</p>\n")
+fn render_headline(report: &Report) -> String {
+    let (class, headline) = (severity_class(report.severity), escape_html(&report.headline));
+    format!("<p class=\"verdict {class}\">{headline}</p>\n")
 }
 
-fn body(report: &Report) -> String {
-    let title = escaped(&report.title);
-    let mut body = format!("<div class=\"copartition\">\n<h1>{title}</h1>\n{}", verdict(report));
-    body.extend(report.blocks.iter().map(|block| block_html(block, &report.input)));
-    if !report.next.is_empty() {
+/// Renders the title, headline, blocks, suggested commands and footer.
+fn render_body(report: &Report) -> String {
+    let title = escape_html(&report.title);
+    let mut body =
+        format!("<div class=\"copartition\">\n<h1>{title}</h1>\n{}", render_headline(report));
+    body.extend(report.blocks.iter().map(|block| render_block(block, &report.input)));
+    if !report.next_steps.is_empty() {
         body += "<h2>Next</h2>\n";
-        for (what, command) in &report.next {
-            body += &format!("<p>{}</p>\n{}", escaped(what), code(&report.command_line(command)));
+        for NextStep { description, command } in &report.next_steps {
+            body += &format!(
+                "<p>{}</p>\n{}",
+                escape_html(description),
+                render_code(&report.command_line(command))
+            );
         }
     }
     if !report.command.is_empty() {
         body += "<h2>To make this report again</h2>\n";
-        body += &code(&report.command);
+        body += &render_code(&report.command);
     }
     body += "<footer>";
     for note in &report.notes {
-        body += &format!("<p>{}</p>", escaped(note));
+        body += &format!("<p>{}</p>", escape_html(note));
     }
     body + &format!("<p>copartition {}</p></footer>\n</div>\n", env!("CARGO_PKG_VERSION"))
 }
 
-fn class(mood: Severity) -> &'static str {
-    match mood {
+/// Returns the CSS class that gives a severity its color.
+fn severity_class(severity: Severity) -> &'static str {
+    match severity {
         Severity::Ok => "fine",
         Severity::Notice | Severity::Failure => "differs",
         Severity::Unknown => "unsure",
     }
 }
 
-fn block_html(block: &ReportBlock, input: &str) -> String {
+/// Renders one block. `input` has the CLI arguments that complete suggested commands.
+fn render_block(block: &ReportBlock, input: &str) -> String {
     match block {
-        ReportBlock::Heading(text) => format!("<h2>{}</h2>\n", escaped(text)),
-        ReportBlock::Subheading(text) => format!("<h3>{}</h3>\n", escaped(text)),
-        ReportBlock::Paragraph(text) => format!("<p>{}</p>\n", escaped(text)),
+        ReportBlock::Heading(text) => format!("<h2>{}</h2>\n", escape_html(text)),
+        ReportBlock::Subheading(text) => format!("<h3>{}</h3>\n", escape_html(text)),
+        ReportBlock::Paragraph(text) => format!("<p>{}</p>\n", escape_html(text)),
         ReportBlock::List(items) => {
-            let items = items.iter().map(|item| format!("<li>{}</li>\n", escaped(item)));
+            let items = items.iter().map(|item| format!("<li>{}</li>\n", escape_html(item)));
             format!("<ul>\n{}</ul>\n", items.collect::<String>())
         }
         ReportBlock::Instructions(steps) => {
-            let items = steps.iter().map(|step| {
-                let lines = step
-                    .setting_lines
-                    .iter()
-                    .cloned()
-                    .chain(step.command.iter().map(|it| it.to_command_line(input)));
-                let lines = lines.reduce(|one, other| format!("{one}\n{other}"));
-                let lines = lines.as_deref().map(code).unwrap_or_default();
-                format!("<li>{}{lines}</li>\n", escaped(&step.text))
-            });
+            let items = steps.iter().map(|step| render_instruction(step, input));
             format!("<ol>\n{}</ol>\n", items.collect::<String>())
         }
         ReportBlock::Facts(facts) => {
             let facts = facts.iter().map(|(name, value)| {
-                format!("<dt>{}</dt><dd>{}</dd>\n", escaped(name), escaped(value))
+                format!("<dt>{}</dt><dd>{}</dd>\n", escape_html(name), escape_html(value))
             });
             format!("<dl>\n{}</dl>\n", facts.collect::<String>())
         }
-        ReportBlock::CheckItems(findings) => {
-            let items: String = findings.iter().map(finding).collect();
+        ReportBlock::CheckItems(checks) => {
+            let items: String = checks.iter().map(render_check_item).collect();
             format!("<ul class=\"findings\">\n{items}</ul>\n")
         }
-        ReportBlock::BarChart(bars) => charts::bars(bars),
-        ReportBlock::StackedBarChart(stacks) => charts::stacks(stacks),
-        ReportBlock::Table(table) => table_html(table),
+        ReportBlock::BarChart(bars) => charts::render_bar_chart(bars),
+        ReportBlock::StackedBarChart(stacks) => charts::render_stacked_bar_chart(stacks),
+        ReportBlock::Table(table) => render_table(table),
         ReportBlock::Timeline(timeline) => format!(
             "<h3>{}</h3>\n{}<details>\n<summary>Evidence</summary>\n<p>{}</p>\n{}</details>\n",
-            escaped(&timeline.title),
-            charts::lanes(&timeline.lanes),
-            escaped(&timeline.evidence),
-            timeline.command.as_deref().map(code).unwrap_or_default(),
+            escape_html(&timeline.title),
+            charts::render_timeline(&timeline.lanes),
+            escape_html(&timeline.evidence),
+            timeline.command.as_deref().map(render_code).unwrap_or_default(),
         ),
-        ReportBlock::Flows(flows) => charts::flows(flows),
-        ReportBlock::Code(text) => code(text),
+        ReportBlock::Flows(flows) => flow_chart::render_flows(flows),
+        ReportBlock::Code(text) => render_code(text),
     }
 }
 
-fn code(text: &str) -> String {
-    // `escaped` would turn a line break into a visible sign, which cannot be pasted.
-    let lines: Vec<_> = text.split_terminator('\n').map(escaped).collect();
+/// Renders a numbered step, with its settings and its command in one code block.
+fn render_instruction(step: &Instruction, input: &str) -> String {
+    let mut lines = step.setting_lines.clone();
+    if let Some(command) = &step.command {
+        lines.push(command.to_command_line(input));
+    }
+    let code = if lines.is_empty() { String::new() } else { render_code(&lines.join("\n")) };
+    format!("<li>{}{code}</li>\n", escape_html(&step.text))
+}
+
+fn render_code(text: &str) -> String {
+    // Escape each line separately: `escape_html` would turn a line feed into a visible symbol.
+    let lines: Vec<_> = text.split_terminator('\n').map(escape_html).collect();
     format!("<pre tabindex=\"0\">{}</pre>\n", lines.join("\n"))
 }
 
-fn finding(finding: &CheckItem) -> String {
-    // Not everybody can see the colors.
-    let sign = match finding.severity {
+fn render_check_item(check: &CheckItem) -> String {
+    // The symbol repeats what the color says, for readers who cannot tell the colors apart.
+    let sign = match check.severity {
         Severity::Ok => "✓",
         Severity::Notice | Severity::Failure => "!",
         Severity::Unknown => "?",
     };
-    let advice = finding.advice.as_deref();
+    let advice = check.advice.as_deref();
     let advice =
-        advice.map(|advice| format!("<br><span class=\"advice\">{}</span>", escaped(advice)));
+        advice.map(|advice| format!("<br><span class=\"advice\">{}</span>", escape_html(advice)));
     format!(
         "<li class=\"{}\"><span class=\"sign\">{sign}</span><div><b>{}</b> {}{}</div></li>\n",
-        class(finding.severity),
-        escaped(&finding.subject),
-        escaped(&finding.outcome),
+        severity_class(check.severity),
+        escape_html(&check.subject),
+        escape_html(&check.outcome),
         advice.unwrap_or_default(),
     )
 }
 
-fn table_html(table: &Table) -> String {
+fn render_table(table: &Table) -> String {
     let mut text = String::from("<div class=\"wide\" tabindex=\"0\"><table>\n<thead><tr>");
     for column in &table.columns {
         let class = if matches!(column, TableColumn::Number(_)) { " class=\"number\"" } else { "" };
-        text += &format!("<th scope=\"col\"{class}>{}</th>", escaped(column.name()));
+        text += &format!("<th scope=\"col\"{class}>{}</th>", escape_html(column.heading()));
     }
     text += "</tr></thead>\n<tbody>\n";
-    let columns = table.columns.len();
+    let column_count = table.columns.len();
     for row in &table.rows {
         text += "<tr>";
         match row {
             TableRow::KeyHeading(key) => {
                 text += &format!(
-                    "<th scope=\"rowgroup\" class=\"key of\" colspan=\"{columns}\">key {}</th>",
-                    escaped(key)
+                    "<th scope=\"rowgroup\" class=\"key of\" colspan=\"{column_count}\">key \
+                     {}</th>",
+                    escape_html(key)
                 );
             }
             TableRow::Command(command) => {
-                text +=
-                    &format!("<td class=\"key\" colspan=\"{columns}\">{}</td>", escaped(command));
+                text += &format!(
+                    "<td class=\"key\" colspan=\"{column_count}\">{}</td>",
+                    escape_html(command)
+                );
             }
             TableRow::Cells(cells) => {
                 for (cell, column) in cells.iter().zip(&table.columns) {
@@ -176,7 +198,7 @@ fn table_html(table: &Table) -> String {
                         TableColumn::TopicName(_) => " class=\"topic\"",
                         TableColumn::Key(_) => " class=\"key\"",
                     };
-                    text += &format!("<td{class}>{}</td>", escaped(cell));
+                    text += &format!("<td{class}>{}</td>", escape_html(cell));
                 }
             }
         }
@@ -185,7 +207,9 @@ fn table_html(table: &Table) -> String {
     text + "</tbody>\n</table></div>\n"
 }
 
-/// Whether a cell is a time, with a word or two at most. A browser would break its date after a hyphen.
+/// Returns whether a cell is a time, so that a browser can be kept from breaking its date at a
+/// hyphen. Such a cell has two to four words, one of which is a date: `since 2026-11-30 02:10` is a
+/// time, and a longer sentence with a date is not.
 fn is_time(cell: &str) -> bool {
     let is_date = |word: &str| {
         word.bytes().map(|byte| if byte.is_ascii_digit() { b'0' } else { byte }).eq(*b"0000-00-00")

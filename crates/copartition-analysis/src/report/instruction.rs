@@ -1,30 +1,34 @@
-//! A numbered step of a report, with a command to paste.
+//! The numbered steps of a report's "What to do" section, and the shell commands that go with them.
+//!
+//! A step is created before it is known how the user passed the input. Its command is therefore a
+//! template, which gets the broker, topic and authentication flags when the report is rendered.
 
 use super::{shell_quote, shell_quote_option};
 
-/// One thing to do.
+/// One step that the user should take.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Instruction {
     pub(crate) text: String,
-    /// Settings to choose from.
+    /// Client settings, one per line, of which the user applies the one for their client.
     pub(crate) setting_lines: Vec<String>,
     pub(crate) command: Option<SuggestedCommand>,
 }
 
-/// A command that the report's input completes. Words in capitals are for the user to fill in.
+/// A template of a shell command, to be completed with the report's input arguments. Words in
+/// capitals are placeholders for the user to fill in.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum SuggestedCommand {
-    /// It reads no records.
+    /// A `copartition` subcommand with its options, which gets no input arguments added.
     WithoutInput(String),
-    /// It reads the same records as the report.
+    /// A `copartition` subcommand with its options, which reads the same input as the report.
     OnInput(String),
-    /// It reads the topic NEW in the same cluster.
+    /// A `copartition` subcommand with its options, which reads the topic NEW in the same cluster.
     OnNewTopic(String),
-    /// It runs the topic copier from the topic to NEW, with these options.
+    /// A run of the topic copier from the report's topic to NEW, with these options.
     TopicCopier(String),
-    /// It runs one of Kafka's scripts. The words BROKER and TOPIC stand for those of the input.
+    /// One of Kafka's scripts. The words BROKER and TOPIC are replaced by those of the input.
     KafkaTool(String),
-    /// It writes the topic's tombstones to a file.
+    /// A `kcat` pipeline that saves the topic's tombstones to a file.
     SaveDeletes,
 }
 
@@ -39,20 +43,13 @@ impl Instruction {
 }
 
 impl SuggestedCommand {
-    /// Returns the whole command line. `input` has the arguments with which the report's records were read.
+    /// Returns the complete command line. `input` has the CLI arguments with which the report's
+    /// records were read, such as `-b localhost:9092 -t orders`.
     pub(crate) fn to_command_line(&self, input: &str) -> String {
-        let words = shlex::split(input).unwrap_or_default();
-        let options = || words.iter().map(String::as_str).zip(words.iter().skip(1));
-        let value = |flag, placeholder: &str| {
-            options()
-                .find(|it| it.0 == flag)
-                .map_or(placeholder.into(), |(_, value)| shell_quote(value))
-        };
-        let repeated = |flags: &[&str]| -> String {
-            let given = options().filter(|(flag, _)| flags.contains(flag));
-            given.map(|(flag, value)| format!(" {}", shell_quote_option(flag, value))).collect()
-        };
-        let (broker, topic) = (value("-b", "BROKER"), value("-t", "TOPIC"));
+        let arguments = InputArguments::parse(input);
+        let broker = arguments.quoted_value("-b").unwrap_or_else(|| "BROKER".into());
+        let topic = arguments.quoted_value("-t").unwrap_or_else(|| "TOPIC".into());
+
         match self {
             Self::WithoutInput(command) => format!("copartition {command}"),
             Self::OnInput(command) if input.is_empty() => {
@@ -60,14 +57,14 @@ impl SuggestedCommand {
             }
             Self::OnInput(command) => format!("copartition {command} {input}"),
             Self::OnNewTopic(command) => {
-                match repeated(&["-b", "-F", "--token-command", "-X"]).as_str() {
+                match arguments.copy_flags(&["-b", "-F", "--token-command", "-X"]).as_str() {
                     "" => format!("copartition {command} -b BROKER -t NEW"),
                     cluster => format!("copartition {command}{cluster} -t NEW"),
                 }
             }
             Self::TopicCopier(options) => format!(
                 "python -m copartition.copy {broker} {topic} NEW {options}{}",
-                repeated(&["-F", "--token-command", "-X"])
+                arguments.copy_flags(&["-F", "--token-command", "-X"])
             ),
             Self::KafkaTool(command) => {
                 let words = command.split(' ').map(|word| match word {
@@ -78,9 +75,40 @@ impl SuggestedCommand {
                 words.collect::<Vec<_>>().join(" ")
             }
             Self::SaveDeletes => format!(
-                "kcat -C -J -e -b {broker} -t {topic}{} | grep -a '\"payload\":null' > deletes.ndjson",
-                repeated(&["-F", "-X"])
+                "kcat -C -J -e -b {broker} -t {topic}{} | grep -a '\"payload\":null' > \
+                 deletes.ndjson",
+                arguments.copy_flags(&["-F", "-X"])
             ),
         }
+    }
+}
+
+/// The CLI arguments of a report's input, split into words as a shell would split them.
+struct InputArguments {
+    words: Vec<String>,
+}
+
+impl InputArguments {
+    fn parse(input: &str) -> Self {
+        Self { words: shlex::split(input).unwrap_or_default() }
+    }
+
+    /// Returns each word with the word after it, which is its value if the word is a flag.
+    fn flag_value_pairs(&self) -> impl Iterator<Item = (&str, &String)> {
+        self.words.iter().map(String::as_str).zip(self.words.iter().skip(1))
+    }
+
+    /// Returns the shell-quoted value of the first occurrence of a flag.
+    fn quoted_value(&self, name: &str) -> Option<String> {
+        let (_, value) = self.flag_value_pairs().find(|(flag, _)| *flag == name)?;
+        Some(shell_quote(value))
+    }
+
+    /// Returns every occurrence of these flags with its value, each preceded by a space.
+    fn copy_flags(&self, names: &[&str]) -> String {
+        self.flag_value_pairs()
+            .filter(|(flag, _)| names.contains(flag))
+            .map(|(flag, value)| format!(" {}", shell_quote_option(flag, value)))
+            .collect()
     }
 }

@@ -1,375 +1,440 @@
-//! A report in a terminal: aligned columns of text, no wider than the terminal if possible.
+//! Renders a [`Report`] as text for a terminal: aligned columns, wrapped to the terminal's width
+//! where possible.
 //!
-//! It uses no library for tables: the code is short, and the docs and tests depend on its exact layout.
+//! Commands are never wrapped, because they could then not be pasted. All widths are in terminal
+//! columns. No table library is used: the code is short, and the docs and tests depend on its exact
+//! layout.
 
 use std::fmt::Write;
+use std::iter::once;
 
 use unicode_width::UnicodeWidthStr;
 
 use super::{
-    BarChart, CheckItem, PartitionFlow, Report, ReportBlock, Severity, StackedBarChart, Table,
-    TableColumn, TableRow, format_percent,
+    Bar, BarChart, CheckItem, Instruction, PartitionFlow, Report, ReportBlock, Severity,
+    StackedBarChart, Table, TableColumn, TableRow, format_percent,
 };
 use crate::invisible::escape_invisible;
 
-/// What a report is printed on.
+/// How to render a report for a terminal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TerminalOptions {
-    /// How many columns it has.
+    /// The terminal's width, in columns.
     pub width: usize,
-    /// Whether it shows bold text.
+    /// Whether to print headings in bold, with ANSI escape sequences.
     pub has_color: bool,
-    /// Whether the details are printed too. A page always has them.
+    /// Whether to print the report's details too. An HTML page always has them.
     pub show_details: bool,
 }
 
-/// Wider bars would not show more.
-const WIDEST_BAR: usize = 60;
-/// Text in shorter lines is hard to read.
-const LEAST_TEXT: usize = 20;
-/// Between two columns.
-const GAP: usize = 2;
+/// The width of the longest bar of a chart. Wider bars would not show more.
+const MAX_BAR_WIDTH: usize = 60;
+/// The narrowest that a table column of text or topic names is made. Less would be hard to read.
+const MIN_TEXT_WIDTH: usize = 20;
+/// The width that truncated text keeps, however narrow the terminal is.
+const MIN_TRUNCATED_WIDTH: usize = 12;
+/// The space between two columns.
+const GAP: &str = "  ";
 
-pub(super) fn text(report: &Report, screen: TerminalOptions) -> String {
-    let mut text = Text { out: String::new(), screen };
-    text.bold(&match report.name.is_empty() {
-        true => report.verdict.clone(),
-        false => format!("{}: {}", report.name, report.verdict),
-    });
-    let shown = match report.details_from {
-        Some(from) if !screen.show_details => from,
+/// Renders the headline, the blocks and the suggested next commands.
+pub(super) fn render(report: &Report, options: TerminalOptions) -> String {
+    let mut writer = TextWriter { output: String::new(), options };
+    if report.subject.is_empty() {
+        writer.write_bold(&report.headline);
+    } else {
+        writer.write_bold(&format!("{}: {}", report.subject, report.headline));
+    }
+
+    let shown_blocks = match report.details_start {
+        Some(details_start) if !options.show_details => details_start,
         _ => report.blocks.len(),
     };
-    let mut is_behind_heading = false;
-    for block in report.blocks.iter().take(shown) {
-        // No empty line between a heading and its text.
-        let is_heading = matches!(block, ReportBlock::Heading(_) | ReportBlock::Subheading(_));
-        if !std::mem::replace(&mut is_behind_heading, is_heading) {
-            text.out.push('\n');
+    let mut follows_heading = false;
+    for block in report.blocks.iter().take(shown_blocks) {
+        // An empty line separates blocks, but not a heading from its text.
+        if !follows_heading {
+            writer.output.push('\n');
         }
-        text.block(block, &report.input);
+        writer.write_block(block, &report.input);
+        follows_heading = matches!(block, ReportBlock::Heading(_) | ReportBlock::Subheading(_));
     }
-    if !report.next.is_empty() {
-        text.out.push('\n');
-        text.next(report);
+
+    if !report.next_steps.is_empty() {
+        writer.output.push('\n');
+        writer.write_next_steps(report);
     }
-    text.out
+    writer.output
 }
 
-struct Text {
-    out: String,
-    screen: TerminalOptions,
+/// Collects the rendered text. Every line goes through [`Self::write_line`], which escapes it.
+struct TextWriter {
+    output: String,
+    options: TerminalOptions,
 }
 
-impl Text {
-    fn block(&mut self, block: &ReportBlock, input: &str) {
+impl TextWriter {
+    /// Writes one block. `input` has the CLI arguments that complete suggested commands.
+    fn write_block(&mut self, block: &ReportBlock, input: &str) {
         match block {
-            ReportBlock::Heading(text) | ReportBlock::Subheading(text) => self.bold(text),
-            ReportBlock::Paragraph(text) => self.wrapped("", text),
-            ReportBlock::List(items) => items.iter().for_each(|item| self.wrapped("- ", item)),
-            ReportBlock::Instructions(steps) => {
-                for (step, number) in steps.iter().zip(1..) {
-                    self.wrapped(&format!("{number}. "), &step.text);
-                    step.setting_lines.iter().for_each(|line| self.wrapped("     ", line));
-                    // A wrapped command could not be pasted.
-                    step.command
-                        .iter()
-                        .for_each(|it| self.line(&format!("     {}", it.to_command_line(input))));
+            ReportBlock::Heading(text) | ReportBlock::Subheading(text) => self.write_bold(text),
+            ReportBlock::Paragraph(text) => self.write_wrapped("", text),
+            ReportBlock::List(items) => {
+                for item in items {
+                    self.write_wrapped("- ", item);
                 }
             }
-            ReportBlock::Facts(facts) => self.facts(facts),
-            ReportBlock::CheckItems(findings) => self.findings(findings),
-            ReportBlock::BarChart(bars) => self.bars(bars),
-            ReportBlock::StackedBarChart(stacks) => self.stacks(stacks),
-            ReportBlock::Table(table) => self.table(table),
+            ReportBlock::Instructions(steps) => self.write_instructions(steps, input),
+            ReportBlock::Facts(facts) => self.write_facts(facts),
+            ReportBlock::CheckItems(checks) => self.write_checks(checks),
+            ReportBlock::BarChart(chart) => self.write_bar_chart(chart),
+            ReportBlock::StackedBarChart(chart) => self.write_stacked_bar_chart(chart),
+            ReportBlock::Table(table) => self.write_table(table),
             ReportBlock::Timeline(timeline) => {
-                self.bold(&timeline.title);
-                self.wrapped("", &timeline.evidence);
-                timeline.command.iter().for_each(|command| self.line(&format!("  {command}")));
+                self.write_bold(&timeline.title);
+                self.write_wrapped("", &timeline.evidence);
+                if let Some(command) = &timeline.command {
+                    self.write_line(&format!("  {command}"));
+                }
             }
-            ReportBlock::Flows(flows) => self.flows(flows),
-            ReportBlock::Code(text) => {
-                text.lines().for_each(|line| self.line(&format!("  {line}")))
+            ReportBlock::Flows(flows) => self.write_flows(flows),
+            ReportBlock::Code(code) => {
+                for line in code.lines() {
+                    self.write_line(&format!("  {line}"));
+                }
             }
         }
     }
 
-    fn line(&mut self, line: &str) {
-        self.out.push_str(&escape_invisible(line.trim_end()));
-        self.out.push('\n');
+    /// Writes one line without wrapping it, and escapes its invisible characters.
+    fn write_line(&mut self, line: &str) {
+        self.output.push_str(&escape_invisible(line.trim_end()));
+        self.output.push('\n');
     }
 
-    fn bold(&mut self, text: &str) {
-        let start = self.out.len();
-        self.wrapped("", text);
-        if self.screen.has_color {
-            let lines = self.out.split_off(start);
-            for line in lines.lines() {
+    /// Writes wrapped text, in bold if the terminal supports that.
+    fn write_bold(&mut self, text: &str) {
+        let start = self.output.len();
+        self.write_wrapped("", text);
+        if self.options.has_color {
+            // The ANSI sequences are added afterwards, since `write_line` would escape them.
+            let plain = self.output.split_off(start);
+            for line in plain.lines() {
                 // Writing to a String cannot fail.
-                let _ = writeln!(self.out, "\x1b[1m{line}\x1b[0m");
+                let _ = writeln!(self.output, "\x1b[1m{line}\x1b[0m");
             }
         }
     }
 
-    /// Text after a label, wrapped between words. The following lines are indented by the label's
-    /// width.
-    fn wrapped(&mut self, label: &str, text: &str) {
-        let indent = columns(label);
-        let mut line = String::from(label);
-        for (at, word) in escape_invisible(text).split(' ').enumerate() {
-            let width = columns(&line);
-            if width > indent && width + 1 + columns(word) > self.screen.width {
-                self.line(&line);
+    /// Writes a prefix and then text, wrapped between words. Continuation lines are indented by the
+    /// width of the prefix.
+    fn write_wrapped(&mut self, prefix: &str, text: &str) {
+        let indent = display_width(prefix);
+        let mut line = String::from(prefix);
+        for (index, word) in escape_invisible(text).split(' ').enumerate() {
+            let width = display_width(&line);
+            if width > indent && width + 1 + display_width(word) > self.options.width {
+                self.write_line(&line);
                 line = " ".repeat(indent);
-            } else if at > 0 {
+            } else if index > 0 {
                 line.push(' ');
             }
             line.push_str(word);
         }
-        self.line(&line);
+        self.write_line(&line);
     }
 
-    fn facts(&mut self, facts: &[(String, String)]) {
-        let width = facts.iter().map(|(name, _)| columns(name)).max().unwrap_or(0);
-        for (name, value) in facts {
-            self.wrapped(&format!("{}{}", left(name, width), " ".repeat(GAP)), value);
+    /// Writes a prefix and then text on one line, and truncates the text at the terminal's edge.
+    fn write_truncated(&mut self, prefix: &str, text: &str) {
+        let available =
+            self.options.width.saturating_sub(display_width(prefix)).max(MIN_TRUNCATED_WIDTH);
+        let mut text = escape_invisible(text).into_owned();
+        if display_width(text.trim_end()) > available {
+            text = text.chars().take(available - 1).collect::<String>() + "…";
+        }
+        self.write_line(&format!("{prefix}{text}"));
+    }
+
+    fn write_instructions(&mut self, steps: &[Instruction], input: &str) {
+        for (step, number) in steps.iter().zip(1..) {
+            self.write_wrapped(&format!("{number}. "), &step.text);
+            for line in &step.setting_lines {
+                self.write_wrapped("     ", line);
+            }
+            if let Some(command) = &step.command {
+                self.write_line(&format!("     {}", command.to_command_line(input)));
+            }
         }
     }
 
-    /// Checks that passed are only printed with `--details`.
-    fn findings(&mut self, findings: &[CheckItem]) {
-        let is_shown =
-            |it: &&CheckItem| it.severity == Severity::Failure || self.screen.show_details;
-        let facts = findings.iter().filter(is_shown).map(|finding| {
-            let advice = finding.advice.iter().map(|advice| format!("; {advice}"));
-            (finding.subject.clone(), finding.outcome.clone() + &advice.collect::<String>())
-        });
-        let facts: Vec<_> = facts.collect();
-        self.facts(&facts);
+    fn write_next_steps(&mut self, report: &Report) {
+        for (index, step) in report.next_steps.iter().enumerate() {
+            let prefix = if index == 0 { "next  " } else { "      " };
+            self.write_wrapped(prefix, &step.description);
+            self.write_line(&format!("      {}", report.command_line(&step.command)));
+        }
     }
 
-    fn bars(&mut self, bars: &BarChart) {
-        let amounts = || bars.bars.iter().map(|bar| bar.value);
-        let most = amounts().max().unwrap_or(0);
-        let widest = |head: &str, cells: &mut dyn Iterator<Item = usize>| {
-            cells.max().unwrap_or(0).max(columns(head))
+    fn write_facts(&mut self, facts: &[(String, String)]) {
+        let label_width = facts.iter().map(|(label, _)| display_width(label)).max().unwrap_or(0);
+        for (label, text) in facts {
+            self.write_wrapped(&(align_left(label, label_width) + GAP), text);
+        }
+    }
+
+    /// Writes the checks that failed, or all checks with `--details`.
+    fn write_checks(&mut self, checks: &[CheckItem]) {
+        let mut facts = Vec::new();
+        for check in checks {
+            if check.severity == Severity::Failure || self.options.show_details {
+                let mut text = check.outcome.clone();
+                if let Some(advice) = &check.advice {
+                    text += &format!("; {advice}");
+                }
+                facts.push((check.subject.clone(), text));
+            }
+        }
+        self.write_facts(&facts);
+    }
+
+    fn write_bar_chart(&mut self, chart: &BarChart) {
+        let column_width = |heading: &str, cell_width: fn(&Bar) -> usize| {
+            chart.bars.iter().map(cell_width).max().unwrap_or(0).max(display_width(heading))
         };
-        let names =
-            widest(bars.label_heading, &mut bars.bars.iter().map(|bar| columns(&bar.label)));
-        let unit =
-            widest(bars.value_heading, &mut amounts().map(|amount| amount.to_string().len()));
-        let note = widest(bars.note_heading, &mut bars.bars.iter().map(|bar| columns(&bar.note)));
-        if bars.has_long_labels {
-            // A long name comes last, in place of the bar.
-            let head = format!(
-                "{}  {}  {}",
-                right(bars.value_heading, unit),
-                right(bars.note_heading, note),
-                bars.label_heading
-            );
-            self.bold(&head);
-            for bar in &bars.bars {
-                let amount = right(&bar.value.to_string(), unit);
-                let label = format!("{amount}  {}  ", right(&bar.note, note));
-                self.cut(&label, &bar.label);
+        let label_width = column_width(chart.label_heading, |bar| display_width(&bar.label));
+        let value_width = column_width(chart.value_heading, |bar| bar.value.to_string().len());
+        let note_width = column_width(chart.note_heading, |bar| display_width(&bar.note));
+        let format_numbers = |value: &str, note: &str| {
+            align_right(value, value_width) + GAP + &align_right(note, note_width)
+        };
+        let number_headings = format_numbers(chart.value_heading, chart.note_heading);
+
+        if chart.has_long_labels {
+            // A long label comes last and replaces the bar, so that it can be truncated.
+            self.write_bold(&(number_headings + GAP + chart.label_heading));
+            for bar in &chart.bars {
+                let numbers = format_numbers(&bar.value.to_string(), &bar.note);
+                self.write_truncated(&(numbers + GAP), &bar.label);
             }
             return;
         }
-        let head =
-            [(bars.label_heading, names), (bars.value_heading, unit), (bars.note_heading, note)];
-        self.bold(&head.map(|(head, width)| right(head, width)).join("  "));
-        let room = self.screen.width.saturating_sub(names + unit + note + 3 * GAP).min(WIDEST_BAR);
-        for bar in &bars.bars {
-            let amount = right(&bar.value.to_string(), unit);
-            let drawn = drawn(bar.value, most, room);
-            let (name, note) = (right(&bar.label, names), right(&bar.note, note));
-            self.line(&format!("{name}  {amount}  {note}  {drawn}"));
+
+        self.write_bold(&(align_right(chart.label_heading, label_width) + GAP + &number_headings));
+        let text_width = label_width + value_width + note_width + 3 * GAP.len();
+        let bar_width = self.options.width.saturating_sub(text_width).min(MAX_BAR_WIDTH);
+        let max_value = chart.bars.iter().map(|bar| bar.value).max().unwrap_or(0);
+        for bar in &chart.bars {
+            let cells = [
+                align_right(&bar.label, label_width),
+                format_numbers(&bar.value.to_string(), &bar.note),
+                draw_bar(bar.value, max_value, bar_width),
+            ];
+            self.write_line(&cells.join(GAP));
         }
     }
 
-    /// The next questions, with commands to paste.
-    fn next(&mut self, report: &Report) {
-        for (i, (what, command)) in report.next.iter().enumerate() {
-            self.wrapped(if i == 0 { "next  " } else { "      " }, what);
-            // Always in one line: a wrapped command could not be pasted.
-            self.line(&format!("      {}", report.command_line(command)));
-        }
-    }
-
-    /// Shares in columns, since a terminal has too few colors for bars with parts.
-    fn stacks(&mut self, stacks: &StackedBarChart) {
+    /// Writes the chart as a table of percentages, since a terminal has too few colors for stacked
+    /// bars.
+    fn write_stacked_bar_chart(&mut self, chart: &StackedBarChart) {
         let mut columns = vec![TableColumn::number("records")];
-        columns.extend(stacks.series.iter().map(TableColumn::number));
+        columns.extend(chart.series.iter().map(TableColumn::number));
         columns.push(TableColumn::text("of"));
-        let rows = stacks.rows.iter().map(|(label, amounts)| {
-            let all: u64 = amounts.iter().sum();
-            let share = |amount: &u64| format_percent(*amount as f64 / all.max(1) as f64);
-            let cells = std::iter::once(all.to_string()).chain(amounts.iter().map(share));
+        let rows = chart.rows.iter().map(|(label, values)| {
+            let total: u64 = values.iter().sum();
+            let percent = |value: &u64| format_percent(*value as f64 / total.max(1) as f64);
+            let cells = once(total.to_string()).chain(values.iter().map(percent));
             TableRow::Cells(cells.chain([label.clone()]).collect())
         });
-        self.table(&Table { columns, rows: rows.collect() });
+        self.write_table(&Table { columns, rows: rows.collect() });
     }
 
-    fn table(&mut self, table: &Table) {
-        let heads = table.columns.iter().map(TableColumn::name);
-        let mut widths: Vec<usize> = heads.map(columns).collect();
-        let cell_rows = table.rows.iter().filter_map(|row| match row {
-            TableRow::Cells(cells) => Some(cells.as_slice()),
-            _ => None,
-        });
-        for cells in cell_rows.clone() {
-            for (width, cell) in widths.iter_mut().zip(cells) {
-                *width = (*width).max(columns(&escape_invisible(cell)));
-            }
-        }
-        // If the table is too wide for the screen, a first column of topic names gets narrower.
-        let excess = (widths.iter().sum::<usize>() + GAP * widths.len())
-            .saturating_sub(self.screen.width + GAP);
-        if let (Some(TableColumn::TopicName(_)), Some(width)) =
-            (table.columns.first(), widths.first_mut())
-        {
-            *width = width.saturating_sub(excess).max(LEAST_TEXT).min(*width);
-        }
-        let aligned = |cells: &mut dyn Iterator<Item = String>| {
-            let cells = cells.zip(&table.columns).zip(&widths);
-            let cells = cells.map(|((cell, column), width)| match column {
-                TableColumn::Number(_) => right(&cell, *width),
-                TableColumn::TopicName(_) => left(&without_middle(&cell, *width), *width),
-                TableColumn::Text(_) | TableColumn::Key(_) => left(&cell, *width),
-            });
-            cells.collect::<Vec<_>>().join("  ")
-        };
-        // Two names that would be shortened to the same text get lines of their own.
-        let short_name = |cells: &[String]| {
-            let is_name = matches!(table.columns.first(), Some(TableColumn::TopicName(_)));
-            let (name, width) = cells.first().zip(widths.first()).filter(|_| is_name)?;
-            (columns(name) > *width).then(|| without_middle(name, *width))
-        };
-        let short_names: Vec<String> = cell_rows.filter_map(short_name).collect();
-        let is_ambiguous = |cells: &[String]| {
-            short_name(cells)
-                .is_some_and(|own| short_names.iter().filter(|it| **it == own).count() > 1)
-        };
-        let head = aligned(&mut table.columns.iter().map(|column| column.name().to_owned()));
-        self.bold(head.trim_end());
-        for row in &table.rows {
-            match row {
-                // Without the label, a numeric key would look like a value of the first column.
-                TableRow::KeyHeading(key) => self.cut("key ", key),
-                // Always in one line: a wrapped command could not be pasted.
-                TableRow::Command(command) => self.line(&format!("  {command}")),
-                TableRow::Cells(cells) if is_ambiguous(cells) => {
-                    cells.iter().take(1).for_each(|name| self.line(name));
-                    let others = cells.iter().skip(1).cloned();
-                    self.cut("", &aligned(&mut std::iter::once(String::new()).chain(others)));
-                }
-                TableRow::Cells(cells) => {
-                    let line =
-                        aligned(&mut cells.iter().map(|cell| escape_invisible(cell).into_owned()));
-                    let is_whole = cells.len() == table.columns.len();
-                    let before =
-                        widths.iter().rev().skip(1).map(|width| width + GAP).sum::<usize>();
-                    let has_room = before + LEAST_TEXT <= self.screen.width;
-                    let is_too_wide = columns(line.trim_end()) > self.screen.width;
-                    match (table.columns.last(), cells.split_last()) {
-                        (Some(TableColumn::Text(_)), Some((last, before)))
-                            if is_whole && is_too_wide =>
-                        {
-                            let before = aligned(
-                                &mut before.iter().map(|cell| escape_invisible(cell).into_owned()),
-                            );
-                            if has_room {
-                                // A sentence continues below its first line.
-                                self.wrapped(&(before + "  "), last);
-                            } else {
-                                // Long names leave no room beside them, so the sentence is below.
-                                self.cut("", &before);
-                                self.wrapped("  ", last);
-                            }
-                        }
-                        _ => self.cut("", &line),
-                    }
-                }
-            }
-        }
-    }
+    /// Writes a matrix of the keys that go from each old partition to each new one. If the matrix
+    /// is too wide for the terminal, writes one row per flow instead.
+    fn write_flows(&mut self, flows: &[PartitionFlow]) {
+        const CORNER_HEADING: &str = "keys from → to";
+        let source_count = flows.iter().map(|flow| flow.from + 1).max().unwrap_or(0);
+        let target_count = flows.iter().map(|flow| flow.to + 1).max().unwrap_or(0);
+        let max_keys = flows.iter().map(|flow| flow.keys).max().unwrap_or(0);
+        // A column must fit both its key counts and its heading, which is a partition.
+        let column_width = GAP.len() + max_keys.max(target_count.into()).to_string().len();
+        let matrix_width = display_width(CORNER_HEADING) + target_count as usize * column_width;
 
-    /// A table of the keys that go from each partition to each other one; if it is too wide, a line
-    /// for each pair.
-    fn flows(&mut self, flows: &[PartitionFlow]) {
-        const HEAD: &str = "keys from → to";
-        let from = flows.iter().map(|flow| flow.from + 1).max().unwrap_or(0);
-        let to = flows.iter().map(|flow| flow.to + 1).max().unwrap_or(0);
-        let most = flows.iter().map(|flow| flow.keys).max().unwrap_or(0).max(to.into());
-        let width = GAP + most.to_string().len();
-        if columns(HEAD) + to as usize * width <= self.screen.width {
+        if matrix_width <= self.options.width {
             let cell = |from, to| {
                 let flow = flows.iter().find(|flow| (flow.from, flow.to) == (from, to));
                 flow.map_or(".".into(), |flow| flow.keys.to_string())
             };
             let row = |from: u32| {
-                let cells = (0..to).map(|to| cell(from, to));
-                TableRow::Cells(std::iter::once(from.to_string()).chain(cells).collect())
+                let cells = (0..target_count).map(|to| cell(from, to));
+                TableRow::Cells(once(from.to_string()).chain(cells).collect())
             };
-            let heads = std::iter::once(HEAD.into()).chain((0..to).map(|to| to.to_string()));
-            let columns = heads.map(TableColumn::Number).collect();
-            return self.table(&Table { columns, rows: (0..from).map(row).collect() });
+            let headings =
+                once(CORNER_HEADING.into()).chain((0..target_count).map(|to| to.to_string()));
+            let columns = headings.map(TableColumn::Number).collect();
+            self.write_table(&Table { columns, rows: (0..source_count).map(row).collect() });
+        } else {
+            let row = |flow: &PartitionFlow| {
+                let cells = [flow.from.into(), flow.to.into(), flow.keys, flow.records];
+                TableRow::Cells(cells.iter().map(u64::to_string).collect())
+            };
+            let columns = ["from", "to", "keys", "records"].map(TableColumn::number).into();
+            self.write_table(&Table { columns, rows: flows.iter().map(row).collect() });
         }
-        let row = |flow: &PartitionFlow| {
-            let cells = [flow.from.into(), flow.to.into(), flow.keys, flow.records];
-            TableRow::Cells(cells.iter().map(u64::to_string).collect())
-        };
-        let columns = ["from", "to", "keys", "records"].map(TableColumn::number).into();
-        self.table(&Table { columns, rows: flows.iter().map(row).collect() });
     }
 
-    /// A line whose last part may be cut at the edge of the screen.
-    fn cut(&mut self, label: &str, text: &str) {
-        let room = self.screen.width.saturating_sub(columns(label)).max(12);
-        let text = escape_invisible(text).into_owned();
-        let text = match columns(text.trim_end()) > room {
-            true => text.chars().take(room - 1).collect::<String>() + "…",
-            false => text,
+    fn write_table(&mut self, table: &Table) {
+        let layout = TableLayout::new(table, self.options.width);
+        // If two topic names would be shortened to the same text, each is printed in full, on a
+        // line above the other cells of its row.
+        let short_names: Vec<String> =
+            cell_rows(table).filter_map(|cells| layout.shortened_topic_name(cells)).collect();
+        let has_ambiguous_name = |cells: &[String]| {
+            layout
+                .shortened_topic_name(cells)
+                .is_some_and(|name| short_names.iter().filter(|other| **other == name).count() > 1)
         };
-        self.line(&format!("{label}{text}"));
+
+        let headings: Vec<String> =
+            table.columns.iter().map(|column| column.heading().into()).collect();
+        self.write_bold(layout.align(&headings).trim_end());
+        for row in &table.rows {
+            match row {
+                // Without the prefix, a numeric key would look like a value of the first column.
+                TableRow::KeyHeading(key) => self.write_truncated("key ", key),
+                TableRow::Command(command) => self.write_line(&format!("  {command}")),
+                TableRow::Cells(cells) if has_ambiguous_name(cells) => {
+                    let mut cells = cells.clone();
+                    if let Some(name) = cells.first_mut() {
+                        self.write_line(name);
+                        name.clear();
+                    }
+                    self.write_truncated("", &layout.align(&cells));
+                }
+                TableRow::Cells(cells) => self.write_cells(cells, &layout),
+            }
+        }
+    }
+
+    /// Writes one table row. A row that is too wide is truncated, unless it ends with a text
+    /// column, which is wrapped.
+    fn write_cells(&mut self, cells: &[String], layout: &TableLayout<'_>) {
+        let escape_all = |cells: &[String]| -> Vec<String> {
+            cells.iter().map(|cell| escape_invisible(cell).into_owned()).collect()
+        };
+        let line = layout.align(&escape_all(cells));
+        let is_too_wide = display_width(line.trim_end()) > self.options.width;
+        let ends_with_text = cells.len() == layout.columns.len()
+            && matches!(layout.columns.last(), Some(TableColumn::Text(_)));
+
+        if is_too_wide
+            && ends_with_text
+            && let Some((text, leading_cells)) = cells.split_last()
+        {
+            let leading = layout.align(&escape_all(leading_cells));
+            if layout.last_column_start() + MIN_TEXT_WIDTH <= self.options.width {
+                self.write_wrapped(&(leading + GAP), text);
+            } else {
+                // The other cells leave too little room, so the text starts on the next line.
+                self.write_truncated("", &leading);
+                self.write_wrapped("  ", text);
+            }
+        } else {
+            self.write_truncated("", &line);
+        }
     }
 }
 
-impl TableColumn {
-    pub(super) fn name(&self) -> &str {
-        match self {
-            Self::Number(name) | Self::Text(name) | Self::TopicName(name) | Self::Key(name) => name,
+/// The columns of a table, with the width of each.
+struct TableLayout<'a> {
+    columns: &'a [TableColumn],
+    widths: Vec<usize>,
+}
+
+impl<'a> TableLayout<'a> {
+    /// Makes each column as wide as its widest cell. If the table is then too wide for the
+    /// terminal, a first column of topic names is narrowed.
+    fn new(table: &'a Table, terminal_width: usize) -> Self {
+        let mut widths: Vec<usize> =
+            table.columns.iter().map(|column| display_width(column.heading())).collect();
+        for cells in cell_rows(table) {
+            for (width, cell) in widths.iter_mut().zip(cells) {
+                *width = (*width).max(display_width(&escape_invisible(cell)));
+            }
         }
+
+        let gaps = GAP.len() * widths.len().saturating_sub(1);
+        let excess = (widths.iter().sum::<usize>() + gaps).saturating_sub(terminal_width);
+        if let Some(TableColumn::TopicName(_)) = table.columns.first()
+            && let Some(width) = widths.first_mut()
+        {
+            *width = width.saturating_sub(excess).max(MIN_TEXT_WIDTH).min(*width);
+        }
+        Self { columns: &table.columns, widths }
+    }
+
+    /// Pads each cell to the width of its column, and joins the cells into a line.
+    fn align(&self, cells: &[String]) -> String {
+        let mut padded = Vec::new();
+        for ((cell, column), &width) in cells.iter().zip(self.columns).zip(&self.widths) {
+            padded.push(match column {
+                TableColumn::Number(_) => align_right(cell, width),
+                TableColumn::TopicName(_) => align_left(&elide_middle(cell, width), width),
+                TableColumn::Text(_) | TableColumn::Key(_) => align_left(cell, width),
+            });
+        }
+        padded.join(GAP)
+    }
+
+    /// Returns the shortened first cell of a row, if it is a topic name that does not fit its
+    /// column.
+    fn shortened_topic_name(&self, cells: &[String]) -> Option<String> {
+        let Some(TableColumn::TopicName(_)) = self.columns.first() else { return None };
+        let (name, &width) = cells.first().zip(self.widths.first())?;
+        (display_width(name) > width).then(|| elide_middle(name, width))
+    }
+
+    /// Returns the terminal column at which the table's last column starts.
+    fn last_column_start(&self) -> usize {
+        self.widths.iter().rev().skip(1).map(|width| width + GAP.len()).sum()
     }
 }
 
-/// How many columns of a terminal text takes: a character of Chinese or Japanese takes two.
-fn columns(text: &str) -> usize {
+/// Returns the cells of each ordinary row, skipping key headings and commands.
+fn cell_rows(table: &Table) -> impl Iterator<Item = &[String]> {
+    table.rows.iter().filter_map(|row| match row {
+        TableRow::Cells(cells) => Some(cells.as_slice()),
+        _ => None,
+    })
+}
+
+/// Returns how many terminal columns text occupies. A Chinese or Japanese character takes two.
+fn display_width(text: &str) -> usize {
     UnicodeWidthStr::width(text)
 }
 
-/// Shortens a name in its middle, since related names often differ only at one end.
-fn without_middle(name: &str, width: usize) -> String {
+/// Shortens a name to `width` characters by replacing its middle with `…`. Both ends are kept,
+/// since related names often differ only at one end.
+fn elide_middle(name: &str, width: usize) -> String {
     let length = name.chars().count();
     if length <= width {
         return name.into();
     }
-    let (start, end) = (width.saturating_sub(1) / 2, width / 2);
-    name.chars().take(start).chain(['…']).chain(name.chars().skip(length - end)).collect()
+    let start = name.chars().take(width.saturating_sub(1) / 2);
+    let end = name.chars().skip(length - width / 2);
+    start.chain(['…']).chain(end).collect()
 }
 
-fn left(text: &str, width: usize) -> String {
-    text.to_owned() + &" ".repeat(width.saturating_sub(columns(text)))
+fn align_left(text: &str, width: usize) -> String {
+    text.to_owned() + &" ".repeat(width.saturating_sub(display_width(text)))
 }
 
-fn right(text: &str, width: usize) -> String {
-    " ".repeat(width.saturating_sub(columns(text))) + text
+fn align_right(text: &str, width: usize) -> String {
+    " ".repeat(width.saturating_sub(display_width(text))) + text
 }
 
-/// A bar of up to `width` columns, in eighths.
-fn drawn(amount: u64, most: u64, width: usize) -> String {
+/// Draws a bar that is `width` columns long for `max_value`, to the nearest eighth of a column.
+fn draw_bar(value: u64, max_value: u64, width: usize) -> String {
     const EIGHTHS: [&str; 8] = ["", "▏", "▎", "▍", "▌", "▋", "▊", "▉"];
-    let eighths = amount as f64 / most.max(1) as f64 * (width * 8) as f64;
+    let eighths = value as f64 / max_value.max(1) as f64 * (width * 8) as f64;
     let eighths = eighths.round() as usize;
     "█".repeat(eighths / 8) + EIGHTHS.get(eighths % 8).copied().unwrap_or_default()
 }
