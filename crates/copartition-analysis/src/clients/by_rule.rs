@@ -1,4 +1,5 @@
-//! Finds the clients that use a rule.
+//! Finds the clients that use a rule, such as librdkafka for `crc32`, and ranks rules by how common
+//! they are. The records reveal only a rule, so reports use this to name the likely client.
 
 use std::sync::LazyLock;
 
@@ -12,7 +13,7 @@ use serde::{Serialize, Serializer};
 pub(crate) struct RuleAndClients {
     /// The rule; the most common one where several give the same partitions for such keys.
     rule: &'static str,
-    /// The commonest way in which it is used: default, setting, retired or port; null where no
+    /// The most common way in which the rule is used: default, setting, retired or port; null if no
     /// client is known.
     usage: Option<&'static str>,
     /// The clients that use it, the most common first.
@@ -31,22 +32,23 @@ struct RuleClient {
     versions: String,
     /// How the client uses it: default, setting, retired or port.
     usage: &'static str,
-    /// The partitioner that it is.
+    /// The name of the partitioner that the client then has.
     partitioner: &'static str,
 }
 
+/// Serializes a rule as a [`RuleAndClients`], for `#[serde(serialize_with)]`.
 pub(crate) fn serialize_rule_with_clients<S: Serializer>(
     rule: &&'static Rule,
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
-    let client = |client: &Client| RuleClient {
+    let to_rule_client = |client: &Client| RuleClient {
         client: client.name,
         setting: client.setting_name(),
         versions: client.versions(),
         usage: client.usage.name(),
         partitioner: client.partitioner,
     };
-    let clients = clients_using(rule).into_iter().map(client).collect();
+    let clients = clients_using(rule).into_iter().map(to_rule_client).collect();
     let usage = rule_usage(rule).map(|usage| usage.name());
     RuleAndClients { rule: rule.name(), usage, clients }.serialize(serializer)
 }
@@ -68,21 +70,22 @@ pub fn clients_using(rule: &Rule) -> Vec<&'static Client> {
     BY_RULE.get(rule.name()).cloned().unwrap_or_default()
 }
 
-/// The rules, the most common first, each with the most common way in which it is used; `None` for one
-/// that no client row has. Rules over several values place no key, and are left out. Computed once: the
-/// tables never change.
+/// Returns the rules that hash a key, the most common first, each with its most common usage. The
+/// usage is `None` if no client has the rule. Rules that hash several values instead of a key are
+/// omitted.
 pub(crate) fn ranked_rules() -> &'static [(&'static Rule, Option<Usage>)] {
     static RANKED: LazyLock<Vec<(&Rule, Option<Usage>)>> = LazyLock::new(|| {
         let usage = |rule| clients_using(rule).first().map(|client| client.usage);
-        let of_keys = RULES.iter().filter(|rule| rule.separator().is_none());
-        let mut rules: Vec<_> = of_keys.map(|rule| (*rule, usage(rule))).collect();
+        let key_rules = RULES.iter().filter(|rule| rule.separator().is_none());
+        let mut rules: Vec<_> = key_rules.map(|rule| (*rule, usage(rule))).collect();
+        // `None` would sort first, but a rule without a client is the least common.
         rules.sort_by_key(|(_, usage)| (usage.is_none(), *usage));
         rules
     });
     &RANKED
 }
 
-/// The commonest way in which a rule is used.
+/// Returns the most common way in which a rule is used, or `None` if [`ranked_rules`] has none.
 pub(crate) fn rule_usage(rule: &Rule) -> Option<Usage> {
     ranked_rules()
         .iter()
@@ -90,11 +93,12 @@ pub(crate) fn rule_usage(rule: &Rule) -> Option<Usage> {
         .and_then(|(_, usage)| *usage)
 }
 
-/// Names the clients that have a rule in the most common way, each once; a port by its code.
+/// Returns the distinct names of the clients that use a rule in its most common way. A port, which
+/// reimplements another client's partitioner, is listed under the name that its code has.
 pub(crate) fn common_client_names(rule: &Rule) -> Vec<&'static str> {
     let mut names: Vec<&'static str> = Vec::new();
-    for client in clients_using(rule).iter().filter(|client| Some(client.usage) == rule_usage(rule))
-    {
+    let usage = rule_usage(rule);
+    for client in clients_using(rule).iter().filter(|client| Some(client.usage) == usage) {
         let name = if client.usage == Usage::Port { client.written } else { client.name };
         if !names.contains(&name) {
             names.push(name);
@@ -103,7 +107,8 @@ pub(crate) fn common_client_names(rule: &Rule) -> Vec<&'static str> {
     names
 }
 
-/// Names the partitioner of a rule's most common client, or the rule if no client has it.
+/// Returns the partitioner name of a rule's most common client, or the rule's name if no client has
+/// it.
 pub(crate) fn common_partitioner_name(rule: &'static Rule) -> &'static str {
     clients_using(rule).first().map_or(rule.name(), |client| client.partitioner)
 }

@@ -1,9 +1,13 @@
-//! Finds settings with which the clients of one rule match another partitioner.
+//! Finds the settings that make the producers with one rule match a target partitioner.
+//!
+//! The records reveal a producer's rule, but not its client. A [`Fix`] therefore lists a setting
+//! for each client that is likely to use the rule.
 
 use copartition::{Client, Partitioner, Rule};
 use serde::Serialize;
 
-use super::{clients_using, find_matching_settings};
+use super::by_rule::clients_using;
+use super::settings::{Settings, find_matching_settings};
 use crate::answer::as_json;
 use crate::report::shell_quote;
 
@@ -19,8 +23,8 @@ pub struct Fix {
     #[serde(serialize_with = "as_json::partitioner")]
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     pub like: &'static Partitioner,
-    /// The settings, for the clients that have the rule by default, or else for those that had it by
-    /// default or have a setting for it; the most common first. Empty if no setting does this.
+    /// The settings, for the clients that have the rule by default, or else for those that had it
+    /// by default or have a setting for it; the most common first. Empty if no setting does this.
     pub settings: Vec<RemedySetting>,
 }
 
@@ -30,8 +34,8 @@ pub struct Fix {
 pub struct RemedySetting {
     /// The setting as it is written.
     pub written: &'static str,
-    /// The first version of these clients that has it; an older one must be updated first. Null if all
-    /// known versions have it.
+    /// The first version of these clients that has it; an older one must be updated first. Null if
+    /// all known versions have it.
     pub since: Option<&'static str>,
     /// What else must be true for the client to match, as the words after "only if"; null if the
     /// setting is enough.
@@ -40,139 +44,157 @@ pub struct RemedySetting {
     pub clients: Vec<&'static str>,
 }
 
-/// At most this many settings are listed; `copartition settings` prints the others.
-const MOST_SETTINGS: usize = 3;
+/// The maximum number of settings that a report lists. `copartition settings` prints the others.
+const MAX_LISTED_SETTINGS: usize = 3;
 
 impl Fix {
-    /// Finds the settings with which the clients of `rule` match `like`.
-    pub(crate) fn new(rule: &'static Rule, like: &'static Partitioner) -> Self {
-        let mut found: Vec<RemedySetting> = Vec::new();
-        for writer in writers(rule) {
-            let Ok(set) = find_matching_settings(&writer.full_name(), like.name()) else {
+    /// Finds the settings with which the likely clients of `rule` match `target`. Clients that take
+    /// the same setting are grouped.
+    pub(crate) fn new(rule: &'static Rule, target: &'static Partitioner) -> Self {
+        let mut settings: Vec<RemedySetting> = Vec::new();
+        for row in likely_clients(rule) {
+            let Ok(Settings { written: Some(written), since, condition, client, .. }) =
+                find_matching_settings(&row.full_name(), target.name())
+            else {
                 continue;
             };
-            let (Some(written), since, client) = (set.written, set.since, set.client) else {
-                continue;
-            };
-            let condition = set.condition;
-            let is_same = |it: &&mut RemedySetting| {
-                (it.written, it.since, it.condition) == (written, since, condition)
-            };
-            match found.iter_mut().find(is_same) {
+
+            let existing = settings.iter_mut().find(|setting| {
+                (setting.written, setting.since, setting.condition) == (written, since, condition)
+            });
+            match existing {
                 Some(setting) if setting.clients.contains(&client) => {}
                 Some(setting) => setting.clients.push(client),
-                None => {
-                    found.push(RemedySetting { written, since, condition, clients: vec![client] })
-                }
+                None => settings.push(RemedySetting {
+                    written,
+                    since,
+                    condition,
+                    clients: vec![client],
+                }),
             }
         }
-        Self { rule, like, settings: found }
+        Self { rule, like: target, settings }
     }
 
-    /// Finds the settings with which all producers of a topic match one of them. `rules` are their
-    /// rules, the biggest share first. That one stays, unless a setting exists only for matching
-    /// another one, such as Java.
+    /// Chooses one of a topic's rules as the target, and returns a fix for each of the others.
+    /// `rules` must be ordered with the largest share first.
+    ///
+    /// The target is the first rule that all other rules' most common clients have a setting for.
+    /// For `crc32` and `murmur2`, that is `murmur2`, because Java has no setting for `crc32`. If no
+    /// rule qualifies, the target is the first rule that a client has.
     pub(crate) fn unify_rules(rules: &[&'static Rule]) -> Vec<Self> {
-        let to_match = |like: &&'static Rule| {
-            let partitioner = clients_using(like).first()?.partitioner()?;
-            let others = rules.iter().filter(|rule| rule.name() != like.name());
-            Some(others.map(|rule| Self::new(rule, partitioner)).collect::<Vec<_>>())
-        };
-        let mut ways = rules.iter().filter_map(to_match);
-        let Some(first) = ways.next() else { return Vec::new() };
-        match first.iter().all(Self::covers_most_common_client) {
-            true => first,
-            false => {
-                ways.find(|way| way.iter().all(Self::covers_most_common_client)).unwrap_or(first)
+        let mut fallback = None;
+        for target_rule in rules {
+            let Some(target) = clients_using(target_rule).first().and_then(|row| row.partitioner())
+            else {
+                continue;
+            };
+            let other_rules = rules.iter().filter(|rule| rule.name() != target_rule.name());
+            let fixes: Vec<Self> = other_rules.map(|rule| Self::new(rule, target)).collect();
+            if fixes.iter().all(Self::covers_most_common_client) {
+                return fixes;
             }
+            fallback.get_or_insert(fixes);
         }
+        fallback.unwrap_or_default()
     }
 
-    /// Whether the most common client of the rule has such a setting.
+    /// Returns whether there is a setting for the most common client of the rule.
     pub(crate) fn covers_most_common_client(&self) -> bool {
-        let first = writers(self.rule).first().map(|row| row.name);
+        let most_common = likely_clients(self.rule).first().map(|row| row.name);
         let mut clients = self.settings.iter().flat_map(|setting| &setting.clients);
-        clients.any(|client| Some(*client) == first)
+        clients.any(|client| Some(*client) == most_common)
     }
 
-    /// Names the clients to change, by the most common one.
+    /// Returns the name of the most common client of the rule, which stands for all of them in
+    /// reports.
     pub(crate) fn client_name(&self) -> String {
         likely_client_name(self.rule)
     }
 
     /// Returns the settings to paste, one per line.
     pub(crate) fn setting_lines(&self) -> Vec<String> {
-        RemedySetting::lines(&self.settings, &shell_quote(self.like.name()))
+        RemedySetting::format_lines(&self.settings, &shell_quote(self.like.name()))
     }
 
-    /// Returns the settings to paste, as names and values.
+    /// Returns the settings to paste as report facts, each a label and a text.
     pub(crate) fn to_facts(&self) -> Vec<(String, String)> {
-        let whose = self.client_name();
+        let client = self.client_name();
         RemedySetting::fix_facts(
             &self.settings,
-            &format!("the {whose} producers"),
-            &whose,
+            &format!("the {client} producers"),
+            &client,
             self.like.name(),
         )
     }
 }
 
 impl RemedySetting {
-    /// Names the clients, and the first version that has the setting.
+    /// Lists the clients, and the first version that has the setting.
     pub(crate) fn describe_clients(&self) -> String {
         let since = self.since.map(|since| format!(", {since} and later"));
         self.clients.join(", ") + &since.unwrap_or_default()
     }
 
-    /// Says what else must be true for the setting to work.
+    /// Describes what else must be true for the setting to work, if anything.
     pub(crate) fn describe_condition(&self) -> Option<String> {
         self.condition.map(|condition| format!("it works only if {condition}"))
     }
 
-    fn lines(settings: &[Self], like: &str) -> Vec<String> {
+    /// Formats the first [`MAX_LISTED_SETTINGS`] settings with their clients and conditions. If
+    /// there are more, the last line is the command that prints them.
+    fn format_lines(settings: &[Self], quoted_target: &str) -> Vec<String> {
         let mut lines = Vec::new();
-        for set in settings.iter().take(MOST_SETTINGS) {
-            lines.push(format!("{}  ({})", set.written, set.describe_clients()));
-            lines.extend(set.describe_condition().map(|condition| format!("({condition})")));
+        for setting in settings.iter().take(MAX_LISTED_SETTINGS) {
+            lines.push(format!("{}  ({})", setting.written, setting.describe_clients()));
+            lines.extend(setting.describe_condition().map(|condition| format!("({condition})")));
         }
-        if settings.len() > MOST_SETTINGS {
-            lines.push(format!("other clients: copartition settings CLIENT --like {like}"));
+        if settings.len() > MAX_LISTED_SETTINGS {
+            lines
+                .push(format!("other clients: copartition settings CLIENT --like {quoted_target}"));
         }
         lines
     }
 
-    /// Tells `who` has to set what, ready to be pasted, as names and values. Most of them use `client`.
+    /// Returns report facts that tell the user what to set to match `target`. `producers` is a
+    /// phrase such as "the librdkafka producers", and `client` is the client that most of them use.
     pub(crate) fn fix_facts(
         settings: &[Self],
-        who: &str,
+        producers: &str,
         client: &str,
-        like: &str,
+        target: &str,
     ) -> Vec<(String, String)> {
-        let like = shell_quote(like);
-        let mut lines = vec![match settings.is_empty() {
-            true => format!(
-                "no setting makes {who} match {like}; for what it takes: copartition settings \
-                 {client} --like {like}"
-            ),
-            false => format!("set this in {who}, to match {like}:"),
-        }];
-        lines.extend(Self::lines(settings, &like));
-        let names = std::iter::once("fix").chain(std::iter::repeat(""));
-        names.map(Into::into).zip(lines).collect()
+        let target = shell_quote(target);
+        let introduction = if settings.is_empty() {
+            format!(
+                "no setting makes {producers} match {target}; for what it takes: copartition \
+                 settings {client} --like {target}"
+            )
+        } else {
+            format!("set this in {producers}, to match {target}:")
+        };
+
+        let mut facts = vec![("fix".into(), introduction)];
+        for line in Self::format_lines(settings, &target) {
+            facts.push((String::new(), line));
+        }
+        facts
     }
 }
 
-/// Names the clients that most probably wrote by a rule, by the most common one.
+/// Returns the name of the client that most probably uses a rule, or the rule's name if no client
+/// does.
 pub(crate) fn likely_client_name(rule: &Rule) -> String {
-    writers(rule).first().map_or_else(|| rule.name().into(), |writer| writer.full_name())
+    likely_clients(rule).first().map_or_else(|| rule.name().into(), |row| row.full_name())
 }
 
-/// The rows that most probably wrote by a rule: today's defaults, or else earlier ones, or else
+/// Returns the client rows that most probably produced records with a rule. They are the first of
+/// these groups that is not empty: current defaults, earlier defaults, current settings, earlier
 /// settings.
-fn writers(rule: &Rule) -> Vec<&'static Client> {
+fn likely_clients(rule: &Rule) -> Vec<&'static Client> {
     let rank = |row: &Client| (!row.default, !row.is_current());
-    let mut writers = clients_using(rule);
-    let first = writers.iter().map(|row| rank(row)).min();
-    writers.retain(|row| Some(rank(row)) == first);
-    writers
+    let mut rows = clients_using(rule);
+    let best_rank = rows.iter().map(|row| rank(row)).min();
+    rows.retain(|row| Some(rank(row)) == best_rank);
+    rows
 }

@@ -1,4 +1,8 @@
-//! The setting that makes one client match another.
+//! The result of the `settings` command: the setting that makes a client place keys like a target
+//! partitioner, such as `partitioner=murmur2_random` for librdkafka to match Java.
+//!
+//! The core crate's [`MatchingSetting`] does the search. This module adds the JSON fields and the
+//! report. In the public names, `like` is the target.
 
 use copartition::{
     Client, Error, HashedInput, MatchingSetting, Partitioner, Snippet, drop_in, drop_in_snippets,
@@ -6,8 +10,8 @@ use copartition::{
 };
 use serde::Serialize;
 
+use super::policy::{describe_policy, is_unassigned_policy};
 use super::snippet::{add_declarations, add_snippets};
-use super::{describe_policy, is_unassigned_policy};
 use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 use crate::deprecated;
 use crate::key::hashed_input_note;
@@ -18,64 +22,67 @@ use crate::status::Status;
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Settings {
-    /// The version of this shape.
+    /// The version of this JSON format.
     pub schema: u32,
-    /// The client to be set.
+    /// The client to configure.
     pub client: &'static str,
-    /// The client version in the question; null is the current one.
+    /// The client version that was asked about; null for the current version.
     pub version: Option<String>,
     /// Why the result may be wrong for the client's name: its version was not checked, or it leaves
     /// the tool's back end open. It is null if there is no such doubt.
     pub version_note: Option<String>,
-    /// The same for a version in the name of the other partitioner.
+    /// Why the result may be wrong for the name of the partitioner to match; null if there is no
+    /// such doubt.
     pub like_version_note: Option<String>,
     /// The partitioner to match.
     pub like: &'static str,
-    /// Whether this version has a setting that does so for every key of one byte or more.
+    /// Whether this version has a setting that matches for every non-empty key.
     pub possible: bool,
-    /// The setting or the code, as the client expects it; null if no setting does this. If `possible` is
-    /// false, the client must be updated first.
+    /// The setting or the code, as the client expects it; null if no setting does this. If
+    /// `possible` is false, the client must be updated first.
     pub written: Option<&'static str>,
     /// The first version of the client with which this setting matches; null if all known ones do.
     pub since: Option<&'static str>,
     /// What else must be true for the client to match, as the words after "only if"; null if the
     /// setting is enough. Without a setting, it is the condition of `drop_in`.
     pub condition: Option<&'static str>,
-    /// What must be true for the other client to use the partitioner `like`, in the same form.
+    /// What must be true for the other client to use the partitioner `like`, as the words after
+    /// "only if".
     pub like_condition: Option<&'static str>,
-    /// The partitioner that it gives the client; null where there is no such setting.
+    /// The partitioner that the setting selects; null if there is no such setting.
     pub partitioner: Option<&'static str>,
-    /// Where the client accepts code that does this, in the client's own words; null if it accepts
-    /// none.
+    /// Where the client accepts custom partitioning code, in the client's own words; null if it
+    /// accepts none.
     pub hook: Option<&'static str>,
     /// The line that installs copartition's partitioner in the client; null if copartition has none
     /// for this client, and if the partitioner does not decide where a key goes.
     pub drop_in: Option<String>,
-    /// What happens to an empty key.
+    /// How an empty key is placed.
     pub empty_key: PolicyDifference,
-    /// What happens without a key.
+    /// How a null key is placed.
     #[serde(flatten, serialize_with = "deprecated::null_key")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: PolicyDifference,
-    /// The client's row with that setting.
+    /// The row of the client table that has the matching setting.
     #[serde(skip)]
     pub client_row: Option<&'static Client>,
     /// The setting that the client has now, if its name has one that is not the default.
     #[serde(skip)]
     current_setting: Option<&'static str>,
-    /// Whether that setting gives the same partitioner as the advised one.
+    /// Whether `current_setting` selects the same partitioner as the matching setting.
     #[serde(skip)]
     is_set_already: bool,
-    /// The complete code for copartition's partitioner, which the report shows instead of `drop_in`.
+    /// The complete code for copartition's partitioner, which the report shows instead of
+    /// `drop_in`.
     #[serde(skip)]
     snippets: Vec<Snippet>,
 }
 
-/// What the other partitioner does, and what the client does with the setting.
+/// How the partitioner to match places an empty or null key, and how the configured client does.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PolicyDifference {
-    /// The other partitioner's policy.
+    /// The policy of the partitioner to match.
     pub like: String,
     /// The client's policy with the setting; null if there is no such setting.
     pub set: Option<String>,
@@ -90,11 +97,13 @@ impl deprecated::HasDeprecatedForm for PolicyDifference {
     }
 }
 
-/// Describes the setting that [`MatchingSetting::find`] finds.
+/// Finds the setting that makes `client` match the partitioner `like`, using
+/// [`MatchingSetting::find`].
 ///
 /// # Errors
 ///
-/// `unknown_client`, a version that is not known, and `unknown_partitioner`.
+/// Fails if the client (`unknown_client`), its version, or the target `like`
+/// (`unknown_partitioner`) is not known.
 ///
 /// ```
 /// let settings = copartition_analysis::find_matching_settings("librdkafka", "java")?;
@@ -114,40 +123,43 @@ impl deprecated::HasDeprecatedForm for PolicyDifference {
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn find_matching_settings(client: &str, like: &str) -> Result<Settings, Error> {
-    let found = MatchingSetting::find(client, like)?;
+    let matching = MatchingSetting::find(client, like)?;
     let current = resolve(client)?.client.filter(|row| !row.default);
-    let MatchingSetting { client, version, like, row, possible, since, .. } = found;
-    let set = found.partitioner();
+    let MatchingSetting { client, version, like, row, possible, since, .. } = matching;
+    let configured = matching.partitioner();
     Ok(Settings {
         schema: SCHEMA_VERSION,
         client,
         version: version.map(Into::into),
-        version_note: found.version_note.map(|note| note.to_string()),
-        like_version_note: found.like_version_note.map(|note| note.to_string()),
+        version_note: matching.version_note.map(|note| note.to_string()),
+        like_version_note: matching.like_version_note.map(|note| note.to_string()),
         like: like.name(),
         possible,
         written: row.map(|row| row.written),
         since,
-        condition: found.condition(),
-        like_condition: found.like_condition,
-        partitioner: set.map(Partitioner::name),
+        condition: matching.condition(),
+        like_condition: matching.like_condition,
+        partitioner: configured.map(Partitioner::name),
         hook: hook(client),
         drop_in: drop_in(client, like),
-        empty_key: PolicyDifference::new(like.empty_key(), set.map(Partitioner::empty_key)),
-        null_key: PolicyDifference::new(like.null_key(), set.map(Partitioner::null_key)),
+        empty_key: PolicyDifference::new(like.empty_key(), configured.map(Partitioner::empty_key)),
+        null_key: PolicyDifference::new(like.null_key(), configured.map(Partitioner::null_key)),
         client_row: row,
         current_setting: current.and_then(Client::setting_name),
-        is_set_already: current.zip(row).is_some_and(|(now, to)| now.partitioner == to.partitioner),
+        is_set_already: current
+            .zip(row)
+            .is_some_and(|(current, advised)| current.partitioner == advised.partitioner),
         snippets: drop_in_snippets(client, like),
     })
 }
 
-/// Returns ` (1.50.0 and later)` for the first version that has something.
+/// Formats a first version as ` (1.50.0 and later)`, and `None` as an empty string.
 pub(crate) fn format_since_version(since: Option<&str>) -> String {
     since.map_or_else(String::new, |since| format!(" ({since} and later)"))
 }
 
-/// Returns a row's setting as it goes into a file: one property a line, each with one value.
+/// Formats a setting for a properties file: `a=1 or 2, b=3` becomes the lines `a=1` and `b=3`. Text
+/// that is not a list of properties, such as code, is returned unchanged.
 pub(crate) fn format_for_pasting(written: &str) -> String {
     let is_property = |text: &str| text.contains('=') && !text.contains([' ', '(', '{']);
     let lines = written.split(", ").map(|line| line.split(" or ").next().unwrap_or(line));
@@ -155,14 +167,19 @@ pub(crate) fn format_for_pasting(written: &str) -> String {
     if lines.iter().all(|line| is_property(line)) { lines.join("\n") } else { written.into() }
 }
 
-/// Says when two partitioners with one rule match, if just one of them hashes a partition key.
+/// Returns the report fact that says when two partitioners with the same rule match, if exactly one
+/// of them hashes a separate partition key instead of the record's key.
 pub(crate) fn partition_key_condition(one: &str, other: &str) -> Option<(&'static str, String)> {
     let takes_partition_key = |name| {
-        Partitioner::find(name).is_some_and(|by| by.hashed_input() == HashedInput::PartitionKey)
+        Partitioner::find(name)
+            .is_some_and(|partitioner| partitioner.hashed_input() == HashedInput::PartitionKey)
     };
-    let name = if takes_partition_key(one) { one } else { other };
-    (takes_partition_key(one) != takes_partition_key(other))
-        .then(|| ("only if", format!("the partition key of {name} is the record's key")))
+    let name = match (takes_partition_key(one), takes_partition_key(other)) {
+        (true, false) => one,
+        (false, true) => other,
+        _ => return None,
+    };
+    Some(("only if", format!("the partition key of {name} is the record's key")))
 }
 
 impl PolicyDifference {
@@ -174,15 +191,16 @@ impl PolicyDifference {
         }
     }
 
-    /// Whether a reader of the topic can see a difference: where both choose when they send, no
-    /// partition can be relied on.
-    fn matters(&self) -> bool {
+    /// Returns whether a consumer can see a difference between the two policies. If both choose a
+    /// partition at send time, such as sticky and random, neither is predictable, so it cannot.
+    fn is_observable(&self) -> bool {
         let is_assigned = |policy: &str| !is_unassigned_policy(policy);
         self.differs == Some(true)
             && (is_assigned(&self.like) || self.set.as_deref().is_some_and(is_assigned))
     }
 
-    fn told(&self, settings: &Settings) -> String {
+    /// Describes both policies, or their common behavior if they are the same.
+    fn describe(&self, settings: &Settings) -> String {
         let like = describe_policy(&self.like);
         match self.set.as_deref().map(describe_policy) {
             Some(set) if set != like => {
@@ -194,21 +212,23 @@ impl PolicyDifference {
 }
 
 impl Settings {
-    /// Returns the client's name with its version and its current setting.
+    /// Returns the client's name with its version and current setting, as `client@version:setting`.
     fn client_name(&self) -> String {
         let version = self.version.as_ref().map(|version| format!("@{version}"));
         let setting = self.current_setting.map(|setting| format!(":{setting}"));
         format!("{}{}{}", self.client, version.unwrap_or_default(), setting.unwrap_or_default())
     }
 
+    /// Returns what must be true for the code in `snippets` to work, if anything.
     fn snippet_condition(&self) -> Option<&'static str> {
         self.snippets.first()?.condition
     }
 
-    /// Returns what the advice assumes about both clients. It stands beside the line to paste, because
-    /// that line moves keys to wrong partitions if an assumption is false.
+    /// Returns what the advice assumes about both clients. The report shows it beside the line to
+    /// paste, because that line moves keys to wrong partitions if an assumption is false.
     fn assumptions(&self) -> impl Iterator<Item = (&'static str, String)> {
-        let of_other = |condition| format!("it uses {} only if {condition}", self.like);
+        let describe_target_condition =
+            |condition| format!("it uses {} only if {condition}", self.like);
         let condition = match self.written {
             Some(_) => self.condition,
             None => self.condition.or(self.snippet_condition()),
@@ -216,111 +236,135 @@ impl Settings {
         let facts = [
             ("only if", condition.map(Into::into)),
             ("note", self.version_note.clone()),
-            ("other client", self.like_condition.map(of_other)),
+            ("other client", self.like_condition.map(describe_target_condition)),
             ("other client", self.like_version_note.clone()),
         ];
-        facts.into_iter().filter_map(|(name, text)| Some((name, text?)))
+        facts.into_iter().filter_map(|(label, text)| Some((label, text?)))
+    }
+
+    /// Builds the report for a client that has no matching setting. It offers code instead.
+    fn report_without_setting(&self, title: String) -> Report {
+        let (name, target) = (self.client_name(), self.like);
+        let headline = format!("no setting makes {name} match {target}");
+        let mut report = Report::new(title, headline, Severity::Failure);
+        report.add_facts(self.hook.map(|hook| ("needs code", hook.into())));
+        if let Some(note) = Partitioner::find(target).and_then(hashed_input_note) {
+            let hint =
+                "Your code can get the partition for it from copartition's function partition";
+            report.add_facts([("note", format!("{note}. {hint}"))]);
+        }
+        add_snippets(&mut report, &self.snippets);
+        report.add_facts(self.assumptions());
+
+        // If there is no code to paste either, it may be easier to change the target's client.
+        let can_match_this_client = |other: &str| {
+            find_matching_settings(other, &name)
+                .is_ok_and(|reverse| reverse.possible || !reverse.snippets.is_empty())
+        };
+        if self.snippets.is_empty()
+            && let Some(target_row) = resolve(target).ok().and_then(|resolved| resolved.client)
+            && can_match_this_client(target_row.name)
+        {
+            let other = target_row.name;
+            let description = format!("the other way round: {other} can match {name}");
+            report.add_next_step(description, format!("settings {other} --like {name}"));
+        }
+        report
+    }
+
+    /// Builds the report for a matching setting. `written` is its text, and `row` its client row.
+    fn report_with_setting(&self, title: String, written: &str, row: &'static Client) -> Report {
+        let (name, target) = (self.client_name(), self.like);
+        let is_in_use = self.is_set_already || (row.default && self.current_setting.is_none());
+        let (headline, severity) = self.headline_with_setting(is_in_use);
+        let mut report = Report::new(title, headline, severity);
+
+        if !is_in_use || !self.possible {
+            report.add_block(ReportBlock::Code(format_for_pasting(written)));
+            add_declarations(&mut report, written);
+        } else if !self.is_set_already {
+            report.add_facts([("the default is", written.into())]);
+        }
+        report.add_facts(self.assumptions());
+        report.add_facts(partition_key_condition(row.partitioner, target));
+
+        // If the default matches only since some version, point to the answer for older versions.
+        if row.default
+            && self.since.is_some()
+            && self.possible
+            && let Some(earlier) = row.earlier_default()
+        {
+            let command = format!("settings {} --like {target}", earlier.full_name());
+            report.add_next_step(format!("{} {}", self.client, earlier.versions()), command);
+        }
+        if !is_in_use {
+            let command =
+                format!("plan -n PARTITIONS --partitioner {name} --to-partitioner {target}");
+            report.add_next_step("old records do not move: what that means for a topic", command);
+        }
+
+        // A policy that consumers can tell from the target's is always shown. The others are
+        // details.
+        let (mut observable_policies, mut other_policies) = (Vec::new(), Vec::new());
+        for (label, policy) in [("empty key", &self.empty_key), ("null key", &self.null_key)] {
+            let fact = (label, policy.describe(self));
+            if policy.is_observable() {
+                observable_policies.push(fact);
+            } else {
+                other_policies.push(fact);
+            }
+        }
+        report.add_facts(observable_policies);
+
+        report.start_details();
+        report.add_facts(other_policies);
+        let partitioner = self.partitioner.map(|partitioner| ("partitioner", partitioner.into()));
+        let hook = self.hook.map(|hook| ("in code", hook.into()));
+        report.add_facts(partitioner.into_iter().chain(hook));
+        add_snippets(&mut report, &self.snippets);
+        report.add_facts(self.snippet_condition().map(|condition| ("only if", condition.into())));
+        report
+    }
+
+    /// Returns the headline for a matching setting, with its severity. `is_in_use` means that the
+    /// client already has the setting, explicitly or by default.
+    fn headline_with_setting(&self, is_in_use: bool) -> (String, Severity) {
+        let (name, client, target) = (self.client_name(), self.client, self.like);
+        if !self.possible
+            && let Some(since) = self.since
+        {
+            let headline = format!(
+                "no setting makes {name} match {target}; update {client} to {since} or later, then \
+                 use this"
+            );
+            return (headline, Severity::Failure);
+        }
+
+        let versions = format_since_version(self.since);
+        let headline = if self.is_set_already {
+            format!("{name}{versions} matches {target} already: no change is needed")
+        } else if is_in_use {
+            format!("{name}{versions} matches {target} by default: no setting is needed")
+        } else {
+            format!("this makes {name}{versions} match {target}")
+        };
+        (headline, Severity::Ok)
     }
 }
 
 impl AnalysisResult for Settings {
     fn status(&self) -> Status {
+        let has_setting = self.written.is_some() && self.client_row.is_some();
         let needs_update = self.since.is_some() && !self.possible;
-        if self.written.zip(self.client_row).is_none() || needs_update {
-            Status::Failed
-        } else {
-            Status::Passed
-        }
+        if has_setting && !needs_update { Status::Passed } else { Status::Failed }
     }
 
     fn to_report(&self, _: &str, _: usize) -> Report {
-        let Self { client, like, .. } = self;
-        let name = self.client_name();
-        let title = format!("What makes {name} match {like}");
-        let Some((written, row)) = self.written.zip(self.client_row) else {
-            let verdict = format!("no setting makes {name} match {like}");
-            let mut report = Report::new(title, verdict, Severity::Failure);
-            report.add_facts(self.hook.map(|hook| ("needs code", hook.into())));
-            if let Some(note) = Partitioner::find(like).and_then(hashed_input_note) {
-                let way_out =
-                    "Your code can get the partition for it from copartition's function partition";
-                report.add_facts([("note", format!("{note}. {way_out}"))]);
-            }
-            add_snippets(&mut report, &self.snippets);
-            report.add_facts(self.assumptions());
-            let other = resolve(like).ok().and_then(|resolved| resolved.client);
-            let other = other.map(|row| row.name);
-            let can_match = |other: &&str| {
-                find_matching_settings(other, &name)
-                    .is_ok_and(|set| set.possible || !set.snippets.is_empty())
-            };
-            if self.snippets.is_empty()
-                && let Some(other) = other.filter(can_match)
-            {
-                let what = format!("the other way round: {other} can match {name}");
-                report.add_next_step(what, format!("settings {other} --like {name}"));
-            }
-            return report;
-        };
-        let is_in_use = self.is_set_already || row.default && self.current_setting.is_none();
-        let later = format_since_version(self.since);
-        let (verdict, mood) = match self.since.filter(|_| !self.possible) {
-            Some(since) => {
-                let verdict = format!(
-                    "no setting makes {name} match {like}; update {client} to {since} or later, then \
-                     use this"
-                );
-                (verdict, Severity::Failure)
-            }
-            None if self.is_set_already => {
-                (format!("{name}{later} matches {like} already: no change is needed"), Severity::Ok)
-            }
-            None if is_in_use => (
-                format!("{name}{later} matches {like} by default: no setting is needed"),
-                Severity::Ok,
-            ),
-            None => (format!("this makes {name}{later} match {like}"), Severity::Ok),
-        };
-        let mut report = Report::new(title, verdict, mood);
-        match is_in_use && self.possible {
-            true if self.is_set_already => {}
-            true => report.add_facts([("the default is", written.into())]),
-            false => {
-                report.add_block(ReportBlock::Code(format_for_pasting(written)));
-                add_declarations(&mut report, written);
-            }
+        let title = format!("What makes {} match {}", self.client_name(), self.like);
+        match self.written.zip(self.client_row) {
+            Some((written, row)) => self.report_with_setting(title, written, row),
+            None => self.report_without_setting(title),
         }
-        report.add_facts(self.assumptions());
-        report.add_facts(partition_key_condition(row.partitioner, like));
-        let earlier = row.earlier_default().filter(|_| row.default && self.since.is_some());
-        if let Some(earlier) = earlier.filter(|_| self.possible) {
-            let command = format!("settings {} --like {like}", earlier.full_name());
-            report.add_next_step(format!("{client} {}", earlier.versions()), command);
-        }
-        let policies = [("empty key", &self.empty_key), ("null key", &self.null_key)];
-        let told = |matters| {
-            let policies = policies.into_iter().filter(move |(_, it)| it.matters() == matters);
-            policies.map(|(name, policy)| (name, policy.told(self)))
-        };
-        report.add_facts(told(true));
-        if !is_in_use {
-            let command =
-                format!("plan -n PARTITIONS --partitioner {name} --to-partitioner {like}");
-            report.add_next_step("old records do not move: what that means for a topic", command);
-        }
-        report.start_details();
-        report.add_facts(told(false));
-        report.add_facts(
-            [
-                self.partitioner.map(|set| ("partitioner", set.into())),
-                self.hook.map(|hook| ("in code", hook.into())),
-            ]
-            .into_iter()
-            .flatten(),
-        );
-        add_snippets(&mut report, &self.snippets);
-        report.add_facts(self.snippet_condition().map(|condition| ("only if", condition.into())));
-        report
     }
 
     fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {

@@ -1,126 +1,196 @@
-//! Explains why a producer puts all its records on one partition, and how to spread them.
+//! Explains why a producer puts many records on one partition, and how to spread them.
+//!
+//! A client that hashes null or empty keys sends all of them to one partition. Which partition that
+//! is depends on the client's hash, so it narrows down the client.
 
 use copartition::{CLIENTS, Client, NullKey, PartitionCount, Placement, Rule, Usage, client_rows};
 
-/// Why, and what to do.
-type WhyAndFix = [(&'static str, String); 2];
+/// What to do about empty keys, which most clients hash to one partition.
+pub(crate) const EMPTY_KEYS_HINT: &str = "look for an unset variable or field in the producer, and \
+    send a null key in its place: clients differ on an empty key";
 
-fn told(why: impl Into<String>, fix: impl Into<String>) -> WhyAndFix {
-    [("why", why.into()), ("fix", fix.into())]
+/// Two report facts, each a label and a text: the cause of the skew, and its fix.
+type SkewExplanation = [(&'static str, String); 2];
+
+fn explanation(cause: impl Into<String>, hint: impl Into<String>) -> SkewExplanation {
+    [("why", cause.into()), ("fix", hint.into())]
 }
 
-/// Names the clients that put all records without a key on this partition; `None` if no client
-/// does.
+/// A client configuration that hashes null keys, and the change that spreads them.
+struct NullKeySuspect {
+    configuration: String,
+    hint: String,
+}
+
+/// Names the clients that put all null keys on `partition`, or returns `None` if no client does.
+/// Only the client rows that `is_candidate` accepts are considered.
 pub(crate) fn explain_null_key_skew(
     partition: u32,
-    n: PartitionCount,
-    is_asked: impl Fn(&Client) -> bool,
-) -> Option<WhyAndFix> {
-    let does = |row: &&Client| {
-        let is_hashed = row.partitioner().is_some_and(|by| {
-            matches!(by.null_key(), NullKey::HashedAsEmpty | NullKey::HashedAs(_))
-                && by.place(None, n) == Placement::Partition(partition)
-        });
-        is_hashed && row.is_current() && row.usage <= Usage::Setting && is_asked(row)
-    };
-    let setting = CLIENTS.iter().filter(does).find_map(|row| {
-        let by = row.partitioner()?;
-        let spreads = |other: &&Client| {
-            other.is_current()
-                && other.partitioner().is_some_and(|other| {
-                    other.rule().map(|rule| rule.name()) == by.rule().map(|rule| rule.name())
-                        && matches!(other.null_key(), NullKey::Unassigned(_))
-                })
-        };
-        let other = client_rows(row.name).ok()?.find(spreads)?;
-        Some([
-            format!("{} with {}", row.name, row.written),
-            format!("{} ({})", other.written, other.name),
-        ])
-    });
-    // Sarama hashes an empty encoder, but sends a null key.
-    let is_sarama = |row: &Client| row.name == "sarama" && row.default && is_asked(row);
-    let hashed = Rule::named("fnv1a-abs").map(|rule| rule.partition(b"", n));
-    let is_encoder = hashed == Some(partition) && CLIENTS.iter().any(is_sarama);
-    let encoder = is_encoder
-        .then(|| ["Sarama with Key: ByteEncoder(nil)", "no Key at all (Sarama)"].map(String::from));
-    let (whose, fixes): (Vec<String>, Vec<String>) =
-        setting.into_iter().chain(encoder).map(|[whose, fix]| (whose, fix)).unzip();
-    let mut why =
-        format!("probably a producer that hashes null keys, such as {}", whose.join(", or "));
-    let mut defaults = defaults_on(None, partition, n);
-    defaults.retain(|row| is_asked(row));
-    if !defaults.is_empty() {
-        let defaults = listed(&defaults);
-        if whose.is_empty() {
-            let why = format!(
-                "by default, these clients put every null key on this partition: {defaults}"
-            );
-            return Some(told(
-                why,
-                "give the records a key, or use a partitioner that spreads null keys",
-            ));
+    partition_count: PartitionCount,
+    is_candidate: impl Fn(&Client) -> bool,
+) -> Option<SkewExplanation> {
+    let hashing_setting = CLIENTS
+        .iter()
+        .filter(|row| hashes_null_key_to(row, partition, partition_count) && is_candidate(row))
+        .find_map(suspect_with_alternative);
+    let suspects = hashing_setting.into_iter().chain(sarama_suspect(
+        partition,
+        partition_count,
+        &is_candidate,
+    ));
+    let (configurations, hints): (Vec<String>, Vec<String>) =
+        suspects.map(|suspect| (suspect.configuration, suspect.hint)).unzip();
+
+    let null_key = None;
+    let mut defaults = defaults_placing(null_key, partition, partition_count);
+    defaults.retain(|row| is_candidate(row));
+
+    if configurations.is_empty() {
+        if defaults.is_empty() {
+            return None;
         }
-        why += &format!("; by default also {defaults}");
+        let clients = format_client_names(&defaults);
+        return Some(explanation(
+            format!("by default, these clients put every null key on this partition: {clients}"),
+            "give the records a key, or use a partitioner that spreads null keys",
+        ));
     }
-    (!whose.is_empty()).then(|| told(why, fixes.join(", or ")))
+
+    let mut cause = format!(
+        "probably a producer that hashes null keys, such as {}",
+        configurations.join(", or ")
+    );
+    if !defaults.is_empty() {
+        cause += &format!("; by default also {}", format_client_names(&defaults));
+    }
+    Some(explanation(cause, hints.join(", or ")))
 }
 
-/// Names the clients that put all records with an empty key on this partition.
-pub(crate) fn explain_empty_key_skew(partition: u32, n: PartitionCount) -> WhyAndFix {
-    let defaults = defaults_on(Some(b""), partition, n);
-    // librdkafka hashes an empty key only with a setting, and is inside many clients.
-    let does = |row: &&Client| row.name == "librdkafka" && puts(row, Some(b""), partition, n);
-    let setting = CLIENTS.iter().find(does).map(|row| format!("{} with {}", row.name, row.written));
-    let whose = (!defaults.is_empty()).then(|| listed(&defaults));
-    let whose: Vec<String> = whose.into_iter().chain(setting).collect();
-    let why = match whose.is_empty() {
-        true => "an empty key is a key: most clients hash it".into(),
-        false => format!(
-            "an empty key is a key. These put it on this partition: {}",
-            whose.join("; also ")
-        ),
+/// Returns whether a row is a default or setting of a current client that hashes a null key to
+/// `partition`.
+fn hashes_null_key_to(row: &Client, partition: u32, partition_count: PartitionCount) -> bool {
+    let is_hashed = row.partitioner().is_some_and(|partitioner| {
+        matches!(partitioner.null_key(), NullKey::HashedAsEmpty | NullKey::HashedAs(_))
+            && partitioner.place(None, partition_count) == Placement::Partition(partition)
+    });
+    is_hashed && row.is_current() && row.usage <= Usage::Setting
+}
+
+/// Pairs a row that hashes null keys with a setting of the same client that spreads them, and has
+/// the same rule so that no other key moves. Returns `None` if the client has no such setting.
+fn suspect_with_alternative(row: &Client) -> Option<NullKeySuspect> {
+    let rule_name = row.partitioner()?.rule().map(Rule::name);
+    let spreads_null_keys = |other: &&Client| {
+        other.is_current()
+            && other.partitioner().is_some_and(|partitioner| {
+                partitioner.rule().map(Rule::name) == rule_name
+                    && matches!(partitioner.null_key(), NullKey::Unassigned(_))
+            })
     };
-    told(why, EMPTY_KEYS_HINT)
+    let alternative = client_rows(row.name).ok()?.find(spreads_null_keys)?;
+    Some(NullKeySuspect {
+        configuration: format!("{} with {}", row.name, row.written),
+        hint: format!("{} ({})", alternative.written, alternative.name),
+    })
 }
 
-/// The current clients that put a key on this partition by default.
-fn defaults_on(key: Option<&[u8]>, partition: u32, n: PartitionCount) -> Vec<&'static Client> {
-    CLIENTS.iter().filter(|row| row.default && puts(row, key, partition, n)).collect()
+/// Returns Sarama as a suspect if it hashes empty bytes to `partition`. Given a key encoder that
+/// holds nil, Sarama hashes empty bytes but sends a null key.
+fn sarama_suspect(
+    partition: u32,
+    partition_count: PartitionCount,
+    is_candidate: impl Fn(&Client) -> bool,
+) -> Option<NullKeySuspect> {
+    let empty_key_partition = Rule::named("fnv1a-abs")?.partition(b"", partition_count);
+    let is_suspect = empty_key_partition == partition
+        && CLIENTS.iter().any(|row| row.name == "sarama" && row.default && is_candidate(row));
+    is_suspect.then(|| NullKeySuspect {
+        configuration: "Sarama with Key: ByteEncoder(nil)".into(),
+        hint: "no Key at all (Sarama)".into(),
+    })
 }
 
-fn puts(row: &Client, key: Option<&[u8]>, partition: u32, n: PartitionCount) -> bool {
-    let placed = row.partitioner().filter(|_| row.is_current()).map(|by| by.place(key, n));
-    placed == Some(Placement::Partition(partition))
+/// Names the clients that put all empty keys on `partition`.
+pub(crate) fn explain_empty_key_skew(
+    partition: u32,
+    partition_count: PartitionCount,
+) -> SkewExplanation {
+    let empty_key = Some(b"".as_slice());
+    let mut suspects = Vec::new();
+    let defaults = defaults_placing(empty_key, partition, partition_count);
+    if !defaults.is_empty() {
+        suspects.push(format_client_names(&defaults));
+    }
+    // librdkafka hashes an empty key only with a setting. It is named anyway, because many clients
+    // are built on it.
+    let librdkafka_setting = CLIENTS.iter().find(|row| {
+        row.name == "librdkafka" && places_key_on(row, empty_key, partition, partition_count)
+    });
+    if let Some(row) = librdkafka_setting {
+        suspects.push(format!("{} with {}", row.name, row.written));
+    }
+
+    let cause = if suspects.is_empty() {
+        "an empty key is a key: most clients hash it".into()
+    } else {
+        format!(
+            "an empty key is a key. These put it on this partition: {}",
+            suspects.join("; also ")
+        )
+    };
+    explanation(cause, EMPTY_KEYS_HINT)
 }
 
-/// The first of some clients, and how many there are besides.
-fn listed(rows: &[&Client]) -> String {
-    const FEW: usize = 6;
-    let few = rows.iter().take(FEW).map(|row| row.name).collect::<Vec<_>>().join(", ");
-    match rows.len().saturating_sub(FEW) {
-        0 => few,
-        more => format!("{few} and {more} more"),
+/// Returns the current clients that put `key` on `partition` by default.
+fn defaults_placing(
+    key: Option<&[u8]>,
+    partition: u32,
+    partition_count: PartitionCount,
+) -> Vec<&'static Client> {
+    CLIENTS
+        .iter()
+        .filter(|row| row.default && places_key_on(row, key, partition, partition_count))
+        .collect()
+}
+
+/// Returns whether a row is of a current client version, and always puts `key` on `partition`.
+fn places_key_on(
+    row: &Client,
+    key: Option<&[u8]>,
+    partition: u32,
+    partition_count: PartitionCount,
+) -> bool {
+    row.is_current()
+        && row.partitioner().is_some_and(|partitioner| {
+            partitioner.place(key, partition_count) == Placement::Partition(partition)
+        })
+}
+
+/// Lists the names of the first few clients, followed by the number of omitted ones.
+fn format_client_names(rows: &[&Client]) -> String {
+    const MAX_NAMES: usize = 6;
+    let names = rows.iter().take(MAX_NAMES).map(|row| row.name).collect::<Vec<_>>().join(", ");
+    match rows.len().saturating_sub(MAX_NAMES) {
+        0 => names,
+        omitted => format!("{names} and {omitted} more"),
     }
 }
 
-/// Explains why records with different keys are all on this partition.
-pub(crate) fn explain_constant_partition(partition: u32) -> WhyAndFix {
-    const FIX: &str = "send records without a partition, and give the key to the partitioner \
-         (kafka-node reads only the key of the payload, not that of a message); most keys then go to \
-         another partition than before";
-    let why = format!(
+/// Explains why records with different keys are all on `partition`. For partition 0, the topic may
+/// also have had only one partition at the time.
+pub(crate) fn explain_constant_partition(partition: u32) -> SkewExplanation {
+    const HINT: &str = "send records without a partition, and give the key to the partitioner \
+        (kafka-node reads only the key of the payload, not that of a message); most keys then go \
+        to another partition than before";
+    let cause = format!(
         "the producer always chooses partition {partition}, or its partitioner never gets the key"
     );
-    match partition {
-        0 => told(
-            format!("the topic had 1 partition when these records were sent, {why}"),
-            format!("restart producers that still send there; if that does not help, {FIX}"),
-        ),
-        _ => told(why, FIX),
+    if partition == 0 {
+        explanation(
+            format!("the topic had 1 partition when these records were sent, {cause}"),
+            format!("restart producers that still send there; if that does not help, {HINT}"),
+        )
+    } else {
+        explanation(cause, HINT)
     }
 }
-
-/// What to do about empty keys, which most clients hash to one partition.
-pub(crate) const EMPTY_KEYS_HINT: &str = "look for an unset variable or field in the producer, and send a null key in its place: clients \
-     differ on an empty key";

@@ -1,10 +1,11 @@
-//! Shows code that users paste into their producers.
+//! Adds code to a report that users can paste into their producers.
 
 use copartition::{ModuleSystem, Snippet, setting_declarations};
 
 use crate::report::{Report, ReportBlock};
 
-/// Adds the code of a drop-in to a report, with its imports and its place in the user's file.
+/// Adds the code that installs copartition's drop-in partitioner in a client, with its imports and
+/// where it goes in the user's file.
 pub(crate) fn add_snippets(report: &mut Report, snippets: &[Snippet]) {
     for snippet in snippets {
         report.add_paragraph(match snippet.module_system {
