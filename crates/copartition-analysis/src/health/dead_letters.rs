@@ -1,64 +1,93 @@
-//! Judges a dead-letter topic, whose partitions are those of its sources and of no partitioner.
+//! Recognizes dead-letter topics, so that they are not reported as faulty.
+//!
+//! A dead-letter producer often writes a failed record to the partition number that the record had
+//! in its source topic. The sources may have different partitioners and partition counts, so a
+//! correct dead-letter topic can look like a mixture of conflicting producers.
 
 use crate::inference::{Inference, Part, Verdict};
 use crate::observed::{DeadLetterEvidence, KeyOccurrence, ObservedTopic};
 
-/// A topic whose records keep the partition that they had in their source.
+/// A dead-letter topic whose records keep the partition that they had in their source topic.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct DeadLetterTopic {
-    /// Whether the records' headers say so; otherwise the topic's name does.
-    is_certain: bool,
-    /// The records that somebody else wrote.
-    pub(super) foreign: u64,
-    records: u64,
+    /// Whether headers name each record's source partition. If not, the topic's name is the only
+    /// evidence.
+    has_source_headers: bool,
+    /// The number of records that are neither on their source partition nor where Java's
+    /// partitioner puts them, and so came from another producer.
+    pub(super) foreign_records: u64,
+    total_records: u64,
 }
 
 impl DeadLetterTopic {
-    /// Returns `None` for other topics, and where one partitioner explains all records anyway.
+    /// Decides whether dead-letter forwarding explains the topic's partitions. Returns `None` for
+    /// other topics, and if a single partitioner explains all records anyway.
+    ///
+    /// Source partition headers are sufficient evidence. A name such as `orders.DLT` counts only if
+    /// known partitioners explain every record and no key is split: a topic of that name with some
+    /// keys placed by murmur2 and others by crc32 is accepted, unless a key is on two partitions.
     pub(super) fn find(observed: &ObservedTopic, inference: &Inference) -> Option<Self> {
-        let records = observed.record_count();
-        match (observed.metadata().dead_letter_evidence()?, inference.verdict) {
-            (_, Verdict::One | Verdict::Several | Verdict::NoKeys) => None,
-            (DeadLetterEvidence::Headers { foreign_records: foreign }, _) => {
-                Some(Self { is_certain: true, foreign, records })
+        let total_records = observed.record_count();
+        let evidence = observed.metadata().dead_letter_evidence()?;
+        if matches!(inference.verdict, Verdict::One | Verdict::Several | Verdict::NoKeys) {
+            return None;
+        }
+
+        match evidence {
+            DeadLetterEvidence::Headers { foreign_records } => {
+                Some(Self { has_source_headers: true, foreign_records, total_records })
             }
-            (DeadLetterEvidence::Name, _) => DeadLetterSources::find(observed, inference)
-                .filter(|_| inference.unexplained_share == 0.0 && inference.split_key_count == 0)
-                .map(|_| Self { is_certain: false, foreign: 0, records }),
+            DeadLetterEvidence::Name => {
+                let is_explained = DeadLetterSources::find(observed, inference).is_some()
+                    && inference.unexplained_share == 0.0
+                    && inference.split_key_count == 0;
+                is_explained.then_some(Self {
+                    has_source_headers: false,
+                    foreign_records: 0,
+                    total_records,
+                })
+            }
         }
     }
 
+    /// Describes the topic, for a report's headline.
     pub(crate) fn describe(self) -> String {
-        let Self { foreign, records, .. } = self;
-        match foreign {
-            0 => "a dead-letter topic: its records keep the partitions of their sources".into(),
-            _ => format!(
-                "a dead-letter topic, but {foreign} of {records} records are neither on their source's \
-                 partition nor on Java's"
-            ),
+        let Self { foreign_records, total_records, .. } = self;
+        if foreign_records == 0 {
+            return "a dead-letter topic: its records keep the partitions of their sources".into();
         }
+        format!(
+            "a dead-letter topic, but {foreign_records} of {total_records} records are neither on \
+             their source's partition nor on Java's"
+        )
     }
 
+    /// Returns the label and text that tell the user how the topic was checked.
     pub(crate) fn to_fact(self) -> (&'static str, String) {
-        let text = match self.is_certain {
-            true => "the partition of each record against its header",
-            false => {
-                "by the topic's name, since no header names the source's partition: known partitioners \
-                 explain all records, and no key is split"
-            }
+        let text = if self.has_source_headers {
+            "the partition of each record against its header"
+        } else {
+            "by the topic's name, since no header names the source's partition: known partitioners \
+             explain all records, and no key is split"
         };
         ("checked", text.into())
     }
 }
 
-/// The producers of the sources of a dead-letter topic whose records have no headers. No more can be asked
-/// of such a record than that one of them explains it: a source may have any partitioner and any count.
+/// The inferred source topics of a dead-letter topic without source partition headers, as one
+/// mixture component each.
+///
+/// A source may have any partitioner and any partition count, so the most that can be required of a
+/// record is that one of the components explains it.
 #[derive(Clone, Debug)]
 pub(crate) struct DeadLetterSources(Vec<Part>);
 
 impl DeadLetterSources {
-    /// Returns `None` for other topics. One partitioner with the topic's own count is no sign of a source:
-    /// it may as well be a wrong producer.
+    /// Returns the sources of a topic that is named like a dead-letter topic, and whose keys fit
+    /// several rules or another partition count.
+    ///
+    /// Returns `None` if one partitioner explains the keys with the topic's own count. That is no
+    /// sign of forwarding: it may just as well be a producer with the wrong partitioner.
     pub(crate) fn find(observed: &ObservedTopic, inference: &Inference) -> Option<Self> {
         let is_by_name =
             observed.metadata().dead_letter_evidence() == Some(DeadLetterEvidence::Name);
@@ -66,9 +95,9 @@ impl DeadLetterSources {
         (is_by_name && has_sources).then(|| Self(inference.components.clone()))
     }
 
-    /// Whether a record of the topic keeps the partition that it had in one of the sources.
+    /// Returns whether one of the sources puts `key` on `partition`, and the key is not split.
     pub(crate) fn explains(&self, observed: &ObservedTopic, key: &[u8], partition: u32) -> bool {
-        self.0.iter().any(|part| part.explains(key, partition))
+        self.0.iter().any(|source| source.explains(key, partition))
             && !KeyOccurrence::spans_partitions(observed.occurrences(key))
     }
 }

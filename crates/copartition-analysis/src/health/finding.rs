@@ -1,4 +1,8 @@
-//! A finding, with the times of its cause.
+//! [`TopicFinding`]: one conclusion about a topic's health, with the times at which its cause was
+//! active.
+//!
+//! The times come from an [`Activity`], which summarizes when a group of records was written, such
+//! as those of one producer.
 
 use serde::Serialize;
 
@@ -9,28 +13,31 @@ use crate::observed::{Activity, ObservationWindow};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TopicFinding {
-    /// What it is.
+    /// What was found.
     pub kind: FindingKind,
-    /// Whether it is a fault.
+    /// Whether the finding is a fault, a notice or neither.
     pub state: ScanState,
-    /// How many of the keys that were read it has split, or will move.
+    /// How many of the keys that were read are affected, for example by being split or about to
+    /// move.
     pub keys: usize,
-    /// When it began, in milliseconds since 1970; null if the first records already show it, or if that
-    /// is not known.
+    /// When the finding began, in milliseconds since 1970; null if the first records already show
+    /// it, or if that is not known.
     pub since: Option<i64>,
-    /// When its cause ended, in milliseconds since 1970; null unless `ongoing` is false. Old records stay
-    /// where they are.
+    /// When its cause ended, in milliseconds since 1970; null unless `ongoing` is false. Old
+    /// records stay where they are.
     pub until: Option<i64>,
-    /// Whether its cause still goes on. It is false only after a silence far longer than the cause's
-    /// longest pause, and null if the records cannot tell.
+    /// Whether the cause is still active. It is false only after a silence far longer than the
+    /// cause's longest pause, and null if the records cannot tell.
     pub ongoing: Option<bool>,
     /// When its cause was last seen, in milliseconds since 1970; null if that is not known.
     pub last_seen: Option<i64>,
-    /// An upper bound for the cause's longest pause before that, in milliseconds; null if it is not known.
+    /// An upper bound for the cause's longest pause so far, in milliseconds; null if it is not
+    /// known.
     pub longest_pause: Option<i64>,
 }
 
 impl TopicFinding {
+    /// Creates a finding without times, which affects `keys` keys.
     pub(super) const fn new(kind: FindingKind, keys: usize) -> Self {
         let state = kind.to_scan_finding().state();
         Self {
@@ -45,21 +52,24 @@ impl TopicFinding {
         }
     }
 
-    /// Adds the times of the records that cause it. The records that they conflict with are `others`, or
-    /// else all records of the topic.
-    pub(super) fn caused_by(
+    /// Fills in the times from the activity of the records that cause the finding. `rivals` are the
+    /// records that they conflict with, and default to all records of the topic. The finding is
+    /// returned unchanged if `cause` or `window` is `None`, as for records without timestamps.
+    pub(super) fn with_cause_times(
         self,
         cause: Option<Activity>,
-        others: Option<Activity>,
-        topic: Option<ObservationWindow>,
+        rivals: Option<Activity>,
+        window: Option<ObservationWindow>,
     ) -> Self {
-        let Some((cause, topic)) = cause.zip(topic) else { return self };
-        let others = others.map_or(topic.period, |others| others.period);
-        let later = if others.first > cause.period.first { others } else { cause.period };
-        let ongoing = cause.is_ongoing(others.first, topic);
+        let Some((cause, window)) = cause.zip(window) else { return self };
+        let rivals = rivals.map_or(window.period, |rivals| rivals.period);
+        // The conflict begins when the second of its two sides starts to write.
+        let later = if rivals.first > cause.period.first { rivals } else { cause.period };
+        let ongoing = cause.is_ongoing(rivals.first, window);
         Self {
-            since: later.late_start_within(topic.period),
-            // After a handover, the conflict lasts until the first record of the new producer.
+            since: later.late_start_within(window.period),
+            // If one producer stopped before the other began, the conflict ends with the first
+            // record of the new producer, so that it never ends before it begins.
             until: (ongoing == Some(false)).then_some(cause.period.last.max(later.first)),
             ongoing,
             last_seen: Some(cause.period.last),
@@ -68,35 +78,49 @@ impl TopicFinding {
         }
     }
 
-    /// Adds the times of a conflict between writers. It lasts while any of them writes beside the newest.
-    pub(super) fn between(
+    /// Fills in the times of a conflict between producers. The producer that wrote last is taken as
+    /// the reference, and the conflict lasts while any other producer is still active.
+    pub(super) fn with_conflict_times(
         self,
-        writers: impl Iterator<Item = Activity>,
-        topic: Option<ObservationWindow>,
+        producers: impl Iterator<Item = Activity>,
+        window: Option<ObservationWindow>,
     ) -> Self {
-        let mut writers: Vec<Activity> = writers.collect();
-        writers.sort_by_key(|writer| writer.period.last);
-        let newest = writers.pop();
-        self.with_times_of(writers.into_iter().map(|it| self.caused_by(Some(it), newest, topic)))
+        let mut producers: Vec<Activity> = producers.collect();
+        producers.sort_by_key(|producer| producer.period.last);
+        let newest = producers.pop();
+        let conflicts = producers
+            .into_iter()
+            .map(|producer| self.with_cause_times(Some(producer), newest, window));
+        self.with_combined_times(conflicts)
     }
 
-    /// Adds the times of several causes: the start of the first one, and the rest from the most active.
-    pub(super) fn with_times_of(self, causes: impl Iterator<Item = Self> + Clone) -> Self {
+    /// Fills in the times from several causes: `since` from the earliest, and all other times from
+    /// the most active. Without causes, the finding is returned unchanged.
+    pub(super) fn with_combined_times(self, causes: impl Iterator<Item = Self> + Clone) -> Self {
+        // `None` is the minimum, which is right: that cause may be older than all records.
         let since = causes.clone().map(|cause| cause.since).min().flatten();
-        let activity = |it: &Self| (it.ongoing == Some(true), it.ongoing.is_none(), it.last_seen);
+        // An ongoing cause beats an undecided one, which beats one that has ended. Among equals,
+        // the one seen last wins.
+        let most_active = causes.max_by_key(|cause| {
+            (cause.ongoing == Some(true), cause.ongoing.is_none(), cause.last_seen)
+        });
+
+        let Some(most_active) = most_active else { return self };
         let Self { kind, state, keys, .. } = self;
-        causes.max_by_key(activity).map_or(self, |cause| Self { kind, state, keys, since, ..cause })
+        Self { kind, state, keys, since, ..most_active }
     }
 
     pub(crate) fn is_fault(&self) -> bool {
         self.state == ScanState::Fault
     }
 
-    /// Orders the findings of one topic: faults first, a cause before the split keys that follow from it,
-    /// and what goes on before what has ended.
-    pub(super) fn urgency(&self) -> impl Ord + use<> {
+    /// Returns a sort key that is lowest for the most urgent finding: faults before notices, a
+    /// cause before the split keys that result from it, and an active fault before one that has
+    /// ended. The order of [`FindingKind`] breaks ties.
+    pub(super) fn urgency_rank(&self) -> impl Ord + use<> {
         let is_fault = self.is_fault();
         let is_effect = matches!(self.kind, FindingKind::SplitKeys | FindingKind::SplitWindows);
-        (!is_fault, is_effect, is_fault && self.ongoing == Some(false), self.kind)
+        let is_ended_fault = is_fault && self.ongoing == Some(false);
+        (!is_fault, is_effect, is_ended_fault, self.kind)
     }
 }

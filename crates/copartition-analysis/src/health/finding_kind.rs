@@ -1,23 +1,24 @@
-//! The table from a finding to what each command says. `docs/health.md` is made from it.
+//! The table of all kinds of findings. For each kind, it gives the category that `scan` shows and
+//! the status that each checking command ends with. `docs/health.md` is generated from it.
 //!
-//! To detect a new problem, add a row here, and the code that finds it to `health`. A fault that
-//! steps can repair also needs a row in `advice/remedies.rs`.
+//! To detect a new problem, add a row here, and add the code that finds it to the `health` module.
+//! A fault that can be repaired also needs an entry in `advice/remedies.rs`.
 
 use serde::Serialize;
 
 use super::ScanFinding;
-use crate::status::Status;
+use crate::status::Status::{self, Failed, Passed, Unknown};
 
-/// A command that checks one topic, or two.
+/// A CLI command that ends with a pass or a failure, based on findings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CheckCommand {
-    /// Does one known partitioner explain every key?
+    /// `identify`, which checks that one known partitioner explains every key.
     Identify,
-    /// Is each key on one partition?
+    /// `split-keys`, which checks that each key is on one partition.
     SplitKeys,
-    /// Is each record where the expected partitioner puts it?
+    /// `verify`, which checks that each record is where the expected partitioner puts it.
     Verify,
-    /// Are two topics co-partitioned?
+    /// `compare`, which checks that two topics are co-partitioned.
     Compare,
 }
 
@@ -31,8 +32,9 @@ impl Status {
     }
 }
 
+/// Defines [`FindingKind`] and its lookup function from the table below.
 macro_rules! findings {
-    ($(#[doc = $meaning:literal] $kind:ident => $in_scan:ident, $exits:expr;)*) => {
+    ($(#[doc = $meaning:literal] $kind:ident => $scan_finding:ident, $statuses:expr;)*) => {
         /// What can be found in a topic, the worst first.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
         #[serde(rename_all = "snake_case")]
@@ -46,106 +48,103 @@ macro_rules! findings {
             /// Every kind, with its meaning.
             pub const ALL: &[(Self, &str)] = &[$((Self::$kind, $meaning)),*];
 
-            const fn row(self) -> (ScanFinding, [u8; 4]) {
+            const fn table_row(self) -> (ScanFinding, [Status; 4]) {
                 match self {
-                    $(Self::$kind => (ScanFinding::$in_scan, $exits),)*
+                    $(Self::$kind => (ScanFinding::$scan_finding, $statuses),)*
                 }
             }
         }
     };
 }
 
-// The numbers are the exit statuses of identify, split-keys, verify and compare.
+// Each row is `Kind => ScanFinding, [identify, split-keys, verify, compare];`. A row's doc comment
+// must be a single line, because it is also the kind's description in `ALL` and in the docs.
 findings! {
     /// Binary keys have replacement characters, because a producer or the dump decoded them as UTF-8.
-    DamagedKeys => DamagedKeys, [1, 1, 0, 3];
+    DamagedKeys => DamagedKeys, [Failed, Failed, Passed, Unknown];
     /// One entity is under two keys.
-    TwoKeyForms => TwoKeyForms, [1, 1, 0, 0];
+    TwoKeyForms => TwoKeyForms, [Failed, Failed, Passed, Passed];
     /// Producers with different partitioners write the same keys.
-    TwoPartitioners => TwoPartitioners, [1, 0, 0, 0];
+    TwoPartitioners => TwoPartitioners, [Failed, Passed, Passed, Passed];
     /// Some records are not where the partitioner of the others puts them.
-    MisplacedRecords => MisplacedRecords, [1, 0, 0, 0];
+    MisplacedRecords => MisplacedRecords, [Failed, Passed, Passed, Passed];
     /// A producer uses an old partition count, long after others use the new one.
-    StalePartitionCount => StalePartitionCount, [1, 0, 0, 0];
+    StalePartitionCount => StalePartitionCount, [Failed, Passed, Passed, Passed];
     /// Partitions were added, and keys have moved or will move.
-    Grown => Grown, [1, 0, 0, 0];
+    Grown => Grown, [Failed, Passed, Passed, Passed];
     /// Keys are on more than one partition.
-    SplitKeys => SplitKeys, [1, 1, 0, 0];
+    SplitKeys => SplitKeys, [Failed, Failed, Passed, Passed];
     /// The windows of a key are on more than one partition.
-    SplitWindows => SplitKeys, [1, 1, 0, 0];
+    SplitWindows => SplitKeys, [Failed, Failed, Passed, Passed];
     /// The newest records were not read.
-    NewestUnread => Unread, [0, 0, 0, 0];
+    NewestUnread => Unread, [Passed, Passed, Passed, Passed];
     /// Two partitioners, or two partition counts, are used for keys that never meet, such as unique ids.
-    SeparatePartitioners => SeparatePartitioners, [1, 0, 0, 0];
+    SeparatePartitioners => SeparatePartitioners, [Failed, Passed, Passed, Passed];
     /// A producer uses an old partition count, and no key has two records.
-    StaleWithUniqueKeys => SeparatePartitioners, [0, 0, 0, 0];
+    StaleWithUniqueKeys => SeparatePartitioners, [Passed, Passed, Passed, Passed];
     /// Some keys are not where the partitioner of the others puts them, but each stays on its partition.
-    PinnedKeys => PinnedKeys, [1, 0, 0, 0];
+    PinnedKeys => PinnedKeys, [Failed, Passed, Passed, Passed];
     /// A few keys are on every partition about equally, as a heartbeat is.
-    HeartbeatKeys => HeartbeatKeys, [1, 1, 0, 0];
+    HeartbeatKeys => HeartbeatKeys, [Failed, Failed, Passed, Passed];
     /// All keys gained a prefix at some time.
-    KeysGainedPrefix => KeysGainedPrefix, [0, 0, 0, 0];
+    KeysGainedPrefix => KeysGainedPrefix, [Passed, Passed, Passed, Passed];
     /// The records had keys until some time, and have none since.
-    KeysStopped => KeysStopped, [0, 0, 0, 0];
+    KeysStopped => KeysStopped, [Passed, Passed, Passed, Passed];
     /// Keys differ only in letter case, leading zeros or their schema, which may be meant.
-    SimilarKeys => SimilarKeys, [0, 0, 0, 0];
+    SimilarKeys => SimilarKeys, [Passed, Passed, Passed, Passed];
     /// All keys fit a smaller partition count: the topic is a mirror, or it grew after its last record.
-    GrownAndIdle => UnusedPartitions, [0, 0, 0, 0];
+    GrownAndIdle => UnusedPartitions, [Passed, Passed, Passed, Passed];
     /// Partitions were added, and no key is split, but keys may repeat.
-    GrownWithoutSplit => GrownWithoutSplit, [1, 0, 0, 0];
+    GrownWithoutSplit => GrownWithoutSplit, [Failed, Passed, Passed, Passed];
     /// Partitions were added, and no key has two records.
-    GrownWithUniqueKeys => GrownWithoutSplit, [0, 0, 0, 0];
+    GrownWithUniqueKeys => GrownWithoutSplit, [Passed, Passed, Passed, Passed];
     /// At least 100 records, and 90% of those with a key, have the same key. The other keys are too few.
-    DominantKey => DominantKey, [0, 0, 0, 0];
+    DominantKey => DominantKey, [Passed, Passed, Passed, Passed];
     /// All keys are on one partition.
-    Constant => Skew, [1, 0, 0, 0];
+    Constant => Skew, [Failed, Passed, Passed, Passed];
     /// All null keys, all empty keys, or all records of a tool are on one partition.
-    Skew => Skew, [0, 0, 0, 0];
+    Skew => Skew, [Passed, Passed, Passed, Passed];
     /// No known partitioner placed the keys, and too few of them repeat.
-    UnknownPartitioner => UnknownPartitioner, [1, 0, 0, 0];
+    UnknownPartitioner => UnknownPartitioner, [Failed, Passed, Passed, Passed];
     /// The records look like those of a tool that does not hash the key, and too few keys repeat.
-    KeyNotHashed => UnknownPartitioner, [3, 0, 0, 0];
+    KeyNotHashed => UnknownPartitioner, [Unknown, Passed, Passed, Passed];
     /// There are too few keys to name the partitioner.
-    TooFewKeys => TooFewKeys, [3, 0, 0, 0];
+    TooFewKeys => TooFewKeys, [Unknown, Passed, Passed, Passed];
     /// No record has a key.
-    NoKeys => NoKeys, [3, 3, 0, 0];
+    NoKeys => NoKeys, [Unknown, Unknown, Passed, Passed];
     /// There are no records.
-    Empty => Empty, [3, 3, 0, 0];
+    Empty => Empty, [Unknown, Unknown, Passed, Passed];
     /// Each key has one partition, by the producer's own code.
-    OwnPartitioner => Consistent, [1, 0, 0, 0];
+    OwnPartitioner => Consistent, [Failed, Passed, Passed, Passed];
     /// Each key has one partition, and more than one partitioner can have chosen it.
-    SeveralFit => Consistent, [3, 0, 0, 0];
+    SeveralFit => Consistent, [Unknown, Passed, Passed, Passed];
     /// The empty key is on more than one partition, as some clients spread it.
-    SplitEmptyKey => Consistent, [0, 1, 0, 0];
+    SplitEmptyKey => Consistent, [Passed, Failed, Passed, Passed];
     /// Dead letters keep the partitions of their sources.
-    DeadLetters => Consistent, [0, 0, 0, 0];
+    DeadLetters => Consistent, [Passed, Passed, Passed, Passed];
     /// More records than allowed are not where the expected partitioner puts them.
-    WrongPartition => Consistent, [0, 0, 1, 0];
+    WrongPartition => Consistent, [Passed, Passed, Failed, Passed];
     /// Two topics differ in their partition count, their partitioner or their keys' bytes.
-    NotCopartitioned => Consistent, [0, 0, 0, 1];
+    NotCopartitioned => Consistent, [Passed, Passed, Passed, Failed];
     /// The command could check too few of the keys.
-    NotChecked => Consistent, [0, 3, 3, 3];
+    NotChecked => Consistent, [Passed, Unknown, Unknown, Unknown];
 }
 
 impl FindingKind {
-    /// Returns what `scan` calls a topic whose worst finding this is.
+    /// Returns the category that `scan` shows for a topic whose worst finding has this kind.
     pub const fn to_scan_finding(self) -> ScanFinding {
-        self.row().0
+        let (scan_finding, _) = self.table_row();
+        scan_finding
     }
 
-    /// Returns how a command ends if this is its only finding.
+    /// Returns the status of `command` if this is its only finding.
     pub const fn status(self, command: CheckCommand) -> Status {
-        let [identify, split_keys, verify, compare] = self.row().1;
-        let exit = match command {
+        let (_, [identify, split_keys, verify, compare]) = self.table_row();
+        match command {
             CheckCommand::Identify => identify,
             CheckCommand::SplitKeys => split_keys,
             CheckCommand::Verify => verify,
             CheckCommand::Compare => compare,
-        };
-        match exit {
-            0 => Status::Passed,
-            1 => Status::Failed,
-            _ => Status::Unknown,
         }
     }
 }

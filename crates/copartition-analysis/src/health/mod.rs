@@ -1,13 +1,14 @@
-//! Decides what is wrong with a topic. This is the only place that judges.
+//! Decides what is wrong with a topic. All commands take their findings from here.
 //!
-//! A consumer expects all records of an entity on one partition and under one key. A **finding** says how
-//! a topic departs from that, how many keys are affected, and when the cause was seen. It is a **fault** if
-//! an entity is in two places, or will be with its next record. It is a **notice** if the topic only looks
-//! unusual, which its owners may intend.
+//! A consumer expects all records of an entity on one partition and under one key. A **finding**
+//! says how a topic departs from that, how many keys are affected, and when the cause was seen. It
+//! is a **fault** if an entity is in two places, or will be with its next record. It is a
+//! **notice** if the topic only looks unusual, which its owners may intend.
 //!
 //! [`Health::from_keys`] finds what the keys show by themselves, such as a key on two partitions.
-//! [`Health::with_causes`] adds what follows from who wrote them, in `producers`, `key_doubt` and `dead_letters`.
-//! `finding_kind` says what each finding means for a command's exit status. What to do is left to `advice`.
+//! [`Health::with_causes`] adds what follows from the inference of which rules placed the records.
+//! The `finding_kind` module maps each finding to the commands' exit statuses, and the crate's
+//! `advice` module says what to do about it.
 
 mod dead_letters;
 mod dominant_key;
@@ -16,6 +17,8 @@ mod finding_kind;
 mod key_doubt;
 mod producers;
 mod scan_finding;
+
+use std::cmp::Ordering;
 
 pub(crate) use self::dead_letters::{DeadLetterSources, DeadLetterTopic};
 use self::dominant_key::DominantKey;
@@ -32,101 +35,127 @@ use crate::observed::{
 };
 use crate::status::Status;
 
-/// If so many keys have several records and each of them is on one partition, then the key decides the
-/// partition. With 2 partitions, a producer that ignores keys does that once in a million topics.
-const ENOUGH_REPEATED_KEYS: usize = 20;
+/// How many keys must have several records, all on one partition, before we conclude that an
+/// unknown partitioner depends only on the key. With 2 partitions, a producer that ignores keys
+/// passes this test once in a million topics (2²⁰). Below it, such a topic stays undecided.
+const MIN_REPEATED_KEYS: usize = 20;
 
-/// A client may send fewer records without a key in one batch to one partition.
+/// The fewest records that count as skew when they are all on one partition or have one key. A
+/// client may send fewer keyless records than this to one partition in a single batch.
 pub(crate) const MIN_RECORDS_FOR_SKEW: u64 = 100;
 
-/// All that was found in one topic.
+/// The findings about one topic, and the evidence that reports and advice need.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Health {
+    /// The findings, the most urgent first. Each kind occurs at most once.
     findings: Vec<TopicFinding>,
-    /// What the forms of the keys show.
+    /// What the serialization of the keys shows, such as one id in two forms.
     pub(crate) key_forms: KeyFormFindings,
-    /// Whether the records keep the partitions of their sources, and no one partitioner explains them.
+    /// Present if the records keep their source partitions, and no single partitioner explains
+    /// them.
     pub(crate) dead_letter_topic: Option<DeadLetterTopic>,
-    /// Whether its headers or its name show dead letters, whoever explains their partitions.
+    /// Whether the topic's headers or name mark it as a dead-letter topic, whatever explains its
+    /// partitions.
     pub(crate) has_dead_letters: bool,
+    /// Present if the input may show other key bytes than the producers sent.
     pub(crate) key_doubt: Option<KeyBytesDoubt>,
     pub(crate) dominant_key: Option<DominantKey>,
+    /// Whether the topic is compacted; `None` if that is not known.
     pub(crate) is_compacted: Option<bool>,
-    /// The partition that many records without a key are all on, beside others that have a key.
+    /// The partition that has all records with a null key, if they are many and the topic also has
+    /// other records.
     pub(crate) null_key_partition: Option<u32>,
-    /// The same for records with an empty key.
+    /// The partition that has all records with an empty key, if they are many and the topic also
+    /// has other records.
     pub(crate) empty_key_partition: Option<u32>,
-    /// The split keys whose newest record is a tombstone, and that have a value on another partition.
+    /// The number of split keys whose newest record is a tombstone while another partition still
+    /// has a value. A tombstone deletes only on its own partition.
     pub(crate) ineffective_tombstones: usize,
-    /// The timestamp of the oldest of those tombstones, which compaction can remove first.
+    /// The timestamp of the oldest ineffective tombstone, which compaction can remove first.
     pub(crate) oldest_ineffective_tombstone: Option<i64>,
-    /// The split keys with a tombstone and a value whose times do not show which is newer.
+    /// The number of split keys with a tombstone and a value whose times do not show which is
+    /// newer.
     pub(crate) unordered_tombstones: usize,
+    /// The time that the keyed records cover; `None` if they have no timestamps.
     pub(crate) observation_window: Option<ObservationWindow>,
-    /// The keys with several records.
-    repeated_keys: usize,
-    /// Whether too few keys repeat to show that the unexplained records split them.
+    /// The number of non-empty keys with more than one record.
+    repeated_key_count: usize,
+    /// Whether the producer of the unexplained records may share keys with the others, although too
+    /// few keys repeat to show it.
     pub(crate) may_residual_split_keys: bool,
 }
 
 impl Health {
-    /// Finds what the keys show without a partitioner. Without `shown`, no key is an example.
-    pub(crate) fn from_keys(observed: &ObservedTopic, shown: Option<&KeyDisplay>) -> Self {
-        let origin = observed.metadata();
+    /// Finds what the keys show without knowing their partitioner. `key_display` formats the
+    /// example keys of the findings; with `None`, there are no examples.
+    pub(crate) fn from_keys(observed: &ObservedTopic, key_display: Option<&KeyDisplay>) -> Self {
+        let metadata = observed.metadata();
         let mut health = Self {
-            key_forms: KeyFormFindings::find(observed, shown),
-            has_dead_letters: origin.dead_letter_evidence().is_some(),
-            is_compacted: origin.is_compacted,
+            key_forms: KeyFormFindings::find(observed, key_display),
+            has_dead_letters: metadata.dead_letter_evidence().is_some(),
+            is_compacted: metadata.is_compacted,
             observation_window: observed.observation_window(),
-            repeated_keys: observed.nonempty_keys().filter(|(_, seen)| records(seen) > 1).count(),
+            repeated_key_count: observed
+                .nonempty_keys()
+                .filter(|(_, occurrences)| count_records(occurrences) > 1)
+                .count(),
             ..Self::default()
         };
+
         if health.has_dead_letters {
-            // Two sources may count their ids from 1, each with its own serializer.
+            // Equal ids need not be one entity here: two source topics may both count their ids
+            // from 1, each with its own serializer.
             health.key_forms.two_encodings.clear();
             health.key_forms.two_spellings.clear();
             health.key_forms.ambiguous_schemas.clear();
         }
-        health.find_forms();
-        if origin.dead_letter_evidence() == Some(DeadLetterEvidence::Headers { foreign_records: 0 })
-        {
+        health.find_key_form_problems();
+
+        // Split keys are no fault if every record is on the source partition that its header names.
+        let all_on_source_partition = DeadLetterEvidence::Headers { foreign_records: 0 };
+        if metadata.dead_letter_evidence() == Some(all_on_source_partition) {
             health.add_finding(FindingKind::DeadLetters);
         } else {
             health.find_split_keys(observed);
         }
-        match (observed.record_count(), observed.key_count()) {
-            (0, _) => health.add_finding(FindingKind::Empty),
-            (_, 0) => health.add_finding(FindingKind::NoKeys),
-            _ => {}
+
+        if observed.record_count() == 0 {
+            health.add_finding(FindingKind::Empty);
+        } else if observed.key_count() == 0 {
+            health.add_finding(FindingKind::NoKeys);
         }
-        if !origin.coverage.has_newest() {
+        if !metadata.coverage.has_newest() {
             health.add_finding(FindingKind::NewestUnread);
         }
         health
     }
 
-    /// Adds what follows from who wrote the topic.
+    /// Adds the findings that follow from the inference of which rules placed the records.
     pub(crate) fn with_causes(mut self, observed: &ObservedTopic, inference: &Inference) -> Self {
         self.dead_letter_topic = DeadLetterTopic::find(observed, inference);
         match self.dead_letter_topic {
-            Some(DeadLetterTopic { foreign: 0, .. }) => self.add_finding(FindingKind::DeadLetters),
+            Some(DeadLetterTopic { foreign_records: 0, .. }) => {
+                self.add_finding(FindingKind::DeadLetters)
+            }
             Some(_) => self.add_finding(FindingKind::MisplacedRecords),
             None if observed.record_count() == 0 => {}
             None if inference.partition_count.get() == 1 => {
-                // No producer can do anything wrong here, with or without keys.
+                // With one partition, every partitioner fits and no record can be misplaced, with
+                // or without a key.
                 self.findings.retain(|finding| finding.kind != FindingKind::NoKeys);
                 self.add_finding(FindingKind::SeveralFit);
             }
             None => {
                 if !inference.components.is_empty() {
-                    self.find_producers(observed, inference);
+                    self.find_producer_conflicts(observed, inference);
                 }
-                let has_split = self.has_finding(FindingKind::SplitKeys)
+                let has_split_keys = self.has_finding(FindingKind::SplitKeys)
                     || self.has_finding(FindingKind::HeartbeatKeys);
-                self.key_doubt = KeyBytesDoubt::find(observed, inference, has_split);
+                self.key_doubt = KeyBytesDoubt::find(observed, inference, has_split_keys);
                 self.find_skew(observed, inference);
-                self.find_changed_keys(observed);
-                if let Some(kind) = self.kind_of_verdict(inference) {
+                self.find_added_prefix(observed);
+                self.find_stopped_keys(observed);
+                if let Some(kind) = self.finding_for_verdict(inference) {
                     self.add_finding(kind);
                 }
             }
@@ -134,15 +163,16 @@ impl Health {
         self
     }
 
-    /// Adds a finding that has no keys and no time of its own.
+    /// Adds a finding without affected keys or times, unless there already is one of this kind.
     pub(crate) fn add_finding(&mut self, kind: FindingKind) {
-        self.put(TopicFinding::new(kind, 0));
+        self.insert_finding(TopicFinding::new(kind, 0));
     }
 
-    fn put(&mut self, finding: TopicFinding) {
+    /// Inserts a finding in the order of urgency, unless there already is one of its kind.
+    fn insert_finding(&mut self, finding: TopicFinding) {
         if !self.has_finding(finding.kind) {
             self.findings.push(finding);
-            self.findings.sort_by_key(TopicFinding::urgency);
+            self.findings.sort_by_key(TopicFinding::urgency_rank);
         }
     }
 
@@ -163,7 +193,7 @@ impl Health {
         self.findings.iter().any(TopicFinding::is_fault)
     }
 
-    /// Returns the bytes that were probably sent, if the dump shows other ones.
+    /// Returns the form in which the keys were probably sent, if the input shows them decoded.
     pub(crate) const fn suspected_original_form(&self) -> Option<HashedForm> {
         if let Some(KeyBytesDoubt::OtherBytes { form, .. }) = self.key_doubt {
             Some(form)
@@ -172,155 +202,244 @@ impl Health {
         }
     }
 
-    /// Counts the deletes that missed their values, on another partition or under another key form.
+    /// Counts the tombstones that missed their values, on another partition or under another key
+    /// form.
     pub(crate) fn total_ineffective_tombstones(&self) -> usize {
-        let of_forms = self.key_forms.two_encodings.iter().map(|it| it.undead_ids);
-        self.ineffective_tombstones + of_forms.max().unwrap_or(0)
+        let under_other_form =
+            self.key_forms.two_encodings.iter().map(|duplicates| duplicates.undead_ids);
+        self.ineffective_tombstones + under_other_form.max().unwrap_or(0)
     }
 
-    /// Whether a key can get another record. Compaction hides that keys have come again.
+    /// Returns whether a key can be expected to get another record, unlike a unique event id. That
+    /// is assumed for a compacted topic, because compaction removes the repetitions.
     pub(crate) fn may_keys_repeat(&self) -> bool {
-        self.repeated_keys > 0 || self.is_compacted == Some(true)
+        self.repeated_key_count > 0 || self.is_compacted == Some(true)
     }
 
+    /// Returns the worst status that the findings give `command`.
     pub(crate) fn status(&self, command: CheckCommand) -> Status {
         Status::from_findings(command, self.findings.iter().map(|finding| finding.kind))
     }
 
-    fn find_forms(&mut self) {
-        let of_forms = |kind, all: &[TwoEncodings]| {
-            let most = all.iter().max_by_key(|it| it.ids)?;
-            let writers = most.forms.iter().filter_map(|form| form.activity);
-            Some(TopicFinding::new(kind, most.ids).between(writers, self.observation_window))
-        };
-        let KeyFormFindings { split_inner_keys: scattered, damaged_keys, .. } = self.key_forms;
-        let found = [
-            (damaged_keys > 0).then(|| TopicFinding::new(FindingKind::DamagedKeys, damaged_keys)),
-            of_forms(FindingKind::TwoKeyForms, &self.key_forms.two_encodings),
-            of_forms(FindingKind::SimilarKeys, &self.key_forms.two_spellings),
-            of_forms(FindingKind::SimilarKeys, &self.key_forms.ambiguous_schemas),
-            (scattered > 0).then(|| TopicFinding::new(FindingKind::SplitWindows, scattered)),
+    /// Turns the results of the key form analysis into findings.
+    fn find_key_form_problems(&mut self) {
+        let KeyFormFindings { split_inner_keys, damaged_keys, .. } = self.key_forms;
+        if damaged_keys > 0 {
+            self.insert_finding(TopicFinding::new(FindingKind::DamagedKeys, damaged_keys));
+        }
+
+        let duplicate_findings = [
+            self.duplicate_ids_finding(FindingKind::TwoKeyForms, &self.key_forms.two_encodings),
+            self.duplicate_ids_finding(FindingKind::SimilarKeys, &self.key_forms.two_spellings),
+            self.duplicate_ids_finding(FindingKind::SimilarKeys, &self.key_forms.ambiguous_schemas),
         ];
-        found.into_iter().flatten().for_each(|finding| self.put(finding));
+        for finding in duplicate_findings.into_iter().flatten() {
+            self.insert_finding(finding);
+        }
+
+        if split_inner_keys > 0 {
+            self.insert_finding(TopicFinding::new(FindingKind::SplitWindows, split_inner_keys));
+        }
     }
 
+    /// Returns a finding for the group of key forms that has the most duplicate ids, or `None` if
+    /// there are no groups.
+    fn duplicate_ids_finding(
+        &self,
+        kind: FindingKind,
+        groups: &[TwoEncodings],
+    ) -> Option<TopicFinding> {
+        let largest = groups.iter().max_by_key(|group| group.ids)?;
+        let producers = largest.forms.iter().filter_map(|form| form.activity);
+        Some(
+            TopicFinding::new(kind, largest.ids)
+                .with_conflict_times(producers, self.observation_window),
+        )
+    }
+
+    /// Finds the keys that are on more than one partition, and counts their ineffective tombstones.
+    ///
+    /// A few keys that are on every partition about equally, such as `heartbeat`, are only a
+    /// notice, unless a tombstone may have missed one of their values.
     fn find_split_keys(&mut self, observed: &ObservedTopic) {
         if KeyOccurrence::spans_partitions(observed.occurrences(b"")) {
-            self.put(TopicFinding::new(FindingKind::SplitEmptyKey, 1));
+            self.insert_finding(TopicFinding::new(FindingKind::SplitEmptyKey, 1));
         }
-        // A key's first record on a second partition starts its split. The cause was last seen with the
-        // key's last record outside its newest partition.
-        let (mut keys, mut arrivals, mut departures) =
-            (0, ActivityBuilder::default(), ActivityBuilder::default());
-        for (_, seen) in observed.nonempty_keys().filter(|(key, seen)| is_split_key(key, seen)) {
-            keys += 1;
-            let mut places = KeyOccurrence::merge_by_partition(seen);
-            let order = KeyOccurrence::compare_tombstone_to_value(&places);
-            if order.is_some_and(|order| order.is_gt()) {
+
+        let mut split_key_count = 0;
+        // The records on all but a key's first partition. The first of them starts the split.
+        let mut arrivals = ActivityBuilder::default();
+        // The records on all but a key's most recent partition. The last of them is when the cause
+        // was last seen.
+        let mut departures = ActivityBuilder::default();
+        for (key, occurrences) in observed.nonempty_keys() {
+            if !is_split_key(key, occurrences) {
+                continue;
+            }
+            split_key_count += 1;
+            let mut per_partition = KeyOccurrence::merge_by_partition(occurrences);
+            self.count_tombstone(&per_partition);
+
+            per_partition.sort_by_key(|occurrence| occurrence.first().timestamp);
+            for occurrence in per_partition.iter().skip(1) {
+                arrivals.add(occurrence);
+            }
+            per_partition.sort_by_key(|occurrence| occurrence.last().timestamp);
+            for occurrence in per_partition.iter().rev().skip(1) {
+                departures.add(occurrence);
+            }
+        }
+        if split_key_count == 0 {
+            return;
+        }
+
+        let are_heartbeats = self.ineffective_tombstones + self.unordered_tombstones == 0
+            && count_heartbeat_keys(observed).is_some();
+        let kind = if are_heartbeats { FindingKind::HeartbeatKeys } else { FindingKind::SplitKeys };
+        let finding = TopicFinding::new(kind, split_key_count);
+        self.insert_finding(finding.with_cause_times(
+            departures.build(),
+            arrivals.build(),
+            self.observation_window,
+        ));
+    }
+
+    /// Counts a split key's tombstone if it is, or may be, newer than a value on another partition.
+    /// `per_partition` has one occurrence for each partition of the key.
+    fn count_tombstone(&mut self, per_partition: &[KeyOccurrence]) {
+        match KeyOccurrence::compare_tombstone_to_value(per_partition) {
+            Some(Ordering::Greater) => {
                 self.ineffective_tombstones += 1;
-                let deleted_at = places.iter().filter_map(|on| on.last().timestamp).max();
+                let deleted_at =
+                    per_partition.iter().filter_map(|occurrence| occurrence.last().timestamp).max();
                 self.oldest_ineffective_tombstone =
                     self.oldest_ineffective_tombstone.into_iter().chain(deleted_at).min();
             }
-            self.unordered_tombstones += usize::from(order.is_some_and(|it| it.is_eq()));
-            places.sort_by_key(|on| on.first().timestamp);
-            places.iter().skip(1).for_each(|on| arrivals.add(on));
-            places.sort_by_key(|on| on.last().timestamp);
-            places.iter().rev().skip(1).for_each(|on| departures.add(on));
-        }
-        if keys > 0 {
-            let are_heartbeats = self.ineffective_tombstones + self.unordered_tombstones == 0
-                && count_heartbeat_keys(observed).is_some();
-            let kind =
-                if are_heartbeats { FindingKind::HeartbeatKeys } else { FindingKind::SplitKeys };
-            let finding = TopicFinding::new(kind, keys);
-            self.put(finding.caused_by(
-                departures.build(),
-                arrivals.build(),
-                self.observation_window,
-            ));
+            Some(Ordering::Equal) => self.unordered_tombstones += 1,
+            Some(Ordering::Less) | None => {}
         }
     }
 
-    /// Finds a time after which the keys have a prefix, or the records have no keys.
-    fn find_changed_keys(&mut self, observed: &ObservedTopic) {
-        let Some(frame @ ObservationWindow { period: keyed, .. }) = self.observation_window else {
+    /// Finds a time after which all keys have a prefix, as when `42` becomes `shop:42`.
+    fn find_added_prefix(&mut self, observed: &ObservedTopic) {
+        let Some(window) = self.observation_window else { return };
+        if let Some(AddedPrefix { since, id_count }) = AddedPrefix::find(observed, window.period) {
+            self.insert_finding(TopicFinding {
+                since: Some(since),
+                last_seen: Some(window.period.last),
+                ..TopicFinding::new(FindingKind::KeysGainedPrefix, id_count)
+            });
+        }
+    }
+
+    /// Finds a time after which the records no longer have keys.
+    ///
+    /// Keyed records until day 28 and only keyless records afterwards are reported. A nightly job
+    /// with keys beside a steady keyless producer is not, because the job's silence is no longer
+    /// than its usual pause.
+    fn find_stopped_keys(&mut self, observed: &ObservedTopic) {
+        let Some(window) = self.observation_window else { return };
+        let Some(keyless) = observed.keyless_period() else { return };
+        let keyed = window.period;
+        if keyed.early_end_within(keyless).is_none() || window.is_missing_newest {
             return;
-        };
-        let from = |kind, keys, since, last| TopicFinding {
-            since: Some(since),
-            last_seen: Some(last),
-            ..TopicFinding::new(kind, keys)
-        };
-        if let Some(AddedPrefix { since, id_count: ids }) = AddedPrefix::find(observed, keyed) {
-            self.put(from(FindingKind::KeysGainedPrefix, ids, since, keyed.last));
         }
-        let later = observed.keyless_period().filter(|it| keyed.early_end_within(*it).is_some());
-        if let Some(keyless) = later.filter(|_| !frame.is_missing_newest) {
-            let frame =
-                ObservationWindow { period: Period { last: keyless.last, ..keyed }, ..frame };
-            let keys =
-                Activity::from_occurrences(observed.nonempty_keys().flat_map(|(_, seen)| seen));
-            if keys.and_then(|keys| keys.is_ongoing(keyless.first, frame)) != Some(true) {
-                self.put(from(FindingKind::KeysStopped, 0, keyed.last, keyless.last));
-            }
+
+        // The window covers only keyed records. Extend it, so that their silence is measured up to
+        // the last keyless record.
+        let window = ObservationWindow { period: Period { last: keyless.last, ..keyed }, ..window };
+        let keyed_activity = Activity::from_occurrences(
+            observed.nonempty_keys().flat_map(|(_, occurrences)| occurrences),
+        );
+        let is_ongoing =
+            keyed_activity.and_then(|activity| activity.is_ongoing(keyless.first, window));
+        if is_ongoing != Some(true) {
+            self.insert_finding(TopicFinding {
+                since: Some(keyed.last),
+                last_seen: Some(keyless.last),
+                ..TopicFinding::new(FindingKind::KeysStopped, 0)
+            });
         }
     }
 
+    /// Finds a dominant key, and null or empty keys that are all on one partition.
+    ///
+    /// 100 null keys on one partition beside keyed records are skew. 99 are too few, and a topic
+    /// with nothing but null keys is reported as having no keys instead.
     fn find_skew(&mut self, observed: &ObservedTopic, inference: &Inference) {
         self.dominant_key = DominantKey::find(observed, inference);
         if self.dominant_key.is_some() {
             self.add_finding(FindingKind::DominantKey);
         }
 
-        let are_many =
-            |records: u64| (MIN_RECORDS_FOR_SKEW..observed.record_count()).contains(&records);
-        self.null_key_partition = observed.only_partition_of_null_keys();
-        self.null_key_partition.take_if(|_| !are_many(observed.null_key_records()));
-        self.empty_key_partition = observed.only_partition_of_empty_keys();
-        self.empty_key_partition.take_if(|_| !are_many(observed.empty_key_records()));
-        if self.null_key_partition.or(self.empty_key_partition).is_some() && inference.key_count > 0
-        {
+        let skewed_partition = |only_partition: Option<u32>, records: u64| {
+            let many_but_not_all = MIN_RECORDS_FOR_SKEW..observed.record_count();
+            if many_but_not_all.contains(&records) { only_partition } else { None }
+        };
+        self.null_key_partition =
+            skewed_partition(observed.only_partition_of_null_keys(), observed.null_key_records());
+        self.empty_key_partition =
+            skewed_partition(observed.only_partition_of_empty_keys(), observed.empty_key_records());
+        let is_skewed = self.null_key_partition.is_some() || self.empty_key_partition.is_some();
+        if is_skewed && inference.key_count > 0 {
             self.add_finding(FindingKind::Skew);
         }
     }
 
-    /// What it means that no single known partitioner was found.
-    fn kind_of_verdict(&self, inference: &Inference) -> Option<FindingKind> {
-        let key_decides = self.repeated_keys >= ENOUGH_REPEATED_KEYS;
-        let is_by_a_tool = inference.tool.as_ref().is_some_and(|tool| tool.partitioner.is_some());
-        Some(match inference.verdict {
-            Verdict::Constant if is_by_a_tool => FindingKind::Skew,
-            _ if is_by_a_tool => return None,
-            Verdict::One | Verdict::OtherCount | Verdict::OtherBytes | Verdict::Mixture => {
-                return None;
+    /// Returns the finding that reports why no partitioner was named. Returns `None` if the
+    /// partitioners are known, or if the split keys already say what is wrong.
+    fn finding_for_verdict(&self, inference: &Inference) -> Option<FindingKind> {
+        let has_tool_partitioner =
+            inference.tool.as_ref().is_some_and(|tool| tool.partitioner.is_some());
+        if has_tool_partitioner {
+            return (inference.verdict == Verdict::Constant).then_some(FindingKind::Skew);
+        }
+
+        match inference.verdict {
+            Verdict::One | Verdict::OtherCount | Verdict::OtherBytes | Verdict::Mixture => None,
+            // The candidates agree on every key at this partition count, so it does not matter
+            // which of them the producer uses.
+            Verdict::Several if inference.equivalent_defaults().is_some() => None,
+            Verdict::Several => Some(FindingKind::SeveralFit),
+            Verdict::NoKeys => Some(FindingKind::NoKeys),
+            Verdict::TooFew => Some(FindingKind::TooFewKeys),
+            Verdict::Constant => Some(FindingKind::Constant),
+            Verdict::ByHand => Some(FindingKind::OwnPartitioner),
+            Verdict::RoundRobin | Verdict::KeysIgnored | Verdict::None => {
+                self.finding_for_unknown_rule(inference)
             }
-            // Whichever it was: all that relies on the partitions holds.
-            Verdict::Several if inference.equivalent_defaults().is_some() => return None,
-            Verdict::Several => FindingKind::SeveralFit,
-            Verdict::NoKeys => FindingKind::NoKeys,
-            Verdict::TooFew => FindingKind::TooFewKeys,
-            Verdict::Constant => FindingKind::Constant,
-            Verdict::ByHand => FindingKind::OwnPartitioner,
-            _ if self.has_finding(FindingKind::SplitKeys) => return None,
-            _ if inference.may_hash_hidden_input() && key_decides => FindingKind::SeveralFit,
-            _ if inference.may_hash_hidden_input() => FindingKind::KeyNotHashed,
-            _ if key_decides => FindingKind::OwnPartitioner,
-            _ => FindingKind::UnknownPartitioner,
+        }
+    }
+
+    /// Classifies a topic that no known rule explains, by whether enough keys repeat to show that
+    /// each key keeps its partition.
+    fn finding_for_unknown_rule(&self, inference: &Inference) -> Option<FindingKind> {
+        if self.has_finding(FindingKind::SplitKeys) {
+            return None;
+        }
+        let is_stable = self.repeated_key_count >= MIN_REPEATED_KEYS;
+        Some(if inference.may_hash_hidden_input() {
+            if is_stable { FindingKind::SeveralFit } else { FindingKind::KeyNotHashed }
+        } else if is_stable {
+            FindingKind::OwnPartitioner
+        } else {
+            FindingKind::UnknownPartitioner
         })
     }
 }
 
-/// Whether a key is on more than one partition, and should not be.
-pub(crate) fn is_split_key(key: &[u8], seen: &[KeyOccurrence]) -> bool {
-    KeyOccurrence::spans_partitions(seen) && !is_broadcast_key(key)
+/// Returns whether a key is on more than one partition, and is not a broadcast key.
+pub(crate) fn is_split_key(key: &[u8], occurrences: &[KeyOccurrence]) -> bool {
+    KeyOccurrence::spans_partitions(occurrences) && !is_broadcast_key(key)
 }
 
-/// TiCDC sends some events to every partition on purpose.
+/// Returns whether a key belongs to an event that TiCDC, TiDB's change data capture tool, sends to
+/// every partition on purpose.
 pub(crate) fn is_broadcast_key(key: &[u8]) -> bool {
     matches!(CdcKey::parse(key), Some(CdcKey::Broadcast))
 }
 
-fn records(seen: &[KeyOccurrence]) -> u64 {
-    seen.iter().map(|seen| seen.records).sum()
+/// Returns the number of a key's records on all partitions.
+fn count_records(occurrences: &[KeyOccurrence]) -> u64 {
+    occurrences.iter().map(|occurrence| occurrence.records).sum()
 }

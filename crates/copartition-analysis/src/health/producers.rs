@@ -1,17 +1,24 @@
-//! Judges a topic that was written in several ways: by two partitioners, or with two partition counts.
+//! Decides whether a topic's producers conflict: by two partitioners, by records that no rule
+//! explains, or by two partition counts.
+//!
+//! The inference divides the records into mixture components ([`Part`]), each explained by one rule
+//! and one partition count, and an unexplained residual. Having several is a fault only if they
+//! write the same keys. Producers whose keys never meet, such as unique ids, get a notice.
 
 use hashbrown::HashSet;
 
-use super::{FindingKind, Health, TopicFinding, is_split_key, records};
+use super::{FindingKind, Health, TopicFinding, count_records, is_split_key};
 use crate::inference::{Inference, Part, Verdict};
 use crate::key::HashedForm;
 use crate::observed::{Activity, KeyOccurrence, ObservedTopic};
 
-/// If producers that share their keys would have split this many, and none is, they do not share them.
-const EXPECTED_SPLITS: f64 = 1.0;
+/// How many split keys we must expect from two producers that share their keys, before seeing none
+/// counts as evidence that they do not share them. Raising it reports more sampled topics as
+/// faulty.
+const MIN_EXPECTED_SPLITS: f64 = 1.0;
 
-/// The faults that split keys.
-const CAUSES: [FindingKind; 4] = [
+/// The faults that cause split keys.
+const SPLIT_CAUSES: [FindingKind; 4] = [
     FindingKind::TwoPartitioners,
     FindingKind::MisplacedRecords,
     FindingKind::StalePartitionCount,
@@ -19,208 +26,379 @@ const CAUSES: [FindingKind; 4] = [
 ];
 
 impl Health {
-    pub(super) fn find_producers(&mut self, observed: &ObservedTopic, inference: &Inference) {
-        self.ineffective_tombstones += misplaced_deletes_outside_sample(observed, inference);
-        let found = [
+    /// Adds the findings about conflicting producers. The findings from the keys alone, such as
+    /// split keys, must already be there.
+    pub(super) fn find_producer_conflicts(
+        &mut self,
+        observed: &ObservedTopic,
+        inference: &Inference,
+    ) {
+        self.ineffective_tombstones += count_unsampled_misplaced_tombstones(observed, inference);
+        let conflicts = [
             self.find_two_partitioners(observed, inference),
-            self.find_unexplained(observed, inference),
-            self.find_old_counts(observed, inference),
+            self.find_unexplained_records(observed, inference),
+            self.find_old_partition_counts(observed, inference),
         ];
-        let found = found.into_iter().flatten();
-        // Keys still split after their cause has stopped, each with its next record.
-        let causes = found.clone().filter(|it| it.keys > 0 && CAUSES.contains(&it.kind));
-        for split in self.findings.iter_mut().filter(|it| it.kind == FindingKind::SplitKeys) {
-            *split = split.with_times_of(causes.clone());
+        let conflicts = conflicts.into_iter().flatten();
+
+        // Keys go on splitting after their cause has stopped, each with its next record. The times
+        // of the causes are therefore more accurate than those of the split keys.
+        let causes = conflicts
+            .clone()
+            .filter(|conflict| conflict.keys > 0 && SPLIT_CAUSES.contains(&conflict.kind));
+        for finding in &mut self.findings {
+            if finding.kind == FindingKind::SplitKeys {
+                *finding = finding.with_combined_times(causes.clone());
+            }
         }
-        found.for_each(|finding| self.put(finding));
+
+        for conflict in conflicts {
+            self.insert_finding(conflict);
+        }
     }
 
+    /// Returns the finding for a topic with two or more partitioners, or `None` if it has fewer.
+    ///
+    /// A Java and a librdkafka producer that both write `user-7` are the fault `TwoPartitioners`.
+    /// If they write only unique ids, they get the notice `SeparatePartitioners`.
     fn find_two_partitioners(
         &self,
         observed: &ObservedTopic,
         inference: &Inference,
     ) -> Option<TopicFinding> {
         let partitioners = inference.components_by_partitioner();
-        let [main, _, ..] = partitioners.as_slice() else { return None };
-        let split = self.count_split_keys(observed, inference, |key, seen| {
-            let puts_all = |parts: &Vec<&Part>| {
-                let mut known = seen.iter().filter(|on| inference.explains(key, on.partition));
-                known.all(|on| parts.iter().any(|part| part.explains(key, on.partition)))
+        let [main_partitioner, _, ..] = partitioners.as_slice() else { return None };
+
+        // A key is split by the partitioners if none of them explains all its partitions alone.
+        // Unexplained partitions are left to `find_unexplained_records`.
+        let split_count = self.count_split_keys(observed, inference, |key, occurrences| {
+            let explains_all = |components: &Vec<&Part>| {
+                occurrences
+                    .iter()
+                    .map(|occurrence| occurrence.partition)
+                    .filter(|&partition| inference.explains(key, partition))
+                    .all(|partition| {
+                        components.iter().any(|component| component.explains(key, partition))
+                    })
             };
-            !partitioners.iter().any(puts_all)
+            !partitioners.iter().any(explains_all)
         });
-        let share = main.iter().map(|part| part.share).sum();
-        let share_keys = split + self.ineffective_tombstones > 0
-            || splits_group(observed, inference, |own, other| !own.has_same_partitioner(other))
-            // Their keys will meet as soon as both write them in one form.
+
+        let main_fraction = main_partitioner.iter().map(|component| component.share).sum();
+        let has_other_partitioner = |one: &Part, other: &Part| !one.has_same_partitioner(other);
+        let have_common_keys = split_count + self.ineffective_tombstones > 0
+            || is_key_group_split(observed, inference, has_other_partitioner)
+            // Their keys will meet as soon as both producers write them in one form.
             || self.has_finding(FindingKind::TwoKeyForms)
-            // In a table, the next record of an old key comes from whoever writes now.
-            || self.is_compacted == Some(true) && inference.has_producer_handover(observed)
-            || is_sample(observed) && self.may_meet(observed, share);
-        let kind = match share_keys {
-            // Only Kafka or Kafka Streams may write such a topic.
-            _ if inference.internal_form().is_some() => FindingKind::MisplacedRecords,
-            true => FindingKind::TwoPartitioners,
-            false => FindingKind::SeparatePartitioners,
+            // In a compacted topic, the next record of an old key comes from the new producer.
+            || (self.is_compacted == Some(true) && inference.has_producer_handover(observed))
+            || (is_sample(observed) && self.may_share_keys(observed, main_fraction));
+
+        let kind = if inference.internal_form().is_some() {
+            // Only Kafka or Kafka Streams may write an internal topic.
+            FindingKind::MisplacedRecords
+        } else if have_common_keys {
+            FindingKind::TwoPartitioners
+        } else {
+            FindingKind::SeparatePartitioners
         };
-        let writers = partitioners.iter().filter_map(|parts| activity(parts.iter().copied()));
-        Some(TopicFinding::new(kind, split).between(writers, self.observation_window))
+        let producers = partitioners
+            .iter()
+            .filter_map(|components| combined_activity(components.iter().copied()));
+        Some(
+            TopicFinding::new(kind, split_count)
+                .with_conflict_times(producers, self.observation_window),
+        )
     }
 
-    fn find_unexplained(
+    /// Returns the finding for the records that no component explains, or `None` if there are none.
+    /// Also sets `may_residual_split_keys`.
+    ///
+    /// They are the fault `MisplacedRecords` if they split a key. One stray record whose key has no
+    /// other record is the notice `PinnedKeys` if the log was read from offset 0. It is a fault in
+    /// an excerpt of the log in which few keys repeat, since the key's other records may be outside
+    /// the excerpt.
+    fn find_unexplained_records(
         &mut self,
         observed: &ObservedTopic,
         inference: &Inference,
     ) -> Option<TopicFinding> {
-        let unexplained = Some(inference.residual).filter(|_| inference.unexplained_share > 0.0)?;
-        let split = self.count_split_keys(observed, inference, |key, seen| {
-            seen.iter().any(|on| !inference.explains(key, on.partition))
+        let has_residual = inference.unexplained_share > 0.0;
+        if !has_residual {
+            return None;
+        }
+        let residual = inference.residual;
+        let split_count = self.count_split_keys(observed, inference, |key, occurrences| {
+            occurrences.iter().any(|occurrence| !inference.explains(key, occurrence.partition))
         });
-        // Keys that all share one partition were put there on purpose.
-        self.may_residual_split_keys = unexplained.only_partition.is_none()
-            && self.may_meet(observed, inference.unexplained_share);
-        // A file that does not start with the log may be any stretch of it.
-        let mut seen = observed.nonempty_keys().flat_map(|(_, seen)| seen);
-        let is_stretch = is_sample(observed)
-            || !observed.is_count_known() && !seen.any(|on| on.first().offset == Some(0));
-        let is_harmful = split + misplaced_deletes_outside_sample(observed, inference) > 0
+
+        // Unexplained keys that all share one partition were put there on purpose.
+        self.may_residual_split_keys = residual.only_partition.is_none()
+            && self.may_share_keys(observed, inference.unexplained_share);
+        let is_excerpt = may_be_excerpt(observed);
+        let is_harmful = split_count + count_unsampled_misplaced_tombstones(observed, inference)
+            > 0
             || inference.internal_form().is_some()
-            || is_stretch && self.may_residual_split_keys;
-        let finding = match is_harmful {
-            _ if unexplained.are_heartbeats => {
-                TopicFinding::new(FindingKind::HeartbeatKeys, unexplained.key_count)
-            }
-            true => TopicFinding::new(FindingKind::MisplacedRecords, split),
-            false => TopicFinding::new(FindingKind::PinnedKeys, 0),
+            || (is_excerpt && self.may_residual_split_keys);
+
+        let finding = if residual.are_heartbeats {
+            TopicFinding::new(FindingKind::HeartbeatKeys, residual.key_count)
+        } else if is_harmful {
+            TopicFinding::new(FindingKind::MisplacedRecords, split_count)
+        } else {
+            TopicFinding::new(FindingKind::PinnedKeys, 0)
         };
-        Some(finding.caused_by(unexplained.activity, None, self.observation_window))
+        // The residual has no particular rival: it conflicts with all other records.
+        let rivals = None;
+        Some(finding.with_cause_times(residual.activity, rivals, self.observation_window))
     }
 
-    fn find_old_counts(
+    /// Returns the finding for records that were placed with another partition count than the topic
+    /// has now.
+    ///
+    /// Keys that were hashed over 6 partitions until day 15 and over 12 since then give `Grown`.
+    /// Keys that are hashed over 11 of 12 partitions give `None` if the last partition had its own
+    /// records all along, because it is reserved and was not added.
+    fn find_old_partition_counts(
         &self,
         observed: &ObservedTopic,
         inference: &Inference,
     ) -> Option<TopicFinding> {
-        let Inference { components: parts, partition_count: count, .. } = inference;
-        let old_parts = || parts.iter().filter(|part| part.partition_count != *count);
-        let is_unclear = inference.is_growth_ambiguous && self.has_finding(FindingKind::SplitKeys);
-        if old_parts().count() == 0 || is_unclear || inference.has_reserved_partitions(observed) {
+        let old_component_count = old_count_components(inference).count();
+        // If compaction hides whether the topic grew or a producer is stale, only the split keys
+        // are reported.
+        let is_ambiguous =
+            inference.is_growth_ambiguous && self.has_finding(FindingKind::SplitKeys);
+        if old_component_count == 0 || is_ambiguous || inference.has_reserved_partitions(observed) {
             return None;
         }
-        let is_moved = |key: &[u8], seen: &[KeyOccurrence]| {
-            let now = |part: &Part| part.hashed_form.partition(part.rule()?, key, *count);
-            let was_moved = |on: &KeyOccurrence| {
-                old_parts()
-                    .any(|it| it.explains(key, on.partition) && now(it) != Some(on.partition))
-            };
-            seen.iter().any(was_moved)
+
+        let is_moved = |key: &[u8], occurrences: &[KeyOccurrence]| {
+            is_moved_by_current_count(key, occurrences, inference)
         };
-        let split = self.count_split_keys(observed, inference, is_moved);
-        let is_idle = old_parts().count() == parts.len();
+        let split_count = self.count_split_keys(observed, inference, is_moved);
+        let is_idle_since_growth = old_component_count == inference.components.len();
         let will_split = self.is_compacted == Some(true)
-            || is_idle && self.repeated_keys > 0
-            || splits_group(observed, inference, Part::has_same_partitioner);
-        let is_stale = inference.stale_component().is_some();
-        let are_unique = self.repeated_keys == 0
-            && !observed.is_sampled()
-            && parts.iter().all(|part| part.hashed_form == HashedForm::WholeKey);
-        let is_new_count_seen = inference.partition_counts().len() > 1
-            || observed
-                .nonempty_keys()
-                .flat_map(|(_, seen)| seen)
-                .any(|on| old_parts().all(|it| on.partition >= it.partition_count.get()));
-        let kind = match split + self.key_forms.split_inner_keys > 0 || will_split {
-            true if is_stale => FindingKind::StalePartitionCount,
-            true if is_new_count_seen => FindingKind::Grown,
-            true => FindingKind::GrownAndIdle,
-            false if is_stale && are_unique => FindingKind::StaleWithUniqueKeys,
-            false if is_stale => FindingKind::SeparatePartitioners,
-            false if are_unique || inference.verdict != Verdict::Mixture => {
-                FindingKind::GrownWithUniqueKeys
-            }
-            false => FindingKind::GrownWithoutSplit,
+            || (is_idle_since_growth && self.repeated_key_count > 0)
+            || is_key_group_split(observed, inference, Part::has_same_partitioner);
+
+        let is_harmful = split_count + self.key_forms.split_inner_keys > 0 || will_split;
+        let kind = self.classify_old_count(observed, inference, is_harmful);
+        let affected_keys = if split_count == 0 && will_split {
+            observed.nonempty_keys().filter(|(key, occurrences)| is_moved(key, occurrences)).count()
+        } else {
+            split_count
         };
-        let affected = match split {
-            0 if will_split => {
-                observed.nonempty_keys().filter(|(key, seen)| is_moved(key, seen)).count()
-            }
-            _ => split,
-        };
-        let finding = TopicFinding::new(kind, affected);
-        let causes = old_parts().filter_map(|old| {
-            let newer =
-                activity(parts.iter().filter(|part| part.partition_count > old.partition_count))?;
-            Some(finding.caused_by(Some(old.activity?), Some(newer), self.observation_window))
+
+        // Each old count conflicts with the records that were placed with a larger count.
+        let finding = TopicFinding::new(kind, affected_keys);
+        let causes = old_count_components(inference).filter_map(|old| {
+            let newer = inference
+                .components
+                .iter()
+                .filter(|component| component.partition_count > old.partition_count);
+            let newer_activity = combined_activity(newer)?;
+            Some(finding.with_cause_times(
+                Some(old.activity?),
+                Some(newer_activity),
+                self.observation_window,
+            ))
         });
-        Some(finding.with_times_of(causes))
+        Some(finding.with_combined_times(causes))
     }
 
-    /// Whether two producers may write the same keys, although no key is split yet. One of them wrote
-    /// this share of the records.
-    fn may_meet(&self, observed: &ObservedTopic, share: f64) -> bool {
-        let by_both = |records: f64| 1.0 - share.powf(records) - (1.0 - share).powf(records);
-        let met: f64 =
-            observed.nonempty_keys().map(|(_, seen)| by_both(records(seen) as f64)).sum();
-        let expected_splits = met * (1.0 - 1.0 / f64::from(observed.partition_count().get()));
-        self.repeated_keys > 0 && expected_splits < EXPECTED_SPLITS
+    /// Chooses the kind of finding for an old partition count. `is_harmful` means that keys are
+    /// split, or will be with their next record.
+    ///
+    /// The count is *stale* if a producer kept using it long after others had a larger one.
+    /// Otherwise the topic has simply grown.
+    fn classify_old_count(
+        &self,
+        observed: &ObservedTopic,
+        inference: &Inference,
+        is_harmful: bool,
+    ) -> FindingKind {
+        let is_stale = inference.stale_component().is_some();
+        if is_harmful {
+            return if is_stale {
+                FindingKind::StalePartitionCount
+            } else if is_new_count_in_use(observed, inference) {
+                FindingKind::Grown
+            } else {
+                FindingKind::GrownAndIdle
+            };
+        }
+
+        // A sample cannot show that no key repeats. Nor can distinct keys whose inner keys may
+        // repeat.
+        let are_keys_unique = self.repeated_key_count == 0
+            && !observed.is_sampled()
+            && inference
+                .components
+                .iter()
+                .all(|component| component.hashed_form == HashedForm::WholeKey);
+        if is_stale && are_keys_unique {
+            FindingKind::StaleWithUniqueKeys
+        } else if is_stale {
+            FindingKind::SeparatePartitioners
+        } else if are_keys_unique || inference.verdict != Verdict::Mixture {
+            FindingKind::GrownWithUniqueKeys
+        } else {
+            FindingKind::GrownWithoutSplit
+        }
     }
 
-    /// Counts the keys that are split for a reason. A heartbeat fits every partitioner, and shows none.
+    /// Returns whether two producers may write the same keys even if no key is split, because too
+    /// few keys repeat to show it. One of the producers wrote `fraction` of the records.
+    ///
+    /// This computes how many split keys to expect if each record came from a random one of the
+    /// two. With 12 partitions and a fraction of 0.01, 20 keys with two records each give 0.36
+    /// expected splits, so the answer is yes. 200 such keys give 3.6, so it is no. It is also no if
+    /// no key repeats at all, since the keys are then unique ids.
+    fn may_share_keys(&self, observed: &ObservedTopic, fraction: f64) -> bool {
+        // Both producers have written a key unless all its records are from one of them.
+        let probability_of_both =
+            |records: f64| 1.0 - fraction.powf(records) - (1.0 - fraction).powf(records);
+        let expected_shared_keys: f64 = observed
+            .nonempty_keys()
+            .map(|(_, occurrences)| probability_of_both(count_records(occurrences) as f64))
+            .sum();
+        // A shared key is split unless both producers happen to choose the same partition.
+        let split_probability = 1.0 - 1.0 / f64::from(observed.partition_count().get());
+        let expected_splits = expected_shared_keys * split_probability;
+        self.repeated_key_count > 0 && expected_splits < MIN_EXPECTED_SPLITS
+    }
+
+    /// Counts the split keys for which `has_cause` returns true.
+    ///
+    /// Returns 0 if the split keys are heartbeats that the components leave unexplained. A key on
+    /// every partition fits every partitioner, so it is no evidence of a conflict.
     fn count_split_keys(
         &self,
         observed: &ObservedTopic,
         inference: &Inference,
-        is_reason: impl Fn(&[u8], &[KeyOccurrence]) -> bool,
+        has_cause: impl Fn(&[u8], &[KeyOccurrence]) -> bool,
     ) -> usize {
         if self.has_finding(FindingKind::HeartbeatKeys) && inference.unexplained_share > 0.0 {
             return 0;
         }
         observed
             .nonempty_keys()
-            .filter(|(key, seen)| is_split_key(key, seen) && is_reason(key, seen))
+            .filter(|(key, occurrences)| {
+                is_split_key(key, occurrences) && has_cause(key, occurrences)
+            })
             .count()
     }
 }
 
-/// Whether a rule over a part of the key keeps a group of keys together, such as a tenant's, and a rival
-/// has put one of them elsewhere. That does harm even if no key has two records.
-fn splits_group(
-    observed: &ObservedTopic,
-    found: &Inference,
-    rival: fn(&Part, &Part) -> bool,
-) -> bool {
-    let cutting = found.components.iter().find_map(|part| Some((part, part.rule()?.key_part()?)));
-    let Some((own, cut)) = cutting else { return false };
-    let groups = |of: &Part, not_of: &Part| -> HashSet<_> {
-        let keys = observed.nonempty_keys().filter(|(key, seen)| {
-            seen.iter()
-                .any(|on| of.explains(key, on.partition) && !not_of.explains(key, on.partition))
-        });
-        keys.take(ObservedTopic::MAX_INFERENCE_KEYS).map(|(key, _)| cut.of(key)).collect()
-    };
-    found
+/// Returns the components whose partition count is not the topic's current one.
+fn old_count_components(inference: &Inference) -> impl Iterator<Item = &Part> + Clone {
+    inference
         .components
         .iter()
-        .any(|it| rival(own, it) && !groups(own, it).is_disjoint(&groups(it, own)))
+        .filter(|component| component.partition_count != inference.partition_count)
 }
 
-/// Whether a split key may be among the records that were left out.
+/// Returns whether a key has records that were placed with an old partition count, on a partition
+/// that the same rule no longer gives it.
+fn is_moved_by_current_count(
+    key: &[u8],
+    occurrences: &[KeyOccurrence],
+    inference: &Inference,
+) -> bool {
+    let current_partition = |component: &Part| {
+        component.hashed_form.partition(component.rule()?, key, inference.partition_count)
+    };
+    occurrences.iter().map(|occurrence| occurrence.partition).any(|partition| {
+        old_count_components(inference)
+            .any(|old| old.explains(key, partition) && current_partition(old) != Some(partition))
+    })
+}
+
+/// Returns whether any producer has used a newer partition count: the components have several
+/// counts, or a key is on a partition beyond all old counts.
+fn is_new_count_in_use(observed: &ObservedTopic, inference: &Inference) -> bool {
+    let is_on_added_partition = |occurrence: &KeyOccurrence| {
+        old_count_components(inference).all(|old| occurrence.partition >= old.partition_count.get())
+    };
+    inference.partition_counts().len() > 1
+        || observed
+            .nonempty_keys()
+            .flat_map(|(_, occurrences)| occurrences)
+            .any(is_on_added_partition)
+}
+
+/// Returns whether a rule keeps groups of keys together by hashing a part of the key, and a rival
+/// component has put a key of such a group elsewhere. That does harm even if no key repeats.
+///
+/// If one producer hashes only the tenant of `user7:order-27`, and another hashes the whole key
+/// `user7:order-47` to a different partition, the group `user7` is split. It is not split if the
+/// second producer writes only other tenants. `is_rival` gets the component with the key part rule
+/// and another component, and selects those to compare.
+fn is_key_group_split(
+    observed: &ObservedTopic,
+    inference: &Inference,
+    is_rival: fn(&Part, &Part) -> bool,
+) -> bool {
+    let with_key_part = |component| Some((component, Part::rule(component)?.key_part()?));
+    let Some((grouping, key_part)) = inference.components.iter().find_map(with_key_part) else {
+        return false;
+    };
+
+    // The groups with a record that `component` explains and `other` does not.
+    let exclusive_groups = |component: &Part, other: &Part| -> HashSet<_> {
+        let keys = observed.nonempty_keys().filter(|(key, occurrences)| {
+            occurrences.iter().any(|occurrence| {
+                component.explains(key, occurrence.partition)
+                    && !other.explains(key, occurrence.partition)
+            })
+        });
+        keys.take(ObservedTopic::MAX_INFERENCE_KEYS).map(|(key, _)| key_part.of(key)).collect()
+    };
+    inference.components.iter().any(|other| {
+        is_rival(grouping, other)
+            && !exclusive_groups(grouping, other).is_disjoint(&exclusive_groups(other, grouping))
+    })
+}
+
+/// Returns whether only some of the keys were kept or only some of the log was read, so that a
+/// split key may have been missed.
 fn is_sample(observed: &ObservedTopic) -> bool {
     observed.is_sampled() || observed.metadata().is_partial
 }
 
-fn activity<'a>(parts: impl Iterator<Item = &'a Part>) -> Option<Activity> {
-    Activity::combine(parts.filter_map(|part| part.activity))
+/// Returns whether the records may be only an excerpt of the log. Besides a sample, that is a file
+/// without any key at offset 0. A file is recognized by not knowing its topic's partition count.
+fn may_be_excerpt(observed: &ObservedTopic) -> bool {
+    let has_offset_zero = || {
+        let mut occurrences = observed.nonempty_keys().flat_map(|(_, occurrences)| occurrences);
+        occurrences.any(|occurrence| occurrence.first().offset == Some(0))
+    };
+    is_sample(observed) || (!observed.is_count_known() && !has_offset_zero())
 }
 
-/// Counts the misplaced tombstones of a very large topic whose keys are not in its sample. If no value is
-/// misplaced with them, their producer deletes the values of another one.
-fn misplaced_deletes_outside_sample(observed: &ObservedTopic, inference: &Inference) -> usize {
-    let Some((_, rest)) = observed.outliers().filter(|_| inference.verdict == Verdict::Mixture)
-    else {
+/// Returns when the records of all these components were written; `None` without timestamps.
+fn combined_activity<'a>(components: impl Iterator<Item = &'a Part>) -> Option<Activity> {
+    Activity::combine(components.filter_map(|component| component.activity))
+}
+
+/// Counts the misplaced tombstones whose keys are not in the key sample of a very large topic.
+///
+/// Such a topic keeps its misplaced records as outliers beside the sample. If all outliers end with
+/// a tombstone, their producer writes no values, so it must be trying to delete those of another
+/// producer. If any outlier ends with a value, this returns 0.
+fn count_unsampled_misplaced_tombstones(observed: &ObservedTopic, inference: &Inference) -> usize {
+    if inference.verdict != Verdict::Mixture {
         return 0;
-    };
-    let mut seen = rest.nonempty_keys().flat_map(|(_, seen)| seen);
-    let only_deletes = seen.all(|on| on.last().tombstone == Some(true));
-    rest.nonempty_keys().filter(|(key, _)| only_deletes && !observed.is_in_sample(key)).count()
+    }
+    let Some((_, outliers)) = observed.outliers() else { return 0 };
+
+    let are_all_tombstones = outliers
+        .nonempty_keys()
+        .flat_map(|(_, occurrences)| occurrences)
+        .all(|occurrence| occurrence.last().tombstone == Some(true));
+    if !are_all_tombstones {
+        return 0;
+    }
+    outliers.nonempty_keys().filter(|(key, _)| !observed.is_in_sample(key)).count()
 }

@@ -1,4 +1,7 @@
-//! The names that `scan` has for findings.
+//! The categories by which `scan` summarizes each topic in one line.
+//!
+//! A [`ScanFinding`] is coarser than a [`FindingKind`](super::FindingKind): the table in
+//! `finding_kind` maps each kind to one. A [`ScanState`] says how serious it is.
 
 use serde::Serialize;
 
@@ -13,7 +16,7 @@ pub enum ScanState {
     Unread,
     /// No fault, but something deserves attention.
     Notice,
-    /// The records say too little.
+    /// The records are not enough to decide.
     Undecided,
     /// The records that were read are where they belong.
     Healthy,
@@ -37,15 +40,15 @@ pub enum ScanFinding {
     StalePartitionCount,
     /// A fault: keys, or the windows of a key, are on more than one partition for another reason.
     SplitKeys,
-    /// A fault: partitions were added, and keys are on more than one partition, or will be with their
-    /// next record.
+    /// A fault: partitions were added, and keys are on more than one partition, or will be with
+    /// their next record.
     Grown,
     /// The topic could not be read, or its newest records were not reached.
     Unread,
     /// A notice: two partitioners write keys that never meet, such as unique ids.
     SeparatePartitioners,
-    /// A notice: some keys are not where the partitioner of the others puts them, but each stays on its
-    /// partition.
+    /// A notice: some keys are not where the partitioner of the others puts them, but each stays on
+    /// its partition.
     PinnedKeys,
     /// A notice: a few keys are on every partition about equally.
     HeartbeatKeys,
@@ -55,7 +58,8 @@ pub enum ScanFinding {
     KeysStopped,
     /// A notice: all keys fit a smaller partition count, as in a mirror.
     UnusedPartitions,
-    /// A notice: keys differ only in letter case, leading zeros or their schema, which may be meant.
+    /// A notice: keys differ only in letter case, leading zeros or their schema, which may be
+    /// meant.
     SimilarKeys,
     /// A notice: nearly all records have the same key.
     DominantKey,
@@ -76,7 +80,7 @@ pub enum ScanFinding {
 }
 
 impl ScanState {
-    /// Returns the name that JSON has.
+    /// Returns the state's name as it appears in JSON.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Fault => "fault",
@@ -89,7 +93,7 @@ impl ScanState {
 }
 
 impl ScanFinding {
-    /// Returns whether a topic with this finding has a problem.
+    /// Returns how serious this finding is.
     pub const fn state(self) -> ScanState {
         match self {
             Self::TwoPartitioners
@@ -117,7 +121,7 @@ impl ScanFinding {
         }
     }
 
-    /// Returns the name for people.
+    /// Returns the finding's name as reports print it.
     pub const fn label(self) -> &'static str {
         match self {
             Self::TwoPartitioners => "two partitioners",
@@ -146,7 +150,8 @@ impl ScanFinding {
         }
     }
 
-    /// The command that tells more.
+    /// Returns the subcommand that shows more about such a topic, or `None` if there is nothing
+    /// more to see.
     pub(crate) const fn follow_up_command(self) -> Option<&'static str> {
         match self {
             Self::SplitKeys | Self::GrownWithoutSplit | Self::UnknownPartitioner => {
