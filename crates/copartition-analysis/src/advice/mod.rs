@@ -1,12 +1,20 @@
-//! What to do about the findings of a topic. `identify`, `split-keys`, `verify` and `watch` all ask here.
+//! Turns a topic's findings into advice. `identify`, `split-keys`, `verify` and `watch` all get
+//! their repair steps from here.
 //!
-//! `remedies` gives each fault its harm and its remedy. `procedure` defines the order of the steps, `repair`
-//! fills them in with what was seen, and `report` prints them.
+//! The usual repair copies the topic to a new one, with all keys placed by one **target
+//! partitioner**. Every producer that differs from the target gets a step, even if it is silent now
+//! or has not split a key yet, because it would split keys in the copy.
 //!
-//! The repair is a copy that places all keys with one partitioner, which `target` chooses. So
-//! every producer that differs from that partitioner gets a step, even one that is silent now or that has
-//! split no key yet: it would split the copy.
+//! | module | job |
+//! |---|---|
+//! | `target` | chooses the target partitioner and key form |
+//! | `remedies` | maps each fault to its harm and its kind of repair |
+//! | `advisor` | decides which steps a topic needs |
+//! | `producer_changes` | words the steps that change producers |
+//! | `procedure`, `repair` | put the steps in a safe order |
+//! | `report` | adds the advice to a report |
 
+mod advisor;
 mod history_argument;
 mod procedure;
 mod producer_changes;
@@ -17,17 +25,19 @@ mod target;
 
 use copartition::{Partitioner, Rule, resolve};
 
+use self::advisor::Advisor;
 pub(crate) use self::history_argument::format_history_argument;
 pub(crate) use self::procedure::{TopicMigration, in_place_steps};
 pub(crate) use self::producer_changes::stale_count_hint;
-use self::repair::{Evidence, Repair};
+use self::repair::Repair;
 pub(crate) use self::report::{EXACT_KEYS_HINT, describe_notices};
 use crate::clients::Fix;
 use crate::health::{FindingKind, Health};
 use crate::inference::{Inference, Verdict, infer};
 use crate::observed::ObservedTopic;
 
-/// Who wrote a topic, what is wrong with it, and what to do.
+/// The complete analysis of a topic: which rules placed its records, what is wrong with it, and
+/// what to do.
 #[derive(Clone, Debug)]
 pub(crate) struct Diagnosis {
     pub(crate) inference: Inference,
@@ -40,108 +50,130 @@ pub(crate) struct Diagnosis {
 pub(crate) struct Advice {
     /// The partitioner that all producers have, or should have; `None` if the records show none.
     pub(crate) target_partitioner: Option<&'static str>,
-    /// The settings for the producers of other known partitioners.
+    /// The settings that make the producers with other known partitioners match the target.
     pub(crate) fixes: Vec<Fix>,
-    /// How many keys these settings move that are not split yet.
+    /// How many keys that are not split yet would move to another partition with these settings.
     pub(crate) moved_key_count: usize,
     repair: Repair,
 }
 
 impl Diagnosis {
+    /// Runs the inference, the health checks and the advice on a topic.
     pub(crate) fn new(observed: &ObservedTopic) -> Self {
         let inference = infer(observed);
-        let health = Health::from_keys(observed, None).with_causes(observed, &inference);
+        let key_display = None;
+        let health = Health::from_keys(observed, key_display).with_causes(observed, &inference);
         let advice = Advice::new(observed, &inference, &health);
         Self { inference, health, advice }
     }
 
-    /// Advises a user who expects a partitioner. `wrong` explains the records that are not where that
-    /// partitioner puts them.
+    /// Returns advice with `expected` as the target, for a user whose check against that
+    /// partitioner failed. `misplaced` is the inference over only the records that are not where
+    /// `expected` puts them.
     pub(crate) fn advice_to_match(
         &self,
         expected: &'static Partitioner,
-        wrong: &Inference,
+        misplaced: &Inference,
         observed: &ObservedTopic,
     ) -> Advice {
         let Self { inference, health, advice } = self;
         if self.would_scatter_related_keys(expected) {
             return Advice { fixes: Vec::new(), ..advice.clone() };
         }
-        let evidence =
-            Evidence { observed, inference, health, writers: wrong, like: Some(expected.name()) };
-        evidence.advice(Some(FindingKind::WrongPartition))
+        let advisor = Advisor {
+            observed,
+            inference,
+            health,
+            producers: misplaced,
+            target: Some(expected.name()),
+        };
+        advisor.advise(Some(FindingKind::WrongPartition))
     }
 
-    /// Whether the topic keeps related keys together by a part of the key, and this partitioner does not.
+    /// Returns whether the topic keeps related keys together by hashing a part of the key, such as
+    /// the tenant, while `other` hashes the whole key.
     pub(crate) fn would_scatter_related_keys(&self, other: &Partitioner) -> bool {
         self.inference.key_part_rule().is_some() && other.rule().and_then(Rule::key_part).is_none()
     }
 
-    /// Says why the topic itself does not need this partitioner, so that matching it is a choice.
+    /// Returns a note that the topic does not need `expected` for its own sake, so that matching it
+    /// is the user's choice. For example, a healthy librdkafka topic fails a check against Java,
+    /// but must change only for a join. Returns `None` if there is no such reason.
     pub(crate) fn explain_optional_change(&self, expected: &Partitioner) -> Option<String> {
         let Self { inference, health, advice } = self;
+        // The topic's own target partitioner, if its rule differs from the expected one.
         let own = advice
             .target_partitioner
             .filter(|own| partitioner_rule_name(own) != expected.rule().map(Rule::name));
-        let are_apart = health.has_finding(FindingKind::SeparatePartitioners)
-            && health.may_keys_repeat()
-            || health.has_finding(FindingKind::PinnedKeys) && !health.may_residual_split_keys;
+        let is_each_key_on_one_partition = (health.has_finding(FindingKind::SeparatePartitioners)
+            && health.may_keys_repeat())
+            || (health.has_finding(FindingKind::PinnedKeys) && !health.may_residual_split_keys);
         let name = expected.name();
-        let why = match own {
-            Some(own) if self.would_scatter_related_keys(expected) => {
-                return Some(format!(
-                    "keep {own}, which puts related keys on one partition: {name} would scatter them. If you \
-                     want that, plan --to-partitioner has the steps"
-                ));
-            }
-            _ if are_apart && !health.has_fault() => {
+
+        if let Some(own) = own
+            && self.would_scatter_related_keys(expected)
+        {
+            return Some(format!(
+                "keep {own}, which puts related keys on one partition: {name} would scatter them. \
+                 If you want that, plan --to-partitioner has the steps"
+            ));
+        }
+
+        let is_faultless = !health.has_fault();
+        let reason = match own {
+            _ if is_each_key_on_one_partition && is_faultless => {
                 "each key stays on one partition, which may be meant".into()
             }
-            None if inference.verdict == Verdict::OtherCount && !health.has_fault() => {
-                let why = "all keys fit a smaller partition count, and none is split. If the topic is a mirror, \
-                           it needs no change";
-                return Some(why.into());
+            None if inference.verdict == Verdict::OtherCount && is_faultless => {
+                let note = "all keys fit a smaller partition count, and none is split. If the \
+                            topic is a mirror, it needs no change";
+                return Some(note.into());
             }
-            None if health.has_finding(FindingKind::HeartbeatKeys) && !health.has_fault() => {
+            None if health.has_finding(FindingKind::HeartbeatKeys) && is_faultless => {
                 "a key on every partition may be a heartbeat".into()
             }
+            None => return None,
             Some(own)
                 if inference.components_by_partitioner().len() < 2
                     && inference.unexplained_share == 0.0 =>
             {
                 format!("one partitioner wrote the whole topic: {own}")
             }
-            own => format!("the topic's own partitioner is {}", own?),
+            Some(own) => format!("the topic's own partitioner is {own}"),
         };
         Some(format!(
-            "{why}. Follow the steps only if the topic must match {name}, such as for a join"
+            "{reason}. Follow the steps only if the topic must match {name}, such as for a join"
         ))
     }
 }
 
 impl Advice {
-    /// Advises on a topic by itself, with the partitioner that is best to keep.
+    /// Returns advice for a topic by itself, with the target partitioner that is best to keep.
     pub(crate) fn new(observed: &ObservedTopic, inference: &Inference, health: &Health) -> Self {
-        let like = target::partitioner(inference, health);
-        Evidence { observed, inference, health, writers: inference, like }.advice(None)
+        let target = target::choose_partitioner(inference, health);
+        let failed_check = None;
+        Advisor { observed, inference, health, producers: inference, target }.advise(failed_check)
     }
 
-    /// Advises on a topic that has just grown from `old_count` to `current` partitions.
+    /// Returns advice for a topic that has just grown from `old_count` to `current_count`
+    /// partitions. `target` is its partitioner, if that is known.
     pub(crate) fn for_grown_topic(
         old_count: u32,
-        current: u32,
-        like: Option<&'static str>,
+        current_count: u32,
+        target: Option<&'static str>,
     ) -> Self {
-        let repair = Repair::after_growth(old_count, current, like);
-        Self { target_partitioner: like, repair, ..Self::default() }
+        let repair = Repair::after_growth(old_count, current_count, target);
+        Self { target_partitioner: target, repair, ..Self::default() }
     }
 
+    /// Returns whether the advice includes repair steps.
     pub(crate) fn has_steps(&self) -> bool {
         !self.repair.steps.is_empty()
     }
 }
 
-/// Returns the name of a partitioner's rule.
+/// Returns the name of a partitioner's rule, such as `murmur2` for `java`. Returns `None` for an
+/// unknown partitioner, or one without a rule.
 pub(crate) fn partitioner_rule_name(partitioner: &str) -> Option<&'static str> {
     resolve(partitioner).ok()?.partitioner.rule().map(Rule::name)
 }

@@ -1,17 +1,19 @@
-//! The order of the steps that change where a topic's keys go. The reports, the checklists of `plan`
-//! and the manual all take their steps from here.
+//! The order of the steps that change where a topic's keys go. The reports, the checklists of
+//! `plan` and the manual all take their steps from here.
 //!
-//! Three rules decide the order:
+//! A *migration* copies the topic to a new one, which the steps call NEW. Three rules decide the
+//! order:
 //!
 //! - A producer changes only after all producers have stopped and the consumers have caught up.
 //!   Otherwise a consumer can read a key's new partition before the rest of its old one.
-//! - Deletes are captured before any slow step. Kafka fixes a tombstone's expiry when compaction first
-//!   sees it (KIP-534), so a higher `delete.retention.ms` protects only later tombstones.
+//! - Tombstones are captured before any slow step. Kafka fixes a tombstone's expiry when compaction
+//!   first sees it (KIP-534), so a higher `delete.retention.ms` protects only later tombstones.
 //! - The copy is checked before anything else is written to the new topic.
 
 use crate::report::{Instruction, SuggestedCommand, shell_quote};
 
-/// The parts of a move to a new topic that depend on the topic and on its fault.
+/// The details of a migration to a new topic that depend on the topic and on its fault.
+/// [`Self::steps`] combines them with the fixed steps.
 #[derive(Default)]
 pub(crate) struct TopicMigration {
     /// The partitioner of the new topic; `None` if one of the `decisions` chooses it.
@@ -22,11 +24,12 @@ pub(crate) struct TopicMigration {
     pub(crate) is_compacted: Option<bool>,
     /// What the user must decide before the first copy. That can take days.
     pub(crate) decisions: Vec<Instruction>,
-    /// The first copy and its check, if the user's own program must make the copy.
+    /// Present if the user's own program must make the copy, instead of the topic copier.
     pub(crate) custom_copy: Option<CustomCopy>,
     /// What the user does after the first copy, while the clients still run.
     pub(crate) preparations: Vec<Instruction>,
-    /// The command that lists the misplaced keys, whose values a correct delete would have missed.
+    /// The command that lists the misplaced keys. A correctly placed tombstone would have missed
+    /// their values.
     pub(crate) suspect_keys: Option<SuggestedCommand>,
     /// What to change while the producers are stopped.
     pub(crate) producer_changes: Vec<Instruction>,
@@ -34,27 +37,29 @@ pub(crate) struct TopicMigration {
     pub(crate) final_check: String,
 }
 
-/// The steps that replace those of the topic copier.
+/// The steps that replace those of the topic copier, `python -m copartition.copy`.
 pub(crate) struct CustomCopy {
     pub(crate) copy: Instruction,
     pub(crate) check: Instruction,
 }
 
 impl TopicMigration {
-    /// Returns the steps in their order.
+    /// Returns all steps of the migration, in the order in which the user must take them.
     pub(crate) fn steps(&self) -> Vec<Instruction> {
         let mut steps = Vec::new();
         let may_be_compacted = self.is_compacted != Some(false);
-        // A copy that can start at once captures the deletes by itself.
+        // A copy that can start at once captures the tombstones before they expire. If it is
+        // delayed, they must be saved to a file first.
         let is_copy_delayed = self.custom_copy.is_some() || !self.decisions.is_empty();
-        let saves_deletes = may_be_compacted && is_copy_delayed;
-        let [first_copy, second_copy, check] =
-            self.copy_steps(may_be_compacted && !is_copy_delayed);
+        let must_save_tombstones = may_be_compacted && is_copy_delayed;
+        let must_capture_tombstones = may_be_compacted && !is_copy_delayed;
+        let [first_copy, second_copy, check] = self.copy_steps(must_capture_tombstones);
 
+        // While the clients run: prepare the new topic and copy most records.
         if may_be_compacted {
             steps.push(self.raise_delete_retention());
         }
-        if saves_deletes {
+        if must_save_tombstones {
             steps.push(self.save_deletes());
         }
         steps.extend_from_slice(&self.decisions);
@@ -62,18 +67,20 @@ impl TopicMigration {
         steps.push(first_copy);
         steps.extend_from_slice(&self.preparations);
 
+        // While the clients are stopped: complete the copy.
         steps.push(stop_producers());
         steps.push(drain_consumers());
         steps.push(second_copy);
         steps.push(check);
         steps.push(reset_offsets());
-        if saves_deletes {
+        if must_save_tombstones {
             steps.push(self.repeat_saved_deletes());
         }
         if may_be_compacted {
             steps.push(self.compare_with_source());
         }
 
+        // Switch the clients to the new topic.
         steps.extend_from_slice(&self.producer_changes);
         steps.push(Instruction::new("Start the consumers and then the producers, on NEW."));
         steps.push(
@@ -83,14 +90,15 @@ impl TopicMigration {
         steps
     }
 
-    /// Returns the first copy, the second copy and their check.
-    fn copy_steps(&self, captures_deletes: bool) -> [Instruction; 3] {
+    /// Returns the first copy, the second copy and their check. With `must_capture_tombstones`, the
+    /// first copy is urgent, and its step warns that tombstones expire.
+    fn copy_steps(&self, must_capture_tombstones: bool) -> [Instruction; 3] {
         let second = Instruction::new("Copy the records that arrived since the first copy.");
         if let Some(CustomCopy { copy, check }) = &self.custom_copy {
             return [copy.clone(), second, check.clone()];
         }
 
-        let first = if captures_deletes {
+        let first = if must_capture_tombstones {
             format!("Copy the records now, while the clients run. {DELETE_DEADLINE}")
         } else {
             "Copy the records, while the clients run.".into()
@@ -133,17 +141,20 @@ impl TopicMigration {
 
     fn repeat_saved_deletes(&self) -> Instruction {
         self.if_compacted(&format!(
-            "Delete in NEW the keys whose delete in deletes.ndjson is newer than their value. Use a \
-             producer that matches {}, and the key form of NEW. The file has raw key bytes: read it as Latin-1.",
+            "Delete in NEW the keys whose delete in deletes.ndjson is newer than their value. Use \
+             a producer that matches {}, and the key form of NEW. The file has raw key bytes: read \
+             it as Latin-1.",
             self.partitioner_name()
         ))
     }
 
-    /// Only the source of the records knows the deletes that expired before the first step.
+    /// Returns the step that deletes the keys that no longer exist in the system that the records
+    /// came from. Only that system knows the deletions whose tombstones expired before the first
+    /// step.
     fn compare_with_source(&self) -> Instruction {
         let mut step = self.if_compacted(&format!(
-            "Delete in NEW the keys that are gone from their source, such as a database. Use a producer \
-             that matches {}.",
+            "Delete in NEW the keys that are gone from their source, such as a database. Use a \
+             producer that matches {}.",
             self.partitioner_name()
         ));
         if let Some(command) = &self.suspect_keys {
@@ -153,7 +164,8 @@ impl TopicMigration {
         step
     }
 
-    /// Makes a step for compacted topics. It states that condition unless it is known to hold.
+    /// Creates a step that applies only to compacted topics. The step states that condition, unless
+    /// the topic is known to be compacted.
     fn if_compacted(&self, text: &str) -> Instruction {
         if self.is_compacted == Some(true) {
             return Instruction::new(text);
@@ -161,12 +173,14 @@ impl TopicMigration {
         Instruction::new(format!("If the topic is compacted: {text}"))
     }
 
+    /// Returns the shell-quoted name of the new topic's partitioner, or a placeholder.
     fn partitioner_name(&self) -> String {
         self.partitioner.map_or("PARTITIONER".into(), shell_quote)
     }
 }
 
-/// Returns the steps that change a topic without a move. Its old records stay on their partitions.
+/// Returns the steps that apply `changes` to the producers without a migration. The old records
+/// stay on their partitions.
 pub(crate) fn in_place_steps(changes: &[Instruction]) -> Vec<Instruction> {
     let mut steps = vec![stop_producers(), drain_consumers()];
     steps.extend_from_slice(changes);
@@ -174,9 +188,9 @@ pub(crate) fn in_place_steps(changes: &[Instruction]) -> Vec<Instruction> {
     steps
 }
 
-/// How long the user has to capture the deletes that exist already.
-const DELETE_DEADLINE: &str = "Compaction can remove a delete as soon as it is older than the previous \
-    delete.retention.ms (1 day by default).";
+/// The warning about how long the user has to capture the tombstones that already exist.
+const DELETE_DEADLINE: &str = "Compaction can remove a delete as soon as it is older than the \
+    previous delete.retention.ms (1 day by default).";
 
 fn stop_producers() -> Instruction {
     Instruction::new("Stop all producers.")
@@ -193,8 +207,8 @@ fn drain_consumers() -> Instruction {
 fn reset_offsets() -> Instruction {
     Instruction::new("Move each consumer group to the end of NEW, except those of Kafka Streams.")
         .with_command(SuggestedCommand::KafkaTool(
-            "kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW --reset-offsets \
-             --to-latest --execute"
+            "kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW \
+             --reset-offsets --to-latest --execute"
                 .into(),
         ))
 }

@@ -1,4 +1,5 @@
-//! The wording of the steps that change producers.
+//! The text of the repair steps that change producers, such as "Make the librdkafka producers match
+//! java". The `advisor` module decides which of them a topic needs.
 
 use std::collections::BTreeSet;
 
@@ -8,117 +9,148 @@ use crate::clients::Fix;
 use crate::inference::{Part, describe_rule};
 use crate::report::{Instruction, SuggestedCommand, format_key_count, shell_quote};
 
-/// What the records show about producers without a known partitioner.
+/// What the records show about producers whose partitioner is not known. It tells the user what to
+/// look for in their code.
 #[derive(Clone, Debug)]
-pub(super) enum Lead {
+pub(super) enum ProducerClue {
+    /// The records give no clue.
     Nothing,
+    /// All their records are on this partition.
     OnePartition(u32),
+    /// They spread the records of one key over many partitions.
     KeysIgnored,
-    /// They differ only for empty or null keys.
+    /// They differ from the target only for empty or null keys.
     EmptyKeys,
-    /// They hash a part of the key, which does not show their client.
+    /// They hash a part of the key with this rule, which does not reveal their client.
     KeyPart(&'static Rule),
-    /// The setting for a client that fits their few records.
+    /// A common client fits their records, which are too few to be sure. This is that client's fix.
     ProbableClient(Fix),
-    /// The setting of a tool whose records look like theirs.
+    /// Their records look like those of a known tool. This is a hint about the tool's setting.
     Tool(String),
 }
 
-impl Lead {
+impl ProducerClue {
     /// Returns whether these producers may keep related keys together on purpose.
-    pub(super) fn may_be_intended(&self) -> bool {
+    pub(super) fn may_be_intentional(&self) -> bool {
         !matches!(self, Self::OnePartition(_) | Self::EmptyKeys | Self::ProbableClient(_))
     }
 }
 
-const DROP_COUNT: &str = "Remove that number from its code or its settings, or restart it if it never \
-     reads the topic's metadata again";
+/// Why a topic has records that were placed with an old partition count.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum OldCountCause {
+    /// Partitions were added. The records show no producer that kept the old count.
+    Growth,
+    /// A producer kept using the old count long after others used the new one.
+    StaleProducer,
+}
 
-/// Returns the step for the producers of a known partitioner.
-pub(super) fn match_partitioner(fix: &Fix, moved_keys: usize) -> Instruction {
-    let (whose, like) = (fix.client_name(), shell_quote(fix.like.name()));
+const STALE_COUNT_REMEDY: &str = "Remove that number from its code or its settings, or restart it \
+    if it never reads the topic's metadata again";
+
+/// Returns the step that makes the producers with a known partitioner match the target.
+/// `moved_key_count` is the number of keys, not split so far, that this change moves.
+pub(super) fn match_partitioner(fix: &Fix, moved_key_count: usize) -> Instruction {
+    let client = fix.client_name();
+    let target = shell_quote(fix.like.name());
     let mut text = format!(
-        "Make the {whose} producers match {like}, also idle jobs and other clients that hash with {}.",
+        "Make the {client} producers match {target}, also idle jobs and other clients that hash \
+         with {}.",
         fix.rule.name()
     );
-    if moved_keys > 0 {
-        text += &format!(" That also moves {} that only they wrote.", format_key_count(moved_keys));
+    if moved_key_count > 0 {
+        text += &format!(
+            " That also moves {} that only they wrote.",
+            format_key_count(moved_key_count)
+        );
     }
     with_settings(text, fix)
 }
 
-/// Returns the step for producers without a known partitioner. `like` is the partitioner to match, or
-/// `None` if the user has chosen one.
-pub(super) fn match_unknown_producers(lead: &Lead, like: Option<&str>) -> Instruction {
-    let producers = match (lead, like) {
+/// Returns the step for producers without a known partitioner. `target` is the partitioner to
+/// match, or `None` if an earlier step lets the user choose it.
+pub(super) fn match_unknown_producers(clue: &ProducerClue, target: Option<&str>) -> Instruction {
+    let producers = match (clue, target) {
         (_, None) => "all producers".into(),
-        (Lead::KeyPart(rule), _) => format!("the producers that use {}", describe_rule(rule)),
-        (Lead::EmptyKeys, _) => "the producers of the empty or null keys".into(),
+        (ProducerClue::KeyPart(rule), _) => {
+            format!("the producers that use {}", describe_rule(rule))
+        }
+        (ProducerClue::EmptyKeys, _) => "the producers of the empty or null keys".into(),
         _ => "the producers of the unexplained records".into(),
     };
-    let task =
-        format!("Change {producers} to match {}.", like.map_or("PARTITIONER".into(), shell_quote));
-    let text = match lead {
-        Lead::ProbableClient(fix) => {
+    let target_name = target.map_or("PARTITIONER".into(), shell_quote);
+    let task = format!("Change {producers} to match {target_name}.");
+
+    let text = match clue {
+        ProducerClue::ProbableClient(fix) => {
             return with_settings(
                 format!("{task} Their few records fit {}.", fix.client_name()),
                 fix,
             );
         }
-        Lead::OnePartition(partition) => {
+        ProducerClue::OnePartition(partition) => {
+            let default_field_hint =
+                if *partition == 0 { " or leaves its field at zero" } else { "" };
             return Instruction::new(format!(
-                "{task} These records are all on partition {partition}: look for a call that sets the \
-                 partition{}.",
-                if *partition == 0 { " or leaves its field at zero" } else { "" }
+                "{task} These records are all on partition {partition}: look for a call that sets \
+                 the partition{default_field_hint}."
             ));
         }
-        Lead::KeysIgnored => {
+        ProducerClue::KeysIgnored => {
             format!("{task} Look for a random, sticky or round-robin partitioner.")
         }
-        Lead::KeyPart(_) | Lead::EmptyKeys => task,
-        Lead::Tool(setting) => format!("{task} The records look like a tool's: {setting}."),
-        Lead::Nothing => format!(
-            "{task} Look for an explicit partition, Flink's fixed partitions, another partition count, or a \
-             partitioner of their own."
+        ProducerClue::KeyPart(_) | ProducerClue::EmptyKeys => task,
+        ProducerClue::Tool(setting) => format!("{task} The records look like a tool's: {setting}."),
+        ProducerClue::Nothing => format!(
+            "{task} Look for an explicit partition, Flink's fixed partitions, another partition \
+             count, or a partitioner of their own."
         ),
     };
-    let command = like.map(|like| {
-        SuggestedCommand::WithoutInput(format!("settings CLIENT --like {}", shell_quote(like)))
+
+    let command = target.map(|target| {
+        SuggestedCommand::WithoutInput(format!("settings CLIENT --like {}", shell_quote(target)))
     });
     Instruction { command, ..Instruction::new(text) }
 }
 
-/// Returns the step for producers that may use one of the `old_counts` of partitions. `is_stale` means
-/// that the records show such a producer.
-pub(super) fn drop_old_counts(old_counts: &[u32], current: u32, is_stale: bool) -> Instruction {
+/// Returns the step for producers that use, or may still use, one of the old partition counts.
+pub(super) fn stop_using_old_counts(
+    old_counts: &[u32],
+    current_count: u32,
+    cause: OldCountCause,
+) -> Instruction {
     let counts = old_counts.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or ");
-    // A few records fit several counts, so the producer's own may be another one.
-    let counts = format!("{counts} partitions, or with any count other than {current}");
-    Instruction::new(if is_stale {
+    // A few records fit several counts, so the producer may use a count that is not listed.
+    let counts = format!("{counts} partitions, or with any count other than {current_count}");
+    Instruction::new(if cause == OldCountCause::StaleProducer {
         format!(
             "Correct each producer that computes with {counts}. Look in its code and its settings."
         )
     } else {
         format!(
-            "Make sure that no producer computes with {counts}. A number in the code outlasts a restart."
+            "Make sure that no producer computes with {counts}. A number in the code outlasts a \
+             restart."
         )
     })
 }
 
-/// Returns the step for producers that write one id in several forms.
-pub(super) fn use_one_key_form(fixes: BTreeSet<&str>) -> Instruction {
-    let fixes = Vec::from_iter(fixes).join("; ");
-    Instruction::new(format!("Write each id in one form, the chosen one: {fixes}."))
+/// Returns the step for producers that write one id in several forms. `hints` say how to unify each
+/// group of forms.
+pub(super) fn use_one_key_form(hints: BTreeSet<&str>) -> Instruction {
+    let hints = Vec::from_iter(hints).join("; ");
+    Instruction::new(format!("Write each id in one form, the chosen one: {hints}."))
 }
 
-/// Returns what to do about a producer that uses an old partition count.
+/// Returns what to do about the producer of a component with a stale partition count.
 pub(crate) fn stale_count_hint(stale: &Part) -> String {
     format!(
-        "find the producer that computes partitions with {}. {DROP_COUNT}",
+        "find the producer that computes partitions with {}. {STALE_COUNT_REMEDY}",
         stale.partition_count.get()
     )
 }
 
+/// Returns a step with the settings to paste. If the rule's most common client has no such setting,
+/// the step has the command that prints the alternatives instead.
 fn with_settings(text: String, fix: &Fix) -> Instruction {
     if fix.covers_most_common_client() {
         return Instruction {
@@ -126,10 +158,11 @@ fn with_settings(text: String, fix: &Fix) -> Instruction {
             ..Instruction::new(format!("{text} Set:"))
         };
     }
-    let (whose, like) = (fix.client_name(), shell_quote(fix.like.name()));
-    Instruction::new(format!("{text} This prints how; put your client's name for {whose}:"))
+    let client = fix.client_name();
+    let target = shell_quote(fix.like.name());
+    Instruction::new(format!("{text} This prints how; put your client's name for {client}:"))
         .with_command(SuggestedCommand::WithoutInput(format!(
-            "settings {} --like {like}",
-            shell_quote(&whose)
+            "settings {} --like {target}",
+            shell_quote(&client)
         )))
 }

@@ -1,21 +1,35 @@
-//! The table from a fault to its harm and its remedy.
+//! Maps each fault to the harm that it does and the kind of repair that it needs.
 
 use crate::health::FindingKind;
 
-/// A way to mend a topic. With several faults, the later remedy here applies, since it mends the others too.
+/// A kind of repair. If a topic has several faults, the greatest variant applies, because each
+/// repair also fixes the faults of the variants before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Remedy {
+    /// Copy the topic with one partitioner, and make all producers match it.
     Placement,
+    /// Like `Placement`, and also convert all keys to one form.
     KeyForms,
+    /// Repeat a copy of a Kafka Streams topic that hashed the windowed keys as a whole.
     CopiedWindows,
-    /// For any fault of a topic in which Kafka or Kafka Streams hashes only a part of each key.
-    KafkasTopic,
-    /// For any fault of a topic whose records keep the partitions of their sources.
+    /// Stop all foreign producers. This is for any fault of an internal topic, in which Kafka or
+    /// Kafka Streams hashes only a part of each key.
+    InternalTopic,
+    /// Make all producers keep the source partition. This is for any fault of a dead-letter topic.
     DeadLetters,
 }
 
-/// Returns the remedy and the harm of a fault; `None` for other findings.
-pub(super) const fn row(kind: FindingKind) -> Option<(Remedy, &'static str)> {
+/// Returns the kind of repair that a fault needs, or `None` for a finding that has no repair.
+pub(super) fn remedy_for(kind: FindingKind) -> Option<Remedy> {
+    remedy_and_harm(kind).map(|(remedy, _)| remedy)
+}
+
+/// Returns the sentence that describes a fault's harm, or `None` for a finding that has no repair.
+pub(super) fn describe_harm(kind: FindingKind) -> Option<&'static str> {
+    remedy_and_harm(kind).map(|(_, harm)| harm)
+}
+
+const fn remedy_and_harm(kind: FindingKind) -> Option<(Remedy, &'static str)> {
     use FindingKind::*;
     Some(match kind {
         TwoPartitioners | MisplacedRecords | StalePartitionCount | SplitKeys => (
@@ -25,8 +39,8 @@ pub(super) const fn row(kind: FindingKind) -> Option<(Remedy, &'static str)> {
         ),
         Grown => (
             Remedy::Placement,
-            "a key that moved has its old records on another partition than its new ones. A join misses the \
-             old records, and compaction keeps the old value, also after a delete",
+            "a key that moved has its old records on another partition than its new ones. A join \
+             misses the old records, and compaction keeps the old value, also after a delete",
         ),
         WrongPartition => (
             Remedy::Placement,
@@ -34,11 +48,13 @@ pub(super) const fn row(kind: FindingKind) -> Option<(Remedy, &'static str)> {
         ),
         TwoKeyForms => (
             Remedy::KeyForms,
-            "Kafka treats the two forms of an id as different keys, also in joins, compaction and deletes",
+            "Kafka treats the two forms of an id as different keys, also in joins, compaction and \
+             deletes",
         ),
         SplitWindows => (
             Remedy::CopiedWindows,
-            "Kafka Streams expects all records of an inner key on one partition, and misses the others",
+            "Kafka Streams expects all records of an inner key on one partition, and misses the \
+             others",
         ),
         _ => return None,
     })

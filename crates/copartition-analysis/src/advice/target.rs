@@ -1,4 +1,5 @@
-//! Chooses the partitioner and the key form that all producers of a topic should have.
+//! Chooses the partitioner and the key form that all producers of a topic should use after a
+//! repair.
 
 use copartition::Rule;
 
@@ -9,71 +10,101 @@ use crate::inference::{Inference, Verdict, partitioner_name_for_rule};
 use crate::key::HashedForm;
 use crate::observed::{Activity, ObservationWindow};
 
-/// Most clients have a setting to match Java, and Java has none to match them. So Java's partitioner is
-/// kept from this share of the records on, although more keys then move.
-const LEAST_JAVA_SHARE: f64 = 0.25;
+/// The smallest fraction of the active producers' records at which Java's partitioner becomes the
+/// target, although more keys then move. Java is favored because most clients have a setting to
+/// match it, while it has none to match them.
+const MIN_JAVA_FRACTION: f64 = 0.25;
 
-/// Names the partitioner that the topic's producers have, or that all of them should have.
-pub(super) fn partitioner(inference: &Inference, health: &Health) -> Option<&'static str> {
+/// Returns the name of the partitioner that the topic's producers use, or that all of them should
+/// use. Returns `None` if the records do not show one.
+pub(super) fn choose_partitioner(inference: &Inference, health: &Health) -> Option<&'static str> {
     if let Some(tool) = &inference.tool {
         return tool.partitioner;
     }
-    let main = inference.components.first().filter(|part| {
-        part.hashed_form == HashedForm::WholeKey
-            || part.hashed_form.is_internal() && part.hashed_form != HashedForm::Coordinator
-    });
+    // Nobody hashes a part of the key by accident, and any other rule would scatter related keys.
+    if let Some(rule) = inference.key_part_rule() {
+        return Some(partitioner_name_for_rule(rule));
+    }
+
     let rule = match inference.verdict {
-        // Nobody hashes a part of the key by accident, and any other rule would scatter related keys.
-        _ if inference.key_part_rule().is_some() => inference.key_part_rule(),
-        Verdict::Mixture if inference.internal_form().is_none() => rule_to_keep(inference, health),
-        Verdict::One | Verdict::OtherBytes | Verdict::OtherCount | Verdict::Mixture => main?.rule(),
-        // The candidates are the same with the topic's count.
+        Verdict::Mixture if inference.internal_form().is_none() => {
+            choose_among_rules(inference, health)
+        }
+        Verdict::One | Verdict::OtherBytes | Verdict::OtherCount | Verdict::Mixture => {
+            main_rule(inference)
+        }
+        // No key can tell the candidates apart at this partition count, so any of them will do.
         Verdict::Several
             if inference.distinguishing_keys.is_empty() && !inference.has_competing_formula() =>
         {
-            main?.rule()
+            main_rule(inference)
         }
         _ => None,
     };
     rule.map(partitioner_name_for_rule)
 }
 
-/// Of the rules that still write, this returns Java's if it has a quarter of their records. Otherwise it
-/// returns the one that was there first, and of equals the biggest.
-fn rule_to_keep(inference: &Inference, health: &Health) -> Option<&'static Rule> {
-    let current =
-        current(inference.whole_key_rules(), |rule| inference.rule_activity(rule), health);
-    let all: f64 = current.iter().map(|rule| inference.rule_share(rule)).sum();
-    current.into_iter().min_by_key(|rule| {
-        let is_java = common_partitioner_name(rule) == defaults::PARTITIONER
-            && inference.rule_share(rule) >= LEAST_JAVA_SHARE * all;
-        // Compaction makes any busy producer look like a newcomer.
+/// Returns the rule of the largest component, if it hashes the whole key or, as Kafka Streams does,
+/// an inner key. For other hashed bytes, no partitioner of that name would place the keys the same
+/// way.
+fn main_rule(inference: &Inference) -> Option<&'static Rule> {
+    let main = inference.components.first()?;
+    let form = main.hashed_form;
+    if form == HashedForm::WholeKey || (form.is_internal() && form != HashedForm::Coordinator) {
+        main.rule()
+    } else {
+        None
+    }
+}
+
+/// Chooses which rule of a mixture to keep, among those that are still in use.
+///
+/// In order of priority, this prefers a rule that a known client has, Java's rule if it has
+/// [`MIN_JAVA_FRACTION`] of the records, a rule that was there from the start, and the rule with
+/// the largest component. Beside librdkafka, a Java producer with a third of the records is kept,
+/// and one with a sixth is changed.
+fn choose_among_rules(inference: &Inference, health: &Health) -> Option<&'static Rule> {
+    let active_rules =
+        keep_active(inference.whole_key_rules(), |rule| inference.rule_activity(rule), health);
+    let active_fraction: f64 = active_rules.iter().map(|rule| inference.rule_share(rule)).sum();
+
+    // `false` sorts first. Among equals, `min_by_key` returns the first, which is the largest.
+    active_rules.into_iter().min_by_key(|rule| {
+        let has_no_client = clients_using(rule).is_empty();
+        let is_favored_java = common_partitioner_name(rule) == defaults::PARTITIONER
+            && inference.rule_share(rule) >= MIN_JAVA_FRACTION * active_fraction;
+        // Compaction removes early records, which makes any busy producer look like a newcomer.
         let is_newcomer = health.is_compacted != Some(true)
-            && inference.components_with_rule(rule).all(|part| part.since.is_some());
-        (clients_using(rule).is_empty(), !is_java, is_newcomer)
+            && inference.components_with_rule(rule).all(|component| component.since.is_some());
+        (has_no_client, !is_favored_java, is_newcomer)
     })
 }
 
-/// Describes the form that all keys should have: of those that are still written, the most common one.
-pub(super) fn key_form(health: &Health) -> Option<&str> {
-    let forms = health.key_forms.two_encodings.iter().flat_map(|it| &it.forms);
-    let current = current(forms.collect(), |form| form.activity, health);
-    Some(&current.into_iter().max_by_key(|form| form.records)?.written)
+/// Returns the description of the form that all keys should have, such as "as text". Of the forms
+/// that are still written, it is the one with the most records.
+pub(super) fn choose_key_form(health: &Health) -> Option<&str> {
+    let forms = health.key_forms.two_encodings.iter().flat_map(|group| &group.forms);
+    let active_forms = keep_active(forms.collect(), |form| form.activity, health);
+    Some(&active_forms.into_iter().max_by_key(|form| form.records)?.written)
 }
 
-/// Returns those that still write beside the newest of these writers; all of them without timestamps.
-fn current<T>(
-    mut writers: Vec<T>,
-    activity: impl Fn(&T) -> Option<Activity>,
+/// Keeps the candidates that are still being written alongside the most recent one. Keeps all of
+/// them if the records have no timestamps.
+fn keep_active<T>(
+    mut candidates: Vec<T>,
+    activity_of: impl Fn(&T) -> Option<Activity>,
     health: &Health,
 ) -> Vec<T> {
-    let newest = writers.iter().filter_map(&activity).map(|it| it.period).max_by_key(|it| it.last);
-    if let Some((newest, frame)) = newest.zip(health.observation_window) {
-        // The choice is among the writers whose records were read, up to the newest of them.
-        let frame = ObservationWindow { period: newest, is_missing_newest: false, ..frame };
-        writers.retain(|it| {
-            activity(it).is_some_and(|it| it.is_ongoing(newest.first, frame) == Some(true))
+    let periods = candidates.iter().filter_map(&activity_of).map(|activity| activity.period);
+    let newest = periods.max_by_key(|period| period.last);
+    if let Some((newest, window)) = newest.zip(health.observation_window) {
+        // Measure silence up to the newest candidate's last record. A choice must be made even if
+        // the topic has later records that were not read.
+        let window = ObservationWindow { period: newest, is_missing_newest: false, ..window };
+        candidates.retain(|candidate| {
+            activity_of(candidate)
+                .is_some_and(|activity| activity.is_ongoing(newest.first, window) == Some(true))
         });
     }
-    writers
+    candidates
 }
