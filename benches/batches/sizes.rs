@@ -71,6 +71,8 @@ fn measure_batch_size(column: &Column, size: usize) -> Result<(), String> {
     let mut out = vec![0; CHUNK_ROWS];
     for round in 0..SMALL_BATCH_ROUNDS {
         for turn in 0..CANDIDATES.len() {
+            // Rotate the order in each round, so that no candidate always gains or loses by running
+            // first.
             let index = (round + turn) % CANDIDATES.len();
             let Some((_, place_chunk)) = CANDIDATES.get(index) else { continue };
             let mut times = Vec::new();
@@ -133,8 +135,12 @@ pub(crate) fn measure_scaling_with_batch_size() -> Result<(), String> {
         for (&size, samples) in sizes.iter().zip(&mut samples) {
             for turn in 0..2 {
                 let index = (round + turn) % 2;
+                // Candidate 0 is the size under test and candidate 1 the reference. They take turns
+                // to go first, so that the order favours neither.
                 let size = if index == 0 { size } else { 1_000_000 };
                 let total_keys = MIN_KEYS_PER_ROUND.max(size);
+                // Each measurement continues where the previous one ended, so that its keys are not
+                // in the CPU cache. At the end of the column, start again.
                 if first_row + total_keys > column.len() {
                     first_row = 0;
                 }
@@ -187,6 +193,8 @@ const COLUMN_BYTES: usize = 64 << 20;
 pub(crate) fn measure_scaling_with_key_length() -> Result<(), String> {
     let sizes: [usize; 4] = [100, 1_000, 10_000, 100_000];
     let columns = sizes.map(|size| Column::new(KeyShape::Bytes(size), COLUMN_BYTES / size));
+    // `out` needs one element per key, and the column of the shortest keys (100 bytes) has the
+    // most.
     let mut out = vec![0; COLUMN_BYTES / 100];
     let mut samples =
         sizes.map(|_| Samples::new(["keys of this size", "keys of 1e3 bytes"].into_iter()));
@@ -195,6 +203,7 @@ pub(crate) fn measure_scaling_with_key_length() -> Result<(), String> {
         for (column, samples) in columns.iter().zip(&mut samples) {
             for turn in 0..2 {
                 let index = (round + turn) % 2;
+                // The column under test and the reference take turns to go first.
                 let column = if index == 0 { column } else { reference_column };
                 let nanoseconds = time_batches(column, 0, column.len(), column.len(), &mut out)?;
                 samples.push(index, nanoseconds * 1000.0 / column.bytes.len() as f64);

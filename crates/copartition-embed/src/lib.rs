@@ -11,6 +11,18 @@
 //! [`named`] returns a *handle*: an integer that identifies a partitioner together with a mode for
 //! unassigned records, whose key does not determine the partition.
 //!
+//! [`place`] returns a key's partition, or -1 for an unassigned record. The host then either leaves
+//! the choice to the Kafka client, or calls [`assign`] with the topic's *assigner*. An assigner is
+//! the state, such as a round-robin counter, with which such records are spread. The host stores it
+//! as opaque bytes.
+//!
+//! # The shortcut
+//!
+//! The *shortcut*, [`place_by_shortcut`], is a fast path for the hash functions of the Java client
+//! and Sarama. It reads only the key, and uses no statics and no stack. So the host can run it on a
+//! memory that holds just the key, without borrowing an instance of the module. Its result -1 means
+//! that the host must call [`place`] instead.
+//!
 //! # Threads
 //!
 //! Every call can write to the instance's memory, so only one thread at a time may use an instance.

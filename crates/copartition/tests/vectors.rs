@@ -3,6 +3,9 @@
 //!
 //! Most of the files are *placement files*. They list partition counts, and have one row per key
 //! with each partitioner's result for every count. `tests/README.md` describes all the formats.
+//!
+//! A [`Rule`] is the function from a key and a partition count to a partition, which several
+//! partitioners can share. A client is *run* if `cargo xtask oracle` executes it to record vectors.
 
 #![expect(
     clippy::unwrap_used,
@@ -92,6 +95,9 @@ fn every_client_marked_as_run_has_vectors() {
     let violations: Vec<String> = CLIENTS
         .iter()
         .filter(|row| matches!(row.known, Known::Run(_)))
+        // A row whose partitioner is named after a rule is exempt, because its results may be
+        // recorded under the name of a client with the same rule. For example, the hand-written
+        // port `java-string-abs` was run as Maxwell's default.
         .filter(|row| !recorded.contains(row.partitioner) && Rule::named(row.partitioner).is_none())
         .map(|row| {
             let name = row.partitioner;
@@ -120,8 +126,8 @@ fn every_rule_that_a_client_uses_is_covered_by_vectors() {
         .filter(|(_, rule)| !proven.contains(rule))
         .map(|(row, rule)| {
             format!(
-                "{row}: no client that was run has the rule {rule}, so that nothing proves it: \
-                 run one (tests/README.md, \"Adding a client\")"
+                "{row}: uses the rule {rule}, but tests/vectors/ has no results for that rule: \
+                 record them from a real client (tests/README.md, \"Adding a client\")"
             )
         })
         .collect();
@@ -135,7 +141,8 @@ fn recorded_partitioners() -> BTreeSet<String> {
     files.flat_map(|file| sources(&file).map(str::to_owned).collect::<Vec<_>>()).collect()
 }
 
-/// A field case is a key and its partition that a Kafka user has published.
+/// A *field case* is an example from real-world use ("the field"): a key and its partition that a
+/// Kafka user has published. The row's `source` says where.
 #[test]
 fn every_field_case_has_the_partition_that_was_reported() {
     let file = read_vectors("field_cases", &["_comment", "format", "rows"]);

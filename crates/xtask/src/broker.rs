@@ -60,11 +60,16 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         passed += failures.record(run_tests(&mut pytest)).unwrap_or(0);
     }
 
+    // A tool that is not installed is noted in the suite's report instead of failing the suite. Any
+    // other failure is returned.
     tools::skip_if_missing(failures.into_result())?;
     Ok(passed)
 }
 
+/// Downloads the jars of the Kafka broker with Maven.
 fn download_kafka(workspace: &Workspace) -> Result {
+    // The script uses the same local Maven repository as the other suites, and only one Maven
+    // process may use that at a time.
     let _lock = lock_directory(&workspace.target_path(maven::REPOSITORY))?;
     run(workspace
         .command(tools::find_oldest_python()?)
@@ -80,6 +85,8 @@ fn prepare_programs(
     all: bool,
     failures: &mut Failures,
 ) -> Result {
+    // A sender is a program that produces records with an unmodified client. A drop-in program does
+    // so with this project's partitioner installed in the client.
     let senders = programs::build_senders(workspace, clients, all, failures);
     let drop_ins = programs::build_drop_ins(workspace, clients, all, failures)?;
     write_ndjson(&workspace.target_path("broker/clients.ndjson"), &senders)?;
@@ -88,15 +95,20 @@ fn prepare_programs(
     let streams = failures.record(programs::build_streams_application(workspace, clients));
     write_ndjson(&workspace.target_path("broker/streams.ndjson"), streams.as_slice())?;
 
+    // A runner is a command with which a test runs a source file of its own, such as `go run`.
     let runners = failures.record(programs::prepare_runners(workspace, clients));
     write_ndjson(&workspace.target_path("broker/runners.ndjson"), &runners.unwrap_or_default())?;
 
+    // The example `obeys` checks whether the partitions that a real producer chose for records
+    // without a key could have come from our model of that client.
     workspace.build(&["--package", "copartition", "--example", "obeys"])?;
 
     let frameworks =
         failures.record(frameworks::download(workspace, clients, all)).unwrap_or_default();
     write_ndjson(&workspace.target_path("broker/frameworks.ndjson"), &frameworks)?;
 
+    // These are the Go examples, built with the oldest supported Go and client versions. The list
+    // is empty without `all`.
     let mut oldest_go = Vec::new();
     if all && let Some(examples) = failures.record(go::build_oldest_examples(workspace)) {
         oldest_go.extend(examples.iter().map(|example| json!(example)));

@@ -35,7 +35,10 @@ def message_partition(message: Message) -> Any:
 
 
 def produce_in_runs(produce: Callable[[list[Message], int], int], messages: list[Message]) -> int:
-    """Calls `produce(messages, partition)` for each run, and returns the total number queued."""
+    """Calls `produce(messages, partition)` for each run, and returns the total number queued.
+
+    A run is a sequence of consecutive messages with the same partition.
+    """
     runs = [_Run(list(run), partition) for partition, run in groupby(messages, message_partition)]
 
     # The client sends nothing if any message of a batch is invalid, so check all runs first.
@@ -49,6 +52,8 @@ def produce_in_runs(produce: Callable[[list[Message], int], int], messages: list
     queued = 0
     for index, run in enumerate(runs):
         queued += produce(run.messages, run.partition)
+        # Once the queue is full, librdkafka fails all remaining messages of a call, so it is enough
+        # to look at the last message.
         error = run.messages[-1].get("_error")
         if error is not None and error.code() == KafkaError._QUEUE_FULL:
             # Like librdkafka, fail the rest of the batch too, so that a retry keeps the order.
@@ -95,6 +100,8 @@ def _validate_with_client(messages: list[Message]) -> None:
     """
     unconnected = confluent_kafka.Producer({"log_level": 0})
     try:
+        # Pass copies without callbacks, so that the user's messages get no `_error` and the user's
+        # callbacks are not called for this trial.
         unconnected.produce_batch("check", [message | {"callback": None} for message in messages])
     finally:
         unconnected.purge()

@@ -1,4 +1,4 @@
-"""Gives helpful errors for common mistakes in calls of a drop-in's `partitioner(...)`.
+"""Gives helpful errors for common mistakes in calls of the `partitioner(...)` functions.
 
 `copartition.kafka_python` and `copartition.aiokafka` each have such a function, which returns the
 partitioner for a producer. Each mistake causes extra positional arguments: passing a partition

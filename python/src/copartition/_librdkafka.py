@@ -32,6 +32,9 @@ def create_with_partitioner(
 ) -> LibrdkafkaPlugin | None:
     """Calls `create` with `conf` plus the settings that make librdkafka use `drop_in`.
 
+    `drop_in` is a partitioner together with a policy for records whose key does not determine a
+    partition. `create` is the constructor of confluent-kafka's producer.
+
     Returns the plugin, or `None` if none is needed. The producer must keep the plugin alive.
     """
     built_in_partitioner = drop_in._librdkafka_setting
@@ -43,9 +46,11 @@ def create_with_partitioner(
     plugin_paths = [path for path in (_plugin_path(), conf.get(_PLUGINS_SETTING)) if path]
     conf = conf | {_PLUGINS_SETTING: ";".join(plugin_paths)}
     if not drop_in.leaves_keyless:
-        # With any other value, librdkafka does not call the partitioner for a null key.
+        # `drop_in` handles null keys itself instead of leaving them to librdkafka. librdkafka calls
+        # the partitioner for a null key only if its own sticky partitioning is off.
         conf["sticky.partitioning.linger.ms"] = 0
 
+    # librdkafka loads the plugin during `create`, and the plugin then calls `_find_function`.
     plugin = LibrdkafkaPlugin.install(drop_in, _find_function, lambda: create(conf))
     if plugin is None:
         raise RuntimeError(f"librdkafka did not load the plugin {_plugin_path()}: {_HINT}")
@@ -75,6 +80,7 @@ def _find_function(function: str, stack: list[int]) -> int:
     # The main program cannot be opened by its path, only as `None`.
     for library in (caller.path, None):
         address = _find_exported(library, function)
+        # A lookup also searches other libraries, so check that the function is in the caller.
         if address is not None and _library_containing(address).base_address == caller.base_address:
             return address
     raise RuntimeError(f"the librdkafka in {caller.path} does not export {function}: {_HINT}")
@@ -98,6 +104,8 @@ def _find_in_client_dependencies(function: str) -> int:
 def _find_exported(library: str | None, function: str) -> int | None:
     """Returns the address of a library's function, or `None` if either of them is not found."""
     try:
+        # `RTLD_NOLOAD` (not on Windows) opens only a library that is already loaded, so that this
+        # lookup does not load a second librdkafka.
         pointer = ctypes.CDLL(library, getattr(os, "RTLD_NOLOAD", 0))[function]
     except (OSError, AttributeError):
         return None
@@ -127,6 +135,7 @@ class _LoadedLibrary(ctypes.Structure):
 def _find_calling_library(stack: list[int]) -> _LoadedLibrary:
     """Returns the library that called copartition's native module, in which `stack` starts."""
     libraries = map(_library_containing, stack)
+    # The innermost frames belong to the native module. The first other library is its caller.
     native_module = next(libraries, _LoadedLibrary())
     others = (other for other in libraries if other.base_address != native_module.base_address)
     caller = next(others, None)

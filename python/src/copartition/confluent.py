@@ -63,6 +63,8 @@ else:
         """Accepts type arguments even in client versions whose own class is not generic."""
 
 
+# On both classes, `@takes_unkeyed` makes the constructor also accept `unkeyed=`, which is the
+# deprecated name of `unassigned=`.
 __all__ = ["Producer", "SerializingProducer"]
 
 
@@ -96,8 +98,12 @@ class Producer(_BaseProducer):
         **more: Any,
     ) -> None:
         """Creates the underlying producer from `conf` and the other keywords."""
+        # A `DropIn` combines the partitioner with the policy for unassigned records.
         drop_in = DropIn(partitioner, unassigned)
         settings = {**(conf or {}), **more}
+
+        # confluent-kafka also accepts topic settings in a nested dict. Move them to the top level,
+        # so that the checks below find a partitioner that is set there.
         settings.update(settings.pop("default.topic.config", {}))
 
         conflicting = settings.pop("partitioner", None)
@@ -110,12 +116,18 @@ class Producer(_BaseProducer):
         if ignored is not None:
             # This form of the setting only causes a warning, because released versions accept it.
             message = f"topic.partitioner={ignored!r} has no effect beside {partitioner=}"
+            # Level 1 is this method, level 2 is the wrapper that `takes_unkeyed` adds, and level 3
+            # is the code that called `Producer(...)`.
             warnings.warn(f"{message}: remove it from conf", stacklevel=3)
 
         self._drop_in = drop_in
         self._can_refuse = _can_refuse(drop_in)
+        # `_plugin` is never read, but must live as long as the producer. It holds the state of the
+        # native callback, which is reset and given to another producer once it is dropped.
         self._plugin = create_with_partitioner(drop_in, settings, super().__init__)
         if self._can_refuse:
+            # Only this instance gets a `produce` that checks keys, by becoming an instance of a
+            # subclass. Other producers keep calling the client's `produce` without that overhead.
             current_class: type = type(self)
             self.__class__ = _with_key_check(current_class)
 
@@ -153,9 +165,12 @@ class Producer(_BaseProducer):
         for message in messages:
             message.pop("_error", None)
             if self._can_refuse and message_partition(message) == _UNASSIGNED:
-                # This raises if the partitioner refuses the key.
+                # This raises if the key is refused, which does not depend on the partition count.
                 self._drop_in.partition_of(message.get("key"), 1)
 
+        # The client ignores the `partition` of individual messages. `produce_in_runs` therefore
+        # makes one call for each run, which is a sequence of consecutive messages with the same
+        # `partition`.
         def produce_run(run: list[dict[str, Any]], run_partition: int) -> int:
             return produce(topic, run, run_partition, *arguments, **more)
 
@@ -163,7 +178,7 @@ class Producer(_BaseProducer):
 
 
 def _can_refuse(drop_in: DropIn) -> bool:
-    """Returns whether the partitioner raises an error for some keys."""
+    """Returns whether `drop_in` refuses some keys, that is, raises `Error` for them."""
     try:
         # Whether a key is refused depends only on whether it is null, empty or non-empty.
         for key in (None, b"", b"key"):
@@ -174,7 +189,11 @@ def _can_refuse(drop_in: DropIn) -> bool:
 
 
 class _KeyCheckMixin(_BaseProducer):
-    """A mixin that checks each key in `produce`, since librdkafka's callback cannot raise."""
+    """A mixin that checks each key in `produce`, since librdkafka's callback cannot raise.
+
+    It inherits from `_BaseProducer` so that its `produce` runs before the client's. See
+    `_with_key_check` for the order of the classes.
+    """
 
     _drop_in: DropIn
 
@@ -200,11 +219,19 @@ _KEY_CHECKING_CLASSES: dict[type, type] = {}
 def _with_key_check(producer_class: type) -> type:
     """Returns a subclass of a producer class, with the same name, that adds `_KeyCheckMixin`.
 
-    The check is added per instance: few producers need it, and it would slow down all others.
+    The check is added per instance: few producers need it, and it would slow down all others. The
+    subclass is created at run time, because `producer_class` may be a user's own subclass.
     """
     if issubclass(producer_class, _KeyCheckMixin):
         return producer_class
     if producer_class not in _KEY_CHECKING_CLASSES:
+        # Both bases inherit from `_BaseProducer`, so they form a diamond, and Python's method
+        # resolution order puts that shared base after both:
+        #
+        # producer_class -> ... -> Producer -> _KeyCheckMixin -> _BaseProducer
+        #
+        # The mixin is listed last so that it sees the key that the client will really get, after
+        # `SerializingProducer` has serialized it or a user's `produce` has changed it.
         bases = (producer_class, _KeyCheckMixin)
         attributes = {"__module__": producer_class.__module__}
         _KEY_CHECKING_CLASSES[producer_class] = type(producer_class.__name__, bases, attributes)
@@ -215,7 +242,8 @@ class _PreconfiguredProducer(Producer):
     """A `Producer` that takes `partitioner` and `unassigned` from an attribute.
 
     `SerializingProducer` needs this base class, because confluent-kafka's `SerializingProducer`
-    passes only `conf` to `super().__init__`.
+    passes only `conf` to `super().__init__`. This class follows that one in the method resolution
+    order, so it receives the call and adds the two missing arguments.
     """
 
     _partitioner_settings: tuple[str, Unassigned]

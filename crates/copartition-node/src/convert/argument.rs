@@ -57,6 +57,8 @@ impl<T: FromNapiValue> FromNapiValue for Optional<T> {
         // SAFETY: `raw` must be a live handle of the current environment, which the contract of
         // `from_napi_value` guarantees.
         let value = unsafe { Value::from_raw(env, raw) }.as_object().to_unknown();
+        // `value` is now napi's `Unknown`, which `from_unknown` needs. `as_object` and `to_unknown`
+        // only rewrap the handle, so the JavaScript value need not be an object.
         if value.get_type()? == ValueType::Undefined {
             return Ok(Self(None));
         }

@@ -23,11 +23,15 @@ use crate::convert::type_error::type_error;
 use crate::convert::value::Value;
 use crate::convert::{integer, text};
 
-// The indices in the state array of a `RoundRobin`.
+// The indices in the state array of a `RoundRobin`. A *resetting* round robin, like Sarama's and
+// franz-go's, sets its counter back to 0 when it reaches the number of partitions to choose from.
+// The default one keeps counting. The two differ once that number changes.
 const COUNTER_INDEX: u32 = 0;
 const RESETTING_INDEX: u32 = 1;
 
-// The indices in the state array of a `StickyCache`.
+// The indices in the state array of a `StickyCache`. The flag `kafkaPython` selects kafka-python's
+// behaviour instead of Java's: it also leaves a partition that has become unavailable, and it draws
+// once among the other partitions, where Java draws until it gets a different one.
 const STICKY_PARTITION_INDEX: u32 = 0;
 const KAFKA_PYTHON_INDEX: u32 = 1;
 

@@ -21,12 +21,14 @@ pub(crate) enum ObjectSource<'py> {
 }
 
 impl<'py> ObjectSource<'py> {
-    /// Opens the argument `name`.
+    /// Prepares to read the elements of `iterable`. `name` is the name of the Python argument, for
+    /// error messages.
     ///
     /// # Errors
     ///
     /// The errors of [`iterate_argument`].
     pub(crate) fn new(name: &str, iterable: &Bound<'py, PyAny>) -> PyResult<Self> {
+        // Only the exact types are indexed, because a subclass may override `__iter__`.
         if let Ok(list) = iterable.cast_exact::<PyList>() {
             return Ok(Self::List(list.clone()));
         }

@@ -19,8 +19,9 @@ pub(crate) fn extract_str<'a>(object: &'a Bound<'_, PyAny>, name: &str) -> PyRes
 ///
 /// # Errors
 ///
-/// `TypeError` if the object is not a `str`. Its code is `unknown_name_id`, the code that an
-/// unknown name of this kind would get.
+/// `TypeError` if the object is not a `str`. The exception's `code` attribute is set from
+/// `unknown_name_id`, for example to `unknown_partitioner`. So a name of the wrong type has the
+/// same `code` as a name that is not found.
 pub(crate) fn extract_name<'a>(
     object: &'a Bound<'_, PyAny>,
     unknown_name_id: ErrorId,

@@ -12,21 +12,27 @@
 //! A doc line that starts with `Behaviour:` names the client, version and source that an item
 //! reproduces.
 //!
-//! | client | assigner |
-//! |---|---|
-//! | kafka-clients up to 2.3, no key | [`RoundRobin::starting_at`] |
-//! | kafka-clients 2.4 to 3.2, no key; `UniformStickyPartitioner` | [`StickyCache::new`] |
-//! | kafka-clients 3.3 and later, no key | [`BuiltIn`] |
-//! | kafka-clients `RoundRobinPartitioner` | [`RoundRobinPartitioner`] |
-//! | kafka-python 3 `StickyPartitioner` | [`StickyCache::kafka_python`] |
-//! | platformatic and kafka-ts, no key; kafka-node's cyclic, for all topics | [`RoundRobin::new`] |
-//! | kafkajs, no-kafka, no key | [`RoundRobin::starting_at`] |
-//! | Sarama and franz-go, their round robin | [`RoundRobin::resetting`] |
-//! | kafka-go, its round robin and its hash without a key | [`RoundRobin::chunks`] |
-//! | pykafka `RandomPartitioner` | [`RoundRobin::stepping`] |
+//! | client | records or setting | assigner that reproduces it |
+//! |---|---|---|
+//! | kafka-clients up to 2.3 | records without a key | [`RoundRobin::starting_at`] |
+//! | kafka-clients 2.4 to 3.2 | records without a key | [`StickyCache::new`] |
+//! | kafka-clients 3.3 and later | records without a key | [`BuiltIn`] |
+//! | kafka-clients | `UniformStickyPartitioner` | [`StickyCache::new`] |
+//! | kafka-clients | `RoundRobinPartitioner` | [`RoundRobinPartitioner`] |
+//! | kafka-python 3 | `StickyPartitioner` | [`StickyCache::kafka_python`] |
+//! | platformatic, kafka-ts | records without a key | [`RoundRobin::new`] |
+//! | kafka-node | the cyclic partitioner (one counter for all topics) | [`RoundRobin::new`] |
+//! | kafkajs, no-kafka | records without a key | [`RoundRobin::starting_at`] |
+//! | Sarama | `NewRoundRobinPartitioner` | [`RoundRobin::resetting`] |
+//! | franz-go | `RoundRobinPartitioner` | [`RoundRobin::resetting`] |
+//! | kafka-go | the `RoundRobin` balancer | [`RoundRobin::chunks`] |
+//! | kafka-go | records without a key in the `Hash` balancer | [`RoundRobin::chunks`] |
+//! | pykafka | `RandomPartitioner` | [`RoundRobin::stepping`] |
 //!
-//! A [`DropIn`](crate::DropIn) can be configured to spread unassigned records with
-//! [`UnassignedTopics`] instead of leaving them to the client.
+//! [`UnassignedTopics`] is not in the table, because it serves this project's own *drop-in*
+//! partitioners ([`DropIn`](crate::DropIn)), which users install in their client. A drop-in can
+//! leave unassigned records to the client, or spread them itself. In the second case,
+//! [`UnassignedTopics`] holds the round-robin or sticky state of each of the producer's topics.
 
 mod built_in;
 mod java_partition_order;

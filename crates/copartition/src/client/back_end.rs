@@ -1,5 +1,8 @@
 //! Messages about tools that have several back ends or modes, each with its own partitioner.
 //!
+//! A *back end* is the Kafka library or output through which a tool produces records. For example,
+//! FastStream can use aiokafka or confluent-kafka.
+//!
 //! Such a tool's name alone does not determine the partitioner. Either the name implies one back
 //! end, and the user gets a note about that assumption, or the user must choose a back end, as in
 //! `faststream.kafka`.

@@ -1,4 +1,5 @@
-//! Caveats that are printed next to a recommended setting or drop-in partitioner.
+//! Caveats that are printed next to a recommended setting or *drop-in*, which is a partitioner from
+//! this project that users install in their client.
 //!
 //! A *condition* is something else that must be true for the recommendation to work. If it is not
 //! true, the client silently uses different partitions. Each text is a clause that is printed after

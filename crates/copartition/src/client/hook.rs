@@ -114,7 +114,8 @@ pub(super) struct DropInTemplate {
     pub(super) location: &'static str,
     /// Whether the code is JavaScript, which needs an ES module and a CommonJS variant.
     pub(super) is_javascript: bool,
-    /// Whether the drop-in can be a round robin or sticky partitioner.
+    /// Whether the drop-in also supports partitioners that ignore keys and spread records by round
+    /// robin or by sticking to one partition for a while.
     pub(super) can_ignore_keys: bool,
 }
 
@@ -308,7 +309,8 @@ if (cop_rdkafka_conf_set_partitioner(conf, "NAME", COP_UNASSIGNED_CLIENT,
 const CONNECT_SETTINGS: &str = "producer.override.partitioner.class=io.github.copartition.ProducerPartitioner\n\
     producer.override.copartition.partitioner.TOPIC=NAME";
 
-/// Returns the one or two lines of code that install `partitioner` as a drop-in in `client`.
+/// Returns the one or two lines of code that install `partitioner` in `client` as a *drop-in*: a
+/// custom partitioner that this project ships for that client.
 ///
 /// Returns `None` if this project has no drop-in for the client, or if the key's bytes do not
 /// determine the partition. [`drop_in_snippets`](crate::drop_in_snippets) returns the complete
@@ -324,6 +326,8 @@ const CONNECT_SETTINGS: &str = "producer.override.partitioner.class=io.github.co
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn drop_in(client: &str, partitioner: &Partitioner) -> Option<String> {
+    // The same key must always get the same partition, either from a rule (a pure function of the
+    // key and the partition count) or because every key goes to partition 0.
     let is_deterministic = matches!(partitioner.keyed(), Keyed::Rule(_) | Keyed::Partition0);
     // A drop-in sees only the record's key, so the partitioner's input must be able to equal the
     // key. `KeyWithoutSchemaId` is excluded too, because a drop-in cannot tell from the bytes

@@ -16,8 +16,8 @@ use super::{
 use crate::ErrorId;
 use crate::{EmptyKey, Error, Keyed, NullKey, Partitioner};
 
-/// The [`distance`] for an empty or null key that both partitioners leave unassigned, but spread
-/// with different assigners.
+/// The [`distance`] for an empty or null key for which neither partitioner computes a partition, if
+/// they spread such records differently, for example one by round robin and one at random.
 const DIFFERENT_ASSIGNER_PENALTY: u32 = 1;
 
 /// The [`distance`] for any other difference in the handling of an empty or null key.
@@ -54,8 +54,8 @@ pub struct MatchingSetting<'a> {
     /// What must be true for the other client to use the partitioner `like`, as a clause to print
     /// after "only if". `None` if nothing else is needed.
     pub like_condition: Option<&'static str>,
-    /// What must be true for a setting or a drop-in to reach the client, if the name is that of a
-    /// framework around it, such as `nestjs`.
+    /// What must be true for a setting or a [`drop_in`] partitioner to reach the client, if the
+    /// name is that of a framework around it, such as `nestjs`.
     pub framework_condition: Option<&'static str>,
 }
 
@@ -139,6 +139,7 @@ impl<'a> MatchingSetting<'a> {
         self.policy_difference(Partitioner::null_key)
     }
 
+    /// Returns one `policy` of the setting and of `like` as text, in that order, if they differ.
     fn policy_difference<P: PartialEq + ToString>(
         &self,
         policy: fn(&Partitioner) -> P,
@@ -183,8 +184,9 @@ fn find_best_row(
 
 /// Returns the first version in which `row` matches `target`, or `None` if all known versions do.
 fn first_matching_version(row: &'static Client, target: &Partitioner) -> Option<&'static str> {
-    // A setting matches since it was introduced. So does a default that `accepts_older`, because no
-    // row describes the versions before it.
+    // A non-default setting matches from the version that introduced it. A default with
+    // `accepts_older` is also only known to match from `since`, because no row describes the
+    // versions before that.
     if !row.default || row.accepts_older {
         return row.since;
     }
@@ -197,6 +199,8 @@ fn first_matching_version(row: &'static Client, target: &Partitioner) -> Option<
 /// Scores how much two partitioners differ in their hashed input and their handling of empty and
 /// null keys, where 0 means not at all. Returns `None` if they can differ for non-empty keys.
 fn distance(left: &Partitioner, right: &Partitioner) -> Option<u32> {
+    // A rule is the function from a key and a partition count to a partition. Its name identifies
+    // it.
     let agree_on_keys = match (left.keyed(), right.keyed()) {
         (Keyed::Rule(left), Keyed::Rule(right)) => left.name() == right.name(),
         (Keyed::Ignored(left), Keyed::Ignored(right)) => left == right,

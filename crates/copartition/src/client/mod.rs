@@ -4,6 +4,27 @@
 //! versions and one of its settings. Each row names the [`Partitioner`] that this combination uses.
 //! [`resolve`] maps a name of the form `client[@version][:setting]`, such as `kafkajs@1` or
 //! `sarama:murmur2`, to its row.
+//!
+//! # Terms
+//!
+//! - A [`Rule`](crate::Rule) is a pure function from a key's bytes and a partition count to a
+//!   partition, such as `murmur2`. A partitioner also says what happens to null and empty keys, so
+//!   several partitioners can share a rule.
+//! - A *key part* ([`KeyPart`]) is a suffix of a name that selects which part of the key is hashed.
+//!   `java+before=:` hashes only `user-3` of the key `user-3:order19`.
+//! - A *back end* is one of several Kafka libraries or modes that a tool can produce with. For
+//!   example, Redpanda Connect's outputs `kafka` and `kafka_franz` partition keys differently.
+//! - A *drop-in* is a partitioner from this project that users install in their client.
+//! - A client was *run* if we executed it and recorded its partitions, and *read* if we only
+//!   studied its source. A version is *checked* if it is in the range that was run or read.
+//!
+//! # Functions that take a name
+//!
+//! - `resolve` returns the partitioner, the row and any warning, or an error with a hint.
+//! - `find` returns only the partitioner, for callers that need speed.
+//! - `split_key_part` cuts off the `+` suffix. The next two functions expect a name without it.
+//! - `split_name` splits the client, version and setting, and leaves them as the user wrote them.
+//! - `parts` calls `split_name`, and normalizes the client and the version for a table lookup.
 
 use alloc::format;
 use alloc::string::String;
@@ -49,8 +70,9 @@ pub struct Client {
     pub until: Option<&'static str>,
     /// The setting's short name, as in `client:setting`. It is empty if the row has no such name.
     pub setting: &'static str,
-    /// The setting in the client's own syntax, such as `partitioner=murmur2_random`, or a
-    /// description if there is nothing to write.
+    /// The setting as users write it in the client's configuration or code, such as
+    /// `partitioner=murmur2_random`. If there is nothing to write, this is a description, such as
+    /// `partitioner.class unset`.
     pub written: &'static str,
     /// Whether the client behaves like this when no partitioner is configured.
     pub default: bool,
@@ -58,18 +80,25 @@ pub struct Client {
     pub partitioner: &'static str,
     /// How common this combination of client and setting is today.
     pub usage: Usage,
-    /// How the row was verified: by running the client or by reading its source.
+    /// How we know that the row is right: from running the client or from reading its source. This
+    /// is the evidence to show to people. Versions are compared with `checked` instead.
     pub known: Known,
-    /// The oldest and the newest version that was run or read; `None` if no versions are known.
+    /// The oldest and the newest version that was run or read; `None` if no versions are known. A
+    /// name with a version outside this range gets a [`VersionNote`].
+    ///
+    /// The range can be wider than the versions in [`Known::Run`], which lists only the releases
+    /// that were executed.
     pub checked: Option<(&'static str, &'static str)>,
-    /// Whether versions before `since` also resolve to this row, if no other row covers them.
+    /// Whether versions before `since` also resolve to this row, with a warning, if no other row
+    /// covers them. Without this flag, such a version is an error.
     accepts_older: bool,
     /// Whether `checked` is `None` because the code has no releases or its release is not known,
     /// and not because the row is incomplete.
     #[doc(hidden)]
     pub is_without_versions: bool,
-    /// Whether the row's versions are so old that the CLI does not warn about them for a name
-    /// without a version.
+    /// Whether the row's versions are too old to mention. For a name without a version, the CLI
+    /// warns if earlier versions of the client behaved differently, but it skips rows with this
+    /// flag.
     #[doc(hidden)]
     pub is_long_ago: bool,
 }
@@ -78,11 +107,12 @@ pub struct Client {
 /// source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Known {
-    /// The unmodified client was run at these versions, by a program in `tests/oracle/`.
+    /// The unmodified client was executed by a program in `tests/oracle/`. The text names the
+    /// package and its versions, such as `kafka-clients 2.4.1, 3.2.3`.
     Run(&'static str),
     /// The client's source was read.
     Read {
-        /// The project, version and file that were read. It is empty for hand-written ports.
+        /// The project, version and file that were read. It is empty for a [`Usage::Port`].
         source: &'static str,
         /// Why the client is not run.
         why: &'static str,
@@ -98,7 +128,7 @@ impl Known {
         }
     }
 
-    /// Returns the versions that were run.
+    /// Returns the package and versions that were executed, or `None` if the source was only read.
     pub const fn version(self) -> Option<&'static str> {
         match self {
             Self::Run(version) => Some(version),
@@ -115,7 +145,7 @@ impl Known {
         }
     }
 
-    /// Returns why the client is not run.
+    /// Returns why the client's source was only read, or `None` if the client was executed.
     pub const fn why_not_run(self) -> Option<&'static str> {
         match self {
             Self::Run(_) => None,
@@ -250,21 +280,31 @@ impl fmt::Display for Client {
 pub struct Resolved {
     /// The partitioner.
     pub partitioner: &'static Partitioner,
-    /// The row that the name resolved to. It is `None` for a rule's name, and for a name with a
-    /// [`KeyPart`] suffix.
+    /// The row that the name resolved to. It is `None` for the name of a [`Rule`](crate::Rule),
+    /// which belongs to no client, and for a name with a [`KeyPart`] suffix, such as
+    /// `java+before=:`.
     pub client: Option<&'static Client>,
-    /// A warning that the row may be wrong for this name, because the version was not checked or
-    /// the name does not say which back end the tool uses.
+    /// A warning that the row may be wrong for this name. Either the version was not checked, or
+    /// the name is that of a tool with several back ends (Kafka libraries or modes), and one of
+    /// them was assumed.
     pub version_note: Option<VersionNote>,
 }
 
-/// Resolves a name to its partitioner and client row. It tries `client[@version][:setting]` first,
-/// and then partitioner names, aliases and rule names.
+/// Resolves a name to its partitioner and client row, in these steps:
+///
+/// 1. A [`KeyPart`] suffix, such as the `+before=:` of `java+before=:`, is split off. It makes the
+///    partitioner that the rest of the name selects hash only a part of each key.
+/// 2. The name is looked up in [`CLIENTS`] as `client[@version][:setting]`.
+/// 3. If no row matches, it is looked up among the names and aliases of the partitioners, which
+///    include the names of the hash [`Rule`](crate::Rule)s, such as `murmur2`.
 ///
 /// The version is looked up in the client's version ranges, so `kafkajs@1.16.0` resolves like
 /// `kafkajs@1`. A partial version means its newest release, so `java@3` is the newest 3.x. A
-/// leading `v` and a trailing label are ignored. A version that was not checked gets the nearest
-/// row and a [`VersionNote`].
+/// leading `v` and a trailing label are ignored.
+///
+/// A version that is in a row's range but was not checked, such as a future release, gets that row
+/// and a [`VersionNote`]. A version outside all ranges is an error, except that some rows also
+/// accept older versions, again with a note.
 ///
 /// A client can also be named by its package, such as `confluent-kafka-python`,
 /// `@platformatic/kafka` or `IBM/sarama`. Client names are case-insensitive, and `_` equals `-`.
@@ -321,6 +361,9 @@ fn split_key_part(name: &str) -> Option<(&str, &str)> {
         let base = name.get(..index)?;
         let suffix = name.get(index + 1..)?;
         let word = suffix.split('+').next()?;
+        // A version's build label can also follow a plus sign. Either an equals sign or the first
+        // word of a cut (`before`, `after`) marks a key part, so that a suffix with a mistake is
+        // reported instead of being ignored as a label.
         let looks_like_key_part =
             word.contains('=') || word.starts_with("before") || word.starts_with("after");
         // Without a version, a plus sign can only start a suffix, even a misspelled one.
@@ -352,9 +395,15 @@ fn find_by_name_or_alias(name: &str) -> Option<&'static Partitioner> {
     })
 }
 
-/// Picks the row to report for a partitioner that was found by `alias`. Among the rows that use the
-/// partitioner, it prefers one whose setting mentions the alias, and then one of the client that
-/// the partitioner is named after.
+/// Picks the row to report for a partitioner that was found by `alias`.
+///
+/// Many clients share a partitioner, and aliases are not linked to rows, so this guesses which
+/// client the user meant. The guess does not affect the partitioner.
+///
+/// 1. An alias is often a value from a client's configuration, so prefer a row whose setting
+///    contains it, as `partitioner=murmur2_random` contains `murmur2_random`.
+/// 2. Otherwise take the client that the partitioner is named after. Its name is a prefix of the
+///    partitioner's, as `sarama` is of `sarama:hash`.
 fn find_row_for_alias(partitioner: &Partitioner, alias: &str) -> Option<&'static Client> {
     let mut rows = CLIENTS.iter().filter(|row| row.partitioner == partitioner.name());
     let mentioning_alias = rows.clone().find(|row| row.written.contains(alias));
@@ -400,7 +449,8 @@ fn find_client_row(name: &str) -> Option<&'static Client> {
     })
 }
 
-/// Splits `client[@version][:setting]` into a normalized client, version and setting.
+/// Splits `client[@version][:setting]` into a normalized client, version and setting. For example,
+/// `IBM/sarama@v1.45:murmur2` gives `sarama`, `1.45` and `murmur2`.
 ///
 /// A package name is replaced by its client's name, and a version is reduced to its numeric part.
 /// The version of a framework with its own release numbers is dropped, because it says nothing
@@ -419,7 +469,8 @@ pub fn parts(name: &str) -> (&str, Option<&str>, Option<&str>) {
     (client, version, setting)
 }
 
-/// Splits `client[@version][:setting]` into its three parts, exactly as they are written.
+/// Splits `client[@version][:setting]` into its three parts, exactly as they are written. Use
+/// [`parts`] to get them in the form that the table uses.
 fn split_name(name: &str) -> (&str, Option<&str>, Option<&str>) {
     let (client_and_version, setting) = match name.split_once(':') {
         Some((client_and_version, setting)) => (client_and_version, Some(setting)),

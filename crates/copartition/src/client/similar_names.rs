@@ -164,6 +164,7 @@ fn is_within_edit_distance(left: &[u8], right: &[u8], max_edits: usize) -> bool 
     let after_deletion = (left_rest, right);
     let after_insertion = (left, right_rest);
     let after_replacement = (left_rest, right_rest);
+    // This is `Some` only if each side's second letter is the other side's first letter.
     let after_swap =
         left_rest.strip_prefix(&[*right_first]).zip(right_rest.strip_prefix(&[*left_first]));
     [after_deletion, after_insertion, after_replacement]

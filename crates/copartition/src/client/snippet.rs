@@ -1,7 +1,7 @@
 //! Complete code snippets that users can paste to select a partitioner, including the imports.
 //!
-//! [`drop_in_snippets`] covers this project's [`DropIn`] partitioners, and [`setting_declarations`]
-//! covers the clients' built-in settings.
+//! [`drop_in_snippets`] covers the *drop-ins* ([`DropIn`]), which are the custom partitioners that
+//! this project ships for clients. [`setting_declarations`] covers the clients' built-in settings.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -82,7 +82,8 @@ pub fn drop_in_snippets(client: &str, partitioner: &'static Partitioner) -> Vec<
 }
 
 /// Pairs of a substring of a built-in setting, and the imports and helper functions that a setting
-/// with that substring needs at the top of the file.
+/// with that substring needs at the top of the file. Each substring is the place where a setting
+/// refers to the declared name, so one entry serves all settings that use the name.
 const DECLARATIONS: &[(&str, &str)] = &[
     (
         "Hasher(fnv1a)",

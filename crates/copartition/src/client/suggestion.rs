@@ -95,7 +95,8 @@ fn hint_for_unknown_setting(
     }
 }
 
-/// Returns the hint for an invalid [`KeyPart`] suffix, which explains the syntax.
+/// Returns the hint for an invalid [`KeyPart`] suffix, which explains the syntax. Such a suffix
+/// selects the part of the key to hash, as in `java+before=:`.
 pub(super) fn for_key_part() -> String {
     // The space is left out of the list, because it is written as a word.
     let separators = KeyPart::SEPARATORS.iter().filter(|byte| **byte != b' ');
@@ -230,7 +231,8 @@ fn setting_spellings(client: &'static str) -> Vec<(&'static str, SuggestedName)>
         }
     }
 
-    // The word `default` and the name of the default's rule both mean the plain client name.
+    // The word `default` means the plain client name. So does the name of the default's hash rule:
+    // `java:murmur2` is corrected to `java`.
     let plain_name = SuggestedName { client, setting: None };
     spellings.push(("default", plain_name));
     if let Some(rule) = default_partitioner.and_then(Partitioner::rule) {

@@ -1,15 +1,16 @@
 //! The table of all known clients, with one [`Client`] row per client, version range and setting.
 //!
 //! A row starts with `Client::new(client_name, partitioner_name)`, followed by the builder methods
-//! at the end of this file. It ends with its evidence: `run` if the real client was run, or `read`
-//! if its source was read. The strings are printed in reports and in the manual. `tests/README.md`
-//! explains how to add a client.
+//! at the end of this file. It ends with its evidence: `run` if we executed the real client and
+//! recorded its results as *test vectors*, or `read` if we only read its source. The strings are
+//! printed in reports and in the manual. `tests/README.md` explains how to add a client.
 
 use super::{Client, Known, Usage};
 
 // The reasons that `Client::read` can give for not running a client.
 
-/// The client has its own implementation of a rule that another client's test vectors cover.
+/// The client has its own implementation of a [`Rule`](crate::Rule) (a function from key to
+/// partition) that another client's test vectors cover.
 const RULE_TESTED_ELSEWHERE: &str = "its source has a rule that other vectors prove";
 /// The tool leaves partitioning to the Java producer.
 const DELEGATES_TO_JAVA: &str = "it passes the record to the Java producer, which is run";
@@ -1597,13 +1598,15 @@ impl Client {
         Self { is_without_versions: true, ..self }
     }
 
-    /// Marks versions so old that the CLI does not warn about them for a name without a version.
+    /// Marks versions too old to mention in the CLI's warning that a client's earlier versions
+    /// behaved differently.
     const fn long_ago(self) -> Self {
         Self { is_long_ago: true, ..self }
     }
 
     /// Marks the row as the client's behaviour when no partitioner is configured.
     const fn default(self) -> Self {
+        // A row that is already retired or a port keeps that usage.
         let usage = match self.usage {
             Usage::Setting => Usage::Default,
             other => other,

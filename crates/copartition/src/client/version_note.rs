@@ -13,8 +13,10 @@ use crate::Error;
 use crate::ErrorId;
 
 /// A warning that a [`Client`] row may be wrong for the version in a name. Its `Display` text
-/// includes the versions that were checked. If the name of a tool implies one of several back ends,
-/// the text also says which one.
+/// includes the versions that were *checked*, by running the client or reading its source.
+///
+/// Some tools have several *back ends* (Kafka libraries or modes) that partition differently. If
+/// the tool's name implies one of them, the text also says which one.
 ///
 /// ```
 /// assert!(copartition::resolve("kafkajs@2.2.4")?.version_note.is_none());
@@ -37,7 +39,7 @@ pub struct VersionNote {
 /// The reason why a row may not apply to a version.
 #[derive(Clone, Copy, Debug)]
 enum VersionWarning {
-    /// The version is outside the range that was run or read.
+    /// The version is outside the range in [`Client::checked`].
     NotChecked,
     /// The version is older than the row, and no row describes it.
     TooOld,

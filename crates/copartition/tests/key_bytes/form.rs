@@ -1,13 +1,15 @@
 //! Serializes the values of `tests/vectors/key_bytes.json` with the core's `key` functions.
 //!
-//! Each row of that file has a *form*, which names a serializer, and a JSON value for it. `cargo
-//! xtask oracle` also uses this module, with random values.
+//! Each row of that file has a JSON value and a *form*, which is the name of the serialization
+//! format that turns the value into a key's bytes. For example, the form `int` turns the value
+//! `"1"` into the bytes `00 00 00 01`. `cargo xtask oracle` also uses this module, with random
+//! values.
 
 use copartition::key::{self, ByteBufferSerializer};
 use serde_json::Value;
 
-/// Serializes `value` with the core's function for `form`. Returns `None` if the form is unknown or
-/// the value is invalid.
+/// Serializes `value` in the format that `form` names, such as `int` or `uuid`. Returns `None` if
+/// the format is unknown or the value is invalid.
 pub(crate) fn serialize(form: &str, value: &Value) -> Option<Vec<u8>> {
     Some(match form {
         "string" => key::string(decode_code_units(value)?),

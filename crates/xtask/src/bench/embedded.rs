@@ -67,6 +67,8 @@ pub(super) fn time_go(workspace: &Workspace) -> Result<String> {
 
 /// Returns a command that starts a Kafka broker, runs `program`, and stops the broker.
 fn command_with_broker(workspace: &Workspace, program: &str) -> Result<Command> {
+    // The broker needs Java and Maven, even for the Go benchmark. The script finds them on `PATH`,
+    // so this call only reports early if they are missing.
     tools::find_java()?;
     let mut command = workspace.command(tools::find_oldest_python()?);
     command.args([BROKER_SCRIPT, "--run"]).arg(program);

@@ -13,6 +13,7 @@ def takes_unkeyed(function: _Function) -> _Function:
     The old keyword does not appear in the signature. For a class, the constructor is decorated.
     """
     if isinstance(function, type):
+        # Wrap only the methods that the class defines itself, not the inherited ones.
         attributes = vars(function)
         if "__new__" in attributes:
             setattr(function, "__new__", staticmethod(takes_unkeyed(function.__new__)))  # noqa: B010
