@@ -1,286 +1,348 @@
-//! What to do about two topics. What is wrong with each of them comes from `health`. Only the partitioner
-//! that both must match is chosen here.
+//! Suggests how to make two topics co-partitioned.
+//!
+//! The `health` module has already found what is wrong with each topic. This file chooses the
+//! *target* partitioner, which the producers of both topics must match, and words the steps.
+//! Changing a producer does not move old records, so most steps copy a topic into a new one. "The
+//! switch" in the messages is the moment when producers move to that new topic.
 
 use copartition::{Partitioner, Rule};
 
 use super::compared_side::ComparedSide;
 use super::remedy::Remedy;
 use super::same_values::SameValues;
-use super::topic_pair::Pair;
+use super::topic_pair::TopicPair;
 use super::{Checked, CoPartitioned};
 use crate::advice::{EXACT_KEYS_HINT, stale_count_hint};
 use crate::clients::Fix;
 use crate::defaults;
 use crate::forms::DAMAGED_KEYS_HINT;
-use crate::health::FindingKind::{self, *};
+use crate::health::FindingKind;
 use crate::inference::{Verdict, describe_possible_key_part, partitioner_name_for_rule};
 use crate::questions::identify::partition_count_hint;
 use crate::report::{format_time, shell_quote};
-
-/// The findings that say that partitions were added.
-pub(super) const GROWN: &[FindingKind] =
-    &[Grown, GrownAndIdle, GrownWithoutSplit, GrownWithUniqueKeys];
-/// The findings that say that the producers of one topic disagree.
-const DISAGREE: &[FindingKind] =
-    &[TwoPartitioners, MisplacedRecords, SeparatePartitioners, PinnedKeys];
 
 /// The advice for topics whose values are on the same partitions, with different key bytes.
 const KEEP_PARTITIONS: &str = "keep the partitions as they are. A join that compares key bytes finds no \
      match, so let it decode the keys of both topics first. A reader that already does this needs no \
      change. If a dump shows decoded keys, dump the topic again with kcat -J";
 
-impl Pair<'_> {
-    /// The settings that help if the topics' keys were placed by two rules; empty otherwise. Those
-    /// for the other topic come first, since it is compared with the first one.
-    pub(super) fn remedies(&self) -> Vec<Remedy> {
-        let may_change = !self.found.follows_another
-            && !self.has_decoded_keys()
-            && self.with_damaged_keys().is_none();
-        let Some([of_one, of_other]) = self.two_rules().filter(|_| may_change) else {
+impl TopicPair<'_> {
+    /// Returns the client settings that help if a different rule wrote each topic.
+    ///
+    /// The remedy that changes the second topic comes first, because the first topic is the
+    /// reference. There is no remedy if the keys cannot be trusted, or if a topic takes its
+    /// partitions from a third one.
+    pub(super) fn find_remedies(&self) -> Vec<Remedy> {
+        if self.comparison.follows_third_topic
+            || self.has_decoded_keys()
+            || self.topic_with_damaged_keys().is_some()
+        {
+            return Vec::new();
+        }
+        let Some([one_rule, other_rule]) = self.conflicting_rules() else {
             return Vec::new();
         };
+
         let [one, other] = self.names;
-        let remedies = [(other, of_other, of_one), (one, of_one, of_other)];
-        remedies
-            .into_iter()
-            .filter_map(|(topic, rule, like)| Remedy::new(topic, rule, like))
-            .collect()
+        let remedies =
+            [Remedy::new(other, other_rule, one_rule), Remedy::new(one, one_rule, other_rule)];
+        remedies.into_iter().flatten().collect()
     }
 
+    /// Returns whether a dump seems to contain decoded keys instead of the bytes that were hashed.
     fn has_decoded_keys(&self) -> bool {
         self.sides.iter().any(|side| side.health().suspected_original_form().is_some())
     }
 
-    /// What can be done besides the settings.
-    pub(super) fn advice(&self) -> Vec<String> {
-        if let Some(name) = self.with_damaged_keys() {
+    /// Lists what the user can do besides applying the remedies, which must already be stored.
+    pub(super) fn list_advice(&self) -> Vec<String> {
+        if let Some(name) = self.topic_with_damaged_keys() {
             return vec![format!("in {name}, {DAMAGED_KEYS_HINT}")];
-        }
-        let mut advice = Vec::new();
-        if self.found.copartitioned == CoPartitioned::NotTested {
-            advice.push(match self.without_keys() {
-                Some(name) => {
-                    format!("give the records of {name} a key: a join finds none without one")
-                }
-                None => "read more records, or send the same keys to both".into(),
-            });
         }
         if self.only_key_bytes_differ() {
             return vec![KEEP_PARTITIONS.into()];
         }
-        if self.found.copartitioned == CoPartitioned::No {
-            // A key format is no way out here, because it would apply to the dumps of both topics.
-            let sides = self
-                .sides
-                .iter()
-                .filter(|it| self.has_decoded_keys() || !it.has_any(&[TooFewKeys]));
-            let doubted = sides.filter(|it| it.health().key_doubt.is_some());
-            advice.extend(doubted.map(|side| format!("{}: {EXACT_KEYS_HINT}", side.name())));
-        }
+
+        // Start with the advice about the input. With decoded keys, nothing else is reliable.
+        let mut advice = self.advise_on_input();
         if self.has_decoded_keys() {
             return advice;
         }
-        if self.found.follows_another {
-            if self.found.copartitioned == CoPartitioned::No {
-                advice.extend(self.sides.iter().filter_map(ComparedSide::own_advice));
+
+        let has_failed = self.comparison.copartitioned == CoPartitioned::No;
+        if self.comparison.follows_third_topic {
+            if has_failed {
+                advice.extend(self.sides.iter().filter_map(ComparedSide::derived_topic_advice));
                 advice.extend(self.same_values.as_ref().map(SameValues::advice));
             }
             return advice;
         }
-        if self.found.copartitioned == CoPartitioned::No {
-            for side in self.sides {
-                if let Some(rule) = side.placed().possible_key_part_rule {
-                    advice.push(format!("first find out whether in {} {}. If one does, use that rule for both topics instead", side.name(), describe_possible_key_part(rule)));
-                }
-            }
+
+        if has_failed {
+            advice.extend(self.sides.iter().filter_map(advise_on_possible_key_part));
         }
-        advice.extend(self.advice_on_counts());
+        advice.extend(self.advise_on_partition_counts());
+
         let [one, other] = self.sides;
-        let on_sides = [self.advice_on(one, other), self.advice_on(other, one)].concat();
-        if self.found.split_keys > 0 && on_sides.is_empty() {
+        let producer_advice =
+            [self.advise_on_producers(one, other), self.advise_on_producers(other, one)].concat();
+        if self.comparison.split_keys > 0 && producer_advice.is_empty() {
             advice.push("find out who wrote the keys that are on more than one partition".into());
         }
-        advice.extend(on_sides);
+        advice.extend(producer_advice);
         advice.extend(self.same_values.as_ref().map(SameValues::advice));
-        if let Some(remedy) = self.found.easiest_remedy().filter(|_| advice.is_empty()) {
-            let copy = copy(&remedy.topic, remedy.like);
+
+        if advice.is_empty()
+            && let Some(remedy) = self.comparison.easiest_remedy()
+        {
+            let copy = copy_step(&remedy.topic, remedy.like);
             advice.push(format!("first {copy}: old records stay where they are"));
         }
         advice
     }
 
-    fn advice_on_counts(&self) -> Option<String> {
-        let ([one, other], [n, m]) = (self.names, self.counts);
-        if n == m {
+    /// Suggests better input: more keys if nothing was compared, or exact key bytes if the
+    /// comparison failed and a topic's keys are in doubt.
+    fn advise_on_input(&self) -> Vec<String> {
+        match self.comparison.copartitioned {
+            CoPartitioned::Yes => Vec::new(),
+            CoPartitioned::NotTested => vec![match self.topic_without_keys() {
+                Some(name) => {
+                    format!("give the records of {name} a key: a join finds none without one")
+                }
+                None => "read more records, or send the same keys to both".into(),
+            }],
+            // Do not suggest a key format here: it would apply to the dumps of both topics.
+            CoPartitioned::No => self
+                .sides
+                .iter()
+                .filter(|side| {
+                    self.has_decoded_keys() || !side.health().has_finding(FindingKind::TooFewKeys)
+                })
+                .filter(|side| side.health().key_doubt.is_some())
+                .map(|side| format!("{}: {EXACT_KEYS_HINT}", side.name()))
+                .collect(),
+        }
+    }
+
+    /// Suggests how to give both topics the same partition count; `None` if they already have it.
+    fn advise_on_partition_counts(&self) -> Option<String> {
+        let [one, other] = self.names;
+        let [one_count, other_count] = self.partition_counts;
+        if one_count == other_count {
             return None;
         }
-        if let Some(Remedy { topic, like, .. }) = self.found.easiest_remedy() {
+        if let Some(Remedy { topic, like: target, .. }) = self.comparison.easiest_remedy() {
             // One new topic is enough: it gets the other's partitioner and its count.
-            let (beside, count) = if topic == one { (other, m) } else { (one, n) };
+            let (other_name, count) =
+                if topic == one { (other, other_count) } else { (one, one_count) };
             return Some(format!(
-                "first copy {topic} into a new topic with {count} partitions, as {beside} has, with a \
-                 producer that matches {like}: old records stay where they are"
+                "first copy {topic} into a new topic with {count} partitions, as {other_name} has, with a \
+                 producer that matches {target}: old records stay where they are"
             ));
         }
-        let name = if n < m { one } else { other };
+
+        let name = if one_count < other_count { one } else { other };
         Some(format!(
             "give {name} {} partitions too. Adding them leaves the old records where they are, so {}",
-            n.max(m),
-            copy(name, self.like())
+            one_count.max(other_count),
+            copy_step(name, self.target_partitioner())
         ))
     }
 
-    /// The partitioner that the producers of both topics must match. Java's, if neither has a known one.
-    fn like(&self) -> &'static str {
-        if let Some(remedy) = self.found.easiest_remedy() {
+    /// Chooses the partitioner that the producers of both topics must match. Falls back to Java's
+    /// if neither topic has a known one.
+    fn target_partitioner(&self) -> &'static str {
+        if let Some(remedy) = self.comparison.easiest_remedy() {
             return remedy.like;
         }
         if let Some(rule) = self.key_part_rule() {
             return partitioner_name_for_rule(rule);
         }
-        // The topic whose producers agree comes first, so that it stays if a setting allows that.
+
+        // Prefer the rule of a topic whose producers agree, so that this topic can stay as it is.
         let mut sides = self.sides.each_ref();
-        sides.sort_by_key(|side| side.has_any(DISAGREE));
+        sides.sort_by_key(|side| side.has_conflicting_producers());
         let rules: Vec<&Rule> = sides.into_iter().filter_map(rule_to_match).collect();
-        let agreed = Fix::unify_rules(&rules).first().map(|fix| fix.like.name());
-        agreed
+        let unified = Fix::unify_rules(&rules).first().map(|fix| fix.like.name());
+        unified
             .or(rules.first().map(|rule| partitioner_name_for_rule(rule)))
             .unwrap_or(defaults::PARTITIONER)
     }
 
-    /// Returns the first rule over a part of the key. It stays, since another one would scatter related keys.
+    /// Returns the first rule that hashes only a key part, such as a tenant. That rule is kept,
+    /// because any other would scatter related keys.
     fn key_part_rule(&self) -> Option<&'static Rule> {
-        self.sides.iter().find_map(|side| side.placed().key_part_rule())
+        self.sides.iter().find_map(|side| side.inference().key_part_rule())
     }
 
-    /// What to do about who wrote one topic, beside another.
-    fn advice_on(&self, side: &ComparedSide<'_>, beside: &ComparedSide<'_>) -> Vec<String> {
-        let (name, placed, like) = (side.name(), side.placed(), self.like());
-        let (copy, stale) = (copy(name, like), placed.stale_component());
-        // `health` also calls two partition counts separate partitioners.
-        let is_mixed = side.has_any(DISAGREE)
-            && (placed.components_by_partitioner().len() > 1 || placed.unexplained_share > 0.0);
-        let is_whole =
-            self.found.copartitioned == CoPartitioned::Yes && placed.split_key_count == 0;
-        if is_whole && placed.verdict == Verdict::Mixture {
+    /// Suggests how to change the producers of `side`, which is compared with `other_side`.
+    fn advise_on_producers(
+        &self,
+        side: &ComparedSide<'_>,
+        other_side: &ComparedSide<'_>,
+    ) -> Vec<String> {
+        let (name, inference) = (side.name(), side.inference());
+
+        let is_harmless_mixture = inference.verdict == Verdict::Mixture
+            && inference.split_key_count == 0
+            && self.comparison.copartitioned == CoPartitioned::Yes;
+        if is_harmless_mixture {
             return vec![format!(
                 "no key of {name} is split, and a setting would move some: change its producers only \
                  together with those of the other topic"
             )];
         }
-        let of_stale = stale.map(|stale| format!("in {name}, {}", stale_count_hint(stale)));
-        match of_stale {
-            _ if is_mixed => {
-                let mut advice = vec![self.make_agree(side, beside)];
-                advice.extend(of_stale.map(|fix| format!("at the switch, {fix}")));
-                advice
-            }
-            Some(fix) => vec![format!("{copy}. At the switch, {fix}")],
-            None if side.has_any(GROWN) => vec![self.advice_on_growth(side)],
-            None => self.advice_on_own_code(side).into_iter().collect(),
+
+        let stale_hint = inference
+            .stale_component()
+            .map(|stale| format!("in {name}, {}", stale_count_hint(stale)));
+        // `health` also reports a conflict for one partitioner with two partition counts.
+        let has_several_partitioners = side.has_conflicting_producers()
+            && (inference.components_by_partitioner().len() > 1
+                || inference.unexplained_share > 0.0);
+
+        if has_several_partitioners {
+            let mut advice = vec![self.advise_on_conflict(side, other_side)];
+            advice.extend(stale_hint.map(|hint| format!("at the switch, {hint}")));
+            advice
+        } else if let Some(hint) = stale_hint {
+            let copy = copy_step(name, self.target_partitioner());
+            vec![format!("{copy}. At the switch, {hint}")]
+        } else if side.has_grown() {
+            vec![self.advise_on_growth(side)]
+        } else {
+            self.advise_on_custom_placement(side).into_iter().collect()
         }
     }
 
-    fn advice_on_growth(&self, side: &ComparedSide<'_>) -> String {
-        let (name, placed) = (side.name(), side.placed());
-        let copy = copy(name, self.like());
-        if side.observed().is_count_known() || placed.verdict != Verdict::OtherCount {
+    /// Suggests a repair for a topic whose records fit an earlier partition count. If the count
+    /// came from the user and all records fit another one, it may simply be a wrong argument.
+    fn advise_on_growth(&self, side: &ComparedSide<'_>) -> String {
+        let (name, inference) = (side.name(), side.inference());
+        let copy = copy_step(name, self.target_partitioner());
+        if side.observed().is_count_known() || inference.verdict != Verdict::OtherCount {
             return format!(
                 "partitions were added to {name}, and old records stayed where they were: {copy}"
             );
         }
-        let fits =
-            placed.components.first().map_or(placed.partition_count, |part| part.partition_count);
-        let (given, fits) = (placed.partition_count.get(), fits.get());
-        match self.found.copartitioned {
-            CoPartitioned::Yes => partition_count_hint(given, fits, name),
+
+        let fitting_count = inference
+            .components
+            .first()
+            .map_or(inference.partition_count, |component| component.partition_count);
+        let (stated_count, fitting_count) = (inference.partition_count.get(), fitting_count.get());
+        match self.comparison.copartitioned {
+            CoPartitioned::Yes => partition_count_hint(stated_count, fitting_count, name),
             // The right count alone does not make these topics fit each other.
             _ => format!(
-                "does {name} have {given} partitions? If it has {fits}, compare again with the count \
+                "does {name} have {stated_count} partitions? If it has {fitting_count}, compare again with the count \
                  of each topic: -n COUNT,COUNT. If partitions were added, old records stayed where \
                  they were: {copy}"
             ),
         }
     }
 
-    /// What to do about a topic whose producers disagree.
-    fn make_agree(&self, side: &ComparedSide<'_>, beside: &ComparedSide<'_>) -> String {
-        let (name, placed, like) = (side.name(), side.placed(), self.like());
-        let is_like = |rule: &'static Rule| partitioner_name_for_rule(rule) == like;
-        if rule_to_match(beside).is_some_and(|rule| !is_like(rule)) && !beside.has_any(DISAGREE) {
+    /// Suggests a repair for a topic whose producers use different partitioners. If the other
+    /// topic's rule is not the target either, both topics must be copied.
+    fn advise_on_conflict(&self, side: &ComparedSide<'_>, other_side: &ComparedSide<'_>) -> String {
+        let (name, inference, target) = (side.name(), side.inference(), self.target_partitioner());
+        let is_target = |rule: &'static Rule| partitioner_name_for_rule(rule) == target;
+        if rule_to_match(other_side).is_some_and(|rule| !is_target(rule))
+            && !other_side.has_conflicting_producers()
+        {
             return format!(
-                "copy both topics into new ones with a producer that matches {like}. At the switch, make all \
-                 producers of {name} and of {} match {like}",
-                beside.name()
+                "copy both topics into new ones with a producer that matches {target}. At the switch, make all \
+                 producers of {name} and of {} match {target}",
+                other_side.name()
             );
         }
-        let copy = copy(name, like);
-        // A user may just have changed the others, but a silent job may also come back.
-        let others = placed.components.iter().filter(|part| !part.rule().is_some_and(is_like));
-        let lasts: Option<Vec<i64>> = others.map(|part| part.until).collect();
-        let last = lasts.and_then(|lasts| lasts.into_iter().max());
-        let last = last.filter(|_| placed.unexplained_share == 0.0);
-        let since = last.map(|_| format!(" (all records after {} match)", format_time(last)));
+        let copy = copy_step(name, target);
+
+        // Report when the other partitioners last wrote, if all of them have stopped. The user may
+        // have changed them already, but an idle job may also come back.
+        let components = inference.components.iter();
+        let mismatched = components.filter(|component| !component.rule().is_some_and(is_target));
+        let end_times: Option<Vec<i64>> = mismatched.map(|component| component.until).collect();
+        let last_write = end_times.and_then(|times| times.into_iter().max());
+        let time_note = if last_write.is_some() && inference.unexplained_share == 0.0 {
+            format!(" (all records after {} match)", format_time(last_write))
+        } else {
+            String::new()
+        };
         format!(
-            "{copy}. At the switch, make all producers of {name} match {like}, also idle jobs{}",
-            since.unwrap_or_default()
+            "{copy}. At the switch, make all producers of {name} match {target}, also idle jobs{time_note}"
         )
     }
 
-    /// What to do about a topic that no client's partitioner wrote by its keys.
-    fn advice_on_own_code(&self, side: &ComparedSide<'_>) -> Option<String> {
-        let partitioner = self.found.checks.iter().find(|it| it.check == Checked::Partitioner);
-        if self.found.split_keys == 0 && partitioner.is_none_or(|it| it.fine != Some(false)) {
+    /// Suggests a repair for a topic that no client's partitioner wrote from the whole keys.
+    /// Returns `None` unless shared keys are split or the partitioner check failed.
+    fn advise_on_custom_placement(&self, side: &ComparedSide<'_>) -> Option<String> {
+        let has_partitioner_failed =
+            self.comparison.failed_checks().any(|check| check.check == Checked::Partitioner);
+        if self.comparison.split_keys == 0 && !has_partitioner_failed {
             return None;
         }
-        let (name, like) = (side.name(), self.like());
-        if let Some(tool) = &side.placed().tool {
-            let setting = tool.setting_hint().map(|fix| format!(": {fix}")).unwrap_or_default();
+
+        let (name, target) = (side.name(), self.target_partitioner());
+        if let Some(tool) = &side.inference().tool {
+            let setting = tool.setting_hint().map(|hint| format!(": {hint}")).unwrap_or_default();
             return Some(format!(
                 "a join needs {name} to be placed by its key, not by {}{setting}. Or {}",
                 tool.describe_hashed_input(),
-                copy(name, like)
+                copy_step(name, target)
             ));
         }
-        // Between two plain clients, the settings of a remedy are the advice.
-        let is_settled =
-            self.key_part_rule().is_none() || side.identified().partitioner == Some(like);
-        Some(match side.placed().verdict {
+
+        // If two ordinary clients wrote the topics, the remedies are all the advice that is needed.
+        let needs_no_advice =
+            self.key_part_rule().is_none() || side.identified().partitioner == Some(target);
+        Some(match side.inference().verdict {
             Verdict::RoundRobin | Verdict::KeysIgnored | Verdict::Constant => format!(
                 "the producers of {name} ignore the key: set a partitioner that uses it \
                  (copartition settings CLIENT --like {}), and do not choose the partition in your code",
-                shell_quote(like)
+                shell_quote(target)
             ),
             Verdict::OtherBytes => format!(
                 "the producers of {name} must compute the partition from the key bytes that they \
                  write: {}, and at the switch give their partitioner the serialized key. But if a dump shows \
                  decoded keys, the producers may be right: dump the topic again with kcat -J",
-                copy(name, like)
+                copy_step(name, target)
             ),
-            Verdict::One | Verdict::Several if is_settled => return None,
+            Verdict::One | Verdict::Several if needs_no_advice => return None,
             Verdict::One | Verdict::Several | Verdict::ByHand => format!(
                 "the producers of {name} compute the partition in another way: {}. At the switch, make \
-                 them match {like} (copartition settings CLIENT --like {})",
-                copy(name, like),
-                shell_quote(like)
+                 them match {target} (copartition settings CLIENT --like {})",
+                copy_step(name, target),
+                shell_quote(target)
             ),
             Verdict::None => format!(
                 "find out how the producers of {name} choose the partition, perhaps in their own code. \
-                 Then {}. At the switch, make them match {like}",
-                copy(name, like)
+                 Then {}. At the switch, make them match {target}",
+                copy_step(name, target)
             ),
             _ => return None,
         })
     }
 }
 
-/// The rule that `identify` says to match in a topic, or else the first that fits its keys.
+/// Returns the rule that `identify` recommends for a topic, or else the first that fits its keys.
 fn rule_to_match(side: &ComparedSide<'_>) -> Option<&'static Rule> {
-    let is_of_whole_key = side.placed().tool.is_none();
-    let named = side.identified().partitioner.filter(|_| is_of_whole_key);
-    named.and_then(|name| Partitioner::find(name)?.rule()).or(side.rules().first().copied())
+    let hashes_whole_key = side.inference().tool.is_none();
+    let recommended = side.identified().partitioner.filter(|_| hashes_whole_key);
+    recommended.and_then(|name| Partitioner::find(name)?.rule()).or(side.rules().first().copied())
 }
 
-fn copy(name: &str, like: &str) -> String {
-    format!("copy {name} into a new topic with a producer that matches {like}")
+/// Asks the user to check a suspected rule over a key part before any other step replaces it.
+fn advise_on_possible_key_part(side: &ComparedSide<'_>) -> Option<String> {
+    let rule = side.inference().possible_key_part_rule?;
+    Some(format!(
+        "first find out whether in {} {}. If one does, use that rule for both topics instead",
+        side.name(),
+        describe_possible_key_part(rule)
+    ))
+}
+
+fn copy_step(name: &str, target: &str) -> String {
+    format!("copy {name} into a new topic with a producer that matches {target}")
 }

@@ -1,4 +1,7 @@
-//! A topic as it is compared with another one.
+//! One of the two topics of a comparison, with its diagnosis.
+//!
+//! Kafka's internal topics wrap each key, for example in a window. Such a topic is compared by its
+//! inner keys, because those are the keys that the other topic has.
 
 use copartition::Rule;
 
@@ -12,44 +15,56 @@ use crate::observed::ObservedTopic;
 use crate::questions::identify::Identified;
 use crate::report::format_percent;
 
-/// One of two topics. Of windowed keys and of Kafka's other own keys, the keys inside are compared.
+/// One of two compared topics. For an internal topic, the accessors describe its inner keys.
 pub(super) struct ComparedSide<'a> {
     topic: &'a TopicToCompare,
     identified: &'a Identified,
-    inner: Option<(InternalKeyLayout, ObservedTopic, Identified)>,
+    inner: Option<InnerKeys>,
+}
+
+/// An internal topic with its keys unwrapped, and the diagnosis of those keys.
+struct InnerKeys {
+    layout: InternalKeyLayout,
+    observed: ObservedTopic,
+    identified: Identified,
 }
 
 impl<'a> ComparedSide<'a> {
-    pub(super) fn both(topics: [(&'a TopicToCompare, &'a Identified); 2]) -> [Self; 2] {
-        let layouts = topics.map(|(_, identified)| identified.health.key_forms.internal_layout);
-        // Two topics in which whole windowed keys are hashed can be joined by those.
-        let are_whole =
-            layouts.iter().all(|it| it.is_some_and(|layout| !layout.is_inner_key_hashed));
-        let side = |(topic, identified): (&'a TopicToCompare, _),
-                    layout: Option<InternalKeyLayout>| {
-            let inner = layout.filter(|_| !are_whole).map(|layout| {
-                let observed = layout.unwrap_keys(&topic.observed);
-                let identified = Identified::new(&observed);
-                (layout, observed, identified)
-            });
+    /// Prepares two topics for comparison. Whether keys are unwrapped depends on both of them.
+    pub(super) fn new_pair(topics: [(&'a TopicToCompare, &'a Identified); 2]) -> [Self; 2] {
+        // If both topics hash whole windowed keys, they can be joined by those whole keys.
+        let both_hash_whole_keys = topics.iter().all(|(_, identified)| {
+            let layout = identified.health.key_forms.internal_layout;
+            layout.is_some_and(|layout| !layout.is_inner_key_hashed)
+        });
+
+        topics.map(|(topic, identified)| {
+            let inner = match identified.health.key_forms.internal_layout {
+                Some(layout) if !both_hash_whole_keys => {
+                    let observed = layout.unwrap_keys(&topic.observed);
+                    let identified = Identified::new(&observed);
+                    Some(InnerKeys { layout, observed, identified })
+                }
+                _ => None,
+            };
             Self { topic, identified, inner }
-        };
-        [side(topics[0], layouts[0]), side(topics[1], layouts[1])]
+        })
     }
 
+    /// Returns the topic's name.
     pub(super) fn name(&self) -> &str {
         &self.topic.name
     }
 
     pub(super) fn observed(&self) -> &ObservedTopic {
-        self.inner.as_ref().map_or(&self.topic.observed, |(_, observed, _)| observed)
+        self.inner.as_ref().map_or(&self.topic.observed, |inner| &inner.observed)
     }
 
     pub(super) fn identified(&self) -> &Identified {
-        self.inner.as_ref().map_or(self.identified, |(_, _, identified)| identified)
+        self.inner.as_ref().map_or(self.identified, |inner| &inner.identified)
     }
 
-    pub(super) fn placed(&self) -> &Inference {
+    pub(super) fn inference(&self) -> &Inference {
         &self.identified().inference
     }
 
@@ -57,64 +72,84 @@ impl<'a> ComparedSide<'a> {
         &self.identified().health
     }
 
-    pub(super) fn has_any(&self, kinds: &[FindingKind]) -> bool {
+    /// Returns whether partitions were added after some of the topic's records were written.
+    pub(super) fn has_grown(&self) -> bool {
+        use FindingKind::{Grown, GrownAndIdle, GrownWithUniqueKeys, GrownWithoutSplit};
+        self.has_any_finding(&[Grown, GrownAndIdle, GrownWithoutSplit, GrownWithUniqueKeys])
+    }
+
+    /// Returns whether the topic's own producers disagree about the partitions of keys.
+    pub(super) fn has_conflicting_producers(&self) -> bool {
+        use FindingKind::{MisplacedRecords, PinnedKeys, SeparatePartitioners, TwoPartitioners};
+        self.has_any_finding(&[TwoPartitioners, MisplacedRecords, SeparatePartitioners, PinnedKeys])
+    }
+
+    fn has_any_finding(&self, kinds: &[FindingKind]) -> bool {
         kinds.iter().any(|kind| self.health().has_finding(*kind))
     }
 
-    /// Every rule that explains a topic with a single explanation, the most common first. A rule that fits
-    /// the few keys of a tool does so by chance.
+    /// Returns every rule that explains the whole topic, the most common first.
+    ///
+    /// The list is empty for a mixture. It is also empty for a topic that a tool wrote, because a
+    /// rule that fits a tool's few keys does so by chance.
     pub(super) fn rules(&self) -> Vec<&'static Rule> {
-        let placed = self.placed();
-        match placed.components.as_slice() {
-            // A part of these keys may be the whole key of the other topic, so only shared keys can tell.
-            _ if placed.key_part_rule().is_some() => Vec::new(),
-            [part] if placed.verdict != Verdict::Mixture && placed.tool.is_none() => {
-                let candidates = part.candidates.iter();
-                let firsts = candidates.clone().map(|candidate| candidate.rule);
-                let same = candidates.flat_map(|candidate| candidate.same_here.iter());
-                firsts.chain(same.map(|same| same.rule)).collect()
+        let inference = self.inference();
+        match inference.components.as_slice() {
+            // The hashed key part may be the whole key of the other topic, so only shared keys can
+            // decide.
+            _ if inference.key_part_rule().is_some() => Vec::new(),
+            [component] if inference.verdict != Verdict::Mixture && inference.tool.is_none() => {
+                let candidates = component.candidates.iter();
+                let candidate_rules = candidates.clone().map(|candidate| candidate.rule);
+                let equivalent = candidates.flat_map(|candidate| candidate.same_here.iter());
+                candidate_rules.chain(equivalent.map(|equivalent| equivalent.rule)).collect()
             }
             _ => Vec::new(),
         }
     }
 
-    /// What placed the keys, in a few words.
-    pub(super) fn who(&self) -> String {
-        let placed = self.placed();
-        if let Some(tool) = &placed.tool {
+    /// Describes the topic's partitioner in a few words, such as `murmur2 (java)`.
+    pub(super) fn describe_partitioner(&self) -> String {
+        let inference = self.inference();
+        if let Some(tool) = &inference.tool {
             let (client, hashed) = (tool.client, tool.describe_hashed_input());
             return match tool.partitioner {
                 Some(name) => format!("{name} (hashes {hashed})"),
                 None => format!("perhaps {client} (can hash {hashed})"),
             };
         }
-        match placed.verdict {
+        match inference.verdict {
             Verdict::NoKeys => "no key".into(),
-            Verdict::TooFew if placed.components.is_empty() => "too few keys".into(),
+            Verdict::TooFew if inference.components.is_empty() => "too few keys".into(),
             Verdict::Constant => "one partition for every key".into(),
             Verdict::RoundRobin => "round robin, keys ignored".into(),
             Verdict::KeysIgnored => "keys ignored".into(),
             Verdict::None => "no known partitioner".into(),
             Verdict::ByHand => "code of its own".into(),
             _ => {
-                let parts = placed.components.iter().map(|part| part_words(part, placed));
-                parts.collect::<Vec<_>>().join(" and ")
+                let components = inference
+                    .components
+                    .iter()
+                    .map(|component| describe_component(component, inference));
+                components.collect::<Vec<_>>().join(" and ")
             }
         }
     }
 
-    /// What was compared in place of the keys.
-    pub(super) fn compared_by(&self) -> Option<String> {
-        let (layout, ..) = self.inner.as_ref()?;
+    /// Returns a suffix for the headline that says which inner keys were compared, if any.
+    pub(super) fn inner_key_note(&self) -> Option<String> {
+        let layout = &self.inner.as_ref()?.layout;
         Some(format!("; in {}, that is {}", self.name(), layout.form.description()))
     }
 
-    /// The advice for a topic whose partitions follow those of another one. A plain producer would move its
-    /// records, so that the usual advice is wrong.
-    pub(super) fn own_advice(&self) -> Option<String> {
+    /// Returns the advice for a topic that takes its partitions from a third topic: an internal
+    /// topic of Kafka Streams, or a dead-letter topic. Returns `None` for other topics.
+    ///
+    /// The usual advice to copy the topic is wrong here: a plain producer would move its records.
+    pub(super) fn derived_topic_advice(&self) -> Option<String> {
         let name = self.name();
         match &self.inner {
-            Some((InternalKeyLayout { is_inner_key_hashed: true, .. }, ..)) => Some(format!(
+            Some(inner) if inner.layout.is_inner_key_hashed => Some(format!(
                 "do not copy {name} with a plain producer: Kafka Streams hashes only a part of its keys. \
                  Make the application's input topics match, give {name} as many partitions, and reset the \
                  application"
@@ -131,26 +166,28 @@ impl<'a> ComparedSide<'a> {
     }
 }
 
-fn part_words(part: &Part, identified: &Inference) -> String {
-    let mut text = part.rule().map(named).unwrap_or_default();
-    let more = part.candidates.len().saturating_sub(1);
-    if more > 0 {
-        text += &format!(" or {more} more");
+/// Describes a component: its rule, any unusual hashed form or partition count, and its share of a
+/// mixture.
+fn describe_component(component: &Part, inference: &Inference) -> String {
+    let mut text = component.rule().map(describe_rule_with_client).unwrap_or_default();
+    let other_candidates = component.candidates.len().saturating_sub(1);
+    if other_candidates > 0 {
+        text += &format!(" or {other_candidates} more");
     }
-    if part.hashed_form != HashedForm::WholeKey {
-        text += &format!(" over {}", part.hashed_form.description());
+    if component.hashed_form != HashedForm::WholeKey {
+        text += &format!(" over {}", component.hashed_form.description());
     }
-    if part.partition_count != identified.partition_count {
-        text += &format!(" as for {} partitions", part.partition_count.get());
+    if component.partition_count != inference.partition_count {
+        text += &format!(" as for {} partitions", component.partition_count.get());
     }
-    if identified.verdict == Verdict::Mixture {
-        text += &format!(" {}", format_percent(part.share));
+    if inference.verdict == Verdict::Mixture {
+        text += &format!(" {}", format_percent(component.share));
     }
     text
 }
 
-/// A rule with the most common client that has it.
-fn named(rule: &'static Rule) -> String {
+/// Names a rule together with its most common client, such as `murmur2 (java)`.
+fn describe_rule_with_client(rule: &'static Rule) -> String {
     match clients_using(rule).first() {
         Some(client) if client.name != rule.name() => format!("{} ({})", rule.name(), client.name),
         None => partitioner_name_for_rule(rule).into(),

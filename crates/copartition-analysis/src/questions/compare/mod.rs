@@ -1,4 +1,8 @@
-//! Whether topics are co-partitioned.
+//! The `compare` question: checks whether topics are co-partitioned.
+//!
+//! Two topics are co-partitioned if they have the same partition count and each key that they share
+//! is on the same partition in both. Joins need this. The first topic is compared with each of the
+//! others: `topic_pair` runs the checks, and `advice` then chooses the repair.
 
 mod advice;
 mod compared_side;
@@ -15,7 +19,7 @@ pub use self::remedy::Remedy;
 pub use self::result::{
     Checked, CoPartitioned, Compared, ComparedTopic, Comparison, ComparisonCheck, DifferentKey,
 };
-use self::topic_pair::Pair;
+use self::topic_pair::TopicPair;
 use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
 use crate::error::Error;
@@ -25,21 +29,22 @@ use crate::observed::ObservedTopic;
 use crate::questions::identify::Identified;
 use crate::records::RecordSource;
 
-/// Asks whether topics are co-partitioned.
+/// The options of `compare`, which checks whether topics are co-partitioned.
 #[derive(Clone, Debug, Default)]
 pub struct CompareOptions {
     /// How many different keys of each comparison to list; [`defaults::TOP`] by default.
     pub top: Option<usize>,
-    /// The most memory for the keys of each topic in bytes; [`DEFAULT_KEY_MEMORY`] by default.
+    /// The memory limit for the keys of each topic, in bytes; [`DEFAULT_KEY_MEMORY`] by default.
     pub key_memory: Option<usize>,
-    /// The most keys to keep; by default all that fit in this memory.
+    /// The maximum number of keys to keep per topic; by default all that fit in `key_memory`.
     pub max_keys: Option<usize>,
     /// How keys are shown.
     pub key_display: KeyDisplay,
 }
 
 impl CompareOptions {
-    /// Starts one of the topics, with no records.
+    /// Creates an empty topic with these options' limits. Fill it with
+    /// [`TopicToCompare::read_source`].
     pub fn new_topic(&self, name: String, partitions: PartitionCount) -> TopicToCompare {
         let key_memory = self.key_memory.unwrap_or(DEFAULT_KEY_MEMORY);
         let max_keys = self.max_keys.unwrap_or(usize::MAX);
@@ -51,10 +56,11 @@ impl CompareOptions {
     ///
     /// # Errors
     ///
-    /// Fewer than two topics.
+    /// Returns an error if there are fewer than two topics.
     pub fn run(&self, topics: &[TopicToCompare]) -> Result<Compared, Error> {
-        if let got @ ..2 = topics.len() {
-            return Err(Error::new(format_args!("topics must be at least 2, got {got}")));
+        let count = topics.len();
+        if count < 2 {
+            return Err(Error::new(format_args!("topics must be at least 2, got {count}")));
         }
         Ok(compare(topics, &self.key_display, self.top.unwrap_or(defaults::TOP)))
     }
@@ -62,13 +68,13 @@ impl CompareOptions {
 
 /// A topic to compare, and its records.
 pub struct TopicToCompare {
-    /// What it is called.
+    /// The topic's name in the report.
     pub name: String,
-    /// The input as it was given.
+    /// The file or topic as the user specified it.
     pub input: String,
     /// The command-line arguments that read only this topic, such as `orders.csv -n 12`.
     pub cli_arguments: String,
-    /// What was seen.
+    /// The keys that were read, with their partitions.
     pub observed: ObservedTopic,
 }
 
@@ -77,7 +83,7 @@ impl TopicToCompare {
     ///
     /// # Errors
     ///
-    /// As for [`Analysis::read_source`](crate::Analysis::read_source).
+    /// Returns the same errors as [`Analysis::read_source`](crate::Analysis::read_source).
     pub fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
         self.observed.read_source(source)
     }
@@ -88,8 +94,8 @@ impl TopicToCompare {
     }
 }
 
-/// Compares the first topic with each of the others, key by key. The document lists the first `top`
-/// different keys of each comparison.
+/// Compares the first topic with each of the others, key by key. For each comparison, the result
+/// lists the first `top` keys whose partitions differ.
 ///
 /// ```
 /// use copartition::{PartitionCount, Partitioner, Placement};
@@ -106,8 +112,12 @@ impl TopicToCompare {
 ///             observed.add_key(Some(key.as_bytes()), p, 1, RecordMetadata::default());
 ///         }
 ///     }
-///     let arguments = format!("-t {name}");
-///     Ok::<_, copartition::Error>(TopicToCompare { name: name.into(), input: name.into(), cli_arguments: arguments, observed })
+///     Ok::<_, copartition::Error>(TopicToCompare {
+///         name: name.into(),
+///         input: name.into(),
+///         cli_arguments: format!("-t {name}"),
+///         observed,
+///     })
 /// };
 /// let topics =
 ///     [topic("orders", "java")?, topic("payments", "librdkafka")?, topic("returns", "java")?];
@@ -118,18 +128,34 @@ impl TopicToCompare {
 /// assert_eq!(returns.copartitioned, CoPartitioned::Yes);
 /// # Ok::<(), copartition::Error>(())
 /// ```
-pub fn compare(topics: &[TopicToCompare], shown: &KeyDisplay, top: usize) -> Compared {
+pub fn compare(topics: &[TopicToCompare], key_display: &KeyDisplay, top: usize) -> Compared {
     let identified: Vec<_> = topics.iter().map(|topic| Identified::new(&topic.observed)).collect();
-    let seen: Vec<_> = topics.iter().zip(&identified).collect();
-    let comparisons = match seen.split_first() {
-        Some((one, others)) => others
-            .iter()
-            .map(|other| Pair::compare(&ComparedSide::both([*one, *other]), shown, top))
-            .collect(),
-        None => Vec::new(),
-    };
-    let topics = seen.into_iter().map(ComparedTopic::new).collect();
-    Compared { schema: SCHEMA_VERSION, topics, comparisons, shown: *shown }
+    let diagnosed: Vec<_> = topics.iter().zip(&identified).collect();
+
+    let mut comparisons = Vec::new();
+    if let Some((first, others)) = diagnosed.split_first() {
+        for other in others {
+            let sides = ComparedSide::new_pair([*first, *other]);
+            comparisons.push(compare_pair(&sides, key_display, top));
+        }
+    }
+
+    let topics = diagnosed.into_iter().map(ComparedTopic::new).collect();
+    Compared { schema: SCHEMA_VERSION, topics, comparisons, key_display: *key_display }
+}
+
+/// Compares two topics and adds the advice. Lists the first `top` keys whose partitions differ.
+fn compare_pair(sides: &[ComparedSide<'_>; 2], key_display: &KeyDisplay, top: usize) -> Comparison {
+    let mut pair = TopicPair::new(sides, key_display);
+
+    // The advice refers to the remedies, so those must be stored first.
+    pair.comparison.remedies = pair.find_remedies();
+    pair.comparison.advice = pair.list_advice();
+
+    let mut comparison = pair.comparison;
+    let listed = top.min(comparison.different_keys.len());
+    comparison.more_different_keys = comparison.different_keys.split_off(listed);
+    comparison
 }
 
 impl ComparedTopic {
@@ -146,9 +172,9 @@ impl ComparedTopic {
             verdict: identified.identification.verdict,
             rules: candidates.map(|candidate| candidate.rule.name()).collect(),
             findings: identified.findings.clone(),
-            remarks: report::remarks(&topic.name, identified),
-            who: identified.headline(),
-            arguments: topic.cli_arguments.clone(),
+            remarks: report::describe_topic_findings(&topic.name, identified),
+            headline: identified.headline(),
+            cli_arguments: topic.cli_arguments.clone(),
         }
     }
 }

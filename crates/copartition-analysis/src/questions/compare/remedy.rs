@@ -1,4 +1,4 @@
-//! Settings with which the producers of one topic match those of the other.
+//! Client settings that make the producers of one compared topic match the other topic's rule.
 
 use copartition::Rule;
 use serde::Serialize;
@@ -12,35 +12,37 @@ use crate::report::{Report, ReportBlock};
 pub struct Remedy {
     /// The topic's name.
     pub topic: String,
-    /// The rule that placed its keys.
+    /// The rule that its producers use now.
     pub rule: &'static str,
     /// The partitioner to match.
     pub like: &'static str,
-    /// The settings that do so, for the clients that place keys by this rule by default, or else for
-    /// those that did so by default or have a setting for it; the most common client first. Empty where
-    /// none does.
+    /// The settings that switch from `rule` to `like`, the most common client first. They cover the
+    /// clients that use `rule` by default, or else those that once did or that offer it as a
+    /// setting. Empty if no setting can do this.
     pub settings: Vec<RemedySetting>,
 }
 
 impl Remedy {
-    /// Finds the settings with which the producers of a topic match another rule. They use `rule`
-    /// now.
-    pub(super) fn new(topic: &str, rule: &'static Rule, like: &Rule) -> Option<Self> {
+    /// Finds the settings that switch the producers of `topic` from `rule` to `target`. Returns
+    /// `None` if no known client uses `target`.
+    pub(super) fn new(topic: &str, rule: &'static Rule, target: &Rule) -> Option<Self> {
         let Fix { rule, like, settings } =
-            Fix::new(rule, clients_using(like).first()?.partitioner()?);
+            Fix::new(rule, clients_using(target).first()?.partitioner()?);
         Some(Self { topic: topic.into(), rule: rule.name(), like: like.name(), settings })
     }
 
-    /// How many clients have such a setting.
-    pub(super) fn clients(&self) -> usize {
+    /// Returns the number of clients that have a setting for this remedy.
+    pub(super) fn client_count(&self) -> usize {
         self.settings.iter().map(|setting| setting.clients.len()).sum()
     }
 
-    /// The first settings, and how to find another client's.
-    pub(super) fn facts(&self) -> Vec<(String, String)> {
-        let who = format!("the producers of {}", self.topic);
+    /// Returns the report's summary: the first settings, and how to find those of other clients.
+    pub(super) fn to_facts(&self) -> Vec<(String, String)> {
+        let producers = format!("the producers of {}", self.topic);
         let client = Rule::named(self.rule).map_or_else(|| "CLIENT".into(), likely_client_name);
-        let mut facts = RemedySetting::fix_facts(&self.settings, &who, &client, self.like);
+        let mut facts = RemedySetting::fix_facts(&self.settings, &producers, &client, self.like);
+
+        // These facts follow the advice to copy the topic, so word them as the next step.
         if let Some((label, text)) = facts.first_mut() {
             *label = "then".into();
             if !self.settings.is_empty() {
@@ -50,22 +52,25 @@ impl Remedy {
         facts
     }
 
-    /// Adds the settings of all clients, ready to be pasted.
-    pub(super) fn settings(&self, report: &mut Report) {
+    /// Adds the settings of all clients to the report, as a code block that can be pasted.
+    pub(super) fn add_settings_to_report(&self, report: &mut Report) {
         let Self { topic, rule, like, settings } = self;
         report.add_block(ReportBlock::Subheading(format!("To make {topic} ({rule}) match {like}")));
-        let settings = settings.iter().map(|it| {
-            let condition = it.describe_condition().map(|condition| format!("# {condition}\n"));
+        if settings.is_empty() {
+            report.add_paragraph("No setting does this: it needs code.");
+            return;
+        }
+
+        let snippets = settings.iter().map(|setting| {
+            let condition =
+                setting.describe_condition().map(|condition| format!("# {condition}\n"));
             format!(
                 "# {}\n{}{}\n",
-                it.describe_clients(),
+                setting.describe_clients(),
                 condition.unwrap_or_default(),
-                it.written
+                setting.written
             )
         });
-        match settings.collect::<String>() {
-            none if none.is_empty() => report.add_paragraph("No setting does this: it needs code."),
-            settings => report.add_block(ReportBlock::Code(settings)),
-        }
+        report.add_block(ReportBlock::Code(snippets.collect()));
     }
 }

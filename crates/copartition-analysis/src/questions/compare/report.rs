@@ -1,4 +1,4 @@
-//! The wording of `compare`.
+//! Presents the result of `compare` as a report, as JSON lines and as CSV.
 
 use serde::Serialize;
 
@@ -18,23 +18,24 @@ use crate::status::Status;
 
 impl AnalysisResult for Compared {
     fn status(&self) -> Status {
-        let findings = self.comparisons.iter().filter_map(|it| match it.copartitioned {
-            CoPartitioned::Yes => None,
-            CoPartitioned::No => Some(FindingKind::NotCopartitioned),
-            CoPartitioned::NotTested => Some(FindingKind::NotChecked),
-        });
-        let nothing = self.comparisons.is_empty().then_some(FindingKind::NotChecked);
-        Status::from_findings(CheckCommand::Compare, findings.chain(nothing))
+        let findings =
+            self.comparisons.iter().filter_map(|comparison| match comparison.copartitioned {
+                CoPartitioned::Yes => None,
+                CoPartitioned::No => Some(FindingKind::NotCopartitioned),
+                CoPartitioned::NotTested => Some(FindingKind::NotChecked),
+            });
+        let no_comparisons = self.comparisons.is_empty().then_some(FindingKind::NotChecked);
+        Status::from_findings(CheckCommand::Compare, findings.chain(no_comparisons))
     }
 
-    fn to_report(&self, _: &str, most: usize) -> Report {
+    fn to_report(&self, _name: &str, max_rows: usize) -> Report {
         let names: Vec<&str> = self.topics.iter().map(|topic| topic.name.as_str()).collect();
-        let remarks: Vec<_> = self.topics.iter().flat_map(|it| it.remarks.clone()).collect();
+        let remarks: Vec<_> = self.topics.iter().flat_map(|topic| topic.remarks.clone()).collect();
         let has_passed = self.status() == Status::Passed;
-        let (mood, verdict) =
-            (Severity::from_status(self.status(), !remarks.is_empty()), self.verdict());
+        let severity = Severity::from_status(self.status(), !remarks.is_empty());
         let title = format!("Are {} co-partitioned?", names.join(", "));
-        let mut report = Report::new(title, verdict, mood);
+        let mut report = Report::new(title, self.headline(), severity);
+
         if !remarks.is_empty() {
             report.add_block(ReportBlock::Facts(remarks));
         }
@@ -42,8 +43,10 @@ impl AnalysisResult for Compared {
             if self.comparisons.len() > 1 {
                 report.add_heading(&comparison.sentence);
             }
-            comparison.causes(&mut report);
-            comparison.keys(&mut report, most);
+            comparison.add_causes_and_advice(&mut report);
+            comparison.add_key_table(&mut report, max_rows);
+
+            // After a pass, the limits of the check matter most. Otherwise they go to the details.
             if has_passed {
                 report.add_list("Not checked", comparison.not_checked.clone());
             }
@@ -53,7 +56,8 @@ impl AnalysisResult for Compared {
                 "Only a sample of the keys was compared, the same keys of each topic.",
             );
         }
-        self.next(&mut report);
+        self.add_next_steps(&mut report);
+
         report.start_details();
         for topic in &self.topics {
             report.add_heading(&topic.name);
@@ -62,15 +66,17 @@ impl AnalysisResult for Compared {
                 ("records", topic.records.to_string()),
                 ("keys", topic.keys.to_string()),
                 ("no key", format!("{} records", topic.null_key_records)),
-                ("partitioner", topic.who.clone()),
+                ("partitioner", topic.headline.clone()),
             ]);
         }
         for comparison in &self.comparisons {
             report.add_heading(format!("{} and {}", comparison.one, comparison.other));
             report.add_block(ReportBlock::CheckItems(
-                comparison.checks.iter().map(finding).collect(),
+                comparison.checks.iter().map(to_check_item).collect(),
             ));
-            comparison.remedies.iter().for_each(|remedy| remedy.settings(&mut report));
+            for remedy in &comparison.remedies {
+                remedy.add_settings_to_report(&mut report);
+            }
             if !has_passed {
                 report.add_list("Not checked", comparison.not_checked.clone());
             }
@@ -79,9 +85,9 @@ impl AnalysisResult for Compared {
     }
 
     fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
-        /// A key, and the topics that have it.
+        /// A row for a key whose partitions differ, with the names of both topics.
         #[derive(Serialize)]
-        struct OfTopics<'a> {
+        struct DifferentKeyRow<'a> {
             one: &'a str,
             other: &'a str,
             #[serde(flatten)]
@@ -93,28 +99,39 @@ impl AnalysisResult for Compared {
         for comparison in &self.comparisons {
             let Comparison { one, other, .. } = comparison;
             for key in comparison.all_different_keys() {
-                rows.write_row("different_key", &OfTopics { one, other, key })?;
+                rows.write_row("different_key", &DifferentKeyRow { one, other, key })?;
             }
+
+            // The keys have their own rows above, so leave them out of the comparison's row.
             let (different_keys, more_different_keys) = (Vec::new(), Vec::new());
-            let without = Comparison { different_keys, more_different_keys, ..comparison.clone() };
-            rows.write_row("comparison", &without)?;
+            let without_keys =
+                Comparison { different_keys, more_different_keys, ..comparison.clone() };
+            rows.write_row("comparison", &without_keys)?;
         }
         Ok(())
     }
 
     fn to_csv(&self) -> CsvTable<'_> {
-        let on = |partitions: &[u32]| {
+        let join_partitions = |partitions: &[u32]| {
             partitions.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
         };
         let rows = self.comparisons.iter().flat_map(move |comparison| {
             comparison.all_different_keys().map(move |different| {
                 let [key, bytes] = different.key.csv_cells();
                 let [one, other] = [&comparison.one, &comparison.other].map(String::clone);
-                let [at, others] = [&different.one_lies_on, &different.other_lies_on];
-                vec![one, other, key, bytes, on(at), on(others)]
+                let [one_partitions, other_partitions] =
+                    [&different.one_lies_on, &different.other_lies_on];
+                vec![
+                    one,
+                    other,
+                    key,
+                    bytes,
+                    join_partitions(one_partitions),
+                    join_partitions(other_partitions),
+                ]
             })
         });
-        let [key, bytes] = self.shown.csv_columns();
+        let [key, bytes] = self.key_display.csv_columns();
         CsvTable::new(["one", "other", key, bytes, "one_lies_on", "other_lies_on"], rows)
             .with_hex_column("one_hex")
             .with_hex_column("other_hex")
@@ -122,149 +139,174 @@ impl AnalysisResult for Compared {
 }
 
 impl Compared {
-    /// The answer to all comparisons. If there are several, it names the topics that differ from
-    /// the first one.
-    fn verdict(&self) -> String {
-        let (first, all) = match self.comparisons.as_slice() {
+    /// Summarizes all comparisons in one sentence. If there are several, it names the topics that
+    /// differ from the first topic.
+    fn headline(&self) -> String {
+        let (first, comparisons) = match self.comparisons.as_slice() {
             [] => return "cannot tell: there is nothing to compare".into(),
-            [one] => return one.sentence.clone(),
-            all @ [first, ..] => (&first.one, all),
+            [comparison] => return comparison.sentence.clone(),
+            comparisons @ [first, ..] => (&first.one, comparisons),
         };
-        let of = |wanted| {
-            let others = all.iter().filter(|one| one.copartitioned == wanted);
-            others.map(|one| one.other.as_str()).collect::<Vec<_>>().join(", ")
+        let names_with = |verdict| {
+            let others =
+                comparisons.iter().filter(|comparison| comparison.copartitioned == verdict);
+            others.map(|comparison| comparison.other.as_str()).collect::<Vec<_>>().join(", ")
         };
         match self.status() {
-            Status::Failed => format!("not co-partitioned with {first}: {}", of(CoPartitioned::No)),
+            Status::Failed => {
+                format!("not co-partitioned with {first}: {}", names_with(CoPartitioned::No))
+            }
             Status::Unknown => {
                 format!(
                     "cannot tell what is co-partitioned with {first}: {}",
-                    of(CoPartitioned::NotTested)
+                    names_with(CoPartitioned::NotTested)
                 )
             }
-            Status::Passed => format!("all {} topics are co-partitioned", all.len() + 1),
+            Status::Passed => format!("all {} topics are co-partitioned", comparisons.len() + 1),
         }
     }
 
-    fn next(&self, report: &mut Report) {
-        let others = self.topics.iter().skip(1);
-        let pairs = self.topics.iter().take(1).cycle().zip(others).zip(&self.comparisons);
-        for ((one, other), comparison) in pairs {
-            let split = comparison.all_different_keys().fold([false; 2], |[one, other], key| {
-                [one || key.one_lies_on.len() > 1, other || key.other_lies_on.len() > 1]
-            });
-            for ((topic, beside), is_split) in [(one, other), (other, one)].into_iter().zip(split) {
-                let ComparedTopic { name, arguments, .. } = topic;
-                if is_split {
-                    let what = format!("which keys of {name} are on more than one partition");
-                    report.add_next_step(what, format!("split-keys {arguments}"));
-                }
-                if topic.verdict == Verdict::Mixture || !topic.remarks.is_empty() {
-                    let what = format!("who wrote which part of {name}");
-                    report.add_next_step(what, format!("identify {arguments}"));
-                }
-                let may_grow = comparison.remedies.is_empty() && !comparison.follows_another;
-                if topic.partitions < beside.partitions && may_grow {
-                    let what = format!("what more partitions change for {name}");
-                    report.add_next_step(
-                        what,
-                        format!("plan {arguments} --to {}", beside.partitions),
-                    );
-                }
-            }
-            if let Some(Remedy { topic, like, .. }) = comparison.easiest_remedy() {
-                let (changed, beside) =
-                    if *topic == one.name { (one, other) } else { (other, one) };
-                let mut arguments = changed.arguments.clone();
-                if changed.partitions != beside.partitions {
-                    arguments += &format!(" --to {}", beside.partitions);
-                }
-                let what = format!("what this changes for {topic}, and all steps in their order");
-                report.add_next_step(
-                    what,
-                    format!("plan {arguments} --to-partitioner {like} --details"),
-                );
-            }
-            let have_keys = [one, other].iter().all(|it| it.keys > 0 || it.records == 0);
-            let is_damaged = one
-                .findings
-                .iter()
-                .chain(&other.findings)
-                .any(|finding| finding.kind == FindingKind::DamagedKeys);
-            if comparison.copartitioned == CoPartitioned::NotTested && have_keys && !is_damaged {
-                let what = "test keys to send to both: they show who uses which partitioner";
-                report.add_next_step(what, format!("probe-keys -n {}", one.partitions));
-            }
+    /// Suggests follow-up commands for each comparison.
+    fn add_next_steps(&self, report: &mut Report) {
+        let Some((one, others)) = self.topics.split_first() else { return };
+        for (other, comparison) in others.iter().zip(&self.comparisons) {
+            comparison.add_topic_steps(report, one, other, |key| &key.one_lies_on);
+            comparison.add_topic_steps(report, other, one, |key| &key.other_lies_on);
+            comparison.add_remedy_step(report, one, other);
+            comparison.add_probe_step(report, one, other);
         }
     }
 }
 
 impl Comparison {
-    /// Why the topics are not co-partitioned, and what to do.
-    fn causes(&self, report: &mut Report) {
-        let differs = self.checks.iter().filter(|check| check.fine == Some(false));
-        // The partitions of the keys are only the consequence.
-        let causes = differs.filter(|check| check.check != Checked::SharedKeys);
+    /// Suggests commands that examine `topic` alone. `partitions_in_topic` selects that topic's
+    /// side of a key.
+    fn add_topic_steps(
+        &self,
+        report: &mut Report,
+        topic: &ComparedTopic,
+        other: &ComparedTopic,
+        partitions_in_topic: fn(&DifferentKey) -> &[u32],
+    ) {
+        let ComparedTopic { name, cli_arguments, .. } = topic;
+        if self.all_different_keys().any(|key| partitions_in_topic(key).len() > 1) {
+            let purpose = format!("which keys of {name} are on more than one partition");
+            report.add_next_step(purpose, format!("split-keys {cli_arguments}"));
+        }
+        if topic.verdict == Verdict::Mixture || !topic.remarks.is_empty() {
+            let purpose = format!("who wrote which part of {name}");
+            report.add_next_step(purpose, format!("identify {cli_arguments}"));
+        }
+
+        // With a remedy, the step of `add_remedy_step` already includes the new partition count.
+        let may_grow = self.remedies.is_empty() && !self.follows_third_topic;
+        if topic.partitions < other.partitions && may_grow {
+            let purpose = format!("what more partitions change for {name}");
+            report
+                .add_next_step(purpose, format!("plan {cli_arguments} --to {}", other.partitions));
+        }
+    }
+
+    /// Suggests the `plan` command for the easiest remedy, if there is a remedy.
+    fn add_remedy_step(&self, report: &mut Report, one: &ComparedTopic, other: &ComparedTopic) {
+        let Some(Remedy { topic, like, .. }) = self.easiest_remedy() else { return };
+        let (changed, unchanged) = if *topic == one.name { (one, other) } else { (other, one) };
+
+        let mut arguments = changed.cli_arguments.clone();
+        if changed.partitions != unchanged.partitions {
+            arguments += &format!(" --to {}", unchanged.partitions);
+        }
+        report.add_next_step(
+            format!("what this changes for {topic}, and all steps in their order"),
+            format!("plan {arguments} --to-partitioner {like} --details"),
+        );
+    }
+
+    /// Suggests `probe-keys` if the comparison is undecided and more shared keys would decide it.
+    fn add_probe_step(&self, report: &mut Report, one: &ComparedTopic, other: &ComparedTopic) {
+        let may_have_keys = [one, other].iter().all(|topic| topic.keys > 0 || topic.records == 0);
+        let mut findings = one.findings.iter().chain(&other.findings);
+        let has_damaged_keys = findings.any(|finding| finding.kind == FindingKind::DamagedKeys);
+        if self.copartitioned == CoPartitioned::NotTested && may_have_keys && !has_damaged_keys {
+            let purpose = "test keys to send to both: they show who uses which partitioner";
+            report.add_next_step(purpose, format!("probe-keys -n {}", one.partitions));
+        }
+    }
+
+    /// Adds the reasons why the topics are not co-partitioned, and the steps that repair them.
+    fn add_causes_and_advice(&self, report: &mut Report) {
+        // Shared keys on different partitions are the consequence of the other checks, not a cause.
+        let causes = self.failed_checks().filter(|check| check.check != Checked::SharedKeys);
         let mut facts: Vec<(String, String)> =
-            causes.map(|it| ("cause".into(), it.describe_failure())).collect();
-        let key_bytes = self.checks.iter().find(|check| check.check == Checked::KeyBytes);
-        if let Some(check) = key_bytes.filter(|it| self.shared_keys == 0 && it.fine.is_none()) {
+            causes.map(|check| ("cause".into(), check.describe_failure())).collect();
+        if self.shared_keys == 0
+            && let Some(check) = self.checks.iter().find(|check| check.check == Checked::KeyBytes)
+            && check.fine.is_none()
+        {
             facts.push(("keys".into(), check.found.clone()));
         }
+
         let label = match self.copartitioned {
             CoPartitioned::NotTested => "try",
             CoPartitioned::Yes => "check",
             CoPartitioned::No => "fix",
         };
         facts.extend(self.advice.iter().map(|advice| (label.into(), advice.clone())));
-        if self.advice.iter().any(|it| it.contains("copy ") && !it.starts_with("do not")) {
-            let order = "follow the steps in docs/tasks/new-topic.md, which change the producers only while \
+        if self.advice.iter().any(|advice| recommends_copy(advice)) {
+            let procedure = "follow the steps in docs/tasks/new-topic.md, which change the producers only while \
                 they are stopped. If the topic is compacted, start now: its deletes expire";
-            facts.push(("how".into(), order.into()));
+            facts.push(("how".into(), procedure.into()));
         }
         facts.extend(self.notice.clone().map(|notice| ("check".into(), notice)));
-        // Last: whoever changes the live producers first moves their keys before the records.
-        facts.extend(self.easiest_remedy().into_iter().flat_map(Remedy::facts));
+
+        // The settings come last. A user who applied them before copying would send a key's new
+        // records to another partition than its old ones.
+        facts.extend(self.easiest_remedy().into_iter().flat_map(Remedy::to_facts));
         if !facts.is_empty() {
             report.add_block(ReportBlock::Facts(facts));
         }
     }
 
-    fn keys(&self, report: &mut Report, most: usize) {
-        /// Two columns of this width fit on a phone.
-        const MOST_OF_A_HEAD: usize = 20;
-        let (all, most) = (self.all_different_keys().count(), most.min(MAX_SHOWN_KEYS));
-        if all.min(most) == 0 {
+    /// Adds a table of the keys whose partitions differ, with a column for each topic.
+    fn add_key_table(&self, report: &mut Report, max_rows: usize) {
+        /// Topic names are cut to this many characters, so that two columns fit on a phone.
+        const MAX_HEADING_CHARS: usize = 20;
+
+        let key_count = self.all_different_keys().count();
+        let max_rows = max_rows.min(MAX_SHOWN_KEYS);
+        if key_count == 0 || max_rows == 0 {
             return;
         }
+
         let row = |different: &DifferentKey| {
-            let [at, others] = [&different.one_lies_on, &different.other_lies_on];
+            let [one_partitions, other_partitions] =
+                [&different.one_lies_on, &different.other_lies_on];
             TableRow::Cells(vec![
-                format_partitions(at),
-                format_partitions(others),
+                format_partitions(one_partitions),
+                format_partitions(other_partitions),
                 truncate_for_display(different.key.to_text()),
             ])
         };
         let column =
-            |name: &String| TableColumn::number(truncate_chars(MOST_OF_A_HEAD, name.clone()));
+            |name: &String| TableColumn::number(truncate_chars(MAX_HEADING_CHARS, name.clone()));
         report.add_table(
             [column(&self.one), column(&self.other), TableColumn::key()],
-            self.all_different_keys().take(most).map(row),
+            self.all_different_keys().take(max_rows).map(row),
         );
-        report.add_omitted_count(all, most, "keys");
+        report.add_omitted_count(key_count, max_rows, "keys");
     }
 }
 
 impl ComparisonCheck {
-    /// What is wrong and what was found, for a condition that is not met.
+    /// Describes a failed check: its cause, and then what was found.
     pub(crate) fn describe_failure(&self) -> String {
-        format!("{}: {}", self.difference, self.found)
+        format!("{}: {}", self.failure_cause, self.found)
     }
 }
 
 impl Checked {
-    /// Returns what is checked, in words.
-    const fn words(self) -> &'static str {
+    /// Returns the check's label in the report.
+    const fn label(self) -> &'static str {
         match self {
             Self::Count => "partition count",
             Self::Partitioner => "partitioner",
@@ -275,8 +317,8 @@ impl Checked {
         }
     }
 
-    /// Returns what is wrong if the condition is not met.
-    pub(super) const fn difference(self) -> &'static str {
+    /// Returns the cause that the report names if this check fails.
+    pub(super) const fn failure_cause(self) -> &'static str {
         match self {
             Self::Count => "different partition counts",
             Self::Partitioner => "different partitioners",
@@ -288,9 +330,15 @@ impl Checked {
     }
 }
 
-fn finding(ComparisonCheck { check, fine, found, .. }: &ComparisonCheck) -> CheckItem {
+/// Returns whether a sentence from the `advice` module recommends copying a topic. The warning
+/// against copying a Kafka Streams topic starts with "do not".
+fn recommends_copy(advice: &str) -> bool {
+    advice.contains("copy ") && !advice.starts_with("do not")
+}
+
+fn to_check_item(ComparisonCheck { check, fine, found, .. }: &ComparisonCheck) -> CheckItem {
     CheckItem {
-        subject: check.words().into(),
+        subject: check.label().into(),
         severity: match fine {
             Some(true) => Severity::Ok,
             Some(false) => Severity::Failure,
@@ -301,11 +349,16 @@ fn finding(ComparisonCheck { check, fine, found, .. }: &ComparisonCheck) -> Chec
     }
 }
 
-/// Says what `identify` says about a topic with a fault or a notice of its own; nothing for other topics.
-pub(super) fn remarks(name: &str, identified: &Identified) -> Vec<(String, String)> {
-    let is_notable = |it: &&TopicFinding| matches!(it.state, ScanState::Fault | ScanState::Notice);
+/// Returns labeled lines with the headline of `identify`, if the topic has a fault or a notice of
+/// its own, and with any notices about its key forms.
+pub(super) fn describe_topic_findings(
+    name: &str,
+    identified: &Identified,
+) -> Vec<(String, String)> {
+    let is_notable =
+        |finding: &&TopicFinding| matches!(finding.state, ScanState::Fault | ScanState::Notice);
     let worst = identified.findings.iter().find(is_notable);
-    let found = worst.map(|worst| (worst.state.name(), identified.headline()));
-    let all = found.into_iter().chain(identified.health.key_forms.notice_facts());
-    all.map(|(label, text)| (label.into(), format!("in {name}: {text}"))).collect()
+    let headline = worst.map(|worst| (worst.state.name(), identified.headline()));
+    let facts = headline.into_iter().chain(identified.health.key_forms.notice_facts());
+    facts.map(|(label, text)| (label.into(), format!("in {name}: {text}"))).collect()
 }

@@ -1,4 +1,4 @@
-//! The answer of `compare`.
+//! The result types of `compare`, which are serialized to JSON.
 
 use serde::Serialize;
 
@@ -13,50 +13,51 @@ use crate::key::{KeyDisplay, ShownKey};
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Compared {
-    /// The version of this shape.
+    /// The version of the JSON format.
     pub schema: u32,
     /// The topics, in the given order.
     pub topics: Vec<ComparedTopic>,
     /// The first topic, compared with each of the others.
     pub comparisons: Vec<Comparison>,
     #[serde(skip)]
-    pub(super) shown: KeyDisplay,
+    pub(super) key_display: KeyDisplay,
 }
 
-/// What was seen of one topic.
+/// A summary of one compared topic.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ComparedTopic {
-    /// What the topic is called here.
+    /// The topic's name in this result.
     pub name: String,
-    /// The input as it was given.
+    /// The file or topic as the user specified it.
     pub input: String,
     /// The topic's partition count.
     pub partitions: u32,
-    /// All records.
+    /// The number of records read.
     pub records: u64,
-    /// The records without a key.
+    /// The number of records with a null key.
     #[serde(flatten, serialize_with = "deprecated::null_key_records")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
-    /// The distinct keys that were kept, including an empty one.
+    /// The number of distinct keys kept, including the empty key.
     pub keys: usize,
     /// Whether only a sample of the keys is compared, because there were too many.
     pub sampled: bool,
-    /// Who placed the keys, as `identify` answers it.
+    /// The verdict of `identify` for this topic.
     pub verdict: Verdict,
-    /// The rules that explain their partitions.
+    /// The rules that explain the partitions of its keys.
     pub rules: Vec<&'static str>,
-    /// What is wrong with the topic itself or deserves attention, as `identify` answers it.
+    /// The faults and notices that `identify` reports for this topic alone.
     pub findings: Vec<TopicFinding>,
-    /// What `identify` says about these findings, if one is a fault or a notice.
+    /// The report's label and text for the worst of these findings, and for key form notices.
     #[serde(skip)]
     pub(super) remarks: Vec<(String, String)>,
-    /// Who placed the keys, in a sentence.
+    /// The headline of `identify` for this topic.
     #[serde(skip)]
-    pub(super) who: String,
+    pub(super) headline: String,
+    /// The CLI arguments that read only this topic, for suggested commands.
     #[serde(skip)]
-    pub(super) arguments: String,
+    pub(super) cli_arguments: String,
 }
 
 /// How two topics compare.
@@ -67,17 +68,17 @@ pub struct Comparison {
     pub one: String,
     /// The other topic's name.
     pub other: String,
-    /// The answer.
+    /// Whether the two topics are co-partitioned.
     pub copartitioned: CoPartitioned,
-    /// The answer in one sentence.
+    /// The verdict in one sentence.
     pub sentence: String,
-    /// What was checked.
+    /// The individual checks and their outcomes.
     pub checks: Vec<ComparisonCheck>,
-    /// The keys that are in both topics, without an empty key.
+    /// The number of non-empty keys that are in both topics.
     pub shared_keys: usize,
-    /// The shared keys that are on the same single partition in both topics.
+    /// The number of shared keys that are on the same single partition in both topics.
     pub same_partition_keys: usize,
-    /// The shared keys that are on more than one partition of a topic.
+    /// The number of shared keys that are on more than one partition of a topic.
     pub split_keys: usize,
     /// The first keys that are not on the same single partition in both topics, in ascending order
     /// of their bytes; may include the empty key.
@@ -88,18 +89,18 @@ pub struct Comparison {
     pub advice: Vec<String>,
     /// What a comparison of keys and partitions cannot show, in sentences.
     pub not_checked: Vec<String>,
-    /// The different keys that are left out of the list.
+    /// The keys that `different_keys` omits because of its length limit.
     #[serde(skip)]
     pub(super) more_different_keys: Vec<DifferentKey>,
-    /// What is said about keys that differ in a way that may be meant, such as their letter case.
+    /// A notice about keys that differ in a possibly intentional way, such as letter case.
     #[serde(skip)]
     pub(super) notice: Option<String>,
-    /// Whether the partitions of one topic follow those of a third one.
+    /// Whether one topic takes its partitions from a third topic, as a dead-letter topic does.
     #[serde(skip)]
-    pub(super) follows_another: bool,
+    pub(super) follows_third_topic: bool,
 }
 
-/// The answer of a comparison.
+/// The verdict of a comparison.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -108,7 +109,7 @@ pub enum CoPartitioned {
     Yes,
     /// They are not co-partitioned; the checks say why.
     No,
-    /// No key was seen in both, so that nothing was compared.
+    /// Too few keys are in both topics to decide, or the keys are damaged.
     #[default]
     NotTested,
 }
@@ -119,30 +120,30 @@ pub enum CoPartitioned {
 pub struct ComparisonCheck {
     /// What was checked.
     pub check: Checked,
-    /// Whether the condition is met; null if that is not known.
+    /// Whether the check passed; null if the records cannot decide.
     pub fine: Option<bool>,
-    /// What was found, in words.
+    /// A description of what the check found.
     pub found: String,
-    /// What is wrong if the condition is not met.
+    /// The cause that the report names if the check failed.
     #[serde(skip)]
-    pub(super) difference: &'static str,
+    pub(super) failure_cause: &'static str,
 }
 
-/// What is checked.
+/// The conditions that co-partitioned topics must meet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Checked {
-    /// The partition count.
+    /// Whether the partition counts are equal.
     Count,
-    /// Who placed the keys.
+    /// Whether the same partitioner wrote both topics.
     Partitioner,
     /// Whether equal values are written as equal bytes.
     KeyBytes,
     /// Whether the shared keys are on the same partitions.
     SharedKeys,
-    /// Whether such keys are on more than one partition.
+    /// Whether each shared key is on only one partition of each topic.
     SplitKeys,
     /// Whether the empty key is on the same partition. Clients that agree on all other keys may
     /// differ on this one.
@@ -153,7 +154,7 @@ pub enum Checked {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct DifferentKey {
-    /// The key, perhaps empty.
+    /// The key, which may be empty.
     #[serde(flatten)]
     pub key: ShownKey,
     /// Its partitions in the first topic, ascending.
@@ -167,8 +168,13 @@ impl Comparison {
         self.different_keys.iter().chain(&self.more_different_keys)
     }
 
-    /// The remedy that exists for the most clients.
+    pub(super) fn failed_checks(&self) -> impl Iterator<Item = &ComparisonCheck> {
+        self.checks.iter().filter(|check| check.fine == Some(false))
+    }
+
+    /// Returns the remedy that exists for the most clients, or the first of those on a tie.
     pub(super) fn easiest_remedy(&self) -> Option<&Remedy> {
-        self.remedies.iter().rev().max_by_key(|remedy| remedy.clients())
+        // `max_by_key` returns the last maximum, so iterate backwards.
+        self.remedies.iter().rev().max_by_key(|remedy| remedy.client_count())
     }
 }

@@ -1,50 +1,68 @@
-//! Finds keys of two topics that have the same value but different bytes.
+//! Finds ids that two topics serialize differently, such as `42` as text and as a `long`.
+//!
+//! Kafka compares key bytes, so a join never matches such keys.
 
 use crate::forms::{DuplicateIds, find_duplicate_ids};
 use crate::observed::ObservedTopic;
 
-/// Keys of two topics that are the same values, written as other bytes: by another serializer, or with
+/// A pair of key forms must match at least one in this many keys of the smaller topic, because a
+/// few numbers are equal by chance. A higher value reports smaller overlaps.
+const MAX_KEYS_PER_MATCH: f64 = 10.0;
+
+/// Keys of two topics that have equal values but different bytes, because of another serializer or
 /// another schema.
 pub(super) struct SameValues(DuplicateIds);
 
 impl SameValues {
-    /// Finds the two forms in which the most keys are equal. These must be at least a tenth of the smaller
-    /// topic's keys: a few numbers are equal by chance. The second result is the same for spellings that
-    /// may be meant, which are no fault.
+    /// Finds the two key forms, one in each topic, under which the most ids are equal.
+    ///
+    /// Returns `[fault, possibly_intentional]`. The second is for spellings such as letter case,
+    /// which may be different ids. Two topics that hold the same 60 ids, one as text and one as
+    /// `long`, are reported. A topic of 100 `long` keys and a larger one with only the texts `1`
+    /// and `2` among its keys are not.
     pub(super) fn find(topics: [&ObservedTopic; 2]) -> [Option<Self>; 2] {
-        let fewer = topics.map(|it| it.key_count() as f64 / it.sampling_rate());
-        let fewer = fewer[0].min(fewer[1]);
-        let (between, within): (Vec<DuplicateIds>, Vec<DuplicateIds>) = find_duplicate_ids(&topics)
+        let [one_keys, other_keys] =
+            topics.map(|topic| topic.key_count() as f64 / topic.sampling_rate());
+        let smaller_key_count = one_keys.min(other_keys);
+        let (across_topics, within_a_topic): (Vec<_>, Vec<_>) = find_duplicate_ids(&topics)
             .into_iter()
-            .partition(|it| it.groups[0].topic_index != it.groups[1].topic_index);
-        // A topic that has both forms shows whether they are two types of keys.
-        let is_sure = |pair: &DuplicateIds| match within.iter().find(|it| it.has_same_forms(pair)) {
-            Some(of_one) => !of_one.may_be_different_types,
-            None => !pair.both_topics_have_both_forms && pair.id_count as f64 * 10.0 >= fewer,
+            .partition(|ids| ids.groups[0].topic_index != ids.groups[1].topic_index);
+
+        let are_same_entities = |ids: &DuplicateIds| {
+            // If one topic has duplicates in the same two forms, it shows whether the forms stand
+            // for two types of entity, such as customer 1 and order 1.
+            if let Some(within) = within_a_topic.iter().find(|within| within.has_same_forms(ids)) {
+                return !within.may_be_different_types;
+            }
+            // Two forms that both topics use without any duplicates are two types of entity.
+            !ids.both_topics_have_both_forms
+                && ids.id_count as f64 * MAX_KEYS_PER_MATCH >= smaller_key_count
         };
-        let sure = between.iter().filter(|pair| is_sure(pair));
-        [false, true].map(|is_so| {
-            sure.clone().find(|it| it.may_be_intentional() == is_so).cloned().map(Self)
-        })
+
+        let matches = across_topics.iter().filter(|ids| are_same_entities(ids));
+        let fault = matches.clone().find(|ids| !ids.may_be_intentional());
+        let possibly_intentional = matches.clone().find(|ids| ids.may_be_intentional());
+        [fault, possibly_intentional].map(|ids| ids.cloned().map(Self))
     }
 
     /// Returns the number of values, if each of them is on the same partition in both topics.
-    pub(super) fn all_together(&self) -> Option<usize> {
+    pub(super) fn count_if_copartitioned(&self) -> Option<usize> {
         (self.0.split_id_count == 0).then_some(self.0.id_count)
     }
 
-    /// How each topic writes the values, and how many they are.
-    pub(super) fn words(&self, [one, other]: [&str; 2]) -> String {
-        let DuplicateIds { id_count: ids, split_id_count: split_ids, is_estimate, .. } = self.0;
-        let [of_one, of_other] = self.0.describe_forms();
+    /// Describes how each of the two named topics writes the values, and how many there are.
+    pub(super) fn describe(&self, [one, other]: [&str; 2]) -> String {
+        let DuplicateIds { id_count, split_id_count, is_estimate, .. } = self.0;
+        let [one_form, other_form] = self.0.describe_forms();
         format!(
-            "{one} has keys {of_one}, {other} {of_other}; {}{ids} keys are the same value, and {} of these \
+            "{one} has keys {one_form}, {other} {other_form}; {}{id_count} keys are the same value, and {} of these \
              are on the same partition in both",
             if is_estimate { "about " } else { "" },
-            ids.saturating_sub(split_ids)
+            id_count.saturating_sub(split_id_count)
         )
     }
 
+    /// Suggests how to give both topics the same key form.
     pub(super) fn advice(&self) -> String {
         format!(
             "copy one of the topics into a new one with the key form of the other. From the switch on, for \
@@ -53,11 +71,11 @@ impl SameValues {
         )
     }
 
-    /// The same for spellings that may be meant.
+    /// Describes spellings that may be intentional, and what to do if they are not.
     pub(super) fn notice(&self, names: [&str; 2]) -> String {
         format!(
             "{}. That is fine if they are different ids. If not, {}",
-            self.words(names),
+            self.describe(names),
             self.0.hint()
         )
     }

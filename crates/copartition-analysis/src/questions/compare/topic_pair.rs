@@ -1,193 +1,239 @@
-//! Compares two topics: what is the same, what differs, and what can be done.
+//! Runs the checks that decide whether two topics are co-partitioned.
+//!
+//! Each check ([`Checked`]) passes, fails or is undecided. One failed check proves that the topics
+//! are not co-partitioned. The `advice` module reads the finished [`TopicPair`] to suggest a
+//! repair.
 
 use std::collections::BTreeSet;
 
 use copartition::Rule;
 
-use super::advice::GROWN;
 use super::compared_side::ComparedSide;
 use super::same_values::SameValues;
 use super::{Checked, CoPartitioned, Comparison, ComparisonCheck, DifferentKey};
 use crate::health::is_broadcast_key;
-use crate::inference::{MAX_P_VALUE, Part, Verdict};
+use crate::inference::{Inference, MAX_P_VALUE, Verdict};
 use crate::key::{KeyDisplay, ShownKey};
 use crate::observed::{KeyOccurrence, ObservedTopic};
 use crate::report::truncate_for_display;
 
-/// Two topics, in the given order, and what their keys show.
-pub(super) struct Pair<'a> {
+/// Two topics and the result of comparing their keys. Each array has one element per topic, in the
+/// order that the user specified.
+pub(super) struct TopicPair<'a> {
     pub(super) sides: &'a [ComparedSide<'a>; 2],
     pub(super) names: [&'a str; 2],
-    /// The partition counts.
-    pub(super) counts: [u32; 2],
-    /// The distinct keys without the empty key. If samples are compared, only keys that would be in
-    /// both samples.
-    keys: [usize; 2],
-    /// The records without a key, which have no partition to compare.
+    pub(super) partition_counts: [u32; 2],
+    /// The number of distinct non-empty keys. If the topics are sampled, this counts only the keys
+    /// that both samples would keep.
+    key_counts: [usize; 2],
+    /// The number of records with a null key, which cannot be compared.
     null_key_records: [u64; 2],
+    /// Ids that the topics serialize differently, such as `42` as text and as a `long`.
     pub(super) same_values: Option<SameValues>,
-    /// Keys that differ only in a way that may be meant.
+    /// Ids whose spellings differ in a way that may be intentional, such as letter case.
     similar_values: Option<SameValues>,
-    /// A key of each, where keys may be shown.
-    examples: Option<[String; 2]>,
+    /// An example key of each topic; `None` if keys are redacted or a topic has none.
+    example_keys: Option<[String; 2]>,
     /// Whether the empty key is on the same single partition of both; `None` unless both have it.
     empty_key_is_same: Option<bool>,
     is_sampled: bool,
-    pub(super) found: Comparison,
+    pub(super) comparison: Comparison,
 }
 
-impl<'a> Pair<'a> {
-    /// Compares two topics, key by key. The first `top` different keys come first.
-    pub(super) fn compare(
-        sides: &'a [ComparedSide<'a>; 2],
-        shown: &KeyDisplay,
-        top: usize,
-    ) -> Comparison {
+/// The outcome of one check.
+struct CheckOutcome {
+    /// Whether the check passed; `None` if the records cannot decide.
+    passed: Option<bool>,
+    description: String,
+}
+
+impl CheckOutcome {
+    fn decided(passed: bool, description: String) -> Self {
+        Self { passed: Some(passed), description }
+    }
+}
+
+impl<'a> TopicPair<'a> {
+    /// Compares two topics, key by key. The comparison's remedies and advice are left empty.
+    pub(super) fn new(sides: &'a [ComparedSide<'a>; 2], key_display: &KeyDisplay) -> Self {
         let names = sides.each_ref().map(ComparedSide::name);
         let [one, other] = sides.each_ref().map(ComparedSide::observed);
+        let [same_values, similar_values] = SameValues::find([one, other]);
+        let example_keys = example_key(one, key_display).zip(example_key(other, key_display));
         let mut pair = Self {
             sides,
             names,
-            counts: [one, other].map(|of| of.partition_count().get()),
-            keys: [keys_of(one, other), keys_of(other, one)],
+            partition_counts: [one, other].map(|topic| topic.partition_count().get()),
+            key_counts: [count_comparable_keys(one, other), count_comparable_keys(other, one)],
             null_key_records: [one, other].map(ObservedTopic::null_key_records),
-            same_values: None,
-            similar_values: None,
-            examples: example(one, shown).zip(example(other, shown)).map(Into::into),
+            same_values,
+            similar_values,
+            example_keys: example_keys.map(Into::into),
             empty_key_is_same: None,
             is_sampled: one.is_sampled() || other.is_sampled(),
-            found: Comparison {
+            comparison: Comparison {
                 one: names[0].into(),
                 other: names[1].into(),
                 ..Comparison::default()
             },
         };
-        for (key, seen) in one.sorted_keys() {
-            pair.add(key, [seen, other.occurrences(key)], shown);
+
+        for (key, occurrences) in one.sorted_keys() {
+            pair.compare_key(key, [occurrences, other.occurrences(key)], key_display);
         }
-        [pair.same_values, pair.similar_values] = SameValues::find([one, other]);
-        pair.found.checks = pair.checks();
-        pair.found.copartitioned = pair.verdict();
-        pair.found.sentence = pair.sentence();
-        if pair.found.shared_keys > 0 {
-            pair.found.sentence.extend(sides.iter().filter_map(ComparedSide::compared_by));
+
+        // Each of these steps reads the result of the step before it.
+        pair.comparison.checks = pair.run_checks();
+        pair.comparison.copartitioned = pair.verdict();
+        pair.comparison.sentence = pair.headline();
+
+        if pair.comparison.shared_keys > 0 {
+            pair.comparison.sentence.extend(sides.iter().filter_map(ComparedSide::inner_key_note));
         }
-        pair.found.follows_another = sides.iter().any(|side| side.own_advice().is_some());
-        pair.found.remedies = pair.remedies();
-        pair.found.advice = pair.advice();
-        pair.found.notice = pair.similar_values.as_ref().map(|similar| similar.notice(names));
-        pair.found.not_checked = pair.not_checked();
-        let mut found = pair.found;
-        found.more_different_keys =
-            found.different_keys.split_off(top.min(found.different_keys.len()));
-        found
+        pair.comparison.follows_third_topic =
+            sides.iter().any(|side| side.derived_topic_advice().is_some());
+        pair.comparison.notice = pair.similar_values.as_ref().map(|similar| similar.notice(names));
+        pair.comparison.not_checked = pair.list_not_checked();
+        pair
     }
 
-    fn add(&mut self, key: &[u8], seen: [&[KeyOccurrence]; 2], shown: &KeyDisplay) {
-        let [at, others] = seen.map(partitions);
-        if others.is_empty() || is_broadcast_key(key) {
+    /// Counts one key of the first topic. Skips it if the other topic does not have it, or if it is
+    /// sent to every partition on purpose.
+    fn compare_key(
+        &mut self,
+        key: &[u8],
+        occurrences: [&[KeyOccurrence]; 2],
+        key_display: &KeyDisplay,
+    ) {
+        let [one_partitions, other_partitions] = occurrences.map(distinct_partitions);
+        if other_partitions.is_empty() || is_broadcast_key(key) {
             return;
         }
-        let is_split = at.len() > 1 || others.len() > 1;
-        let is_same = !is_split && at == others;
+
+        let is_split = one_partitions.len() > 1 || other_partitions.len() > 1;
+        let is_same = !is_split && one_partitions == other_partitions;
         if key.is_empty() {
             self.empty_key_is_same = Some(is_same);
         } else {
-            self.found.shared_keys += 1;
-            self.found.same_partition_keys += usize::from(is_same);
-            self.found.split_keys += usize::from(is_split);
+            self.comparison.shared_keys += 1;
+            self.comparison.same_partition_keys += usize::from(is_same);
+            self.comparison.split_keys += usize::from(is_split);
         }
+
         if !is_same {
-            self.found.different_keys.push(DifferentKey {
-                key: ShownKey::new(Some(key), shown),
-                one_lies_on: at.into_iter().collect(),
-                other_lies_on: others.into_iter().collect(),
+            self.comparison.different_keys.push(DifferentKey {
+                key: ShownKey::new(Some(key), key_display),
+                one_lies_on: one_partitions.into_iter().collect(),
+                other_lies_on: other_partitions.into_iter().collect(),
             });
         }
     }
 
-    fn checks(&self) -> Vec<ComparisonCheck> {
+    /// Runs every check that applies, in the order in which the report lists them.
+    fn run_checks(&self) -> Vec<ComparisonCheck> {
         let Comparison { shared_keys: shared, same_partition_keys: same, split_keys, .. } =
-            self.found;
-        let check = |check: Checked, (fine, found)| {
-            let difference = match check {
-                Checked::Partitioner => self.other_count(),
-                _ => None,
-            };
-            let difference = difference.unwrap_or(check.difference());
-            ComparisonCheck { check, fine, found, difference }
-        };
-        let mut checks = vec![
-            check(Checked::Count, self.count()),
-            check(Checked::Partitioner, self.partitioner()),
-            check(Checked::KeyBytes, self.key_bytes()),
+            self.comparison;
+        let mut outcomes = vec![
+            (Checked::Count, self.check_partition_count()),
+            (Checked::Partitioner, self.check_partitioner()),
+            (Checked::KeyBytes, self.check_key_bytes()),
         ];
+
         if shared > 0 {
-            let found = format!("{same} of {shared} are on the same partition in both");
-            checks.push(check(Checked::SharedKeys, (Some(same == shared), found)));
-            let found = match split_keys {
+            let description = format!("{same} of {shared} are on the same partition in both");
+            outcomes
+                .push((Checked::SharedKeys, CheckOutcome::decided(same == shared, description)));
+
+            let description = match split_keys {
                 0 => "none".into(),
                 split => format!("{split} of {shared} shared keys"),
             };
-            checks.push(check(Checked::SplitKeys, (Some(split_keys == 0), found)));
+            outcomes
+                .push((Checked::SplitKeys, CheckOutcome::decided(split_keys == 0, description)));
         }
+
         if let Some(is_same) = self.empty_key_is_same {
-            let found = match is_same {
-                true => "on the same partition in both",
-                false => "clients that agree on all other keys can differ in the empty one",
+            let description = if is_same {
+                "on the same partition in both"
+            } else {
+                "clients that agree on all other keys can differ in the empty one"
             };
-            checks.push(check(Checked::EmptyKey, (Some(is_same), found.into())));
+            outcomes.push((Checked::EmptyKey, CheckOutcome::decided(is_same, description.into())));
         }
-        checks
+
+        let to_check = |(check, outcome): (Checked, CheckOutcome)| {
+            let specific_cause = match check {
+                Checked::Partitioner => self.partition_count_cause(),
+                _ => None,
+            };
+            ComparisonCheck {
+                check,
+                fine: outcome.passed,
+                found: outcome.description,
+                failure_cause: specific_cause.unwrap_or(check.failure_cause()),
+            }
+        };
+        outcomes.into_iter().map(to_check).collect()
     }
 
     fn verdict(&self) -> CoPartitioned {
-        if self.found.checks.iter().any(|check| check.fine == Some(false)) {
+        if self.comparison.failed_checks().next().is_some() {
             CoPartitioned::No
-        } else if self.is_perhaps_chance() || self.with_damaged_keys().is_some() {
+        } else if self.may_agree_by_chance() || self.topic_with_damaged_keys().is_some() {
             CoPartitioned::NotTested
         } else {
             CoPartitioned::Yes
         }
     }
 
-    /// Whether the rules are not known, and there are so few shared keys that different rules could
-    /// agree on them by chance.
-    fn is_perhaps_chance(&self) -> bool {
-        let is_known = |it: &ComparisonCheck| it.check == Checked::Partitioner && it.fine.is_some();
-        let chance = f64::from(self.counts[0]).powf(-(self.found.shared_keys as f64));
-        self.found.shared_keys == 0
-            || chance > MAX_P_VALUE && !self.found.checks.iter().any(is_known)
+    /// Returns whether the topics share too few keys to call them co-partitioned.
+    ///
+    /// That is so if they share no key, or if the partitioner check is undecided and unrelated
+    /// rules would agree on all shared keys with a probability above [`MAX_P_VALUE`]. With 12
+    /// partitions, one shared key is too few (1 in 12), and two are enough (1 in 144).
+    fn may_agree_by_chance(&self) -> bool {
+        let Comparison { shared_keys, checks, .. } = &self.comparison;
+        let is_partitioner_decided =
+            checks.iter().any(|check| check.check == Checked::Partitioner && check.fine.is_some());
+        let is_too_few = self.random_match_probability(*shared_keys) > MAX_P_VALUE;
+        *shared_keys == 0 || (is_too_few && !is_partitioner_decided)
     }
 
-    /// Whether the topics share values but no key bytes, and each value is on the same partition in
-    /// both. There must be too many values for a coincidence.
-    fn values_are_together(&self) -> bool {
-        let ([n, m], values) = (self.counts, self.same_values.as_ref());
-        let is_no_chance = |values| f64::from(n).powf(-(values as f64)) <= MAX_P_VALUE;
-        n == m
-            && self.found.shared_keys == 0
-            && values.and_then(SameValues::all_together).is_some_and(is_no_chance)
+    /// Returns the probability that two unrelated rules give each of `keys` keys the same
+    /// partition.
+    fn random_match_probability(&self, keys: usize) -> f64 {
+        f64::from(self.partition_counts[0]).powf(-(keys as f64))
     }
 
-    /// Whether the topics would be co-partitioned for a reader that decodes their keys.
+    /// Returns whether the topics share values but no key bytes, and each value is on the same
+    /// partition in both. There must be too many values for a coincidence.
+    fn are_values_copartitioned(&self) -> bool {
+        let value_count = self.same_values.as_ref().and_then(SameValues::count_if_copartitioned);
+        self.partition_counts[0] == self.partition_counts[1]
+            && self.comparison.shared_keys == 0
+            && value_count.is_some_and(|count| self.random_match_probability(count) <= MAX_P_VALUE)
+    }
+
+    /// Returns whether the topics would be co-partitioned for a consumer that decodes their keys.
     pub(super) fn only_key_bytes_differ(&self) -> bool {
-        let mut failed = self.found.checks.iter().filter(|check| check.fine == Some(false));
-        self.values_are_together() && failed.all(|failed| failed.check == Checked::KeyBytes)
+        self.are_values_copartitioned()
+            && self.comparison.failed_checks().all(|failed| failed.check == Checked::KeyBytes)
     }
 
-    fn sentence(&self) -> String {
+    /// States the verdict and its main reason in one sentence.
+    fn headline(&self) -> String {
         let [one, other] = self.names;
-        let Comparison { shared_keys: shared, same_partition_keys: same, .. } = self.found;
-        if self.found.copartitioned == CoPartitioned::NotTested
-            && let Some(name) = self.with_damaged_keys()
+        let Comparison { shared_keys: shared, same_partition_keys: same, .. } = self.comparison;
+        if self.comparison.copartitioned == CoPartitioned::NotTested
+            && let Some(name) = self.topic_with_damaged_keys()
         {
             return format!(
                 "cannot tell whether {one} and {other} are co-partitioned: binary keys of {name} have \
                  replacement characters (U+FFFD)"
             );
         }
-        match self.found.copartitioned {
+
+        match self.comparison.copartitioned {
             CoPartitioned::Yes => format!(
                 "{one} and {other} are co-partitioned: {} on the same partition in both",
                 match shared {
@@ -198,7 +244,7 @@ impl<'a> Pair<'a> {
             CoPartitioned::NotTested => format!(
                 "cannot tell whether {one} and {other} are co-partitioned: {}",
                 match shared {
-                    0 => match self.without_keys() {
+                    0 => match self.topic_without_keys() {
                         Some(name) => format!("no record of {name} has a key"),
                         None => "they have no key in common".into(),
                     },
@@ -219,54 +265,56 @@ impl<'a> Pair<'a> {
                  partition in both"
             ),
             CoPartitioned::No => {
-                let why = self.found.checks.iter().find(|check| check.fine == Some(false));
-                let why = why.map_or("", |check| check.difference);
-                format!("{one} and {other} are not co-partitioned: {why}")
+                let first_failure = self.comparison.failed_checks().next();
+                let cause = first_failure.map_or("", |check| check.failure_cause);
+                format!("{one} and {other} are not co-partitioned: {cause}")
             }
         }
     }
 
     /// Returns the name of a topic whose binary keys were decoded as UTF-8.
-    pub(super) fn with_damaged_keys(&self) -> Option<&str> {
+    pub(super) fn topic_with_damaged_keys(&self) -> Option<&str> {
         self.sides
             .iter()
             .find(|side| side.health().key_forms.damaged_keys > 0)
             .map(ComparedSide::name)
     }
 
-    /// A topic that has records, but none with a key.
-    pub(super) fn without_keys(&self) -> Option<&str> {
-        let is_it = |it: &ObservedTopic| {
-            it.record_count() > 0 && it.record_count() == it.null_key_records()
+    /// Returns the name of a topic that has records, all of them with a null key.
+    pub(super) fn topic_without_keys(&self) -> Option<&str> {
+        let has_only_null_keys = |topic: &ObservedTopic| {
+            topic.record_count() > 0 && topic.record_count() == topic.null_key_records()
         };
-        self.sides.iter().find(|side| is_it(side.observed())).map(ComparedSide::name)
+        self.sides.iter().find(|side| has_only_null_keys(side.observed())).map(ComparedSide::name)
     }
 
-    /// What a comparison of keys and partitions cannot show.
-    fn not_checked(&self) -> Vec<String> {
+    /// Lists what this comparison cannot show, so that a pass is not mistaken for a correct join.
+    fn list_not_checked(&self) -> Vec<String> {
         let [one, other] = self.names;
-        let only = self.keys.map(|keys| keys.saturating_sub(self.found.shared_keys));
-        let missing = self.null_key_records;
+        let unshared_keys =
+            self.key_counts.map(|keys| keys.saturating_sub(self.comparison.shared_keys));
+        let null_key_records = self.null_key_records;
         let mut not_checked = vec![
             "timestamps: whether records that belong together are in the same window, and which \
              comes first"
                 .to_string(),
             format!(
                 "records without a key, which no join finds: {} in {one}, {} in {other}",
-                missing[0], missing[1]
+                null_key_records[0], null_key_records[1]
             ),
             "tombstones: what a key without a value deletes in the other topic".to_string(),
             "order: whether the records of a key are in the order in which they happened"
                 .to_string(),
         ];
+
         if let Some(similar) = &self.similar_values {
             not_checked
-                .push(format!("whether two spellings are meant: {}", similar.words(self.names)));
+                .push(format!("whether two spellings are meant: {}", similar.describe(self.names)));
         }
-        if only != [0, 0] {
+        if unshared_keys != [0, 0] {
             not_checked.push(format!(
                 "keys that only one of them has: {} in {one}, {} in {other}",
-                only[0], only[1]
+                unshared_keys[0], unshared_keys[1]
             ));
         }
         if self.is_sampled {
@@ -276,8 +324,9 @@ impl<'a> Pair<'a> {
         not_checked
     }
 
-    /// The rules of the two topics, if no single rule explains both.
-    pub(super) fn two_rules(&self) -> Option<[&'static Rule; 2]> {
+    /// Returns the most common rule of each topic, if both have a known rule and no single rule
+    /// explains both topics.
+    pub(super) fn conflicting_rules(&self) -> Option<[&'static Rule; 2]> {
         let [one, other] = self.sides.each_ref().map(ComparedSide::rules);
         if one.iter().any(|rule| other.iter().any(|other| rule.name() == other.name())) {
             return None;
@@ -285,104 +334,129 @@ impl<'a> Pair<'a> {
         Some([*one.first()?, *other.first()?])
     }
 
-    fn count(&self) -> (Option<bool>, String) {
-        let ([one, other], [n, m]) = (self.names, self.counts);
-        match n == m {
-            true => (Some(true), format!("{n} in both")),
-            false => (Some(false), format!("{n} in {one}, {m} in {other}")),
-        }
+    fn check_partition_count(&self) -> CheckOutcome {
+        let [one, other] = self.names;
+        let [one_count, other_count] = self.partition_counts;
+        let is_equal = one_count == other_count;
+        let description = if is_equal {
+            format!("{one_count} in both")
+        } else {
+            format!("{one_count} in {one}, {other_count} in {other}")
+        };
+        CheckOutcome::decided(is_equal, description)
     }
 
-    /// Why some records were placed with another partition count, if one partitioner wrote both topics.
-    fn other_count(&self) -> Option<&'static str> {
-        let parts = self.sides.iter().flat_map(|side| &side.placed().components);
-        let mut rules = parts.map(Part::rule).map(|rule| rule.map(Rule::name));
-        let first = rules.next();
-        let why = if self.sides.iter().any(|side| side.placed().stale_component().is_some()) {
+    /// Explains a failed partitioner check if one rule wrote both topics, but some records with
+    /// another partition count. "Different partitioners" would be misleading then.
+    fn partition_count_cause(&self) -> Option<&'static str> {
+        let cause = if self.sides.iter().any(|side| side.inference().stale_component().is_some()) {
             "a producer uses an old partition count"
-        } else if self.sides.iter().any(|side| side.has_any(GROWN)) {
+        } else if self.sides.iter().any(ComparedSide::has_grown) {
             "partitions were added, and old records stayed where they were"
         } else {
             return None;
         };
-        rules.all(|rule| Some(rule) == first).then_some(why)
+
+        let components = self.sides.iter().flat_map(|side| &side.inference().components);
+        let mut rule_names = components.map(|component| component.rule().map(Rule::name));
+        let first = rule_names.next();
+        let has_one_rule = rule_names.all(|name| Some(name) == first);
+        has_one_rule.then_some(cause)
     }
 
-    /// The rules differ for certain if each topic has enough keys to name its rule, or if the
-    /// counts are equal and a key is on a different single partition in each topic.
-    fn partitioner(&self) -> (Option<bool>, String) {
-        let ([one, other], both) = (self.names, self.sides.each_ref().map(ComparedSide::placed));
-        let [of_one, of_other] = self.sides.each_ref().map(ComparedSide::who);
-        let Comparison { shared_keys, same_partition_keys, split_keys, .. } = self.found;
-        let is_elsewhere = shared_keys > same_partition_keys + split_keys;
-        let differs = (self.counts[0] == self.counts[1] && is_elsewhere).then_some(false);
-        let each = format!("{of_one} in {one}, {of_other} in {other}");
-        let is_sure = both.iter().all(|of| {
-            !matches!(of.verdict, Verdict::TooFew | Verdict::Mixture)
-                && of.components.len() == 1
-                && of.key_part_rule().is_none()
-        });
-        let too_few = both.iter().any(|of| of.verdict == Verdict::TooFew);
-        if self.two_rules().is_some() {
-            return match too_few {
-                true => (
-                    differs,
-                    format!(
-                        "{each}: no partitioner fits both; with so few keys, each is only a guess"
+    /// Checks whether the same partitioner wrote both topics.
+    ///
+    /// If each topic has enough keys to name its rule, the rules are compared: Java and kafkajs
+    /// pass (both murmur2), and Java and librdkafka fail (murmur2 and crc32). Otherwise the check
+    /// can only fail, on a shared key that has a different single partition in each topic although
+    /// the partition counts are equal.
+    fn check_partitioner(&self) -> CheckOutcome {
+        let [one, other] = self.names;
+        let inferences = self.sides.each_ref().map(ComparedSide::inference);
+        let [one_partitioner, other_partitioner] =
+            self.sides.each_ref().map(ComparedSide::describe_partitioner);
+        let description = format!("{one_partitioner} in {one}, {other_partitioner} in {other}");
+
+        let Comparison { shared_keys, same_partition_keys, split_keys, .. } = self.comparison;
+        let has_counterexample = self.partition_counts[0] == self.partition_counts[1]
+            && shared_keys > same_partition_keys + split_keys;
+        let passed_if_rules_are_uncertain = if has_counterexample { Some(false) } else { None };
+
+        if self.conflicting_rules().is_some() {
+            if inferences.iter().any(|inference| inference.verdict == Verdict::TooFew) {
+                return CheckOutcome {
+                    passed: passed_if_rules_are_uncertain,
+                    description: format!(
+                        "{description}: no partitioner fits both; with so few keys, each is only a guess"
                     ),
-                ),
-                false => (Some(false), each),
-            };
+                };
+            }
+            return CheckOutcome::decided(false, description);
         }
-        // One rule explains both, but perhaps with another partition count or other key bytes.
-        let as_placed = both.map(|of| {
-            of.components.first().map(|part| {
-                (
-                    part.hashed_form,
-                    (part.partition_count != of.partition_count).then_some(part.partition_count),
-                )
+        if !inferences.into_iter().all(has_one_certain_rule) {
+            return CheckOutcome { passed: passed_if_rules_are_uncertain, description };
+        }
+
+        // One rule explains both topics, but perhaps with other key bytes or with a partition count
+        // that is not the topic's own.
+        let [one_input, other_input] = inferences.map(|inference| {
+            inference.components.first().map(|component| {
+                let is_other_count = component.partition_count != inference.partition_count;
+                (component.hashed_form, is_other_count.then_some(component.partition_count))
             })
         });
-        let is_same = as_placed[0] == as_placed[1] || self.values_are_together();
-        match (is_sure, is_same) {
-            (true, true) => {
-                (Some(true), if of_one == of_other { format!("{of_one} in both") } else { each })
-            }
-            (true, false) => (Some(false), each),
-            (false, _) => (differs, each),
+        let is_same = one_input == other_input || self.are_values_copartitioned();
+        if is_same && one_partitioner == other_partitioner {
+            return CheckOutcome::decided(true, format!("{one_partitioner} in both"));
         }
+        CheckOutcome::decided(is_same, description)
     }
 
-    fn key_bytes(&self) -> (Option<bool>, String) {
-        let ([one, other], shared) = (self.names, self.found.shared_keys);
-        let Some(same) = &self.same_values else {
-            let [n, m] = self.keys;
-            let found = match &self.examples {
-                Some([of_one, of_other]) if shared == 0 => format!(
-                    "no key is in both: they look like `{of_one}` in {one} and `{of_other}` in {other}"
-                ),
-                _ => format!("{shared} in both, of {n} in {one} and {m} in {other}"),
-            };
-            return ((shared > 0 && self.with_damaged_keys().is_none()).then_some(true), found);
+    /// Checks whether the topics serialize equal values as equal key bytes. The check is undecided
+    /// if they share no key, or if a topic's keys are damaged.
+    fn check_key_bytes(&self) -> CheckOutcome {
+        if let Some(same_values) = &self.same_values {
+            return CheckOutcome::decided(false, same_values.describe(self.names));
+        }
+
+        let [one, other] = self.names;
+        let [one_keys, other_keys] = self.key_counts;
+        let shared = self.comparison.shared_keys;
+        let description = match &self.example_keys {
+            Some([one_key, other_key]) if shared == 0 => format!(
+                "no key is in both: they look like `{one_key}` in {one} and `{other_key}` in {other}"
+            ),
+            _ => format!("{shared} in both, of {one_keys} in {one} and {other_keys} in {other}"),
         };
-        (Some(false), same.words(self.names))
+        let is_proven = shared > 0 && self.topic_with_damaged_keys().is_none();
+        CheckOutcome { passed: is_proven.then_some(true), description }
     }
 }
 
-/// Where the records of a key are.
-fn partitions(seen: &[KeyOccurrence]) -> BTreeSet<u32> {
-    seen.iter().map(|seen| seen.partition).collect()
+/// Returns whether a topic has a single component, enough keys to trust it, and no rule that hashes
+/// only a key part.
+fn has_one_certain_rule(inference: &Inference) -> bool {
+    !matches!(inference.verdict, Verdict::TooFew | Verdict::Mixture)
+        && inference.components.len() == 1
+        && inference.key_part_rule().is_none()
 }
 
-/// A key that is not empty, for people; `None` where no key may be shown.
-fn example(observed: &ObservedTopic, shown: &KeyDisplay) -> Option<String> {
+fn distinct_partitions(occurrences: &[KeyOccurrence]) -> BTreeSet<u32> {
+    occurrences.iter().map(|occurrence| occurrence.partition).collect()
+}
+
+/// Formats a topic's smallest non-empty key. Returns `None` if there is none, or keys are redacted.
+fn example_key(observed: &ObservedTopic, key_display: &KeyDisplay) -> Option<String> {
+    if key_display.redact {
+        return None;
+    }
     let keys = observed.sorted_keys().into_iter().map(|(key, _)| key);
-    let key = keys.filter(|key| !key.is_empty() && !shown.redact).min()?;
-    Some(truncate_for_display(ShownKey::new(Some(key), shown).to_text()))
+    let key = keys.filter(|key| !key.is_empty()).min()?;
+    Some(truncate_for_display(ShownKey::new(Some(key), key_display).to_text()))
 }
 
-/// The keys of a topic that would also be in the other topic's sample.
-fn keys_of(one: &ObservedTopic, other: &ObservedTopic) -> usize {
+/// Counts the non-empty keys of `one` that the sample of `other` would also keep.
+fn count_comparable_keys(one: &ObservedTopic, other: &ObservedTopic) -> usize {
     let keys = one.sorted_keys().into_iter();
     keys.filter(|(key, _)| !key.is_empty() && other.is_in_sample(key)).count()
 }
