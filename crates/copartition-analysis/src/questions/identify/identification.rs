@@ -1,4 +1,7 @@
-//! The members that an inference has in JSON.
+//! The serialized form of an inference, shared by the results of `identify` and `verify`.
+//!
+//! The field names are public, so they differ from the crate's own terms: `parts` are mixture
+//! components, `chance` is the p-value, and `by_hand` is a custom formula.
 
 use std::collections::BTreeMap;
 
@@ -9,43 +12,44 @@ use crate::answer::as_json;
 use crate::clients::Fix;
 use crate::inference::{ByHand, CountChange, DecidingKey, Inference, Part, Tool, Upgrade, Verdict};
 
-/// Which partitioners explain where keys are.
+/// The partitioners that explain the partitions of a topic's keys.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Identification {
-    /// The answer.
+    /// The kind of explanation that was found.
     pub verdict: Verdict,
-    /// The answer in one sentence.
+    /// The verdict in one sentence.
     pub sentence: String,
     /// The topic's partition count.
     #[serde(rename = "partitions", serialize_with = "as_json::count")]
     #[cfg_attr(feature = "schema", schemars(with = "u32"))]
     pub partition_count: PartitionCount,
-    /// The number of distinct keys. Empty keys are left out: clients that agree on all other keys can
-    /// differ for them.
+    /// The number of distinct keys. The empty key is excluded, because clients that agree on all
+    /// other keys can differ on it.
     pub keys: usize,
     /// How many of these keys are on more than one partition.
     pub split_keys: usize,
-    /// The chance of coincidence, from 0 to 1: how often keys fit a known partitioner that did not place
-    /// them. 0 if the answer names none.
+    /// The p-value, from 0 to 1: the probability that keys fit a known partitioner this well by
+    /// coincidence. It is 0 if the result names no partitioner.
     pub chance: f64,
     /// The share of the keyed records that no part explains, from 0 to 1.
     pub unexplained_share: f64,
-    /// What explains the records: one part, or the parts of a mixture, the biggest first. Empty if no known
-    /// partitioner does.
+    /// The groups of records that one rule explains each, the largest first. A mixture has several.
+    /// Empty if no known partitioner fits.
     pub parts: Vec<Part>,
-    /// A formula that no client uses and that gives the right partitions; null if none is found. If there
-    /// are parts too, the formula explains as many keys as they do: these keys cannot decide, unless the
-    /// formula has a `partitioner`.
+    /// A custom formula that no client uses and that gives the right partitions; null if none was
+    /// found. If `parts` is not empty, the formula explains as many keys as they do, and these keys
+    /// cannot decide between them unless the formula has a `partitioner`.
     pub by_hand: Option<ByHand>,
-    /// A client whose upgrade explains two of the parts, so that it may be the only producer; null if
-    /// there is none.
+    /// A client whose upgrade explains two of the parts, so that it may be the only producer; null
+    /// if there is none.
     pub upgrade: Option<Upgrade>,
-    /// The tool whose records look like these, if no rule explains the keys themselves; otherwise absent.
+    /// The tool whose records look like these, if no rule explains the keys themselves; otherwise
+    /// absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tool: Option<Tool>,
-    /// What to set so that all producers agree; empty if they do, or if their keys repeat and
-    /// never meet.
+    /// The settings that make all producers agree. Empty if they already agree, or if their keys
+    /// repeat but no key is shared between them.
     pub fixes: Vec<Fix>,
     /// The changes of the topic's partition count, the earliest first.
     pub changes: Vec<CountChange>,
@@ -58,24 +62,29 @@ pub struct Identification {
 
 impl Identification {
     pub(crate) fn new(inference: &Inference, sentence: String, fixes: Vec<Fix>) -> Self {
-        let found = inference.clone();
-        let only_rule = found.key_part_rule().filter(|_| found.verdict == Verdict::One);
+        let inference = inference.clone();
+
+        // A rule over a key part is in `parts`, but programs also read it from `by_hand`.
+        let sole_key_part_rule =
+            if inference.verdict == Verdict::One { inference.key_part_rule() } else { None };
         Self {
             sentence,
             fixes,
-            verdict: found.verdict,
-            partition_count: found.partition_count,
-            keys: found.key_count,
-            split_keys: found.split_key_count,
-            chance: found.p_value,
-            unexplained_share: found.unexplained_share,
-            parts: found.components,
-            by_hand: found.custom_formula.or_else(|| ByHand::from_key_part_rule(only_rule?)),
-            upgrade: found.upgrade,
-            tool: found.tool,
-            changes: found.count_changes,
-            deciding_keys: found.distinguishing_keys,
-            labels: found.records_by_label,
+            verdict: inference.verdict,
+            partition_count: inference.partition_count,
+            keys: inference.key_count,
+            split_keys: inference.split_key_count,
+            chance: inference.p_value,
+            unexplained_share: inference.unexplained_share,
+            parts: inference.components,
+            by_hand: inference
+                .custom_formula
+                .or_else(|| ByHand::from_key_part_rule(sole_key_part_rule?)),
+            upgrade: inference.upgrade,
+            tool: inference.tool,
+            changes: inference.count_changes,
+            deciding_keys: inference.distinguishing_keys,
+            labels: inference.records_by_label,
         }
     }
 }

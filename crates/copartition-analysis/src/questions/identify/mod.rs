@@ -1,5 +1,10 @@
-//! Which partitioners wrote a topic: the inference with its sentence and its fixes.
+//! The `identify` question: finds which partitioners wrote a topic.
+//!
+//! The `inference`, `health` and `advice` modules do the analysis. This module reads the records
+//! (`options`), assembles the result (`result`, `identification`), and words it (`summary`,
+//! `report`).
 
+mod component_tables;
 mod identification;
 mod options;
 mod report;
@@ -15,8 +20,8 @@ pub(crate) use self::summary::{
 };
 use crate::observed::ObservedTopic;
 
-/// Finds the rules that explain on which partitions a topic's keys are; [`Identified`] is the whole
-/// answer.
+/// Finds the rules that explain the partitions of a topic's keys. Use [`Identified::new`] to get
+/// the findings and the record counts too.
 ///
 /// ```
 /// use copartition::{PartitionCount, Rule};
@@ -28,7 +33,8 @@ use crate::observed::ObservedTopic;
 /// let mut observed = ObservedTopic::new(n, 20_000);
 /// for i in 0..40 {
 ///     let key = format!("user-{i}");
-///     observed.add_key(Some(key.as_bytes()), crc32.partition(key.as_bytes(), n), 1, RecordMetadata::default());
+///     let partition = crc32.partition(key.as_bytes(), n);
+///     observed.add_key(Some(key.as_bytes()), partition, 1, RecordMetadata::default());
 /// }
 /// let identified = identify(&observed);
 /// assert_eq!(identified.verdict, Verdict::One);

@@ -1,4 +1,4 @@
-//! The options of `identify`, and how it reads records.
+//! The options of `identify`, and the analysis that reads records into a bounded sample of keys.
 
 use copartition::PartitionCount;
 
@@ -11,14 +11,14 @@ use crate::limits::IDENTIFY_KEY_MEMORY;
 use crate::observed::ObservedTopic;
 use crate::records::{Coverage, RecordSource};
 
-/// Asks which partitioners wrote a topic.
+/// The options of `identify`, which finds the partitioners that wrote a topic.
 #[derive(Clone, Debug, Default)]
 pub struct IdentifyOptions {
-    /// The most memory for keys in bytes; at most [`IDENTIFY_KEY_MEMORY`], which is the default.
+    /// The memory limit for keys, in bytes; at most [`IDENTIFY_KEY_MEMORY`], which is the default.
     pub key_memory: Option<usize>,
     /// Whether the report names every client of a rule, and every rule that fits.
     pub all: bool,
-    /// Whether the report starts with the part of the log that each partitioner wrote.
+    /// Whether the report shows the offsets that each partitioner wrote before its details.
     pub by_offset: bool,
     /// Whether to show a digest instead of each label, since a header or a field may hold a key.
     pub redact_labels: bool,
@@ -27,34 +27,37 @@ pub struct IdentifyOptions {
 }
 
 impl IdentifyOptions {
-    /// Starts with no records of a topic with this many partitions.
+    /// Starts an analysis of a topic with this many partitions.
     ///
     /// # Errors
     ///
-    /// None: all values of these options are valid.
+    /// Never fails, because all values of these options are valid.
     pub fn start(self, partitions: PartitionCount) -> Result<IdentifyAnalysis, Error> {
         let key_memory = self.key_memory.unwrap_or(usize::MAX).min(IDENTIFY_KEY_MEMORY);
         Ok(IdentifyAnalysis {
             observed: new_sample_for_inference(partitions, key_memory),
             options: self,
-            headers: Vec::new(),
+            header_names: Vec::new(),
             time_field: None,
             skips_older_records: false,
         })
     }
 }
 
-/// Reads the records for [`IdentifyOptions`].
+/// A running `identify`: reads records, and then builds an [`Identified`].
 pub struct IdentifyAnalysis {
     options: IdentifyOptions,
     observed: ObservedTopic,
-    headers: Vec<String>,
+    /// The header names of the source that was read last.
+    header_names: Vec<String>,
+    /// A field of the input that probably holds timestamps, but that was not read.
     time_field: Option<String>,
+    /// Whether any source left out the topic's older records.
     skips_older_records: bool,
 }
 
 impl IdentifyAnalysis {
-    /// Says that only some stretches of the log were read, with these gaps besides.
+    /// Records that only some offset ranges were read. `coverage` lists any further gaps.
     pub(crate) fn set_partial(&mut self, coverage: Coverage) {
         self.observed.set_partial(coverage);
     }
@@ -70,11 +73,11 @@ impl Analysis for IdentifyAnalysis {
 
     fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
         self.observed.read_source(source)?;
-        let description = source.info();
-        self.headers = description.header_names.to_vec();
-        self.time_field =
-            self.time_field.take().or_else(|| description.time_field.map(String::from));
-        self.skips_older_records |= description.skips_older_records;
+
+        let info = source.info();
+        self.header_names = info.header_names.to_vec();
+        self.time_field = self.time_field.take().or_else(|| info.time_field.map(String::from));
+        self.skips_older_records |= info.skips_older_records;
         Ok(())
     }
 
@@ -82,13 +85,14 @@ impl Analysis for IdentifyAnalysis {
         if self.options.redact_labels {
             self.observed.redact_labels();
         }
-        let mut answer = Identified::new(&self.observed);
-        answer.shown = Some(self.options.key_display);
-        answer.headers = self.headers;
-        answer.time_field = self.time_field;
-        answer.has_no_start = self.skips_older_records;
-        answer.names_all = self.options.all;
-        answer.tells_places = self.options.by_offset;
-        Ok(answer)
+
+        let mut result = Identified::new(&self.observed);
+        result.key_display = Some(self.options.key_display);
+        result.header_names = self.header_names;
+        result.time_field = self.time_field;
+        result.skips_older_records = self.skips_older_records;
+        result.lists_all = self.options.all;
+        result.shows_offsets_first = self.options.by_offset;
+        Ok(result)
     }
 }

@@ -1,162 +1,107 @@
-//! Tells the answer of `identify`.
+//! Presents the result of `identify` as a report, as JSON lines and as CSV.
+//!
+//! The report has a headline, what the verdict means, the advice, follow-up commands and details. A
+//! *component* is a group of records that one rule explains.
 
 use copartition::{Partitioner, Rule, Usage};
 
-use super::summary::one_in;
+use super::component_tables::{
+    NO_RULE, add_all_clients, add_client_summary, add_count_changes, add_distinguishing_keys,
+    add_label_chart, add_offset_spans, describe_component_rule,
+};
+use super::summary::format_odds;
 use super::{Identified, RecordCounts};
 use crate::advice::{describe_notices, format_history_argument};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::clients::{
     clients_using, common_client_names, explain_constant_partition, explain_empty_key_skew,
-    explain_null_key_skew, rule_usage,
+    explain_null_key_skew,
 };
 use crate::defaults;
-use crate::health::{CheckCommand, DeadLetterTopic, FindingKind, MIN_RECORDS_FOR_SKEW};
+use crate::health::{CheckCommand, DeadLetterTopic, FindingKind, Health, MIN_RECORDS_FOR_SKEW};
 use crate::inference::{
-    CandidateRule, Inference, LogPosition, Part, UNNAMED_FORMULA_HINT, Upgrade, Verdict,
+    CandidateRule, Inference, Part, UNNAMED_FORMULA_HINT, Upgrade, Verdict,
     describe_possible_key_part, describe_rule,
 };
-use crate::key::HashedForm;
 use crate::report::{
-    MAX_SHOWN_PARTITIONS, Report, ReportBlock, Severity, StackedBarChart, Table, TableColumn,
-    TableRow, add_partition_chart, format_optional_number, format_percent, format_time,
-    shell_quote, truncate_for_display,
+    Report, ReportBlock, Severity, Table, TableColumn, TableRow, add_partition_chart,
+    format_percent, format_time, shell_quote, truncate_for_display,
 };
 use crate::status::Status;
 
-/// More hours or services are read in JSON.
-const MOST_LABELS: usize = 48;
-
-/// Asks whether the given partition count is right, where all records fit another one.
-pub(crate) fn partition_count_hint(given: u32, fits: u32, topic: &str) -> String {
-    format!("does {topic} have {given} partitions? If it has {fits}, all is well: use -n {fits}")
+/// Asks the user to check the stated partition count, because all records fit another count.
+pub(crate) fn partition_count_hint(stated_count: u32, fitting_count: u32, topic: &str) -> String {
+    format!(
+        "does {topic} have {stated_count} partitions? If it has {fitting_count}, all is well: use -n {fitting_count}"
+    )
 }
-
-const NO_RULE: &str = "no known partitioner";
 
 impl AnalysisResult for Identified {
     fn status(&self) -> Status {
         self.health.status(CheckCommand::Identify)
     }
 
-    fn to_report(&self, name: &str, _most: usize) -> Report {
+    fn to_report(&self, name: &str, _max_rows: usize) -> Report {
         let (inference, health) = (&self.inference, &self.health);
-        let is_by_a_tool = inference.may_hash_hidden_input()
-            || inference.tool.as_ref().is_some_and(|tool| tool.partitioner.is_some());
-        let is_notable = self.is_growth_harmless()
-            || health.has_finding(FindingKind::KeysStopped)
-            || health.has_finding(FindingKind::KeysGainedPrefix)
-            || health.null_key_partition.or(health.empty_key_partition).is_some();
-        let mood = Severity::from_status(self.status(), is_notable);
+        let severity = Severity::from_status(self.status(), self.has_notable_finding());
         let title = format!("Which partitioner wrote {name}");
-        let mut report = Report::new(title, self.headline(), mood).with_subject(name);
-        let is_plain = mood == Severity::Ok && !self.names_all;
+        let mut report = Report::new(title, self.headline(), severity).with_subject(name);
+
+        // For a healthy topic, the headline says everything, so the table goes to the details.
+        let is_table_a_detail = severity == Severity::Ok && !self.lists_all;
         if health.dominant_key.is_some() {
             let check = "is this key meant? It may be a template that was not filled in, or a missing value as text";
             report.add_facts([("check", check.into())]);
         }
-        if !is_plain {
-            self.parts(&mut report);
+        if !is_table_a_detail {
+            self.add_component_table(&mut report);
         }
-        match inference.verdict {
-            _ if health.dead_letter_topic.is_some() => {
-                report.add_facts(health.dead_letter_topic.map(DeadLetterTopic::to_fact));
-            }
-            _ if is_by_a_tool || self.advice.has_steps() => {}
-            _ if inference.tool.is_some() => {
-                report.add_facts(inference.tool.iter().filter_map(|tool| Some(("fix", tool.setting_hint()?))));
-            }
-            Verdict::None if inference.possible_key_part_rule.is_some() => {
-                let possibility = inference.possible_key_part_rule.map(describe_possible_key_part);
-                report.add_facts(possibility.map(|text| ("perhaps", text)));
-            }
-            Verdict::None => report.add_facts([(
-                "perhaps",
-                "explicit partitions, Flink's fixed partitions, a partitioner of the producer's own, a \
-                 hash of something else than the key, other key bytes or another seed"
-                    .into(),
-            )]),
-            Verdict::ByHand => {
-                let effect = "a producer without this code puts the same key on another partition";
-                report.add_facts([("effect", effect.into())]);
-            }
-            Verdict::KeysIgnored | Verdict::RoundRobin => report.add_facts([(
-                "fix",
-                "if the order of a key's records matters, set a partitioner that uses the key: copartition \
-                 settings CLIENT --like java"
-                    .into(),
-            )]),
-            Verdict::Constant => report.add_facts(explain_constant_partition(inference.only_partition.unwrap_or(0))),
-            Verdict::NoKeys => self.why_on_one(&mut report),
-            Verdict::OtherCount => {
-                let asked = inference.components.first().filter(|_| !self.is_count_known).map(|part| {
-                    ("check", partition_count_hint(inference.partition_count.get(), part.partition_count.get(), "the topic"))
-                });
-                let effect = "none in a mirror that keeps the partitions of its source. But if partitions were \
-                              added, the next record of a key may go to another partition than those before";
-                report.add_facts(asked.into_iter().chain([("effect", effect.into())]));
-                if let Some(by) = self.partitioner.filter(|_| health.has_finding(FindingKind::GrownAndIdle)) {
-                    report.add_next_step("if partitions were added: the steps that move the old records", format!("verify -P {}", shell_quote(by)));
-                }
-            }
-            _ => {}
-        }
-        if let Some(like) = inference.key_part_rule().map(describe_rule) {
-            report.add_facts([("note", format!(
-                "{like} hashes a part of each key, to keep related keys together. Every producer needs it: \
-                 copartition settings CLIENT --like {like}"
-            ))]);
-            if inference.verdict == Verdict::One {
-                report.add_next_step("to check new records", format!("verify -P {like}"));
-            }
-        } else if puts_keys_elsewhere_than_java(inference) && inference.internal_form().is_none() {
-            report.add_facts([(
-                "note",
-                "Java puts these keys on other partitions. That matters if the topic is joined with one \
-                 that Java wrote"
-                    .into(),
-            )]);
-            report.add_next_step("if it is joined with another topic", "compare OTHER");
-        }
+
+        self.add_verdict_explanation(&mut report);
+        self.add_compatibility_note(&mut report);
         report.add_facts(inference.upgrade.as_ref().map(Upgrade::to_fact));
         report.add_facts(health.key_forms.to_facts());
         report.add_facts(describe_notices(inference, health));
         report.add_facts(self.skew_facts());
-        labels(&mut report, inference);
+        add_label_chart(&mut report, inference);
+
         self.advice.add_to_report(health, "identify", &mut report);
-        for fix in self.advice.fixes.iter().filter(|_| !self.advice.has_steps()) {
-            report.add_block(ReportBlock::Facts(fix.to_facts()));
+        if !self.advice.has_steps() {
+            for fix in &self.advice.fixes {
+                report.add_block(ReportBlock::Facts(fix.to_facts()));
+            }
         }
-        deciding_keys(&mut report, inference);
-        if self.tells_places {
-            changes(&mut report, inference);
-            spans(&mut report, inference);
+        add_distinguishing_keys(&mut report, inference);
+        if self.shows_offsets_first {
+            add_count_changes(&mut report, inference);
+            add_offset_spans(&mut report, inference);
         }
-        self.next(&mut report);
+        self.add_next_steps(&mut report);
+
         report.start_details();
-        if is_plain {
-            self.parts(&mut report);
+        if is_table_a_detail {
+            self.add_component_table(&mut report);
         }
-        clients(&mut report, inference);
-        if !self.tells_places {
-            changes(&mut report, inference);
+        add_client_summary(&mut report, inference);
+        if !self.shows_offsets_first {
+            add_count_changes(&mut report, inference);
             if inference.components.len() > 1 {
-                spans(&mut report, inference);
+                add_offset_spans(&mut report, inference);
             }
         }
         report.add_heading("Records");
         add_partition_chart(
             &mut report,
-            &self.per_partition,
+            &self.partition_records,
             inference.partition_count.get().into(),
         );
-        self.totals(&mut report);
+        self.add_totals(&mut report);
         report
     }
 
     fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
-        for part in &self.inference.components {
-            rows.write_row("part", part)?;
+        for component in &self.inference.components {
+            rows.write_row("part", component)?;
         }
         for fix in &self.identification.fixes {
             rows.write_row("fix", fix)?;
@@ -167,10 +112,11 @@ impl AnalysisResult for Identified {
         for key in &self.inference.distinguishing_keys {
             rows.write_row("deciding_key", key)?;
         }
-        // The lists are the rows before.
+
+        // The lists already have their own rows, so the total keeps only the other fields.
         let mut total = serde_json::to_value(self).unwrap_or_default();
-        if let Some(members) = total.as_object_mut() {
-            members.retain(|name, value| name != "schema" && !value.is_array());
+        if let Some(fields) = total.as_object_mut() {
+            fields.retain(|name, value| name != "schema" && !value.is_array());
         }
         rows.write_row("total", &total)
     }
@@ -178,8 +124,8 @@ impl AnalysisResult for Identified {
     fn to_csv(&self) -> CsvTable<'_> {
         let inference = &self.inference;
         let verdict = inference.verdict.name();
-        let candidates = inference.components.iter().flat_map(move |part| {
-            part.candidates.iter().map(move |candidate| {
+        let candidates = inference.components.iter().flat_map(move |component| {
+            component.candidates.iter().map(move |candidate| {
                 let clients = clients_using(candidate.rule);
                 let mut names: Vec<&str> = clients.iter().map(|client| client.name).collect();
                 names.dedup();
@@ -188,188 +134,340 @@ impl AnalysisResult for Identified {
                     candidate.rule.name().into(),
                     candidate.usage().map_or("", |usage| usage.name()).into(),
                     names.join(" "),
-                    part.partition_count.get().to_string(),
-                    part.hashed_form.name().into(),
-                    part.records.to_string(),
-                    part.share.to_string(),
+                    component.partition_count.get().to_string(),
+                    component.hashed_form.name().into(),
+                    component.records.to_string(),
+                    component.share.to_string(),
                 ]
             })
         });
-        let nothing = inference.components.is_empty().then(|| {
-            let n = inference.partition_count.get().to_string();
-            [verdict, "", "", "", &n, "", "", ""].map(String::from).into()
+
+        // Without components, one row still reports the verdict.
+        let verdict_row = inference.components.is_empty().then(|| {
+            let count = inference.partition_count.get().to_string();
+            [verdict, "", "", "", &count, "", "", ""].map(String::from).into()
         });
         let header =
             ["verdict", "rule", "usage", "clients", "partitions", "hashed", "records", "share"];
-        CsvTable::new(header, candidates.chain(nothing))
+        CsvTable::new(header, candidates.chain(verdict_row))
     }
 }
 
 impl Identified {
-    /// Returns the answer in one sentence.
+    /// Returns the verdict in one sentence, with any findings that the verdict alone would hide.
     pub(crate) fn headline(&self) -> String {
         let health = &self.health;
-        let mut told = health
+        let mut headline = health
             .dead_letter_topic
             .map_or_else(|| self.identification.sentence.clone(), DeadLetterTopic::describe);
+
         if let Some(key) = &health.dominant_key {
-            let text = self.shown.map(|shown| {
-                format!(", {}", truncate_for_display(shown.format_key(Some(&key.bytes))))
+            let key_suffix = self.key_display.map(|key_display| {
+                format!(", {}", truncate_for_display(key_display.format_key(Some(&key.bytes))))
             });
-            told = format!(
-                "{} of {} records have the same key{}; {told}",
+            headline = format!(
+                "{} of {} records have the same key{}; {headline}",
                 key.records,
                 self.record_counts.records,
-                text.unwrap_or_default()
+                key_suffix.unwrap_or_default()
             );
         }
         if self.is_growth_harmless() {
-            told += "; no key has two records, so none is split";
+            headline += "; no key has two records, so none is split";
         }
-        told += &health.key_forms.headline_suffix();
-        if let Some(found) = health.finding(FindingKind::KeysStopped) {
-            told += &format!("; no record has had a key since {}", format_time(found.since));
+        headline += &health.key_forms.headline_suffix();
+        if let Some(finding) = health.finding(FindingKind::KeysStopped) {
+            headline += &format!("; no record has had a key since {}", format_time(finding.since));
         }
-        if let Some(found) = health.finding(FindingKind::KeysGainedPrefix) {
-            let since = format_time(found.since);
-            told += &format!(
+        if let Some(finding) = health.finding(FindingKind::KeysGainedPrefix) {
+            let since = format_time(finding.since);
+            headline += &format!(
                 "; the keys gained a prefix at {since} (ids with and without it: {})",
-                found.keys
+                finding.keys
             );
         }
+
         let RecordCounts { null_key_records, empty_key_records, .. } = self.record_counts;
-        for (partition, records, which) in [
+        for (partition, records, key_kind) in [
             (health.null_key_partition, null_key_records, "without a key"),
             (health.empty_key_partition, empty_key_records, "with an empty key"),
         ] {
-            told.extend(
-                partition
-                    .map(|on| format!("; {records} records {which} are all on partition {on}")),
-            );
+            if let Some(partition) = partition {
+                headline +=
+                    &format!("; {records} records {key_kind} are all on partition {partition}");
+            }
         }
-        told
+        headline
     }
 
+    /// Returns whether the topic deserves attention even if it passes.
+    fn has_notable_finding(&self) -> bool {
+        let health = &self.health;
+        self.is_growth_harmless()
+            || health.has_finding(FindingKind::KeysStopped)
+            || health.has_finding(FindingKind::KeysGainedPrefix)
+            || health.null_key_partition.is_some()
+            || health.empty_key_partition.is_some()
+    }
+
+    /// Returns whether the topic has several partition counts, but no key repeats and so none
+    /// splits.
     fn is_growth_harmless(&self) -> bool {
         let kinds = [FindingKind::GrownWithUniqueKeys, FindingKind::StaleWithUniqueKeys];
         self.inference.verdict == Verdict::Mixture
             && kinds.into_iter().any(|kind| self.health.has_finding(kind))
     }
 
-    /// A row for each rule that explains a part, with its clients.
-    fn parts(&self, report: &mut Report) {
+    /// Adds what the verdict means for the user, unless the advice or the headline already says it.
+    fn add_verdict_explanation(&self, report: &mut Report) {
+        let inference = &self.inference;
+        if let Some(dead_letter_topic) = self.health.dead_letter_topic {
+            report.add_facts([dead_letter_topic.to_fact()]);
+            return;
+        }
+
+        let is_explained_by_tool = inference.may_hash_hidden_input()
+            || inference.tool.as_ref().is_some_and(|tool| tool.partitioner.is_some());
+        if is_explained_by_tool || self.advice.has_steps() {
+            return;
+        }
+        if let Some(tool) = &inference.tool {
+            report.add_facts(tool.setting_hint().map(|hint| ("fix", hint)));
+            return;
+        }
+
+        match inference.verdict {
+            Verdict::None => {
+                let possible_causes = match inference.possible_key_part_rule {
+                    Some(rule) => describe_possible_key_part(rule),
+                    None => "explicit partitions, Flink's fixed partitions, a partitioner of the \
+                             producer's own, a hash of something else than the key, other key bytes \
+                             or another seed"
+                        .into(),
+                };
+                report.add_facts([("perhaps", possible_causes)]);
+            }
+            Verdict::ByHand => {
+                let effect = "a producer without this code puts the same key on another partition";
+                report.add_facts([("effect", effect.into())]);
+            }
+            Verdict::KeysIgnored | Verdict::RoundRobin => {
+                let hint = "if the order of a key's records matters, set a partitioner that uses \
+                            the key: copartition settings CLIENT --like java";
+                report.add_facts([("fix", hint.into())]);
+            }
+            Verdict::Constant => {
+                report.add_facts(explain_constant_partition(inference.only_partition.unwrap_or(0)));
+            }
+            Verdict::NoKeys => self.add_keyless_skew(report),
+            Verdict::OtherCount => self.add_other_count_explanation(report),
+            _ => {}
+        }
+    }
+
+    /// Explains a topic whose records all fit another partition count than the topic has.
+    fn add_other_count_explanation(&self, report: &mut Report) {
+        let mut facts = Vec::new();
+        if !self.is_count_known
+            && let Some(component) = self.inference.components.first()
+        {
+            let stated_count = self.inference.partition_count.get();
+            let fitting_count = component.partition_count.get();
+            facts.push(("check", partition_count_hint(stated_count, fitting_count, "the topic")));
+        }
+        let effect = "none in a mirror that keeps the partitions of its source. But if partitions \
+                      were added, the next record of a key may go to another partition than those \
+                      before";
+        facts.push(("effect", effect.into()));
+        report.add_facts(facts);
+
+        if self.health.has_finding(FindingKind::GrownAndIdle)
+            && let Some(partitioner) = self.partitioner
+        {
+            report.add_next_step(
+                "if partitions were added: the steps that move the old records",
+                format!("verify -P {}", shell_quote(partitioner)),
+            );
+        }
+    }
+
+    /// Warns if another producer would not match the topic by default: the rule hashes only a key
+    /// part, or is not Java's.
+    fn add_compatibility_note(&self, report: &mut Report) {
+        let inference = &self.inference;
+        if let Some(rule) = inference.key_part_rule().map(describe_rule) {
+            let note = format!(
+                "{rule} hashes a part of each key, to keep related keys together. Every producer \
+                 needs it: copartition settings CLIENT --like {rule}"
+            );
+            report.add_facts([("note", note)]);
+            if inference.verdict == Verdict::One {
+                report.add_next_step("to check new records", format!("verify -P {rule}"));
+            }
+        } else if differs_from_java(inference) && inference.internal_form().is_none() {
+            let note = "Java puts these keys on other partitions. That matters if the topic is \
+                        joined with one that Java wrote";
+            report.add_facts([("note", note.into())]);
+            report.add_next_step("if it is joined with another topic", "compare OTHER");
+        }
+    }
+
+    /// Adds a table with a row for each rule that explains a component, and one for the residual.
+    fn add_component_table(&self, report: &mut Report) {
         let inference = &self.inference;
         if inference.components.is_empty() {
             return;
         }
-        let has_times = (inference.components.len() > 1 || inference.unexplained_share > 0.0)
-            && inference
-                .components
-                .iter()
-                .flat_map(|part| &part.spans)
-                .any(|it| it.first.timestamp.is_some());
+
+        let has_residual = inference.unexplained_share > 0.0;
+        let mut spans = inference.components.iter().flat_map(|component| &component.spans);
+        let shows_times = (inference.components.len() > 1 || has_residual)
+            && spans.any(|span| span.first.timestamp.is_some());
+
+        let share_heading = if inference.are_shares_sampled { "share of sample" } else { "share" };
         let mut columns = vec![
             TableColumn::text("rule"),
             TableColumn::number("records"),
-            TableColumn::number(if inference.are_shares_sampled {
-                "share of sample"
-            } else {
-                "share"
-            }),
+            TableColumn::number(share_heading),
         ];
-        if has_times {
+        if shows_times {
             columns.push(TableColumn::text("when"));
         }
         columns.push(TableColumn::text("clients"));
-        let (mut rows, mut hidden, mut last) = (Vec::new(), 0, "");
-        for part in &inference.components {
-            let candidates = shown(part, self.names_all);
-            hidden += part.candidates.len() - candidates.len();
-            for (i, candidate) in candidates.into_iter().enumerate() {
-                let of_part = |text: String| if i == 0 { text } else { String::new() };
-                let mut row = vec![
-                    rule_of(candidate.rule, part, inference),
-                    of_part(part.records.to_string()),
-                    of_part(format_percent(part.share)),
-                ];
-                if has_times {
-                    row.push(of_part(self.when(part.since, part.until)));
-                }
-                // A rule under two counts has the same clients.
-                let before = std::mem::replace(&mut last, candidate.rule.name());
-                row.push(match before == last {
-                    true => String::new(),
-                    false => few_clients(candidate.rule),
-                });
-                rows.push(TableRow::Cells(row));
-            }
-        }
-        if inference.unexplained_share > 0.0 {
-            let explained: u64 = inference.components.iter().map(|part| part.records).sum();
-            let all = explained as f64 / (1.0 - inference.unexplained_share);
-            let rest = (all - explained as f64).round().to_string();
-            let unexplained = inference.residual;
-            let who = (unexplained.only_partition.map(|on| format!("always partition {on}")))
-                .or(unexplained.are_heartbeats.then(|| "every partition".into()))
-                .or(unexplained.probable_rule.map(|rule| format!("probably {}", rule.name())));
-            let mut row = vec![
-                who.unwrap_or(NO_RULE.into()),
-                rest,
-                format_percent(inference.unexplained_share),
-            ];
-            let times = unexplained
-                .activity
-                .map(|it| it.period)
-                .zip(inference.period())
-                .filter(|_| has_times);
-            row.extend(times.map(|(own, all)| {
-                self.when(own.late_start_within(all), own.early_end_within(all))
-            }));
-            row.resize(columns.len(), String::new());
-            rows.push(TableRow::Cells(row));
+
+        let mut rows = self.component_rows(shows_times);
+        let candidate_count: usize =
+            inference.components.iter().map(|component| component.candidates.len()).sum();
+        let hidden = candidate_count - rows.len();
+        if has_residual {
+            let mut cells = self.residual_cells(shows_times);
+            cells.resize(columns.len(), String::new());
+            rows.push(TableRow::Cells(cells));
         }
         report.add_block(ReportBlock::Table(Table { columns, rows }));
+
         if hidden > 0 {
             report.add_paragraph(format!(
                 "{hidden} more would fit, of retired clients and hand-made ones: --all"
             ));
         }
-        if self.names_all {
-            every_client(report, inference);
+        if self.lists_all {
+            add_all_clients(report, inference);
         }
     }
 
-    /// Names the clients that put all null keys, or all empty keys, on the partition where they are.
-    pub(crate) fn skew_facts(&self) -> impl Iterator<Item = (&'static str, String)> {
-        let n = self.inference.partition_count;
-        let null =
-            self.health.null_key_partition.and_then(|on| explain_null_key_skew(on, n, |_| true));
-        let empty = self.health.empty_key_partition.map(|on| explain_empty_key_skew(on, n));
-        null.into_iter().chain(empty).flatten()
+    /// Returns one row for each listed candidate rule. Only a component's first row has its
+    /// numbers.
+    fn component_rows(&self, shows_times: bool) -> Vec<TableRow> {
+        let mut rows = Vec::new();
+        let mut previous_rule = "";
+        for component in &self.inference.components {
+            for (index, candidate) in self.listed_candidates(component).into_iter().enumerate() {
+                let if_first_row = |text: String| if index == 0 { text } else { String::new() };
+                let mut cells = vec![
+                    describe_component_rule(candidate.rule, component, &self.inference),
+                    if_first_row(component.records.to_string()),
+                    if_first_row(format_percent(component.share)),
+                ];
+                if shows_times {
+                    cells.push(if_first_row(self.format_period(component.since, component.until)));
+                }
+
+                // One rule with two partition counts has the same clients, so list them once.
+                let is_repeated = candidate.rule.name() == previous_rule;
+                cells.push(if is_repeated {
+                    String::new()
+                } else {
+                    abbreviate_clients(candidate.rule)
+                });
+                previous_rule = candidate.rule.name();
+                rows.push(TableRow::Cells(cells));
+            }
+        }
+        rows
     }
 
-    /// Tells why records without a key, or with an empty one, are all on one partition.
-    fn why_on_one(&self, report: &mut Report) {
-        let RecordCounts { records, null_key_records, empty_key_records, .. } = self.record_counts;
-        let partition = self.per_partition.iter().position(|here| *here == records);
-        let partition = partition.and_then(|partition| u32::try_from(partition).ok());
-        let Some(partition) = partition.filter(|_| {
-            records >= MIN_RECORDS_FOR_SKEW && self.inference.partition_count.get() > 1
-        }) else {
-            return;
+    /// Returns a component's candidate rules that current clients use. Returns all candidates if
+    /// there is no such rule, or if the user asked for all.
+    fn listed_candidates<'a>(&self, component: &'a Part) -> Vec<&'a CandidateRule> {
+        let is_current = |candidate: &&CandidateRule| {
+            candidate.usage().is_some_and(|usage| usage <= Usage::Setting)
         };
-        let why = if null_key_records == records {
-            explain_null_key_skew(partition, self.inference.partition_count, |_| true)
+        let current: Vec<&CandidateRule> = component.candidates.iter().filter(is_current).collect();
+        if self.lists_all || current.is_empty() {
+            component.candidates.iter().collect()
+        } else {
+            current
+        }
+    }
+
+    /// Returns the leading cells of the row for the records that no component explains.
+    fn residual_cells(&self, shows_times: bool) -> Vec<String> {
+        let inference = &self.inference;
+        let residual = inference.residual;
+        let name = if let Some(partition) = residual.only_partition {
+            format!("always partition {partition}")
+        } else if residual.are_heartbeats {
+            "every partition".into()
+        } else if let Some(rule) = residual.probable_rule {
+            format!("probably {}", rule.name())
+        } else {
+            NO_RULE.into()
+        };
+
+        // Derive the residual's record count from its share and the explained records.
+        let explained: u64 = inference.components.iter().map(|component| component.records).sum();
+        let total = explained as f64 / (1.0 - inference.unexplained_share);
+        let unexplained = (total - explained as f64).round();
+
+        let mut cells =
+            vec![name, unexplained.to_string(), format_percent(inference.unexplained_share)];
+        if shows_times
+            && let Some(activity) = residual.activity
+            && let Some(topic_period) = inference.period()
+        {
+            let since = activity.period.late_start_within(topic_period);
+            let until = activity.period.early_end_within(topic_period);
+            cells.push(self.format_period(since, until));
+        }
+        cells
+    }
+
+    /// Names the clients that put all null keys, or all empty keys, on the partition where they
+    /// are.
+    pub(crate) fn skew_facts(&self) -> impl Iterator<Item = (&'static str, String)> {
+        let count = self.inference.partition_count;
+        let Health { null_key_partition, empty_key_partition, .. } = self.health;
+        let null_facts = null_key_partition
+            .and_then(|partition| explain_null_key_skew(partition, count, |_client| true));
+        let empty_facts =
+            empty_key_partition.map(|partition| explain_empty_key_skew(partition, count));
+        null_facts.into_iter().chain(empty_facts).flatten()
+    }
+
+    /// Explains a topic without keys whose records are all on one of several partitions.
+    fn add_keyless_skew(&self, report: &mut Report) {
+        let RecordCounts { records, null_key_records, empty_key_records, .. } = self.record_counts;
+        let count = self.inference.partition_count;
+        if records < MIN_RECORDS_FOR_SKEW || count.get() == 1 {
+            return;
+        }
+        let index = self.partition_records.iter().position(|on_partition| *on_partition == records);
+        let Some(partition) = index.and_then(|index| u32::try_from(index).ok()) else { return };
+
+        let explanation = if null_key_records == records {
+            explain_null_key_skew(partition, count, |_client| true)
         } else if empty_key_records == records {
-            Some(explain_empty_key_skew(partition, self.inference.partition_count))
+            Some(explain_empty_key_skew(partition, count))
         } else {
             None
         };
-        let found = ("found", format!("all {records} records are on partition {partition}"));
-        report.add_facts(std::iter::once(found).chain(why.into_iter().flatten()));
+        let skew = ("found", format!("all {records} records are on partition {partition}"));
+        report.add_facts(std::iter::once(skew).chain(explanation.into_iter().flatten()));
     }
 
-    fn next(&self, report: &mut Report) {
+    /// Suggests follow-up commands.
+    fn add_next_steps(&self, report: &mut Report) {
         let inference = &self.inference;
         if !self.two_encodings.is_empty() {
             report.add_next_step("a key in both forms", "split-keys");
@@ -383,38 +481,54 @@ impl Identified {
         if inference.sole_custom_formula().is_some() {
             report.add_next_step(UNNAMED_FORMULA_HINT, "split-keys");
         }
+
         let mut counts = inference.partition_counts();
         counts.push(inference.partition_count.get());
         counts.dedup();
-        // With both counts allowed, the records of a producer that kept the old one would pass.
-        let is_stale = inference.stale_component().is_some() || inference.is_growth_ambiguous;
-        let is_history = !is_stale && counts.len() > 1;
-        let is_one =
+        let may_be_stale = inference.stale_component().is_some() || inference.is_growth_ambiguous;
+        let has_one_partitioner =
             inference.components_by_partitioner().len() < 2 && inference.unexplained_share == 0.0;
-        if let Some(by) = self.partitioner.filter(|_| is_history && is_one) {
+        // A history allows both counts, so it would let a producer with a stale count pass.
+        if has_one_partitioner
+            && !may_be_stale
+            && counts.len() > 1
+            && let Some(partitioner) = self.partitioner
+        {
             report.add_next_step(
                 "to check records with each partition count that the topic had",
                 format!(
                     "verify -P {} --history {}",
-                    shell_quote(by),
+                    shell_quote(partitioner),
                     format_history_argument(&counts, inference)
                 ),
             );
         }
-        if is_one && !is_stale || inference.residual.are_heartbeats && !self.advice.has_steps() {
-            return;
+
+        let producers_agree = has_one_partitioner && !may_be_stale;
+        let has_harmless_heartbeats = inference.residual.are_heartbeats && !self.advice.has_steps();
+        if !producers_agree && !has_harmless_heartbeats {
+            self.add_steps_for_conflict(report);
         }
-        let is_sought = inference.records_by_label.is_empty() && !inference.components.is_empty();
-        if let Some(header) = self.header_of_a_service().filter(|_| is_sought) {
+    }
+
+    /// Suggests how to find the service that disagrees with the others, and how to match Java.
+    fn add_steps_for_conflict(&self, report: &mut Report) {
+        let inference = &self.inference;
+        if inference.records_by_label.is_empty()
+            && !inference.components.is_empty()
+            && let Some(header) = self.guess_service_header()
+        {
             report.add_next_step(
                 "which service it is, by a header of its records",
                 format!("identify --by header:{}", shell_quote(header)),
             );
         }
-        let is_advised = self.partitioner == Some(defaults::PARTITIONER)
+
+        let already_advises_java = self.partitioner == Some(defaults::PARTITIONER)
             && (self.advice.has_steps() || !self.advice.fixes.is_empty());
-        let is_plain = inference.internal_form().is_none() && inference.key_part_rule().is_none();
-        if !is_advised && inference.verdict == Verdict::Mixture && is_plain {
+        let hashes_whole_key =
+            inference.internal_form().is_none() && inference.key_part_rule().is_none();
+        if !already_advises_java && inference.verdict == Verdict::Mixture && hashes_whole_key {
             report.add_next_step(
                 "if it is joined with a topic that Java wrote: the steps to match Java",
                 "verify -P java",
@@ -422,10 +536,11 @@ impl Identified {
         }
     }
 
-    /// Since when a part wrote, as far as that was read.
-    fn when(&self, since: Option<i64>, until: Option<i64>) -> String {
+    /// Formats the period in which a component was written. `None` means that the period reaches
+    /// the first, or the last, of the records that were read.
+    fn format_period(&self, since: Option<i64>, until: Option<i64>) -> String {
         match (since, until) {
-            (None, None) if self.has_no_start => "all this time".into(),
+            (None, None) if self.skips_older_records => "all this time".into(),
             (None, None) => "from the start".into(),
             (None, until) => format!("until {}", format_time(until)),
             (since, None) => format!("since {}", format_time(since)),
@@ -434,22 +549,25 @@ impl Identified {
         }
     }
 
-    /// The header that probably names the service that wrote a record.
-    fn header_of_a_service(&self) -> Option<&String> {
-        let says_so = |name: &&String| {
+    /// Guesses which header names the service that wrote a record. It prefers a name such as
+    /// `x-app-id` to one such as `trace-id`, and falls back to the first header.
+    fn guess_service_header(&self) -> Option<&String> {
+        let suggests_service = |name: &&String| {
             let name = name.to_lowercase();
-            ["service", "app", "producer", "source", "origin"].iter().any(|it| name.contains(it))
+            ["service", "app", "producer", "source", "origin"]
+                .iter()
+                .any(|word| name.contains(word))
         };
-        self.headers.iter().find(says_so).or(self.headers.first())
+        self.header_names.iter().find(suggests_service).or(self.header_names.first())
     }
 
-    fn totals(&self, report: &mut Report) {
+    fn add_totals(&self, report: &mut Report) {
         let RecordCounts { records, null_key_records, empty_key_records, sampled } =
             self.record_counts;
         let inference = &self.inference;
         report.add_heading("Totals");
         let sample = if sampled { " (a sample, each key with all its records)" } else { "" };
-        let left_out = match empty_key_records {
+        let empty_key_note = match empty_key_records {
             0 => "",
             _ => ", left out: clients that agree on all other keys differ over it",
         };
@@ -460,236 +578,41 @@ impl Identified {
             ("keys", format!("{}{sample}", inference.key_count)),
             ("split keys", inference.split_key_count.to_string()),
             ("no key", format!("{null_key_records} records")),
-            ("empty key", format!("{empty_key_records} records{left_out}")),
+            ("empty key", format!("{empty_key_records} records{empty_key_note}")),
         ];
         if !inference.components.is_empty() {
-            facts.push(("chance of coincidence", one_in(inference.p_value)));
+            facts.push(("chance of coincidence", format_odds(inference.p_value)));
         }
         let facts = facts.into_iter().map(|(name, value)| (name.into(), value));
         report.add_block(ReportBlock::Facts(facts.collect()));
     }
 }
 
-/// Whether one partitioner wrote the whole topic, and is not the same as Java's for these keys.
-fn puts_keys_elsewhere_than_java(inference: &Inference) -> bool {
+/// Returns whether one partitioner wrote the whole topic, and differs from Java's for these keys.
+fn differs_from_java(inference: &Inference) -> bool {
     let java = Partitioner::named("java").ok().and_then(Partitioner::rule).map(Rule::name);
-    let is_javas = |candidate: &CandidateRule| {
-        let same = candidate.same_here.iter().map(|same| same.rule.name());
-        same.chain([candidate.rule.name()]).any(|rule| Some(rule) == java)
+    let matches_java = |candidate: &CandidateRule| {
+        let equivalent = candidate.same_here.iter().map(|equivalent| equivalent.rule.name());
+        equivalent.chain([candidate.rule.name()]).any(|rule| Some(rule) == java)
     };
-    let is_told = matches!(inference.verdict, Verdict::One | Verdict::Several);
-    is_told && !inference.components.iter().flat_map(|part| &part.candidates).any(is_javas)
+    let has_one_partitioner = matches!(inference.verdict, Verdict::One | Verdict::Several);
+    has_one_partitioner
+        && !inference
+            .components
+            .iter()
+            .flat_map(|component| &component.candidates)
+            .any(matches_java)
 }
 
-/// The candidates that people run today, or all where there is no such one.
-fn shown(part: &Part, all: bool) -> Vec<&CandidateRule> {
-    let is_current =
-        |candidate: &&CandidateRule| candidate.usage().is_some_and(|usage| usage <= Usage::Setting);
-    let current: Vec<&CandidateRule> = part.candidates.iter().filter(is_current).collect();
-    if all || current.is_empty() { part.candidates.iter().collect() } else { current }
-}
+/// Names the most common clients of a rule, and counts the others.
+fn abbreviate_clients(rule: &'static Rule) -> String {
+    const MAX_NAMED_CLIENTS: usize = 2;
 
-/// A rule, and what is unusual about how it was used.
-fn rule_of(rule: &Rule, part: &Part, inference: &Inference) -> String {
-    let bytes = match part.hashed_form {
-        HashedForm::WholeKey => String::new(),
-        form => format!(" of {}", form.description()),
-    };
-    let count = match part.partition_count == inference.partition_count {
-        true => String::new(),
-        false => format!(", {} partitions", part.partition_count.get()),
-    };
-    format!("{}{bytes}{count}", rule.name())
-}
-
-fn name(part: &Part, inference: &Inference) -> String {
-    part.candidates.first().map(|first| rule_of(first.rule, part, inference)).unwrap_or_default()
-}
-
-/// The commonest clients of a rule, and how many there are besides.
-fn few_clients(rule: &'static Rule) -> String {
-    const FEW: usize = 2;
     let names = common_client_names(rule);
-    let few = names.iter().take(FEW).copied().collect::<Vec<_>>().join(", ");
-    match names.len().saturating_sub(FEW) {
+    let named = names.iter().take(MAX_NAMED_CLIENTS).copied().collect::<Vec<_>>().join(", ");
+    match names.len().saturating_sub(MAX_NAMED_CLIENTS) {
         0 if rule.key_part().is_some() => format!("any with {}", describe_rule(rule)),
-        0 => few,
-        more => format!("{few} and {more} more"),
+        0 => named,
+        more => format!("{named} and {more} more"),
     }
-}
-
-/// Who has each rule, and which rules are the same here.
-fn clients(report: &mut Report, inference: &Inference) {
-    let mut facts: Vec<(String, String)> = Vec::new();
-    let candidates = inference
-        .components
-        .iter()
-        .flat_map(|part| part.candidates.iter().map(|it| (it, part.partition_count.get())));
-    for (candidate, n) in candidates {
-        let rule = candidate.rule.name();
-        if facts.iter().any(|(told, _)| told == rule) {
-            continue;
-        }
-        let how = match candidate.usage() {
-            None if candidate.rule.key_part().is_some() => "a drop-in, or code of your own",
-            None => "no known client",
-            Some(Usage::Default) => "default of ",
-            Some(Usage::Setting) => "a setting of ",
-            Some(Usage::Retired) => "formerly of ",
-            Some(_) => "hand-made: ",
-        };
-        let same = candidate.same_here.iter().filter_map(|same| {
-            let other = describe_rule(same.rule);
-            let is_run = rule_usage(same.rule).is_some_and(|usage| usage != Usage::Port);
-            is_run.then(|| match same.part_at {
-                Some(at) => {
-                    format!("; same as {other} with {n} partitions, they differ with {}", at.get())
-                }
-                None => format!("; same as {other} for keys like these"),
-            })
-        });
-        let text = format!(
-            "{how}{}{}",
-            common_client_names(candidate.rule).join(", "),
-            same.collect::<String>()
-        );
-        facts.push((rule.into(), text));
-    }
-    if !facts.is_empty() {
-        report.add_heading("Clients");
-        report.add_block(ReportBlock::Facts(facts));
-    }
-}
-
-/// Every client with its versions, and every rule that is the same here.
-fn every_client(report: &mut Report, inference: &Inference) {
-    let mut told: Vec<&str> = Vec::new();
-    for candidate in inference.components.iter().flat_map(|part| &part.candidates) {
-        let rule = candidate.rule.name();
-        if told.contains(&rule) {
-            continue;
-        }
-        told.push(rule);
-        let clients = clients_using(candidate.rule);
-        let clients = clients.iter().map(|client| format!("{}: {client}", client.usage.name()));
-        let same = candidate.same_here.iter().map(|same| match same.part_at {
-            Some(at) => format!("same here: {}, differs with {}", same.rule.name(), at.get()),
-            None => format!("same for keys like these: {}", same.rule.name()),
-        });
-        report.add_list(rule, clients.chain(same).collect());
-    }
-}
-
-fn deciding_keys(report: &mut Report, inference: &Inference) {
-    if inference.distinguishing_keys.is_empty() {
-        return;
-    }
-    report.add_heading("Keys that decide: send them with the producer, and see where they go");
-    let rows = inference.distinguishing_keys.iter().flat_map(|deciding| {
-        let mut at: Vec<(u32, Vec<&str>)> = Vec::new();
-        for (rule, partition) in &deciding.partitions {
-            match at.iter_mut().find(|(on, _)| on == partition) {
-                Some((_, rules)) => rules.push(rule.name()),
-                None => at.push((*partition, vec![rule.name()])),
-            }
-        }
-        let places = at
-            .into_iter()
-            .map(|(on, rules)| TableRow::Cells(vec![on.to_string(), rules.join(", ")]));
-        std::iter::once(TableRow::KeyHeading(deciding.key.clone()))
-            .chain(places.collect::<Vec<_>>())
-    });
-    let columns = vec![TableColumn::number("partition"), TableColumn::text("then it is")];
-    report.add_block(ReportBlock::Table(Table { columns, rows: rows.collect() }));
-}
-
-/// What each hour or service wrote; of many those with the most records, in their order.
-fn labels(report: &mut Report, inference: &Inference) {
-    if inference.records_by_label.values().all(|records| *records == 0)
-        || inference.components.is_empty()
-    {
-        return;
-    }
-    report.add_heading("Who wrote what");
-    let parts = inference.components.iter().map(|part| name(part, inference));
-    let parts: Vec<String> = parts.chain([NO_RULE.into()]).collect();
-    let mut labels: Vec<(&String, u64)> =
-        inference.records_by_label.iter().map(|(label, records)| (label, *records)).collect();
-    labels.sort_by_key(|(_, records)| std::cmp::Reverse(*records));
-    labels.truncate(MOST_LABELS);
-    labels.sort_unstable();
-    let rows = labels.into_iter().map(|(label, records)| {
-        let of_parts =
-            inference.components.iter().map(|part| part.labels.get(label).copied().unwrap_or(0));
-        let mut amounts: Vec<u64> = of_parts.collect();
-        amounts.push(records.saturating_sub(amounts.iter().sum()));
-        (truncate_for_display(label.clone()), amounts)
-    });
-    report.add_block(ReportBlock::StackedBarChart(StackedBarChart {
-        series: parts,
-        rows: rows.collect(),
-    }));
-    report.add_omitted_count(inference.records_by_label.len(), MOST_LABELS, "labels");
-}
-
-/// Where a partition count changed.
-fn changes(report: &mut Report, inference: &Inference) {
-    for change in &inference.count_changes {
-        let (from, to) = (change.from.get(), change.to.get());
-        report.add_heading(format!("From {from} to {to} partitions"));
-        if change.bounds.is_empty() {
-            report.add_paragraph("The input has no offsets, which would tell since when.");
-            continue;
-        }
-        report.add_paragraph(
-            "As far as records tell. A producer keeps a count until it asks for the topic's \
-             metadata again.",
-        );
-        let rows = change.bounds.iter().take(MAX_SHOWN_PARTITIONS).flat_map(|bound| {
-            let of = [
-                (format!("last with {from}"), bound.last_before),
-                (format!("first with {to}"), bound.first_after),
-            ];
-            of.into_iter().filter_map(|(of, position)| {
-                let [offset, at] = place(&position?);
-                Some(TableRow::Cells(vec![bound.partition.to_string(), of, offset, at]))
-            })
-        });
-        report.add_block(ReportBlock::Table(Table {
-            columns: vec![
-                TableColumn::number("partition"),
-                TableColumn::text("record"),
-                TableColumn::number("offset"),
-                TableColumn::text("at"),
-            ],
-            rows: rows.collect(),
-        }));
-        report.add_omitted_count(change.bounds.len(), MAX_SHOWN_PARTITIONS, "partitions");
-    }
-}
-
-/// Where in the log those records are that only one part explains.
-fn spans(report: &mut Report, inference: &Inference) {
-    for part in inference.components.iter().filter(|part| !part.spans.is_empty()) {
-        report.add_heading(format!("First and last records of {}", name(part, inference)));
-        let rows = part.spans.iter().take(MAX_SHOWN_PARTITIONS).map(|span| {
-            let ([first, since], [last, until]) = (place(&span.first), place(&span.last));
-            TableRow::Cells(vec![span.partition.to_string(), first, since, last, until])
-        });
-        report.add_block(ReportBlock::Table(Table {
-            columns: vec![
-                TableColumn::number("partition"),
-                TableColumn::number("first offset"),
-                TableColumn::text("at"),
-                TableColumn::number("last offset"),
-                TableColumn::text("at"),
-            ],
-            rows: rows.collect(),
-        }));
-        report.add_omitted_count(part.spans.len(), MAX_SHOWN_PARTITIONS, "partitions");
-    }
-}
-
-fn place(position: &LogPosition) -> [String; 2] {
-    [format_optional_number(position.offset), format_time(position.timestamp)]
 }

@@ -1,4 +1,4 @@
-//! The answer of `identify`.
+//! The result types of `identify`, which are serialized to JSON.
 
 use serde::Serialize;
 
@@ -16,26 +16,27 @@ use crate::observed::ObservedTopic;
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Identified {
-    /// The version of this shape.
+    /// The version of the JSON format.
     pub schema: u32,
-    /// The partitioner to match: every function accepts this name. If producers disagree, it is the one
-    /// that the fixes set. Null if none is known.
+    /// The partitioner that new producers should match, as a name that every function accepts. If
+    /// the producers disagree, it is the one that the fixes set. Null if none is known.
     pub partitioner: Option<&'static str>,
-    /// What was read.
+    /// The numbers of records read.
     #[serde(flatten)]
     pub record_counts: RecordCounts,
-    /// The answer.
+    /// The partitioners that explain the records.
     #[serde(flatten)]
     pub identification: Identification,
-    /// How many keys that are on one partition the fixes would move. A copy of the topic moves their old
-    /// records with them.
+    /// The number of keys that are not split now and that the fixes would move. Copying the topic
+    /// moves their old records with them.
     pub keys_moved_by_fixes: usize,
-    /// The ids that are written in two ways: each is two keys.
+    /// The ids that are serialized in two ways, so that Kafka treats each as two keys.
     pub two_encodings: Vec<TwoEncodings>,
-    /// The ids that differ only in letter case or in leading zeros. That may be meant, so it is no fault.
+    /// The ids that differ only in letter case or in leading zeros. That may be intentional, so it
+    /// is not a fault.
     pub two_spellings: Vec<TwoEncodings>,
-    /// In a topic with windowed keys, or another of Kafka's own: the keys inside whose records are on more
-    /// than one partition.
+    /// For an internal topic, such as one with windowed keys: the number of inner keys whose
+    /// records are on more than one partition.
     pub split_inner_keys: usize,
     /// Whether it is a dead-letter topic whose records keep their source's partition. Then several
     /// partitioners, or another partition count, are no fault.
@@ -48,43 +49,44 @@ pub struct Identified {
     pub(crate) health: Health,
     #[serde(skip)]
     pub(super) advice: Advice,
-    /// How the report shows a dominant key; `None` if it shows no key.
+    /// How the report shows a key that nearly all records have; `None` hides that key.
     #[serde(skip)]
-    pub(super) shown: Option<KeyDisplay>,
-    /// The names of the records' headers, if they are known, for the report's next question.
+    pub(super) key_display: Option<KeyDisplay>,
+    /// The names of the records' headers, if known. The report suggests grouping by one of them.
     #[serde(skip)]
-    pub(super) headers: Vec<String>,
+    pub(super) header_names: Vec<String>,
     /// A field of the input that probably has the records' times, which were not read.
     #[serde(skip)]
     pub(super) time_field: Option<String>,
     /// Whether older records were left out, so that nothing is known about the start.
     #[serde(skip)]
-    pub(super) has_no_start: bool,
+    pub(super) skips_older_records: bool,
     /// Whether the report names every client of a rule, and every rule that fits.
     #[serde(skip)]
-    pub(super) names_all: bool,
-    /// Whether the report tells first where in the log each part is.
+    pub(super) lists_all: bool,
+    /// Whether the report shows each component's offsets before its details.
     #[serde(skip)]
-    pub(super) tells_places: bool,
+    pub(super) shows_offsets_first: bool,
+    /// Whether the partition count is certain. If not, the report asks the user to check it.
     #[serde(skip)]
     pub(super) is_count_known: bool,
     /// How many records each partition has.
     #[serde(skip)]
-    pub(super) per_partition: Vec<u64>,
+    pub(super) partition_records: Vec<u64>,
 }
 
 /// How many records were read, and of what kind.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct RecordCounts {
-    /// All records.
+    /// The number of records read.
     pub records: u64,
-    /// The records without a key.
+    /// The number of records with a null key.
     #[serde(flatten, serialize_with = "deprecated::null_key_records")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
-    /// The records with an empty key. They are left out: clients that agree on all other keys can differ
-    /// for it.
+    /// The number of records with an empty key. They are not used, because clients that agree on
+    /// all other keys can differ on the empty key.
     pub empty_key_records: u64,
     /// Whether only a sample of the keys was used, because there were too many.
     pub sampled: bool,
@@ -106,9 +108,10 @@ impl Identified {
     ///         observed.add_key(Some(key.as_bytes()), partition, 1, RecordMetadata::default());
     ///     }
     /// }
-    /// let Identified { identification: answer, partitioner, .. } = Identified::new(&observed);
-    /// assert!(answer.sentence.starts_with("two partitioners wrote this topic: java (murmur2) 50.0%"));
-    /// assert_eq!(answer.fixes[0].settings[0].written, "partitioner=murmur2_random");
+    /// let Identified { identification, partitioner, .. } = Identified::new(&observed);
+    /// let expected = "two partitioners wrote this topic: java (murmur2) 50.0%";
+    /// assert!(identification.sentence.starts_with(expected));
+    /// assert_eq!(identification.fixes[0].settings[0].written, "partitioner=murmur2_random");
     /// assert_eq!(partitioner, Some("java"));
     /// # Ok::<(), copartition::Error>(())
     /// ```
@@ -137,19 +140,19 @@ impl Identified {
             ),
             inference,
             advice,
-            shown: None,
-            headers: Vec::new(),
+            key_display: None,
+            header_names: Vec::new(),
             time_field: None,
-            has_no_start: false,
-            names_all: false,
-            tells_places: false,
+            skips_older_records: false,
+            lists_all: false,
+            shows_offsets_first: false,
             is_count_known: observed.is_count_known(),
-            per_partition: observed.partition_records().to_vec(),
+            partition_records: observed.partition_records().to_vec(),
         }
     }
 
     /// Returns a field that was not read, but would show when each of several partitioners wrote.
     pub fn suggested_time_field(&self) -> Option<&str> {
-        self.time_field.as_deref().filter(|_| self.identification.parts.len() > 1)
+        if self.identification.parts.len() > 1 { self.time_field.as_deref() } else { None }
     }
 }

@@ -1,4 +1,8 @@
-//! What was found, in words.
+//! Words an inference as one sentence, such as `placed like java (murmur2), all 40 keys`.
+//!
+//! `identify` uses the sentence as its headline. `verify` and `watch` use it to say which
+//! partitioner wrote their misplaced records. Functions whose names end in `_suffix` return text
+//! that is appended to a sentence, or an empty string if they have nothing to add.
 
 use copartition::{PartitionCount, RULES, Usage};
 
@@ -11,34 +15,52 @@ use crate::key::HashedForm;
 use crate::observed::ObservedTopic;
 use crate::report::{format_key_count, format_percent};
 
-/// Says what was found in one sentence.
-pub(crate) fn describe_inference(found: &Inference, observed: &ObservedTopic) -> String {
-    let no_keys = why_no_keys(observed).filter(|_| found.key_count == 0);
-    let of_keys = no_keys.map_or_else(|| found.sentence(), String::from);
-    found.tool.as_ref().map(|tool| tool.describe(found, &of_keys)).unwrap_or(of_keys)
+/// Above this p-value, the sentence calls a fit a probable coincidence instead of giving the odds.
+const MAX_QUOTED_P_VALUE: f64 = 0.5;
+
+/// Describes the inference for a whole topic in one sentence.
+pub(crate) fn describe_inference(inference: &Inference, observed: &ObservedTopic) -> String {
+    let sentence = if inference.key_count == 0
+        && let Some(reason) = explain_unused_keys(observed)
+    {
+        reason.to_string()
+    } else {
+        inference.to_sentence()
+    };
+    match &inference.tool {
+        Some(tool) => tool.describe(inference, &sentence),
+        None => sentence,
+    }
 }
 
-/// Says who placed some records that are not the whole topic. They cannot show its history.
-pub(crate) fn describe_wrong_records(found: &Inference, observed: &ObservedTopic) -> String {
+/// Describes the inference for a topic's misplaced records. Those are not the whole topic, so the
+/// sentence makes no claim about the topic's history.
+pub(crate) fn describe_wrong_records(inference: &Inference, observed: &ObservedTopic) -> String {
     if let Some(sentence) = describe_wrong_keyless_records(observed) {
         return sentence;
     }
-    if found.verdict != Verdict::Mixture {
-        return describe_inference(found, observed);
+    if inference.verdict != Verdict::Mixture {
+        return describe_inference(inference, observed);
     }
-    let parts = found.components.iter().map(|part| {
-        let count = format!(" with {} partitions", part.partition_count.get());
-        let count = if part.partition_count == found.partition_count { "" } else { &count };
-        format!("{}{count} {}", part.describe_clients_and_form(), format_percent(part.share))
+
+    let components = inference.components.iter().map(|component| {
+        let count = format!(" with {} partitions", component.partition_count.get());
+        let count =
+            if component.partition_count == inference.partition_count { "" } else { &count };
+        format!(
+            "{}{count} {}",
+            component.describe_clients_and_form(),
+            format_percent(component.share)
+        )
     });
-    let parts = parts.collect::<Vec<_>>().join(", ");
-    format!("the wrong records are placed like {parts}{}", found.rest())
+    let components = components.collect::<Vec<_>>().join(", ");
+    format!("the wrong records are placed like {components}{}", inference.residual_suffix())
 }
 
-/// Describes wrong records whose keys are all empty or null; `None` if one has another key.
-pub(crate) fn describe_wrong_keyless_records(wrong: &ObservedTopic) -> Option<String> {
-    let keys = match (wrong.empty_key_records(), wrong.null_key_records()) {
-        (empty, null) if empty + null < wrong.record_count() => return None,
+/// Describes misplaced records whose keys are all empty or null; `None` if any has another key.
+pub(crate) fn describe_wrong_keyless_records(misplaced: &ObservedTopic) -> Option<String> {
+    let keys = match (misplaced.empty_key_records(), misplaced.null_key_records()) {
+        (empty, null) if empty + null < misplaced.record_count() => return None,
         (0, 0) => return None,
         (_, 0) => "empty",
         (0, _) => "null",
@@ -49,19 +71,24 @@ pub(crate) fn describe_wrong_keyless_records(wrong: &ObservedTopic) -> Option<St
     ))
 }
 
-/// Why no key was looked at although the topic may have some.
-fn why_no_keys(observed: &ObservedTopic) -> Option<&'static str> {
-    match observed.key_count() - usize::from(!observed.occurrences(b"").is_empty()) {
-        1.. => Some("cannot tell: all keys have more than a megabyte"),
-        0 if observed.is_sampled() => Some("cannot tell: the sample has no keys"),
-        0 => None,
+/// Explains why the inference used no key although the topic may have some.
+fn explain_unused_keys(observed: &ObservedTopic) -> Option<&'static str> {
+    let has_empty_key = !observed.occurrences(b"").is_empty();
+    let nonempty_keys = observed.key_count() - usize::from(has_empty_key);
+    if nonempty_keys > 0 {
+        // The inference skips a non-empty key only if it is too long.
+        Some("cannot tell: all keys have more than a megabyte")
+    } else if observed.is_sampled() {
+        Some("cannot tell: the sample has no keys")
+    } else {
+        None
     }
 }
 
 impl Inference {
-    /// Says the answer in one sentence, such as `placed like java (murmur2), all 40 keys`.
-    fn sentence(&self) -> String {
-        let verdict = self.verdict_in_words();
+    /// Describes the verdict, followed by the custom formula if one fits.
+    fn to_sentence(&self) -> String {
+        let verdict = self.describe_verdict();
         match &self.custom_formula {
             Some(ByHand { formula, .. }) if !self.components.is_empty() => {
                 format!("{verdict}; {formula} gives the same partitions")
@@ -71,67 +98,50 @@ impl Inference {
         }
     }
 
-    fn verdict_in_words(&self) -> String {
-        let n = self.partition_count.get();
-        let all = match self.key_count {
-            1 => format!("the only key{}", self.of_a_sample()),
-            keys => format!("all {keys} keys{}", self.of_a_sample()),
+    /// Describes the verdict, with the clients that fit and the number of keys that show it.
+    fn describe_verdict(&self) -> String {
+        let partition_count = self.partition_count.get();
+        let all_keys = match self.key_count {
+            1 => format!("the only key{}", self.sample_suffix()),
+            keys => format!("all {keys} keys{}", self.sample_suffix()),
         };
-        let part = self.components.first();
-        let who = part.map(Part::describe_clients).unwrap_or_default();
+        let component = self.components.first();
+        let clients = component.map(Part::describe_clients).unwrap_or_default();
+
         match self.verdict {
             Verdict::NoKeys => "cannot tell: no record has a key of one byte or more".into(),
-            Verdict::TooFew if n == 1 => {
+            Verdict::TooFew if partition_count == 1 => {
                 "cannot tell: with one partition, every partitioner puts every key there".into()
             }
-            Verdict::TooFew => self.too_few(&who),
-            Verdict::One => format!("placed like {who}{}, {all}", self.equal_fits()),
-            Verdict::ByHand => format!("placed by code of your own, {all}"),
+            Verdict::TooFew => self.describe_too_few_keys(&clients),
+            Verdict::One => {
+                format!("placed like {clients}{}, {all_keys}", self.equivalent_clients_suffix())
+            }
+            Verdict::ByHand => format!("placed by code of your own, {all_keys}"),
             Verdict::Several => match self.equivalent_defaults() {
                 Some((one, other, differ_at)) => format!(
-                    "placed like {}, {all}; {} is the same with {n} partitions, and differs with \
+                    "placed like {}, {all_keys}; {} is the same with {partition_count} partitions, and differs with \
                      {differ_at}",
                     describe_rule(one),
                     describe_rule(other)
                 ),
                 None if self.has_competing_formula() => {
-                    format!("placed like {who} or by code of your own, {all}")
+                    format!("placed like {clients} or by code of your own, {all_keys}")
                 }
-                None => format!("cannot tell yet: {who} all fit the {} keys", self.key_count),
+                None => format!("cannot tell yet: {clients} all fit the {} keys", self.key_count),
             },
             Verdict::OtherCount => {
-                let before = part.map_or(n, |part| part.partition_count.get());
-                format!("placed like {who} with {before} partitions, {all}, not with {n}")
-            }
-            Verdict::OtherBytes
-                if part.is_some_and(|part| part.hashed_form == HashedForm::Coordinator) =>
-            {
+                let earlier_count =
+                    component.map_or(partition_count, |component| component.partition_count.get());
                 format!(
-                    "placed by the coordinators' formula, {all}: this is __consumer_offsets, \
-                     __transaction_state or a copy of one"
+                    "placed like {clients} with {earlier_count} partitions, {all_keys}, not with {partition_count}"
                 )
             }
-            Verdict::OtherBytes
-                if part.is_some_and(|part| {
-                    part.hashed_form.is_internal() && part.partition_count == self.partition_count
-                }) =>
-            {
-                let form = part.map_or(HashedForm::WholeKey, |part| part.hashed_form).description();
-                format!("placed like {who}, {all}, by {form}, as Kafka Streams does it")
-            }
-            Verdict::OtherBytes => {
-                let form = part.map_or(HashedForm::WholeKey, |part| part.hashed_form).description();
-                let over = part.map_or(n, |part| part.partition_count.get());
-                let over = match over == n {
-                    true => String::new(),
-                    false => format!(", with {over} partitions"),
-                };
-                format!("placed like {who}, {all}, but by other bytes than the key's: {form}{over}")
-            }
-            Verdict::Mixture => self.mixture(),
+            Verdict::OtherBytes => self.describe_other_hashed_form(&clients, &all_keys),
+            Verdict::Mixture => self.describe_mixture(),
             Verdict::Constant => {
                 let partition = self.only_partition.unwrap_or(0);
-                format!("keys are ignored: {all} are on partition {partition}")
+                format!("keys are ignored: {all_keys} are on partition {partition}")
             }
             Verdict::RoundRobin => {
                 "keys are ignored: records go to one partition after the other (round robin)".into()
@@ -139,59 +149,108 @@ impl Inference {
             Verdict::KeysIgnored => "keys are ignored: the records of one key are on many \
                                      partitions, as random and sticky partitioners leave them"
                 .into(),
-            Verdict::None => {
-                let there = if self.key_count == 1 { "it is" } else { "they are" };
-                let text =
-                    format!("no known partitioner puts {all} where {there}{}", self.splits());
-                if let Some(partition) = self.only_partition.filter(|_| self.key_count > 1) {
-                    return format!(
-                        "{all} are on partition {partition}, and no known partitioner puts them there"
-                    );
-                }
-                if let Some((who, share)) = &self.partial_fit {
-                    let share = format_percent(*share);
-                    return format!("{text}; {share} of the records are placed like {who}");
-                }
-                let enough = min_keys_for_even_mixture(self.partition_count);
-                match (2..enough).contains(&(self.key_count as u64)) {
-                    true => format!(
-                        "{text}; if two partitioners wrote this topic, it takes about {enough} keys to \
-                         name them"
-                    ),
-                    false => text,
-                }
-            }
+            Verdict::None => self.describe_no_fit(&all_keys),
         }
     }
 
-    fn too_few(&self, who: &str) -> String {
-        let fits = self.components.iter().map(|part| part.candidates.len()).sum::<usize>();
-        let fit = if fits == 1 { "fits" } else { "fit" };
+    /// Describes a rule that fits other bytes than the whole key.
+    fn describe_other_hashed_form(&self, clients: &str, all_keys: &str) -> String {
+        let (hashed_form, count) = match self.components.first() {
+            Some(component) => (component.hashed_form, component.partition_count),
+            None => (HashedForm::WholeKey, self.partition_count),
+        };
+        if hashed_form == HashedForm::Coordinator {
+            return format!(
+                "placed by the coordinators' formula, {all_keys}: this is __consumer_offsets, \
+                 __transaction_state or a copy of one"
+            );
+        }
+
+        let form = hashed_form.description();
+        let is_current_count = count == self.partition_count;
+        if hashed_form.is_internal() && is_current_count {
+            return format!(
+                "placed like {clients}, {all_keys}, by {form}, as Kafka Streams does it"
+            );
+        }
+
+        let count_suffix = if is_current_count {
+            String::new()
+        } else {
+            format!(", with {} partitions", count.get())
+        };
+        format!(
+            "placed like {clients}, {all_keys}, but by other bytes than the key's: {form}{count_suffix}"
+        )
+    }
+
+    /// Describes a topic that no known partitioner explains.
+    fn describe_no_fit(&self, all_keys: &str) -> String {
+        if self.key_count > 1
+            && let Some(partition) = self.only_partition
+        {
+            return format!(
+                "{all_keys} are on partition {partition}, and no known partitioner puts them there"
+            );
+        }
+
+        let there = if self.key_count == 1 { "it is" } else { "they are" };
+        let text = format!(
+            "no known partitioner puts {all_keys} where {there}{}",
+            self.split_keys_suffix()
+        );
+        if let Some((clients, share)) = &self.partial_fit {
+            let share = format_percent(*share);
+            return format!("{text}; {share} of the records are placed like {clients}");
+        }
+
+        let enough = min_keys_for_even_mixture(self.partition_count);
+        let may_be_mixture = (2..enough).contains(&(self.key_count as u64));
+        if may_be_mixture {
+            format!(
+                "{text}; if two partitioners wrote this topic, it takes about {enough} keys to \
+                 name them"
+            )
+        } else {
+            text
+        }
+    }
+
+    /// Describes rules that fit too few keys to be trusted, and says how many keys would suffice.
+    fn describe_too_few_keys(&self, clients: &str) -> String {
+        let candidate_count =
+            self.components.iter().map(|component| component.candidates.len()).sum::<usize>();
+        let verb = if candidate_count == 1 { "fits" } else { "fit" };
         let keys = match self.key_count {
             1 => "the only key".into(),
             keys => format!("the {keys} keys"),
         };
-        let enough = keys_wanted(self.partition_count);
-        let chance = match self.p_value > 0.5 {
-            true => "that is probably a coincidence".into(),
-            false => format!("the chance of coincidence is {}", one_in(self.p_value)),
+        let enough = min_keys_for_verdict(self.partition_count);
+        let chance = if self.p_value > MAX_QUOTED_P_VALUE {
+            "that is probably a coincidence".into()
+        } else {
+            format!("the chance of coincidence is {}", format_odds(self.p_value))
         };
-        format!("cannot tell yet: {who} {fit} {keys}, but {chance}; {enough} keys are enough")
+        format!("cannot tell yet: {clients} {verb} {keys}, but {chance}; {enough} keys are enough")
     }
 
-    /// Names the other clients that fit as well as a rare one. Beside a client's default, they are too
-    /// unlikely for the first sentence.
-    fn equal_fits(&self) -> String {
-        let candidates = self.components.iter().flat_map(|part| &part.candidates);
-        let same =
-            candidates.filter(|it| it.usage() != Some(Usage::Default)).flat_map(|it| &it.same_here);
-        let clients =
-            same.filter(|it| rule_usage(it.rule).is_some_and(|usage| usage != Usage::Port));
-        clients.map(|it| format!(" or {}", describe_rule(it.rule))).collect()
+    /// Names the other clients whose rules fit as well as a rare rule does. Beside a client's
+    /// default rule, such clients are too unlikely to belong in the headline.
+    fn equivalent_clients_suffix(&self) -> String {
+        self.components
+            .iter()
+            .flat_map(|component| &component.candidates)
+            .filter(|candidate| candidate.usage() != Some(Usage::Default))
+            .flat_map(|candidate| &candidate.same_here)
+            .filter(|equivalent| {
+                rule_usage(equivalent.rule).is_some_and(|usage| usage != Usage::Port)
+            })
+            .map(|equivalent| format!(" or {}", describe_rule(equivalent.rule)))
+            .collect()
     }
 
-    /// Tells the records that no part explains.
-    fn rest(&self) -> String {
+    /// Describes the residual: the records that no component explains.
+    fn residual_suffix(&self) -> String {
         let share = format_percent(self.unexplained_share);
         match self.residual {
             _ if self.unexplained_share == 0.0 => String::new(),
@@ -224,7 +283,9 @@ impl Inference {
         }
     }
 
-    fn mixture(&self) -> String {
+    /// Describes a topic that several partitioners, or several partition counts, wrote.
+    fn describe_mixture(&self) -> String {
+        // One partitioner plus a few heartbeat keys is ordinary, so do not word it as a mixture.
         if let ([only], Residual { are_heartbeats: true, key_count: keys, .. }) =
             (self.components.as_slice(), self.residual)
             && only.partition_count == self.partition_count
@@ -233,13 +294,14 @@ impl Inference {
                 "{} {} sent to every partition about equally; all other keys{} are placed like {}",
                 format_key_count(keys),
                 if keys == 1 { "is" } else { "are" },
-                self.of_a_sample(),
+                self.sample_suffix(),
                 only.describe_clients_and_form()
             );
         }
+
         let groups = self.components_by_partitioner();
         let shares = groups.iter().filter_map(|group| {
-            let share: f64 = group.iter().map(|part| part.share).sum();
+            let share: f64 = group.iter().map(|component| component.share).sum();
             Some(format!(
                 "{} {}",
                 group.first()?.describe_clients_and_form(),
@@ -252,51 +314,72 @@ impl Inference {
             ([only], false) => {
                 format!(
                     "placed like {}",
-                    only.first().map(|part| part.describe_clients()).unwrap_or_default()
+                    only.first().map(|component| component.describe_clients()).unwrap_or_default()
                 )
             }
             ([_], true) => format!("one known partitioner wrote a part of the records: {shares}"),
             _ => {
-                let several = ["two", "three", "four", "five", "six"];
-                let several = several.get(groups.len() - 2).copied().unwrap_or("several");
-                format!("{several} partitioners wrote this topic: {shares}")
+                // A mixture has at least one group, and the arms above handle exactly one.
+                let words_from_two = ["two", "three", "four", "five", "six"];
+                let number_word =
+                    words_from_two.get(groups.len() - 2).copied().unwrap_or("several");
+                format!("{number_word} partitioners wrote this topic: {shares}")
             }
         };
-        text += &self.rest();
+
+        text += &self.residual_suffix();
         if let Some(Upgrade { client, version, .. }) = self.upgrade {
             text += &format!("; an upgrade of {client} to {version} or later explains this too");
         }
-        let counts: Vec<String> = self.partition_counts().iter().map(ToString::to_string).collect();
+        text + &self.partition_count_suffix() + &self.split_keys_suffix()
+    }
+
+    /// Describes the partition counts of a mixture's components, unless all use the current count.
+    fn partition_count_suffix(&self) -> String {
+        let partition_count = self.partition_count.get();
         if let Some(stale) = self.stale_component() {
-            let (old, n) = (stale.partition_count.get(), self.partition_count.get());
-            // The records from before a growth are in the same part, and are not that producer's.
-            let share = format!(" ({})", format_percent(stale.share));
-            let share = if self.predates_larger_counts(stale) { "" } else { &share };
+            let old = stale.partition_count.get();
+            // Omit the share if the component also holds the records from before the topic grew,
+            // because other producers wrote those too.
+            let share = if self.predates_larger_counts(stale) {
+                String::new()
+            } else {
+                format!(" ({})", format_percent(stale.share))
+            };
             let used = if stale.since.is_some() { "began to use" } else { "kept using" };
-            text += &format!("; a producer{share} {used} {old} partitions instead of {n}");
-        } else if let [count] = self.partition_counts().as_slice() {
-            if *count != self.partition_count.get() {
-                text += &format!(
-                    "; keys are hashed over {count} of the {} partitions",
-                    self.partition_count.get()
+            return format!(
+                "; a producer{share} {used} {old} partitions instead of {partition_count}"
+            );
+        }
+
+        let counts = self.partition_counts();
+        match counts.as_slice() {
+            [count] if *count == partition_count => return String::new(),
+            [count] => {
+                return format!(
+                    "; keys are hashed over {count} of the {partition_count} partitions"
                 );
             }
-        } else if !self.is_growth_confirmed() {
-            text += &format!(
+            _ => {}
+        }
+
+        let counts: Vec<String> = counts.iter().map(ToString::to_string).collect();
+        if !self.is_growth_confirmed() {
+            return format!(
                 ", with {} partitions; cannot tell whether the topic grew or a producer has an old count",
                 counts.join(" and ")
             );
-        } else {
-            text += &format!("; the topic grew: first {} partitions", counts.join(", then "));
-            if self.components.iter().all(|part| part.partition_count != self.partition_count) {
-                text += &format!(", now {}", self.partition_count.get());
-            }
         }
-        text + &self.splits()
+        let mut text = format!("; the topic grew: first {} partitions", counts.join(", then "));
+        if self.components.iter().all(|component| component.partition_count != self.partition_count)
+        {
+            text += &format!(", now {partition_count}");
+        }
+        text
     }
 
-    fn splits(&self) -> String {
-        let keys = format!("{}{}", format_key_count(self.key_count), self.of_a_sample());
+    fn split_keys_suffix(&self) -> String {
+        let keys = format!("{}{}", format_key_count(self.key_count), self.sample_suffix());
         match self.split_key_count {
             0 => String::new(),
             1 => format!("; 1 of {keys} is on more than one partition"),
@@ -304,28 +387,35 @@ impl Inference {
         }
     }
 
-    fn of_a_sample(&self) -> &'static str {
+    fn sample_suffix(&self) -> &'static str {
         if self.is_sampled { " of a sample" } else { "" }
     }
 }
 
-/// How many distinct keys make a coincidence rare enough for an answer, if all rules place them
-/// differently.
-fn keys_wanted(n: PartitionCount) -> u64 {
-    let keys = (RULES.len() as f64 / MAX_P_VALUE).ln() / f64::from(n.get()).ln();
+/// Returns how many distinct keys bring the p-value of a fit down to [`MAX_P_VALUE`].
+///
+/// One wrong rule fits `k` keys with probability `n^-k`, and every rule is tried. So this solves
+/// `rules * n^-k <= MAX_P_VALUE` for `k`, assuming that all rules place the keys differently.
+fn min_keys_for_verdict(partition_count: PartitionCount) -> u64 {
+    let keys = (RULES.len() as f64 / MAX_P_VALUE).ln() / f64::from(partition_count.get()).ln();
     keys.ceil() as u64
 }
 
-/// A chance in words: `1 in 250`, or in powers of ten, rounded against the answer.
-pub(super) fn one_in(chance: f64) -> String {
-    // Below that a float has nothing.
-    const LEAST: f64 = 1e-300;
-    if chance < LEAST {
+/// Formats a probability as `1 in 250` or `1 in 10^9`. It rounds toward the higher probability, so
+/// that a fit never looks more certain than it is.
+pub(super) fn format_odds(probability: f64) -> String {
+    /// The reciprocal of a much smaller probability would overflow an `f64`.
+    const MIN_PROBABILITY: f64 = 1e-300;
+    /// Odds from this value on are written as a power of ten.
+    const MIN_ODDS_WITH_EXPONENT: f64 = 1e6;
+
+    if probability < MIN_PROBABILITY {
         return "less than 1 in 10^300".into();
     }
-    let times = 1.0 / chance;
-    match times < 1e6 {
-        true => format!("1 in {}", times.floor().max(1.0)),
-        false => format!("1 in 10^{}", times.log10().floor()),
+    let odds = 1.0 / probability;
+    if odds < MIN_ODDS_WITH_EXPONENT {
+        format!("1 in {}", odds.floor().max(1.0))
+    } else {
+        format!("1 in 10^{}", odds.log10().floor())
     }
 }

@@ -1,0 +1,256 @@
+//! The tables and lists of the `identify` report that need only the inference.
+//!
+//! They describe the components: the groups of records that one rule explains each. `report`
+//! decides which of them appear, and in which order.
+
+use std::cmp::Reverse;
+
+use copartition::{Rule, Usage};
+
+use crate::clients::{clients_using, common_client_names, rule_usage};
+use crate::inference::{Inference, LogPosition, Part, describe_rule};
+use crate::key::HashedForm;
+use crate::report::{
+    MAX_SHOWN_PARTITIONS, Report, ReportBlock, StackedBarChart, Table, TableColumn, TableRow,
+    format_optional_number, format_time, truncate_for_display,
+};
+
+/// The maximum number of labels, such as hours or services, in the chart. JSON has all of them.
+const MAX_SHOWN_LABELS: usize = 48;
+
+/// The report's name for the records that no rule explains.
+pub(super) const NO_RULE: &str = "no known partitioner";
+
+/// Names a rule, with the component's hashed form and partition count if those are unusual.
+pub(super) fn describe_component_rule(
+    rule: &Rule,
+    component: &Part,
+    inference: &Inference,
+) -> String {
+    let form_suffix = match component.hashed_form {
+        HashedForm::WholeKey => String::new(),
+        form => format!(" of {}", form.description()),
+    };
+    let count_suffix = if component.partition_count == inference.partition_count {
+        String::new()
+    } else {
+        format!(", {} partitions", component.partition_count.get())
+    };
+    format!("{}{form_suffix}{count_suffix}", rule.name())
+}
+
+/// Names a component after its first candidate rule.
+fn component_name(component: &Part, inference: &Inference) -> String {
+    let first = component.candidates.first();
+    first
+        .map(|candidate| describe_component_rule(candidate.rule, component, inference))
+        .unwrap_or_default()
+}
+
+/// Adds one line for each candidate rule: its clients, and the rules that are equivalent here.
+pub(super) fn add_client_summary(report: &mut Report, inference: &Inference) {
+    let mut facts: Vec<(String, String)> = Vec::new();
+    let candidates = inference.components.iter().flat_map(|component| {
+        component.candidates.iter().map(|candidate| (candidate, component.partition_count.get()))
+    });
+    for (candidate, count) in candidates {
+        let rule = candidate.rule.name();
+        if facts.iter().any(|(listed_rule, _)| listed_rule == rule) {
+            continue;
+        }
+
+        let usage_prefix = match candidate.usage() {
+            None if candidate.rule.key_part().is_some() => "a drop-in, or code of your own",
+            None => "no known client",
+            Some(Usage::Default) => "default of ",
+            Some(Usage::Setting) => "a setting of ",
+            Some(Usage::Retired) => "formerly of ",
+            Some(_) => "hand-made: ",
+        };
+
+        // Name only the equivalent rules that a real client has, not hand-made ports.
+        let equivalent = candidate
+            .same_here
+            .iter()
+            .filter(|equivalent| {
+                rule_usage(equivalent.rule).is_some_and(|usage| usage != Usage::Port)
+            })
+            .map(|equivalent| {
+                let other = describe_rule(equivalent.rule);
+                match equivalent.part_at {
+                    Some(differing_count) => {
+                        format!(
+                            "; same as {other} with {count} partitions, they differ with {}",
+                            differing_count.get()
+                        )
+                    }
+                    None => format!("; same as {other} for keys like these"),
+                }
+            });
+        let text = format!(
+            "{usage_prefix}{}{}",
+            common_client_names(candidate.rule).join(", "),
+            equivalent.collect::<String>()
+        );
+        facts.push((rule.into(), text));
+    }
+
+    if !facts.is_empty() {
+        report.add_heading("Clients");
+        report.add_block(ReportBlock::Facts(facts));
+    }
+}
+
+/// Adds a list for each candidate rule: every client with its versions, and every equivalent rule.
+pub(super) fn add_all_clients(report: &mut Report, inference: &Inference) {
+    let mut listed_rules: Vec<&str> = Vec::new();
+    for candidate in inference.components.iter().flat_map(|component| &component.candidates) {
+        let rule = candidate.rule.name();
+        if listed_rules.contains(&rule) {
+            continue;
+        }
+        listed_rules.push(rule);
+        let clients = clients_using(candidate.rule);
+        let clients = clients.iter().map(|client| format!("{}: {client}", client.usage.name()));
+        let equivalent = candidate.same_here.iter().map(|equivalent| match equivalent.part_at {
+            Some(differing_count) => format!(
+                "same here: {}, differs with {}",
+                equivalent.rule.name(),
+                differing_count.get()
+            ),
+            None => format!("same for keys like these: {}", equivalent.rule.name()),
+        });
+        report.add_list(rule, clients.chain(equivalent).collect());
+    }
+}
+
+/// Adds the keys whose partitions would decide between several candidate rules.
+pub(super) fn add_distinguishing_keys(report: &mut Report, inference: &Inference) {
+    if inference.distinguishing_keys.is_empty() {
+        return;
+    }
+
+    let mut rows = Vec::new();
+    for distinguishing in &inference.distinguishing_keys {
+        let mut rules_by_partition: Vec<(u32, Vec<&str>)> = Vec::new();
+        for (rule, partition) in &distinguishing.partitions {
+            match rules_by_partition.iter_mut().find(|(known, _)| known == partition) {
+                Some((_, rules)) => rules.push(rule.name()),
+                None => rules_by_partition.push((*partition, vec![rule.name()])),
+            }
+        }
+
+        rows.push(TableRow::KeyHeading(distinguishing.key.clone()));
+        for (partition, rules) in rules_by_partition {
+            rows.push(TableRow::Cells(vec![partition.to_string(), rules.join(", ")]));
+        }
+    }
+
+    report.add_heading("Keys that decide: send them with the producer, and see where they go");
+    let columns = vec![TableColumn::number("partition"), TableColumn::text("then it is")];
+    report.add_block(ReportBlock::Table(Table { columns, rows }));
+}
+
+/// Adds a chart of the records that each component has under each label, such as an hour or a
+/// service.
+pub(super) fn add_label_chart(report: &mut Report, inference: &Inference) {
+    if inference.records_by_label.values().all(|records| *records == 0)
+        || inference.components.is_empty()
+    {
+        return;
+    }
+
+    report.add_heading("Who wrote what");
+    let series = inference.components.iter().map(|component| component_name(component, inference));
+    let series: Vec<String> = series.chain([NO_RULE.into()]).collect();
+
+    // Keep the labels with the most records, and show them in their natural order.
+    let mut labels: Vec<(&String, u64)> =
+        inference.records_by_label.iter().map(|(label, records)| (label, *records)).collect();
+    labels.sort_by_key(|(_, records)| Reverse(*records));
+    labels.truncate(MAX_SHOWN_LABELS);
+    labels.sort_unstable();
+
+    let rows = labels.into_iter().map(|(label, records)| {
+        let component_records = inference
+            .components
+            .iter()
+            .map(|component| component.labels.get(label).copied().unwrap_or(0));
+        let mut series_records: Vec<u64> = component_records.collect();
+
+        // The last series is the residual.
+        series_records.push(records.saturating_sub(series_records.iter().sum()));
+        (truncate_for_display(label.clone()), series_records)
+    });
+    report
+        .add_block(ReportBlock::StackedBarChart(StackedBarChart { series, rows: rows.collect() }));
+    report.add_omitted_count(inference.records_by_label.len(), MAX_SHOWN_LABELS, "labels");
+}
+
+/// Adds, for each change of the partition count, the offsets just before and after it.
+pub(super) fn add_count_changes(report: &mut Report, inference: &Inference) {
+    for change in &inference.count_changes {
+        let (from, to) = (change.from.get(), change.to.get());
+        report.add_heading(format!("From {from} to {to} partitions"));
+        if change.bounds.is_empty() {
+            report.add_paragraph("The input has no offsets, which would tell since when.");
+            continue;
+        }
+        report.add_paragraph(
+            "As far as records tell. A producer keeps a count until it asks for the topic's \
+             metadata again.",
+        );
+        let rows = change.bounds.iter().take(MAX_SHOWN_PARTITIONS).flat_map(|bound| {
+            let records = [
+                (format!("last with {from}"), bound.last_before),
+                (format!("first with {to}"), bound.first_after),
+            ];
+            records.into_iter().filter_map(|(description, position)| {
+                let [offset, time] = position_cells(&position?);
+                Some(TableRow::Cells(vec![bound.partition.to_string(), description, offset, time]))
+            })
+        });
+        report.add_block(ReportBlock::Table(Table {
+            columns: vec![
+                TableColumn::number("partition"),
+                TableColumn::text("record"),
+                TableColumn::number("offset"),
+                TableColumn::text("at"),
+            ],
+            rows: rows.collect(),
+        }));
+        report.add_omitted_count(change.bounds.len(), MAX_SHOWN_PARTITIONS, "partitions");
+    }
+}
+
+/// Adds, for each component, the first and last records per partition that only this component
+/// explains.
+pub(super) fn add_offset_spans(report: &mut Report, inference: &Inference) {
+    for component in inference.components.iter().filter(|component| !component.spans.is_empty()) {
+        report.add_heading(format!(
+            "First and last records of {}",
+            component_name(component, inference)
+        ));
+        let rows = component.spans.iter().take(MAX_SHOWN_PARTITIONS).map(|span| {
+            let ([first, since], [last, until]) =
+                (position_cells(&span.first), position_cells(&span.last));
+            TableRow::Cells(vec![span.partition.to_string(), first, since, last, until])
+        });
+        report.add_block(ReportBlock::Table(Table {
+            columns: vec![
+                TableColumn::number("partition"),
+                TableColumn::number("first offset"),
+                TableColumn::text("at"),
+                TableColumn::number("last offset"),
+                TableColumn::text("at"),
+            ],
+            rows: rows.collect(),
+        }));
+        report.add_omitted_count(component.spans.len(), MAX_SHOWN_PARTITIONS, "partitions");
+    }
+}
+
+/// Formats a position as two cells: its offset and its time.
+fn position_cells(position: &LogPosition) -> [String; 2] {
+    [format_optional_number(position.offset), format_time(position.timestamp)]
+}
