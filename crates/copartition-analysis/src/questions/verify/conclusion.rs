@@ -1,12 +1,15 @@
-//! Makes the answer of `verify` from its final counts.
+//! Turns the final counts of `verify` into its result: the verdict, the cause and the advice.
+//!
+//! Two analyses feed it. The *diagnosis* covers a sample of all records. The *misplaced inference*
+//! covers only the wrong records, and finds the partitioner that wrote them.
 
-use super::{Asked, Verified, VerifyAnalysis};
+use super::{Verified, VerifyAnalysis, VerifyQuery};
 use crate::advice::{Advice, Diagnosis, format_history_argument};
 use crate::answer::SCHEMA_VERSION;
-use crate::arguments::{PartitionCountPeriod, now_millis};
+use crate::arguments::now_millis;
 use crate::defaults;
 use crate::health::{CheckCommand, FindingKind, Health};
-use crate::inference::{Inference, Verdict, infer};
+use crate::inference::{Inference, Part, Verdict, infer};
 use crate::key::{HashedForm, missing_input_error};
 use crate::observed::ObservedTopic;
 use crate::questions::identify::{
@@ -14,159 +17,286 @@ use crate::questions::identify::{
 };
 use crate::report::format_time;
 
+/// The cause of the wrong records, and what to do about them.
+#[derive(Default)]
+struct Repair {
+    /// A better value for `--history`.
+    suggested_history: Option<String>,
+    /// The other partitioner that wrote the whole topic.
+    sole_partitioner: Option<&'static str>,
+    advice: Advice,
+    /// Explains why the user may ignore the advice.
+    optional_change_note: Option<String>,
+}
+
 impl VerifyAnalysis {
-    /// `whole` is the diagnosis of all records, which a topic needs only with wrong records or a history.
-    pub(super) fn conclude(self, whole: Option<Diagnosis>) -> Verified {
-        let Self { options, resolved, mut totals, mut mismatches, .. } = self;
-        let top = options.top.unwrap_or(defaults::TOP);
-        let is_list_cut = self.is_list_cut && totals.wrong_records > 0 || mismatches.len() > top;
-        mismatches.truncate(top);
-        let asked = Asked { resolved, since: options.since, shown: options.key_display };
-        totals.keys = self.keys.estimate_count(|()| true);
-        let checked = totals.checked_records();
-        let asked_keys = options.min_keys.or(options.only_keys.map(|keys| keys.len()));
-        let least = asked_keys.unwrap_or(1);
-        let allowed = options.max_mismatch.unwrap_or_default();
-        let is_allowed = allowed.allows(totals.wrong_records, checked);
-        let is_empty_period = asked.since.is_some() && totals.records == 0;
-        let is_future = is_empty_period && asked.since > Some(now_millis());
-        let is_quiet = is_empty_period && !is_future && asked_keys.is_none();
-        let has_enough = totals.keys >= least && checked > 0 || is_quiet;
-        let unchecked = self.evidence.inconclusive_reason(resolved.partitioner);
-        let is_complete = self.coverage.is_complete() && unchecked.is_none();
-        let of_keys = || self.sample.as_ref().map(|sample| Health::from_keys(sample, None));
-        let mut health =
-            whole.as_ref().map(|it| it.health.clone()).or_else(of_keys).unwrap_or_default();
-        let elsewhere = self.elsewhere.filter(|observed| observed.record_count() > 0);
-        let is_open = |era: &&PartitionCountPeriod| era.until.is_none();
-        let open_eras: Vec<&PartitionCountPeriod> =
-            self.history.iter().rev().skip(1).filter(is_open).collect();
-        let stale = whole
-            .as_ref()
-            .filter(|it| it.health.dead_letter_topic.is_none())
-            .and_then(|it| it.inference.stale_component());
-        let allowed_stale = stale.filter(|stale| {
-            open_eras.iter().any(|era| era.partition_count == stale.partition_count)
+    /// Builds the result. `diagnosis` is `None` unless there are wrong records or a history.
+    pub(super) fn conclude(mut self, diagnosis: Option<Diagnosis>) -> Verified {
+        let diagnosis = diagnosis.as_ref();
+        self.totals.keys = self.keys.estimate_count(|()| true);
+        self.misplaced = self.misplaced.take().filter(|misplaced| misplaced.record_count() > 0);
+
+        let mut health = match (diagnosis, &self.sample) {
+            (Some(diagnosis), _) => diagnosis.health.clone(),
+            (None, Some(sample)) => Health::from_keys(sample, None),
+            (None, None) => Health::default(),
+        };
+        let allowed_stale = diagnosis.and_then(|diagnosis| self.allowed_stale_component(diagnosis));
+        let inconclusive_reason = self.decide(&mut health, allowed_stale);
+
+        let misplaced_inference = self.misplaced.as_ref().map(infer);
+        let repair = match diagnosis {
+            Some(diagnosis) => self.plan_repair(diagnosis, misplaced_inference.as_ref()),
+            None => Repair::default(),
+        };
+        let elsewhere = misplaced_inference.zip(self.misplaced).map(|(inference, records)| {
+            let fixes = Advice::new(&records, &inference, &Health::default()).fixes;
+            Identification::new(&inference, describe_wrong_records(&inference, &records), fixes)
         });
-        let decoded = health.suspected_original_form().filter(|_| !is_allowed).map(|form| {
-            format!("cannot tell: the partitions fit {}, not the printed key", form.description())
+
+        let top = self.options.top.unwrap_or(defaults::TOP);
+        let is_list_truncated = (self.is_list_truncated && self.totals.wrong_records > 0)
+            || self.mismatches.len() > top;
+        self.mismatches.truncate(top);
+
+        Verified {
+            schema: SCHEMA_VERSION,
+            totals: self.totals,
+            mismatches: self.mismatches,
+            elsewhere,
+            fixes: repair.advice.fixes.clone(),
+            written_by: repair.sole_partitioner,
+            two_encodings: health.key_forms.two_encodings.clone(),
+            two_spellings: health.key_forms.two_spellings.clone(),
+            health,
+            advice: repair.advice,
+            allows_stale_count: allowed_stale.is_some(),
+            is_sampled: self.sample.as_ref().is_some_and(ObservedTopic::is_sampled),
+            suggested_history: repair.suggested_history,
+            optional_change_note: repair.optional_change_note,
+            inconclusive_reason,
+            is_list_truncated,
+            query: VerifyQuery {
+                resolved: self.resolved,
+                since: self.options.since,
+                key_display: self.options.key_display,
+            },
+        }
+    }
+
+    /// Returns the records of a producer with a stale partition count, if the history hides them.
+    ///
+    /// An earlier count without an end time is allowed at any time, so such records count as right.
+    fn allowed_stale_component<'a>(&self, diagnosis: &'a Diagnosis) -> Option<&'a Part> {
+        let stale = stale_component(diagnosis)?;
+        let (_current, earlier_periods) = self.history.split_last()?;
+        let is_allowed = earlier_periods.iter().any(|period| {
+            period.until.is_none() && period.partition_count == stale.partition_count
         });
-        if !is_allowed && decoded.is_none() {
+        is_allowed.then_some(stale)
+    }
+
+    /// Decides whether the check passes, and stores that in `health` and in the totals. Returns the
+    /// reason if it can neither pass nor fail.
+    fn decide(&mut self, health: &mut Health, allowed_stale: Option<&Part>) -> Option<String> {
+        let checked = self.totals.checked_records();
+        let limit = self.options.max_mismatch.unwrap_or_default();
+        let is_within_limit = limit.allows(self.totals.wrong_records, checked);
+
+        // A period without records passes, unless keys were required or it is in the future.
+        let only_key_count = self.options.only_keys.as_ref().map(|keys| keys.len());
+        let required_keys = self.options.min_keys.or(only_key_count);
+        let min_keys = required_keys.unwrap_or(1);
+        let is_empty_period = self.options.since.is_some() && self.totals.records == 0;
+        let is_future = is_empty_period && self.options.since > Some(now_millis());
+        let is_quiet_period = is_empty_period && !is_future && required_keys.is_none();
+        let has_enough_keys = (self.totals.keys >= min_keys && checked > 0) || is_quiet_period;
+
+        // Wrong records prove nothing if the dump has decoded keys instead of the hashed bytes.
+        let original_form = if is_within_limit { None } else { health.suspected_original_form() };
+        let partitioner = self.resolved.partitioner;
+        let missing_input_reason = self.input_evidence.inconclusive_reason(partitioner);
+        let is_complete = self.coverage.is_complete() && missing_input_reason.is_none();
+
+        if !is_within_limit && original_form.is_none() {
             health.add_finding(FindingKind::WrongPartition);
-        } else if !is_allowed || !has_enough || !is_complete || allowed_stale.is_some() {
+        } else if !is_within_limit || !has_enough_keys || !is_complete || allowed_stale.is_some() {
             health.add_finding(FindingKind::NotChecked);
         }
-        totals.passed = self.coverage.adjust_status(health.status(CheckCommand::Verify)).passed();
-        let hidden = allowed_stale.map(|stale| {
+        self.totals.passed =
+            self.coverage.adjust_status(health.status(CheckCommand::Verify)).passed();
+        if self.totals.passed.is_some() {
+            return None;
+        }
+
+        // Several reasons can apply. Report the most specific one.
+        Some(if let Some(form) = original_form {
+            format!("cannot tell: the partitions fit {}, not the printed key", form.description())
+        } else if let Some(stale) = allowed_stale {
             format!(
                 "cannot tell: a producer kept using {} partitions long after others used more, and \
                  without the time of the change its records count as right",
                 stale.partition_count.get()
             )
-        });
-        let cannot_tell = match (totals.records, least) {
-            _ if totals.passed.is_some() => None,
-            _ if decoded.is_some() => decoded,
-            _ if hidden.is_some() => hidden,
-            _ if is_future => Some(format!(
+        } else if is_future {
+            format!(
                 "cannot tell: {} is in the future; a time without a zone is UTC",
-                format_time(asked.since)
-            )),
-            (0, _) => Some("cannot tell: there are no such records".into()),
-            _ if unchecked.is_some() => unchecked,
-            _ if has_enough && !self.coverage.is_complete() => Some(format!(
+                format_time(self.options.since)
+            )
+        } else if self.totals.records == 0 {
+            "cannot tell: there are no such records".into()
+        } else if let Some(reason) = missing_input_reason {
+            reason
+        } else if has_enough_keys && !self.coverage.is_complete() {
+            format!(
                 "cannot tell: {} of {checked} records are on the wrong partition",
-                totals.wrong_records
-            )),
-            _ if checked == 0 && resolved.partitioner.input_setting().is_some() => {
-                Some(missing_input_error(resolved.partitioner).to_string())
+                self.totals.wrong_records
+            )
+        } else if checked == 0 && partitioner.input_setting().is_some() {
+            missing_input_error(partitioner).to_string()
+        } else if min_keys <= 1 {
+            let name = self.totals.partitioner;
+            format!("cannot tell: {name} assigns no partition to these records")
+        } else {
+            format!("cannot tell: {} of {min_keys} keys were checked", self.totals.keys)
+        })
+    }
+
+    /// Finds the cause of the wrong records and the advice. `misplaced_inference` is `None` if no
+    /// record is wrong.
+    fn plan_repair(
+        &self,
+        diagnosis: &Diagnosis,
+        misplaced_inference: Option<&Inference>,
+    ) -> Repair {
+        let to_history = |counts: &[u32]| format_history_argument(counts, &diagnosis.inference);
+        let allows_stale_count = self.allowed_stale_component(diagnosis).is_some();
+        let Some(misplaced_inference) = misplaced_inference else {
+            if !allows_stale_count {
+                return Repair::default();
             }
-            (_, 0 | 1) => {
-                let name = totals.partitioner;
-                Some(format!("cannot tell: {name} assigns no partition to these records"))
+            return Repair {
+                suggested_history: Some(to_history(&self.totals.partitions)),
+                advice: diagnosis.advice.clone(),
+                ..Repair::default()
+            };
+        };
+
+        // An inexact time fails too few records to infer from, so the whole topic stands in.
+        let is_time_inexact = self.has_inexact_change_time(&diagnosis.inference);
+        let cause = if is_time_inexact { &diagnosis.inference } else { misplaced_inference };
+
+        let suggested_counts = if allows_stale_count {
+            Some(self.totals.partitions.clone())
+        } else if stale_component(diagnosis).is_some() {
+            // A history with the stale count would hide that producer.
+            None
+        } else if is_time_inexact {
+            Some(diagnosis.inference.partition_counts())
+        } else {
+            self.extend_partition_counts(misplaced_inference)
+        };
+
+        let sole_partitioner = find_sole_partitioner(diagnosis, cause, self.totals.partitioner);
+        // A topic of Kafka Streams follows its input topic, which is the one to change.
+        let follows_input_topic =
+            sole_partitioner.is_some() && self.totals.hashed != HashedForm::WholeKey;
+        let advice = match &self.sample {
+            Some(sample) if !follows_input_topic => {
+                diagnosis.advice_to_match(self.resolved.partitioner, cause, sample)
             }
-            _ => Some(format!("cannot tell: {} of {least} keys were checked", totals.keys)),
+            _ => Advice::default(),
         };
-        let wrong = elsewhere.as_ref().map(infer);
-        // A time in the history that is a little off fails a few records, too few to show their count.
-        let is_time_off = |whole: &&Inference| {
-            let mut keys = elsewhere.iter().flat_map(ObservedTopic::unsorted_keys);
-            self.history.iter().any(|era| era.until.is_some())
-                && whole.partition_counts() == totals.partitions
-                && whole
-                    .whole_key_rules()
-                    .iter()
-                    .map(|it| it.name())
-                    .eq(resolved.partitioner.rule().map(|it| it.name()))
-                && keys.all(|(key, seen)| seen.iter().all(|on| whole.explains(key, on.partition)))
-        };
-        let grown = whole.as_ref().map(|it| &it.inference).filter(is_time_off);
-        let writers = wrong.as_ref().map(|wrong| grown.unwrap_or(wrong));
-        let counts = match (allowed_stale, &wrong) {
-            (Some(_), _) => Some(totals.partitions.clone()),
-            (None, Some(wrong)) if stale.is_none() => grown
-                .map(Inference::partition_counts)
-                .or_else(|| totals.with_counts_of(wrong, &resolved)),
-            _ => None,
-        };
-        let history = counts
-            .zip(whole.as_ref())
-            .map(|(counts, it)| format_history_argument(&counts, &it.inference));
-        let both = whole.as_ref().zip(writers);
-        let written_by =
-            both.and_then(|(whole, wrong)| sole_writer(whole, wrong, totals.partitioner));
-        let advice = match both.zip(self.sample.as_ref()) {
-            // A topic of Kafka Streams follows its input topic, which is the one to change.
-            _ if written_by.is_some() && totals.hashed != HashedForm::WholeKey => None,
-            Some(((whole, wrong), sample)) => {
-                Some(whole.advice_to_match(resolved.partitioner, wrong, sample))
-            }
-            None => allowed_stale.and(whole.as_ref()).map(|it| it.advice.clone()),
-        };
-        let advice = advice.unwrap_or_default();
-        let mut why_optional = both
-            .filter(|(whole, _)| {
-                advice.has_steps() || whole.would_scatter_related_keys(resolved.partitioner)
-            })
-            .and_then(|(whole, _)| whole.explain_optional_change(resolved.partitioner));
-        if advice.has_steps()
-            && elsewhere.as_ref().and_then(describe_wrong_keyless_records).is_some()
-        {
-            why_optional =
-                Some("follow the steps only if these records need an order, or are joined".into());
-        }
-        let elsewhere = wrong.zip(elsewhere).map(|(wrong, records)| {
-            let fixes = Advice::new(&records, &wrong, &Health::default()).fixes;
-            Identification::new(&wrong, describe_wrong_records(&wrong, &records), fixes)
-        });
-        let fixes = advice.fixes.clone();
-        Verified {
-            allows_stale_count: allowed_stale.is_some(),
-            is_sampled: self.sample.as_ref().is_some_and(ObservedTopic::is_sampled),
-            history,
-            why_optional,
+
+        Repair {
+            suggested_history: suggested_counts.as_deref().map(to_history),
+            sole_partitioner,
+            optional_change_note: self.explain_optional_change(diagnosis, &advice),
             advice,
-            written_by,
-            two_encodings: health.key_forms.two_encodings.clone(),
-            two_spellings: health.key_forms.two_spellings.clone(),
-            health,
-            schema: SCHEMA_VERSION,
-            totals,
-            mismatches,
-            elsewhere,
-            fixes,
-            cannot_tell,
-            is_list_truncated: is_list_cut,
-            asked,
+        }
+    }
+
+    /// Returns whether the wrong records only show that a time in the history is slightly off.
+    ///
+    /// That is so if the whole topic fits the expected rule with exactly the history's counts, and
+    /// those counts explain every wrong record too. A record that was written with the old count
+    /// just after the stated time qualifies. A record of another partitioner does not.
+    fn has_inexact_change_time(&self, topic_inference: &Inference) -> bool {
+        let expected_rule = self.resolved.partitioner.rule().map(|rule| rule.name());
+        let mut misplaced_keys = self.misplaced.iter().flat_map(ObservedTopic::unsorted_keys);
+        self.history.iter().any(|period| period.until.is_some())
+            && topic_inference.partition_counts() == self.totals.partitions
+            && topic_inference.whole_key_rules().iter().map(|rule| rule.name()).eq(expected_rule)
+            && misplaced_keys.all(|(key, occurrences)| {
+                occurrences
+                    .iter()
+                    .all(|occurrence| topic_inference.explains(key, occurrence.partition))
+            })
+    }
+
+    /// If the expected rule explains wrong records with partition counts that are not in the
+    /// history, returns those counts and the history's, in ascending order.
+    fn extend_partition_counts(&self, misplaced_inference: &Inference) -> Option<Vec<u32>> {
+        let expected_rule = self.resolved.partitioner.rule().map(|rule| rule.name());
+        let mut counts: Vec<u32> = misplaced_inference
+            .components
+            .iter()
+            .filter(|component| {
+                component
+                    .candidates
+                    .iter()
+                    .any(|candidate| Some(candidate.rule.name()) == expected_rule)
+            })
+            .map(|component| component.partition_count.get())
+            .filter(|count| !self.totals.partitions.contains(count))
+            .collect();
+        if counts.is_empty() || misplaced_inference.verdict == Verdict::TooFew {
+            return None;
+        }
+
+        counts.extend(&self.totals.partitions);
+        counts.sort_unstable();
+        Some(counts)
+    }
+
+    /// Explains why the user may choose not to match the expected partitioner, if there is a
+    /// reason.
+    fn explain_optional_change(&self, diagnosis: &Diagnosis, advice: &Advice) -> Option<String> {
+        let expected = self.resolved.partitioner;
+        if advice.has_steps()
+            && self.misplaced.as_ref().and_then(describe_wrong_keyless_records).is_some()
+        {
+            Some("follow the steps only if these records need an order, or are joined".into())
+        } else if advice.has_steps() || diagnosis.would_scatter_related_keys(expected) {
+            diagnosis.explain_optional_change(expected)
+        } else {
+            None
         }
     }
 }
 
-/// Returns the other partitioner that wrote the whole topic, if there is one.
-fn sole_writer(whole: &Diagnosis, wrong: &Inference, expected: &str) -> Option<&'static str> {
+/// Returns the records of a producer that uses an old partition count. In a dead-letter topic,
+/// another count is that of a source topic, and so not stale.
+fn stale_component(diagnosis: &Diagnosis) -> Option<&Part> {
+    if diagnosis.health.dead_letter_topic.is_some() {
+        return None;
+    }
+    diagnosis.inference.stale_component()
+}
+
+/// Returns the partitioner other than `expected` that wrote the whole topic, or else that of a
+/// recognized tool. `cause` is the inference that explains the wrong records.
+fn find_sole_partitioner(
+    diagnosis: &Diagnosis,
+    cause: &Inference,
+    expected: &str,
+) -> Option<&'static str> {
     use Verdict::{Mixture, One, OtherBytes, Several};
-    let is_one =
-        matches!(whole.inference.verdict, One | Several | OtherBytes) && wrong.verdict != Mixture;
-    let own = whole.advice.target_partitioner.filter(|own| is_one && *own != expected);
-    own.or_else(|| whole.inference.tool.as_ref()?.partitioner)
+
+    let has_one_partitioner = matches!(diagnosis.inference.verdict, One | Several | OtherBytes)
+        && cause.verdict != Mixture;
+    match diagnosis.advice.target_partitioner {
+        Some(partitioner) if has_one_partitioner && partitioner != expected => Some(partitioner),
+        _ => diagnosis.inference.tool.as_ref()?.partitioner,
+    }
 }

@@ -1,4 +1,13 @@
-//! Whether the records of a topic are where a partitioner puts them.
+//! The `verify` question: checks that a topic's records are where a partitioner puts them.
+//!
+//! Each record counts as right, wrong or unassigned (any partition is right). Two kinds of topic
+//! need special care:
+//!
+//! - Kafka's internal topics hash only an inner key. So the first records are buffered while they
+//!   vote on the hashed form, and are classified afterwards.
+//! - A dead letter may keep the partition that it had in its source topic, which counts as right.
+//!
+//! This file reads and counts the records. `conclusion` turns the counts into the result.
 
 mod conclusion;
 mod report;
@@ -8,7 +17,7 @@ use std::collections::HashSet;
 
 use copartition::{HashedInput, PartitionCount, Placement, Resolved};
 
-use self::result::Asked;
+use self::result::VerifyQuery;
 pub use self::result::{Mismatch, Verified, VerifiedTotals};
 use crate::advice::Diagnosis;
 use crate::analysis::Analysis;
@@ -28,10 +37,18 @@ use crate::records::{
     partition_range_error,
 };
 
-/// Asks whether the records of a topic are where a partitioner puts them.
+/// The memory limit in bytes for the keys of the buffered records, and again for the sample's keys.
+const MAX_SAMPLE_BYTES: usize = 8 << 20;
+
+/// The number of wrong records that are listed for a possible dead-letter topic, even if `top` is
+/// smaller. Many of them turn out to be right at the end, and the list should not be empty then.
+const MIN_DEAD_LETTER_CANDIDATES: usize = 1000;
+
+/// The options of `verify`, which checks that records are where a partitioner puts them.
 ///
-/// It keeps one digest per distinct key in memory, above a million those of a sample, and a small sample
-/// of the keys themselves. Kafka's own topics are checked by the bytes that Kafka hashes there.
+/// Memory is bounded: the analysis keeps one digest per distinct key (a sample of them above a
+/// million), and a small sample of the keys themselves. Kafka's internal topics are checked by the
+/// bytes that Kafka hashes there.
 ///
 /// ```
 /// use copartition::PartitionCount;
@@ -39,27 +56,28 @@ use crate::records::{
 /// use copartition_analysis::{Analysis, VerifyOptions};
 ///
 /// let mut verify = VerifyOptions::default().start(PartitionCount::try_from(6)?)?;
-/// let fields = ReadOptions {
+/// let options = ReadOptions {
 ///     key_field: Some("key".into()),
 ///     partition_field: Some("partition".into()),
 ///     ..ReadOptions::default()
 /// };
 /// let csv = Box::new(&b"key,partition\nuser-1,2\nuser-3,0\n"[..]);
-/// let mut source = open(InputFormat::Csv, "orders.csv", csv, &fields)?;
+/// let mut source = open(InputFormat::Csv, "orders.csv", csv, &options)?;
 /// verify.read_source(source.as_mut())?;
 ///
-/// let answer = verify.finish()?;
-/// assert_eq!((answer.totals.passed, answer.totals.wrong_records), (Some(false), 1));
-/// assert_eq!(answer.mismatches[0].key.to_text(), "user-3");
-/// assert_eq!(answer.mismatches[0].wanted, [5]);
+/// let result = verify.finish()?;
+/// assert_eq!((result.totals.passed, result.totals.wrong_records), (Some(false), 1));
+/// assert_eq!(result.mismatches[0].key.to_text(), "user-3");
+/// assert_eq!(result.mismatches[0].wanted, [5]);
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Clone, Debug, Default)]
 pub struct VerifyOptions {
     /// The partitioner; [`defaults::PARTITIONER`] by default.
     pub partitioner: Option<Resolved>,
-    /// The partition counts that the topic had, as [`PartitionCountPeriod::parse_history`] reads them. A record must be right
-    /// with the count of its time, or with any of them if the time is not known.
+    /// The partition counts that the topic had, in the format of
+    /// [`PartitionCountPeriod::parse_history`]. A record must be right with the count of its time,
+    /// or with any of the counts if the time is not known.
     pub history: Option<String>,
     /// Ignores records before this time, in milliseconds since 1970, and records without a time. If
     /// none are left, the topic passes unless keys were asked for.
@@ -68,8 +86,8 @@ pub struct VerifyOptions {
     pub only_keys: Option<HashSet<Vec<u8>>>,
     /// How many records may be on a wrong partition; none by default.
     pub max_mismatch: Option<MismatchLimit>,
-    /// How many keys must be checked; by default those of `only`, or one. With fewer the answer is
-    /// not known, unless too many records are wrong already.
+    /// How many keys must be checked; by default the number of `only_keys`, or one. With fewer, the
+    /// result is inconclusive, unless too many records are already wrong.
     pub min_keys: Option<usize>,
     /// How many wrong records to list; [`defaults::TOP`] by default.
     pub top: Option<usize>,
@@ -78,11 +96,11 @@ pub struct VerifyOptions {
 }
 
 impl VerifyOptions {
-    /// Starts with no records of a topic that has this many partitions now.
+    /// Starts an analysis of a topic that has this many partitions now.
     ///
     /// # Errors
     ///
-    /// An invalid history, and one that ends with another count.
+    /// Returns an error if the history is invalid, or does not end with `partitions`.
     pub fn start(self, partitions: PartitionCount) -> Result<VerifyAnalysis, Error> {
         let history =
             PartitionCountPeriod::parse_history_ending_with(self.history.as_deref(), partitions)?;
@@ -90,69 +108,84 @@ impl VerifyOptions {
     }
 }
 
-/// Reads the records for [`VerifyOptions`].
+/// A running `verify`: reads records, and then builds a [`Verified`].
 pub struct VerifyAnalysis {
     options: VerifyOptions,
+    /// The expected partitioner.
     resolved: Resolved,
+    /// The topic's partition counts, the oldest first. The last is the current count.
     history: Vec<PartitionCountPeriod>,
+    /// The digests of the checked keys, to count the distinct ones.
     keys: KeyDigestMap<()>,
     totals: VerifiedTotals,
+    /// The first wrong records, for the result's list.
     mismatches: Vec<Mismatch>,
-    elsewhere: Option<ObservedTopic>,
-    /// The first record of some keys, and all their records once one is wrong.
+    /// The wrong records, to infer which partitioner wrote them. It may be empty or `None` if no
+    /// record is wrong.
+    misplaced: Option<ObservedTopic>,
+    /// A sample of all keys, to diagnose the whole topic. While every record is right and there is
+    /// no history, it gets only each key's first record.
     sample: Option<ObservedTopic>,
-    votes: HashedFormVotes,
-    evidence: HashedInputEvidence,
-    /// The first records, which wait until they show which bytes are hashed; `None` after that.
-    waiting: Option<Waiting>,
-    /// Whether the topic's name is that of dead letters.
-    may_be_forwarded: bool,
+    /// Decides which bytes of the keys are hashed.
+    form_votes: HashedFormVotes,
+    /// For a partitioner that hashes something other than the key: whether the keys contain that.
+    input_evidence: HashedInputEvidence,
+    /// The first records, buffered until the hashed form is decided; `None` after that.
+    buffer: Option<RecordBuffer>,
+    /// Whether the topic's metadata, such as its name, suggests a dead-letter topic.
+    may_have_dead_letters: bool,
     coverage: Coverage,
-    /// The bytes of the keys in `mismatches`.
+    /// The total length of the keys in `mismatches`.
     listed_bytes: usize,
-    /// Whether a wrong record is not in there.
-    is_list_cut: bool,
+    /// Whether `mismatches` omits a wrong record.
+    is_list_truncated: bool,
 }
 
-/// Records that are not judged yet.
+/// Records that are not classified yet.
 #[derive(Default)]
-struct Waiting {
-    /// Each with its source and its key, and whether it is forwarded.
-    records: Vec<(String, Option<Vec<u8>>, Record<'static>, bool)>,
-    bytes: usize,
+struct RecordBuffer {
+    records: Vec<BufferedRecord>,
+    /// The total length of the records' keys.
+    key_bytes: usize,
 }
 
-/// The most memory for the keys that wait, and for those of the sample.
-const SAMPLE_MEMORY: usize = 8 << 20;
+/// A record that outlives its batch.
+struct BufferedRecord {
+    source: String,
+    key: Option<Vec<u8>>,
+    /// The record without its key, which would borrow from the batch.
+    record: Record<'static>,
+    is_on_source_partition: bool,
+}
 
 impl VerifyAnalysis {
     fn new(resolved: Resolved, history: Vec<PartitionCountPeriod>, options: VerifyOptions) -> Self {
-        let elsewhere = history
-            .last()
-            .map(|now| ObservedTopic::new(now.partition_count, ObservedTopic::MAX_INFERENCE_KEYS));
-        let sample = |now: &PartitionCountPeriod| {
+        let misplaced = history.last().map(|current| {
+            ObservedTopic::new(current.partition_count, ObservedTopic::MAX_INFERENCE_KEYS)
+        });
+        let sample = |current: &PartitionCountPeriod| {
             ObservedTopic::with_memory_limit(
-                now.partition_count,
+                current.partition_count,
                 ObservedTopic::MAX_INFERENCE_KEYS,
-                SAMPLE_MEMORY,
+                MAX_SAMPLE_BYTES,
             )
         };
         Self {
             sample: history.last().map(sample),
-            votes: HashedFormVotes::default(),
-            evidence: HashedInputEvidence::default(),
-            waiting: Some(Waiting::default()),
-            may_be_forwarded: false,
+            form_votes: HashedFormVotes::default(),
+            input_evidence: HashedInputEvidence::default(),
+            buffer: Some(RecordBuffer::default()),
+            may_have_dead_letters: false,
             coverage: Coverage::default(),
             listed_bytes: 0,
-            is_list_cut: false,
+            is_list_truncated: false,
             options,
             resolved,
             totals: VerifiedTotals {
                 partitioner: resolved.partitioner.name(),
                 resolved_to: resolved.client.map(ToString::to_string),
                 version_note: resolved.version_note.map(|note| note.to_string()),
-                partitions: history.iter().map(|era| era.partition_count.get()).collect(),
+                partitions: history.iter().map(|period| period.partition_count.get()).collect(),
                 records: 0,
                 right_records: 0,
                 wrong_records: 0,
@@ -166,116 +199,160 @@ impl VerifyAnalysis {
             history,
             keys: KeyDigestMap::new(MAX_DIGESTS),
             mismatches: Vec::new(),
-            elsewhere,
+            misplaced,
         }
     }
 
-    /// Checks a record; `placed` is where its key goes with the only count, if that is known
-    /// already.
-    fn check(
+    /// Filters and validates a record, and then classifies or buffers it.
+    ///
+    /// `precomputed` is the placement of the whole key, which is available if the topic had only
+    /// one partition count. `is_on_source_partition` marks a dead letter whose header names this
+    /// partition.
+    fn add_record(
         &mut self,
         source: &str,
         record: &Record<'_>,
-        placed: Option<Placement>,
-        is_forwarded: bool,
+        precomputed: Option<Placement>,
+        is_on_source_partition: bool,
     ) -> Result<(), Error> {
         let time = record.metadata.timestamp;
         if self.options.since.is_some_and(|since| time.is_none_or(|time| time < since)) {
             return Ok(());
         }
-        let of_others = |only: &HashSet<Vec<u8>>| record.key.is_none_or(|key| !only.contains(key));
-        if self.options.only_keys.as_ref().is_some_and(of_others) {
+        let is_other_key =
+            |only: &HashSet<Vec<u8>>| record.key.is_none_or(|key| !only.contains(key));
+        if self.options.only_keys.as_ref().is_some_and(is_other_key) {
             return Ok(());
         }
+
         let partition = record.partition.ok_or_else(Error::missing_partition)?;
-        let most = self.history.iter().map(|era| era.partition_count.get()).max().unwrap_or(0);
-        if let Some(why) = partition_range_error(partition, most) {
-            return Err(Error::new(why));
+        let max_count =
+            self.history.iter().map(|period| period.partition_count.get()).max().unwrap_or(0);
+        if let Some(error) = partition_range_error(partition, max_count) {
+            return Err(Error::new(error));
         }
+
         self.totals.records =
             checked_add_records(self.totals.records, record.weight).map_err(Error::new)?;
-        self.totals.null_key_records += if record.key.is_none() { record.weight } else { 0 };
-        if let Some(key) = record.key.filter(|_| !self.votes.is_decided()) {
-            let (by, eras) =
-                (self.resolved.partitioner, PartitionCountPeriod::possible_at(&self.history, time));
-            let at = Placement::Partition(partition);
-            self.votes.add(key, |form| {
-                eras.iter().any(|era| form.place(by, record.key, era.partition_count) == at)
-            });
-            self.totals.hashed = self.votes.winner();
+        if record.key.is_none() {
+            self.totals.null_key_records += record.weight;
         }
-        let Some(waiting) = &mut self.waiting else {
-            let placed = placed.filter(|_| self.totals.hashed == HashedForm::WholeKey);
-            self.judge(source, record, placed, is_forwarded);
+
+        if let Some(key) = record.key
+            && !self.form_votes.is_decided()
+        {
+            let partitioner = self.resolved.partitioner;
+            let periods = PartitionCountPeriod::possible_at(&self.history, time);
+            let actual = Placement::Partition(partition);
+            self.form_votes.add(key, |form| {
+                periods.iter().any(|period| {
+                    form.place(partitioner, record.key, period.partition_count) == actual
+                })
+            });
+            self.totals.hashed = self.form_votes.winner();
+        }
+
+        let Some(buffer) = &mut self.buffer else {
+            let precomputed =
+                if self.totals.hashed == HashedForm::WholeKey { precomputed } else { None };
+            self.classify(source, record, precomputed, is_on_source_partition);
             return Ok(());
         };
-        let &Record { key, partition, weight, line, metadata: log } = record;
-        let rest = Record { key: None, partition, weight, line, metadata: log };
-        waiting.records.push((source.into(), key.map(<[u8]>::to_vec), rest, is_forwarded));
-        waiting.bytes += key.map_or(0, <[u8]>::len);
-        if waiting.records.len() >= HashedFormVotes::MAX_VOTES || waiting.bytes >= SAMPLE_MEMORY {
-            self.judge_waiting();
+
+        let &Record { key, partition, weight, line, metadata } = record;
+        buffer.records.push(BufferedRecord {
+            source: source.into(),
+            key: key.map(<[u8]>::to_vec),
+            record: Record { key: None, partition, weight, line, metadata },
+            is_on_source_partition,
+        });
+        buffer.key_bytes += key.map_or(0, <[u8]>::len);
+        if buffer.records.len() >= HashedFormVotes::MAX_VOTES
+            || buffer.key_bytes >= MAX_SAMPLE_BYTES
+        {
+            self.classify_buffered();
         }
         Ok(())
     }
 
-    fn judge_waiting(&mut self) {
-        for (source, key, rest, is_forwarded) in self.waiting.take().unwrap_or_default().records {
-            self.judge(&source, &Record { key: key.as_deref(), ..rest }, None, is_forwarded);
+    /// Classifies the buffered records with the hashed form that leads the vote, and ends
+    /// buffering.
+    fn classify_buffered(&mut self) {
+        for buffered in self.buffer.take().unwrap_or_default().records {
+            let record = Record { key: buffered.key.as_deref(), ..buffered.record };
+            let precomputed = None;
+            self.classify(&buffered.source, &record, precomputed, buffered.is_on_source_partition);
         }
     }
 
-    /// Counts a record that has a valid partition.
-    fn judge(
+    /// Counts a record as right, wrong or unassigned. [`add_record`](Self::add_record) has already
+    /// validated its partition, and describes the other arguments.
+    fn classify(
         &mut self,
         source: &str,
         record: &Record<'_>,
-        placed: Option<Placement>,
-        is_forwarded: bool,
+        precomputed: Option<Placement>,
+        is_on_source_partition: bool,
     ) {
         let (partition, time) = (record.partition.unwrap_or(0), record.metadata.timestamp);
-        let (by, form) = (self.resolved.partitioner, self.totals.hashed);
-        let eras = PartitionCountPeriod::possible_at(&self.history, time);
-        let wanted = eras
-            .iter()
-            .map(|era| placed.unwrap_or_else(|| form.place(by, record.key, era.partition_count)));
-        if by.hashed_input() != HashedInput::Key && !is_forwarded {
-            let is_right = wanted.clone().any(|it| it == Placement::Partition(partition));
-            self.evidence.add(by, record.key, is_right, record.weight);
+        let (partitioner, form) = (self.resolved.partitioner, self.totals.hashed);
+        let periods = PartitionCountPeriod::possible_at(&self.history, time);
+        let expected = periods.iter().map(|period| {
+            precomputed
+                .unwrap_or_else(|| form.place(partitioner, record.key, period.partition_count))
+        });
+
+        if partitioner.hashed_input() != HashedInput::Key && !is_on_source_partition {
+            let is_right =
+                expected.clone().any(|placement| placement == Placement::Partition(partition));
+            self.input_evidence.add(partitioner, record.key, is_right, record.weight);
         }
-        let mut is_right = is_forwarded;
-        for wanted in wanted.clone().filter(|_| !is_forwarded) {
-            if wanted == Placement::Unassigned {
-                self.totals.unassigned_records += record.weight;
-                return;
+
+        let mut is_right = is_on_source_partition;
+        if !is_on_source_partition {
+            for placement in expected.clone() {
+                if placement == Placement::Unassigned {
+                    self.totals.unassigned_records += record.weight;
+                    return;
+                }
+                is_right |= placement == Placement::Partition(partition);
             }
-            is_right |= wanted == Placement::Partition(partition);
         }
-        let is_new = record.key.is_some_and(|key| self.keys.insert(key));
-        let add = |to: &mut Option<ObservedTopic>| {
-            if let Some(to) = to.as_mut().filter(|to| partition < to.partition_count().get()) {
-                to.add_key(record.key, partition, record.weight, record.metadata);
+
+        let is_new_key = record.key.is_some_and(|key| self.keys.insert(key));
+        let add_record_to = |topic: &mut Option<ObservedTopic>| {
+            if let Some(topic) = topic
+                && partition < topic.partition_count().get()
+            {
+                topic.add_key(record.key, partition, record.weight, record.metadata);
             }
         };
-        // The further records of a key add nothing while all are right with the only count.
-        if is_new || !is_right || self.totals.wrong_records > 0 || self.history.len() > 1 {
-            add(&mut self.sample);
+        // While all records are right with the only count, a key's later records add nothing.
+        if is_new_key || !is_right || self.totals.wrong_records > 0 || self.history.len() > 1 {
+            add_record_to(&mut self.sample);
         }
+
         if is_right {
             self.totals.right_records += record.weight;
-            self.totals.forwarded_records += if is_forwarded { record.weight } else { 0 };
+            if is_on_source_partition {
+                self.totals.forwarded_records += record.weight;
+            }
             return;
         }
+
         self.totals.wrong_records += record.weight;
-        add(&mut self.elsewhere);
-        // Of dead letters, it is known only in the end which are wrong.
-        let more = if self.may_be_forwarded { MOST_DEAD_LETTERS } else { 0 };
-        let most = self.options.top.unwrap_or(defaults::TOP).max(more);
-        self.is_list_cut = self.mismatches.len() >= most || self.listed_bytes > MAX_LISTED_BYTES;
-        if !self.is_list_cut {
+        add_record_to(&mut self.misplaced);
+
+        let mut max_listed = self.options.top.unwrap_or(defaults::TOP);
+        if self.may_have_dead_letters {
+            max_listed = max_listed.max(MIN_DEAD_LETTER_CANDIDATES);
+        }
+        self.is_list_truncated =
+            self.mismatches.len() >= max_listed || self.listed_bytes > MAX_LISTED_BYTES;
+        if !self.is_list_truncated {
             self.listed_bytes += record.key.map_or(0, <[u8]>::len);
-            let mut wanted: Vec<u32> = wanted.filter_map(assigned_partition).collect();
-            wanted.dedup();
+            let mut expected: Vec<u32> = expected.filter_map(assigned_partition).collect();
+            expected.dedup();
             self.mismatches.push(Mismatch {
                 source: source.to_string(),
                 line: record.line,
@@ -283,87 +360,109 @@ impl VerifyAnalysis {
                 timestamp: time,
                 key: ShownKey::new(record.key, &self.options.key_display),
                 partition,
-                wanted,
+                wanted: expected,
             });
         }
     }
 
-    /// Stops counting records as wrong if their keys turn out not to be what the partitioner hashes.
-    fn forget_doubtful(&mut self) {
-        let (by, doubtful) = (self.resolved.partitioner, self.evidence.uncertain_records());
-        if doubtful == 0 {
+    /// Recounts wrong records as unassigned if their keys turned out not to contain what the
+    /// partitioner hashes.
+    fn discount_uncertain_records(&mut self) {
+        let (partitioner, uncertain) =
+            (self.resolved.partitioner, self.input_evidence.uncertain_records());
+        if uncertain == 0 {
             return;
         }
-        self.totals.wrong_records = self.totals.wrong_records.saturating_sub(doubtful);
-        self.totals.unassigned_records += doubtful;
-        self.mismatches
-            .retain(|it| matches!(RuleInput::from_key(by, it.key.bytes()), RuleInput::Known(_)));
-        self.elsewhere.take_if(|_| self.totals.wrong_records == 0);
+
+        self.totals.wrong_records = self.totals.wrong_records.saturating_sub(uncertain);
+        self.totals.unassigned_records += uncertain;
+        self.mismatches.retain(|mismatch| {
+            matches!(RuleInput::from_key(partitioner, mismatch.key.bytes()), RuleInput::Known(_))
+        });
+        if self.totals.wrong_records == 0 {
+            self.misplaced = None;
+        }
     }
 
-    /// In a dead-letter topic without headers, counts the records as right that are where the partitioner
-    /// of one of its sources puts them.
-    fn allow_dead_letters(&mut self, whole: &Inference) {
-        let (Some(sample), Some(elsewhere)) = (&self.sample, &mut self.elsewhere) else { return };
-        let Some(sources) = DeadLetterSources::find(sample, whole) else { return };
-        let is_kept = |key: &[u8], partition: u32| sources.explains(sample, key, partition);
-        let mut rest =
-            ObservedTopic::new(elsewhere.partition_count(), ObservedTopic::MAX_INFERENCE_KEYS);
-        let mut kept = 0;
-        for (key, seen) in elsewhere.unsorted_keys() {
-            for seen in seen {
-                match is_kept(key, seen.partition) {
-                    true => kept += seen.records,
-                    false => rest.add_key(Some(key), seen.partition, seen.records, seen.first()),
+    /// In a dead-letter topic without headers, recounts a wrong record as right if the partitioner
+    /// of one of the source topics explains it. `inference` is that of the whole topic.
+    fn allow_dead_letters(&mut self, inference: &Inference) {
+        let (Some(sample), Some(misplaced)) = (&self.sample, &mut self.misplaced) else { return };
+        let Some(sources) = DeadLetterSources::find(sample, inference) else { return };
+        let is_explained = |key: &[u8], partition: u32| sources.explains(sample, key, partition);
+
+        let mut still_wrong =
+            ObservedTopic::new(misplaced.partition_count(), ObservedTopic::MAX_INFERENCE_KEYS);
+        let mut explained_records = 0;
+        for (key, occurrences) in misplaced.unsorted_keys() {
+            for occurrence in occurrences {
+                if is_explained(key, occurrence.partition) {
+                    explained_records += occurrence.records;
+                } else {
+                    still_wrong.add_key(
+                        Some(key),
+                        occurrence.partition,
+                        occurrence.records,
+                        occurrence.first(),
+                    );
                 }
             }
         }
-        if elsewhere.is_sampled() {
-            let wrong = (rest.record_count() as f64 / elsewhere.sampling_rate()) as u64;
-            kept = self.totals.wrong_records.saturating_sub(wrong);
+
+        // If only a sample of the wrong records was kept, scale up those that remain wrong.
+        if misplaced.is_sampled() {
+            let estimated_wrong =
+                (still_wrong.record_count() as f64 / misplaced.sampling_rate()) as u64;
+            explained_records = self.totals.wrong_records.saturating_sub(estimated_wrong);
         }
-        *elsewhere = rest;
-        self.totals.wrong_records -= kept;
-        self.totals.right_records += kept;
-        self.totals.forwarded_records += kept;
-        self.mismatches.retain(|it| it.key.bytes().is_none_or(|key| !is_kept(key, it.partition)));
+
+        *misplaced = still_wrong;
+        self.totals.wrong_records -= explained_records;
+        self.totals.right_records += explained_records;
+        self.totals.forwarded_records += explained_records;
+        self.mismatches.retain(|mismatch| {
+            mismatch.key.bytes().is_none_or(|key| !is_explained(key, mismatch.partition))
+        });
     }
 }
-
-/// How many wrong records of a dead-letter topic are kept until its sources' partitioners are known.
-const MOST_DEAD_LETTERS: usize = 1000;
 
 impl Analysis for VerifyAnalysis {
     type Output = Verified;
 
     fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
-        let (mut batch, mut placed) = (Batch::new(), BatchPlacements::default());
+        let (mut batch, mut placements) = (Batch::new(), BatchPlacements::default());
         while source.read(&mut batch)? {
-            if let Some(sample) = self.sample.as_mut().filter(|_| self.waiting.is_some()) {
+            // The metadata is read only during the first batches, while records are still buffered.
+            if self.buffer.is_some()
+                && let Some(sample) = &mut self.sample
+            {
                 sample.read_metadata(source);
-                self.may_be_forwarded = sample.metadata().dead_letter_evidence().is_some();
+                self.may_have_dead_letters = sample.metadata().dead_letter_evidence().is_some();
             }
-            self.sample.iter_mut().for_each(|sample| sample.count_dead_letters(&batch));
-            if let [now] = self.history.as_slice() {
-                placed.compute(&batch, self.resolved.partitioner, now.partition_count);
+            if let Some(sample) = &mut self.sample {
+                sample.count_dead_letters(&batch);
+            }
+
+            if let [current] = self.history.as_slice() {
+                placements.compute(&batch, self.resolved.partitioner, current.partition_count);
             }
             for (row, record) in batch.records().enumerate() {
                 if let Some(keys) = batch.keys_to_prefetch(row) {
                     self.keys.prefetch(keys);
                 }
-                self.check(
+                self.add_record(
                     source.name(),
                     &record,
-                    placed.get(row),
+                    placements.get(row),
                     batch.is_on_source_partition(row),
                 )
-                .map_err(|why| why.with_context(&source.location(record.line)))?;
+                .map_err(|error| error.with_context(&source.location(record.line)))?;
             }
         }
-        // Asking a broker for the cleanup policy takes time, and only the steps need it.
-        if let Some(sample) =
-            self.sample.as_mut().filter(|_| self.totals.wrong_records > 0 || self.waiting.is_some())
-        {
+
+        // Asking a broker for the cleanup policy takes time, and only the repair steps need it.
+        let may_need_repair = self.totals.wrong_records > 0 || self.buffer.is_some();
+        if may_need_repair && let Some(sample) = &mut self.sample {
             sample.read_cleanup_policy(source);
         }
         self.coverage.merge(source.info().coverage());
@@ -371,16 +470,20 @@ impl Analysis for VerifyAnalysis {
     }
 
     fn finish(mut self) -> Result<Verified, Error> {
-        self.judge_waiting();
-        self.forget_doubtful();
-        let VerifiedTotals { wrong_records, forwarded_records, .. } = self.totals;
-        let is_needed = wrong_records > 0 || self.history.len() > 1;
-        let whole = self.sample.as_ref().filter(|_| is_needed).map(Diagnosis::new);
-        if let Some(whole) =
-            whole.as_ref().filter(|_| self.may_be_forwarded && forwarded_records == 0)
+        self.classify_buffered();
+        self.discount_uncertain_records();
+
+        let needs_diagnosis = self.totals.wrong_records > 0 || self.history.len() > 1;
+        let diagnosis =
+            if needs_diagnosis { self.sample.as_ref().map(Diagnosis::new) } else { None };
+
+        // If any header named a source partition, the headers have already decided.
+        if self.may_have_dead_letters
+            && self.totals.forwarded_records == 0
+            && let Some(diagnosis) = &diagnosis
         {
-            self.allow_dead_letters(&whole.inference);
+            self.allow_dead_letters(&diagnosis.inference);
         }
-        Ok(self.conclude(whole))
+        Ok(self.conclude(diagnosis))
     }
 }

@@ -1,4 +1,6 @@
-//! Tells the answer of `verify`.
+//! Presents the result of `verify` as a report, as JSON lines and as CSV.
+//!
+//! The headline starts with `PASS` or `FAIL`, which scripts read, or with "cannot tell".
 
 use super::{Mismatch, Verified, VerifiedTotals};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
@@ -17,66 +19,45 @@ impl AnalysisResult for Verified {
         self.health.status(CheckCommand::Verify)
     }
 
-    fn to_report(&self, name: &str, most: usize) -> Report {
+    fn to_report(&self, name: &str, max_rows: usize) -> Report {
         let title =
             format!("Are the records of {name} where {} puts them?", self.totals.partitioner);
         let mut report = match self.status().passed() {
             None => {
-                let why = self.cannot_tell.clone().unwrap_or_default();
-                Report::new(title, why, Severity::Unknown).with_subject(name)
+                let reason = self.inconclusive_reason.clone().unwrap_or_default();
+                Report::new(title, reason, Severity::Unknown).with_subject(name)
             }
-            Some(true) => Report::new(title, format!("PASS {}", self.told(name)), Severity::Ok),
-            Some(false) => {
-                Report::new(title, format!("FAIL {}", self.told(name)), Severity::Failure)
+            Some(true) => {
+                Report::new(title, format!("PASS {}", self.describe_outcome(name)), Severity::Ok)
             }
+            Some(false) => Report::new(
+                title,
+                format!("FAIL {}", self.describe_outcome(name)),
+                Severity::Failure,
+            ),
         };
-        if let Some(found) =
-            self.elsewhere.as_ref().filter(|_| self.health.suspected_original_form().is_none())
+
+        // If the dump has decoded keys, the wrong records say nothing about their producers.
+        if self.health.suspected_original_form().is_none()
+            && let Some(identification) = &self.elsewhere
         {
-            self.compared(&mut report, found);
-        } else if let Some(checked) = self.checked_by() {
-            report.add_facts([("checked", checked)]);
+            self.add_expected_and_found(&mut report, identification);
+        } else if let Some(method) = self.describe_special_check() {
+            report.add_facts([("checked", method)]);
         }
-        let split =
-            self.health.finding(FindingKind::SplitKeys).filter(|_| !self.advice.has_steps());
-        if let Some(split) = split {
-            let (keys, are) =
-                (format_key_count(split.keys), if split.keys == 1 { "is" } else { "are" });
-            let at_least = if self.is_sampled { "at least " } else { "" };
-            report.add_facts([("but", format!("{at_least}{keys} {are} split: the old records are on another partition than the new ones"))]);
-            report.add_next_step(
-                "the harm of split keys, and the steps that repair them",
-                "split-keys",
-            );
-        }
-        self.next(&mut report);
-        if let Some(forms) = self.health.key_forms.fault_summary() {
-            report.add_facts([("but", forms)]);
+        self.add_split_key_warning(&mut report);
+        self.add_next_steps(&mut report);
+        if let Some(fault) = self.health.key_forms.fault_summary() {
+            report.add_facts([("but", fault)]);
             report.add_next_step("what is wrong with the keys", "split-keys");
         }
         report.add_facts(self.health.key_forms.notice_facts());
         let command = format!("verify -P {}", shell_quote(self.totals.partitioner));
         self.advice.add_to_report(&self.health, &command, &mut report);
+
         report.start_details();
-        self.wrong_records(&mut report, most);
-        report.add_heading("Totals");
-        let VerifiedTotals {
-            records, right_records, wrong_records, unassigned_records, keys, ..
-        } = self.totals;
-        let all = self.totals.checked_records().max(1) as f64;
-        let share = |records: u64| format!("{records} ({})", format_percent(records as f64 / all));
-        report.add_facts([
-            ("records", records.to_string()),
-            ("right", share(right_records)),
-            ("wrong", share(wrong_records)),
-            ("unassigned", format!("{unassigned_records} (any partition is right)")),
-            ("no key", self.totals.null_key_records.to_string()),
-            ("keys", keys.to_string()),
-            (
-                "partitioner",
-                self.totals.resolved_to.clone().unwrap_or(self.totals.partitioner.into()),
-            ),
-        ]);
+        self.add_mismatch_table(&mut report, max_rows);
+        self.add_totals(&mut report);
         report
     }
 
@@ -94,7 +75,7 @@ impl AnalysisResult for Verified {
     }
 
     fn to_csv(&self) -> CsvTable<'_> {
-        let [key, bytes] = self.asked.shown.csv_columns();
+        let [key, bytes] = self.query.key_display.csv_columns();
         let rows = self.mismatches.iter().map(|mismatch| {
             let [key, bytes] = mismatch.key.csv_cells();
             vec![
@@ -105,7 +86,7 @@ impl AnalysisResult for Verified {
                 key,
                 bytes,
                 mismatch.partition.to_string(),
-                mismatch.wanted(" "),
+                mismatch.format_expected(" "),
             ]
         });
         let header = ["source", "line", "offset", "timestamp", key, bytes, "partition", "wanted"];
@@ -114,35 +95,77 @@ impl AnalysisResult for Verified {
 }
 
 impl Verified {
-    /// `orders since 2026-11-30 02:11:00.000Z: 36 of 40 records are on the wrong partition`.
-    fn told(&self, name: &str) -> String {
-        let since = self.asked.since.map(|since| format!(" since {}", format_time(Some(since))));
+    /// Warns of split keys, which can exist even if every record is right. The advice covers them
+    /// if it has steps.
+    fn add_split_key_warning(&self, report: &mut Report) {
+        if self.advice.has_steps() {
+            return;
+        }
+        let Some(split) = self.health.finding(FindingKind::SplitKeys) else { return };
+
+        let keys = format_key_count(split.keys);
+        let are = if split.keys == 1 { "is" } else { "are" };
+        let at_least = if self.is_sampled { "at least " } else { "" };
+        let warning = format!(
+            "{at_least}{keys} {are} split: the old records are on another partition than the new ones"
+        );
+        report.add_facts([("but", warning)]);
+        report
+            .add_next_step("the harm of split keys, and the steps that repair them", "split-keys");
+    }
+
+    fn add_totals(&self, report: &mut Report) {
+        let VerifiedTotals {
+            records, right_records, wrong_records, unassigned_records, keys, ..
+        } = self.totals;
+        let checked = self.totals.checked_records().max(1) as f64;
+        let with_share =
+            |records: u64| format!("{records} ({})", format_percent(records as f64 / checked));
+
+        report.add_heading("Totals");
+        report.add_facts([
+            ("records", records.to_string()),
+            ("right", with_share(right_records)),
+            ("wrong", with_share(wrong_records)),
+            ("unassigned", format!("{unassigned_records} (any partition is right)")),
+            ("no key", self.totals.null_key_records.to_string()),
+            ("keys", keys.to_string()),
+            (
+                "partitioner",
+                self.totals.resolved_to.clone().unwrap_or(self.totals.partitioner.into()),
+            ),
+        ]);
+    }
+    /// Returns the headline without `PASS` or `FAIL`, such as `orders since 2026-11-30
+    /// 02:11:00.000Z: 36 of 40 records are on the wrong partition`.
+    fn describe_outcome(&self, name: &str) -> String {
+        let since = self.query.since.map(|since| format!(" since {}", format_time(Some(since))));
         let since = since.unwrap_or_default();
         let (wrong, checked) = (self.totals.wrong_records, self.totals.checked_records());
         let records = format!("{checked} {}", if checked == 1 { "record" } else { "records" });
-        let found = match wrong {
+        let outcome = match wrong {
             0 if checked == 0 => "there are no records".into(),
             0 if checked == 1 => "the only record is on the right partition".into(),
             0 => format!("all {records} are on the right partition"),
             1 => format!("1 of {records} is on the wrong partition"),
             _ => format!("{wrong} of {records} are on the wrong partition"),
         };
-        let allowed =
+        let allowed_suffix =
             if self.status() == Status::Passed && wrong > 0 { ", as allowed" } else { "" };
-        let no_key = match self.totals.null_key_records {
+        let null_key_suffix = match self.totals.null_key_records {
             0 => String::new(),
             1 => "; 1 record has no key".into(),
             records => format!("; {records} records have no key"),
         };
-        format!("{name}{since}: {found}{allowed}{no_key}")
+        format!("{name}{since}: {outcome}{allowed_suffix}{null_key_suffix}")
     }
 
-    /// The rule of one of Kafka's own topics, or of a dead-letter topic.
-    fn checked_by(&self) -> Option<String> {
+    /// Says how the records were checked, if this is an internal topic or a dead-letter topic.
+    fn describe_special_check(&self) -> Option<String> {
         match (self.totals.hashed, self.totals.forwarded_records) {
             (HashedForm::WholeKey, 0) => None,
-            (HashedForm::WholeKey, kept) => Some(format!(
-                "as a dead-letter topic: {kept} records keep their source's partition"
+            (HashedForm::WholeKey, records) => Some(format!(
+                "as a dead-letter topic: {records} records keep their source's partition"
             )),
             (form, _) => {
                 Some(format!("by {}, which is all that Kafka hashes here", form.description()))
@@ -150,9 +173,9 @@ impl Verified {
         }
     }
 
-    /// Which partitioner was expected, which one wrote the wrong records, and one of them.
-    fn compared(&self, report: &mut Report, found: &Identification) {
-        let expected = self.asked.resolved.partitioner;
+    /// Adds the expected partitioner, the one that wrote the wrong records, and an example record.
+    fn add_expected_and_found(&self, report: &mut Report, identification: &Identification) {
+        let expected = self.query.resolved.partitioner;
         let expected = match expected.rule() {
             Some(rule) if rule.name() != expected.name() => {
                 format!("{} ({})", expected.name(), rule.name())
@@ -160,68 +183,74 @@ impl Verified {
             _ => expected.name().into(),
         };
         let mut facts = vec![("expected".into(), expected)];
-        let found = match (found.verdict, found.parts.as_slice()) {
-            (Verdict::One | Verdict::Several, [part]) if found.by_hand.is_none() => {
-                part.describe_clients()
+
+        let found = match (identification.verdict, identification.parts.as_slice()) {
+            (Verdict::One | Verdict::Several, [component]) if identification.by_hand.is_none() => {
+                component.describe_clients()
             }
-            _ => found.sentence.clone(),
+            _ => identification.sentence.clone(),
         };
         facts.push(("found".into(), found));
+
         if self.health.has_finding(FindingKind::StalePartitionCount) {
-            let why = "a producer uses a smaller partition count than the others";
-            facts.push(("why".into(), why.into()));
+            let reason = "a producer uses a smaller partition count than the others";
+            facts.push(("why".into(), reason.into()));
         }
         if let Some(first) = self.mismatches.first() {
             facts.push(("example".into(), first.describe()));
         }
-        facts.extend(self.checked_by().map(|checked| ("checked".into(), checked)));
-        facts.extend(self.why_optional.iter().map(|why| ("note".into(), why.clone())));
+        facts.extend(self.describe_special_check().map(|checked| ("checked".into(), checked)));
+        facts
+            .extend(self.optional_change_note.iter().map(|reason| ("note".into(), reason.clone())));
         report.add_block(ReportBlock::Facts(facts));
     }
 
-    fn next(&self, report: &mut Report) {
+    fn add_next_steps(&self, report: &mut Report) {
         if self.health.suspected_original_form().is_some() {
             return;
         }
-        if let Some(history) = &self.history {
-            let what = match self.allows_stale_count {
-                true => "to check each record with the partition count of its time",
-                false => "if the topic had fewer partitions before, allow them at any time",
+        if let Some(history) = &self.suggested_history {
+            let purpose = if self.allows_stale_count {
+                "to check each record with the partition count of its time"
+            } else {
+                "if the topic had fewer partitions before, allow them at any time"
             };
             report.add_next_step(
-                what,
+                purpose,
                 format!("verify -P {} --history {history}", shell_quote(self.totals.partitioner)),
             );
         }
         match self.written_by {
-            Some(by) => report.add_next_step(
+            Some(partitioner) => report.add_next_step(
                 "to check it by its own partitioner",
-                format!("verify -P {}", shell_quote(by)),
+                format!("verify -P {}", shell_quote(partitioner)),
             ),
             None if self.elsewhere.is_none() => {}
             None => report.add_next_step("since when, and who else writes the topic", "identify"),
         }
     }
 
-    fn wrong_records(&self, report: &mut Report, most: usize) {
-        let most = most.min(MAX_SHOWN_KEYS);
+    fn add_mismatch_table(&self, report: &mut Report, max_rows: usize) {
+        let max_rows = max_rows.min(MAX_SHOWN_KEYS);
+
         let row = |mismatch: &Mismatch| {
-            let wanted = match mismatch.wanted.as_slice() {
+            let expected = match mismatch.wanted.as_slice() {
                 [] => "refused".into(),
-                _ => mismatch.wanted("|"),
+                _ => mismatch.format_expected("|"),
             };
             TableRow::Cells(vec![
                 mismatch.partition.to_string(),
-                wanted,
-                mismatch.place(),
+                expected,
+                mismatch.location(),
                 format_time(mismatch.timestamp),
                 truncate_for_display(mismatch.key.to_text()),
             ])
         };
-        let rows: Vec<TableRow> = self.mismatches.iter().take(most).map(row).collect();
+        let rows: Vec<TableRow> = self.mismatches.iter().take(max_rows).map(row).collect();
         if rows.is_empty() {
             return;
         }
+
         report.add_heading("Records on a wrong partition");
         report.add_block(ReportBlock::Table(Table {
             columns: vec![
@@ -234,6 +263,6 @@ impl Verified {
             rows,
         }));
         let wrong = usize::try_from(self.totals.wrong_records).unwrap_or(usize::MAX);
-        report.add_omitted_count(wrong, most.min(self.mismatches.len()), "records");
+        report.add_omitted_count(wrong, max_rows.min(self.mismatches.len()), "records");
     }
 }
