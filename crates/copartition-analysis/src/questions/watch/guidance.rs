@@ -1,4 +1,7 @@
-//! Asks for the advice on wrong records, given all records that were read.
+//! Chooses the advice for the misplaced records of a watched topic.
+//!
+//! The advice depends on the whole topic, not only on the misplaced records, so it is based on a
+//! diagnosis of the sample of all records that were read.
 
 use copartition::Rule;
 
@@ -13,67 +16,79 @@ use crate::inference::{Inference, Part};
 pub(super) struct Guidance {
     /// The settings for the producer of these records.
     pub(super) fixes: Vec<Fix>,
-    /// What to know before a producer is changed.
+    /// What the user should know before changing a producer.
     pub(super) note: Option<String>,
-    /// Whether the topic is better judged by its own partitioner.
-    pub(super) suggests_own: bool,
+    /// Whether to suggest `watch -P auto`, which judges the topic by its own partitioner.
+    pub(super) suggests_auto: bool,
     pub(super) health: Health,
     pub(super) advice: Advice,
 }
 
 impl TopicWatcher {
-    /// Advises on the records of `writer`, which is a part of `wrong`; `None` stands for an unknown one.
+    /// Chooses the advice for the records of `component`, which belongs to the inference of the
+    /// misplaced records. `None` stands for a producer that is not recognized.
     ///
-    /// The topic's own partitioner gets the advice of `identify`, and one that the user expects gets that
-    /// of `verify`.
-    pub(super) fn guidance(&self, writer: Option<&Part>, wrong: &Inference) -> Guidance {
+    /// If the expected partitioner was inferred, this is the advice of `identify`. If the user
+    /// named it, this is the advice of `verify`.
+    pub(super) fn choose_guidance(
+        &self,
+        component: Option<&Part>,
+        misplaced_inference: &Inference,
+    ) -> Guidance {
         let (observed, expected) = (self.sample.observed(), self.resolved.partitioner);
-        let whole = Diagnosis::new(observed);
-        let Diagnosis { inference, health, advice: own } = &whole;
-        let rule = writer.and_then(Part::rule);
-        // A sample can miss a producer that writes little.
-        let is_seen = match writer {
-            Some(writer) => {
-                inference.components.iter().any(|it| {
-                    it.has_same_partitioner(writer) && it.partition_count == writer.partition_count
-                }) && (inference.components.len() > 1
-                    || writer.partition_count != inference.partition_count)
-            }
-            None => !inference.components.is_empty() && inference.unexplained_share > 0.0,
-        };
         let expected_rule = expected.rule().map(Rule::name);
-        let is_by_own = self.is_by_own && is_seen;
-        let (advice, note) = match whole.explain_optional_change(expected) {
-            Some(_)
-                if is_by_own
-                    && own.has_steps()
-                    && own.target_partitioner.and_then(partitioner_rule_name) != expected_rule =>
-            {
+        let diagnosis = Diagnosis::new(observed);
+        let Diagnosis { inference, health, advice: identify_advice } = &diagnosis;
+
+        let can_use_identify = self.infers_partitioner && shows_producer(inference, component);
+        let changes_expected_rule = identify_advice.has_steps()
+            && identify_advice.target_partitioner.and_then(partitioner_rule_name) != expected_rule;
+        let (advice, note) = match diagnosis.explain_optional_change(expected) {
+            Some(_) if can_use_identify && changes_expected_rule => {
                 let note = format!(
                     "restart watch after the steps: until then it expects {}",
                     expected.name()
                 );
-                (own.clone(), Some(note))
+                (identify_advice.clone(), Some(note))
             }
-            Some(why) if is_by_own && own.fixes.is_empty() => {
-                let notes = describe_notices(inference, health).into_iter().map(|(_, text)| text);
-                (own.clone(), notes.reduce(|one, other| format!("{one}; {other}")).or(Some(why)))
+            Some(reason) if can_use_identify && identify_advice.fixes.is_empty() => {
+                let notices = describe_notices(inference, health).into_iter().map(|(_, text)| text);
+                let note = notices.reduce(|one, other| format!("{one}; {other}")).unwrap_or(reason);
+                (identify_advice.clone(), Some(note))
             }
-            why => (
-                whole.advice_to_match(expected, wrong, observed),
-                why.map(|why| format!("in the records read so far, {why}")),
+            reason => (
+                diagnosis.advice_to_match(expected, misplaced_inference, observed),
+                reason.map(|reason| format!("in the records read so far, {reason}")),
             ),
         };
-        let is_its = |fix: &&Fix| {
-            Some(fix.rule.name()) == rule.map(Rule::name)
+
+        let producer_rule = component.and_then(Part::rule).map(Rule::name);
+        let applies_to_producer = |fix: &&Fix| {
+            Some(fix.rule.name()) == producer_rule
                 && fix.like.rule().map(Rule::name) == expected_rule
         };
         Guidance {
-            fixes: advice.fixes.iter().filter(is_its).cloned().collect(),
-            suggests_own: !self.is_by_own && note.is_some(),
+            fixes: advice.fixes.iter().filter(applies_to_producer).cloned().collect(),
+            suggests_auto: !self.infers_partitioner && note.is_some(),
             note,
             advice,
-            health: whole.health,
+            health: diagnosis.health,
         }
     }
+}
+
+/// Returns whether the inference of the topic's sample shows the producer of `misplaced` as a
+/// deviation. A sample can miss a producer that writes little. An unrecognized producer (`None`)
+/// shows as a residual.
+fn shows_producer(inference: &Inference, misplaced: Option<&Part>) -> bool {
+    let Some(misplaced) = misplaced else {
+        return !inference.components.is_empty() && inference.unexplained_share > 0.0;
+    };
+    let is_in_sample = inference.components.iter().any(|component| {
+        component.has_same_partitioner(misplaced)
+            && component.partition_count == misplaced.partition_count
+    });
+    let deviates =
+        inference.components.len() > 1 || misplaced.partition_count != inference.partition_count;
+    is_in_sample && deviates
 }

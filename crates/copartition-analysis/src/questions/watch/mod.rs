@@ -1,7 +1,13 @@
-//! What happens in a topic while it is written.
+//! The `watch` question: checks the records of a live topic as they are written.
 //!
-//! A record that looks wrong may only show that partitions were added. So it is set aside until the
-//! command passes the current partition count to `TopicWatcher::evaluate`.
+//! A record that looks misplaced may only show that partitions were added. So it is set aside as a
+//! *suspect* until the CLI passes the current partition count to [`TopicWatcher::evaluate`]. A
+//! suspect then ends in one of four ways:
+//!
+//! 1. It is right after all, with another count of the topic or as a dead letter.
+//! 2. A known misplacing producer explains it, and it is counted under that producer's rule.
+//! 3. The unexplained suspects together reveal a new producer, which is reported once.
+//! 4. No producer is recognized in time, and it is counted as `unknown`.
 
 mod guidance;
 mod misplacing_producer;
@@ -11,10 +17,10 @@ mod sample;
 
 use copartition::{HashedInput, PartitionCount, Placement, Resolved};
 
-use self::misplacing_producer::Writer;
+use self::misplacing_producer::MisplacingProducer;
 pub use self::report::{WatchedTopic, watch_status_report};
 pub use self::result::{WatchFinding, WatchTotals, WrongRecords};
-use self::sample::TopicSample;
+use self::sample::{MAX_INFERENCE_KEYS, MAX_REPEATED_P_VALUE, TopicSample};
 use crate::arguments::PartitionCountPeriod;
 use crate::forms::HashedFormVotes;
 use crate::health::is_broadcast_key;
@@ -25,11 +31,22 @@ use crate::questions::identify::{describe_inference, describe_wrong_keyless_reco
 use crate::questions::verify::Mismatch;
 use crate::records::{Batch, BatchPlacements, KeyDigestMap, RecordMetadata};
 
-/// Counts the records of a live topic, and finds who puts some on a wrong partition.
+/// With this many suspects, they are evaluated at once, without waiting for more. This bounds their
+/// memory.
+const MAX_SUSPECTS: usize = 20_000;
+/// A key in the sample takes about as much memory as this many key digests.
+const DIGESTS_PER_KEY: usize = 10;
+/// How long suspects wait for more records, in milliseconds, before they are reported without a
+/// producer. A longer wait recognizes slower producers, and delays the report.
+const MAX_WAIT_MILLIS: i64 = 5_000;
+/// The rule name under which the records of unrecognized producers are counted.
+const UNKNOWN_RULE: &str = "unknown";
+
+/// Counts the records of a live topic, and recognizes the producers that misplace some of them.
 ///
-/// Records come in by [`add_batch`](Self::add_batch). [`evaluate`](Self::evaluate) must be called about once per second
-/// with the topic's partition count, since a record that looks wrong may only show that partitions were
-/// added. Memory is bounded.
+/// Pass records to [`add_batch`](Self::add_batch). Call [`evaluate`](Self::evaluate) about once per
+/// second with the topic's partition count, because a record that looks misplaced may only show
+/// that partitions were added. Memory is bounded.
 ///
 /// ```
 /// use copartition::{PartitionCount, Rule, resolve};
@@ -52,133 +69,151 @@ use crate::records::{Batch, BatchPlacements, KeyDigestMap, RecordMetadata};
 /// ```
 pub struct TopicWatcher {
     topic: String,
+    /// The expected partitioner. It is only a placeholder while `sample` is searching for one.
     resolved: Resolved,
-    shown: KeyDisplay,
-    /// The partition counts that the topic had since it is watched.
+    key_display: KeyDisplay,
+    /// The partition counts that the topic has had since watching began.
     history: Vec<PartitionCountPeriod>,
-    counted: WatchTotals,
-    /// The same at the last [`evaluate`](Self::evaluate).
+    /// The totals including the records since the last [`evaluate`](Self::evaluate).
+    running_totals: WatchTotals,
+    /// The totals at the last [`evaluate`](Self::evaluate), which callers see.
     totals: WatchTotals,
-    /// Whether `resolved` is, or will be, the topic's own partitioner.
-    is_by_own: bool,
+    /// Whether the expected partitioner is inferred from the topic's records.
+    infers_partitioner: bool,
     sample: TopicSample,
-    placed: BatchPlacements,
-    /// Which bytes of the keys are hashed: in Kafka's own topics, not all.
-    votes: HashedFormVotes,
-    evidence: HashedInputEvidence,
+    /// The expected partitions of the current batch. It is a field so that its buffer is reused.
+    placements: BatchPlacements,
+    /// Decides which bytes of the keys are hashed. Kafka's internal topics hash only an inner key.
+    form_votes: HashedFormVotes,
+    /// For a partitioner that hashes something other than the key: whether the keys contain that.
+    input_evidence: HashedInputEvidence,
+    /// Whether each key was on one partition or on several, to count split keys.
     keys: KeyDigestMap<PartitionSpread>,
-    /// Who is known to write to wrong partitions.
-    writers: Vec<Writer>,
-    /// The wrong records that are not counted yet.
-    waiting: Vec<Wrong>,
-    /// When the first of them was judged.
+    /// The producers that are known to misplace records.
+    misplacing_producers: Vec<MisplacingProducer>,
+    /// The records that look misplaced and are not counted as such yet.
+    suspects: Vec<Suspect>,
+    /// The time of the evaluation since which suspects have been waiting.
     waiting_since: Option<i64>,
-    /// All that no known writer explains.
+    /// The suspects that no known producer explains, for the inference. Its partition count is
+    /// always the topic's current one.
     unexplained: ObservedTopic,
-    /// Whether it was told that the writer of some is not known.
-    is_unknown_told: bool,
+    /// Whether records of an unrecognized producer were reported, which happens only once.
+    is_unknown_reported: bool,
     /// Whether split keys were reported while no partitioner was known.
     are_splits_reported: bool,
 }
 
-/// A record on a wrong partition.
-struct Wrong {
+/// A record that looks misplaced.
+struct Suspect {
     key: Option<Vec<u8>>,
     partition: u32,
-    log: RecordMetadata,
-    is_judged: bool,
+    metadata: RecordMetadata,
+    /// Whether the record was already added to `unexplained`, and an inference was tried with it.
+    was_analyzed: bool,
 }
 
-/// After so many records, they should be judged at once.
-const MOST_WAITING: usize = 20_000;
-/// So many keys are enough to recognize a client, also among others.
-const MOST_KEYS: usize = 5_000;
-/// A key of the sample takes about as much memory as so many digests.
-const DIGESTS_PER_KEY: usize = 10;
-/// How long more records are awaited before wrong ones are told without their writer, in milliseconds.
-const PATIENCE: i64 = 5_000;
-/// The greatest chance of coincidence at which a writer is recognized: after each second there is another
-/// attempt.
-const MAX_CHANCE: f64 = 1e-4;
+impl Suspect {
+    fn is_explained_by(&self, producer: &MisplacingProducer) -> bool {
+        self.key.as_ref().is_some_and(|key| producer.explains(key, self.partition))
+    }
+
+    fn add_to(&self, observed: &mut ObservedTopic) {
+        observed.add_key(self.key.as_deref(), self.partition, 1, self.metadata);
+    }
+}
 
 impl TopicWatcher {
-    /// Starts with no records. `most_keys` is the number of keys that are kept to find split ones.
+    /// Creates a watcher that expects the partitioner `resolved`. It keeps up to `max_keys` key
+    /// digests to count split keys.
     pub fn new(
         topic: &str,
         resolved: Resolved,
         count: PartitionCount,
-        most_keys: usize,
-        shown: &KeyDisplay,
+        max_keys: usize,
+        key_display: &KeyDisplay,
     ) -> Self {
+        let is_searching = false;
         Self {
             topic: topic.into(),
             resolved,
-            shown: *shown,
+            key_display: *key_display,
             history: vec![PartitionCountPeriod { partition_count: count, until: None }],
-            counted: WatchTotals::default(),
+            running_totals: WatchTotals::default(),
             totals: WatchTotals::default(),
-            is_by_own: false,
-            sample: TopicSample::new(topic, count, most_keys / DIGESTS_PER_KEY, false),
-            placed: BatchPlacements::default(),
-            votes: HashedFormVotes::default(),
-            evidence: HashedInputEvidence::default(),
-            keys: KeyDigestMap::new(most_keys),
-            writers: Vec::new(),
-            waiting: Vec::new(),
+            infers_partitioner: false,
+            sample: TopicSample::new(topic, count, max_keys / DIGESTS_PER_KEY, is_searching),
+            placements: BatchPlacements::default(),
+            form_votes: HashedFormVotes::default(),
+            input_evidence: HashedInputEvidence::default(),
+            keys: KeyDigestMap::new(max_keys),
+            misplacing_producers: Vec::new(),
+            suspects: Vec::new(),
             waiting_since: None,
-            unexplained: ObservedTopic::new(count, MOST_KEYS),
-            is_unknown_told: false,
+            unexplained: ObservedTopic::new(count, MAX_INFERENCE_KEYS),
+            is_unknown_reported: false,
             are_splits_reported: false,
         }
     }
 
-    /// Expects the partitioner that `identify` finds in the topic's records instead. No record counts as wrong
-    /// before [`try_infer_partitioner`](Self::try_infer_partitioner) has found it, nor does one with an empty key or none: clients
-    /// with the same hash differ for these.
+    /// Expects the partitioner that `identify` finds in the topic's records instead.
+    ///
+    /// No record counts as wrong before [`try_infer_partitioner`](Self::try_infer_partitioner) has
+    /// found it. Records with a null or empty key never do, because clients with the same hash
+    /// differ on those.
     pub fn with_inferred_partitioner(self) -> Self {
-        Self { is_by_own: true, sample: self.sample.searching(), ..self }
+        Self { infers_partitioner: true, sample: self.sample.to_searching(), ..self }
     }
 
-    /// Takes older records, only to find the topic's own partitioner and for advice.
+    /// Adds older records. They are not counted, and serve only to infer the partitioner and the
+    /// advice.
     pub fn add_history(&mut self, batch: &Batch) {
-        self.sample.add(batch);
+        self.sample.add_batch(batch);
     }
 
     /// Returns the topic's own partitioner once, as soon as the records show it.
     pub fn try_infer_partitioner(&mut self) -> Option<&'static str> {
-        self.resolved = self.sample.find_own(self.counted.split_keys > 0)?;
-        // The votes so far were about another partitioner.
-        let (by, count) = (self.resolved.partitioner, self.partition_count());
-        self.votes = HashedFormVotes::default();
-        for Wrong { key, partition, .. } in &self.waiting {
-            let found = Placement::Partition(*partition);
-            self.votes.add(key.as_deref().unwrap_or_default(), |form| {
-                form.place(by, key.as_deref(), count) == found
+        self.resolved = self.sample.search_partitioner(self.running_totals.split_keys > 0)?;
+
+        // The votes so far were cast for the placeholder partitioner, so let the suspects vote
+        // again.
+        let (partitioner, count) = (self.resolved.partitioner, self.partition_count());
+        self.form_votes = HashedFormVotes::default();
+        for Suspect { key, partition, .. } in &self.suspects {
+            let actual = Placement::Partition(*partition);
+            self.form_votes.add(key.as_deref().unwrap_or_default(), |form| {
+                form.place(partitioner, key.as_deref(), count) == actual
             });
         }
         self.expected_partitioner()
     }
 
-    /// Returns the partitioner that records are judged by; `None` while the topic's own is not known.
+    /// Returns the partitioner that records are judged by; `None` while the topic's own is not
+    /// known.
     pub fn expected_partitioner(&self) -> Option<&'static str> {
         (!self.sample.is_searching()).then(|| self.resolved.partitioner.name())
     }
 
-    /// Goes on with a new topic of the same name. The records since the last [`evaluate`](Self::evaluate) are
-    /// forgotten, since they may be of either topic.
+    /// Continues with a new topic of the same name. Drops the records since the last
+    /// [`evaluate`](Self::evaluate), because they may belong to either topic.
     pub fn restart_after_recreation(&mut self, count: PartitionCount, now: i64) -> WatchFinding {
-        let new = Self::new(&self.topic, self.resolved, count, self.keys.max_keys(), &self.shown);
-        let new = if self.is_by_own { new.with_inferred_partitioner() } else { new };
+        let new =
+            Self::new(&self.topic, self.resolved, count, self.keys.max_keys(), &self.key_display);
+        let new = if self.infers_partitioner { new.with_inferred_partitioner() } else { new };
         let totals = WatchTotals { split_keys: 0, ..self.totals.clone() };
-        *self = Self { counted: totals.clone(), totals, ..new };
+        *self = Self { running_totals: totals.clone(), totals, ..new };
         WatchFinding::recreated(&self.topic, count, now)
     }
 
-    /// Says why some records are not judged, once that is clear: their keys are not what the partitioner
-    /// hashes.
+    /// Explains why some records are not judged, once it is clear that their keys do not contain
+    /// what the partitioner hashes.
     pub fn inconclusive_reason(&self) -> Option<String> {
-        let by = self.resolved.partitioner;
-        self.evidence.is_conclusive().then(|| self.evidence.inconclusive_reason(by)).flatten()
+        let partitioner = self.resolved.partitioner;
+        if self.input_evidence.is_conclusive() {
+            self.input_evidence.inconclusive_reason(partitioner)
+        } else {
+            None
+        }
     }
 
     /// Returns the topic's name.
@@ -196,221 +231,261 @@ impl TopicWatcher {
         &self.totals
     }
 
-    /// Returns whether so many records wait for [`evaluate`](Self::evaluate) that it should be called at once.
+    /// Returns whether so many records wait for [`evaluate`](Self::evaluate) that it should be
+    /// called at once.
     pub fn is_backlog_full(&self) -> bool {
-        self.waiting.len() >= MOST_WAITING
+        self.suspects.len() >= MAX_SUSPECTS
     }
 
-    /// Counts the records of a batch, all of which must have a partition.
+    /// Counts the records of a batch, and sets aside those that look misplaced. Records without a
+    /// partition are skipped.
     pub fn add_batch(&mut self, batch: &Batch) {
         self.add_history(batch);
         let (partitioner, count) = (self.resolved.partitioner, self.partition_count());
-        self.votes.add_batch(batch, partitioner, count);
-        let form = self.votes.winner();
+        self.form_votes.add_batch(batch, partitioner, count);
+        let form = self.form_votes.winner();
         match form {
-            HashedForm::WholeKey => self.placed.compute(batch, partitioner, count),
-            _ => self.placed.clear(),
+            HashedForm::WholeKey => self.placements.compute(batch, partitioner, count),
+            _ => self.placements.clear(),
         }
+
         for (row, record) in batch.records().enumerate() {
             let Some(partition) = record.partition else { continue };
-            let at = partition as usize;
-            if self.counted.partition_records.len() <= at {
-                self.counted.partition_records.resize(at + 1, 0);
-            }
-            self.counted.partition_records.iter_mut().skip(at).take(1).for_each(|on| *on += 1);
-            match record.key {
-                None => self.counted.null_key_records += 1,
-                Some(b"") => self.counted.empty_key_records += 1,
-                Some(_) => {}
-            }
+            self.running_totals.count_record(partition, record.key);
             if let Some(key) = record.key {
-                self.keys.update(key, |on| match *on {
-                    PartitionSpread::One(before)
-                        if before != partition && is_broadcast_key(key) => {}
-                    _ => on.add(partition),
+                self.keys.update(key, |spread| match *spread {
+                    // A key that is sent to every partition on purpose does not count as split.
+                    PartitionSpread::One(first) if first != partition && is_broadcast_key(key) => {}
+                    _ => spread.add(partition),
                 });
             }
-            let wanted = self.placed.get(row);
-            let wanted = wanted.unwrap_or_else(|| form.place(partitioner, record.key, count));
-            let is_right = wanted == Placement::Partition(partition);
-            let is_doubtful = partitioner.hashed_input() != HashedInput::Key
-                && self.evidence.add(partitioner, record.key, is_right, 1);
-            match wanted {
-                _ if is_doubtful || batch.is_on_source_partition(row) => {}
-                _ if self.is_by_own && record.key.is_none_or(<[u8]>::is_empty) => {}
-                Placement::Unassigned => {}
-                Placement::Partition(wanted)
-                    if wanted == partition && !self.sample.is_searching() => {}
-                _ => {
-                    let key = record.key.map(<[u8]>::to_vec);
-                    let wrong = Wrong { key, partition, log: record.metadata, is_judged: false };
-                    self.waiting.push(wrong);
-                }
+
+            let expected = self.placements.get(row);
+            let expected = expected.unwrap_or_else(|| form.place(partitioner, record.key, count));
+            let is_right = expected == Placement::Partition(partition);
+            let is_input_uncertain = partitioner.hashed_input() != HashedInput::Key
+                && self.input_evidence.add(partitioner, record.key, is_right, 1);
+            let is_exempt = is_input_uncertain
+                || batch.is_on_source_partition(row)
+                || (self.infers_partitioner && record.key.is_none_or(<[u8]>::is_empty))
+                || expected == Placement::Unassigned;
+
+            // During the search, `partitioner` is a placeholder, so even a match must wait.
+            if !is_exempt && (!is_right || self.sample.is_searching()) {
+                self.suspects.push(Suspect {
+                    key: record.key.map(<[u8]>::to_vec),
+                    partition,
+                    metadata: record.metadata,
+                    was_analyzed: false,
+                });
             }
         }
     }
 
-    /// Judges the records that were on a wrong partition, now that the topic's partition count is
-    /// known, and returns what is new. `now` is the time in milliseconds since 1970.
+    /// Judges the records that looked misplaced, now that the topic's partition count is known, and
+    /// returns the new findings. `now` is the time in milliseconds since 1970.
     pub fn evaluate(&mut self, count: PartitionCount, now: i64) -> Vec<WatchFinding> {
         let mut findings = Vec::new();
         if count != self.partition_count() {
-            findings.push(self.grow(count, now));
+            findings.push(self.change_partition_count(count, now));
         }
+
         if !self.sample.is_searching() {
-            findings.extend(self.judge_waiting(count, now));
-        } else if self.waiting.len() > MOST_KEYS {
-            // They wait for the topic's own partitioner, but not every topic has one.
-            self.waiting = Vec::new();
+            findings.extend(self.judge_suspects(now));
+        } else if self.suspects.len() > MAX_INFERENCE_KEYS {
+            // The suspects wait for the topic's own partitioner, but not every topic has one.
+            self.suspects = Vec::new();
         }
-        if let Some(diagnosis) = self.sample.take_split_keys().filter(|_| !self.are_splits_reported)
+
+        if let Some(diagnosis) = self.sample.take_split_key_diagnosis()
+            && !self.are_splits_reported
         {
-            findings.push(WatchFinding::split(&self.topic, diagnosis, now));
+            findings.push(WatchFinding::split_keys(&self.topic, diagnosis, now));
             self.are_splits_reported = true;
         }
-        self.counted.split_keys =
-            self.keys.estimate_count(|on| matches!(on, PartitionSpread::Several));
-        self.totals.clone_from(&self.counted);
+
+        self.running_totals.split_keys =
+            self.keys.estimate_count(|spread| matches!(spread, PartitionSpread::Several));
+        self.totals.clone_from(&self.running_totals);
         findings
     }
 
-    fn judge_waiting(&mut self, count: PartitionCount, now: i64) -> Vec<WatchFinding> {
+    /// Takes the suspects through the four steps in the module's documentation.
+    fn judge_suspects(&mut self, now: i64) -> Vec<WatchFinding> {
         let mut findings = Vec::new();
-        let mut waiting = std::mem::take(&mut self.waiting);
-        waiting.retain(|wrong| !self.is_right(wrong) && !self.is_explained(wrong));
-        if waiting.iter().any(|wrong| !wrong.is_judged) {
-            self.sample.find_sources();
-            waiting.retain(|wrong| !self.is_right(wrong));
+        let mut suspects = std::mem::take(&mut self.suspects);
+        suspects.retain(|suspect| !self.is_right(suspect) && !self.count_if_explained(suspect));
+
+        // Both inferences take time, so repeat them only if there are new suspects.
+        if suspects.iter().any(|suspect| !suspect.was_analyzed) {
+            self.sample.find_dead_letter_sources();
+            suspects.retain(|suspect| !self.is_right(suspect));
         }
-        if waiting.iter().any(|wrong| !wrong.is_judged) {
-            for wrong in waiting.iter_mut().filter(|wrong| !wrong.is_judged) {
-                self.unexplained.add_key(wrong.key.as_deref(), wrong.partition, 1, wrong.log);
-                wrong.is_judged = true;
+        if suspects.iter().any(|suspect| !suspect.was_analyzed) {
+            for suspect in suspects.iter_mut().filter(|suspect| !suspect.was_analyzed) {
+                suspect.add_to(&mut self.unexplained);
+                suspect.was_analyzed = true;
             }
-            findings.extend(self.recognize(&waiting, now));
-            waiting.retain(|wrong| !self.is_explained(wrong));
+            findings.extend(self.recognize_producers(&suspects, now));
+            suspects.retain(|suspect| !self.count_if_explained(suspect));
         }
-        if let Some(first) = waiting.first() {
+
+        if !suspects.is_empty() {
             let since = *self.waiting_since.get_or_insert(now);
-            if now - since < PATIENCE && waiting.len() < MOST_WAITING {
-                self.waiting = waiting;
-            } else {
-                if !std::mem::replace(&mut self.is_unknown_told, true) {
-                    // A writer that was recognized meanwhile has emptied the collection.
-                    if self.unexplained.record_count() == 0 {
-                        for wrong in &waiting {
-                            self.unexplained.add_key(
-                                wrong.key.as_deref(),
-                                wrong.partition,
-                                1,
-                                wrong.log,
-                            );
-                        }
-                    }
-                    let found = infer(&self.unexplained);
-                    let first = self.mismatch(first);
-                    let guidance = self.guidance(None, &found);
-                    findings.push(WatchFinding::unknown(
-                        describe_wrong_keyless_records(&self.unexplained)
-                            .unwrap_or_else(|| describe_inference(&found, &self.unexplained)),
-                        count,
-                        self.resolved,
-                        first,
-                        guidance,
-                        now,
-                    ));
-                }
-                waiting.iter().for_each(|_| self.counted.count_wrong(UNKNOWN, count));
+            if now - since < MAX_WAIT_MILLIS && suspects.len() < MAX_SUSPECTS {
+                self.suspects = suspects;
+                return findings;
             }
+            findings.extend(self.count_as_unknown(&suspects, now));
         }
-        if self.waiting.is_empty() {
-            self.waiting_since = None;
-        }
+        self.waiting_since = None;
         findings
     }
 
-    /// Goes on with another partition count.
-    fn grow(&mut self, count: PartitionCount, now: i64) -> WatchFinding {
-        let before = self.partition_count();
+    /// Counts suspects whose producer was not recognized in time. Returns a finding the first time.
+    fn count_as_unknown(&mut self, suspects: &[Suspect], now: i64) -> Option<WatchFinding> {
+        let count = self.partition_count();
+        for _ in suspects {
+            self.running_totals.count_wrong(UNKNOWN_RULE, count);
+        }
+
+        let first = suspects.first()?;
+        if self.is_unknown_reported {
+            return None;
+        }
+        self.is_unknown_reported = true;
+
+        // If another producer was recognized in the meantime, that has emptied `unexplained`.
+        if self.unexplained.record_count() == 0 {
+            for suspect in suspects {
+                suspect.add_to(&mut self.unexplained);
+            }
+        }
+
+        let inference = infer(&self.unexplained);
+        let description = describe_wrong_keyless_records(&self.unexplained)
+            .unwrap_or_else(|| describe_inference(&inference, &self.unexplained));
+        let example = self.to_mismatch(first);
+        let guidance = self.choose_guidance(None, &inference);
+        Some(WatchFinding::unknown_producer(
+            description,
+            count,
+            self.resolved,
+            example,
+            guidance,
+            now,
+        ))
+    }
+
+    /// Switches to a new partition count, and returns the finding that reports it.
+    fn change_partition_count(&mut self, count: PartitionCount, now: i64) -> WatchFinding {
+        let old_count = self.partition_count();
         if let Some(last) = self.history.last_mut() {
             last.until = Some(now);
         }
         self.history.push(PartitionCountPeriod { partition_count: count, until: None });
-        // Each writer goes on with the new count, and the topic's own one with the old count for a while.
-        let known = self.writers.iter().filter(|writer| writer.count == before);
-        let known: Vec<Writer> = known.map(|writer| writer.with(count)).collect();
-        self.writers.extend(known);
-        self.sample.grow(count);
-        if let Some(rule) = self.resolved.partitioner.rule().filter(|_| !self.sample.is_searching())
+
+        // Each known producer will adopt the new count, and is then still misplacing records.
+        let current = self
+            .misplacing_producers
+            .iter()
+            .filter(|producer| producer.partition_count == old_count);
+        let updated: Vec<MisplacingProducer> =
+            current.map(|producer| producer.with_partition_count(count)).collect();
+        self.misplacing_producers.extend(updated);
+
+        // The expected producers keep the old count until they refresh their metadata.
+        if !self.sample.is_searching()
+            && let Some(rule) = self.resolved.partitioner.rule()
         {
-            self.writers.push(Writer::of(rule, before));
+            self.misplacing_producers.push(MisplacingProducer::from_rule(rule, old_count));
         }
+
+        self.sample.restart_with_count(count);
         self.keys.clear();
-        self.unexplained = ObservedTopic::new(count, MOST_KEYS);
-        WatchFinding::grown(&self.topic, [before, count], self.expected_partitioner(), now)
+        self.unexplained = ObservedTopic::new(count, MAX_INFERENCE_KEYS);
+        WatchFinding::grown(&self.topic, [old_count, count], self.expected_partitioner(), now)
     }
 
-    /// Whether a record is right with a partition count that the topic had at its time, or has now, or as
-    /// a dead letter.
-    fn is_right(&self, wrong: &Wrong) -> bool {
+    /// Returns whether a suspect is right after all: with a partition count that the topic had at
+    /// the record's time, with the current count, or as a dead letter.
+    fn is_right(&self, suspect: &Suspect) -> bool {
         let partitioner = self.resolved.partitioner;
-        let eras = PartitionCountPeriod::possible_at(&self.history, wrong.log.timestamp);
-        let mut counts = eras.iter().map(|era| era.partition_count).chain([self.partition_count()]);
-        let (key, found) = (wrong.key.as_deref(), Placement::Partition(wrong.partition));
+        let periods = PartitionCountPeriod::possible_at(&self.history, suspect.metadata.timestamp);
+        let mut counts =
+            periods.iter().map(|period| period.partition_count).chain([self.partition_count()]);
+        let (key, actual) = (suspect.key.as_deref(), Placement::Partition(suspect.partition));
         // A record may have waited for the topic's own partitioner, which assigns it no partition.
-        let allowed = [found, Placement::Unassigned];
-        counts.any(|count| allowed.contains(&self.votes.winner().place(partitioner, key, count)))
-            || self.sample.is_forwarded(key, wrong.partition)
+        let allowed = [actual, Placement::Unassigned];
+        counts
+            .any(|count| allowed.contains(&self.form_votes.winner().place(partitioner, key, count)))
+            || self.sample.is_on_source_partition(key, suspect.partition)
     }
 
-    /// Counts a record if a known writer put it there.
-    fn is_explained(&mut self, wrong: &Wrong) -> bool {
-        let Some(key) = &wrong.key else { return false };
-        let writer = self.writers.iter().find(|writer| writer.puts(key) == Some(wrong.partition));
-        if let Some(writer) = writer {
-            self.counted.count_wrong(&writer.name(), writer.count);
-        }
-        writer.is_some()
+    /// Counts a suspect as misplaced if a known producer explains it, and returns whether one does.
+    fn count_if_explained(&mut self, suspect: &Suspect) -> bool {
+        let Some(producer) =
+            self.misplacing_producers.iter().find(|producer| suspect.is_explained_by(producer))
+        else {
+            return false;
+        };
+        self.running_totals.count_wrong(&producer.name(), producer.partition_count);
+        true
     }
 
-    /// Looks for the writers of the records that no known one explains.
-    fn recognize(&mut self, waiting: &[Wrong], now: i64) -> Vec<WatchFinding> {
-        let found = infer(&self.unexplained);
-        if found.p_value > MAX_CHANCE || found.custom_formula.is_some() {
+    /// Infers the producers of the unexplained records, remembers them, and returns a finding for
+    /// each.
+    ///
+    /// Forty misplaced keys that all fit crc32 are recognized as librdkafka. A single key is not:
+    /// it fits some rule by chance, so its p-value is above [`MAX_REPEATED_P_VALUE`].
+    fn recognize_producers(&mut self, suspects: &[Suspect], now: i64) -> Vec<WatchFinding> {
+        let inference = infer(&self.unexplained);
+        if inference.p_value > MAX_REPEATED_P_VALUE || inference.custom_formula.is_some() {
             return Vec::new();
         }
-        let (mut findings, known) = (Vec::new(), self.writers.len());
-        for part in &found.components {
-            let Some(writer) = Writer::new(part) else { continue };
-            let is_its = |wrong: &&Wrong| {
-                wrong.key.as_ref().is_some_and(|key| writer.puts(key) == Some(wrong.partition))
+
+        let mut findings = Vec::new();
+        for component in &inference.components {
+            let Some(producer) = MisplacingProducer::from_component(component) else { continue };
+            let Some(first) = suspects.iter().find(|suspect| suspect.is_explained_by(&producer))
+            else {
+                continue;
             };
-            let Some(first) = waiting.iter().find(is_its) else { continue };
-            let first = self.mismatch(first);
-            let guidance = self.guidance(Some(part), &found);
-            findings.push(WatchFinding::wrong(part, self.resolved, &found, first, guidance, now));
-            self.writers.push(writer);
+            let example = self.to_mismatch(first);
+            let guidance = self.choose_guidance(Some(component), &inference);
+            findings.push(WatchFinding::recognized_producer(
+                component,
+                self.resolved,
+                &inference,
+                example,
+                guidance,
+                now,
+            ));
+            self.misplacing_producers.push(producer);
         }
-        if self.writers.len() > known {
-            self.unexplained = ObservedTopic::new(found.partition_count, MOST_KEYS);
+
+        // Start again, so that the next inference does not find the same producers.
+        if !findings.is_empty() {
+            self.unexplained = ObservedTopic::new(inference.partition_count, MAX_INFERENCE_KEYS);
         }
         findings
     }
 
-    fn mismatch(&self, wrong: &Wrong) -> Mismatch {
-        let (by, count) = (self.resolved.partitioner, self.partition_count());
-        let wanted = self.votes.winner().place(by, wrong.key.as_deref(), count);
+    fn to_mismatch(&self, suspect: &Suspect) -> Mismatch {
+        let (partitioner, count) = (self.resolved.partitioner, self.partition_count());
+        let expected = self.form_votes.winner().place(partitioner, suspect.key.as_deref(), count);
         Mismatch {
             source: self.topic.clone(),
-            line: wrong.log.offset.and_then(|offset| u64::try_from(offset).ok()).unwrap_or(0),
-            offset: wrong.log.offset,
-            timestamp: wrong.log.timestamp,
-            key: ShownKey::new(wrong.key.as_deref(), &self.shown),
-            partition: wrong.partition,
-            wanted: assigned_partition(wanted).into_iter().collect(),
+            line: suspect
+                .metadata
+                .offset
+                .and_then(|offset| u64::try_from(offset).ok())
+                .unwrap_or(0),
+            offset: suspect.metadata.offset,
+            timestamp: suspect.metadata.timestamp,
+            key: ShownKey::new(suspect.key.as_deref(), &self.key_display),
+            partition: suspect.partition,
+            wanted: assigned_partition(expected).into_iter().collect(),
         }
     }
 }
-
-/// Stands for the rule of records whose writer is not recognized.
-const UNKNOWN: &str = "unknown";

@@ -1,9 +1,9 @@
-//! The wording of `watch`: each finding, and the state of all topics.
+//! Words the findings of `watch`, and its status table of all watched topics.
 
 use copartition::{PartitionCount, Resolved, Rule};
 
 use super::guidance::Guidance;
-use super::{TopicWatcher, WatchFinding, WatchTotals};
+use super::{TopicWatcher, WatchFinding};
 use crate::advice::{Advice, Diagnosis};
 use crate::answer::SCHEMA_VERSION;
 use crate::health::{CheckCommand, FindingKind};
@@ -13,47 +13,54 @@ use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, format
 use crate::status::Status;
 
 impl WatchFinding {
-    /// A client puts records on a wrong partition.
-    pub(super) fn wrong(
-        part: &Part,
+    /// Reports a newly recognized producer of misplaced records. `component` belongs to
+    /// `inference`.
+    pub(super) fn recognized_producer(
+        component: &Part,
         expected: Resolved,
-        found: &Inference,
+        inference: &Inference,
         first: Mismatch,
         guidance: Guidance,
         now: i64,
     ) -> Self {
-        let rule = part.rule().map(Rule::name);
-        let count = match part.partition_count == found.partition_count {
-            true => String::new(),
-            false => format!(" with {} partitions", part.partition_count.get()),
+        let rule = component.rule().map(Rule::name);
+        let count_suffix = if component.partition_count == inference.partition_count {
+            String::new()
+        } else {
+            format!(" with {} partitions", component.partition_count.get())
         };
         Self {
             sentence: format!(
-                "records are on a wrong partition, put there by {}{count}",
-                part.describe_clients()
+                "records are on a wrong partition, put there by {}{count_suffix}",
+                component.describe_clients()
             ),
             rule,
-            partitions: part.partition_count.get(),
-            ..Self::of_record(expected, first, guidance, now)
+            partitions: component.partition_count.get(),
+            ..Self::from_mismatch(expected, first, guidance, now)
         }
     }
 
-    /// Records are on a wrong partition, and it is not known who put them there.
-    pub(super) fn unknown(
-        found: String,
+    /// Reports misplaced records whose producer is not recognized. `description` says what is
+    /// known.
+    pub(super) fn unknown_producer(
+        description: String,
         count: PartitionCount,
         expected: Resolved,
         first: Mismatch,
         guidance: Guidance,
         now: i64,
     ) -> Self {
-        let mut finding = Self::of_record(expected, first, guidance, now);
+        let mut finding = Self::from_mismatch(expected, first, guidance, now);
         finding.partitions = count.get();
-        finding.facts.insert(1, ("found".into(), found));
+
+        // Put "found" between "expected" and "example".
+        finding.facts.insert(1, ("found".into(), description));
         finding
     }
 
-    fn of_record(expected: Resolved, first: Mismatch, guidance: Guidance, now: i64) -> Self {
+    /// Builds the fields that all findings about misplaced records share. The caller sets
+    /// `partitions`.
+    fn from_mismatch(expected: Resolved, first: Mismatch, guidance: Guidance, now: i64) -> Self {
         let mut facts = vec![
             ("expected".into(), expected.partitioner.name().into()),
             ("example".into(), first.describe()),
@@ -75,8 +82,8 @@ impl WatchFinding {
         }
     }
 
-    /// Keys are split in a topic without a known partitioner.
-    pub(super) fn split(topic: &str, diagnosis: Diagnosis, now: i64) -> Self {
+    /// Reports split keys in a topic without a known partitioner.
+    pub(super) fn split_keys(topic: &str, diagnosis: Diagnosis, now: i64) -> Self {
         let Diagnosis { inference, health, advice } = diagnosis;
         let sentence = format!(
             "keys are on more than one partition ({} of {} so far), and no partitioner is known",
@@ -84,40 +91,42 @@ impl WatchFinding {
         );
         Self {
             guidance: Guidance { health, advice, ..Guidance::default() },
-            ..Self::of_topic("split_keys", sentence, topic, inference.partition_count, now)
+            ..Self::from_topic_event("split_keys", sentence, topic, inference.partition_count, now)
         }
     }
 
-    /// The topic has more partitions. `expected` is the partitioner that its records are judged by.
+    /// Reports that partitions were added. `expected` is the partitioner that records are judged
+    /// by.
     pub(super) fn grown(
         topic: &str,
-        [before, count]: [PartitionCount; 2],
+        [old_count, count]: [PartitionCount; 2],
         expected: Option<&'static str>,
         now: i64,
     ) -> Self {
         let sentence = format!(
             "the topic has {} partitions now, and had {} before",
             count.get(),
-            before.get()
+            old_count.get()
         );
         let mut guidance = Guidance {
-            advice: Advice::for_grown_topic(before.get(), count.get(), expected),
+            advice: Advice::for_grown_topic(old_count.get(), count.get(), expected),
             ..Guidance::default()
         };
         guidance.health.add_finding(FindingKind::Grown);
-        Self { guidance, ..Self::of_topic("partitions_added", sentence, topic, count, now) }
+        Self { guidance, ..Self::from_topic_event("partitions_added", sentence, topic, count, now) }
     }
 
-    /// The topic was deleted and created again.
+    /// Reports that the topic was deleted and created again.
     pub(super) fn recreated(topic: &str, count: PartitionCount, now: i64) -> Self {
         let sentence = format!("the topic was created again, with {} partitions", count.get());
         Self {
             facts: vec![("effect".into(), "the new topic is read from its start".into())],
-            ..Self::of_topic("topic_recreated", sentence, topic, count, now)
+            ..Self::from_topic_event("topic_recreated", sentence, topic, count, now)
         }
     }
 
-    fn of_topic(
+    /// Builds a finding about the topic itself, without an example record or advice.
+    fn from_topic_event(
         finding: &'static str,
         sentence: String,
         topic: &str,
@@ -140,7 +149,7 @@ impl WatchFinding {
         }
     }
 
-    /// Returns the finding for people.
+    /// Returns the finding as a report for people.
     pub fn to_report(&self) -> Report {
         let title = format!("{}, {}", self.topic, format_time(Some(self.found_at)));
         let mut report =
@@ -149,7 +158,7 @@ impl WatchFinding {
             report.add_block(ReportBlock::Facts(self.facts.clone()));
         }
         self.guidance.advice.add_to_report(&self.guidance.health, "watch", &mut report);
-        if self.guidance.suggests_own {
+        if self.guidance.suggests_auto {
             report.add_next_step("to watch it by its own partitioner", "watch -P auto");
         }
         if self.first.is_some() || self.guidance.advice.has_steps() {
@@ -162,86 +171,104 @@ impl WatchFinding {
 
 /// A watched topic, and how fast it is written and read.
 pub struct WatchedTopic<'a> {
-    /// What was counted.
+    /// The topic's watcher, which has its totals.
     pub watch: &'a TopicWatcher,
     /// How many records were read in the last second.
     pub records_per_second: u64,
-    /// How many records are written but not read yet; `None` if the cluster does not tell.
+    /// How many records are written but not read yet; `None` if the cluster does not report it.
     pub lag: Option<u64>,
     /// Why the topic, or a part of it, cannot be read.
     pub read_error: Option<&'a str>,
 }
 
-/// More topics would not fit on a screen.
-const MOST_TOPICS: usize = 15;
+/// The maximum number of topics in the status table. More would not fit on a screen.
+const MAX_SHOWN_TOPICS: usize = 15;
 
 /// Returns the state of all watched topics, those with the most wrong records first.
 pub fn watch_status_report(topics: &[WatchedTopic<'_>]) -> Report {
-    let wrong = |it: &&WatchedTopic<'_>| it.watch.totals().wrong_records();
-    let all: u64 = topics.iter().map(|it| it.watch.totals().records()).sum();
-    let all_wrong: u64 = topics.iter().map(|it| wrong(&it)).sum();
-    let unread = topics.iter().filter(|it| it.read_error.is_some()).count();
-    let is_unjudged = |it: &WatchedTopic<'_>| {
-        it.watch.expected_partitioner().is_none() && it.watch.totals().records() > 0
-    };
-    let unjudged = topics.iter().filter(|it| is_unjudged(it)).count();
-    let cannot_tell = |count: usize, why: &str| {
-        (
-            format!("cannot tell: {count} of {} topics {why}", topics.len()),
-            Some(FindingKind::NotChecked),
-        )
-    };
-    let split = topics.iter().filter(|it| it.watch.are_splits_reported).count();
-    let (verdict, finding) = match all_wrong {
-        0 if split > 0 => (
-            format!("keys are on more than one partition in {split} of {} topics", topics.len()),
-            Some(FindingKind::WrongPartition),
-        ),
-        0 if unread > 0 => cannot_tell(unread, "cannot be read"),
-        0 if unjudged > 0 => cannot_tell(unjudged, "have no known partitioner yet"),
-        0 if all == 0 => (
-            "no new records yet; --since 1h also reads older ones".into(),
-            Some(FindingKind::NotChecked),
-        ),
-        0 => (format!("{all} records, none on a wrong partition"), None),
-        _ => (
-            format!("{all_wrong} of {all} records are on a wrong partition"),
-            Some(FindingKind::WrongPartition),
-        ),
-    };
-    // It asks of new records what `verify` asks of old ones.
-    let mood = Severity::from_status(Status::from_findings(CheckCommand::Verify, finding), false);
-    let mut report = Report::new("Watched topics".into(), verdict, mood);
-    let mut rows: Vec<&WatchedTopic<'_>> = topics.iter().collect();
-    rows.sort_by_key(|it| std::cmp::Reverse(wrong(it)));
-    let rows = rows.into_iter().take(MOST_TOPICS).map(|it| {
-        let WatchTotals { null_key_records, split_keys, .. } = it.watch.totals();
-        let numbers = [
-            it.watch.partition_count().get().into(),
-            it.watch.totals().records(),
-            it.records_per_second,
-            wrong(&it),
-            *split_keys as u64,
-            *null_key_records,
-        ];
-        let behind = it.lag.map_or("?".into(), |behind| behind.to_string());
-        let name = std::iter::once(it.watch.topic().into());
-        let numbers = numbers.iter().map(ToString::to_string).chain([behind]);
-        TableRow::Cells(name.chain(numbers).collect())
-    });
+    // `watch` asks of new records what `verify` asks of old ones, so it has the same statuses.
+    let (headline, finding) = summarize_topics(topics);
+    let severity =
+        Severity::from_status(Status::from_findings(CheckCommand::Verify, finding), false);
+    let mut report = Report::new("Watched topics".into(), headline, severity);
+
+    let mut sorted: Vec<&WatchedTopic<'_>> = topics.iter().collect();
+    sorted.sort_by_key(|topic| std::cmp::Reverse(topic.watch.totals().wrong_records()));
     let numbers =
         ["partitions", "records", "per second", "wrong", "split keys", "no key", "not read yet"];
     let columns = std::iter::once(TableColumn::TopicName("topic".into()))
         .chain(numbers.map(TableColumn::number));
-    report.add_table(columns, rows);
-    report.add_omitted_count(topics.len(), MOST_TOPICS, "topics");
-    let reasons = topics.iter().filter_map(|it| {
-        let why =
-            it.read_error.or(is_unjudged(it).then_some("its records show no partitioner yet"))?;
-        Some((it.watch.topic().into(), why.into()))
-    });
-    if unread + unjudged > 0 {
-        report.add_block(ReportBlock::Facts(reasons.take(MOST_TOPICS).collect()));
+    report.add_table(
+        columns,
+        sorted.into_iter().take(MAX_SHOWN_TOPICS).map(WatchedTopic::status_row),
+    );
+    report.add_omitted_count(topics.len(), MAX_SHOWN_TOPICS, "topics");
+
+    let reasons: Vec<(String, String)> = topics
+        .iter()
+        .filter_map(|topic| Some((topic.watch.topic().into(), topic.unchecked_reason()?.into())))
+        .take(MAX_SHOWN_TOPICS)
+        .collect();
+    if !reasons.is_empty() {
+        report.add_block(ReportBlock::Facts(reasons));
     }
     report
+}
+
+/// Returns the headline for all topics, and the finding that sets its severity; `None` is a pass.
+fn summarize_topics(topics: &[WatchedTopic<'_>]) -> (String, Option<FindingKind>) {
+    let records: u64 = topics.iter().map(|topic| topic.watch.totals().records()).sum();
+    let wrong: u64 = topics.iter().map(|topic| topic.watch.totals().wrong_records()).sum();
+    let split = topics.iter().filter(|topic| topic.watch.are_splits_reported).count();
+    let unread = topics.iter().filter(|topic| topic.read_error.is_some()).count();
+    let unjudged = topics.iter().filter(|topic| topic.lacks_partitioner()).count();
+
+    let failed = |headline: String| (headline, Some(FindingKind::WrongPartition));
+    let inconclusive = |headline: String| (headline, Some(FindingKind::NotChecked));
+    let cannot_tell = |count: usize, reason: &str| {
+        inconclusive(format!("cannot tell: {count} of {} topics {reason}", topics.len()))
+    };
+
+    if wrong > 0 {
+        failed(format!("{wrong} of {records} records are on a wrong partition"))
+    } else if split > 0 {
+        failed(format!("keys are on more than one partition in {split} of {} topics", topics.len()))
+    } else if unread > 0 {
+        cannot_tell(unread, "cannot be read")
+    } else if unjudged > 0 {
+        cannot_tell(unjudged, "have no known partitioner yet")
+    } else if records == 0 {
+        inconclusive("no new records yet; --since 1h also reads older ones".into())
+    } else {
+        (format!("{records} records, none on a wrong partition"), None)
+    }
+}
+
+impl WatchedTopic<'_> {
+    /// Returns whether the topic has records, but no partitioner to judge them by yet.
+    fn lacks_partitioner(&self) -> bool {
+        self.watch.expected_partitioner().is_none() && self.watch.totals().records() > 0
+    }
+
+    /// Returns why the topic's records are not checked, if they are not.
+    fn unchecked_reason(&self) -> Option<&str> {
+        if self.read_error.is_none() && self.lacks_partitioner() {
+            return Some("its records show no partitioner yet");
+        }
+        self.read_error
+    }
+
+    fn status_row(&self) -> TableRow {
+        let totals = self.watch.totals();
+        TableRow::Cells(vec![
+            self.watch.topic().into(),
+            self.watch.partition_count().get().to_string(),
+            totals.records().to_string(),
+            self.records_per_second.to_string(),
+            totals.wrong_records().to_string(),
+            totals.split_keys.to_string(),
+            totals.null_key_records.to_string(),
+            self.lag.map_or("?".into(), |lag| lag.to_string()),
+        ])
+    }
 }

@@ -1,4 +1,4 @@
-//! What `watch` finds and counts.
+//! The findings and the running totals of `watch`.
 
 use copartition::PartitionCount;
 use serde::Serialize;
@@ -7,11 +7,11 @@ use super::guidance::Guidance;
 use crate::clients::Fix;
 use crate::questions::verify::Mismatch;
 
-/// Something new about a watched topic.
+/// An event in a watched topic, such as a newly recognized producer of misplaced records.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct WatchFinding {
-    /// The version of this shape.
+    /// The version of the JSON format.
     pub schema: u32,
     /// What was found: wrong_partition, split_keys (only without a known partitioner),
     /// partitions_added or topic_recreated.
@@ -24,45 +24,46 @@ pub struct WatchFinding {
     pub sentence: String,
     /// The rule that put records on a wrong partition; null if it is not known.
     pub rule: Option<&'static str>,
-    /// The partition count with which it did, or that the topic has now.
+    /// The partition count that this rule used, or otherwise the topic's current count.
     pub partitions: u32,
-    /// The first of these records; null if the finding is about the topic itself.
+    /// The first misplaced record; null if the finding is about the topic itself.
     pub first: Option<Mismatch>,
     /// The settings with which its producers match the expected partitioner.
     pub fixes: Vec<Fix>,
-    /// What to know before a producer is changed, such as that a fix moves keys that are not split; null
-    /// if there is nothing.
+    /// What to know before a producer is changed, such as that a fix moves keys that are not split;
+    /// null if there is nothing.
     pub note: Option<String>,
     #[serde(skip)]
     pub(super) guidance: Guidance,
+    /// The labeled lines of the finding's report.
     #[serde(skip)]
     pub(super) facts: Vec<(String, String)>,
 }
 
-/// What was counted since the topic is watched.
+/// The counts for a topic since watching began.
 #[derive(Clone, Debug, Default)]
 pub struct WatchTotals {
-    /// The records of each partition.
+    /// The number of records on each partition.
     pub partition_records: Vec<u64>,
-    /// The records without a key.
+    /// The number of records with a null key.
     pub null_key_records: u64,
-    /// The records with an empty key.
+    /// The number of records with an empty key.
     pub empty_key_records: u64,
-    /// The records on a wrong partition, by what put them there.
+    /// The misplaced records, grouped by the rule and partition count that explain them.
     pub wrong: Vec<WrongRecords>,
     /// The keys that were on more than one partition since partitions were last added; an estimate
     /// above the number of keys that are kept.
     pub split_keys: usize,
 }
 
-/// Records on a wrong partition.
+/// The misplaced records that one rule and partition count explain.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WrongRecords {
     /// The rule that put them there, or `unknown`.
     pub rule: String,
-    /// The partition count with which it did.
+    /// The partition count that this rule used.
     pub partitions: u32,
-    /// How many.
+    /// The number of records.
     pub records: u64,
 }
 
@@ -77,9 +78,29 @@ impl WatchTotals {
         self.wrong.iter().map(|wrong| wrong.records).sum()
     }
 
+    /// Counts one record on `partition`, which may be newer than all partitions seen so far.
+    #[inline]
+    pub(super) fn count_record(&mut self, partition: u32, key: Option<&[u8]>) {
+        let index = partition as usize;
+        if self.partition_records.len() <= index {
+            self.partition_records.resize(index + 1, 0);
+        }
+        if let Some(records) = self.partition_records.get_mut(index) {
+            *records += 1;
+        }
+
+        match key {
+            None => self.null_key_records += 1,
+            Some(b"") => self.empty_key_records += 1,
+            Some(_) => {}
+        }
+    }
+
+    /// Counts one misplaced record that `rule` explains with `count` partitions.
     pub(super) fn count_wrong(&mut self, rule: &str, count: PartitionCount) {
-        let is_it = |it: &&mut WrongRecords| it.rule == rule && it.partitions == count.get();
-        match self.wrong.iter_mut().find(is_it) {
+        let has_same_cause =
+            |wrong: &&mut WrongRecords| wrong.rule == rule && wrong.partitions == count.get();
+        match self.wrong.iter_mut().find(has_same_cause) {
             Some(wrong) => wrong.records += 1,
             None => {
                 let wrong = WrongRecords { rule: rule.into(), partitions: count.get(), records: 1 };

@@ -1,8 +1,11 @@
-//! What a sample of all records of a watched topic shows, also of the right ones.
+//! A bounded sample of all records of a watched topic, including the right ones.
+//!
+//! It has three uses: inferring the topic's own partitioner (`watch -P auto`), finding the source
+//! topics of dead letters, and choosing advice. The first two need a large sample. Advice needs
+//! only a small one, which matters because a cluster can have thousands of topics.
 
 use copartition::{PartitionCount, Resolved, resolve};
 
-use super::{MAX_CHANCE, MOST_KEYS};
 use crate::advice::Diagnosis;
 use crate::clients::common_partitioner_name;
 use crate::health::{DeadLetterSources, FindingKind};
@@ -10,74 +13,89 @@ use crate::inference::infer;
 use crate::observed::ObservedTopic;
 use crate::records::Batch;
 
-/// Some keys of a topic, with all their records.
+/// The maximum number of keys kept for an inference. That is enough to recognize a client, even in
+/// a mixture.
+pub(super) const MAX_INFERENCE_KEYS: usize = 5_000;
+/// The largest p-value at which `watch` names a partitioner. It is stricter than for other
+/// questions, because the inference is repeated every second, and each attempt can be a
+/// coincidence.
+pub(super) const MAX_REPEATED_P_VALUE: f64 = 1e-4;
+
+/// The minimum size of the small sample. Fewer keys would not show two partitioners.
+const MIN_SAMPLE_KEYS: usize = 100;
+/// The small sample's memory limit, in bytes per key on average.
+const MAX_BYTES_PER_KEY: usize = 1024;
+/// A failed search is repeated when the record count has grown by one part in this many. A higher
+/// value repeats it sooner, and costs more CPU time for a topic without a known partitioner.
+const RETRY_GROWTH_DIVISOR: u64 = 8;
+
+/// A sample of a topic's keys, each with all its records.
 pub(super) struct TopicSample {
     observed: ObservedTopic,
-    /// How many keys are kept if they are only needed for advice: a cluster has thousands of topics.
-    few_keys: usize,
+    /// The number of keys kept if the sample is needed only for advice.
+    small_sample_keys: usize,
+    /// Whether the topic's own partitioner is wanted, and not found yet.
     is_searching: bool,
     has_dead_letters: bool,
-    /// How many records there were at the last search.
-    searched_at: u64,
-    /// Whether new records had split a key at the last search.
+    /// The record count at the last search for the topic's own partitioner.
+    records_at_last_search: u64,
+    /// Whether newly written records had split a key at the last search.
     had_new_splits: bool,
-    /// The result of the last search, if it found split keys and no partitioner.
-    split_keys: Option<Diagnosis>,
-    sources: Option<DeadLetterSources>,
+    /// The diagnosis of the last search that found split keys and no partitioner.
+    split_key_diagnosis: Option<Diagnosis>,
+    /// The partitioners of the source topics, if this is a dead-letter topic.
+    dead_letter_sources: Option<DeadLetterSources>,
 }
 
-/// Fewer keys would not show two partitioners.
-const LEAST_KEYS: usize = 100;
-/// The most memory for one of the few keys, on average.
-const KEY_BYTES: usize = 1024;
-
 impl TopicSample {
+    /// Creates an empty sample that keeps about `keys` keys while it is needed only for advice.
     pub(super) fn new(topic: &str, count: PartitionCount, keys: usize, is_searching: bool) -> Self {
-        let observed = ObservedTopic::new(count, MOST_KEYS).with_name(topic);
-        let few_keys = keys.clamp(LEAST_KEYS, MOST_KEYS);
+        let observed = ObservedTopic::new(count, MAX_INFERENCE_KEYS).with_name(topic);
         let mut sample = Self {
             observed,
-            few_keys,
+            small_sample_keys: keys.clamp(MIN_SAMPLE_KEYS, MAX_INFERENCE_KEYS),
             is_searching,
             has_dead_letters: false,
-            searched_at: 0,
+            records_at_last_search: 0,
             had_new_splits: false,
-            split_keys: None,
-            sources: None,
+            split_key_diagnosis: None,
+            dead_letter_sources: None,
         };
         sample.shrink();
         sample
     }
 
-    /// Starts again, and searches the topic's own partitioner.
-    pub(super) fn searching(&self) -> Self {
-        Self::new(
+    /// Returns an empty sample of the same topic that searches for the topic's own partitioner.
+    pub(super) fn to_searching(&self) -> Self {
+        let name = &self.observed.metadata().name;
+        let is_searching = true;
+        Self::new(name, self.observed.partition_count(), self.small_sample_keys, is_searching)
+    }
+
+    /// Empties the sample for a new partition count. Keeps the known sources of dead letters.
+    pub(super) fn restart_with_count(&mut self, count: PartitionCount) {
+        let empty = Self::new(
             &self.observed.metadata().name,
-            self.observed.partition_count(),
-            self.few_keys,
-            true,
-        )
+            count,
+            self.small_sample_keys,
+            self.is_searching,
+        );
+        *self = Self { dead_letter_sources: self.dead_letter_sources.take(), ..empty };
     }
 
-    /// Goes on with another partition count. The sources of dead letters stay what they were.
-    pub(super) fn grow(&mut self, count: PartitionCount) {
-        let new =
-            Self::new(&self.observed.metadata().name, count, self.few_keys, self.is_searching);
-        *self = Self { sources: self.sources.take(), ..new };
-    }
-
-    /// Keeps only a few keys, unless a partitioner or the sources of dead letters are searched.
+    /// Switches to the small sample, unless a partitioner or the sources of dead letters are
+    /// needed.
     fn shrink(&mut self) {
         self.has_dead_letters = self.observed.metadata().dead_letter_evidence().is_some();
         if self.is_searching || self.has_dead_letters {
             return;
         }
-        let few = ObservedTopic::with_memory_limit(
+        let small_sample = ObservedTopic::with_memory_limit(
             self.observed.partition_count(),
-            self.few_keys,
-            self.few_keys * KEY_BYTES,
+            self.small_sample_keys,
+            self.small_sample_keys * MAX_BYTES_PER_KEY,
         );
-        self.observed = self.observed.copy_into(few);
+        self.observed = self.observed.copy_into(small_sample);
     }
 
     pub(super) const fn observed(&self) -> &ObservedTopic {
@@ -89,53 +107,61 @@ impl TopicSample {
         self.is_searching
     }
 
-    pub(super) fn add(&mut self, batch: &Batch) {
+    pub(super) fn add_batch(&mut self, batch: &Batch) {
         self.observed.add_batch(batch);
     }
 
-    /// Returns the partitioner that `identify` says to match, once. Some topics have none, so that the next
-    /// attempt waits for an eighth more records, or for the first key that new records have split.
-    pub(super) fn find_own(&mut self, has_new_splits: bool) -> Option<Resolved> {
+    /// Searches for the partitioner that `identify` would recommend, and returns it once.
+    ///
+    /// Some topics have none, so a failed search is repeated only after the record count has grown
+    /// (see [`RETRY_GROWTH_DIVISOR`]), or when `has_new_splits` changes. That argument says whether
+    /// records written since watching began have split a key.
+    pub(super) fn search_partitioner(&mut self, has_new_splits: bool) -> Option<Resolved> {
         let records = self.observed.record_count();
-        let is_due = records > self.searched_at + self.searched_at / 8
+        let is_due = records
+            > self.records_at_last_search + self.records_at_last_search / RETRY_GROWTH_DIVISOR
             || has_new_splits != self.had_new_splits;
         if !self.is_searching || !is_due {
             return None;
         }
-        (self.searched_at, self.had_new_splits) = (records, has_new_splits);
+        (self.records_at_last_search, self.had_new_splits) = (records, has_new_splits);
+
         let diagnosis = Diagnosis::new(&self.observed);
         let Diagnosis { inference, health, advice } = &diagnosis;
-        // It names none for the coordinators' topics, nor if several rules fit.
-        let first_that_fits = || inference.components.first()?.rule().map(common_partitioner_name);
-        let own = advice
-            .target_partitioner
-            .or_else(first_that_fits)
-            .filter(|_| inference.p_value <= MAX_CHANCE);
-        let own = own.and_then(|name| resolve(name).ok());
-        if own.is_some() {
+        // The advice names no partitioner for the coordinators' topics, or if several rules fit.
+        let first_fitting = || inference.components.first()?.rule().map(common_partitioner_name);
+        let partitioner = if inference.p_value <= MAX_REPEATED_P_VALUE {
+            advice.target_partitioner.or_else(first_fitting).and_then(|name| resolve(name).ok())
+        } else {
+            None
+        };
+
+        if partitioner.is_some() {
             self.is_searching = false;
             self.shrink();
         } else if has_new_splits && health.has_finding(FindingKind::SplitKeys) {
-            self.split_keys = Some(diagnosis);
+            self.split_key_diagnosis = Some(diagnosis);
         }
-        own
+        partitioner
     }
 
-    pub(super) const fn take_split_keys(&mut self) -> Option<Diagnosis> {
-        self.split_keys.take()
+    /// Takes the diagnosis of a search that found split keys and no partitioner.
+    pub(super) const fn take_split_key_diagnosis(&mut self) -> Option<Diagnosis> {
+        self.split_key_diagnosis.take()
     }
 
-    /// Looks for the producers of the sources, if the topic has dead letters.
-    pub(super) fn find_sources(&mut self) {
+    /// Infers the partitioners of the source topics, if this is a dead-letter topic. Keeps the
+    /// earlier result if that fails.
+    pub(super) fn find_dead_letter_sources(&mut self) {
         if self.has_dead_letters {
             let found = DeadLetterSources::find(&self.observed, &infer(&self.observed));
-            self.sources = found.or(self.sources.take());
+            self.dead_letter_sources = found.or(self.dead_letter_sources.take());
         }
     }
 
-    /// Whether a record is a dead letter that keeps the partition of its source.
-    pub(super) fn is_forwarded(&self, key: Option<&[u8]>, partition: u32) -> bool {
-        let known = self.sources.as_ref().zip(key);
+    /// Returns whether a record is a dead letter on the partition that it had in its source topic.
+    pub(super) fn is_on_source_partition(&self, key: Option<&[u8]>, partition: u32) -> bool {
+        let known = self.dead_letter_sources.as_ref().zip(key);
         known.is_some_and(|(sources, key)| sources.explains(&self.observed, key, partition))
     }
 }
