@@ -1,4 +1,5 @@
-//! What the records of a scanned topic show: in one sentence, and as a list of who wrote when.
+//! Turns the diagnosis of a scanned topic into one sentence of evidence, and a list of which
+//! producers wrote when.
 
 use super::TopicWriter;
 use crate::health::ScanFinding;
@@ -6,96 +7,110 @@ use crate::inference::{Inference, Verdict};
 use crate::observed::Period;
 use crate::questions::identify::Identified;
 
-pub(super) fn evidence(identified: &Identified, finding: ScanFinding) -> String {
-    let Inference {
-        partition_count: count,
-        verdict,
-        key_count: keys,
-        split_key_count: split_keys,
-        ..
-    } = identified.inference;
-    let (health, told) = (&identified.health, identified.headline());
-    let told = match finding {
+/// Describes what the records show about the topic's worst finding. It starts from the headline of
+/// `identify`, and replaces or extends it where the headline would not explain `finding`.
+pub(super) fn describe_evidence(identified: &Identified, finding: ScanFinding) -> String {
+    let Inference { partition_count, verdict, key_count, split_key_count, .. } =
+        identified.inference;
+    let health = &identified.health;
+    let headline = identified.headline();
+
+    let evidence = match finding {
         ScanFinding::Empty => "there are no records".into(),
-        ScanFinding::Consistent if identified.keeps_source_partitions => told,
-        ScanFinding::Consistent if count.get() == 1 => "it has one partition".into(),
+        ScanFinding::Consistent if identified.keeps_source_partitions => headline,
+        ScanFinding::Consistent if partition_count.get() == 1 => "it has one partition".into(),
         ScanFinding::Consistent
             if matches!(verdict, Verdict::None | Verdict::RoundRobin)
                 && identified.partitioner.is_none() =>
         {
-            format!("no known partitioner, but each of {keys} keys is on one partition")
+            format!("no known partitioner, but each of {key_count} keys is on one partition")
         }
-        ScanFinding::TwoKeyForms => health.key_forms.fault_summary().unwrap_or(told),
+        ScanFinding::TwoKeyForms => health.key_forms.fault_summary().unwrap_or(headline),
         ScanFinding::SimilarKeys if identified.two_spellings.is_empty() => {
-            format!("{told}; some keys differ only in their schema")
+            format!("{headline}; some keys differ only in their schema")
         }
         ScanFinding::SimilarKeys => {
-            format!("{told}; some keys differ only in letter case or leading zeros")
+            format!("{headline}; some keys differ only in letter case or leading zeros")
         }
         ScanFinding::SeparatePartitioners | ScanFinding::PinnedKeys => {
-            format!("{told}; no key is on two partitions")
+            format!("{headline}; no key is on two partitions")
         }
         ScanFinding::Skew => {
-            let why = identified.skew_facts().filter(|(name, _)| *name == "why");
-            why.fold(told, |told, (_, why)| format!("{told}; {why}"))
+            // Keep the causes, which have the label "why", and leave out the suggested fixes.
+            let causes = identified.skew_facts().filter(|(label, _)| *label == "why");
+            causes.fold(headline, |text, (_, cause)| format!("{text}; {cause}"))
         }
-        ScanFinding::SplitKeys if split_keys > 0 && verdict != Verdict::None => {
-            format!("{told}; keys on more than one partition: {split_keys} of {keys}")
+        ScanFinding::SplitKeys if split_key_count > 0 && verdict != Verdict::None => {
+            format!("{headline}; keys on more than one partition: {split_key_count} of {key_count}")
         }
         ScanFinding::UnusedPartitions => {
             format!(
-                "{told}; a mirror looks so, and so does a topic that grew after its last record"
+                "{headline}; a mirror looks so, and so does a topic that grew after its last record"
             )
         }
-        ScanFinding::Grown if split_keys + identified.split_inner_keys == 0 => {
+        ScanFinding::Grown if split_key_count + identified.split_inner_keys == 0 => {
             let is_compacted = health.is_compacted == Some(true);
-            let why = if is_compacted { "the topic is compacted" } else { "keys repeat" };
-            format!("{told}; {why}, and the next record of a key may go to another partition")
+            let reason = if is_compacted { "the topic is compacted" } else { "keys repeat" };
+            format!(
+                "{headline}; {reason}, and the next record of a key may go to another partition"
+            )
         }
-        _ => told,
+        _ => headline,
     };
+
     match health.total_ineffective_tombstones() {
-        0 => told,
-        missed => format!("{told}; deletes that missed their values: {missed}"),
+        0 => evidence,
+        tombstones => format!("{evidence}; deletes that missed their values: {tombstones}"),
     }
 }
 
-pub(super) fn writers(identified: &Identified) -> Vec<TopicWriter> {
+/// Lists the groups of producers for the timeline: one for each component, one for the residual,
+/// and one for each form of the first duplicate ids.
+pub(super) fn list_producers(identified: &Identified) -> Vec<TopicWriter> {
     let inference = &identified.inference;
-    let writer = |name, share, period: Option<Period>| TopicWriter {
+    let mut producers = Vec::new();
+
+    for component in &inference.components {
+        let mut name = component.describe_clients_and_form();
+        if component.partition_count != inference.partition_count {
+            name += &format!(", {} partitions", component.partition_count.get());
+        }
+        let period = if inference.verdict == Verdict::Mixture {
+            component.period()
+        } else {
+            inference.period()
+        };
+        producers.push(new_producer(name, Some(component.share), period));
+    }
+
+    if inference.unexplained_share > 0.0 {
+        let name = match inference.residual.only_partition {
+            Some(partition) => format!("always partition {partition}"),
+            None if inference.residual.is_undersampled => "too little read to name it".into(),
+            None => "no known partitioner".into(),
+        };
+        let period = if inference.components.is_empty() {
+            inference.period()
+        } else {
+            inference.residual.activity.map(|activity| activity.period)
+        };
+        producers.push(new_producer(name, Some(inference.unexplained_share), period));
+    }
+
+    if let Some(duplicates) = identified.two_encodings.first() {
+        for form in &duplicates.forms {
+            let period = form.activity.map(|activity| activity.period);
+            producers.push(new_producer(format!("keys {}", form.written), None, period));
+        }
+    }
+    producers
+}
+
+fn new_producer(name: String, share: Option<f64>, period: Option<Period>) -> TopicWriter {
+    TopicWriter {
         name,
         share,
         first_timestamp: period.map(|period| period.first),
         last_timestamp: period.map(|period| period.last),
-    };
-    let parts = inference.components.iter().map(|part| {
-        let mut name = part.describe_clients_and_form();
-        if part.partition_count != inference.partition_count {
-            name += &format!(", {} partitions", part.partition_count.get());
-        }
-        writer(
-            name,
-            Some(part.share),
-            if inference.verdict == Verdict::Mixture { part.period() } else { inference.period() },
-        )
-    });
-    let unexplained = (inference.unexplained_share > 0.0).then(|| {
-        let name = inference.residual.only_partition.map(|on| format!("always partition {on}"));
-        let period = if inference.components.is_empty() {
-            inference.period()
-        } else {
-            inference.residual.activity.map(|it| it.period)
-        };
-        let unknown = match inference.residual.is_undersampled {
-            true => "too little read to name it",
-            false => "no known partitioner",
-        };
-        writer(name.unwrap_or(unknown.into()), Some(inference.unexplained_share), period)
-    });
-    let forms = identified.two_encodings.iter().take(1).flat_map(|both| {
-        both.forms.iter().map(|form| {
-            writer(format!("keys {}", form.written), None, form.activity.map(|it| it.period))
-        })
-    });
-    parts.chain(unexplained).chain(forms).collect()
+    }
 }

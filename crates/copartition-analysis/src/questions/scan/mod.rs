@@ -1,6 +1,7 @@
-//! Which topics of a cluster have a problem.
+//! The `scan` question: finds the topics of a cluster that have a problem.
 //!
-//! It has no rules of its own about keys: `health` judges each topic, and `compare` two.
+//! It has no rules of its own about keys. Each topic goes through `identify`, and keeps a few keys
+//! afterwards. At the end, `shared_keys` runs `compare` on the topics that share those keys.
 
 mod evidence;
 mod read_extent;
@@ -8,10 +9,10 @@ mod report;
 mod result;
 mod shared_keys;
 
-use self::evidence::{evidence, writers};
+use self::evidence::{describe_evidence, list_producers};
 pub use self::read_extent::ReadExtent;
 pub use self::result::{Scan, ScanHint, ScanTotals, ScannedTopic, TopicWriter};
-use self::shared_keys::{KeptKeys, hints};
+use self::shared_keys::{KeySample, find_join_hints};
 use crate::analysis::Analysis;
 use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
@@ -23,10 +24,11 @@ use crate::questions::identify::IdentifyOptions;
 use crate::records::RecordSource;
 use crate::report::shell_quote_option;
 
-/// Asks which topics of a cluster have a problem.
+/// The options of `scan`, which finds the topics of a cluster that have a problem.
 #[derive(Clone, Debug, Default)]
 pub struct ScanOptions {
-    /// The most records that are read of each topic; [`defaults::SCAN_SAMPLE_RECORDS`] by default.
+    /// The maximum number of records to read per topic; [`defaults::SCAN_SAMPLE_RECORDS`] by
+    /// default.
     pub sample: Option<u64>,
     /// The time of the first records that are read, in milliseconds since 1970.
     pub since: Option<i64>,
@@ -36,72 +38,81 @@ pub struct ScanOptions {
     pub key_display: KeyDisplay,
 }
 
-/// The records that were read of one topic.
+/// A source that may read only a sample of one topic's records.
 pub trait SampledSource: RecordSource {
     /// Returns how much of the topic was read.
     fn extent(&self) -> ReadExtent;
 }
 
 impl ScanOptions {
-    /// Starts a scan of this many topics.
-    pub fn start(self, topics: usize) -> ScanAnalysis {
-        let key_memory = SCAN_KEY_MEMORY / topics.max(1);
-        ScanAnalysis { options: self, key_memory, topics: Vec::new(), kept: Vec::new() }
+    /// Starts a scan of `topic_count` topics, which share the memory for keys equally.
+    pub fn start(self, topic_count: usize) -> ScanAnalysis {
+        let key_memory = SCAN_KEY_MEMORY / topic_count.max(1);
+        ScanAnalysis { options: self, key_memory, topics: Vec::new(), key_samples: Vec::new() }
     }
 
-    /// The command that asks about these topics.
-    fn command(&self, question: &str, topics: &[&str]) -> String {
+    /// Builds the CLI command line that runs `subcommand` on these topics of the cluster.
+    fn build_command(&self, subcommand: &str, topics: &[&str]) -> String {
         let topics = topics.iter().map(|topic| shell_quote_option("-t", topic));
-        let words = ["copartition", question, &self.cli_arguments].map(String::from);
+        let words = ["copartition", subcommand, &self.cli_arguments].map(String::from);
         let words = words.into_iter().filter(|word| !word.is_empty()).chain(topics);
         words.collect::<Vec<_>>().join(" ")
     }
 }
 
-/// Judges the topics for [`ScanOptions`], one after the other. Only a few keys of each are kept.
+/// A running `scan`, which diagnoses one topic after another and keeps only a few keys of each.
 pub struct ScanAnalysis {
     options: ScanOptions,
-    /// The most bytes of keys that are kept of a topic.
+    /// The memory limit for the key sample of one topic, in bytes.
     key_memory: usize,
     topics: Vec<ScannedTopic>,
-    kept: Vec<KeptKeys>,
+    /// The key samples of the topics without a fault, for the hints about joins.
+    key_samples: Vec<KeySample>,
 }
 
 impl ScanAnalysis {
-    /// Reads and judges a topic. If that fails, the topic is [unread](Self::add_unreadable_topic).
+    /// Reads and diagnoses a topic. If that fails, adds it as an [unreadable
+    /// topic](Self::add_unreadable_topic).
     pub fn add_topic(&mut self, source: &mut impl SampledSource) {
-        if let Err(why) = self.judge(source) {
-            self.add_unreadable_topic(source.name(), &why.to_string());
+        if let Err(error) = self.diagnose_topic(source) {
+            self.add_unreadable_topic(source.name(), &error.to_string());
         }
     }
 
-    fn judge(&mut self, source: &mut impl SampledSource) -> Result<(), Error> {
+    fn diagnose_topic(&mut self, source: &mut impl SampledSource) -> Result<(), Error> {
         let count = source.info().partition_count;
         let count = count.ok_or_else(|| Error::new("the partition count is not known"))?;
         let options =
             IdentifyOptions { key_display: self.options.key_display, ..IdentifyOptions::default() };
         let mut analysis = options.start(count)?;
         analysis.read_source(source)?;
+
         let (name, extent) = (source.name(), source.extent());
-        let why_unread = extent.coverage().describe_gap();
-        let newest_read = why_unread.is_none();
+        let coverage_gap = extent.coverage().describe_gap();
+        let newest_read = coverage_gap.is_none();
         if !extent.is_complete() || !newest_read {
             analysis.set_partial(extent.coverage());
         }
-        let kept = KeptKeys::new(name, analysis.observed(), self.key_memory);
+        let key_sample = KeySample::new(name, analysis.observed(), self.key_memory);
+
         let identified = analysis.finish()?;
         let findings = identified.health.findings();
         let finding =
-            findings.first().map_or(ScanFinding::Consistent, |it| it.kind.to_scan_finding());
+            findings.first().map_or(ScanFinding::Consistent, |worst| worst.kind.to_scan_finding());
         let state = finding.state();
-        // Older records can prove a fault, but not that there is none.
-        let evidence = match why_unread {
-            Some(why) if state != ScanState::Fault => why,
-            Some(why) => format!("{}; {why}", evidence(&identified, finding)),
-            None => evidence(&identified, finding),
+
+        // Without the newest records, the older ones can prove a fault, but not that there is none.
+        let evidence = match coverage_gap {
+            Some(gap) if state != ScanState::Fault => gap,
+            Some(gap) => format!("{}; {gap}", describe_evidence(&identified, finding)),
+            None => describe_evidence(&identified, finding),
         };
-        // The keys of a broken topic would differ from those of every other one.
-        self.kept.extend((state != ScanState::Fault).then_some(kept));
+
+        // The keys of a faulty topic would differ from those of every other topic.
+        if state != ScanState::Fault {
+            self.key_samples.push(key_sample);
+        }
+
         self.topics.push(ScannedTopic {
             topic: name.into(),
             state,
@@ -109,7 +120,7 @@ impl ScanAnalysis {
             evidence,
             next: finding
                 .follow_up_command()
-                .map(|question| self.options.command(question, &[name])),
+                .map(|subcommand| self.options.build_command(subcommand, &[name])),
             partitions: Some(count.get()),
             partitioner: identified.partitioner,
             records: identified.record_counts.records,
@@ -123,18 +134,18 @@ impl ScanAnalysis {
             missed_deletes: identified.health.total_ineffective_tombstones(),
             compacted: identified.health.is_compacted,
             findings: findings.to_vec(),
-            writers: writers(&identified),
+            writers: list_producers(&identified),
         });
         Ok(())
     }
 
     /// Adds a topic that could not be read, with the reason.
-    pub fn add_unreadable_topic(&mut self, name: &str, why: &str) {
+    pub fn add_unreadable_topic(&mut self, name: &str, reason: &str) {
         self.topics.push(ScannedTopic {
             topic: name.into(),
             state: ScanState::Unread,
             finding: ScanFinding::Unread,
-            evidence: why.into(),
+            evidence: reason.into(),
             next: None,
             partitions: None,
             partitioner: None,
@@ -153,19 +164,21 @@ impl ScanAnalysis {
         });
     }
 
-    /// Returns the answer about all topics that were added.
+    /// Returns the result for all topics that were added.
     pub fn finish(self) -> Scan {
-        let Self { options, mut topics, kept, .. } = self;
-        topics.sort_by(ScannedTopic::worst_first);
+        let Self { options, mut topics, key_samples, .. } = self;
+        topics.sort_by(ScannedTopic::cmp_worst_first);
         Scan {
             schema: SCHEMA_VERSION,
-            totals: ScanTotals::of(
+            totals: ScanTotals::from_topics(
                 &topics,
                 options.sample.unwrap_or(defaults::SCAN_SAMPLE_RECORDS),
                 options.since,
             ),
             topics,
-            hints: hints(kept, &options.key_display, |pair| options.command("compare", &pair)),
+            hints: find_join_hints(key_samples, &options.key_display, |pair| {
+                options.build_command("compare", &pair)
+            }),
         }
     }
 }

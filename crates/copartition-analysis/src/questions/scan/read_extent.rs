@@ -1,11 +1,12 @@
-//! How much of a topic a scan has read, and why the rest is unread.
+//! Describes how much of a topic a scan has read, and why the rest was not read.
 
 use crate::records::{Coverage, HiddenOffsets};
 
-/// The offsets of all partitions of a topic. Some offsets have no record.
+/// How much of a topic was read, in offsets summed over all partitions. Offsets are not records:
+/// compaction and transaction markers leave offsets without a record.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ReadExtent {
-    /// The offsets that can be read.
+    /// The number of offsets that can be read.
     pub offsets: u64,
     /// How many of these were left out, because of the limits on records and bytes.
     pub skipped: u64,

@@ -1,4 +1,7 @@
-//! How a scan is told.
+//! Presents the result of `scan` as a report, as JSON lines and as CSV.
+//!
+//! The report lists faults, notices and unreadable topics. Timelines, hints about joins, and the
+//! undecided and healthy topics are details.
 
 use super::result::{Scan, ScanHint, ScanTotals, ScannedTopic};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
@@ -17,87 +20,42 @@ impl AnalysisResult for Scan {
         // A dominant key is worth a notice, but leaves too few keys to judge the topic.
         let unjudged =
             self.topics.iter().filter(|topic| topic.finding == ScanFinding::DominantKey).count();
-        match faults {
-            1.. => Status::Failed,
-            0 if !Coverage::has_enough_topics(unread, self.topics.len())
-                || healthy + notices == unjudged =>
-            {
-                Status::Unknown
-            }
-            0 => Status::Passed,
+        let has_judged_topic = healthy + notices != unjudged;
+
+        if faults > 0 {
+            Status::Failed
+        } else if has_judged_topic && Coverage::has_enough_topics(unread, self.topics.len()) {
+            Status::Passed
+        } else {
+            Status::Unknown
         }
     }
 
-    /// Lists every fault, and at most `most` rows of each other kind.
-    fn to_report(&self, name: &str, most: usize) -> Report {
+    /// Lists every fault, and at most `max_rows` notices and `max_rows` unreadable topics.
+    fn to_report(&self, name: &str, max_rows: usize) -> Report {
         let is_notable = self.totals.unread + self.totals.notices + self.hints.len() > 0;
-        let (mood, verdict) = (Severity::from_status(self.status(), is_notable), self.verdict());
-        let mut report =
-            Report::new(format!("Which topics of {name} have a problem"), verdict, mood);
-        let [faults, unread, notices, undecided, healthy] = [
-            ScanState::Fault,
-            ScanState::Unread,
-            ScanState::Notice,
-            ScanState::Undecided,
-            ScanState::Healthy,
-        ]
-        .map(|state| self.topics.iter().filter(move |topic| topic.state == state));
-        let [faults, notices]: [Vec<_>; 2] = [faults.collect(), notices.take(most).collect()];
-        for (state, topics) in [("fault", &faults), ("notice", &notices)] {
-            let mut columns =
-                vec![TableColumn::TopicName("topic".into()), TableColumn::text(state)];
-            columns.extend(["keys affected", "began", "last seen"].map(TableColumn::number));
-            put(&mut report, columns, topics.iter().map(|it| it.line(self.totals.since)).collect());
-        }
-        report.add_omitted_count(self.totals.notices, most, "notices");
+        let severity = Severity::from_status(self.status(), is_notable);
+        let title = format!("Which topics of {name} have a problem");
+        let mut report = Report::new(title, self.headline(), severity);
+
+        let faults: Vec<_> = self.topics_in_state(ScanState::Fault).collect();
+        let notices: Vec<_> = self.topics_in_state(ScanState::Notice).take(max_rows).collect();
+        self.add_problem_table(&mut report, "fault", &faults);
+        self.add_problem_table(&mut report, "notice", &notices);
+        report.add_omitted_count(self.totals.notices, max_rows, "notices");
+
         let listed = [faults, notices].concat();
-        if listed.iter().any(|topic| topic.is_sample() && topic.affected_share() > 0.0) {
-            report.add_paragraph(
-                "~ marks a share in a sample. In the whole topic, it can be much higher.",
-            );
-        }
-        report.add_facts(listed.iter().filter(|it| it.missed_deletes > 0).map(|it| {
-            let keys = counted(it.missed_deletes, "deleted key");
-            let sample = if it.is_sample() { " in its sample" } else { "" };
-            ("missed deletes", format!("{} still has a value for {keys}{sample}", it.topic))
-        }));
-        let unread = unread
-            .take(most)
-            .map(|it| TableRow::Cells(vec![it.topic.clone(), it.evidence.clone()]));
-        put(
-            &mut report,
-            ["topic", "not read, because"].map(TableColumn::text).into(),
-            unread.collect(),
-        );
-        report.add_omitted_count(self.totals.unread, most, "unread topics");
-        report.add_facts(self.counts());
+        add_problem_notes(&mut report, &listed);
+        self.add_unread_table(&mut report, max_rows);
+        report.add_facts(self.summary_facts());
         if let Some(command) = listed.first().and_then(|worst| worst.next.clone()) {
             report
                 .add_paragraph("For the cause and the steps to take, such as for the first topic:");
             report.add_block(ReportBlock::Code(command));
         }
+
         report.start_details();
-        if !listed.is_empty() {
-            report.add_heading("Who wrote when");
-        }
-        listed.iter().for_each(|topic| report.add_block(ReportBlock::Timeline(topic.timeline())));
-        if !self.hints.is_empty() {
-            report.add_heading("Hints about joins");
-        }
-        let hints = self.hints.iter().flat_map(ScanHint::rows).collect();
-        put(&mut report, ["topic", "hint"].map(TableColumn::text).into(), hints);
-        for (heading, topics) in [("Undecided", undecided), ("Healthy", healthy)] {
-            let rows: Vec<TableRow> = topics.map(ScannedTopic::detail).collect();
-            if !rows.is_empty() {
-                report.add_heading(heading);
-            }
-            let read = TableColumn::number("records read");
-            put(
-                &mut report,
-                vec![TableColumn::text("topic"), read, TableColumn::text("evidence")],
-                rows,
-            );
-        }
+        self.add_details(&mut report, &listed);
         report
     }
 
@@ -137,95 +95,178 @@ impl AnalysisResult for Scan {
     }
 }
 
-fn put(report: &mut Report, columns: Vec<TableColumn>, rows: Vec<TableRow>) {
+fn add_table_unless_empty(report: &mut Report, columns: Vec<TableColumn>, rows: Vec<TableRow>) {
     if !rows.is_empty() {
         report.add_block(ReportBlock::Table(Table { columns, rows }));
     }
 }
 
+/// Explains the `~` in the tables of faults and notices, and names the topics whose tombstones had
+/// no effect.
+fn add_problem_notes(report: &mut Report, listed: &[&ScannedTopic]) {
+    if listed.iter().any(|topic| topic.is_sample() && topic.affected_share() > 0.0) {
+        report.add_paragraph(
+            "~ marks a share in a sample. In the whole topic, it can be much higher.",
+        );
+    }
+    report.add_facts(listed.iter().filter(|topic| topic.missed_deletes > 0).map(|topic| {
+        let keys = pluralize(topic.missed_deletes, "deleted key");
+        let sample = if topic.is_sample() { " in its sample" } else { "" };
+        ("missed deletes", format!("{} still has a value for {keys}{sample}", topic.topic))
+    }));
+}
+
 impl Scan {
-    fn verdict(&self) -> String {
+    fn topics_in_state(&self, state: ScanState) -> impl Iterator<Item = &ScannedTopic> {
+        self.topics.iter().filter(move |topic| topic.state == state)
+    }
+
+    /// Adds a table of faults or of notices. `heading` names the column of the findings.
+    fn add_problem_table(&self, report: &mut Report, heading: &str, topics: &[&ScannedTopic]) {
+        let mut columns = vec![TableColumn::TopicName("topic".into()), TableColumn::text(heading)];
+        columns.extend(["keys affected", "began", "last seen"].map(TableColumn::number));
+        let rows = topics.iter().map(|topic| topic.problem_row(self.totals.since));
+        add_table_unless_empty(report, columns, rows.collect());
+    }
+
+    fn add_unread_table(&self, report: &mut Report, max_rows: usize) {
+        let columns = ["topic", "not read, because"].map(TableColumn::text);
+        let rows = self
+            .topics_in_state(ScanState::Unread)
+            .take(max_rows)
+            .map(|topic| TableRow::Cells(vec![topic.topic.clone(), topic.evidence.clone()]));
+        add_table_unless_empty(report, columns.into(), rows.collect());
+        report.add_omitted_count(self.totals.unread, max_rows, "unread topics");
+    }
+
+    /// Adds a timeline for each listed topic, the hints about joins, and the remaining topics.
+    fn add_details(&self, report: &mut Report, listed: &[&ScannedTopic]) {
+        if !listed.is_empty() {
+            report.add_heading("Who wrote when");
+        }
+        for topic in listed {
+            report.add_block(ReportBlock::Timeline(topic.timeline()));
+        }
+
+        if !self.hints.is_empty() {
+            report.add_heading("Hints about joins");
+        }
+        let hint_rows = self.hints.iter().flat_map(ScanHint::rows).collect();
+        add_table_unless_empty(report, ["topic", "hint"].map(TableColumn::text).into(), hint_rows);
+
+        for (heading, state) in
+            [("Undecided", ScanState::Undecided), ("Healthy", ScanState::Healthy)]
+        {
+            let rows: Vec<TableRow> =
+                self.topics_in_state(state).map(ScannedTopic::detail_row).collect();
+            if !rows.is_empty() {
+                report.add_heading(heading);
+            }
+            let columns = vec![
+                TableColumn::text("topic"),
+                TableColumn::number("records read"),
+                TableColumn::text("evidence"),
+            ];
+            add_table_unless_empty(report, columns, rows);
+        }
+    }
+    fn headline(&self) -> String {
         let ScanTotals { faults, unread, .. } = self.totals;
-        let all = counted(self.topics.len(), "topic");
-        let but = match unread {
+        let all = pluralize(self.topics.len(), "topic");
+        let unread_suffix = match unread {
             0 => String::new(),
             _ => format!("; {unread} could not be read"),
         };
         match self.status() {
-            Status::Failed if faults == 1 => format!("1 of {all} has a fault{but}"),
-            Status::Failed => format!("{faults} of {all} have a fault{but}"),
+            Status::Failed if faults == 1 => format!("1 of {all} has a fault{unread_suffix}"),
+            Status::Failed => format!("{faults} of {all} have a fault{unread_suffix}"),
             Status::Unknown if self.topics.is_empty() => "cannot tell: no topic was found".into(),
             Status::Unknown if !Coverage::has_enough_topics(unread, self.topics.len()) => {
                 format!("cannot tell: {unread} of {all} could not be read")
             }
-            Status::Unknown => format!("cannot tell: no topic has enough keys{but}"),
+            Status::Unknown => format!("cannot tell: no topic has enough keys{unread_suffix}"),
             Status::Passed => {
-                format!("no fault found in {}{but}", counted(self.topics.len() - unread, "topic"))
+                format!(
+                    "no fault found in {}{unread_suffix}",
+                    pluralize(self.topics.len() - unread, "topic")
+                )
             }
         }
     }
 
-    /// How many topics are not listed, and what was read.
-    fn counts(&self) -> Vec<(&'static str, String)> {
-        let ScanTotals { healthy, undecided, records, sample, since, .. } = self.totals;
+    /// Returns labeled lines that count the topics that are not listed, and say what was read.
+    fn summary_facts(&self) -> Vec<(&'static str, String)> {
+        let ScanTotals { healthy, undecided, .. } = self.totals;
         if self.topics.len() == self.totals.unread {
             return Vec::new();
         }
-        let mut counts = vec![("healthy", counted(healthy, "topic"))];
+
+        let mut facts = vec![("healthy", pluralize(healthy, "topic"))];
         if undecided > 0 {
-            let topics = self.topics.iter().filter(|topic| topic.state == ScanState::Undecided);
-            let findings: Vec<_> = topics.map(|topic| topic.finding).collect();
-            let why = findings
+            // The topics are sorted, so equal findings are next to each other.
+            let findings: Vec<_> =
+                self.topics_in_state(ScanState::Undecided).map(|topic| topic.finding).collect();
+            let reasons = findings
                 .chunk_by(PartialEq::eq)
-                .filter_map(|same| Some(format!("{} ({})", same.first()?.label(), same.len())));
-            let why = why.collect::<Vec<_>>().join(", ");
-            counts.push(("undecided", format!("{}: {why}", counted(undecided, "topic"))));
+                .filter_map(|run| Some(format!("{} ({})", run.first()?.label(), run.len())));
+            let reasons = reasons.collect::<Vec<_>>().join(", ");
+            facts.push(("undecided", format!("{}: {reasons}", pluralize(undecided, "topic"))));
         }
         if !self.hints.is_empty() {
-            let hints = counted(self.hints.len(), "hint");
-            counts.push((
+            let hints = pluralize(self.hints.len(), "hint");
+            facts.push((
                 "joins",
                 format!(
                     "{hints} on topics that share keys but are not co-partitioned: see --details"
                 ),
             ));
         }
+        facts.push(("read", self.describe_extent()));
+        facts
+    }
+
+    /// Describes how many records were read, and which offsets were not.
+    fn describe_extent(&self) -> String {
+        let ScanTotals { records, sample, since, .. } = self.totals;
         let since =
             since.map(|since| format!(" since {}", format_time(Some(since)))).unwrap_or_default();
-        let sum =
-            |of: fn(&ScannedTopic) -> u64| self.topics.iter().map(of).fold(0, u64::saturating_add);
+        let sum = |field: fn(&ScannedTopic) -> u64| {
+            self.topics.iter().map(field).fold(0, u64::saturating_add)
+        };
         let skipped = sum(|topic| topic.skipped_offsets);
-        let behind = sum(|topic| topic.offsets_behind_transaction);
-        let all = if skipped == 0 && behind == 0 { "all " } else { "" };
-        let mut read = format!("{all}{records} records{since}");
+        let behind_transaction = sum(|topic| topic.offsets_behind_transaction);
+
+        let all = if skipped == 0 && behind_transaction == 0 { "all " } else { "" };
+        let mut text = format!("{all}{records} records{since}");
         if skipped > 0 {
-            let sampled = self.topics.iter().filter(|topic| topic.skipped_offsets > 0).count();
-            read += &format!(
+            let sampled_topics =
+                self.topics.iter().filter(|topic| topic.skipped_offsets > 0).count();
+            text += &format!(
                 ". Of {}, only the newest records and stretches of the older ones, at most {sample} \
                  per topic: a fault in the other {skipped} offsets is not seen",
-                counted(sampled, "topic")
+                pluralize(sampled_topics, "topic")
             );
         }
-        if behind > 0 {
-            read += &format!(". Not read: {behind} offsets behind open transactions");
+        if behind_transaction > 0 {
+            text += &format!(". Not read: {behind_transaction} offsets behind open transactions");
         }
-        counts.push(("read", read));
-        counts
+        text
     }
 }
 
 impl ScannedTopic {
-    /// The topic in one line, with the same columns as every other one. Records before `read_from` were
+    /// Returns the topic's row in the table of faults or notices. Records before `read_from` were
     /// not read.
-    fn line(&self, read_from: Option<i64>) -> TableRow {
+    fn problem_row(&self, read_from: Option<i64>) -> TableRow {
         let ago = |time: i64| {
             format!("{} ago", format_duration(now_millis().saturating_sub(time).max(0)))
         };
         let (since, last_seen) =
-            self.findings.first().map_or((None, None), |it| (it.since, it.last_seen));
+            self.findings.first().map_or((None, None), |worst| (worst.since, worst.last_seen));
         let began = match (since, last_seen) {
             (Some(since), _) => ago(since),
             (None, None) => "-".into(),
+            // The finding was already there in the oldest records that were read.
             (None, Some(_)) if read_from.is_some() => "earlier".into(),
             (None, Some(_)) => "log start".into(),
         };
@@ -245,12 +286,13 @@ impl ScannedTopic {
         ])
     }
 
+    /// Returns a chart of when each group of producers wrote.
     fn timeline(&self) -> Timeline {
-        let lanes = self.writers.iter().filter_map(|writer| {
-            let share = writer.share.map(|share| format!(", {}", format_percent(share)));
-            let (first, last) = writer.first_timestamp.zip(writer.last_timestamp)?;
+        let lanes = self.writers.iter().filter_map(|producer| {
+            let share = producer.share.map(|share| format!(", {}", format_percent(share)));
+            let (first, last) = producer.first_timestamp.zip(producer.last_timestamp)?;
             Some(TimelineLane {
-                name: writer.name.clone() + &share.unwrap_or_default(),
+                name: producer.name.clone() + &share.unwrap_or_default(),
                 first,
                 last,
             })
@@ -263,33 +305,36 @@ impl ScannedTopic {
                 self.finding.label()
             ),
             lanes: lanes.collect(),
-            evidence: match self.is_sample() {
-                true => format!("in a sample of {} records: {}", self.records, self.evidence),
-                false => self.evidence.clone(),
+            evidence: if self.is_sample() {
+                format!("in a sample of {} records: {}", self.records, self.evidence)
+            } else {
+                self.evidence.clone()
             },
             command: self.next.clone(),
         }
     }
 
-    fn detail(&self) -> TableRow {
-        let read = match self.offsets.filter(|_| !self.whole) {
-            Some(offsets) => format!("{} of {offsets}", self.records),
-            None => self.records.to_string(),
+    /// Returns the topic's row in the table of undecided or healthy topics.
+    fn detail_row(&self) -> TableRow {
+        let read = match self.offsets {
+            Some(offsets) if !self.whole => format!("{} of {offsets}", self.records),
+            _ => self.records.to_string(),
         };
         TableRow::Cells(vec![self.topic.clone(), read, self.evidence.clone()])
     }
 }
 
 impl ScanHint {
+    /// Returns two table rows: the hint, and the command that shows its details.
     fn rows(&self) -> [TableRow; 2] {
-        let (first, same) = self.topics.split_first().unzip();
-        let same = match same.filter(|same| !same.is_empty()) {
-            Some(same) => format!(". The same holds for {}", few(same)),
-            None => String::new(),
+        let first = self.topics.first();
+        let same_suffix = match self.topics.as_slice() {
+            [] | [_] => String::new(),
+            [_, rest @ ..] => format!(". The same holds for {}", abbreviate_names(rest)),
         };
         let evidence = format!(
-            "shares keys with {}, but a join would miss records: {}{same}",
-            few(&self.others),
+            "shares keys with {}, but a join would miss records: {}{same_suffix}",
+            abbreviate_names(&self.others),
             self.evidence
         );
         let cells = vec![first.cloned().unwrap_or_default(), evidence];
@@ -297,16 +342,17 @@ impl ScanHint {
     }
 }
 
-/// The first names, and how many there are besides.
-fn few(names: &[String]) -> String {
-    const FEW: usize = 3;
-    let first = names.iter().take(FEW).map(String::as_str).collect::<Vec<_>>().join(", ");
-    match names.len().saturating_sub(FEW) {
+/// Joins the first few names, and counts the others.
+fn abbreviate_names(names: &[String]) -> String {
+    const MAX_NAMES: usize = 3;
+    let first = names.iter().take(MAX_NAMES).map(String::as_str).collect::<Vec<_>>().join(", ");
+    match names.len().saturating_sub(MAX_NAMES) {
         0 => first,
         more => format!("{first} and {more} more"),
     }
 }
 
-fn counted(count: usize, what: &str) -> String {
-    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
+/// Formats a count with its noun, such as `1 topic` or `2 topics`.
+fn pluralize(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }

@@ -1,4 +1,4 @@
-//! The answer of `scan`.
+//! The result types of `scan`, which are serialized to JSON, and the order of its topics.
 
 use std::cmp::Ordering;
 
@@ -10,9 +10,9 @@ use crate::health::{ScanFinding, ScanState, TopicFinding};
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Scan {
-    /// The version of this shape.
+    /// The version of the JSON format.
     pub schema: u32,
-    /// The numbers.
+    /// The totals over all topics.
     #[serde(flatten)]
     pub totals: ScanTotals,
     /// Every topic, the worst first.
@@ -25,21 +25,21 @@ pub struct Scan {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ScanTotals {
-    /// The topics with a fault.
+    /// The number of topics with a fault.
     pub faults: usize,
-    /// The topics that could not be read, or not up to their newest records.
+    /// The number of topics that could not be read, or not up to their newest records.
     pub unread: usize,
-    /// The topics without a fault, but with something that deserves attention.
+    /// The number of topics without a fault, but with something that deserves attention.
     pub notices: usize,
-    /// The topics about which the records say too little.
+    /// The number of topics whose records are not enough for a verdict.
     pub undecided: usize,
-    /// The healthy topics.
+    /// The number of healthy topics.
     pub healthy: usize,
-    /// The records that were read, of all topics.
+    /// The number of records read, over all topics.
     pub records: u64,
-    /// The most records that were read of one topic.
+    /// The limit on the records read per topic.
     pub sample: u64,
-    /// The topics that were judged by a sample of their records.
+    /// The number of topics that were judged by a sample of their records.
     pub sampled_topics: usize,
     /// The time from which records were read, in milliseconds since 1970; null for all records.
     pub since: Option<i64>,
@@ -53,17 +53,17 @@ pub struct ScannedTopic {
     pub topic: String,
     /// Whether it has a problem.
     pub state: ScanState,
-    /// What was found.
+    /// The most urgent finding.
     pub finding: ScanFinding,
     /// What the records show, or why they could not be read, in one sentence.
     pub evidence: String,
-    /// The command that tells more; null if there is nothing to ask.
+    /// A command that gives more detail; null if there is none.
     pub next: Option<String>,
     /// The topic's partition count; null if it was not read.
     pub partitions: Option<u32>,
     /// The partitioner to match, as `identify` names it; null if none is known.
     pub partitioner: Option<&'static str>,
-    /// The records that were read.
+    /// The number of records read.
     pub records: u64,
     /// The offsets that could be read, in all partitions. Some have no record: compaction removes
     /// records, and each transaction ends with a marker. Null if the topic was not read.
@@ -74,19 +74,22 @@ pub struct ScannedTopic {
     pub skipped_offsets: u64,
     /// Further offsets, which could not be read since a transaction before them stayed open.
     pub offsets_behind_transaction: u64,
-    /// Whether the newest records of each partition were read. If not, the topic has a fault or is unread.
+    /// Whether the newest records of each partition were read. If not, the topic has a fault or is
+    /// unread.
     pub newest_read: bool,
-    /// The distinct keys that were read, without an empty one.
+    /// The number of distinct non-empty keys read.
     pub keys: usize,
     /// How many of these keys are on more than one partition.
     pub split_keys: usize,
-    /// How many deletes missed their values, which are on another partition or under another key form.
+    /// The number of tombstones that had no effect, because the value is on another partition or
+    /// under another key form.
     pub missed_deletes: usize,
-    /// Whether the topic is compacted, so that old records stay for ever; null if that is not known.
+    /// Whether the topic is compacted, so that old records stay for ever; null if that is not
+    /// known.
     pub compacted: Option<bool>,
-    /// All that was found, the most urgent first. `finding` is the name of the first.
+    /// All findings, the most urgent first. `finding` is the name of the first.
     pub findings: Vec<TopicFinding>,
-    /// Who wrote the records that were read, and when.
+    /// The producers of the records that were read, and when they wrote.
     pub writers: Vec<TopicWriter>,
 }
 
@@ -100,7 +103,7 @@ pub struct TopicWriter {
     pub share: Option<f64>,
     /// The time of their first record in milliseconds since 1970; null if it is not known.
     pub first_timestamp: Option<i64>,
-    /// The same for their last record.
+    /// The time of their last record in milliseconds since 1970; null if it is not known.
     pub last_timestamp: Option<i64>,
 }
 
@@ -114,12 +117,12 @@ pub struct ScanHint {
     pub others: Vec<String>,
     /// What differs between the first topic of each group, in one sentence.
     pub evidence: String,
-    /// The command that compares these two.
+    /// The command that compares those two topics.
     pub next: String,
 }
 
 impl ScanTotals {
-    pub(super) fn of(topics: &[ScannedTopic], sample: u64, since: Option<i64>) -> Self {
+    pub(super) fn from_topics(topics: &[ScannedTopic], sample: u64, since: Option<i64>) -> Self {
         let count = |state| topics.iter().filter(|topic| topic.state == state).count();
         Self {
             faults: count(ScanState::Fault),
@@ -136,28 +139,43 @@ impl ScanTotals {
 }
 
 impl ScannedTopic {
+    /// Returns whether the topic was judged by only some of its records.
     pub(super) fn is_sample(&self) -> bool {
         !self.whole && self.state != ScanState::Unread
     }
 
-    /// The share of the entities that the worst finding affects.
+    /// Returns the fraction of the topic's entities that the worst finding affects.
     pub(super) fn affected_share(&self) -> f64 {
-        let keys = self.findings.first().map_or(0, |finding| finding.keys);
-        // An id with two forms is two of the keys.
-        let twins = if self.finding == ScanFinding::TwoKeyForms { keys } else { 0 };
-        (keys as f64 / self.keys.saturating_sub(twins).max(1) as f64).min(1.0)
+        let affected = self.findings.first().map_or(0, |finding| finding.keys);
+
+        // An id in two forms counts as two keys, but is one entity.
+        let duplicates = if self.finding == ScanFinding::TwoKeyForms { affected } else { 0 };
+        let entities = self.keys.saturating_sub(duplicates).max(1);
+        (affected as f64 / entities as f64).min(1.0)
     }
 
-    /// Orders missed deletes first, and faults that go on before those that have ended. Then the finding
-    /// and its share of the keys decide.
-    pub(super) fn worst_first(&self, other: &Self) -> Ordering {
+    /// Orders topics by urgency: faults first, then topics with ineffective tombstones, then faults
+    /// that are still going on. The kind of finding, the affected share and the name break ties.
+    pub(super) fn cmp_worst_first(&self, other: &Self) -> Ordering {
+        // `false` sorts before `true`.
         let rank = |topic: &Self| {
             let is_fault = topic.state == ScanState::Fault;
-            let ongoing = topic.findings.first().and_then(|it| it.ongoing).filter(|_| is_fault);
-            let by_time = (ongoing != Some(true), ongoing == Some(false));
-            (!is_fault, topic.missed_deletes == 0, by_time, topic.finding)
+            let recency = match topic.findings.first().and_then(|worst| worst.ongoing) {
+                Some(true) if is_fault => Recency::Ongoing,
+                Some(false) if is_fault => Recency::Ended,
+                _ => Recency::Unknown,
+            };
+            (!is_fault, topic.missed_deletes == 0, recency, topic.finding)
         };
         let by_share = other.affected_share().total_cmp(&self.affected_share());
         rank(self).cmp(&rank(other)).then(by_share).then_with(|| self.topic.cmp(&other.topic))
     }
+}
+
+/// Whether a fault is still going on. The most urgent variant sorts first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Recency {
+    Ongoing,
+    Unknown,
+    Ended,
 }

@@ -1,4 +1,8 @@
-//! Which keys of a topic are on more than one partition.
+//! The `split-keys` question: finds the keys of a topic that are on more than one partition.
+//!
+//! This needs no partitioner. If the keys do not fit in memory, only a sample is kept, which cannot
+//! prove that no key is split. So every record is then also checked against a rule that fits the
+//! first keys: a rule gives each key one partition, so if no record deviates, no key is split.
 
 mod report;
 mod result;
@@ -18,36 +22,36 @@ use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::{KeyOccurrence, ObservedTopic};
 use crate::records::{Coverage, RecordSource};
 
-/// Asks which keys are on more than one partition.
+/// The options of `split-keys`, which finds the keys that are on more than one partition.
 #[derive(Clone, Debug, Default)]
 pub struct SplitKeysOptions {
-    /// The most memory for keys in bytes; [`DEFAULT_KEY_MEMORY`] by default.
+    /// The memory limit for keys, in bytes; [`DEFAULT_KEY_MEMORY`] by default.
     pub key_memory: Option<usize>,
-    /// The most keys to keep; by default all that fit in this memory.
+    /// The maximum number of keys to keep; by default all that fit in `key_memory`.
     pub max_keys: Option<usize>,
     /// How keys are shown.
     pub key_display: KeyDisplay,
 }
 
 impl SplitKeysOptions {
-    /// Starts with no records of a topic with this many partitions.
+    /// Starts an analysis of a topic with this many partitions.
     ///
-    /// If the keys do not fit in memory, all records are also compared with the rule that placed the
-    /// first ones. So a healthy topic of any size gets a sure answer.
+    /// If the keys do not fit in memory, all records are also compared with the rule that placed
+    /// the first ones. So a healthy topic of any size gets a definite result.
     ///
     /// # Errors
     ///
-    /// None: all values of these options are valid.
+    /// Never fails, because all values of these options are valid.
     pub fn start(self, partitions: PartitionCount) -> Result<SplitKeysAnalysis, Error> {
         let key_memory = self.key_memory.unwrap_or(DEFAULT_KEY_MEMORY);
         let max_keys = self.max_keys.unwrap_or(usize::MAX);
         let observed = ObservedTopic::with_memory_limit(partitions, max_keys, key_memory)
-            .with_outlier_tracking(fitting_rule);
+            .with_outlier_tracking(find_dominant_rule);
         Ok(SplitKeysAnalysis { options: self, observed })
     }
 }
 
-/// Reads the records for [`SplitKeysOptions`].
+/// A running `split-keys`: reads records, and then builds a [`SplitKeys`].
 pub struct SplitKeysAnalysis {
     options: SplitKeysOptions,
     observed: ObservedTopic,
@@ -65,20 +69,36 @@ impl Analysis for SplitKeysAnalysis {
     }
 }
 
-/// A rule that fits nearly all keys. It need not be the producers' own: any rule gives a key one partition.
-fn fitting_rule(observed: &ObservedTopic) -> Option<(&'static Rule, HashedForm)> {
-    const TRIED_KEYS: usize = 200;
-    const LONGEST_KEY: usize = 4096;
-    let tried = observed.unsorted_keys().step_by(observed.key_count() / TRIED_KEYS + 1);
-    let tried: Vec<_> = tried.filter(|(key, _)| key.len() <= LONGEST_KEY).collect();
+/// Finds a rule that explains nearly all keys read so far, so that later records can be checked
+/// against it.
+///
+/// It need not be the producers' own rule. A topic that Java wrote gets murmur2, even with a few
+/// misplaced keys. A topic in which Java and librdkafka each wrote half of the keys gets `None`.
+fn find_dominant_rule(observed: &ObservedTopic) -> Option<(&'static Rule, HashedForm)> {
+    /// At most this many evenly spaced keys are tried. More would cost time for every rule.
+    const MAX_TRIED_KEYS: usize = 200;
+    /// Longer keys are not tried, which bounds the time for hashing.
+    const MAX_KEY_BYTES: usize = 4096;
+    /// A rule must explain more than this percentage of the tried keys. With a lower value, a rule
+    /// is accepted although more records deviate from it.
+    const MIN_EXPLAINED_PERCENT: usize = 90;
+
+    let step = observed.key_count() / MAX_TRIED_KEYS + 1;
+    let tried: Vec<_> = observed
+        .unsorted_keys()
+        .step_by(step)
+        .filter(|(key, _)| key.len() <= MAX_KEY_BYTES)
+        .collect();
     let form = InternalKeyLayout::detect_hashed_form(observed);
-    RULES.iter().map(|rule| (*rule, form)).find(|(rule, form)| {
-        let fitting = tried.iter().filter(|(key, seen)| {
+
+    let rule = RULES.iter().copied().find(|rule| {
+        let explained = tried.iter().filter(|(key, occurrences)| {
             let partition = form.partition(rule, key, observed.partition_count());
-            seen.iter().any(|seen| Some(seen.partition) == partition)
+            occurrences.iter().any(|occurrence| Some(occurrence.partition) == partition)
         });
-        fitting.count() * 10 > tried.len() * 9
-    })
+        explained.count() * 100 > tried.len() * MIN_EXPLAINED_PERCENT
+    })?;
+    Some((rule, form))
 }
 
 /// Finds the keys that are on more than one partition. It needs no partitioner.
@@ -97,11 +117,15 @@ fn fitting_rule(observed: &ObservedTopic) -> Option<(&'static Rule, HashedForm)>
 /// assert_eq!(found.split[0].key.to_text(), "user-1");
 /// # Ok::<(), copartition::Error>(())
 /// ```
-pub fn find_split_keys(observed: &ObservedTopic, shown: &KeyDisplay) -> SplitKeys {
-    let keys = observed.sorted_keys_where(|seen| seen.len() > 1);
-    let split: Vec<SplitKey> =
-        keys.iter().filter_map(|(key, seen)| split_key(key, seen, shown)).collect();
-    let mut health = Health::from_keys(observed, Some(shown));
+pub fn find_split_keys(observed: &ObservedTopic, key_display: &KeyDisplay) -> SplitKeys {
+    let keys = observed.sorted_keys_where(|occurrences| occurrences.len() > 1);
+    let split: Vec<SplitKey> = keys
+        .iter()
+        .filter_map(|(key, occurrences)| describe_split_key(key, occurrences, key_display))
+        .collect();
+
+    // Inferring the partitioners takes time, so do it only if there is something to explain.
+    let mut health = Health::from_keys(observed, Some(key_display));
     let (mut advice, mut notices) = (Advice::default(), Vec::new());
     if health.has_fault() || health.has_finding(FindingKind::HeartbeatKeys) {
         let inference = infer_from_sample(observed);
@@ -109,28 +133,29 @@ pub fn find_split_keys(observed: &ObservedTopic, shown: &KeyDisplay) -> SplitKey
         advice = Advice::new(observed, &inference, &health);
         notices = describe_notices(&inference, &health);
     }
+
     let mut totals = SplitTotals {
         partitions: observed.partition_count().get(),
         records: observed.record_count(),
         null_key_records: observed.null_key_records(),
         sampled: observed.is_sampled(),
-        misplaced_records: observed
-            .outliers()
-            .filter(|_| observed.is_memory_full() && !observed.is_source_sampled())
-            .filter(|_| !observed.is_empty_key_split())
-            .map(|(_, rest)| rest.record_count()),
+        misplaced_records: count_misplaced_records(observed),
         keys: observed.key_count(),
         split_keys: split.len(),
         undead_keys: split.iter().filter(|key| key.undead).count(),
-        undecided_keys: keys.iter().filter(|(key, seen)| is_undecided(key, seen)).count(),
+        undecided_keys: keys
+            .iter()
+            .filter(|(key, occurrences)| has_undecided_tombstone(key, occurrences))
+            .count(),
         two_encodings: health.key_forms.two_encodings.clone(),
         two_spellings: health.key_forms.two_spellings.clone(),
         split_inner_keys: health.key_forms.split_inner_keys,
         passed: None,
     };
-    let per_partition = observed.partition_records().to_vec();
-    let lacks_keys = totals.sampled && split.is_empty() && totals.misplaced_records != Some(0);
-    let coverage = Coverage { is_missing_keys: lacks_keys, ..observed.metadata().coverage };
+
+    // A sample without split keys proves nothing, unless no record at all is misplaced.
+    let is_missing_keys = totals.sampled && split.is_empty() && totals.misplaced_records != Some(0);
+    let coverage = Coverage { is_missing_keys, ..observed.metadata().coverage };
     if !coverage.is_complete() {
         health.add_finding(FindingKind::NotChecked);
     }
@@ -142,35 +167,56 @@ pub fn find_split_keys(observed: &ObservedTopic, shown: &KeyDisplay) -> SplitKey
         schema: SCHEMA_VERSION,
         totals,
         split,
-        per_partition,
+        partition_records: observed.partition_records().to_vec(),
         is_memory_full: observed.is_memory_full(),
-        shown: *shown,
+        key_display: *key_display,
     }
 }
 
-/// Returns whether a split key has a delete and a value whose timestamps do not show which is newer.
-fn is_undecided(key: &[u8], seen: &[KeyOccurrence]) -> bool {
-    is_split_key(key, seen)
-        && KeyOccurrence::compare_tombstone_to_value(&KeyOccurrence::merge_by_partition(seen))
-            .is_some_and(|order| order.is_eq())
-}
-
-fn split_key(key: &[u8], seen: &[KeyOccurrence], shown: &KeyDisplay) -> Option<SplitKey> {
-    if !is_split_key(key, seen) {
+/// Counts the records, inside and outside the sample, that deviate from the dominant rule.
+///
+/// Returns `None` if a count of 0 would not prove that no key is split: no rule was tracked, the
+/// source itself skipped keys, or the empty key is split.
+fn count_misplaced_records(observed: &ObservedTopic) -> Option<u64> {
+    if !observed.is_memory_full() || observed.is_source_sampled() || observed.is_empty_key_split() {
         return None;
     }
-    let places = KeyOccurrence::merge_by_partition(seen);
-    let place = |on: &KeyOccurrence| KeyPlace {
-        partition: on.partition,
-        records: on.records,
-        last_offset: on.last().offset,
-        last_timestamp: on.last().timestamp,
-        last_is_tombstone: on.last().tombstone,
+    let (_rule, outliers) = observed.outliers()?;
+    Some(outliers.record_count())
+}
+
+/// Returns whether a split key has a tombstone and a value whose timestamps do not show which is
+/// newer.
+fn has_undecided_tombstone(key: &[u8], occurrences: &[KeyOccurrence]) -> bool {
+    if !is_split_key(key, occurrences) {
+        return false;
+    }
+    let per_partition = KeyOccurrence::merge_by_partition(occurrences);
+    KeyOccurrence::compare_tombstone_to_value(&per_partition).is_some_and(|order| order.is_eq())
+}
+
+/// Describes a key's records on each partition; `None` if the key does not count as split.
+fn describe_split_key(
+    key: &[u8],
+    occurrences: &[KeyOccurrence],
+    key_display: &KeyDisplay,
+) -> Option<SplitKey> {
+    if !is_split_key(key, occurrences) {
+        return None;
+    }
+
+    let per_partition = KeyOccurrence::merge_by_partition(occurrences);
+    let to_key_place = |occurrence: &KeyOccurrence| KeyPlace {
+        partition: occurrence.partition,
+        records: occurrence.records,
+        last_offset: occurrence.last().offset,
+        last_timestamp: occurrence.last().timestamp,
+        last_is_tombstone: occurrence.last().tombstone,
     };
     Some(SplitKey {
-        key: ShownKey::new(Some(key), shown),
-        undead: KeyOccurrence::compare_tombstone_to_value(&places)
+        key: ShownKey::new(Some(key), key_display),
+        undead: KeyOccurrence::compare_tombstone_to_value(&per_partition)
             .is_some_and(|order| order.is_gt()),
-        lies_on: places.iter().map(place).collect(),
+        lies_on: per_partition.iter().map(to_key_place).collect(),
     })
 }

@@ -1,4 +1,4 @@
-//! The wording of `split-keys`.
+//! Presents the result of `split-keys` as a report, as JSON lines and as CSV.
 
 use super::{KeyPlace, SplitKey, SplitKeys, SplitTotals};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
@@ -9,75 +9,34 @@ use crate::report::{
 };
 use crate::status::Status;
 
-/// A key may be on every partition of many.
-const MOST_PLACES: usize = 12;
+/// The maximum number of partitions listed per key. A key may be on every partition of a large
+/// topic.
+const MAX_SHOWN_PARTITIONS_PER_KEY: usize = 12;
 
 impl AnalysisResult for SplitKeys {
     fn status(&self) -> Status {
         self.health.status(CheckCommand::SplitKeys)
     }
 
-    fn to_report(&self, name: &str, most: usize) -> Report {
-        let SplitTotals { records, keys, split_keys, undead_keys, sampled, .. } = self.totals;
-        let misplaced = self.totals.misplaced_records;
-        let of_sample = if sampled { " of a sample" } else { "" };
-        let of_keys = format!("{keys} {}{of_sample}", if keys == 1 { "key" } else { "keys" });
-        let verdict = match (keys, split_keys) {
-            (0, _) if records == 0 => "cannot tell: there are no records".into(),
-            _ if misplaced == Some(0) => {
-                format!("each key of {records} records is on one partition")
-            }
-            (0, _) if sampled => "cannot tell: the sample has no keys".into(),
-            (0, _) => "cannot tell: no record has a key".into(),
-            (_, 0) if sampled => {
-                "cannot tell: none of the keys in the sample is on more than one partition".into()
-            }
-            (_, 0) => format!("each of {of_keys} is on one partition"),
-            (_, 1) => format!("1 of {of_keys} is on more than one partition"),
-            _ => format!("{split_keys} of {of_keys} are on more than one partition"),
-        };
-        let mood = Severity::from_status(self.status(), split_keys > 0);
+    fn to_report(&self, name: &str, max_rows: usize) -> Report {
+        let severity = Severity::from_status(self.status(), self.totals.split_keys > 0);
         let title = format!("Keys of {name} on more than one partition");
-        let mut verdict = verdict + &self.health.key_forms.headline_suffix();
-        if self.totals.undecided_keys > 0 {
-            verdict += "; distinct timestamps would decide whether a delete missed the value of ";
-            verdict += &format_key_count(self.totals.undecided_keys);
-        }
-        let mut report = Report::new(title, verdict, mood).with_subject(name);
+        let mut report = Report::new(title, self.headline(), severity).with_subject(name);
+
         report.add_facts(self.health.key_forms.to_facts());
-        if let (0, Some(misplaced @ 1..)) = (split_keys, misplaced) {
-            let why = format!("{misplaced} of {records} records; their keys may be split");
-            report.add_facts([("misplaced", why)]);
-            report.add_next_step("who wrote them, and which setting fixes it", "identify");
-        }
-        if split_keys > 0 && self.health.has_finding(FindingKind::DeadLetters) {
-            let why = "a dead-letter topic keeps the partitions of its sources: check those";
-            report.add_facts([("why", why.into())]);
-        } else if split_keys == 1 && self.health.has_finding(FindingKind::SplitEmptyKey) {
-            let why = "only the empty key is split: some clients, such as librdkafka, spread it like a \
-                       null key. That is fine unless its records need an order";
-            report.add_facts([("why", why.into())]);
-        }
+        self.add_explanations(&mut report);
         report.add_facts(self.notices.iter().cloned());
-        self.keys(&mut report, most);
+        self.add_key_table(&mut report, max_rows);
         self.advice.add_to_report(&self.health, "split-keys", &mut report);
         if self.health.has_finding(FindingKind::SplitKeys) {
             report.add_next_step("who wrote them, and when", "identify");
             report.add_next_step("if the topic is joined with another one", "compare OTHER");
         }
+
         report.start_details();
         report.add_heading("Records");
-        add_partition_chart(&mut report, &self.per_partition, self.totals.partitions.into());
-        report.add_heading("Totals");
-        let sample = if sampled { " (a sample, each key with all its records)" } else { "" };
-        report.add_facts([
-            ("records", records.to_string()),
-            ("partitions", self.totals.partitions.to_string()),
-            ("keys", format!("{keys}{sample}")),
-            ("split keys", split_keys.to_string()),
-            ("deleted on one partition only", undead_keys.to_string()),
-            ("no key", format!("{} records", self.totals.null_key_records)),
-        ]);
+        add_partition_chart(&mut report, &self.partition_records, self.totals.partitions.into());
+        self.add_totals(&mut report);
         report
     }
 
@@ -89,22 +48,22 @@ impl AnalysisResult for SplitKeys {
     }
 
     fn to_csv(&self) -> CsvTable<'_> {
-        let places = self.split.iter().flat_map(|key| {
-            key.lies_on.iter().map(move |on| {
-                let [shown, bytes] = key.key.csv_cells();
+        let rows = self.split.iter().flat_map(|key| {
+            key.lies_on.iter().map(move |place| {
+                let [text, bytes] = key.key.csv_cells();
                 vec![
-                    shown,
+                    text,
                     bytes,
                     key.undead.to_string(),
-                    on.partition.to_string(),
-                    on.records.to_string(),
-                    CsvTable::optional_cell(on.last_offset),
-                    CsvTable::optional_cell(on.last_timestamp),
-                    CsvTable::optional_cell(on.last_is_tombstone),
+                    place.partition.to_string(),
+                    place.records.to_string(),
+                    CsvTable::optional_cell(place.last_offset),
+                    CsvTable::optional_cell(place.last_timestamp),
+                    CsvTable::optional_cell(place.last_is_tombstone),
                 ]
             })
         });
-        let [key, bytes] = self.shown.csv_columns();
+        let [key, bytes] = self.key_display.csv_columns();
         let names = [
             "undead",
             "partition",
@@ -113,25 +72,97 @@ impl AnalysisResult for SplitKeys {
             "last_timestamp",
             "last_is_tombstone",
         ];
-        CsvTable::new([key, bytes].into_iter().chain(names), places)
+        CsvTable::new([key, bytes].into_iter().chain(names), rows)
     }
 }
 
 impl SplitKeys {
-    /// Each key with its last record on each partition; keys with an ineffective delete come first.
-    fn keys(&self, report: &mut Report, most: usize) {
+    /// Says in one sentence how many keys are split, or why that is not known.
+    fn headline(&self) -> String {
+        let SplitTotals { records, keys, split_keys, sampled, .. } = self.totals;
+        let sample_suffix = if sampled { " of a sample" } else { "" };
+        let all_keys = format!("{keys} {}{sample_suffix}", if keys == 1 { "key" } else { "keys" });
+
+        let mut headline = match (keys, split_keys) {
+            (0, _) if records == 0 => "cannot tell: there are no records".into(),
+            // One rule explains every record, so even keys outside the sample cannot be split.
+            _ if self.totals.misplaced_records == Some(0) => {
+                format!("each key of {records} records is on one partition")
+            }
+            (0, _) if sampled => "cannot tell: the sample has no keys".into(),
+            (0, _) => "cannot tell: no record has a key".into(),
+            (_, 0) if sampled => {
+                "cannot tell: none of the keys in the sample is on more than one partition".into()
+            }
+            (_, 0) => format!("each of {all_keys} is on one partition"),
+            (_, 1) => format!("1 of {all_keys} is on more than one partition"),
+            _ => format!("{split_keys} of {all_keys} are on more than one partition"),
+        };
+
+        headline += &self.health.key_forms.headline_suffix();
+        if self.totals.undecided_keys > 0 {
+            headline += "; distinct timestamps would decide whether a delete missed the value of ";
+            headline += &format_key_count(self.totals.undecided_keys);
+        }
+        headline
+    }
+
+    /// Warns of misplaced records outside the sample, and explains split keys that may be harmless.
+    fn add_explanations(&self, report: &mut Report) {
+        let SplitTotals { records, split_keys, misplaced_records, .. } = self.totals;
+        if split_keys == 0
+            && let Some(misplaced @ 1..) = misplaced_records
+        {
+            let warning = format!("{misplaced} of {records} records; their keys may be split");
+            report.add_facts([("misplaced", warning)]);
+            report.add_next_step("who wrote them, and which setting fixes it", "identify");
+        }
+
+        if split_keys > 0 && self.health.has_finding(FindingKind::DeadLetters) {
+            let cause = "a dead-letter topic keeps the partitions of its sources: check those";
+            report.add_facts([("why", cause.into())]);
+        } else if split_keys == 1 && self.health.has_finding(FindingKind::SplitEmptyKey) {
+            let cause = "only the empty key is split: some clients, such as librdkafka, spread it \
+                         like a null key. That is fine unless its records need an order";
+            report.add_facts([("why", cause.into())]);
+        }
+    }
+
+    fn add_totals(&self, report: &mut Report) {
+        let SplitTotals { records, keys, split_keys, undead_keys, sampled, .. } = self.totals;
+        let sample = if sampled { " (a sample, each key with all its records)" } else { "" };
+        report.add_heading("Totals");
+        report.add_facts([
+            ("records", records.to_string()),
+            ("partitions", self.totals.partitions.to_string()),
+            ("keys", format!("{keys}{sample}")),
+            ("split keys", split_keys.to_string()),
+            ("deleted on one partition only", undead_keys.to_string()),
+            ("no key", format!("{} records", self.totals.null_key_records)),
+        ]);
+    }
+
+    /// Adds a table of each split key's last record per partition. Keys with an ineffective
+    /// tombstone come first.
+    fn add_key_table(&self, report: &mut Report, max_keys: usize) {
         let mut keys: Vec<&SplitKey> = self.split.iter().collect();
         keys.sort_by_key(|key| !key.undead);
-        let most = most.min(MAX_SHOWN_KEYS);
+        let max_keys = max_keys.min(MAX_SHOWN_KEYS);
         let mut rows = Vec::new();
-        for key in keys.iter().take(most) {
+        for key in keys.iter().take(max_keys) {
             rows.push(TableRow::KeyHeading(truncate_for_display(key.key.to_text())));
-            rows.extend(key.lies_on.iter().take(MOST_PLACES).map(|on| cells(key, on)));
-            match key.lies_on.len().checked_sub(MOST_PLACES) {
-                None | Some(0) => {}
-                Some(more) => rows.push(TableRow::Cells(vec![format!("and {more} more")])),
+            rows.extend(
+                key.lies_on
+                    .iter()
+                    .take(MAX_SHOWN_PARTITIONS_PER_KEY)
+                    .map(|place| partition_row(key, place)),
+            );
+            let more = key.lies_on.len().saturating_sub(MAX_SHOWN_PARTITIONS_PER_KEY);
+            if more > 0 {
+                rows.push(TableRow::Cells(vec![format!("and {more} more")]));
             }
         }
+
         if rows.is_empty() {
             return;
         }
@@ -144,20 +175,21 @@ impl SplitKeys {
             ],
             rows,
         );
-        report.add_omitted_count(keys.len(), most, "keys");
+        report.add_omitted_count(keys.len(), max_keys, "keys");
     }
 }
 
-fn cells(key: &SplitKey, on: &KeyPlace) -> TableRow {
-    let state = match on.last_is_tombstone {
+/// Returns the row for a split key's records on one partition.
+fn partition_row(key: &SplitKey, place: &KeyPlace) -> TableRow {
+    let tombstone_suffix = match place.last_is_tombstone {
         Some(true) => ", deleted here",
         Some(false) if key.undead => ", not deleted here",
         _ => "",
     };
     TableRow::Cells(vec![
-        on.partition.to_string(),
-        on.records.to_string(),
-        format_optional_number(on.last_offset),
-        format_time(on.last_timestamp) + state,
+        place.partition.to_string(),
+        place.records.to_string(),
+        format_optional_number(place.last_offset),
+        format_time(place.last_timestamp) + tombstone_suffix,
     ])
 }

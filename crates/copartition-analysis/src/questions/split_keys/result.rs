@@ -1,4 +1,4 @@
-//! The answer of `split-keys`.
+//! The result types of `split-keys`, which are serialized to JSON.
 
 use serde::Serialize;
 
@@ -13,26 +13,28 @@ use crate::key::{KeyDisplay, ShownKey};
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct SplitKeys {
-    /// The version of this shape.
+    /// The version of the JSON format.
     pub schema: u32,
-    /// The numbers.
+    /// The totals, and whether the check passed.
     #[serde(flatten)]
     pub totals: SplitTotals,
     /// The keys on more than one partition, in ascending order of their bytes.
     pub split: Vec<SplitKey>,
     /// How many records each partition has.
     #[serde(skip)]
-    pub(super) per_partition: Vec<u64>,
+    pub(super) partition_records: Vec<u64>,
+    /// Whether the keys exceeded the memory limit, so that only a sample was kept.
     #[serde(skip)]
     pub(super) is_memory_full: bool,
     #[serde(skip)]
     pub(super) health: Health,
     #[serde(skip)]
     pub(super) advice: Advice,
+    /// Labeled lines for the report about findings that are not faults.
     #[serde(skip)]
     pub(super) notices: Vec<(&'static str, String)>,
     #[serde(skip)]
-    pub(super) shown: KeyDisplay,
+    pub(super) key_display: KeyDisplay,
 }
 
 /// How many keys were checked, and how many are split.
@@ -41,35 +43,37 @@ pub struct SplitKeys {
 pub struct SplitTotals {
     /// The topic's partition count.
     pub partitions: u32,
-    /// All records.
+    /// The number of records read.
     pub records: u64,
-    /// The records without a key.
+    /// The number of records with a null key.
     #[serde(flatten, serialize_with = "deprecated::null_key_records")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
     /// Whether only a sample of the keys was checked, because there were too many.
     pub sampled: bool,
-    /// With a sample: how many of all records are not where the rule of the others puts them. If this is
-    /// 0, no key is split. Null if it is not known.
+    /// If keys were sampled: the number of all records that deviate from the rule that fits the
+    /// others. If it is 0, no key is split. Null if it is not known.
     pub misplaced_records: Option<u64>,
-    /// The distinct keys that were checked, including an empty one.
+    /// The number of distinct keys checked, including the empty key.
     pub keys: usize,
-    /// The keys on more than one partition.
+    /// The number of keys on more than one partition.
     pub split_keys: usize,
-    /// The split keys that were deleted on one partition but still have an older value on another.
+    /// The number of split keys that have a tombstone on one partition, but still an older value on
+    /// another.
     pub undead_keys: usize,
-    /// The split keys that may be undead: they have a delete on one partition and a value on another, but
-    /// the timestamps that would show which is newer are missing or equal.
+    /// The number of split keys that have a tombstone on one partition and a value on another, with
+    /// timestamps that are missing or equal. The tombstone may have had no effect.
     pub undecided_keys: usize,
-    /// The ids that are written in two ways: each is two keys.
+    /// The ids that are serialized in two ways, so that Kafka treats each as two keys.
     pub two_encodings: Vec<TwoEncodings>,
-    /// The ids that differ only in letter case or in leading zeros. That may be meant, so it is no fault.
+    /// The ids that differ only in letter case or in leading zeros. That may be intentional, so it
+    /// is not a fault.
     pub two_spellings: Vec<TwoEncodings>,
-    /// In a topic with windowed keys, or another of Kafka's own: the keys inside whose records are on more
-    /// than one partition.
+    /// For an internal topic, such as one with windowed keys: the number of inner keys whose
+    /// records are on more than one partition.
     pub split_inner_keys: usize,
-    /// Whether the check found no fault, such as a split key or an id in two encodings; null if it cannot
-    /// tell.
+    /// Whether the check found no fault, such as a split key or an id in two encodings; null if it
+    /// cannot tell.
     pub passed: Option<bool>,
 }
 
@@ -77,11 +81,11 @@ pub struct SplitTotals {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct SplitKey {
-    /// The key, perhaps empty.
+    /// The key, which may be empty.
     #[serde(flatten)]
     pub key: ShownKey,
-    /// Whether its newest record is a delete, and another partition still has a value. It is false if
-    /// the timestamps do not show which is newer.
+    /// Whether its newest record is a tombstone, while another partition still has a value. False
+    /// if the timestamps do not show which is newer.
     pub undead: bool,
     /// Its records on each partition, in the order of the partitions.
     pub lies_on: Vec<KeyPlace>,
@@ -95,13 +99,12 @@ pub struct KeyPlace {
     pub partition: u32,
     /// The key's records there.
     pub records: u64,
-    /// The offset of the last of them; null where the input does not say it.
+    /// The offset of the last of them; null if the input does not provide it.
     pub last_offset: Option<i64>,
-    /// The time of the last of them in milliseconds since 1970; null where the input does not say
+    /// The time of the last of them in milliseconds since 1970; null if the input does not provide
     /// it.
     pub last_timestamp: Option<i64>,
-    /// Whether the last of them has no value, and deletes the key; null where the input does not
-    /// say it.
+    /// Whether the last of them is a tombstone; null if the input does not provide it.
     pub last_is_tombstone: Option<bool>,
 }
 
