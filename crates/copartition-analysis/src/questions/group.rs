@@ -1,4 +1,7 @@
-//! Finds the partition of `__consumer_offsets` that stores a consumer group.
+//! The `group` question: finds the partition of `__consumer_offsets` that stores a consumer group.
+//!
+//! The partition is a hash of the group's name. If the caller also asked a cluster for the group's
+//! coordinator, the result checks that this broker leads that partition.
 
 use copartition::{COORDINATOR_PARTITIONS, PartitionCount, group_partition};
 use serde::Serialize;
@@ -11,15 +14,15 @@ use crate::status::Status;
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct GroupPartition {
-    /// The version of this shape.
+    /// The version of the JSON format.
     pub schema: u32,
-    /// The group.
+    /// The consumer group's name.
     pub group: String,
     /// The partition count of `__consumer_offsets`.
     pub partitions: u32,
-    /// The partition.
+    /// The partition that stores the group's offsets.
     pub partition: u32,
-    /// What a broker answered. Absent if no broker was asked.
+    /// The group's coordinator, as the cluster reported it. Absent if no cluster was asked.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub coordinator: Option<GroupCoordinator>,
 }
@@ -28,9 +31,9 @@ pub struct GroupPartition {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct GroupCoordinator {
-    /// Its id.
+    /// The broker's id.
     pub broker: i32,
-    /// Its host and port.
+    /// The broker's host and port.
     pub address: String,
     /// Whether it leads the group's partition; null where no broker does.
     pub leads: Option<bool>,
@@ -40,7 +43,7 @@ pub struct GroupCoordinator {
     pub partitions_now: u32,
 }
 
-/// What a cluster answers about a consumer group's coordinator.
+/// A cluster's metadata about a consumer group's coordinator.
 ///
 /// The coordinator is the broker that leads the group's partition of `__consumer_offsets`. It leads
 /// other partitions too: so this can prove that a computed partition is wrong, but not that it is
@@ -51,7 +54,7 @@ pub struct CoordinatorInfo {
     pub partition_count: PartitionCount,
     /// The coordinator's id.
     pub broker: i32,
-    /// Its host and port.
+    /// The coordinator's host and port.
     pub address: String,
     /// The leader of each partition of `__consumer_offsets`; `None` if it has none.
     pub leaders: Vec<Option<i32>>,
@@ -59,7 +62,7 @@ pub struct CoordinatorInfo {
 
 impl CoordinatorInfo {
     /// Returns how many partitions of `__consumer_offsets` the coordinator leads.
-    fn led(&self) -> usize {
+    fn count_led_partitions(&self) -> usize {
         self.leaders.iter().filter(|leader| **leader == Some(self.broker)).count()
     }
 
@@ -71,10 +74,11 @@ impl CoordinatorInfo {
     }
 }
 
-/// Asks which partition of `__consumer_offsets` holds a consumer group.
+/// The options of `group`, which finds the partition that stores a consumer group.
 #[derive(Clone, Debug, Default)]
 pub struct GroupOptions {
-    /// The partition count of `__consumer_offsets`; by default the cluster's, or else Kafka's default.
+    /// The partition count of `__consumer_offsets`; by default the cluster's, or else Kafka's
+    /// default.
     pub partitions: Option<PartitionCount>,
     /// The group's coordinator, to check the partition against.
     pub coordinator: Option<CoordinatorInfo>,
@@ -87,17 +91,18 @@ impl GroupOptions {
     /// assert_eq!(copartition_analysis::GroupOptions::default().run("my-group").partition, 12);
     /// ```
     pub fn run(self, group: &str) -> GroupPartition {
-        let of_cluster = self.coordinator.as_ref().map(|coordinator| coordinator.partition_count);
-        let n = self.partitions.or(of_cluster).unwrap_or(COORDINATOR_PARTITIONS);
-        let partition = group_partition(group, n);
+        let cluster_count =
+            self.coordinator.as_ref().map(|coordinator| coordinator.partition_count);
+        let partition_count = self.partitions.or(cluster_count).unwrap_or(COORDINATOR_PARTITIONS);
+        let partition = group_partition(group, partition_count);
         GroupPartition {
             schema: SCHEMA_VERSION,
             group: group.into(),
-            partitions: n.get(),
+            partitions: partition_count.get(),
             partition,
             coordinator: self.coordinator.map(|coordinator| GroupCoordinator {
                 leads: coordinator.leads(partition),
-                partitions_led: coordinator.led(),
+                partitions_led: coordinator.count_led_partitions(),
                 partitions_now: coordinator.partition_count.get(),
                 broker: coordinator.broker,
                 address: coordinator.address,
@@ -108,20 +113,23 @@ impl GroupOptions {
 
 impl AnalysisResult for GroupPartition {
     fn status(&self) -> Status {
-        match self.coordinator.as_ref().map(|it| it.leads) {
-            None | Some(Some(true)) => Status::Passed,
-            Some(Some(false)) => Status::Failed,
-            Some(None) => Status::Unknown,
+        let Some(coordinator) = &self.coordinator else { return Status::Passed };
+        match coordinator.leads {
+            Some(true) => Status::Passed,
+            Some(false) => Status::Failed,
+            None => Status::Unknown,
         }
     }
 
-    fn to_report(&self, _name: &str, _most: usize) -> Report {
+    fn to_report(&self, _name: &str, _max_rows: usize) -> Report {
         let Self { group, partition, partitions, .. } = self;
         let title = format!("Partition of __consumer_offsets that holds {group}");
-        let mood = Severity::from_status(self.status(), false);
-        let mut report = Report::new(title, format!("{partition} (of {partitions})"), mood);
-        let Some(asked) = &self.coordinator else { return report };
-        let GroupCoordinator { broker, address, leads, partitions_led, partitions_now } = asked;
+        let severity = Severity::from_status(self.status(), false);
+        let mut report = Report::new(title, format!("{partition} (of {partitions})"), severity);
+
+        let Some(coordinator) = &self.coordinator else { return report };
+        let GroupCoordinator { broker, address, leads, partitions_led, partitions_now } =
+            coordinator;
         let leader = match leads {
             Some(true) if *partitions_led == *partitions_now as usize => {
                 format!("the same broker, which leads all {partitions_now}: this proves nothing")
@@ -152,12 +160,12 @@ impl AnalysisResult for GroupPartition {
         let mut header = vec!["group", "partitions", "partition"];
         let mut row =
             vec![self.group.clone(), self.partitions.to_string(), self.partition.to_string()];
-        if let Some(asked) = &self.coordinator {
+        if let Some(coordinator) = &self.coordinator {
             header.extend(["coordinator", "address", "leads"]);
             row.extend([
-                asked.broker.to_string(),
-                asked.address.clone(),
-                CsvTable::optional_cell(asked.leads),
+                coordinator.broker.to_string(),
+                coordinator.address.clone(),
+                CsvTable::optional_cell(coordinator.leads),
             ]);
         }
         CsvTable::new(header, std::iter::once(row)).with_hex_column("group_hex")
@@ -169,8 +177,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_coordinator_leads_its_groups_partition_or_speaks_against_it()
-    -> Result<(), copartition::Error> {
+    fn leads_compares_each_partitions_leader_with_the_coordinator() -> Result<(), copartition::Error>
+    {
         let coordinator = CoordinatorInfo {
             partition_count: PartitionCount::try_from(4)?,
             broker: 2,
@@ -179,7 +187,7 @@ mod tests {
         };
         let leads: Vec<_> = (0..5).map(|partition| coordinator.leads(partition)).collect();
         assert_eq!(leads, [Some(false), Some(true), None, Some(true), None]);
-        assert_eq!(coordinator.led(), 2);
+        assert_eq!(coordinator.count_led_partitions(), 2);
         Ok(())
     }
 }

@@ -1,4 +1,6 @@
-//! Keys that go to given partitions.
+//! The `keys-for` question: makes keys that a partitioner puts on chosen partitions.
+//!
+//! A hash cannot be inverted, so the search tries a prefix followed by 0, 1, 2 and so on.
 
 use copartition::{PartitionCount, Partitioner, Placement, Resolved};
 use serde::Serialize;
@@ -12,31 +14,44 @@ use crate::records::partition_range_error;
 use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow};
 use crate::status::Status;
 
-/// Keys for the wanted partitions.
+/// The estimated memory for one key in the result and the report, in bytes, without its prefix.
+/// This limits a search to about a quarter of a million keys, which takes seconds.
+const BYTES_PER_KEY: usize = 1000;
+/// The estimated memory for each byte of the prefix, which every key repeats as text and as hex.
+const BYTES_PER_PREFIX_BYTE: usize = 8;
+
+/// The search gives up after this many attempts for each key that all partitions together would
+/// need, plus [`EXTRA_ATTEMPTS`]. Random keys reach all of n partitions after about n ln n
+/// attempts.
+const MAX_ATTEMPTS_PER_KEY: usize = 32;
+/// Attempts that every search gets in addition, which matters for small partition counts.
+const EXTRA_ATTEMPTS: usize = 1_000;
+
+/// Keys that a partitioner puts on the requested partitions.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct KeysFor {
-    /// The version of this shape.
+    /// The version of the JSON format.
     pub schema: u32,
     /// The topic's partition count.
     pub partitions: u32,
     /// The partitioner that the keys were made for.
     pub partitioner: &'static str,
-    /// Why the result may be wrong for the client's name: its version was not checked, or it leaves
-    /// the tool's back end open. It is null if there is no such doubt.
+    /// A warning if the result may be wrong for the named client: its version was not checked, or
+    /// the name does not determine the tool's back end. Otherwise null.
     pub version_note: Option<String>,
     /// The keys, in the order of the wanted partitions; fewer than wanted if no more were found.
     pub keys: Vec<KeyFor>,
     /// How many keys were wanted.
     #[serde(skip)]
-    wanted: usize,
+    requested_keys: usize,
 }
 
 /// A key that was made for a partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct KeyFor {
-    /// The key, which is text.
+    /// The key as text.
     pub key: String,
     /// Its bytes in lower-case hexadecimal.
     pub key_hex: String,
@@ -44,12 +59,12 @@ pub struct KeyFor {
     pub partition: u32,
 }
 
-/// Asks for keys that go to given partitions.
+/// The options of `keys-for`, which makes keys for chosen partitions.
 #[derive(Clone, Debug, Default)]
 pub struct KeysForOptions {
     /// The partitioner; [`defaults::PARTITIONER`] by default.
     pub partitioner: Option<Resolved>,
-    /// The partitions to make keys for; without any, all.
+    /// The partitions to make keys for; all partitions if this is empty.
     pub partitions: Vec<u32>,
     /// How many keys to make for each; [`defaults::KEYS_PER_PARTITION`] by default.
     pub keys_per_partition: Option<usize>,
@@ -60,12 +75,13 @@ pub struct KeysForOptions {
 impl KeysForOptions {
     /// Makes the keys: the prefix and a number, the partitions in the given order.
     ///
-    /// The search stops after many times the expected number of tries: then a partition has no key. If
-    /// the partitioner ignores keys, no partition has one.
+    /// The search stops after many times the expected number of tries: then a partition has no key.
+    /// If the partitioner ignores keys, no partition has one.
     ///
     /// # Errors
     ///
-    /// A partition that is not below the count, and more keys than fit in [`DEFAULT_KEY_MEMORY`].
+    /// Returns an error if a partition does not exist, or if the keys for all partitions would not
+    /// fit in [`DEFAULT_KEY_MEMORY`].
     ///
     /// ```
     /// use copartition::PartitionCount;
@@ -76,110 +92,145 @@ impl KeysForOptions {
     /// let made = KeysForOptions { partitions: vec![5, 0, 5], ..users.clone() }.run(n)?;
     /// assert_eq!((made.keys[0].partition, made.keys[1].partition), (5, 0));
     /// assert_eq!(made.keys[0].key, "user-3");
-    /// assert_eq!(KeysForOptions { keys_per_partition: Some(2), ..users.clone() }.run(n)?.keys.len(), 12);
+    /// let two_each = KeysForOptions { keys_per_partition: Some(2), ..users.clone() };
+    /// assert_eq!(two_each.run(n)?.keys.len(), 12);
     /// assert!(KeysForOptions { partitions: vec![6], ..users }.run(n).is_err());
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```
-    pub fn run(&self, n: PartitionCount) -> Result<KeysFor, Error> {
+    pub fn run(&self, partition_count: PartitionCount) -> Result<KeysFor, Error> {
         let Resolved { partitioner, version_note, .. } =
             defaults::partitioner_or_default(self.partitioner)?;
-        let each = self.keys_per_partition.unwrap_or(defaults::KEYS_PER_PARTITION);
+        let keys_per_partition = self.keys_per_partition.unwrap_or(defaults::KEYS_PER_PARTITION);
         let prefix = self.prefix.as_deref().unwrap_or(defaults::KEY_PREFIX);
-        let given = &self.partitions;
-        let count = n.get();
-        if let Some(why) =
-            given.iter().find_map(|partition| partition_range_error(*partition, count))
+
+        let requested = &self.partitions;
+        let count = partition_count.get();
+        if let Some(error) =
+            requested.iter().find_map(|partition| partition_range_error(*partition, count))
         {
-            return Err(Error::new(why));
+            return Err(Error::new(error));
         }
-        // The search for one partition takes about as long as for all, so the limit counts them
-        // all.
-        let most =
-            DEFAULT_KEY_MEMORY / prefix.len().saturating_mul(8).saturating_add(BYTES_OF_A_KEY);
-        if each.saturating_mul(count as usize) > most {
+
+        // The search for one partition takes about as long as for all, so the limit counts all.
+        let bytes_per_key =
+            prefix.len().saturating_mul(BYTES_PER_PREFIX_BYTE).saturating_add(BYTES_PER_KEY);
+        let max_keys = DEFAULT_KEY_MEMORY / bytes_per_key;
+        if keys_per_partition.saturating_mul(count as usize) > max_keys {
             return Err(Error::new(format_args!(
-                "the partition count times the keys for each partition must be at most {most}, got {count} \
-                 times {each}"
+                "the partition count times the keys for each partition must be at most {max_keys}, got {count} \
+                 times {keys_per_partition}"
             )));
         }
-        let mut partitions = if given.is_empty() { (0..count).collect() } else { given.clone() };
-        let mut seen = hashbrown::HashSet::new();
-        partitions.retain(|partition| seen.insert(*partition));
-        let mut wanted: hashbrown::HashMap<u32, Vec<String>> =
-            partitions.iter().map(|partition| (*partition, Vec::new())).collect();
-        let mut missing = partitions.len() * each;
-        // With random keys, every partition has one after about n ln n tries.
-        for i in 0..each * count as usize * 32 + 1_000 {
-            if missing == 0 || partitioner.rule().is_none() {
-                break;
-            }
-            let key = format!("{prefix}{i}");
-            if let Placement::Partition(partition) =
-                place_record(partitioner, Some(key.as_bytes()), n)?
-                && let Some(keys) = wanted.get_mut(&partition)
-                && keys.len() < each
-            {
-                keys.push(key);
-                missing -= 1;
-            }
-        }
-        let found = partitions.iter().flat_map(|&partition| {
-            let keys = wanted.remove(&partition).unwrap_or_default();
-            keys.into_iter().map(move |key| {
-                let key_hex = key_hex(key.as_bytes());
-                KeyFor { key, key_hex, partition }
-            })
-        });
+
+        let mut partitions =
+            if requested.is_empty() { (0..count).collect() } else { requested.clone() };
+        let mut distinct = hashbrown::HashSet::new();
+        partitions.retain(|partition| distinct.insert(*partition));
+
         Ok(KeysFor {
             schema: SCHEMA_VERSION,
             partitions: count,
             partitioner: partitioner.name(),
             version_note: version_note.map(|note| note.to_string()),
-            keys: found.collect(),
-            wanted: partitions.len() * each,
+            keys: search_keys(
+                partitioner,
+                partition_count,
+                &partitions,
+                keys_per_partition,
+                prefix,
+            )?,
+            requested_keys: partitions.len() * keys_per_partition,
         })
     }
 }
 
-/// What a made key needs beside its prefix, in the answer and in the report. For a quarter of a million
-/// keys, the search takes seconds.
-const BYTES_OF_A_KEY: usize = 1000;
+/// Searches up to `keys_per_partition` keys for each of `partitions`, which must be distinct.
+fn search_keys(
+    partitioner: &'static Partitioner,
+    partition_count: PartitionCount,
+    partitions: &[u32],
+    keys_per_partition: usize,
+    prefix: &str,
+) -> Result<Vec<KeyFor>, Error> {
+    if partitioner.rule().is_none() {
+        return Ok(Vec::new());
+    }
+
+    let mut keys_by_partition: hashbrown::HashMap<u32, Vec<String>> =
+        partitions.iter().map(|partition| (*partition, Vec::new())).collect();
+    let mut missing = partitions.len() * keys_per_partition;
+    let max_attempts =
+        keys_per_partition * partition_count.get() as usize * MAX_ATTEMPTS_PER_KEY + EXTRA_ATTEMPTS;
+    for number in 0..max_attempts {
+        if missing == 0 {
+            break;
+        }
+        let key = format!("{prefix}{number}");
+        if let Placement::Partition(partition) =
+            place_record(partitioner, Some(key.as_bytes()), partition_count)?
+            && let Some(keys) = keys_by_partition.get_mut(&partition)
+            && keys.len() < keys_per_partition
+        {
+            keys.push(key);
+            missing -= 1;
+        }
+    }
+
+    let in_requested_order = partitions.iter().flat_map(|&partition| {
+        let keys = keys_by_partition.remove(&partition).unwrap_or_default();
+        keys.into_iter().map(move |key| {
+            let key_hex = key_hex(key.as_bytes());
+            KeyFor { key, key_hex, partition }
+        })
+    });
+    Ok(in_requested_order.collect())
+}
 
 impl KeysFor {
     fn ignores_keys(&self) -> bool {
-        Partitioner::find(self.partitioner).is_some_and(|it| it.rule().is_none())
+        Partitioner::find(self.partitioner).is_some_and(|partitioner| partitioner.rule().is_none())
     }
 }
 
 impl AnalysisResult for KeysFor {
     fn status(&self) -> Status {
-        if self.ignores_keys() || self.keys.len() < self.wanted {
+        if self.ignores_keys() || self.keys.len() < self.requested_keys {
             Status::Unknown
         } else {
             Status::Passed
         }
     }
 
-    fn to_report(&self, _: &str, _: usize) -> Report {
-        let Self { partitions, partitioner, keys, wanted, .. } = self;
-        let mood = Severity::from_status(self.status(), false);
-        let verdict = match keys.len() {
+    fn to_report(&self, _name: &str, _max_rows: usize) -> Report {
+        let Self { partitions, partitioner, keys, requested_keys, .. } = self;
+        let severity = Severity::from_status(self.status(), false);
+        let headline = match keys.len() {
             _ if self.ignores_keys() => format!("no keys: {partitioner} ignores keys"),
-            found if found < *wanted => format!("only {found} of {wanted} keys were found"),
+            found if found < *requested_keys => {
+                format!("only {found} of {requested_keys} keys were found")
+            }
             _ => format!("keys, and where {partitioner} puts them with {partitions} partitions"),
         };
-        let mut report = Report::new("Keys for partitions".into(), verdict, mood);
-        let part = Partitioner::find(partitioner).and_then(|by| by.rule()?.key_part());
-        let why = "all keys have the same part. Choose a prefix (--prefix) without the separator";
-        report.add_facts(part.filter(|_| keys.len() < *wanted).map(|_| ("why", why.into())));
+        let mut report = Report::new("Keys for partitions".into(), headline, severity);
+
+        // If the prefix contains the separator, a rule over a key part never sees the number.
+        let key_part =
+            Partitioner::find(partitioner).and_then(|partitioner| partitioner.rule()?.key_part());
+        if key_part.is_some() && keys.len() < *requested_keys {
+            let hint =
+                "all keys have the same part. Choose a prefix (--prefix) without the separator";
+            report.add_facts([("why", hint.into())]);
+        }
+
         if !keys.is_empty() {
-            let row =
-                |made: &KeyFor| TableRow::Cells(vec![made.partition.to_string(), made.key.clone()]);
+            let row = |key_for: &KeyFor| {
+                TableRow::Cells(vec![key_for.partition.to_string(), key_for.key.clone()])
+            };
             let columns = [TableColumn::number("partition"), TableColumn::key()];
             report.add_table(columns, keys.iter().map(row));
             report.start_details();
             report.add_heading("Key bytes");
-            let bytes = keys.iter().map(|made| (made.key.clone(), made.key_hex.clone()));
+            let bytes = keys.iter().map(|key_for| (key_for.key.clone(), key_for.key_hex.clone()));
             report.add_block(ReportBlock::Facts(bytes.collect()));
         }
         report
@@ -190,8 +241,8 @@ impl AnalysisResult for KeysFor {
     }
 
     fn to_csv(&self) -> CsvTable<'_> {
-        let rows = self.keys.iter().map(|made| {
-            let KeyFor { key, key_hex, partition } = made;
+        let rows = self.keys.iter().map(|key_for| {
+            let KeyFor { key, key_hex, partition } = key_for;
             vec![key.clone(), key_hex.clone(), partition.to_string()]
         });
         CsvTable::new(["key", "key_hex", "partition"], rows)

@@ -1,4 +1,6 @@
-//! Test keys that show which partitioner a service uses.
+//! The `probe-keys` question: makes test keys that show which partitioner a service uses.
+//!
+//! The user has the service send these keys, and then runs `identify` on the topic.
 
 use copartition::{PartitionCount, RULES};
 use serde::Serialize;
@@ -12,7 +14,7 @@ use crate::report::{Report, ReportBlock, Severity};
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ProbeKeys {
-    /// The version of this shape.
+    /// The version of the JSON format.
     pub schema: u32,
     /// The topic's partition count.
     pub partitions: u32,
@@ -22,8 +24,9 @@ pub struct ProbeKeys {
     pub keys: Vec<DecidingKey>,
 }
 
-/// With this many keys only the right rule fits.
-const PROBE_KEYS: usize = 20;
+/// The minimum number of keys. More keys make it less likely that a wrong rule fits all of them:
+/// with two partitions, 20 keys leave a chance of about one in a million.
+const MIN_PROBE_KEYS: usize = 20;
 
 /// Makes keys whose partitions tell apart all rules that differ with this partition count. There
 /// are enough keys that no wrong rule fits them all by coincidence.
@@ -33,24 +36,26 @@ const PROBE_KEYS: usize = 20;
 /// assert!(copartition_analysis::make_probe_keys(n).keys.len() >= 20);
 /// # Ok::<(), copartition::Error>(())
 /// ```
-pub fn make_probe_keys(n: PartitionCount) -> ProbeKeys {
+pub fn make_probe_keys(partition_count: PartitionCount) -> ProbeKeys {
+    // Leave out the rules that combine the hashes of separated key parts: probe keys have no
+    // separator.
     let rules: Vec<_> = RULES.iter().copied().filter(|rule| rule.separator().is_none()).collect();
-    let keys = find_distinguishing_keys(&rules, n, PROBE_KEYS);
-    ProbeKeys { schema: SCHEMA_VERSION, partitions: n.get(), partitioner: None, keys }
+    let keys = find_distinguishing_keys(&rules, partition_count, MIN_PROBE_KEYS);
+    ProbeKeys { schema: SCHEMA_VERSION, partitions: partition_count.get(), partitioner: None, keys }
 }
 
-/// What a service sends.
+/// One JSON line, which a service can send as it is.
 #[derive(Serialize)]
-struct Sent<'a> {
+struct ProbeKeyLine<'a> {
     key: &'a str,
 }
 
 impl AnalysisResult for ProbeKeys {
-    fn to_report(&self, _: &str, _: usize) -> Report {
+    fn to_report(&self, _name: &str, _max_rows: usize) -> Report {
         let title = format!("Keys that show the partitioner, with {} partitions", self.partitions);
-        let verdict =
+        let headline =
             format!("{} keys that show which partitioner a service uses", self.keys.len());
-        let mut report = Report::new(title, verdict, Severity::Ok);
+        let mut report = Report::new(title, headline, Severity::Ok);
         report.add_block(ReportBlock::Code(
             self.keys.iter().map(|key| key.key.clone() + "\n").collect(),
         ));
@@ -58,19 +63,23 @@ impl AnalysisResult for ProbeKeys {
             "when the service has sent them: which partitioner it has",
             "identify -b BROKERS -t TOPIC",
         );
+
         report.start_details();
         report.add_heading("Where each rule puts them");
-        let places = self.keys.iter().map(|key| {
-            let places = key.partitions.iter().map(|(rule, at)| format!("{} {at}", rule.name()));
-            (key.key.clone(), places.collect::<Vec<_>>().join(", "))
+        let placements = self.keys.iter().map(|key| {
+            let placements = key
+                .partitions
+                .iter()
+                .map(|(rule, partition)| format!("{} {partition}", rule.name()));
+            (key.key.clone(), placements.collect::<Vec<_>>().join(", "))
         });
-        report.add_block(ReportBlock::Facts(places.collect()));
+        report.add_block(ReportBlock::Facts(placements.collect()));
         report
     }
 
     /// Each line is exactly what a service sends.
     fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
-        self.keys.iter().try_for_each(|key| rows.write_standalone(&Sent { key: &key.key }))
+        self.keys.iter().try_for_each(|key| rows.write_standalone(&ProbeKeyLine { key: &key.key }))
     }
 
     fn to_csv(&self) -> CsvTable<'_> {

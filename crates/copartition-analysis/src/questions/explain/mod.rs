@@ -1,4 +1,4 @@
-//! What every client does with one key, side by side.
+//! The `explain` question: shows what every client does with one key, side by side.
 
 mod report;
 mod result;
@@ -7,17 +7,17 @@ use std::cmp::Reverse;
 
 use copartition::{CLIENTS, PARTITIONERS, PartitionCount, Partitioner, RULES, Rule, Usage};
 
-use self::result::UNKNOWN;
+use self::result::{CLIENT_KIND, RULE_KIND, UNKNOWN_PLACEMENT};
 pub use self::result::{
     ClientsOnPartition, EquivalentClients, ExplainedKey, Explanation, PartitionerAnswer, SameHere,
 };
 use crate::answer::SCHEMA_VERSION;
 use crate::key::{KeyDisplay, RuleInput, ShownKey, assigned_partition, placement_kind};
 
-/// Asks what every client does with a key.
+/// The options of `explain`, which shows what every client does with a key.
 #[derive(Clone, Debug, Default)]
 pub struct ExplainOptions {
-    /// Whether to add the partitioners of retired clients, and the rules under their own names.
+    /// Whether to include the partitioners of retired clients, and each rule under its own name.
     pub all: bool,
     /// How keys are shown.
     pub key_display: KeyDisplay,
@@ -36,24 +36,29 @@ impl ExplainOptions {
     /// assert_eq!((first.partitioner.name(), first.partition), ("java", Some(5)));
     /// # Ok::<(), copartition::Error>(())
     /// ```
-    pub fn run(&self, key: Option<&[u8]>, n: PartitionCount) -> Explanation {
-        let shown = &self.key_display;
+    pub fn run(&self, key: Option<&[u8]>, partition_count: PartitionCount) -> Explanation {
+        let key_display = &self.key_display;
         let mut answers = Vec::new();
         for partitioner in PARTITIONERS {
-            let usage = usage(partitioner);
+            let usage = most_common_usage(partitioner);
             if !self.all && !matches!(usage, Some(Usage::Default | Usage::Setting)) {
                 continue;
             }
+
             let input = RuleInput::from_key(partitioner, key);
-            let placement = input.place(partitioner, n);
+            let placement = input.place(partitioner, partition_count);
             answers.push(PartitionerAnswer {
                 partitioner,
-                kind: if Rule::named(partitioner.name()).is_some() { "rule" } else { "client" },
+                kind: if Rule::named(partitioner.name()).is_some() {
+                    RULE_KIND
+                } else {
+                    CLIENT_KIND
+                },
                 default: usage == Some(Usage::Default),
                 keyed: partitioner.keyed().to_string(),
-                hash: shown.visible_hash(input.hash(partitioner)),
+                hash: key_display.visible_hash(input.hash(partitioner)),
                 placement: if input == RuleInput::Missing {
-                    UNKNOWN
+                    UNKNOWN_PLACEMENT
                 } else {
                     placement_kind(placement)
                 },
@@ -64,48 +69,77 @@ impl ExplainOptions {
                 is_assumed: matches!(input, RuleInput::Assumed(_)),
             });
         }
-        // Clients come first, grouped by partition: the largest group first, and defaults first in
-        // each. The rules follow in the order of their table.
-        let place = |answer: &PartitionerAnswer| (answer.placement, answer.partition);
-        let clients: Vec<_> = answers.iter().filter(|it| it.kind == "client").map(place).collect();
-        answers.sort_by_cached_key(|answer| {
-            let place = Some(place(answer)).filter(|_| answer.kind == "client");
-            let first = clients.iter().position(|other| Some(*other) == place);
-            let as_many = clients.iter().filter(|other| Some(**other) == place).count();
-            (answer.kind == "rule", Reverse(as_many), first, place.is_some() && !answer.default)
-        });
-        let same_here = key.map(|_| same_here(n, &answers)).unwrap_or_default();
-        let asked = ExplainedKey { key: ShownKey::new(key, shown), partitions: n.get() };
-        Explanation { schema: SCHEMA_VERSION, query: asked, answers, same_here }
+        sort_by_placement(&mut answers);
+
+        let same_here = if key.is_some() {
+            find_equivalent_rules(partition_count, &answers)
+        } else {
+            Vec::new()
+        };
+        let query = ExplainedKey {
+            key: ShownKey::new(key, key_display),
+            partitions: partition_count.get(),
+        };
+        Explanation { schema: SCHEMA_VERSION, query, answers, same_here }
     }
 }
 
-/// Finds pairs of rules that agree on every key with `n` partitions, but not with 1.5 times as
-/// many. With one partition all rules agree, so none are listed.
-fn same_here(n: PartitionCount, answers: &[PartitionerAnswer]) -> Vec<SameHere> {
-    let larger_count = n.get().checked_add(n.get() / 2).and_then(PartitionCount::new);
-    let (Some(part_at), 2..) = (larger_count, n.get()) else {
+/// Sorts clients before rules. Clients are grouped by placement, with the largest group first and
+/// with defaults first in each group. Rules keep their order.
+fn sort_by_placement(answers: &mut [PartitionerAnswer]) {
+    let placement_of = |answer: &PartitionerAnswer| (answer.placement, answer.partition);
+    let clients = answers.iter().filter(|answer| answer.kind == CLIENT_KIND);
+    let client_placements: Vec<_> = clients.map(placement_of).collect();
+
+    answers.sort_by_cached_key(|answer| {
+        let is_rule = answer.kind == RULE_KIND;
+        if is_rule {
+            // All rules have the same sort key, and the sort is stable.
+            return (is_rule, None);
+        }
+        let placement = placement_of(answer);
+        let group_size = client_placements.iter().filter(|other| **other == placement).count();
+        // The group's first position keeps groups of equal size apart.
+        let group_position = client_placements.iter().position(|other| *other == placement);
+        (is_rule, Some((Reverse(group_size), group_position, !answer.default)))
+    });
+}
+
+/// Finds pairs of rules that agree on every key with `partition_count` partitions, but not with 1.5
+/// times as many. With one partition all rules agree, so none are listed.
+fn find_equivalent_rules(
+    partition_count: PartitionCount,
+    answers: &[PartitionerAnswer],
+) -> Vec<SameHere> {
+    if partition_count.get() == 1 {
+        return Vec::new();
+    }
+    let Some(larger_count) =
+        partition_count.get().checked_add(partition_count.get() / 2).and_then(PartitionCount::new)
+    else {
         return Vec::new();
     };
-    let is_among = |rule: &&Rule| {
-        let mut of_answers = answers.iter().filter_map(|answer| answer.partitioner.rule());
-        of_answers.any(|answer| answer.name() == rule.name())
+
+    let is_listed = |rule: &&Rule| {
+        let mut listed_rules = answers.iter().filter_map(|answer| answer.partitioner.rule());
+        listed_rules.any(|listed| listed.name() == rule.name())
     };
-    let rules: Vec<&Rule> = RULES.iter().copied().filter(is_among).collect();
+    let rules: Vec<&Rule> = RULES.iter().copied().filter(is_listed).collect();
+
     let mut pairs = Vec::new();
-    for (i, &one) in rules.iter().enumerate() {
-        for &other in rules.iter().skip(i + 1) {
-            if one.agrees_with(other, n) && !one.agrees_with(other, part_at) {
+    for (index, &one) in rules.iter().enumerate() {
+        for &other in rules.iter().skip(index + 1) {
+            if one.agrees_with(other, partition_count) && !one.agrees_with(other, larger_count) {
                 let rules = [one.name(), other.name()];
-                pairs.push(SameHere { rules, part_at: part_at.get() });
+                pairs.push(SameHere { rules, part_at: larger_count.get() });
             }
         }
     }
     pairs
 }
 
-/// How common the partitioner is: that of its most common client row.
-fn usage(partitioner: &Partitioner) -> Option<Usage> {
-    let rows = CLIENTS.iter().filter(|client| client.partitioner == partitioner.name());
-    rows.map(|client| client.usage).min()
+/// Returns the most common way in which any client uses a partitioner, such as by default.
+fn most_common_usage(partitioner: &Partitioner) -> Option<Usage> {
+    let clients = CLIENTS.iter().filter(|client| client.partitioner == partitioner.name());
+    clients.map(|client| client.usage).min()
 }

@@ -1,7 +1,11 @@
-//! The wording of `explain`.
+//! Presents the result of `explain` as a report, as JSON lines and as CSV.
+//!
+//! The report groups the clients whose defaults do the same with the key. Two groups can reach the
+//! same partition by coincidence, so it also says how often their rules differ for other keys.
 
 use copartition::{CLIENTS, PartitionCount, Partitioner, Usage, resolve};
 
+use super::result::CLIENT_KIND;
 use super::{ClientsOnPartition, EquivalentClients, Explanation, PartitionerAnswer, SameHere};
 use crate::answer::{AnalysisResult, CsvTable, RowSink, StandaloneRow};
 use crate::deprecated;
@@ -11,43 +15,32 @@ use crate::questions::plan::{Partitioning, expected_moved_share};
 use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, format_optional_number};
 
 impl AnalysisResult for Explanation {
-    fn to_report(&self, _name: &str, _most: usize) -> Report {
-        let (key, n) = (self.query.key.to_text(), self.query.partitions);
-        let lines = self.lines();
-        let mut partitions = Vec::new();
-        for partition in lines.iter().filter_map(|line| line.partition) {
-            if !partitions.contains(&partition) {
-                partitions.push(partition);
-            }
+    fn to_report(&self, _name: &str, _max_rows: usize) -> Report {
+        let (key, partition_count) = (self.query.key.to_text(), self.query.partitions);
+        let groups = self.group_clients();
+        let headline = self.headline(&groups);
+        let title = format!("What clients do with {key} over {partition_count} partitions");
+        let mut report = Report::new(title, headline, Severity::Ok).with_subject(&key);
+        if partition_count > 1 {
+            self.add_defaults(&mut report, &groups);
         }
-        let verdict = match partitions.as_slice() {
-            _ if n == 1 => "there is only partition 0".into(),
-            [] => "each client chooses a partition when it sends".into(),
-            [one] if lines.iter().all(|line| line.partition.is_some()) => {
-                format!("every client puts it on partition {one}")
-            }
-            [one] => format!("on partition {one}, or on one that the client chooses"),
-            several => {
-                format!("on {} different partitions of {n}, depending on the client", several.len())
-            }
-        };
-        let title = format!("What clients do with {key} over {n} partitions");
-        let mut report = Report::new(title, verdict, Severity::Ok).with_subject(&key);
-        if n > 1 {
-            self.add_defaults(&mut report, &lines);
+
+        // Only `--all` lists rules under their own names. Suggest it if there are none.
+        if self.answers.iter().all(|answer| answer.kind == CLIENT_KIND) {
+            let purpose = "every setting and version, and what empty and null keys do";
+            report.add_next_step(purpose, "explain --all");
         }
-        // Rules under their own names are only there with the option `all`.
-        if self.answers.iter().all(|answer| answer.kind == "client") {
-            let what = "every setting and version, and what empty and null keys do";
-            report.add_next_step(what, "explain --all");
-        }
+
         report.start_details();
         self.add_all_partitioners(&mut report);
-        report.add_list("Defaults that depend on the version", self.by_version());
-        let same = self.same_here.iter().map(|SameHere { rules: [one, other], part_at }| {
-            format!("{one} and {other}: the same with {n} partitions, not with {part_at}")
+        report.add_list("Defaults that depend on the version", self.list_defaults_by_version());
+        let equivalent_rules = self.same_here.iter().map(|pair| {
+            let SameHere { rules: [one, other], part_at } = pair;
+            format!(
+                "{one} and {other}: the same with {partition_count} partitions, not with {part_at}"
+            )
         });
-        report.add_list("Rules that give the same partitions here", same.collect());
+        report.add_list("Rules that give the same partitions here", equivalent_rules.collect());
         report
     }
 
@@ -82,23 +75,27 @@ impl AnalysisResult for Explanation {
                 answer.null_key.clone(),
             ]
         });
-        let inputs =
-            self.answers.iter().map(|it| [it.hashed_input.into(), it.is_assumed.to_string()]);
+        let inputs = self
+            .answers
+            .iter()
+            .map(|answer| [answer.hashed_input.into(), answer.is_assumed.to_string()]);
         deprecated::with_deprecated_columns(CsvTable::new(header, rows))
             .with_columns(["hashed_input", "is_assumed"], inputs)
     }
 }
 
 /// Clients whose defaults do the same with the key, for the same reason.
-struct ClientLine {
+struct ClientGroup {
     partition: Option<u32>,
     partitioner: &'static Partitioner,
-    why: String,
+    /// The rule that gives the partition, or how the client chooses a partition.
+    reason: String,
+    /// The clients' names, the best known first.
     clients: Vec<&'static str>,
 }
 
-/// The clients that most people know come first.
-const POPULAR: [&str; 11] = [
+/// The best-known clients, in the order in which the report lists them.
+const POPULAR_CLIENTS: [&str; 11] = [
     "java",
     "kafka-python",
     "aiokafka",
@@ -112,20 +109,25 @@ const POPULAR: [&str; 11] = [
     "kafka-go",
 ];
 
-/// Returns a client's position in [`POPULAR`]. All other clients come last.
+/// Returns a client's position in [`POPULAR_CLIENTS`]. All other clients come last.
 fn rank(name: &str) -> usize {
-    POPULAR.iter().position(|known| *known == name).unwrap_or(POPULAR.len())
+    POPULAR_CLIENTS.iter().position(|known| *known == name).unwrap_or(POPULAR_CLIENTS.len())
 }
 
-impl ClientLine {
+impl ClientGroup {
+    fn is_popular(&self) -> bool {
+        self.rank() < POPULAR_CLIENTS.len()
+    }
+
+    /// Returns the rank of the group's best-known client.
     fn rank(&self) -> usize {
-        self.clients.first().map_or(POPULAR.len(), |name| rank(name))
+        self.clients.first().map_or(POPULAR_CLIENTS.len(), |name| rank(name))
     }
 }
 
 impl Explanation {
-    /// Returns the clients by the partition that they give the key when nothing is set, those that most
-    /// people know first.
+    /// Groups the clients by the partition that their default settings give the key. The best-known
+    /// clients come first.
     ///
     /// ```
     /// use copartition::PartitionCount;
@@ -139,134 +141,194 @@ impl Explanation {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub fn clients_by_partition(&self) -> Vec<ClientsOnPartition> {
-        let lines = self.lines();
-        let mut places: Vec<ClientsOnPartition> = Vec::new();
-        for line in &lines {
-            let can_differ = line.partition.is_some() && self.query.key.bytes().is_some();
-            let first = lines.iter().find(|it| it.partition == line.partition);
-            let first = first.filter(|it| can_differ && it.why != line.why);
-            let same = EquivalentClients {
-                names: line.clients.clone(),
-                rule: line.why.clone(),
-                coincidence: first.map(|first| self.difference(first, line)),
+        let groups = self.group_clients();
+        let has_key = self.query.key.bytes().is_some();
+        let mut partitions: Vec<ClientsOnPartition> = Vec::new();
+        for group in &groups {
+            let coincidence = if has_key
+                && group.partition.is_some()
+                && let Some(first) = groups.iter().find(|first| first.partition == group.partition)
+                && first.reason != group.reason
+            {
+                Some(self.describe_difference(first, group))
+            } else {
+                None
             };
-            match places.iter_mut().find(|place| place.partition == line.partition) {
-                Some(place) => place.clients.push(same),
-                None => {
-                    places.push(ClientsOnPartition {
-                        partition: line.partition,
-                        clients: vec![same],
-                    });
-                }
+            let clients = EquivalentClients {
+                names: group.clients.clone(),
+                rule: group.reason.clone(),
+                coincidence,
+            };
+
+            match partitions.iter_mut().find(|known| known.partition == group.partition) {
+                Some(known) => known.clients.push(clients),
+                None => partitions.push(ClientsOnPartition {
+                    partition: group.partition,
+                    clients: vec![clients],
+                }),
             }
         }
-        places
+        partitions
     }
 
-    /// What clients do when nothing is set, those that most people know first.
-    fn lines(&self) -> Vec<ClientLine> {
-        let mut lines: Vec<ClientLine> = Vec::new();
+    /// Says in one sentence whether the clients' defaults agree on the key's partition.
+    fn headline(&self, groups: &[ClientGroup]) -> String {
+        let partition_count = self.query.partitions;
+        let mut partitions = Vec::new();
+        for partition in groups.iter().filter_map(|group| group.partition) {
+            if !partitions.contains(&partition) {
+                partitions.push(partition);
+            }
+        }
+
+        match partitions.as_slice() {
+            _ if partition_count == 1 => "there is only partition 0".into(),
+            [] => "each client chooses a partition when it sends".into(),
+            [only] if groups.iter().all(|group| group.partition.is_some()) => {
+                format!("every client puts it on partition {only}")
+            }
+            [only] => format!("on partition {only}, or on one that the client chooses"),
+            several => {
+                format!(
+                    "on {} different partitions of {partition_count}, depending on the client",
+                    several.len()
+                )
+            }
+        }
+    }
+
+    /// Groups the clients by what their defaults do with the key. Groups with a partition come
+    /// first, and among those the best-known clients.
+    fn group_clients(&self) -> Vec<ClientGroup> {
+        let mut groups: Vec<ClientGroup> = Vec::new();
         for client in CLIENTS.iter().filter(|client| client.usage == Usage::Default) {
             let mut answers = self.answers.iter();
             let answer = answers.find(|answer| answer.partitioner.name() == client.partitioner);
-            let Some(answer) = answer.filter(|answer| answer.is_by_key()) else { continue };
-            let why = self.why(answer);
-            match lines.iter_mut().find(|it| it.partition == answer.partition && it.why == why) {
-                Some(line) if line.clients.contains(&client.name) => {}
-                Some(line) => line.clients.push(client.name),
-                None => lines.push(ClientLine {
+            let Some(answer) = answer.filter(|answer| answer.is_decided_by_key()) else { continue };
+            let reason = self.describe_reason(answer);
+            match groups
+                .iter_mut()
+                .find(|group| group.partition == answer.partition && group.reason == reason)
+            {
+                Some(group) if group.clients.contains(&client.name) => {}
+                Some(group) => group.clients.push(client.name),
+                None => groups.push(ClientGroup {
                     partition: answer.partition,
                     partitioner: answer.partitioner,
-                    why,
+                    reason,
                     clients: vec![client.name],
                 }),
             }
         }
-        for line in &mut lines {
-            order::sort_ascending_by(&mut line.clients, |name| rank(name) as u64);
+
+        for group in &mut groups {
+            order::sort_ascending_by(&mut group.clients, |name| rank(name) as u64);
         }
-        order::sort_ascending_by(&mut lines, |line| line.rank() as u64);
-        order::sort_descending_by(&mut lines, |line| line.partition.is_some().into());
-        lines
+        order::sort_ascending_by(&mut groups, |group| group.rank() as u64);
+        order::sort_descending_by(&mut groups, |group| group.partition.is_some().into());
+        groups
     }
 
-    /// A line for each default of the clients that have changed what they do with a key.
-    fn by_version(&self) -> Vec<String> {
-        let defaults = CLIENTS.iter().filter(|row| row.default).filter_map(|row| {
-            Some((row, self.answers.iter().find(|it| it.partitioner.name() == row.partitioner)?))
+    /// Lists the default of each version, for the clients whose default rule has changed.
+    fn list_defaults_by_version(&self) -> Vec<String> {
+        let defaults = CLIENTS.iter().filter(|client| client.default).filter_map(|client| {
+            Some((
+                client,
+                self.answers
+                    .iter()
+                    .find(|answer| answer.partitioner.name() == client.partitioner)?,
+            ))
         });
-        let changed = defaults.clone().filter(|(row, answer)| {
-            defaults.clone().any(|(other, its)| other.name == row.name && its.keyed != answer.keyed)
+        let changed = defaults.clone().filter(|(client, answer)| {
+            defaults.clone().any(|(other, other_answer)| {
+                other.name == client.name && other_answer.keyed != answer.keyed
+            })
         });
-        let lines = changed.map(|(row, answer)| {
-            let place = answer.partition.map(|partition| format!("partition {partition}"));
-            let place = place.unwrap_or_else(|| answer.placement.into());
-            let checked = row.checked_versions().unwrap_or_default();
-            format!("{} {}: {place} (checked: {checked})", row.name, row.versions())
+        let descriptions = changed.map(|(client, answer)| {
+            let placement = answer.partition.map(|partition| format!("partition {partition}"));
+            let placement = placement.unwrap_or_else(|| answer.placement.into());
+            let checked = client.checked_versions().unwrap_or_default();
+            format!("{} {}: {placement} (checked: {checked})", client.name, client.versions())
         });
-        lines.collect()
+        descriptions.collect()
     }
 
-    /// The rule that gives the partition, or how the client chooses one.
-    fn why(&self, answer: &PartitionerAnswer) -> String {
+    /// Names the rule that gives the partition, or says how the client chooses a partition.
+    fn describe_reason(&self, answer: &PartitionerAnswer) -> String {
         let policy = match self.query.key.bytes() {
             None => &answer.null_key,
             Some([]) if answer.empty_key != "hashed" => &answer.empty_key,
             Some(_) => &answer.keyed,
         };
+
+        // A policy that names how the client chooses has that name after a colon.
         match (answer.partition, policy.split_once(':')) {
             (Some(0), _) if answer.partitioner.rule().is_none() => "always partition 0".into(),
             (Some(_), _) if policy == &answer.keyed => policy.clone(),
-            (Some(_), _) => format!("{}, {}", answer.keyed, words(policy)),
+            (Some(_), _) => format!("{}, {}", answer.keyed, snake_case_to_words(policy)),
             (None, None) if policy == "refused" => policy.clone(),
-            (None, Some((_, assigner))) => format!("none: {}", words(assigner)),
-            (None, None) => format!("none: {}", words(policy)),
+            (None, Some((_, assigner))) => format!("none: {}", snake_case_to_words(assigner)),
+            (None, None) => format!("none: {}", snake_case_to_words(policy)),
         }
     }
 
-    /// A line for each family of clients that people know; then the others. Two clients may agree
-    /// on this key but not on others: the line says so.
-    fn add_defaults(&self, report: &mut Report, lines: &[ClientLine]) {
+    /// Adds a table of the popular clients' defaults, and lists the other clients below it.
+    fn add_defaults(&self, report: &mut Report, groups: &[ClientGroup]) {
         let has_key = self.query.key.bytes().is_some();
-        let (known, others): (Vec<&ClientLine>, Vec<&ClientLine>) =
-            lines.iter().partition(|line| line.rank() < POPULAR.len() || !has_key);
-        let row = |line: &&ClientLine| {
-            let partition = format_optional_number(line.partition.map(i64::from));
-            TableRow::Cells(vec![partition, abbreviate_names(&line.clients), line.why.clone()])
+        let (in_table, below_table): (Vec<&ClientGroup>, Vec<&ClientGroup>) =
+            groups.iter().partition(|group| group.is_popular() || !has_key);
+
+        let row = |group: &&ClientGroup| {
+            let partition = format_optional_number(group.partition.map(i64::from));
+            TableRow::Cells(vec![partition, abbreviate_names(&group.clients), group.reason.clone()])
         };
-        let texts = ["clients, by default", "rule"].map(TableColumn::text);
-        let columns = [TableColumn::number("partition")].into_iter().chain(texts);
-        report.add_table(columns, known.iter().map(row));
-        let mut facts: Vec<(String, String)> = Vec::new();
-        for (at, line) in known.iter().chain(&others).enumerate() {
-            let mut before = known.iter().take(at);
-            let same = before.find(|it| it.partition.is_some() && it.partition == line.partition);
-            let (name, text) = match (line.partition, same) {
-                (Some(partition), Some(first)) if has_key => {
-                    let name = format!("on {partition} too");
-                    let is_next = facts.iter().any(|fact| fact.0 == name);
-                    (name, self.coincidence(first, line, is_next))
-                }
-                _ if at < known.len() => continue,
-                (Some(partition), _) => (format!("on {partition}"), line.clients.join(", ")),
-                (None, _) => ("unassigned".into(), line.clients.join(", ")),
-            };
-            match facts.iter_mut().find(|fact| fact.0 == name) {
-                Some((_, texts)) => *texts += &format!(", {text}"),
-                None => facts.push((name, text)),
-            }
-        }
-        // Coincidences come first.
-        order::sort_descending_by(&mut facts, |(name, _)| name.ends_with("too").into());
-        facts.extend(self.not_by_key());
+        let text_columns = ["clients, by default", "rule"].map(TableColumn::text);
+        let columns = [TableColumn::number("partition")].into_iter().chain(text_columns);
+        report.add_table(columns, in_table.iter().map(row));
+
+        let mut facts = self.list_below_table(&in_table, &below_table);
+        facts.extend(self.list_clients_hashing_other_input());
         if !facts.is_empty() {
             report.add_block(ReportBlock::Facts(facts));
         }
     }
 
-    /// The clients that hash something else by default.
-    fn not_by_key(&self) -> Option<(String, String)> {
-        let answers = self.answers.iter().filter(|answer| answer.default && !answer.is_by_key());
+    /// Returns labeled lists of clients: first those that share a partition with an earlier table
+    /// row by coincidence, and then the remaining clients that are not in the table.
+    fn list_below_table(
+        &self,
+        in_table: &[&ClientGroup],
+        below_table: &[&ClientGroup],
+    ) -> Vec<(String, String)> {
+        let has_key = self.query.key.bytes().is_some();
+        let mut coincidences: Vec<(String, String)> = Vec::new();
+        let mut remaining: Vec<(String, String)> = Vec::new();
+
+        for (index, group) in in_table.iter().chain(below_table).enumerate() {
+            let mut earlier_rows = in_table.iter().take(index);
+            if has_key
+                && let Some(partition) = group.partition
+                && let Some(first) = earlier_rows.find(|row| row.partition == group.partition)
+            {
+                let label = format!("on {partition} too");
+                let is_continuation = coincidences.iter().any(|(known, _)| *known == label);
+                let text = self.describe_coincidence(first, group, is_continuation);
+                append_to_fact(&mut coincidences, label, text);
+            } else if index >= in_table.len() {
+                let label = match group.partition {
+                    Some(partition) => format!("on {partition}"),
+                    None => "unassigned".into(),
+                };
+                append_to_fact(&mut remaining, label, group.clients.join(", "));
+            }
+        }
+        [coincidences, remaining].concat()
+    }
+
+    /// Returns a labeled list of the clients whose default hashes something other than the key.
+    fn list_clients_hashing_other_input(&self) -> Option<(String, String)> {
+        let answers =
+            self.answers.iter().filter(|answer| answer.default && !answer.is_decided_by_key());
         let clients = answers.map(|answer| {
             let (name, input) = (answer.partitioner.name(), answer.partitioner.hashed_input());
             match answer.partition {
@@ -277,57 +339,69 @@ impl Explanation {
             }
         });
         let clients: Vec<String> = clients.collect();
-        (!clients.is_empty()).then(|| ("not by key".into(), clients.join(", ")))
+        if clients.is_empty() { None } else { Some(("not by key".into(), clients.join(", "))) }
     }
 
-    /// The clients of a line that agree on this key with another one, and how often they differ from it.
-    /// Shorter if it follows another line.
-    fn coincidence(&self, first: &ClientLine, line: &ClientLine, is_next: bool) -> String {
-        let names = match line.rank() < POPULAR.len() {
-            true => line.clients.first().copied().unwrap_or_default().into(),
-            false => line.clients.join(", "),
+    /// Names the clients of `group`, which agree with `first` on this key, and says how often they
+    /// differ from it. A continuation of a list gives only the percentage.
+    fn describe_coincidence(
+        &self,
+        first: &ClientGroup,
+        group: &ClientGroup,
+        is_continuation: bool,
+    ) -> String {
+        let names = if group.is_popular() {
+            group.clients.first().copied().unwrap_or_default().into()
+        } else {
+            group.clients.join(", ")
         };
-        match is_next && self.count_that_differs(first, line).is_none() {
-            true => format!("{names} ({:.0}%)", self.percent_that_differ(first, line)),
-            false => format!("{names} ({})", self.difference(first, line)),
+        if is_continuation && self.diverging_count(first, group).is_none() {
+            format!("{names} ({:.0}%)", self.differing_percent(first, group))
+        } else {
+            format!("{names} ({})", self.describe_difference(first, group))
         }
     }
 
-    /// How often two rules differ that agree on this key.
-    fn difference(&self, first: &ClientLine, line: &ClientLine) -> String {
-        let like = first.clients.first().copied().unwrap_or_default();
-        match self.count_that_differs(first, line) {
+    /// Says how often the rules of two groups differ, although they agree on this key.
+    fn describe_difference(&self, first: &ClientGroup, group: &ClientGroup) -> String {
+        let reference = first.clients.first().copied().unwrap_or_default();
+        match self.diverging_count(first, group) {
             Some(part_at) => {
-                format!("same as {like} for every key, but not with {part_at} partitions")
+                format!("same as {reference} for every key, but not with {part_at} partitions")
             }
-            None => match self.percent_that_differ(first, line) {
-                ..0.5 => format!("differs from {like} for under 1% of all keys"),
-                percent => format!("differs from {like} for {percent:.0}% of all keys"),
+            None => match self.differing_percent(first, group) {
+                // Such a percentage would be rounded to 0%.
+                ..0.5 => format!("differs from {reference} for under 1% of all keys"),
+                percent => format!("differs from {reference} for {percent:.0}% of all keys"),
             },
         }
     }
 
-    /// For two rules that are the same with this partition count: one with which they are not.
-    fn count_that_differs(&self, first: &ClientLine, line: &ClientLine) -> Option<u32> {
-        let rules = [first.why.as_str(), line.why.as_str()];
-        let mut same = self.same_here.iter();
-        same.find(|it| rules.iter().all(|rule| it.rules.contains(rule))).map(|it| it.part_at)
+    /// If the rules of two groups agree on every key with this partition count, returns a count
+    /// with which they differ.
+    fn diverging_count(&self, first: &ClientGroup, group: &ClientGroup) -> Option<u32> {
+        let rules = [first.reason.as_str(), group.reason.as_str()];
+        let mut equivalent_pairs = self.same_here.iter();
+        equivalent_pairs
+            .find(|pair| rules.iter().all(|rule| pair.rules.contains(rule)))
+            .map(|pair| pair.part_at)
     }
 
-    fn percent_that_differ(&self, first: &ClientLine, line: &ClientLine) -> f64 {
+    /// Returns the expected percentage of all keys that two groups put on different partitions.
+    fn differing_percent(&self, first: &ClientGroup, group: &ClientGroup) -> f64 {
         let share = PartitionCount::new(self.query.partitions).and_then(|count| {
-            let side = |line: &ClientLine| {
+            let partitioning = |group: &ClientGroup| {
                 Some(Partitioning {
-                    resolved: resolve(line.partitioner.name()).ok()?,
+                    resolved: resolve(group.partitioner.name()).ok()?,
                     partition_count: count,
                 })
             };
-            Some(expected_moved_share(side(first)?, side(line)?))
+            Some(expected_moved_share(partitioning(first)?, partitioning(group)?))
         });
         share.unwrap_or_default() * 100.0
     }
 
-    /// Every partitioner; a star marks the default of a current client.
+    /// Adds a table of every partitioner. A star marks the default of a current client.
     fn add_all_partitioners(&self, report: &mut Report) {
         let rows = self.answers.iter().map(|answer| {
             let star = if answer.default { "* " } else { "  " };
@@ -335,9 +409,9 @@ impl Explanation {
                 format_optional_number(answer.partition.map(i64::from)),
                 format!("{star}{}", answer.partitioner.name()),
                 answer.hash.map_or_else(|| "-".into(), |hash| hash.to_string()),
-                words(&answer.empty_key),
-                words(&answer.null_key),
-                words(answer.hashed_input),
+                snake_case_to_words(&answer.empty_key),
+                snake_case_to_words(&answer.null_key),
+                snake_case_to_words(answer.hashed_input),
             ])
         });
         report.add_heading("Every partitioner (* is a client's default)");
@@ -355,21 +429,36 @@ impl Explanation {
     }
 }
 
-fn words(policy: &str) -> String {
+/// Appends `text` to the fact with this label, or adds a new fact.
+fn append_to_fact(facts: &mut Vec<(String, String)>, label: String, text: String) {
+    match facts.iter_mut().find(|(known, _)| *known == label) {
+        Some((_, list)) => *list += &format!(", {text}"),
+        None => facts.push((label, text)),
+    }
+}
+
+/// Turns a snake-case name into words.
+fn snake_case_to_words(policy: &str) -> String {
     policy.replace('_', " ")
 }
 
-/// The names that fit in a line, and how many more there are.
+/// Joins as many names as fit in a table cell, and counts the others.
 fn abbreviate_names(names: &[&str]) -> String {
-    const ROOM: usize = 37;
+    /// The width of the joined names, without "and 3 more".
+    const MAX_WIDTH: usize = 37;
+    const SEPARATOR_WIDTH: usize = ", ".len();
+
     let mut width = 0;
-    let fits = names.iter().take_while(|name| {
-        width += name.len() + 2;
-        width <= ROOM + 2
+    let fitting = names.iter().take_while(|name| {
+        width += name.len() + SEPARATOR_WIDTH;
+        // The last name has no separator after it.
+        width <= MAX_WIDTH + SEPARATOR_WIDTH
     });
-    let fits = fits.count().max(1);
-    match names.len() - fits {
+    let fitting_count = fitting.count().max(1);
+
+    match names.len() - fitting_count {
+        // One more name takes about as much space as "and 1 more".
         0 | 1 => names.join(", "),
-        more => format!("{} and {more} more", names.split_at(fits).0.join(", ")),
+        more => format!("{} and {more} more", names.split_at(fitting_count).0.join(", ")),
     }
 }

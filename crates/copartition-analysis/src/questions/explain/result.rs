@@ -1,4 +1,4 @@
-//! The answer of `explain`.
+//! The result types of `explain`, which are serialized to JSON.
 
 use copartition::Partitioner;
 use serde::Serialize;
@@ -11,9 +11,9 @@ use crate::key::ShownKey;
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Explanation {
-    /// The version of this shape.
+    /// The version of the JSON format.
     pub schema: u32,
-    /// The question.
+    /// The key and the partition count that were asked about.
     #[serde(flatten)]
     pub query: ExplainedKey,
     /// What each partitioner does: equal placements together, the most common first. Defaults of
@@ -24,7 +24,7 @@ pub struct Explanation {
     pub same_here: Vec<SameHere>,
 }
 
-/// The key, and over how many partitions.
+/// The key and the partition count that were asked about.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ExplainedKey {
@@ -35,33 +35,33 @@ pub struct ExplainedKey {
     pub partitions: u32,
 }
 
-/// Two rules that cannot be told apart with this partition count.
+/// Two rules that give every key the same partition with this partition count.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct SameHere {
-    /// The names of both.
+    /// The names of both rules.
     pub rules: [&'static str; 2],
-    /// A larger partition count with which they differ: half as many again.
+    /// A partition count with which the rules differ: 1.5 times this count, rounded down.
     pub part_at: u32,
 }
 
-/// The clients that put the key on one partition when nothing is set.
+/// The clients that put the key on one partition with their default settings.
 #[derive(Clone, Debug, Serialize)]
 pub struct ClientsOnPartition {
     /// The partition; null where the client chooses when it sends.
     pub partition: Option<u32>,
-    /// Those with one rule each.
+    /// The clients, grouped by their rule.
     pub clients: Vec<EquivalentClients>,
 }
 
 /// Clients whose defaults do the same with every key.
 #[derive(Clone, Debug, Serialize)]
 pub struct EquivalentClients {
-    /// The names, those that most people know first.
+    /// The clients' names, the best known first.
     pub names: Vec<&'static str>,
     /// The rule that gives the partition, or how the client chooses one.
     pub rule: String,
-    /// How often they differ from the first clients on this partition; null for the first ones.
+    /// How often these clients differ from the partition's first group; null for that group.
     pub coincidence: Option<String>,
 }
 
@@ -75,36 +75,41 @@ pub struct PartitionerAnswer {
     pub partitioner: &'static Partitioner,
     /// `client`, or `rule` for a rule under its own name.
     pub kind: &'static str,
-    /// Whether a current client does this when nothing is set.
+    /// Whether this partitioner is the default of a current client.
     pub default: bool,
-    /// What it does with a key.
+    /// What the partitioner does with a non-empty key, usually the name of a rule.
     pub keyed: String,
     /// The key's 32-bit hash; null without a key, where the rule has no such hash, and where keys
     /// are redacted.
     pub hash: Option<u32>,
-    /// `partition`; `unassigned` where the client chooses when it sends; `refused`; or `unknown` where the
-    /// key does not contain what the client hashes.
+    /// `partition`; `unassigned` where the client chooses when it sends; `refused`; or `unknown`
+    /// where the key does not contain what the client hashes.
     pub placement: &'static str,
     /// The partition; null unless `placement` is `partition`.
     pub partition: Option<u32>,
-    /// What it does with an empty key.
+    /// What the partitioner does with an empty key.
     pub empty_key: String,
-    /// What it does without a key.
+    /// What the partitioner does with a null key.
     #[serde(flatten, serialize_with = "deprecated::null_key")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: String,
-    /// What it hashes: key, or another input such as database.
+    /// What the partitioner hashes: key, or another input such as database.
     pub hashed_input: &'static str,
-    /// Whether the partition holds only if the given key is that other input.
+    /// Whether the partition is valid only if the key is that other input, such as a database name.
     pub is_assumed: bool,
 }
 
-/// The placement of a key that does not contain what the client hashes.
-pub(super) const UNKNOWN: &str = "unknown";
+/// The `kind` of a partitioner that is named after a client.
+pub(super) const CLIENT_KIND: &str = "client";
+/// The `kind` of a rule that is listed under its own name.
+pub(super) const RULE_KIND: &str = "rule";
+
+/// The `placement` of a key that does not contain what the client hashes.
+pub(super) const UNKNOWN_PLACEMENT: &str = "unknown";
 
 impl PartitionerAnswer {
-    /// Whether the key says where the client puts the record.
-    pub(super) fn is_by_key(&self) -> bool {
-        !self.is_assumed && self.placement != UNKNOWN
+    /// Returns whether the key alone is enough to say what the client does with the record.
+    pub(super) fn is_decided_by_key(&self) -> bool {
+        !self.is_assumed && self.placement != UNKNOWN_PLACEMENT
     }
 }

@@ -1,11 +1,15 @@
-//! Finds the records of one key in a topic, and why some are on another partition.
+//! The `find` question: lists the records of one key, and explains any that are misplaced.
+//!
+//! The caller starts a [`Find`], and reads the partitions of each of its
+//! [`read_passes`](Find::read_passes) into it. A key with a schema has different bytes, and so
+//! perhaps a different partition, under each *version* of that schema. All versions are searched.
 
 mod report;
 mod result;
 
 use std::collections::BTreeSet;
 
-use copartition::{CLIENTS, PartitionCount, Placement, Resolved, Usage};
+use copartition::{CLIENTS, PartitionCount, Partitioner, Placement, Resolved, Usage};
 
 pub use self::result::{Elsewhere, Find, FoundOn, FoundRecord, WriteOrder};
 use crate::answer::SCHEMA_VERSION;
@@ -16,7 +20,10 @@ use crate::limits::MAX_LISTED_RECORDS;
 use crate::observed::KeyOccurrence;
 use crate::records::{Batch, Record, RecordMetadata, RecordSource};
 
-/// Asks for the records of one key.
+/// The maximum number of earlier partition counts that are listed for a misplaced key.
+const MAX_LISTED_COUNTS: usize = 10;
+
+/// The options of `find`, which lists the records of one key.
 #[derive(Clone, Debug, Default)]
 pub struct FindOptions {
     /// The topic's name.
@@ -32,44 +39,20 @@ pub struct FindOptions {
 }
 
 impl FindOptions {
-    /// Starts with no records; `None` looks for records without a key.
+    /// Starts a search for `key`; `None` looks for records with a null key.
     ///
     /// # Errors
     ///
-    /// A key that the client refuses, and an unassigned one unless all partitions are read.
-    pub fn start(self, key: Option<&[u8]>, n: PartitionCount) -> Result<Find, Error> {
+    /// Returns an error if the client refuses the key, or if the key does not determine a partition
+    /// and `all_partitions` is not set.
+    pub fn start(self, key: Option<&[u8]>, partition_count: PartitionCount) -> Result<Find, Error> {
         let resolved = defaults::partitioner_or_default(self.partitioner)?;
-        let by = resolved.partitioner;
-        let input = match RuleInput::from_key(by, key) {
-            // `where` accepts a bare name, such as a database for Maxwell. Here it is a record's
-            // key.
-            RuleInput::Assumed(_) if !by.hashed_input().can_be_the_key() => RuleInput::Missing,
-            input => input,
-        };
-        let placed_on = match input {
-            RuleInput::Missing if !self.all_partitions => {
-                return Err(Error::new(format_args!(
-                    "cannot tell: {} hashes {}, not the record's key. Add --all-partitions",
-                    by.name(),
-                    describe_hashed_input(by)
-                ))
-                .with_kind(ErrorKind::CannotTell));
-            }
-            RuleInput::Missing | RuleInput::Unassigned => None,
-            input => by.partition(input.bytes(), n).map_err(Error::new)?,
-        };
-        if placed_on.is_none() && !self.all_partitions {
-            return Err(Error::new(format_args!(
-                "with {} the client chooses a partition when it sends such a record: add \
-                 --all-partitions",
-                resolved.partitioner.name()
-            )));
-        }
+        let placed_on = self.expected_partition(resolved.partitioner, key, partition_count)?;
         Ok(Find {
             schema: SCHEMA_VERSION,
             key: ShownKey::new(key, &self.key_display),
             topic: self.topic,
-            partitions: n.get(),
+            partitions: partition_count.get(),
             partitioner: resolved.partitioner,
             resolved_to: resolved.client,
             version_note: resolved.version_note.map(|note| note.to_string()),
@@ -79,63 +62,118 @@ impl FindOptions {
             lies_on: Vec::new(),
             elsewhere: Vec::new(),
             versions: Vec::new(),
-            versions_on: BTreeSet::new(),
-            seen: Vec::new(),
-            count: n,
-            most_records: self.top.unwrap_or(usize::MAX).min(MAX_LISTED_RECORDS),
-            shown: self.key_display,
+            version_partitions: BTreeSet::new(),
+            occurrences: Vec::new(),
+            partition_count,
+            max_listed_records: self.top.unwrap_or(usize::MAX).min(MAX_LISTED_RECORDS),
+            key_display: self.key_display,
         })
     }
 
-    /// The same for a value with a key under each version of its schema, the oldest first.
+    /// Returns the key's partition, or `None` if the key does not determine one. That is an error
+    /// unless all partitions are read.
+    fn expected_partition(
+        &self,
+        partitioner: &'static Partitioner,
+        key: Option<&[u8]>,
+        partition_count: PartitionCount,
+    ) -> Result<Option<u32>, Error> {
+        let input = match RuleInput::from_key(partitioner, key) {
+            // `where` accepts a bare name as the hashed input, such as a database for Maxwell. Here
+            // the argument is always a record's key.
+            RuleInput::Assumed(_) if !partitioner.hashed_input().can_be_the_key() => {
+                RuleInput::Missing
+            }
+            input => input,
+        };
+
+        let partition = match input {
+            RuleInput::Missing if !self.all_partitions => {
+                return Err(Error::new(format_args!(
+                    "cannot tell: {} hashes {}, not the record's key. Add --all-partitions",
+                    partitioner.name(),
+                    describe_hashed_input(partitioner)
+                ))
+                .with_kind(ErrorKind::CannotTell));
+            }
+            RuleInput::Missing | RuleInput::Unassigned => None,
+            input => partitioner.partition(input.bytes(), partition_count).map_err(Error::new)?,
+        };
+
+        if partition.is_none() && !self.all_partitions {
+            return Err(Error::new(format_args!(
+                "with {} the client chooses a partition when it sends such a record: add \
+                 --all-partitions",
+                partitioner.name()
+            )));
+        }
+        Ok(partition)
+    }
+
+    /// Starts a search for a value that has one key under each version of its schema. `versions`
+    /// has the oldest first.
     ///
     /// # Errors
     ///
-    /// The same, and no version.
+    /// Returns the errors of [`start`](Self::start), and an error if `versions` is empty.
     pub fn start_with_versions(
         self,
         versions: &[SchemaKey],
-        n: PartitionCount,
+        partition_count: PartitionCount,
     ) -> Result<Find, Error> {
-        let mut find = self.start(Some(&SchemaKey::newest(versions)?.key), n)?;
-        find.versions =
-            versions.iter().map(|it| it.to_key_version(find.partitioner, n, &find.shown)).collect();
+        let mut find = self.start(Some(&SchemaKey::newest(versions)?.key), partition_count)?;
+        find.versions = versions
+            .iter()
+            .map(|version| {
+                version.to_key_version(find.partitioner, partition_count, &find.key_display)
+            })
+            .collect();
         Ok(find)
     }
 }
 
 impl Find {
-    /// Returns which partitions to read, one pass after the other. The key's own partition comes
-    /// first, so that its records are not delayed by the others.
+    /// Returns one filter for each pass over the topic. A filter accepts the partitions to read in
+    /// that pass. The key's expected partitions come first, so that the others do not delay its
+    /// records.
     pub fn read_passes(&self) -> impl Iterator<Item = impl Fn(u32) -> bool + use<>> + use<> {
-        let of_versions = self.versions.iter().filter_map(|version| version.partition);
-        let own: Vec<u32> = self.placed_on.into_iter().chain(of_versions).collect();
-        let passes =
-            [self.placed_on.is_some().then_some(true), self.all_partitions.then_some(false)];
-        let passes = passes.into_iter().flatten();
-        passes.map(move |is_own| {
-            let own = own.clone();
-            move |partition| own.contains(&partition) == is_own
-        })
+        let version_partitions = self.versions.iter().filter_map(|version| version.partition);
+        let expected: Vec<u32> = self.placed_on.into_iter().chain(version_partitions).collect();
+        let make_filter = |accepts_expected: bool| {
+            let expected = expected.clone();
+            move |partition| expected.contains(&partition) == accepts_expected
+        };
+
+        let mut passes = Vec::new();
+        if self.placed_on.is_some() {
+            passes.push(make_filter(true));
+        }
+        if self.all_partitions {
+            passes.push(make_filter(false));
+        }
+        passes.into_iter()
     }
 
-    /// Reads a source to its end. `each` is called after each batch, before the list of records is
-    /// cut to [`top`](FindOptions::top): with 0, it sees each record once.
+    /// Reads a source to its end, and updates the result.
+    ///
+    /// `after_batch` is called after each batch, before the list of records is cut to
+    /// [`top`](FindOptions::top). With a `top` of 0, it therefore sees each record exactly once.
     ///
     /// # Errors
     ///
-    /// What the source finds malformed, a record of the key without a partition, and what `each`
-    /// returns.
+    /// Returns an error if the source is malformed or a record of the key has no partition, and
+    /// passes on the errors of `after_batch`.
     pub fn read_source<E: From<Error>>(
         &mut self,
         source: &mut dyn RecordSource,
-        mut each: impl FnMut(&Self) -> Result<(), E>,
+        mut after_batch: impl FnMut(&Self) -> Result<(), E>,
     ) -> Result<(), E> {
         let (mut batch, key) = (Batch::new(), self.key.clone());
         loop {
-            let more = source.read(&mut batch)?;
+            let has_more = source.read(&mut batch)?;
             for record in batch.records() {
-                let version = self.versions.iter().position(|it| it.key.bytes() == record.key);
+                let version =
+                    self.versions.iter().position(|version| version.key.bytes() == record.key);
                 if version.is_none() && record.key != key.bytes() {
                     continue;
                 }
@@ -144,100 +182,153 @@ impl Find {
                 })?;
                 self.add_record(partition, &record, version);
             }
-            each(self)?;
-            self.records.truncate(self.most_records);
-            if !more {
+
+            after_batch(self)?;
+            self.records.truncate(self.max_listed_records);
+            if !has_more {
                 break;
             }
         }
-        self.conclude();
+        self.summarize();
         Ok(())
     }
 
+    /// Stores a record of the key. `version` is the index of the schema version that its key
+    /// matches.
     fn add_record(&mut self, partition: u32, record: &Record<'_>, version: Option<usize>) {
-        self.versions_on.extend(version.map(|version| (version, partition)));
-        let log = RecordMetadata { label: None, ..record.metadata };
+        self.version_partitions.extend(version.map(|version| (version, partition)));
+        let metadata = RecordMetadata { label: None, ..record.metadata };
         self.records.push(FoundRecord {
             partition,
-            offset: log.offset,
-            timestamp: log.timestamp,
-            value_bytes: log.value_bytes,
-            tombstone: log.tombstone,
-            schema_id: version.and_then(|at| self.versions.get(at)).map(|it| it.schema_id),
+            offset: metadata.offset,
+            timestamp: metadata.timestamp,
+            value_bytes: metadata.value_bytes,
+            tombstone: metadata.tombstone,
+            schema_id: version
+                .and_then(|index| self.versions.get(index))
+                .map(|version| version.schema_id),
         });
-        let once = KeyOccurrence::new(partition, record.weight, log);
-        match self.seen.iter_mut().find(|seen| seen.partition == partition) {
-            Some(seen) => seen.merge(&once),
-            None => self.seen.push(once),
+
+        let occurrence = KeyOccurrence::new(partition, record.weight, metadata);
+        match self.occurrences.iter_mut().find(|known| known.partition == partition) {
+            Some(known) => known.merge(&occurrence),
+            None => self.occurrences.push(occurrence),
         }
     }
 
-    /// Completes the answer: where the key is, and the possible reasons.
-    fn conclude(&mut self) {
-        self.seen.sort_unstable_by_key(|on| on.partition);
-        let on = |seen: &KeyOccurrence| FoundOn {
-            partition: seen.partition,
-            records: seen.records,
-            first_offset: seen.first().offset,
-            last_offset: seen.last().offset,
-            last_timestamp: seen.last().timestamp,
-            last_tombstone: seen.last().tombstone,
+    /// Summarizes the records per partition, and explains those on unexpected partitions.
+    fn summarize(&mut self) {
+        self.occurrences.sort_unstable_by_key(|occurrence| occurrence.partition);
+        let to_summary = |occurrence: &KeyOccurrence| FoundOn {
+            partition: occurrence.partition,
+            records: occurrence.records,
+            first_offset: occurrence.first().offset,
+            last_offset: occurrence.last().offset,
+            last_timestamp: occurrence.last().timestamp,
+            last_tombstone: occurrence.last().tombstone,
         };
-        self.lies_on = self.seen.iter().map(on).collect();
-        if let Some(newest) = self.versions_on.last().and_then(|(at, _)| self.versions.get(*at)) {
-            (self.key, self.placed_on) = (newest.key.clone(), newest.partition);
+        self.lies_on = self.occurrences.iter().map(to_summary).collect();
+
+        // The newest version that has records decides which partition is the expected one.
+        if let Some((index, _)) = self.version_partitions.last()
+            && let Some(newest) = self.versions.get(*index)
+        {
+            self.key = newest.key.clone();
+            self.placed_on = newest.partition;
         }
+
         let Some(placed_on) = self.placed_on else { return };
-        let on_expected = self.seen.iter().find(|on| on.partition == placed_on);
-        let others = self.seen.iter().filter(|on| on.partition != placed_on);
-        self.elsewhere = others.map(|on| self.explain_misplaced(on, on_expected)).collect();
+        let expected = self.occurrences.iter().find(|occurrence| occurrence.partition == placed_on);
+        let misplaced =
+            self.occurrences.iter().filter(|occurrence| occurrence.partition != placed_on);
+        self.elsewhere =
+            misplaced.map(|occurrence| self.explain_misplaced(occurrence, expected)).collect();
     }
 
-    /// Finds what can have put the key on an unexpected partition: an older schema id, a smaller
+    /// Finds what may have put the key on an unexpected partition: an older schema id, a smaller
     /// partition count, or another client's default.
+    ///
+    /// `expected` has the key's records on the expected partition, if there are any.
     fn explain_misplaced(
         &self,
-        seen: &KeyOccurrence,
-        on_expected: Option<&KeyOccurrence>,
+        misplaced: &KeyOccurrence,
+        expected: Option<&KeyOccurrence>,
     ) -> Elsewhere {
-        let partition = seen.partition;
-        let written = on_expected.map_or(WriteOrder::NotKnown, |it| compare_times(seen, it));
-        let found_here = self.versions_on.iter().rev().filter(|(_, on)| *on == seen.partition);
-        let versions: Vec<_> = found_here.filter_map(|(at, _)| self.versions.get(*at)).collect();
-        if let Some(older) = versions.iter().find(|it| it.partition == Some(seen.partition)) {
-            let (counts, partitioners, schema_id) = (Vec::new(), Vec::new(), Some(older.schema_id));
-            return Elsewhere { partition, written, counts, partitioners, schema_id };
+        let partition = misplaced.partition;
+        let written =
+            expected.map_or(WriteOrder::NotKnown, |expected| compare_times(misplaced, expected));
+
+        // These are the versions that have records on this partition, the newest first.
+        let versions: Vec<_> = self
+            .version_partitions
+            .iter()
+            .rev()
+            .filter(|(_, found_on)| *found_on == partition)
+            .filter_map(|(index, _)| self.versions.get(*index))
+            .collect();
+        if let Some(older) = versions.iter().find(|version| version.partition == Some(partition)) {
+            return Elsewhere {
+                partition,
+                written,
+                counts: Vec::new(),
+                partitioners: Vec::new(),
+                schema_id: Some(older.schema_id),
+            };
         }
+
         let key = versions.first().map_or(&self.key, |version| &version.key).bytes();
-        let there = Placement::Partition(seen.partition);
-        // The partition must exist with this count.
-        let counts = (seen.partition.saturating_add(1)..self.partitions).rev();
-        let by = self.partitioner;
-        let place = |count| RuleInput::from_key(by, key).place(by, count);
-        let is_there = |count: &u32| PartitionCount::new(*count).map(place) == Some(there);
-        let defaults = CLIENTS.iter().filter(|row| row.usage == Usage::Default);
-        let mut partitioners: Vec<&'static str> = Vec::new();
-        for partitioner in defaults.filter_map(|row| row.partitioner()) {
+        Elsewhere {
+            partition,
+            written,
+            counts: self.find_explaining_counts(key, partition),
+            partitioners: self.find_explaining_defaults(key, partition),
+            schema_id: None,
+        }
+    }
+
+    /// Returns the smaller partition counts with which the expected partitioner puts `key` on
+    /// `partition`, the largest first.
+    fn find_explaining_counts(&self, key: Option<&[u8]>, partition: u32) -> Vec<u32> {
+        let place =
+            |count| RuleInput::from_key(self.partitioner, key).place(self.partitioner, count);
+        let explains = |count: &u32| {
+            PartitionCount::new(*count).map(place) == Some(Placement::Partition(partition))
+        };
+
+        // With fewer partitions than this, the partition would not exist.
+        let min_count = partition.saturating_add(1);
+        (min_count..self.partitions).rev().filter(explains).take(MAX_LISTED_COUNTS).collect()
+    }
+
+    /// Returns the clients' default partitioners that put `key` on `partition` with the current
+    /// count.
+    fn find_explaining_defaults(&self, key: Option<&[u8]>, partition: u32) -> Vec<&'static str> {
+        let defaults = CLIENTS.iter().filter(|client| client.usage == Usage::Default);
+        let mut names = Vec::new();
+        for partitioner in defaults.filter_map(|client| client.partitioner()) {
             let input = RuleInput::from_key(partitioner, key);
             if matches!(input, RuleInput::Known(_))
-                && input.place(partitioner, self.count) == there
-                && !partitioners.contains(&partitioner.name())
+                && input.place(partitioner, self.partition_count) == Placement::Partition(partition)
+                && !names.contains(&partitioner.name())
             {
-                partitioners.push(partitioner.name());
+                names.push(partitioner.name());
             }
         }
-        let counts = counts.filter(is_there).take(10).collect();
-        Elsewhere { partition, written, counts, partitioners, schema_id: None }
+        names
     }
 }
 
-/// Offsets of different partitions cannot be compared. Timestamps can, though most come from
-/// producers' clocks.
-fn compare_times(seen: &KeyOccurrence, on_expected: &KeyOccurrence) -> WriteOrder {
-    let times = |seen: &KeyOccurrence| Some((seen.first().timestamp?, seen.last().timestamp?));
-    match (times(seen), times(on_expected)) {
-        (Some((_, last)), Some((first_here, _))) if last < first_here => WriteOrder::Before,
-        (Some((first, _)), Some((_, last_here))) if first > last_here => WriteOrder::After,
+/// Says when a key's misplaced records were written, relative to those on the expected partition.
+///
+/// Offsets of different partitions cannot be compared. Timestamps can, although most of them come
+/// from the producers' clocks.
+fn compare_times(misplaced: &KeyOccurrence, expected: &KeyOccurrence) -> WriteOrder {
+    let times = |occurrence: &KeyOccurrence| {
+        Some((occurrence.first().timestamp?, occurrence.last().timestamp?))
+    };
+    match (times(misplaced), times(expected)) {
+        (Some((_, last)), Some((expected_first, _))) if last < expected_first => WriteOrder::Before,
+        (Some((first, _)), Some((_, expected_last))) if first > expected_last => WriteOrder::After,
         (Some(_), Some(_)) => WriteOrder::Among,
         _ => WriteOrder::NotKnown,
     }

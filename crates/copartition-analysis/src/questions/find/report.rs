@@ -1,4 +1,4 @@
-//! The wording of `find`.
+//! Presents the result of `find` as a report, as JSON lines and as CSV.
 
 use serde::Serialize;
 
@@ -18,77 +18,51 @@ struct PlacedRecord<'a> {
 
 impl AnalysisResult for Find {
     fn status(&self) -> Status {
-        match (self.lies_on.is_empty(), self.elsewhere.is_empty()) {
-            (true, _) => Status::Unknown,
-            (_, true) => Status::Passed,
-            (_, false) => Status::Failed,
+        if self.lies_on.is_empty() {
+            Status::Unknown
+        } else if self.elsewhere.is_empty() {
+            Status::Passed
+        } else {
+            Status::Failed
         }
     }
 
-    fn to_report(&self, _name: &str, most: usize) -> Report {
+    fn to_report(&self, _name: &str, max_rows: usize) -> Report {
         let title = format!("Records of {} in {}", self.key.to_text(), self.topic);
         let mut report =
-            Report::new(title, self.sentence(), Severity::from_status(self.status(), false));
+            Report::new(title, self.headline(), Severity::from_status(self.status(), false));
         KeyVersion::add_table(&self.versions, &mut report);
         if self.lies_on.is_empty() {
             return report;
         }
-        for elsewhere in &self.elsewhere {
-            report.add_paragraph(self.reasons(elsewhere));
+
+        for misplaced in &self.elsewhere {
+            report.add_paragraph(self.describe_causes(misplaced));
         }
-        let most = most.min(self.records.len());
-        let mut records: Vec<&FoundRecord> = self.records.iter().collect();
-        records.sort_by_key(|record| record.timestamp);
-        let rows = records.into_iter().take(most).map(|record| {
-            TableRow::Cells(vec![
-                record.partition.to_string(),
-                format_optional_number(record.offset),
-                format_time(record.timestamp),
-                match (record.tombstone, record.value_bytes) {
-                    (Some(true), _) => "none: deletes the key".into(),
-                    (_, Some(1)) => "1 byte".into(),
-                    (_, Some(bytes)) => format!("{bytes} bytes"),
-                    (_, None) => "-".into(),
-                },
-            ])
-        });
-        let numbers = ["partition", "offset"].map(TableColumn::number);
-        report.add_table(numbers.into_iter().chain(["time", "value"].map(TableColumn::text)), rows);
-        let all = self.lies_on.iter().map(|on| on.records).sum::<u64>();
-        report.add_omitted_count(usize::try_from(all).unwrap_or(usize::MAX), most, "records");
+        self.add_record_table(&mut report, max_rows);
         if !self.elsewhere.is_empty() {
             report.add_next_step("one key proves little: who wrote this topic", "identify");
         } else if !self.all_partitions {
             report.add_paragraph("Other partitions were not read: --all-partitions does.");
         }
+
         report.start_details();
-        let rows = self.lies_on.iter().map(|on| {
-            TableRow::Cells(vec![
-                on.partition.to_string(),
-                on.records.to_string(),
-                format_optional_number(on.first_offset),
-                format_optional_number(on.last_offset),
-                format_time(on.last_timestamp),
-            ])
-        });
-        let numbers =
-            ["partition", "records", "first offset", "last offset"].map(TableColumn::number);
-        report.add_table(numbers.into_iter().chain([TableColumn::text("last record")]), rows);
+        self.add_partition_table(&mut report);
         report
     }
 
     fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
         self.records.iter().try_for_each(|record| {
-            let (key, placed_on) = self.key_of(record);
+            let (key, placed_on) = self.key_and_partition(record);
             rows.write_standalone(&StandaloneRow::new(key, &PlacedRecord { record, placed_on }))
         })
     }
 
     fn to_csv(&self) -> CsvTable<'_> {
-        let [key, bytes] = self.shown.csv_columns();
+        let [key, bytes] = self.key_display.csv_columns();
         let names = ["partition", "offset", "timestamp", "value_bytes", "tombstone", "placed_on"];
         let rows = self.records.iter().map(|record| {
-            let (key, placed_on) = self.key_of(record);
+            let (key, placed_on) = self.key_and_partition(record);
             let [key, bytes] = key.csv_cells();
             vec![
                 key,
@@ -106,18 +80,69 @@ impl AnalysisResult for Find {
 }
 
 impl Find {
-    /// Returns the key of a record, and where the partitioner puts it.
-    fn key_of(&self, record: &FoundRecord) -> (&ShownKey, Option<u32>) {
-        let version = self.versions.iter().find(|it| Some(it.schema_id) == record.schema_id);
-        version.map_or((&self.key, self.placed_on), |it| (&it.key, it.partition))
+    /// Adds a table of the key's records, the oldest first.
+    fn add_record_table(&self, report: &mut Report, max_rows: usize) {
+        let row_count = max_rows.min(self.records.len());
+        let mut records: Vec<&FoundRecord> = self.records.iter().collect();
+        records.sort_by_key(|record| record.timestamp);
+
+        let rows = records.into_iter().take(row_count).map(|record| {
+            TableRow::Cells(vec![
+                record.partition.to_string(),
+                format_optional_number(record.offset),
+                format_time(record.timestamp),
+                match (record.tombstone, record.value_bytes) {
+                    (Some(true), _) => "none: deletes the key".into(),
+                    (_, Some(1)) => "1 byte".into(),
+                    (_, Some(bytes)) => format!("{bytes} bytes"),
+                    (_, None) => "-".into(),
+                },
+            ])
+        });
+        let numbers = ["partition", "offset"].map(TableColumn::number);
+        report.add_table(numbers.into_iter().chain(["time", "value"].map(TableColumn::text)), rows);
+
+        let total = usize::try_from(self.record_count()).unwrap_or(usize::MAX);
+        report.add_omitted_count(total, row_count, "records");
     }
 
-    fn sentence(&self) -> String {
+    /// Adds a table with a row for each partition that has records of the key.
+    fn add_partition_table(&self, report: &mut Report) {
+        let rows = self.lies_on.iter().map(|found| {
+            TableRow::Cells(vec![
+                found.partition.to_string(),
+                found.records.to_string(),
+                format_optional_number(found.first_offset),
+                format_optional_number(found.last_offset),
+                format_time(found.last_timestamp),
+            ])
+        });
+        let numbers =
+            ["partition", "records", "first offset", "last offset"].map(TableColumn::number);
+        report.add_table(numbers.into_iter().chain([TableColumn::text("last record")]), rows);
+    }
+
+    /// Returns the number of the key's records, including those that are not listed.
+    fn record_count(&self) -> u64 {
+        self.lies_on.iter().map(|found| found.records).sum()
+    }
+
+    /// Returns a record's key, which depends on its schema version, and that key's expected
+    /// partition.
+    fn key_and_partition(&self, record: &FoundRecord) -> (&ShownKey, Option<u32>) {
+        let version =
+            self.versions.iter().find(|version| Some(version.schema_id) == record.schema_id);
+        version.map_or((&self.key, self.placed_on), |version| (&version.key, version.partition))
+    }
+
+    /// Says in one sentence where the key's records are, and where they are expected.
+    fn headline(&self) -> String {
         let name = self.partitioner.name();
-        let on = |partition| {
-            let on = self.lies_on.iter().find(|on| on.partition == partition);
-            records(on.map_or(0, |on| on.records))
+        let records_on = |partition| {
+            let found = self.lies_on.iter().find(|found| found.partition == partition);
+            format_record_count(found.map_or(0, |found| found.records))
         };
+
         match self.placed_on {
             _ if self.lies_on.is_empty() && !self.all_partitions && self.versions.len() > 1 => {
                 format!(
@@ -132,21 +157,21 @@ impl Find {
             ),
             _ if self.lies_on.is_empty() => "not found on any partition".into(),
             Some(placed_on) if self.elsewhere.is_empty() => {
-                format!("{} on partition {placed_on}, where {name} puts it", on(placed_on))
+                format!("{} on partition {placed_on}, where {name} puts it", records_on(placed_on))
             }
             Some(placed_on) => {
                 let others = self.elsewhere.iter().map(|other| {
-                    format!("{} on partition {}", on(other.partition), other.partition)
+                    format!("{} on partition {}", records_on(other.partition), other.partition)
                 });
                 format!(
                     "{}; {name} puts it on partition {placed_on}, which has {}",
                     others.collect::<Vec<_>>().join(", "),
-                    on(placed_on)
+                    records_on(placed_on)
                 )
             }
             None => format!(
                 "{} on {} of {} partitions; {}",
-                records(self.lies_on.iter().map(|on| on.records).sum()),
+                format_record_count(self.record_count()),
                 self.lies_on.len(),
                 self.partitions,
                 match self.partitioner.input_setting() {
@@ -157,8 +182,8 @@ impl Find {
         }
     }
 
-    /// Why the key may be on another partition.
-    fn reasons(&self, elsewhere: &Elsewhere) -> String {
+    /// Describes the possible causes of the key's records on an unexpected partition.
+    fn describe_causes(&self, elsewhere: &Elsewhere) -> String {
         let Elsewhere { partition, written, counts, partitioners, schema_id } = elsewhere;
         if let Some(id) = schema_id {
             return format!(
@@ -166,6 +191,7 @@ impl Find {
                  key bytes, so each version of the schema has its own partition."
             );
         }
+
         let written = match written {
             WriteOrder::Before => {
                 "written before the others: the topic has grown, or its producer changed"
@@ -174,6 +200,7 @@ impl Find {
             WriteOrder::Among => "written among the others: two producers disagree",
             WriteOrder::NotKnown => "it is not known when they were written",
         };
+
         let mut text = format!("Partition {partition}: {written}.");
         if !counts.is_empty() {
             let counts: Vec<_> = counts.iter().map(u32::to_string).collect();
@@ -187,6 +214,6 @@ impl Find {
     }
 }
 
-fn records(count: u64) -> String {
+fn format_record_count(count: u64) -> String {
     if count == 1 { "1 record".into() } else { format!("{count} records") }
 }

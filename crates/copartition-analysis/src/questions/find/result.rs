@@ -1,4 +1,4 @@
-//! The answer of `find`.
+//! The result types of `find`, which are serialized to JSON.
 
 use std::collections::BTreeSet;
 
@@ -20,13 +20,14 @@ use crate::observed::KeyOccurrence;
 /// let n = PartitionCount::try_from(8)?;
 /// let mut find = FindOptions::default().start(Some(b"user-1"), n)?;
 /// assert_eq!(find.placed_on, Some(4));
-/// let fields = ReadOptions {
+/// let options = ReadOptions {
 ///     key_field: Some("key".into()),
 ///     partition_field: Some("partition".into()),
 ///     ..ReadOptions::default()
 /// };
 /// let csv = Box::new(&b"key,partition\nuser-1,2\nuser-2,3\n"[..]);
-/// find.read_source(open(InputFormat::Csv, "orders.csv", csv, &fields)?.as_mut(), |_| Ok::<(), Error>(()))?;
+/// let mut source = open(InputFormat::Csv, "orders.csv", csv, &options)?;
+/// find.read_source(source.as_mut(), |_| Ok::<(), Error>(()))?;
 /// assert_eq!(find.records.len(), 1);
 /// // Six partitions would put it there: the topic may have grown.
 /// assert!(find.elsewhere[0].counts.contains(&6));
@@ -35,7 +36,7 @@ use crate::observed::KeyOccurrence;
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Find {
-    /// The version of this shape.
+    /// The version of the JSON format.
     pub schema: u32,
     /// The key; null for records without a key.
     #[serde(flatten)]
@@ -44,42 +45,45 @@ pub struct Find {
     pub topic: String,
     /// The topic's partition count.
     pub partitions: u32,
-    /// The name that always means this partitioner.
+    /// The partitioner's canonical name.
     #[serde(serialize_with = "as_json::partitioner")]
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     pub partitioner: &'static Partitioner,
-    /// The client, versions and setting that the given name was resolved to; null for a rule's name.
+    /// The client, versions and setting that the given name was resolved to; null for a rule's
+    /// name.
     #[serde(flatten, serialize_with = "deprecated::resolved_to")]
     #[cfg_attr(feature = "schema", schemars(!flatten, with = "Option<String>"))]
     pub resolved_to: Option<&'static Client>,
-    /// Why the result may be wrong for the client's name: its version was not checked, or it leaves
-    /// the tool's back end open. It is null if there is no such doubt.
+    /// A warning if the result may be wrong for the named client: its version was not checked, or
+    /// the name does not determine the tool's back end. Otherwise null.
     pub version_note: Option<String>,
     /// Where the partitioner puts the key; null where the client chooses when it sends.
     pub placed_on: Option<u32>,
-    /// Whether all partitions were read, or only that one.
+    /// Whether all partitions were read, or only the expected one.
     pub all_partitions: bool,
     /// The key's records, in the order in which they were read; only the first 100000.
     pub records: Vec<FoundRecord>,
     /// Each partition that has records of the key.
     pub lies_on: Vec<FoundOn>,
-    /// Those of these partitions where the partitioner does not put the key.
+    /// The partitions that have records of the key, although the partitioner does not put it there.
     pub elsewhere: Vec<Elsewhere>,
-    /// For a value with a schema: its key under each version, the oldest first. The records of all are
-    /// found. `key` and `placed_on` are those of the newest version that has records.
+    /// For a value with a schema: its key under each version, the oldest first. The records of all
+    /// are found. `key` and `placed_on` are those of the newest version that has records.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub versions: Vec<KeyVersion>,
-    /// The partitions on which a version has records, each with the version's index.
+    /// Pairs of an index into `versions` and a partition on which that version has records.
     #[serde(skip)]
-    pub(super) versions_on: BTreeSet<(usize, u32)>,
+    pub(super) version_partitions: BTreeSet<(usize, u32)>,
+    /// The key's records, merged per partition.
     #[serde(skip)]
-    pub(super) seen: Vec<KeyOccurrence>,
+    pub(super) occurrences: Vec<KeyOccurrence>,
     #[serde(skip)]
-    pub(super) count: PartitionCount,
+    pub(super) partition_count: PartitionCount,
+    /// The maximum length of `records`.
     #[serde(skip)]
-    pub(super) most_records: usize,
+    pub(super) max_listed_records: usize,
     #[serde(skip)]
-    pub(super) shown: KeyDisplay,
+    pub(super) key_display: KeyDisplay,
 }
 
 /// A record of the key.
@@ -88,13 +92,13 @@ pub struct Find {
 pub struct FoundRecord {
     /// Its partition.
     pub partition: u32,
-    /// Its offset; null where the input does not say it.
+    /// Its offset; null if the input does not provide it.
     pub offset: Option<i64>,
-    /// Its time in milliseconds since 1970; null where the input does not say it.
+    /// Its time in milliseconds since 1970; null if the input does not provide it.
     pub timestamp: Option<i64>,
-    /// How long its value is; null without one, and where the input does not say it.
+    /// The length of its value in bytes; null for a tombstone, or if the input does not provide it.
     pub value_bytes: Option<u64>,
-    /// Whether it has no value, and deletes the key; null where the input does not say it.
+    /// Whether it has no value, and deletes the key; null if the input does not provide it.
     pub tombstone: Option<bool>,
     /// For a value with a schema: the schema id in this record's key.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -109,14 +113,14 @@ pub struct FoundOn {
     pub partition: u32,
     /// The key's records there.
     pub records: u64,
-    /// The offset of the first of them; null where the input does not say it.
+    /// The offset of the first of them; null if the input does not provide it.
     pub first_offset: Option<i64>,
-    /// The offset of the last of them; null where the input does not say it.
+    /// The offset of the last of them; null if the input does not provide it.
     pub last_offset: Option<i64>,
-    /// The time of the last of them in milliseconds since 1970; null where the input does not say
+    /// The time of the last of them in milliseconds since 1970; null if the input does not provide
     /// it.
     pub last_timestamp: Option<i64>,
-    /// Whether the last of them deletes the key; null where the input does not say it.
+    /// Whether the last of them deletes the key; null if the input does not provide it.
     pub last_tombstone: Option<bool>,
 }
 
@@ -126,22 +130,22 @@ pub struct FoundOn {
 pub struct Elsewhere {
     /// The partition.
     pub partition: u32,
-    /// When they were written: `before`, `after` or `among` the records where the partitioner puts
-    /// the key, or `not_known`.
+    /// When the key's records on this partition were written: `before`, `after` or `among` those on
+    /// the expected partition, or `not_known`.
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     pub written: WriteOrder,
     /// The smaller partition counts with which the partitioner puts the key there, the largest
     /// first, at most ten.
     pub counts: Vec<u32>,
-    /// The partitioners that put it there with today's count and that clients have by default. One
-    /// key proves little: with n partitions, each partitioner puts one key in n there by chance.
+    /// The clients' default partitioners that put the key here with the current partition count.
+    /// One key proves little: with n partitions, each partitioner puts one key in n here by chance.
     pub partitioners: Vec<&'static str>,
     /// The id of an older schema, if its key bytes have records here and belong here.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub schema_id: Option<u32>,
 }
 
-/// When records on another partition were written, compared with those on the right one.
+/// When a key's misplaced records were written, relative to those on the expected partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum WriteOrder {
@@ -149,8 +153,8 @@ pub enum WriteOrder {
     Before,
     /// All after: the producer may have changed.
     After,
-    /// Between them: two producers disagree.
+    /// The two periods overlap: two producers disagree.
     Among,
-    /// There are no others to compare with, or no timestamps.
+    /// The expected partition has no record of the key, or timestamps are missing.
     NotKnown,
 }

@@ -1,4 +1,8 @@
-//! Finds the key bytes of a value, and the possible values of key bytes.
+//! The `key` question: finds the key bytes of a value, or the possible values of key bytes.
+//!
+//! A *form* is one way to serialize a value, such as text or a `long`. Each form has its own bytes,
+//! and so its own partition. For bytes that are given as hex or base64, the result instead lists
+//! the *interpretations*: the values that those bytes could encode.
 
 mod report;
 mod result;
@@ -19,12 +23,13 @@ use crate::key::{
     interpret_key, key_hex, key_notes, placement_kind,
 };
 
-/// Asks which bytes serializers write for a value, and where these go.
+/// The options of `key`, which shows the bytes that serializers write for a value, and their
+/// partitions.
 #[derive(Clone, Debug, Default)]
 pub struct KeyOptions {
     /// The partitioner; [`defaults::PARTITIONER`] by default.
     pub partitioner: Option<Resolved>,
-    /// The partition count; without it, the answer only has hashes.
+    /// The partition count. Without it, the result has only hashes.
     pub partitions: Option<PartitionCount>,
     /// How a text becomes key bytes.
     pub key_format: KeyFormat,
@@ -39,7 +44,8 @@ impl KeyOptions {
     ///
     /// # Errors
     ///
-    /// A text that is invalid in the key format, and a window that ends before it starts.
+    /// Returns an error if a text is invalid in the key format, or if the window ends before it
+    /// starts.
     ///
     /// ```
     /// use copartition::PartitionCount;
@@ -52,47 +58,52 @@ impl KeyOptions {
     /// # Ok::<(), copartition_analysis::Error>(())
     /// ```
     pub fn run<'a>(&self, texts: impl IntoIterator<Item = &'a [u8]>) -> Result<Keys, Error> {
-        let asked = self.question()?;
+        let query = self.to_query()?;
         let keys =
-            texts.into_iter().map(|text| asked.describe_key(text, self.key_format, &self.wrapping));
+            texts.into_iter().map(|text| query.describe_key(text, self.key_format, &self.wrapping));
         let keys = keys.collect::<Result<_, _>>()?;
-        Ok(Keys { schema: SCHEMA_VERSION, query: asked, keys })
+        Ok(Keys { schema: SCHEMA_VERSION, query, keys })
     }
 
-    /// The same for texts with a key under each version of their schema, the oldest first. The bytes of
-    /// a text are those of the newest version, and its forms are the versions.
+    /// Like [`run`](Self::run), for texts that have one key under each version of their schema, the
+    /// oldest first. A text's bytes are those of the newest version, and its forms are the
+    /// versions.
     ///
     /// # Errors
     ///
-    /// A text without a version, and a window that ends before it starts.
+    /// Returns an error if a text has no version, or if the window ends before it starts.
     pub fn run_with_versions(&self, texts: &[(&[u8], Vec<SchemaKey>)]) -> Result<Keys, Error> {
-        let asked = self.question()?;
+        let query = self.to_query()?;
         let keys = texts
             .iter()
-            .map(|(text, versions)| asked.describe_versions(text, versions, &self.wrapping));
+            .map(|(text, versions)| query.describe_versions(text, versions, &self.wrapping));
         let keys = keys.collect::<Result<_, _>>()?;
-        Ok(Keys { schema: SCHEMA_VERSION, query: asked, keys })
+        Ok(Keys { schema: SCHEMA_VERSION, query, keys })
     }
 
-    fn question(&self) -> Result<KeyQuery, Error> {
+    /// Validates the window, and resolves the partitioner.
+    fn to_query(&self) -> Result<KeyQuery, Error> {
         if let (Some(start), Some(end)) = (self.wrapping.window_start, self.wrapping.window_end)
             && end < start
         {
-            let why = format_args!("window end must not be before the start {start}, got {end}");
-            return Err(Error::new(why));
+            let message =
+                format_args!("window end must not be before the start {start}, got {end}");
+            return Err(Error::new(message));
         }
+
         let resolved = defaults::partitioner_or_default(self.partitioner)?;
         Ok(KeyQuery {
             partitions: self.partitions,
             partitioner: resolved.partitioner,
             resolved_to: resolved.client,
             version_note: resolved.version_note.map(|note| note.to_string()),
-            shown: self.key_display,
+            key_display: self.key_display,
         })
     }
 }
 
 impl KeyQuery {
+    /// Encodes `text` in `format`, and describes its other forms or its interpretations.
     fn describe_key(
         &self,
         text: &[u8],
@@ -101,27 +112,37 @@ impl KeyQuery {
     ) -> Result<GivenKey, copartition::Error> {
         let mut key = Vec::new();
         format.encode(text, &mut key)?;
-        // A value gets its forms. Hex and base64 are bytes already, and get the values they may
-        // encode.
+
+        // Hex and base64 already are bytes, so they get interpretations instead of other forms.
         let is_raw_bytes = is_raw_bytes_format(format);
-        let forms = match is_raw_bytes {
-            true => wrapping.wrap(&key),
-            false => [serialize_in_all_forms(text), wrapping.forms_of_value(text, &key)].concat(),
+        let (forms, interpreted) = if is_raw_bytes {
+            (wrapping.wrap(&key), Some(interpret_key(&key)))
+        } else {
+            ([serialize_in_all_forms(text), wrapping.wrap_value(text, &key)].concat(), None)
         };
-        let read = is_raw_bytes.then(|| interpret_key(&key));
-        let shown = std::str::from_utf8(text).ok().filter(|_| !self.shown.redact);
+
         Ok(GivenKey {
-            text: shown.map(Into::into),
+            text: self.visible_text(text),
             key_format: format.name(),
             bytes: self.place(&key),
-            forms: forms.into_iter().map(|form| self.form(form)).collect(),
-            ambiguous: read.as_ref().map(|read| read.is_ambiguous()),
-            readings: read
-                .map(|read| read.interpretations.iter().map(|it| self.reading(it)).collect()),
+            forms: forms.into_iter().map(|form| self.place_form(form)).collect(),
+            ambiguous: interpreted.as_ref().map(|interpreted| interpreted.is_ambiguous()),
+            readings: interpreted.map(|interpreted| {
+                let interpretations = interpreted.interpretations.iter();
+                interpretations
+                    .map(|interpretation| self.place_interpretation(interpretation))
+                    .collect()
+            }),
             notes: key_notes(if is_raw_bytes { &key } else { text }),
         })
     }
 
+    /// Returns `text` as a string, unless it is not UTF-8 or keys are redacted.
+    fn visible_text(&self, text: &[u8]) -> Option<String> {
+        if self.key_display.redact { None } else { std::str::from_utf8(text).ok().map(Into::into) }
+    }
+
+    /// Describes a value whose forms are its keys under the versions of its schema.
     fn describe_versions(
         &self,
         text: &[u8],
@@ -134,41 +155,42 @@ impl KeyQuery {
             let names = vec![format!("schema id {schema_id}{version}")];
             SerializedKey { names, written_by: vec![describe_serializer(format)], key: key.clone() }
         });
-        let forms = wrapping.in_windows(&newest.key, forms.collect());
+        let forms = wrapping.add_windowed_forms(&newest.key, forms.collect());
         Ok(GivenKey {
-            text: std::str::from_utf8(text).ok().filter(|_| !self.shown.redact).map(Into::into),
+            text: self.visible_text(text),
             key_format: newest.format,
             bytes: self.place(&newest.key),
-            forms: forms.into_iter().map(|form| self.form(form)).collect(),
+            forms: forms.into_iter().map(|form| self.place_form(form)).collect(),
             ambiguous: None,
             readings: None,
             notes: Vec::new(),
         })
     }
 
-    fn form(&self, SerializedKey { names, written_by, key }: SerializedKey) -> PlacedForm {
+    fn place_form(&self, SerializedKey { names, written_by, key }: SerializedKey) -> PlacedForm {
         PlacedForm { bytes: self.place(&key), names, written_by }
     }
 
-    fn reading(&self, reading: &KeyInterpretation<'_>) -> PlacedReading {
-        let form = reading.candidate.form();
-        let value = reading.candidate.value();
-        let value = match reading.inner() {
-            _ if self.shown.redact => None,
+    fn place_interpretation(&self, interpretation: &KeyInterpretation<'_>) -> PlacedReading {
+        let form = interpretation.candidate.form();
+        let value = interpretation.candidate.value();
+        let value = match interpretation.inner() {
+            _ if self.key_display.redact => None,
             Some(inner) => Some(format!("{value}: {}", key_hex(inner))),
             None => Some(value),
         };
-        let (within, bytes) = (reading.outer_forms.clone(), self.place(reading.key));
+        let (within, bytes) = (interpretation.outer_forms.clone(), self.place(interpretation.key));
         PlacedReading { form, within, value, written_by: describe_serializer(form), bytes }
     }
 
+    /// Computes the hash of `key`, and its partition if the partition count is known.
     fn place(&self, key: &[u8]) -> PlacedBytes {
         let input = RuleInput::from_key(self.partitioner, Some(key));
-        let placement = self.partitions.map(|n| input.place(self.partitioner, n));
+        let placement = self.partitions.map(|count| input.place(self.partitioner, count));
         PlacedBytes {
-            key: ShownKey::new(Some(key), &self.shown),
+            key: ShownKey::new(Some(key), &self.key_display),
             bytes: key.len(),
-            hash: self.shown.visible_hash(input.hash(self.partitioner)),
+            hash: self.key_display.visible_hash(input.hash(self.partitioner)),
             placement: placement.map(placement_kind),
             partition: placement.and_then(assigned_partition),
         }

@@ -1,4 +1,6 @@
-//! The answer of `key`.
+//! The result types of `key`, which are serialized to JSON.
+//!
+//! A *form* is one way to serialize a value. A *reading* is a value that raw bytes could encode.
 
 use copartition::{Client, PartitionCount, Partitioner};
 use serde::Serialize;
@@ -7,20 +9,20 @@ use crate::answer::as_json;
 use crate::deprecated;
 use crate::key::{KeyDisplay, ShownKey};
 
-/// The bytes of keys, and where each form of them goes.
+/// The bytes of keys in each of their forms, with their partitions.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Keys {
-    /// The version of this shape.
+    /// The version of the JSON format.
     pub schema: u32,
-    /// The question.
+    /// The partitioner and the partition count that were used.
     #[serde(flatten)]
     pub query: KeyQuery,
     /// The keys, in the given order.
     pub keys: Vec<GivenKey>,
 }
 
-/// Who places the keys.
+/// The partitioner and the partition count that place the keys.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct KeyQuery {
@@ -28,38 +30,40 @@ pub struct KeyQuery {
     #[serde(serialize_with = "as_json::optional_count")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<u32>"))]
     pub partitions: Option<PartitionCount>,
-    /// The name that always means this partitioner.
+    /// The partitioner's canonical name.
     #[serde(serialize_with = "as_json::partitioner")]
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     pub partitioner: &'static Partitioner,
-    /// The client, versions and setting that the given name was resolved to; null for a rule's name.
+    /// The client, versions and setting that the given name was resolved to; null for a rule's
+    /// name.
     #[serde(flatten, serialize_with = "deprecated::resolved_to")]
     #[cfg_attr(feature = "schema", schemars(!flatten, with = "Option<String>"))]
     pub resolved_to: Option<&'static Client>,
-    /// Why the result may be wrong for the client's name: its version was not checked, or it leaves
-    /// the tool's back end open. It is null if there is no such doubt.
+    /// A warning if the result may be wrong for the named client: its version was not checked, or
+    /// the name does not determine the tool's back end. Otherwise null.
     pub version_note: Option<String>,
     #[serde(skip)]
-    pub(super) shown: KeyDisplay,
+    pub(super) key_display: KeyDisplay,
 }
 
-/// A key as it was given.
+/// One key that the user asked about.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct GivenKey {
     /// The given text; null where it is not UTF-8, and where keys are redacted.
     pub text: Option<String>,
-    /// The key format by which it was read.
+    /// The key format that turned the text into bytes.
     #[serde(rename = "as")]
     pub key_format: &'static str,
-    /// Its bytes.
+    /// The key's bytes in that format.
     #[serde(flatten)]
     pub bytes: PlacedBytes,
-    /// The other bytes that serializers write for the text. For given bytes: the wrapped forms.
+    /// The bytes that serializers write for the text. For hex or base64 input, only the wrapped
+    /// forms.
     pub forms: Vec<PlacedForm>,
-    /// Whether given bytes have several readings; null for text.
+    /// Whether hex or base64 input has several readings; null for other input.
     pub ambiguous: Option<bool>,
-    /// Everything that given bytes could be; null for text.
+    /// The values that hex or base64 input could encode; null for other input.
     pub readings: Option<Vec<PlacedReading>>,
     /// What is suspicious about the key.
     pub notes: Vec<String>,
@@ -78,13 +82,13 @@ pub struct PlacedForm {
     pub bytes: PlacedBytes,
 }
 
-/// One possible reading of given bytes or of a part of them.
+/// A value that the key's bytes, or a part of them, could encode.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PlacedReading {
-    /// The form.
+    /// The name of the form, such as long.
     pub form: &'static str,
-    /// The forms around it, the outermost first.
+    /// The forms that wrap this form, the outermost first.
     pub within: Vec<&'static str>,
     /// The value; null where keys are redacted.
     pub value: Option<String>,
@@ -95,19 +99,19 @@ pub struct PlacedReading {
     pub bytes: PlacedBytes,
 }
 
-/// Bytes, and where they go as a key.
+/// Key bytes with their hash and partition.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PlacedBytes {
     /// The bytes.
     #[serde(flatten)]
     pub key: ShownKey,
-    /// How many there are.
+    /// The key's length in bytes.
     pub bytes: usize,
-    /// Their 32-bit hash; null where the rule has none, and where keys are redacted.
+    /// The key's 32-bit hash; null if the rule has none, or if keys are redacted.
     pub hash: Option<u32>,
-    /// `partition`, or `unassigned` where the client chooses when it sends; null without a partition
-    /// count.
+    /// `partition`, or `unassigned` where the client chooses when it sends; null without a
+    /// partition count.
     pub placement: Option<&'static str>,
     /// The partition; null unless `placement` is `partition`.
     pub partition: Option<u32>,

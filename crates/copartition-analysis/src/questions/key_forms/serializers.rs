@@ -1,4 +1,7 @@
-//! The forms of a value: the key bytes that each serializer writes for it, such as text or a long.
+//! Computes the forms of a value: the key bytes that each serializer writes for it.
+//!
+//! `42` is two bytes as text and eight bytes as a `long`. A [`KeyWrapping`] adds further forms,
+//! with a schema id before the key or a Kafka Streams window after it.
 
 use copartition::key::{
     KeyFormat, json_string, schema_id_prefix, schema_id_prefix_protobuf,
@@ -19,8 +22,8 @@ pub struct SerializedKey {
 /// Returns every form that a text can take as a key, in the order of [`KeyFormat::ALL`]; forms with
 /// equal bytes are one.
 ///
-/// `hex` and `base64` are spellings of bytes and not forms. A whole number has no form of fewer bits
-/// than it needs; as a fraction it is rounded, but has no form in which it would become infinite.
+/// `hex` and `base64` are notations for bytes, not forms. An integer gets no form with fewer bits
+/// than it needs. As a float it is rounded, but it gets no form in which it would become infinite.
 ///
 /// ```
 /// use copartition_analysis::serialize_in_all_forms;
@@ -38,13 +41,13 @@ pub fn serialize_in_all_forms(text: &[u8]) -> Vec<SerializedKey> {
     for format in KeyFormat::ALL {
         let mut key = Vec::new();
         if !is_raw_bytes_format(format) && format.encode(text, &mut key).is_ok() {
-            push(&mut forms, format.name().into(), format.name(), key);
+            add_form(&mut forms, format.name().into(), format.name(), key);
         }
     }
     forms
 }
 
-/// Returns whether a format spells bytes, instead of writing a value as a serializer does.
+/// Returns whether a format is a notation for bytes (hex or base64), and not a serializer's form.
 pub const fn is_raw_bytes_format(format: KeyFormat) -> bool {
     matches!(format, KeyFormat::Hex | KeyFormat::Base64)
 }
@@ -63,7 +66,8 @@ pub struct KeyWrapping {
 }
 
 impl KeyWrapping {
-    /// Returns the key wrapped in this: first with the schema id, then each form in its windows.
+    /// Returns the wrapped forms of `key`: those with the schema id, and then the bare key and each
+    /// of those forms in its windows.
     ///
     /// ```
     /// use copartition_analysis::KeyWrapping;
@@ -79,41 +83,46 @@ impl KeyWrapping {
     /// ]);
     /// ```
     pub fn wrap(&self, key: &[u8]) -> Vec<SerializedKey> {
-        self.in_windows(key, self.framed(key))
+        self.add_windowed_forms(key, self.prefixed_forms(key))
     }
 
-    /// The same for a value, where `key` is only the bytes of its text or its number. The serializers
-    /// of a registry do not write these bytes behind the id: they encode the value.
-    pub(super) fn forms_of_value(&self, text: &[u8], key: &[u8]) -> Vec<SerializedKey> {
+    /// Like [`wrap`](Self::wrap), for a value whose plain bytes are `key`.
+    ///
+    /// A schema registry's serializers do not put those plain bytes after the schema id: they
+    /// encode the value. So the encoded forms come first, and the plain ones are attributed to
+    /// custom code.
+    pub(super) fn wrap_value(&self, text: &[u8], key: &[u8]) -> Vec<SerializedKey> {
         let mut forms = Vec::new();
         if let Some(id) = self.schema_id {
-            for (form, payload) in payloads(text) {
-                push(&mut forms, form.into(), form, schema_id_prefix(id, &payload));
+            for (form, payload) in registry_payloads(text) {
+                add_form(&mut forms, form.into(), form, schema_id_prefix(id, &payload));
             }
         }
-        for SerializedKey { names, key, .. } in self.framed(key) {
-            names.into_iter().for_each(|name| push(&mut forms, name, NOT_ENCODED, key.clone()));
+        for SerializedKey { names, key, .. } in self.prefixed_forms(key) {
+            names.into_iter().for_each(|name| add_form(&mut forms, name, NOT_ENCODED, key.clone()));
         }
-        self.in_windows(key, forms)
+        self.add_windowed_forms(key, forms)
     }
 
-    fn framed(&self, key: &[u8]) -> Vec<SerializedKey> {
+    /// Returns `key` after each kind of schema id prefix that applies; nothing without a schema id.
+    fn prefixed_forms(&self, key: &[u8]) -> Vec<SerializedKey> {
         let mut forms = Vec::new();
-        let mut framed = |form: &'static str, key| push(&mut forms, form.into(), form, key);
+        let mut add = |form: &'static str, key| add_form(&mut forms, form.into(), form, key);
         if let Some(id) = self.schema_id {
-            framed("schema-id-prefix", schema_id_prefix(id, key));
+            add("schema-id-prefix", schema_id_prefix(id, key));
             if let Some(indexes) = &self.message_indexes {
                 let form = "schema-id-prefix-protobuf";
-                framed(form, schema_id_prefix_protobuf(id, indexes, key));
+                add(form, schema_id_prefix_protobuf(id, indexes, key));
                 let form = "schema-id-prefix-protobuf-deprecated";
-                framed(form, schema_id_prefix_protobuf_deprecated(id, indexes, key));
+                add(form, schema_id_prefix_protobuf_deprecated(id, indexes, key));
             }
         }
         forms
     }
 
-    /// Adds the key and each of its forms in their windows.
-    pub(super) fn in_windows(
+    /// Appends to `forms` the windowed forms of the bare `key` and of each form that is already
+    /// there.
+    pub(super) fn add_windowed_forms(
         &self,
         key: &[u8],
         mut forms: Vec<SerializedKey>,
@@ -123,51 +132,56 @@ impl KeyWrapping {
         };
         let bare = SerializedKey { names: Vec::new(), written_by: Vec::new(), key: key.into() };
         for inner in std::iter::once(bare).chain(forms.clone()) {
-            let around = inner.names.first().map(|form| format!("({form})")).unwrap_or_default();
-            let mut windowed = |form: &'static str, key| {
-                push(&mut forms, format!("{form}{around}"), form, key);
+            let inner_name =
+                inner.names.first().map(|form| format!("({form})")).unwrap_or_default();
+            let mut add_windowed = |form: &'static str, key| {
+                add_form(&mut forms, format!("{form}{inner_name}"), form, key);
             };
-            windowed("time-windowed", time_windowed(&inner.key, start));
+            add_windowed("time-windowed", time_windowed(&inner.key, start));
             if let Some(end) = self.window_end {
-                windowed("session-windowed", session_windowed(&inner.key, start, end));
+                add_windowed("session-windowed", session_windowed(&inner.key, start, end));
             }
         }
         forms
     }
 }
 
-/// Stands for the serializer of a key that is not encoded behind its schema id.
+/// The form name under which [`describe_serializer`] describes plain bytes after a schema id.
 const NOT_ENCODED: &str = "as-it-is";
 
-/// Returns what Avro and JSON Schema write for a text whose schema is a plain string or number.
-fn payloads(text: &[u8]) -> Vec<(&'static str, Vec<u8>)> {
+/// Returns each form name with the bytes that Avro or JSON Schema write for a text whose schema is
+/// a plain string or integer.
+fn registry_payloads(text: &[u8]) -> Vec<(&'static str, Vec<u8>)> {
     let Ok(text) = std::str::from_utf8(text) else { return Vec::new() };
     let length = avro_long(text.len() as i64);
     let mut payloads = vec![
         ("avro-string", [&length, text.as_bytes()].concat()),
         ("json-schema-string", json_string(text).into_bytes()),
     ];
+
+    // Only a canonical integer counts: `007` and `+7` stay strings.
     if let Some(number) = text.parse::<i64>().ok().filter(|number| number.to_string() == text) {
         payloads.extend([("avro-long", avro_long(number)), ("json-schema-integer", text.into())]);
     }
     payloads
 }
 
-/// A number in zigzag form, seven bits per byte, the lowest first.
+/// Encodes an Avro `long`: zigzag encoding, then seven bits per byte, the lowest first. The high
+/// bit of a byte says that another byte follows.
 fn avro_long(number: i64) -> Vec<u8> {
-    let mut rest = ((number << 1) ^ (number >> 63)).cast_unsigned();
+    let mut remaining = ((number << 1) ^ (number >> 63)).cast_unsigned();
     let mut bytes = Vec::new();
-    while rest >= 0x80 {
-        bytes.push(rest as u8 | 0x80);
-        rest >>= 7;
+    while remaining >= 0x80 {
+        bytes.push(remaining as u8 | 0x80);
+        remaining >>= 7;
     }
-    bytes.push(rest as u8);
+    bytes.push(remaining as u8);
     bytes
 }
 
-/// Returns which serializer writes a form: of a [`KeyFormat`], of a
-/// [`Candidate`](copartition::key::Candidate) or of a [`KeyWrapping`], by its name; empty for an
-/// unknown name.
+/// Names the serializers that write a form. `form` is the name of a [`KeyFormat`], of a
+/// [`Candidate`](copartition::key::Candidate) or of a form that [`KeyWrapping`] adds. Returns an
+/// empty string for any other name.
 pub fn describe_serializer(form: &str) -> &'static str {
     match form {
         "utf8" => "a string or raw bytes, from any client",
@@ -209,8 +223,9 @@ pub fn describe_serializer(form: &str) -> &'static str {
     }
 }
 
-/// Adds a form. If another one has the same bytes, that one only gets a further name.
-fn push(forms: &mut Vec<SerializedKey>, name: String, form: &str, key: Vec<u8>) {
+/// Adds a form under `name`, or adds that name to a known form with the same bytes. `form` selects
+/// the serializer's description.
+fn add_form(forms: &mut Vec<SerializedKey>, name: String, form: &str, key: Vec<u8>) {
     match forms.iter_mut().find(|known| known.key == key) {
         Some(known) => {
             known.names.push(name);

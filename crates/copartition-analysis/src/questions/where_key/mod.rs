@@ -1,4 +1,7 @@
-//! Which partition a key goes to.
+//! The `where` question: computes the partition of one key.
+//!
+//! It can also give the key's partition under earlier partition counts and earlier schema versions,
+//! and the shell commands that read those partitions.
 
 mod read_commands;
 mod report;
@@ -16,15 +19,15 @@ use crate::key::{
     KeyDisplay, RuleInput, SchemaKey, ShownKey, assigned_partition, place_record, placement_kind,
 };
 
-/// Asks which partition a key goes to.
+/// The options of `where`, which computes the partition of a key.
 #[derive(Clone, Debug, Default)]
 pub struct WhereOptions {
     /// The partitioner; [`defaults::PARTITIONER`] by default.
     pub partitioner: Option<Resolved>,
-    /// The partition counts that the topic had, the oldest first. With two or more, the answer has the
-    /// key's partition with each.
+    /// The partition counts that the topic had, the oldest first. With two or more, the result has
+    /// the key's partition with each.
     pub history: Vec<PartitionCountPeriod>,
-    /// The topic's name. With it, the answer has the commands that read the key's partitions.
+    /// The topic's name. With it, the result has the commands that read the key's partitions.
     pub topic: Option<String>,
     /// The brokers in these commands; [`defaults::BOOTSTRAP_SERVERS`] by default.
     pub bootstrap_servers: Option<String>,
@@ -33,72 +36,87 @@ pub struct WhereOptions {
 }
 
 impl WhereOptions {
-    /// Finds the partition of a key in a topic that has `n` partitions now; `None` is a null key.
+    /// Computes the partition of a key with the topic's current count; `None` is a null key.
     ///
     /// # Errors
     ///
-    /// A key that the client refuses or that lacks what it hashes, and the errors of [`build_read_commands`].
-    pub fn run(&self, key: Option<&[u8]>, n: PartitionCount) -> Result<WhereKey, Error> {
-        self.answer_with(key, &[], n)
+    /// Returns an error if the client refuses the key, or if the key does not contain what the
+    /// client hashes. Also returns the errors of [`build_read_commands`].
+    pub fn run(
+        &self,
+        key: Option<&[u8]>,
+        partition_count: PartitionCount,
+    ) -> Result<WhereKey, Error> {
+        self.build_result(key, &[], partition_count)
     }
 
-    /// The same for a value with a key under each version of its schema, the oldest first.
+    /// Like [`run`](Self::run), for a value that has one key under each version of its schema.
+    /// `versions` has the oldest first.
     ///
     /// # Errors
     ///
-    /// The same, and no version.
+    /// Returns the errors of [`run`](Self::run), and an error if `versions` is empty.
     pub fn run_with_versions(
         &self,
         versions: &[SchemaKey],
-        n: PartitionCount,
+        partition_count: PartitionCount,
     ) -> Result<WhereKey, Error> {
-        self.answer_with(Some(&SchemaKey::newest(versions)?.key), versions, n)
+        self.build_result(Some(&SchemaKey::newest(versions)?.key), versions, partition_count)
     }
 
-    fn answer_with(
+    fn build_result(
         &self,
         key: Option<&[u8]>,
         versions: &[SchemaKey],
-        n: PartitionCount,
+        partition_count: PartitionCount,
     ) -> Result<WhereKey, Error> {
         let resolved = defaults::partitioner_or_default(self.partitioner)?;
-        if place_record(resolved.partitioner, key, n)? == Placement::Refused {
-            resolved.partitioner.partition(key, n).map_err(Error::new)?;
+        if place_record(resolved.partitioner, key, partition_count)? == Placement::Refused {
+            // This call fails too, and its error says why the client refuses the key.
+            resolved.partitioner.partition(key, partition_count).map_err(Error::new)?;
         }
-        let mut answer = locate_key(&resolved, n, key, &self.key_display);
-        let placed = |version: &SchemaKey| {
-            version.to_key_version(resolved.partitioner, n, &self.key_display)
+
+        let mut result = locate_key(&resolved, partition_count, key, &self.key_display);
+        let place_version = |version: &SchemaKey| {
+            version.to_key_version(resolved.partitioner, partition_count, &self.key_display)
         };
-        answer.versions = versions.iter().map(placed).collect();
+        result.versions = versions.iter().map(place_version).collect();
+
         if self.history.len() > 1 {
-            let place_in_era = |era: &PartitionCountPeriod| {
-                let by = resolved.partitioner;
-                let placement =
-                    RuleInput::from_key(by, answer.key.bytes()).place(by, era.partition_count);
+            let place_in_period = |period: &PartitionCountPeriod| {
+                let partitioner = resolved.partitioner;
+                let placement = RuleInput::from_key(partitioner, result.key.bytes())
+                    .place(partitioner, period.partition_count);
                 KeyThen {
-                    partitions: era.partition_count.get(),
-                    until: era.until,
+                    partitions: period.partition_count.get(),
+                    until: period.until,
                     placement: placement_kind(placement),
                     partition: assigned_partition(placement),
                 }
             };
-            answer.history = self.history.iter().map(place_in_era).collect();
+            result.history = self.history.iter().map(place_in_period).collect();
         }
+
         let servers = self.bootstrap_servers.as_deref().unwrap_or(defaults::BOOTSTRAP_SERVERS);
-        let Some(topic) = &self.topic else { return Ok(answer) };
+        let Some(topic) = &self.topic else { return Ok(result) };
         // Old records do not move, so each partition that the key has had gets its commands.
-        let before = answer.history.iter().rev().filter_map(|then| then.partition);
-        let older = answer.versions.iter().rev().filter_map(|version| version.partition);
-        for partition in answer.partition.into_iter().chain(before).chain(older) {
-            if answer.commands.iter().all(|known| known.partition != partition) {
-                answer.commands.push(build_read_commands(servers, topic, partition)?);
+        let earlier_count_partitions =
+            result.history.iter().rev().filter_map(|earlier| earlier.partition);
+        let version_partitions =
+            result.versions.iter().rev().filter_map(|version| version.partition);
+        for partition in
+            result.partition.into_iter().chain(earlier_count_partitions).chain(version_partitions)
+        {
+            if result.commands.iter().all(|known| known.partition != partition) {
+                result.commands.push(build_read_commands(servers, topic, partition)?);
             }
         }
-        Ok(answer)
+        Ok(result)
     }
 }
 
-/// Makes the row of one key in a list of many, where a refused key is no error; `None` is no key.
+/// Computes the partition of one key of a list; `None` is a null key. Unlike [`WhereOptions::run`],
+/// this reports a refused key in the result and does not fail.
 ///
 /// ```
 /// use copartition::{PartitionCount, resolve};
@@ -111,28 +129,30 @@ impl WhereOptions {
 /// ```
 pub fn locate_key(
     resolved: &Resolved,
-    n: PartitionCount,
+    partition_count: PartitionCount,
     key: Option<&[u8]>,
-    shown: &KeyDisplay,
+    key_display: &KeyDisplay,
 ) -> WhereKey {
     let partitioner = resolved.partitioner;
-    // In a list, a null key stands for a null input.
-    let input = key.map_or(RuleInput::Known(None), |_| RuleInput::from_key(partitioner, key));
-    let placement = input.place(partitioner, n);
+
+    // In a list, a null key means that the hashed input is null, whatever the client hashes.
+    let input =
+        if key.is_some() { RuleInput::from_key(partitioner, key) } else { RuleInput::Known(None) };
+    let placement = input.place(partitioner, partition_count);
     WhereKey {
         schema: SCHEMA_VERSION,
-        key: ShownKey::new(key, shown),
-        partitions: n.get(),
+        key: ShownKey::new(key, key_display),
+        partitions: partition_count.get(),
         partitioner,
         resolved_to: resolved.client,
         version_note: resolved.version_note.map(|note| note.to_string()),
         hashed_input: partitioner.input_setting().map(|_| partitioner.hashed_input().name()),
-        hash: shown.visible_hash(input.hash(partitioner)),
+        hash: key_display.visible_hash(input.hash(partitioner)),
         placement: placement_kind(placement),
         partition: assigned_partition(placement),
         history: Vec::new(),
         versions: Vec::new(),
         commands: Vec::new(),
-        shown: *shown,
+        key_display: *key_display,
     }
 }

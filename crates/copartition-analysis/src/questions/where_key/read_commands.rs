@@ -1,7 +1,12 @@
+//! Builds the kcat and console consumer commands that `where` suggests for reading a partition.
+
 use serde::Serialize;
 
 use crate::error::Error;
 use crate::report::shell_quote;
+
+/// The longest topic name that Kafka accepts.
+const MAX_TOPIC_NAME_LENGTH: usize = 249;
 
 /// Commands that print the records of a partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -20,8 +25,8 @@ pub struct ReadCommands {
 ///
 /// # Errors
 ///
-/// A topic name that Kafka refuses, and brokers with control characters: a command must be safe to
-/// paste into a shell.
+/// Returns an error if the topic's name is invalid or starts with a hyphen, or if the brokers are
+/// empty or contain control characters. A command must be safe to paste into a shell.
 ///
 /// ```
 /// use copartition_analysis::build_read_commands;
@@ -39,10 +44,15 @@ pub fn build_read_commands(
     topic: &str,
     partition: u32,
 ) -> Result<ReadCommands, Error> {
-    let is_legal = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
-    // The rule of Kafka's Topic.validate. None of these characters is special for the shell or
-    // kcat.
-    if !(1..=249).contains(&topic.len()) || !topic.chars().all(is_legal) || topic.starts_with('-') {
+    let is_legal =
+        |character: char| character.is_ascii_alphanumeric() || matches!(character, '.' | '_' | '-');
+
+    // The length and the characters follow Kafka's `Topic.validate`. None of these characters is
+    // special to the shell or to kcat, but a leading hyphen would look like an option.
+    if !(1..=MAX_TOPIC_NAME_LENGTH).contains(&topic.len())
+        || !topic.chars().all(is_legal)
+        || topic.starts_with('-')
+    {
         return Err(Error::new(format_args!(
             "topic must be 1 to 249 letters, digits, dots, underscores and hyphens, got {topic:?}"
         )));
@@ -50,15 +60,17 @@ pub fn build_read_commands(
     if servers.is_empty() || servers.contains(char::is_control) {
         return Err(Error::new(format_args!("brokers must be HOST:PORT,..., got {servers:?}")));
     }
+
     let servers = shell_quote(servers);
     let kcat = format!(
         r"kcat -C -b {servers} -t {topic} -p {partition} -o beginning -e -q -f '%o\t%T\t%k\t%s\n'"
     );
-    let print = ["offset", "timestamp", "key"];
-    let print = print.map(|what| format!(" --property print.{what}=true")).concat();
+    let print_properties = ["offset", "timestamp", "key"];
+    let print_properties =
+        print_properties.map(|field| format!(" --property print.{field}=true")).concat();
     let console_consumer = format!(
         "kafka-console-consumer.sh --bootstrap-server {servers} --topic {topic} \
-         --partition {partition} --offset earliest --timeout-ms 10000{print} \
+         --partition {partition} --offset earliest --timeout-ms 10000{print_properties} \
          --consumer-property allow.auto.create.topics=false"
     );
     Ok(ReadCommands { partition, kcat, console_consumer })
@@ -69,8 +81,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_are_quoted_for_a_shell() {
-        for (servers, written) in [
+    fn brokers_are_shell_quoted_in_both_commands() {
+        for (servers, quoted) in [
             ("a:9092,b:9092", "'a:9092,b:9092'"),
             ("[::1]:9092", "'[::1]:9092'"),
             ("a:1 b", "'a:1 b'"),
@@ -78,16 +90,18 @@ mod tests {
             ("-x", "-x"),
             ("é:1", "'é:1'"),
         ] {
-            let commands = build_read_commands(servers, "t", 0).map_err(|why| why.to_string());
-            for command in commands.iter().flat_map(|it| [&it.kcat, &it.console_consumer]) {
-                assert!(command.contains(&format!(" {written} ")), "{servers}: {command}");
+            let commands = build_read_commands(servers, "t", 0).map_err(|error| error.to_string());
+            for command in
+                commands.iter().flat_map(|commands| [&commands.kcat, &commands.console_consumer])
+            {
+                assert!(command.contains(&format!(" {quoted} ")), "{servers}: {command}");
             }
             assert!(commands.is_ok());
         }
     }
 
     #[test]
-    fn invalid_topics_and_brokers_are_refused() {
+    fn invalid_topics_and_brokers_are_rejected() {
         for (servers, topic) in
             [("a:1", ""), ("a:1", "a b"), ("a:1", "-x"), ("a:1", "a'b"), ("", "t"), ("a\n:1", "t")]
         {

@@ -1,4 +1,4 @@
-//! The wording of `where`.
+//! Presents the result of `where` as a report, as JSON lines and as CSV.
 
 use super::{ReadCommands, WhereKey};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
@@ -7,13 +7,13 @@ use crate::key::{KeyDisplay, KeyVersion, RuleInput};
 use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow};
 
 impl WhereKey {
-    /// Returns the names of [`csv_cells`](Self::csv_cells).
-    pub fn csv_columns(shown: &KeyDisplay) -> [&'static str; 7] {
-        let [key, bytes] = shown.csv_columns();
+    /// Returns the column names for [`csv_cells`](Self::csv_cells).
+    pub fn csv_columns(key_display: &KeyDisplay) -> [&'static str; 7] {
+        let [key, bytes] = key_display.csv_columns();
         [key, bytes, "partitions", "partitioner", "hash", "placement", "partition"]
     }
 
-    /// Returns the answer as a row of a table for programs.
+    /// Returns this result as one CSV row.
     pub fn csv_cells(&self) -> [String; 7] {
         let [key, bytes] = self.key.csv_cells();
         [
@@ -29,30 +29,34 @@ impl WhereKey {
 }
 
 impl AnalysisResult for WhereKey {
-    /// The verdict is the partition alone, for scripts.
-    fn to_report(&self, _name: &str, _most: usize) -> Report {
-        let n = self.partitions;
-        let title = format!("Partition of {} with {n} partitions", self.key.to_text());
+    /// The headline is only the partition, so that scripts can read it.
+    fn to_report(&self, _name: &str, _max_rows: usize) -> Report {
+        let partition_count = self.partitions;
+        let title =
+            format!("Partition of {} with {partition_count} partitions", self.key.to_text());
         let mut report =
-            Report::new(title, partition_text(self.partition, self.placement), Severity::Ok);
+            Report::new(title, format_placement(self.partition, self.placement), Severity::Ok);
         KeyVersion::add_table(&self.versions, &mut report);
+
         if !self.history.is_empty() {
-            let last = self.history.len() - 1;
-            let rows = self.history.iter().enumerate().map(|(at, then)| {
-                let until = match then.until {
+            let last_index = self.history.len() - 1;
+            let rows = self.history.iter().enumerate().map(|(index, period)| {
+                let until = match period.until {
                     Some(until) => format_timestamp(until),
-                    None if at == last => "now".into(),
+                    None if index == last_index => "now".into(),
                     None => "not known".into(),
                 };
-                let on = partition_text(then.partition, then.placement);
-                TableRow::Cells(vec![then.partitions.to_string(), on, until])
+                let partition = format_placement(period.partition, period.placement);
+                TableRow::Cells(vec![period.partitions.to_string(), partition, until])
             });
             let numbers = ["partitions", "partition"].map(TableColumn::number);
             report.add_table(numbers.into_iter().chain([TableColumn::text("until")]), rows);
         }
+
         for ReadCommands { kcat, console_consumer, .. } in &self.commands {
             report.add_block(ReportBlock::Code(format!("{kcat}\n{console_consumer}")));
         }
+
         report.start_details();
         report.add_facts([
             ("partitioner", self.partitioner.name().into()),
@@ -66,18 +70,19 @@ impl AnalysisResult for WhereKey {
     }
 
     fn to_csv(&self) -> CsvTable<'_> {
-        // A row for each version, the newest first.
-        let older =
+        // The first row is the newest version, which `self` describes. Older versions follow.
+        let older_rows =
             self.versions.iter().rev().skip(1).map(|KeyVersion { key, partition, .. }| {
                 let input = RuleInput::from_key(self.partitioner, key.bytes());
-                let hash = self.shown.visible_hash(input.hash(self.partitioner));
+                let hash = self.key_display.visible_hash(input.hash(self.partitioner));
                 Self { key: key.clone(), hash, partition: *partition, ..self.clone() }.csv_cells()
             });
-        let rows = std::iter::once(self.csv_cells()).chain(older);
-        CsvTable::new(Self::csv_columns(&self.shown), rows.map(Vec::from))
+        let rows = std::iter::once(self.csv_cells()).chain(older_rows);
+        CsvTable::new(Self::csv_columns(&self.key_display), rows.map(Vec::from))
     }
 }
 
-fn partition_text(partition: Option<u32>, placement: &str) -> String {
+/// Formats the partition, or the kind of placement, such as `unassigned`, if there is no partition.
+fn format_placement(partition: Option<u32>, placement: &str) -> String {
     partition.map_or_else(|| placement.into(), |partition| partition.to_string())
 }

@@ -1,4 +1,4 @@
-//! The answer of `where`.
+//! The result types of `where`, which are serialized to JSON.
 
 use copartition::{Client, Partitioner};
 use serde::Serialize;
@@ -12,28 +12,29 @@ use crate::key::{KeyDisplay, KeyVersion, ShownKey};
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct WhereKey {
-    /// The version of this shape.
+    /// The version of the JSON format.
     pub schema: u32,
     /// The key; null for a record without one.
     #[serde(flatten)]
     pub key: ShownKey,
     /// The topic's partition count.
     pub partitions: u32,
-    /// The name that always means this partitioner.
+    /// The partitioner's canonical name.
     #[serde(serialize_with = "as_json::partitioner")]
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     pub partitioner: &'static Partitioner,
-    /// The client, versions and setting that the given name was resolved to; null for a rule's name.
+    /// The client, versions and setting that the given name was resolved to; null for a rule's
+    /// name.
     #[serde(flatten, serialize_with = "deprecated::resolved_to")]
     #[cfg_attr(feature = "schema", schemars(!flatten, with = "Option<String>"))]
     pub resolved_to: Option<&'static Client>,
-    /// Why the result may be wrong for the client's name: its version was not checked, or it leaves
-    /// the tool's back end open. It is null if there is no such doubt.
+    /// A warning if the result may be wrong for the named client: its version was not checked, or
+    /// the name does not determine the tool's back end. Otherwise null.
     pub version_note: Option<String>,
     /// What the partitioner hashes, such as database; absent if that is the key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hashed_input: Option<&'static str>,
-    /// The rule's 32 bits, unsigned; null without a key, where the rule has no such hash, and where
+    /// The key's 32-bit hash, unsigned; null without a key, if the rule has no such hash, or if
     /// keys are redacted.
     pub hash: Option<u32>,
     /// `partition`; `unassigned` where the client chooses when it sends; or `refused`.
@@ -43,15 +44,15 @@ pub struct WhereKey {
     /// The key's partition with each partition count that the topic had, the oldest first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub history: Vec<KeyThen>,
-    /// For a value with a schema: its key under each version, the oldest first. The other members are
-    /// about the newest one.
+    /// For a value with a schema: its key under each version, the oldest first. The other fields
+    /// describe the newest version.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub versions: Vec<KeyVersion>,
     /// The commands that read the key's partitions, the current one first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub commands: Vec<ReadCommands>,
     #[serde(skip)]
-    pub(super) shown: KeyDisplay,
+    pub(super) key_display: KeyDisplay,
 }
 
 /// A key's partition with one of the topic's partition counts.
@@ -60,10 +61,10 @@ pub struct WhereKey {
 pub struct KeyThen {
     /// The partition count.
     pub partitions: u32,
-    /// When it changed, in milliseconds since 1970; null if that is not known, and for the current
+    /// When this count ended, in milliseconds since 1970; null if unknown, and for the current
     /// count.
     pub until: Option<i64>,
-    /// `partition`, `unassigned` or `refused`, as in the answer.
+    /// `partition`; `unassigned` where the client chooses when it sends; or `refused`.
     pub placement: &'static str,
     /// The partition; null unless `placement` is `partition`.
     pub partition: Option<u32>,
