@@ -328,8 +328,9 @@ impl TopicPair<'_> {
 
 /// Returns the rule that `identify` recommends for a topic, or else the first that fits its keys.
 fn rule_to_match(side: &ComparedSide<'_>) -> Option<&'static Rule> {
+    // A tool's partitioner hashes something other than the key, so another topic cannot match it.
     let hashes_whole_key = side.inference().tool.is_none();
-    let recommended = side.identified().partitioner.filter(|_| hashes_whole_key);
+    let recommended = if hashes_whole_key { side.identified().partitioner } else { None };
     recommended.and_then(|name| Partitioner::find(name)?.rule()).or(side.rules().first().copied())
 }
 
