@@ -1,133 +1,156 @@
-//! Tests what a configuration does, and which of its settings have no effect.
+//! Tests `check-config`, which reads a client's settings and reports which partitioner they select
+//! and which settings have no effect.
+//!
+//! The *target* is the partitioner that the client should match (`like` in the result). Several
+//! tests loop over [`CLIENTS`], the *client table*, which has one row for each default or setting
+//! of a client. They feed the advice of the `settings` command back into `check-config`.
 
 use copartition::{CLIENTS, Partitioner, Usage, drop_in_snippets};
 use copartition_analysis::{
     AnalysisResult, CheckConfigOptions, CheckedConfig, Effect, find_matching_settings,
 };
 
-type Outcome<T = ()> = Result<T, copartition::Error>;
+type TestResult<T = ()> = Result<T, copartition::Error>;
 
-fn asked(client: &str, given: &[&str]) -> Outcome<CheckedConfig> {
-    beside(client, given, "java")
+/// Checks the `settings` of `client`, with Java's partitioner as the target.
+fn check_config(client: &str, settings: &[&str]) -> TestResult<CheckedConfig> {
+    check_config_against(client, settings, "java")
 }
 
-fn beside(client: &str, given: &[&str], like: &str) -> Outcome<CheckedConfig> {
-    let given: Vec<String> = given.iter().map(|text| (*text).into()).collect();
-    CheckConfigOptions { settings: given, target_partitioner: Some(like.into()) }.run(client)
+/// Checks the `settings` of `client`, and compares the client with the `target` partitioner.
+fn check_config_against(
+    client: &str,
+    settings: &[&str],
+    target: &str,
+) -> TestResult<CheckedConfig> {
+    let settings: Vec<String> = settings.iter().map(|text| (*text).into()).collect();
+    CheckConfigOptions { settings, target_partitioner: Some(target.into()) }.run(client)
 }
 
-fn effects(checked: &CheckedConfig) -> Vec<(&str, &'static str)> {
+/// Returns each reported setting's name and effect, such as `used` or `ignored`.
+fn setting_effects(checked: &CheckedConfig) -> Vec<(&str, &'static str)> {
     let settings = checked.settings.iter();
     settings.map(|finding| (finding.setting.as_str(), finding.effect.name())).collect()
 }
 
-fn partitioner(checked: &CheckedConfig) -> &'static str {
+/// Returns the name of the selected partitioner, or `""` if `check-config` cannot tell.
+fn partitioner_name(checked: &CheckedConfig) -> &'static str {
     checked.partitioner.unwrap_or_default()
 }
 
-fn is_wrong(checked: &CheckedConfig) -> bool {
+/// Returns whether `check-config` reports any setting as a mistake.
+fn has_wrong_setting(checked: &CheckedConfig) -> bool {
     checked.wrong_settings().next().is_some()
 }
 
 #[test]
-fn without_a_setting_a_client_does_what_it_does_by_default() -> Outcome {
+fn a_client_without_settings_uses_its_default_partitioner() -> TestResult {
     let defaults: Vec<_> = CLIENTS.iter().filter(|row| row.default && row.is_current()).collect();
     for row in &defaults {
-        let checked = asked(row.name, &[])?;
-        // These names stand for hashes that a setting must turn on.
+        let checked = check_config(row.name, &[])?;
+        // For these two clients, the name alone stands for a hash that a setting must turn on.
         let expected = match row.name {
             "spring-cloud-stream" => "java",
             "canal" => "canal:no_partition_hash",
             _ => row.partitioner,
         };
-        assert_eq!(partitioner(&checked), expected, "{}", row.name);
-        assert!(!is_wrong(&checked) && checked.settings.is_empty(), "{}", row.name);
+        assert_eq!(partitioner_name(&checked), expected, "{}", row.name);
+        assert!(!has_wrong_setting(&checked) && checked.settings.is_empty(), "{}", row.name);
     }
+
     assert!(defaults.len() > 40, "{}", defaults.len());
     Ok(())
 }
 
 #[test]
-fn check_config_understands_every_row_of_the_client_table() -> Outcome {
-    let (mut asked_about, mut broken) = (0, Vec::new());
+fn check_config_understands_every_row_of_the_client_table() -> TestResult {
+    let (mut checked_count, mut failures) = (0, Vec::new());
     for row in CLIENTS.iter().filter(|row| row.is_current() && row.usage == Usage::Setting) {
-        let checked = asked(row.name, &[row.written])?;
-        let found = partitioner(&checked);
-        let deprecated = row.written.contains("JavaCompatiblePartitioner");
+        let checked = check_config(row.name, &[row.written])?;
+        let found = partitioner_name(&checked);
+        let is_deprecated = row.written.contains("JavaCompatiblePartitioner");
         if found != row.partitioner
-            || is_wrong(&checked) != deprecated
+            || has_wrong_setting(&checked) != is_deprecated
             || !checked.not_known.is_empty()
         {
-            broken.push(format!(
-                "{row}: must be read as {}, is read as {found} ({:?}): another row of the client \
-                 or a fact of src/questions/check_config/facts.rs has these words",
+            failures.push(format!(
+                "{row}: expected {}, but check-config found {found} ({:?}). Another row of this \
+                 client, or a fact in src/questions/check_config/facts.rs, matches the same text",
                 row.partitioner,
-                effects(&checked)
+                setting_effects(&checked)
             ));
         }
-        asked_about += 1;
+        checked_count += 1;
     }
-    assert!(broken.is_empty(), "\n\n{}\n", broken.join("\n"));
-    assert!(asked_about > 60, "{asked_about}");
+
+    assert!(failures.is_empty(), "\n\n{}\n", failures.join("\n"));
+    assert!(checked_count > 60, "{checked_count}");
     Ok(())
 }
 
 #[test]
-fn the_settings_really_make_the_clients_match() -> Outcome {
-    let mut possible = 0;
-    for name in ["java", "librdkafka:consistent_random", "sarama:hash"] {
+fn the_recommended_setting_makes_a_client_match_the_target() -> TestResult {
+    let mut matched_count = 0;
+    for target in ["java", "librdkafka:consistent_random", "sarama:hash"] {
         for client in CLIENTS.iter().filter(|row| row.default && row.is_current()) {
-            let Some(row) = find_matching_settings(client.name, name)?.client_row else { continue };
-            let likeness = beside(client.name, &[row.written], name)?.like;
-            let is_alike = likeness.is_some_and(|likeness| likeness.same_keys);
-            assert!(is_alike, "{} like {name}: {}", client.name, row.written);
-            possible += 1;
+            let Some(row) = find_matching_settings(client.name, target)?.client_row else {
+                continue;
+            };
+            let likeness = check_config_against(client.name, &[row.written], target)?.like;
+            let matches_target = likeness.is_some_and(|likeness| likeness.same_keys);
+            assert!(matches_target, "{} like {target}: {}", client.name, row.written);
+            matched_count += 1;
         }
     }
-    assert!(possible > 40, "{possible}");
+
+    assert!(matched_count > 40, "{matched_count}");
     Ok(())
 }
 
-/// Old versions have neither today's defaults nor today's settings.
+/// Old versions have other defaults, and lack some of today's settings. The recommended setting
+/// must work either in the old version or in the later version that the advice names.
 #[test]
 #[ignore = "is slow: `cargo xtask test --full` runs it"]
-fn every_old_version_is_given_a_setting_that_it_has() -> Outcome {
-    let (mut possible, mut newer) = (0, 0);
+fn the_setting_recommended_for_an_old_version_works_there_or_after_an_update() -> TestResult {
+    let (mut matched_count, mut needs_update_count) = (0, 0);
     for row in CLIENTS.iter().filter(|row| row.default || row.until.is_some()) {
-        // The last version of the row, and the first one.
-        let first = row.since.map(|since| format!("{}@{since}", row.name));
-        for client in [Some(row.full_name()), first].into_iter().flatten() {
+        // Test the newest and the oldest version that the row covers.
+        let first_version = row.since.map(|since| format!("{}@{since}", row.name));
+        for client in [Some(row.full_name()), first_version].into_iter().flatten() {
             if copartition::resolve(&client).is_err() {
                 continue;
             }
-            for like in ["java", "librdkafka:consistent_random", "sarama:hash"] {
-                let settings = find_matching_settings(&client, like)?;
-                let Some(written) = settings.written else { continue };
-                let checked = beside(&client, &[written], like)?;
-                let is_alike = checked.like.as_ref().is_some_and(|like| like.same_keys);
-                assert_eq!(is_alike, settings.possible, "{client} like {like}: {written}");
-                if settings.possible {
-                    possible += 1;
+            for target in ["java", "librdkafka:consistent_random", "sarama:hash"] {
+                let advice = find_matching_settings(&client, target)?;
+                let Some(setting) = advice.written else { continue };
+
+                let checked = check_config_against(&client, &[setting], target)?;
+                let matches_target =
+                    checked.like.as_ref().is_some_and(|likeness| likeness.same_keys);
+                assert_eq!(matches_target, advice.possible, "{client} like {target}: {setting}");
+                if advice.possible {
+                    matched_count += 1;
                 } else {
-                    let since = settings.since.unwrap_or_default();
-                    let updated = format!("{}@{since}", settings.client);
-                    let checked = beside(&updated, &[written], like)?;
+                    let since = advice.since.unwrap_or_default();
+                    let updated = format!("{}@{since}", advice.client);
+                    let checked = check_config_against(&updated, &[setting], target)?;
                     assert!(
-                        checked.like.is_some_and(|like| like.same_keys),
-                        "{updated}: {written}"
+                        checked.like.is_some_and(|likeness| likeness.same_keys),
+                        "{updated}: {setting}"
                     );
-                    newer += 1;
+                    needs_update_count += 1;
                 }
             }
         }
     }
-    assert!(possible > 60 && newer > 5, "{possible} {newer}");
+
+    assert!(matched_count > 60 && needs_update_count > 5, "{matched_count} {needs_update_count}");
     Ok(())
 }
 
 #[test]
-fn a_setting_that_came_later_is_named_with_its_version() -> Outcome {
-    for (client, written, since, possible) in [
+fn a_setting_added_in_a_later_version_is_reported_with_that_version() -> TestResult {
+    for (client, setting, since, is_available) in [
         ("kafkajs@1", "createPartitioner: Partitioners.JavaCompatiblePartitioner", "1.8.0", true),
         (
             "kafkajs@1.7.0",
@@ -145,40 +168,49 @@ fn a_setting_that_came_later_is_named_with_its_version() -> Outcome {
         ("kafka-go@0.2.0", "Balancer: &kafka.Murmur2Balancer{}", "0.3.1", false),
     ] {
         let settings = find_matching_settings(client, "java")?;
-        assert_eq!(settings.written, Some(written), "{client}");
-        assert_eq!((settings.since, settings.possible), (Some(since), possible), "{client}");
-        let like = asked(client, &[])?.like;
-        let remedy = like.map(|like| (like.remedy, like.remedy_since));
-        assert_eq!(remedy, Some((Some(written.into()), Some(since))), "{client}");
+        assert_eq!(settings.written, Some(setting), "{client}");
+        assert_eq!((settings.since, settings.possible), (Some(since), is_available), "{client}");
+
+        let likeness = check_config(client, &[])?.like;
+        let remedy = likeness.map(|likeness| (likeness.remedy, likeness.remedy_since));
+        assert_eq!(remedy, Some((Some(setting.into()), Some(since))), "{client}");
     }
-    let checked = asked("sarama@1.40.0", &["Producer.Partitioner=NewMurmur2Partitioner"])?;
+
+    let checked = check_config("sarama@1.40.0", &["Producer.Partitioner=NewMurmur2Partitioner"])?;
     let finding = checked.settings.first().map(|finding| finding.text.as_str());
     assert_eq!(finding, Some("sarama has this since 1.50.0: update it first"));
     Ok(())
 }
 
 #[test]
-fn check_config_understands_each_printed_snippet() -> Outcome {
+fn check_config_understands_each_printed_snippet() -> TestResult {
     let mut count = 0;
     for name in ["sarama:hash", "java:round_robin"] {
         for client in CLIENTS.iter().filter(|row| row.default && row.is_current()) {
             for snippet in drop_in_snippets(client.name, Partitioner::named(name)?) {
+                // A setting for a single topic would leave the other topics' partitioner unchanged.
                 let code = snippet.code.replace(".TOPIC=", "=");
                 let lines: Vec<_> = snippet.imports.lines().chain(code.lines()).collect();
-                let checked = asked(client.name, &lines)?;
-                assert_eq!(partitioner(&checked), name, "{lines:?}: {:?}", effects(&checked));
-                assert!(!is_wrong(&checked), "{lines:?}");
+                let checked = check_config(client.name, &lines)?;
+                assert_eq!(
+                    partitioner_name(&checked),
+                    name,
+                    "{lines:?}: {:?}",
+                    setting_effects(&checked)
+                );
+                assert!(!has_wrong_setting(&checked), "{lines:?}");
                 count += 1;
             }
         }
     }
+
     // Four of the 20 clients have two snippets, and Kafka Streams has no round robin.
     assert_eq!(count, 24 + 23);
     Ok(())
 }
 
 #[test]
-fn a_drop_in_that_ignores_keys_is_not_advised_once_it_is_installed() -> Outcome {
+fn a_drop_in_that_ignores_keys_is_not_advised_once_it_is_installed() -> TestResult {
     let line = r#"partitioner=copartition.kafka_python.partitioner("java:round_robin")"#;
     for (settings, is_advised) in [(vec![], true), (vec![line.into()], false)] {
         let options =
@@ -189,61 +221,77 @@ fn a_drop_in_that_ignores_keys_is_not_advised_once_it_is_installed() -> Outcome 
     Ok(())
 }
 
+/// A *drop-in* is this project's replacement for a client's own partitioner.
 #[test]
-fn check_config_understands_the_drop_in_line() -> Outcome {
-    let mut asked_about = 0;
+fn check_config_understands_the_drop_in_line() -> TestResult {
+    let mut checked_count = 0;
     for name in ["java", "librdkafka:consistent_random", "sarama:hash", "kafkajs@1"] {
         for client in CLIENTS.iter().filter(|row| row.default && row.is_current()) {
-            let Some(written) = find_matching_settings(client.name, name)?.drop_in else {
+            let Some(setting) = find_matching_settings(client.name, name)?.drop_in else {
                 continue;
             };
-            // With a name for one topic, the other topics have another partitioner.
-            let written = written.replace(".TOPIC=", "=");
-            let checked = asked(client.name, &written.lines().collect::<Vec<_>>())?;
-            assert_eq!(partitioner(&checked), name, "{}: {written}", client.name);
-            assert!(effects(&checked).iter().all(|(_, effect)| *effect == "used"), "{written}");
-            asked_about += 1;
+            // A setting for a single topic would leave the other topics' partitioner unchanged.
+            let setting = setting.replace(".TOPIC=", "=");
+            let checked = check_config(client.name, &setting.lines().collect::<Vec<_>>())?;
+            assert_eq!(partitioner_name(&checked), name, "{}: {setting}", client.name);
+            assert!(
+                setting_effects(&checked).iter().all(|(_, effect)| *effect == "used"),
+                "{setting}"
+            );
+            checked_count += 1;
         }
     }
-    assert_eq!(asked_about, 80);
+    assert_eq!(checked_count, 80);
+
     for (client, call) in [
         ("node-rdkafka", "require('copartition/node-rdkafka').partitioned(producer, 'java')"),
         ("rdkafka", r#"copartition_rdkafka::Partitioner::named("java", "client")?"#),
     ] {
-        assert_eq!(partitioner(&asked(client, &[call])?), "java", "{call}");
+        assert_eq!(partitioner_name(&check_config(client, &[call])?), "java", "{call}");
     }
-    let of_another = asked("aiokafka", &["copartition.kafka_python.partitioner(\"java\")"])?;
-    assert_eq!(effects(&of_another), [("copartition.kafka_python.partitioner", "unknown")]);
+
+    // The drop-in for kafka-python is not recognized in the settings of aiokafka.
+    let wrong_client =
+        check_config("aiokafka", &["copartition.kafka_python.partitioner(\"java\")"])?;
+    assert_eq!(
+        setting_effects(&wrong_client),
+        [("copartition.kafka_python.partitioner", "unknown")]
+    );
     Ok(())
 }
 
 #[test]
-fn the_class_for_java_decides_only_with_one_known_name_for_all_topics() -> Outcome {
+fn the_java_drop_in_needs_one_valid_partitioner_name_for_all_topics() -> TestResult {
     const CLASS: &str = "partitioner.class=io.github.copartition.ProducerPartitioner";
     const NAME: &str = "copartition.partitioner=sarama";
-    let [class, name] = [CLASS, NAME].map(|it| format!("spring.kafka.producer.properties.{it}"));
-    assert_eq!(asked("spring-kafka", &[&name, &class])?.partitioner, Some("sarama:hash"));
-    let strict = asked("java", &[CLASS, NAME, "copartition.unassigned=error"])?;
+    let [class, name] =
+        [CLASS, NAME].map(|setting| format!("spring.kafka.producer.properties.{setting}"));
+    assert_eq!(check_config("spring-kafka", &[&name, &class])?.partitioner, Some("sarama:hash"));
+
+    let strict = check_config("java", &[CLASS, NAME, "copartition.unassigned=error"])?;
     assert_eq!(strict.partitioner, Some("sarama:hash"));
+
     for settings in [
         &[CLASS][..],
         &[CLASS, "copartition.partitioner=jaba"],
         &[CLASS, NAME, "copartition.partitioner.orders=java"],
         &[CLASS, NAME, "partitioner.class=com.example.Own"],
     ] {
-        assert_eq!(asked("java", settings)?.partitioner, None, "{settings:?}");
+        assert_eq!(check_config("java", settings)?.partitioner, None, "{settings:?}");
     }
     Ok(())
 }
 
 #[test]
-fn settings_without_effect_are_reported() -> Outcome {
+fn each_setting_is_reported_with_its_effect() -> TestResult {
     const ROUND_ROBIN: &str =
         "partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner";
     const DEFAULT: &str =
         "partitioner.class=org.apache.kafka.clients.producer.internals.DefaultPartitioner";
     const UNIFORM: &str =
         "partitioner.class=org.apache.kafka.clients.producer.UniformStickyPartitioner";
+    // Each case has the client, its settings, the selected partitioner ("" if unknown), and the
+    // effect of each reported setting.
     let cases: &[(&str, &[&str], &str, &[&str])] = &[
         ("java", &["partitioner.ignore.keys=true"], "java:ignore_keys", &["used"]),
         ("java", &["partitioner.ignore.keys=false"], "java", &["used"]),
@@ -427,30 +475,38 @@ fn settings_without_effect_are_reported() -> Outcome {
         ),
         ("quixstreams", &["partitioner=murmur2_random"], "librdkafka:murmur2_random", &["used"]),
     ];
-    for (client, given, expected, wanted) in cases {
-        let checked = asked(client, given)?;
-        let got: Vec<_> = checked.settings.iter().map(|finding| finding.effect.name()).collect();
-        assert_eq!(got, *wanted, "{client} {given:?}");
-        // If the only setting is refused, the client does not start.
-        if !expected.is_empty() || got.contains(&"unknown") || got.contains(&"used") {
-            assert_eq!(partitioner(&checked), *expected, "{client} {given:?}");
+
+    for (client, settings, expected_partitioner, expected_effects) in cases {
+        let checked = check_config(client, settings)?;
+        let effects: Vec<_> =
+            checked.settings.iter().map(|finding| finding.effect.name()).collect();
+        assert_eq!(effects, *expected_effects, "{client} {settings:?}");
+        // If the only setting is refused, the client does not start, so a case may leave the
+        // partitioner open.
+        if !expected_partitioner.is_empty()
+            || effects.contains(&"unknown")
+            || effects.contains(&"used")
+        {
+            assert_eq!(partitioner_name(&checked), *expected_partitioner, "{client} {settings:?}");
         }
+
         for finding in &checked.settings {
-            let says = !finding.text.is_empty() || finding.effect == Effect::Used;
-            assert!(says, "{client} {given:?}: {}", finding.setting);
+            let is_explained = !finding.text.is_empty() || finding.effect == Effect::Used;
+            assert!(is_explained, "{client} {settings:?}: {}", finding.setting);
         }
     }
     Ok(())
 }
 
 #[test]
-fn a_framework_passes_javas_settings_under_its_own_names() -> Outcome {
+fn java_settings_are_recognized_under_each_frameworks_own_names() -> TestResult {
     let class = |name| format!("{name}=org.apache.kafka.clients.producer.RoundRobinPartitioner");
+    // Each case has the client, the setting's name, and the partitioner ("" if unknown).
     for (client, name, expected) in [
         ("debezium", "config.producer.override.partitioner.class", "java:round_robin"),
         ("kafka-connect", "env.CONNECT_PRODUCER_PARTITIONER_CLASS", "java:round_robin"),
         ("kafka-connect", "consumer.override.partitioner.class", "java"),
-        // That of a sink connector for files has this name.
+        // Sink connectors that write files have an unrelated setting with this name.
         ("kafka-connect", "partitioner.class", ""),
         ("spring-kafka", "spring.kafka.producer.properties[partitioner.class]", "java:round_robin"),
         ("spring-kafka", "SPRING_KAFKA_PROPERTIES_PARTITIONER_CLASS", "java:round_robin"),
@@ -465,22 +521,27 @@ fn a_framework_passes_javas_settings_under_its_own_names() -> Outcome {
         ("java", "app.partitioner", ""),
         ("java", "JAVA_OPTS", ""),
     ] {
-        assert_eq!(partitioner(&asked(client, &[&class(name)])?), expected, "{client} {name}");
+        assert_eq!(
+            partitioner_name(&check_config(client, &[&class(name)])?),
+            expected,
+            "{client} {name}"
+        );
     }
     Ok(())
 }
 
 #[test]
-fn several_settings_together_name_one_partitioner_or_none() -> Outcome {
-    const OWN: &str = "producer.partitioner.class=a.B";
+fn combined_settings_select_one_partitioner_or_leave_it_unknown() -> TestResult {
+    const CUSTOM_CLASS: &str = "producer.partitioner.class=a.B";
     const OVERRIDE: &str = "producer.override.partitioner.class=\
                             org.apache.kafka.clients.producer.RoundRobinPartitioner";
     const ROUTING: &str = "transforms.r.type=io.debezium.transforms.partitions.PartitionRouting";
     const MURMUR: &str = "transforms.r.partition.hash.function=murmur";
-    const KEY: &str = "out.producer.partition-key-expression=payload.id";
+    const KEY_EXPRESSION: &str = "out.producer.partition-key-expression=payload.id";
+    // Each case has the client, its settings, and the selected partitioner ("" if unknown).
     let cases: &[(&str, &[&str], &str)] = &[
-        ("kafka-connect", &[OVERRIDE, OWN], "java:round_robin"),
-        ("kafka-connect", &[OWN, OVERRIDE], "java:round_robin"),
+        ("kafka-connect", &[OVERRIDE, CUSTOM_CLASS], "java:round_robin"),
+        ("kafka-connect", &[CUSTOM_CLASS, OVERRIDE], "java:round_robin"),
         ("kafka-connect", &["transforms.r.type=com.example.SetPartition"], ""),
         ("debezium", &[ROUTING, OVERRIDE], "debezium:partition_routing"),
         ("debezium", &[MURMUR, ROUTING], "debezium:partition_routing_murmur"),
@@ -500,10 +561,10 @@ fn several_settings_together_name_one_partitioner_or_none() -> Outcome {
             &["out.destination=orders", "out.producer.partitionCount=4"],
             "java",
         ),
-        ("spring-cloud-stream", &[KEY], "spring-cloud-stream"),
+        ("spring-cloud-stream", &[KEY_EXPRESSION], "spring-cloud-stream"),
         ("spring-cloud-stream", &["OUT_PRODUCER_PARTITIONKEYEXPRESSION=a"], "spring-cloud-stream"),
-        ("spring-cloud-stream", &["out.producer.partitionSelectorName=a", KEY], ""),
-        ("java", &[KEY], ""),
+        ("spring-cloud-stream", &["out.producer.partitionSelectorName=a", KEY_EXPRESSION], ""),
+        ("java", &[KEY_EXPRESSION], ""),
         ("java", &["partitioner.ignore.keys=True"], "java:ignore_keys"),
         ("java", &["a.partitioner.ignore.keys=${A}"], ""),
         ("java", &["partitioner.ignore.keys=false", "partitioner.ignore.keys=${A}"], ""),
@@ -518,14 +579,19 @@ fn several_settings_together_name_one_partitioner_or_none() -> Outcome {
         ("beats", &["output.kafka.partition.round_robin"], "beats:round_robin"),
         ("xk6-kafka@1", &["balancer: BALANCER_MURMUR2"], "kafka-go:murmur2"),
     ];
-    for (client, given, expected) in cases {
-        assert_eq!(partitioner(&asked(client, given)?), *expected, "{client} {given:?}");
+
+    for (client, settings, expected) in cases {
+        assert_eq!(
+            partitioner_name(&check_config(client, settings)?),
+            *expected,
+            "{client} {settings:?}"
+        );
     }
     Ok(())
 }
 
 #[test]
-fn the_remedy_undoes_the_settings_that_were_given() -> Outcome {
+fn the_remedy_undoes_the_settings_that_cause_the_mismatch() -> TestResult {
     let class = "partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner";
     let ignore = "partitioner.ignore.keys=true";
     let cases: &[(&str, &[&str], &str)] = &[
@@ -534,77 +600,93 @@ fn the_remedy_undoes_the_settings_that_were_given() -> Outcome {
         ("debezium", &[&format!("producer.{class}")], "producer.partitioner.class unset"),
         ("spring-cloud-stream", &["partitionKeyExpression=a"], "partitionKeyExpression unset"),
     ];
-    for (client, given, expected) in cases {
-        let remedy = asked(client, given)?.like.and_then(|like| like.remedy);
-        assert_eq!(remedy.as_deref(), Some(*expected), "{client} {given:?}");
+
+    for (client, settings, expected) in cases {
+        let remedy = check_config(client, settings)?.like.and_then(|likeness| likeness.remedy);
+        assert_eq!(remedy.as_deref(), Some(*expected), "{client} {settings:?}");
     }
     Ok(())
 }
 
 #[test]
-fn unknown_settings_are_reported_without_values() -> Outcome {
-    let given =
+fn unknown_settings_are_reported_without_values() -> TestResult {
+    let settings =
         ["sasl.password=hunter2", "acks=all", "partitoner.class=x", "sasl.jaas.config=a b=c;"];
-    let checked = asked("java", &given)?;
+    let checked = check_config("java", &settings)?;
     assert_eq!(checked.not_known, ["sasl.password", "acks", "sasl.jaas.config"]);
-    assert_eq!(effects(&checked), [("partitoner.class", "unknown")]);
+    assert_eq!(setting_effects(&checked), [("partitoner.class", "unknown")]);
     assert_eq!(checked.partitioner, None);
     assert!(!format!("{checked:?}").contains("hunter2"));
     Ok(())
 }
 
 #[test]
-fn a_binding_has_its_own_words_or_else_librdkafkas() -> Outcome {
-    for (client, given, named) in [
+fn a_librdkafka_binding_resolves_to_its_own_row_or_else_to_librdkafkas() -> TestResult {
+    for (client, setting, expected_client) in [
         ("confluent-kafka", "partitioner=consistent", "confluent-kafka"),
         ("confluent-kafka-go", "partitioner=consistent", "librdkafka"),
     ] {
-        let checked = asked(client, &[given])?;
-        let decides = checked.resolved_to.as_deref().and_then(|row| row.split([' ', ',']).next());
-        assert_eq!(decides, Some(named), "{client}");
+        let checked = check_config(client, &[setting])?;
+        let resolved_client =
+            checked.resolved_to.as_deref().and_then(|row| row.split([' ', ',']).next());
+        assert_eq!(resolved_client, Some(expected_client), "{client}");
         assert_eq!(checked.client, client);
     }
     Ok(())
 }
 
 #[test]
-fn of_two_settings_the_last_holds() -> Outcome {
-    let checked = asked("librdkafka", &["partitioner=murmur2", "partitioner=fnv1a_random"])?;
-    assert_eq!(partitioner(&checked), "librdkafka:fnv1a_random");
+fn the_last_value_of_a_repeated_setting_wins() -> TestResult {
+    let checked = check_config("librdkafka", &["partitioner=murmur2", "partitioner=fnv1a_random"])?;
+    assert_eq!(partitioner_name(&checked), "librdkafka:fnv1a_random");
     Ok(())
 }
 
 #[test]
-fn a_client_is_compared_with_the_others() -> Outcome {
-    let likeness = |client| Outcome::Ok(asked(client, &[])?.like);
-    let librdkafka = likeness("librdkafka")?.map(|like| (like.same_keys, like.remedy));
+fn a_client_is_compared_with_java_and_with_other_clients_defaults() -> TestResult {
+    let compare_with_java = |client| TestResult::Ok(check_config(client, &[])?.like);
+    let librdkafka =
+        compare_with_java("librdkafka")?.map(|likeness| (likeness.same_keys, likeness.remedy));
     assert_eq!(librdkafka, Some((false, Some("partitioner=murmur2_random".into()))));
-    assert!(likeness("kafkajs")?.is_some_and(|like| like.same_keys && like.remedy.is_none()));
-    assert!(likeness("quixstreams")?.is_some_and(|like| like.same_keys && !like.same_null_key));
-    assert!(likeness("kafka-go")?.is_some_and(|like| !like.same_keys));
+    assert!(
+        compare_with_java("kafkajs")?
+            .is_some_and(|likeness| likeness.same_keys && likeness.remedy.is_none())
+    );
+    assert!(
+        compare_with_java("quixstreams")?
+            .is_some_and(|likeness| likeness.same_keys && !likeness.same_null_key)
+    );
+    assert!(compare_with_java("kafka-go")?.is_some_and(|likeness| !likeness.same_keys));
 
-    let others = |client, given| {
-        let checked = asked(client, given)?;
-        Outcome::Ok((checked.same_keys_by_default, checked.other_keys_by_default))
+    let compare_with_defaults = |client, settings| {
+        let checked = check_config(client, settings)?;
+        TestResult::Ok((checked.same_keys_by_default, checked.other_keys_by_default))
     };
-    let (same, elsewhere) = others("confluent-kafka-go", &[])?;
-    assert!(same.contains(&"kcat") && same.contains(&"ruby-kafka"), "{same:?}");
-    assert!(elsewhere.contains(&"java") && elsewhere.contains(&"sarama"), "{elsewhere:?}");
-    let (same, elsewhere) = others("java", &["partitioner.class=a.B"])?;
-    assert!(same.is_empty() && elsewhere.is_empty());
+    let (matching, differing) = compare_with_defaults("confluent-kafka-go", &[])?;
+    assert!(matching.contains(&"kcat") && matching.contains(&"ruby-kafka"), "{matching:?}");
+    assert!(differing.contains(&"java") && differing.contains(&"sarama"), "{differing:?}");
+
+    // A custom partitioner cannot be compared with any client.
+    let (matching, differing) = compare_with_defaults("java", &["partitioner.class=a.B"])?;
+    assert!(matching.is_empty() && differing.is_empty());
     Ok(())
 }
 
 #[test]
 fn an_unknown_client_or_version_is_an_error() {
-    let why = |client| asked(client, &[]).err().map(|why| why.to_string()).unwrap_or_default();
-    assert!(why("kafkajz").starts_with("unknown client \"kafkajz\""), "{}", why("kafkajz"));
-    assert!(why("murmur2").starts_with("unknown client \"murmur2\""), "{}", why("murmur2"));
-    assert!(!why("java@0.1").is_empty() && !why("java:nope").is_empty());
+    let error_message =
+        |client| check_config(client, &[]).err().map(|error| error.to_string()).unwrap_or_default();
+
+    let misspelled = error_message("kafkajz");
+    assert!(misspelled.starts_with("unknown client \"kafkajz\""), "{misspelled}");
+    let rule_name = error_message("murmur2");
+    assert!(rule_name.starts_with("unknown client \"murmur2\""), "{rule_name}");
+    assert!(!error_message("java@0.1").is_empty());
+    assert!(!error_message("java:nope").is_empty());
 }
 
 #[test]
-fn the_settings_of_tools_are_read_as_their_users_write_them() -> Outcome {
+fn filebeat_canal_maxwell_and_flink_settings_select_their_partitioners() -> TestResult {
     let by_column = [
         "producer_partition_by=column",
         "producer_partition_columns=id",
@@ -622,18 +704,20 @@ fn the_settings_of_tools_are_read_as_their_users_write_them() -> Outcome {
         ("maxwell", &by_column, "maxwell:column"),
         ("flink@1.13", &["sink.partitioner=default"], "java"),
     ];
-    for (client, given, wanted) in cases {
-        assert_eq!(partitioner(&asked(client, given)?), wanted, "{given:?}");
+
+    for (client, settings, expected) in cases {
+        assert_eq!(partitioner_name(&check_config(client, settings)?), expected, "{settings:?}");
     }
     Ok(())
 }
 
 #[test]
-fn one_hash_of_two_inputs_is_no_match() -> Outcome {
-    let by_table = beside("maxwell", &["producer_partition_by=table"], "maxwell")?;
-    let remedy = by_table.like.and_then(|like| like.remedy);
+fn the_same_hash_of_different_inputs_is_not_a_match() -> TestResult {
+    let by_table = check_config_against("maxwell", &["producer_partition_by=table"], "maxwell")?;
+    let remedy = by_table.like.and_then(|likeness| likeness.remedy);
     assert_eq!(remedy.as_deref(), Some("producer_partition_by=database"));
-    let by_fields = beside("beats", &["partition.hash.hash=[host]"], "beats")?;
-    assert!(by_fields.like.is_some_and(|like| !like.same_keys));
+
+    let by_fields = check_config_against("beats", &["partition.hash.hash=[host]"], "beats")?;
+    assert!(by_fields.like.is_some_and(|likeness| !likeness.same_keys));
     Ok(())
 }

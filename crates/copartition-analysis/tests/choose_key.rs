@@ -1,5 +1,8 @@
-//! The best key must be the field that an experienced engineer would choose, with the reasons
-//! against the others.
+//! Tests `choose-key`, which ranks the fields of sample events as candidates for the record key.
+//!
+//! The best candidate must be the field that an experienced engineer would choose, and the result
+//! must give the reasons against the others. The *entity* is the field whose records must stay in
+//! order, such as the order id.
 
 use std::fmt::Write as _;
 
@@ -10,49 +13,58 @@ use copartition_analysis::{
 use copartition_input::{InputFormat, KeyField, ReadOptions, open};
 use fastrand::Rng;
 
-type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
+type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
-/// Returns the answer for events. Each key is its fields, separated by commas.
-fn choice(
+/// Runs `choose-key` on `events` for a topic with 12 partitions.
+///
+/// Each entry of `keys` is a candidate, written as comma-separated field names. If `keys` is empty
+/// or `entity` is `None`, the analysis chooses them itself.
+fn choose_key(
     format: InputFormat,
     events: String,
     keys: &[&str],
     entity: Option<&str>,
-) -> Outcome<KeyChoice> {
+) -> TestResult<KeyChoice> {
     let keys: Vec<Vec<String>> =
         keys.iter().map(|key| key.split(',').map(Into::into).collect()).collect();
-    let fields = ReadOptions {
+    let options = ReadOptions {
         key_field: Some(KeyField::AllFields),
-        weight_field: weight(&events),
+        weight_field: weight_column(&events),
         ..ReadOptions::default()
     };
+
     let (partitions, entity) = (PartitionCount::new(12), entity.map(Into::into));
-    let mut choose = ChooseKeyOptions { partitions, keys, entity, ..Default::default() }.start()?;
+    let mut analysis =
+        ChooseKeyOptions { partitions, keys, entity, ..Default::default() }.start()?;
     let events = Box::new(std::io::Cursor::new(events));
-    choose.read_source(open(format, "events", events, &fields)?.as_mut())?;
-    Ok(choose.finish()?)
+    analysis.read_source(open(format, "events", events, &options)?.as_mut())?;
+    Ok(analysis.finish()?)
 }
 
-/// A column `count` has the number of records that a row stands for.
-fn weight(events: &str) -> Option<String> {
-    events.lines().next()?.ends_with(",count").then(|| "count".into())
+/// Returns `count` if that is the last column of the CSV header. That column holds the number of
+/// records that each row stands for.
+fn weight_column(events: &str) -> Option<String> {
+    let header = events.lines().next()?;
+    if header.ends_with(",count") { Some("count".into()) } else { None }
 }
 
-fn names(choice: &KeyChoice) -> Vec<String> {
+/// Returns the candidates, best first, each as comma-separated field names.
+fn ranked_key_names(choice: &KeyChoice) -> Vec<String> {
     choice.keys.iter().map(|key| key.fields.join(",")).collect()
 }
 
-fn key<'a>(choice: &'a KeyChoice, name: &str) -> Outcome<&'a PossibleKey> {
+/// Returns the candidate whose comma-separated field names are `name`.
+fn find_key<'a>(choice: &'a KeyChoice, name: &str) -> TestResult<&'a PossibleKey> {
     let mut keys = choice.keys.iter();
     keys.find(|key| key.fields.join(",") == name).ok_or_else(|| format!("no key {name}").into())
 }
 
-/// Four events per order. Its user belongs to one of 101 tenants; one tenant has half of the
-/// traffic.
-fn orders(orders: u64) -> Outcome<String> {
+/// Generates a CSV with four events per order, one second apart. Each order's user belongs to one
+/// of 101 tenants, and tenant 0 has half of the traffic.
+fn order_events_csv(order_count: u64) -> TestResult<String> {
     let mut rng = Rng::with_seed(7);
     let mut csv = String::from("event_id,occurred_at,tenant,user_id,order_id,status,price\n");
-    for order in 0..orders {
+    for order in 0..order_count {
         let tenant = if rng.bool() { 0 } else { rng.u32(1..101) };
         let user = rng.u32(0..if tenant == 0 { 500 } else { 5 });
         for (event, status) in (order * 4..).zip(["created", "paid", "packed", "sent"]) {
@@ -69,81 +81,88 @@ fn orders(orders: u64) -> Outcome<String> {
 }
 
 #[test]
-fn orders_are_the_key_and_not_the_tenant_with_half_of_the_traffic() -> Outcome {
-    let choice = choice(InputFormat::Csv, orders(3000)?, &[], None)?;
+fn the_order_id_ranks_first_and_a_tenant_with_half_of_the_traffic_is_poor() -> TestResult {
+    let choice = choose_key(InputFormat::Csv, order_events_csv(3000)?, &[], None)?;
     assert_eq!(choice.entity.as_deref(), Some("order_id"));
     assert!(choice.entity_assumed);
-    let wanted = ["order_id", "user_id", "tenant", "status", "event_id", "occurred_at", "price"];
-    assert_eq!(names(&choice), wanted);
+    let expected_ranking =
+        ["order_id", "user_id", "tenant", "status", "event_id", "occurred_at", "price"];
+    assert_eq!(ranked_key_names(&choice), expected_ranking);
     let verdicts: Vec<KeyVerdict> = choice.keys.iter().map(|key| key.verdict).collect();
     assert_eq!(verdicts, [vec![KeyVerdict::Good; 2], vec![KeyVerdict::Poor; 5]].concat());
 
-    let tenant = key(&choice, "tenant")?;
+    let tenant = find_key(&choice, "tenant")?;
     assert!((0.45..0.55).contains(&tenant.heaviest_share), "{tenant:?}");
     assert_eq!(tenant.heaviest.to_text(), "tenant-0");
     assert!(tenant.skew > Some(5.0));
     assert_eq!((tenant.distinct_keys, tenant.split_entities), (101, Some(0.0)));
     assert!(tenant.sentence.starts_with("tenant tenant-0 has "), "{}", tenant.sentence);
-    assert_eq!(key(&choice, "occurred_at")?.made_from, Some(MadeFrom::Time));
+    assert_eq!(find_key(&choice, "occurred_at")?.made_from, Some(MadeFrom::Time));
     Ok(())
 }
 
 #[test]
 #[ignore = "takes half a minute: cargo test --release -p copartition-analysis --test integration choose_key:: -- --ignored"]
-fn a_million_events_have_the_same_answer_as_a_few_thousand() -> Outcome {
-    let choice = choice(InputFormat::Csv, orders(250_000)?, &[], None)?;
-    assert_eq!(names(&choice).first().map(String::as_str), Some("order_id"));
-    let (user, tenant) = (key(&choice, "user_id")?, key(&choice, "tenant")?);
+fn a_million_events_have_the_same_answer_as_a_few_thousand() -> TestResult {
+    let choice = choose_key(InputFormat::Csv, order_events_csv(250_000)?, &[], None)?;
+    assert_eq!(ranked_key_names(&choice).first().map(String::as_str), Some("order_id"));
+    let (user, tenant) = (find_key(&choice, "user_id")?, find_key(&choice, "tenant")?);
     assert_eq!([user.verdict, tenant.verdict], [KeyVerdict::Good, KeyVerdict::Poor]);
     assert_eq!(choice.records, 1_000_000);
     Ok(())
 }
 
 #[test]
-fn the_given_entity_decides_which_keys_lose_its_order() -> Outcome {
+fn a_key_that_splits_the_explicit_entity_is_poor() -> TestResult {
     let keys = ["tenant", "tenant,user_id", "order_id"];
-    let choice = choice(InputFormat::Csv, orders(3000)?, &keys, Some("user_id"))?;
-    assert_eq!(names(&choice), ["tenant,user_id", "order_id", "tenant"]);
+    let choice = choose_key(InputFormat::Csv, order_events_csv(3000)?, &keys, Some("user_id"))?;
+    assert_eq!(ranked_key_names(&choice), ["tenant,user_id", "order_id", "tenant"]);
     assert!(!choice.entity_assumed);
-    assert_eq!(key(&choice, "tenant,user_id")?.split_entities, Some(0.0));
-    let order = key(&choice, "order_id")?;
+    assert_eq!(find_key(&choice, "tenant,user_id")?.split_entities, Some(0.0));
+    let order = find_key(&choice, "order_id")?;
     assert_eq!(order.verdict, KeyVerdict::Poor);
     assert!(order.split_entities > Some(0.5));
     Ok(())
 }
 
 #[test]
-fn two_fields_are_a_key_where_no_field_is_good() -> Outcome {
+fn a_pair_of_fields_ranks_first_if_no_single_field_is_good() -> TestResult {
     let mut rng = Rng::with_seed(9);
     let mut csv = String::from("tenant,property\n");
     for _ in 0..6000 {
         let tenant = if rng.bool() { 0 } else { rng.u32(1..10) };
         writeln!(csv, "tenant-{tenant},property-{}", rng.u32(0..10))?;
     }
-    let choice = choice(InputFormat::Csv, csv, &[], None)?;
-    assert_eq!(names(&choice), ["tenant,property", "tenant", "property"]);
+
+    let choice = choose_key(InputFormat::Csv, csv, &[], None)?;
+    assert_eq!(ranked_key_names(&choice), ["tenant,property", "tenant", "property"]);
     Ok(())
 }
 
 #[test]
-fn flights_spread_by_route_and_less_by_airport() -> Outcome {
+fn flight_routes_are_a_better_key_than_airports() -> TestResult {
     let flights = include_str!("../../../examples/data/flights.csv");
-    let choice = choice(InputFormat::Csv, flights.into(), &[], None)?;
-    assert_eq!(names(&choice), ["origin,destination", "origin", "destination"]);
+    let choice = choose_key(InputFormat::Csv, flights.into(), &[], None)?;
+    assert_eq!(ranked_key_names(&choice), ["origin,destination", "origin", "destination"]);
     let verdicts: Vec<KeyVerdict> = choice.keys.iter().map(|key| key.verdict).collect();
     assert_eq!(verdicts, [KeyVerdict::Good, KeyVerdict::Fair, KeyVerdict::Fair]);
     Ok(())
 }
 
 #[test]
-fn values_that_change_with_time_are_reported() -> Outcome {
+fn values_that_change_with_time_are_reported() -> TestResult {
     let mut rng = Rng::with_seed(10);
     let mut ndjson = String::new();
     for event in 0..500_u64 {
         let (time, random) = (1_796_006_766_324 + event * 1000, rng.u64(..) >> 4);
+
+        // A version 7 UUID starts with 48 bits of time. Changing only its version digit to 4 gives
+        // a UUID that must not be reported as a time.
         let hex = format!("{time:012x}7abc8{random:015x}");
-        let id = [&hex[..8], &hex[8..12], &hex[12..16], &hex[16..20], &hex[20..]].join("-");
-        let random_id = format!("{}4{}", &id[..14], &id[15..]);
+        let uuid7 = [&hex[..8], &hex[8..12], &hex[12..16], &hex[16..20], &hex[20..]].join("-");
+        let uuid4 = format!("{}4{}", &uuid7[..14], &uuid7[15..]);
+
+        // A ULID has 26 base-32 digits: 10 for the time, then 16 random ones.
         let ulid: String = (0..26)
             .map(|digit| match digit {
                 0..10 => time >> (45 - 5 * digit) & 31,
@@ -151,13 +170,15 @@ fn values_that_change_with_time_are_reported() -> Outcome {
             })
             .filter_map(|digit| "0123456789ABCDEFGHJKMNPQRSTVWXYZ".chars().nth(digit as usize))
             .collect();
+
         writeln!(
             ndjson,
-            r#"{{"at":{time},"uuid7":"{id}","uuid4":"{random_id}","ulid":"{ulid}","seq":{event}}}"#
+            r#"{{"at":{time},"uuid7":"{uuid7}","uuid4":"{uuid4}","ulid":"{ulid}","seq":{event}}}"#
         )?;
     }
-    let choice = choice(InputFormat::Ndjson, ndjson, &[], None)?;
-    let made_from = |name| key(&choice, name).map(|key| key.made_from);
+
+    let choice = choose_key(InputFormat::Ndjson, ndjson, &[], None)?;
+    let made_from = |name| find_key(&choice, name).map(|key| key.made_from);
     assert_eq!(made_from("at")?, Some(MadeFrom::Time));
     assert_eq!(made_from("uuid7")?, Some(MadeFrom::TimeUuid));
     assert_eq!(made_from("uuid4")?, None);
@@ -167,14 +188,14 @@ fn values_that_change_with_time_are_reported() -> Outcome {
     Ok(())
 }
 
-/// Objects with ids as field names have unlimited fields: only a limited number is kept.
+/// A JSON object that uses ids as field names adds a new field with every event.
 #[test]
 #[ignore = "is slow: `cargo xtask test --full` runs it"]
-fn fields_without_end_do_not_fill_the_memory() -> Outcome {
+fn the_number_of_tracked_fields_is_limited() -> TestResult {
     let event =
         |event: u32| format!("{{\"user\":\"u{}\",\"seen\":{{\"{event}\":1}}}}\n", event % 500);
-    let choice = choice(InputFormat::Ndjson, (0..5000).map(event).collect(), &[], None)?;
-    assert_eq!(names(&choice).first().map(String::as_str), Some("user"));
+    let choice = choose_key(InputFormat::Ndjson, (0..5000).map(event).collect(), &[], None)?;
+    assert_eq!(ranked_key_names(&choice).first().map(String::as_str), Some("user"));
     assert!(choice.keys.len() + choice.left_out <= 200);
     Ok(())
 }

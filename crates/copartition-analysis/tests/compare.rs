@@ -1,5 +1,8 @@
-//! Tests whether topics are co-partitioned: "yes" only after comparing keys, and "no" with a
-//! reason.
+//! Tests `compare`, which decides whether topics are co-partitioned: whether each key is on the
+//! same partition in all of them, as a join requires.
+//!
+//! The verdict may be "yes" only after shared keys were compared, and a "no" must have a reason.
+//! The two topics are named `one` and `other`, which is how they appear in the expected messages.
 
 use copartition::key::{json_string, long, schema_id_prefix, uuid};
 use copartition::{PartitionCount, Partitioner, Placement, Rule};
@@ -8,40 +11,52 @@ use copartition_analysis::{
     AnalysisResult, Checked, CoPartitioned, Compared, Comparison, Identified, KeyDisplay,
     ObservedTopic, TopicToCompare,
 };
-
 use copartition_input::{InputFormat, ReadOptions, open};
 
-type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
+type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
-fn empty_topic(n: i64) -> Outcome<ObservedTopic> {
-    Ok(ObservedTopic::new(PartitionCount::try_from(n)?, usize::MAX))
+/// Returns a topic without records that keeps every key, instead of a sample.
+fn empty_topic(partition_count: i64) -> TestResult<ObservedTopic> {
+    Ok(ObservedTopic::new(PartitionCount::try_from(partition_count)?, usize::MAX))
 }
 
-/// A topic with some keys, all placed by one rule.
-fn topic(rule: &str, n: i64, keys: impl IntoIterator<Item = Vec<u8>>) -> Outcome<ObservedTopic> {
+/// Builds a topic with one record per key, on the partition that `rule` computes.
+fn build_topic(
+    rule: &str,
+    partition_count: i64,
+    keys: impl IntoIterator<Item = Vec<u8>>,
+) -> TestResult<ObservedTopic> {
     let rule = Rule::named(rule).ok_or("no such rule")?;
-    let mut observed = empty_topic(n)?;
-    let n = observed.partition_count();
+    let mut observed = empty_topic(partition_count)?;
+    let partition_count = observed.partition_count();
     for key in keys {
-        observed.add_key(Some(&key), rule.partition(&key, n), 1, RecordMetadata::default());
+        observed.add_key(
+            Some(&key),
+            rule.partition(&key, partition_count),
+            1,
+            RecordMetadata::default(),
+        );
     }
     Ok(observed)
 }
 
-fn users(range: std::ops::Range<u32>) -> impl Iterator<Item = Vec<u8>> {
+/// Returns the key `user-{i}` for each `i` in `range`.
+fn user_keys(range: std::ops::Range<u32>) -> impl Iterator<Item = Vec<u8>> {
     range.map(|i| format!("user-{i}").into_bytes())
 }
 
+/// Returns the first partition that holds `key`, or `None` if the topic lacks the key.
 fn partition_of(observed: &ObservedTopic, key: &[u8]) -> Option<u32> {
-    observed.occurrences(key).first().map(|seen| seen.partition)
+    observed.occurrences(key).first().map(|occurrence| occurrence.partition)
 }
 
-/// Compares `one` and `other`.
-fn compare(one: &ObservedTopic, other: &ObservedTopic) -> Comparison {
-    comparisons(one, other).comparisons.swap_remove(0)
+/// Compares two topics, and returns the comparison of that pair.
+fn compare_pair(one: &ObservedTopic, other: &ObservedTopic) -> Comparison {
+    run_compare(one, other).comparisons.swap_remove(0)
 }
 
-fn comparisons(one: &ObservedTopic, other: &ObservedTopic) -> Compared {
+/// Runs `compare` on two topics named `one` and `other`, and returns the entire result.
+fn run_compare(one: &ObservedTopic, other: &ObservedTopic) -> Compared {
     let topics = [("one", one), ("other", other)].map(|(name, observed)| TopicToCompare {
         name: name.into(),
         input: name.into(),
@@ -51,152 +66,180 @@ fn comparisons(one: &ObservedTopic, other: &ObservedTopic) -> Compared {
     copartition_analysis::compare(&topics, &KeyDisplay::default(), usize::MAX)
 }
 
-/// What differs.
-fn differs(compared: &Comparison) -> Vec<Checked> {
-    let checks = compared.checks.iter().filter(|check| check.fine == Some(false));
+/// Returns the checks in which the two topics differ.
+fn failed_checks(comparison: &Comparison) -> Vec<Checked> {
+    let checks = comparison.checks.iter().filter(|check| check.fine == Some(false));
     checks.map(|check| check.check).collect()
 }
 
-fn found(compared: &Comparison, what: Checked) -> String {
-    let check = compared.checks.iter().find(|check| check.check == what);
+/// Returns the description of the check of this `kind`, or `""` if there is no such check.
+fn check_description(comparison: &Comparison, kind: Checked) -> String {
+    let check = comparison.checks.iter().find(|check| check.check == kind);
     check.map(|check| check.found.clone()).unwrap_or_default()
 }
 
-/// The whole numbers in a text.
-fn numbers(text: &str) -> Vec<usize> {
+/// Returns the unsigned integers in `text`, in order.
+fn extract_integers(text: &str) -> Vec<usize> {
     text.split(|c: char| !c.is_ascii_digit()).filter_map(|number| number.parse().ok()).collect()
 }
 
 #[test]
-fn every_shared_key_on_the_same_partition_is_yes() -> Outcome {
-    let (one, other) = (topic("murmur2", 12, users(0..60))?, topic("murmur2", 12, users(20..80))?);
-    let compared = compare(&one, &other);
-    assert_eq!(compared.copartitioned, CoPartitioned::Yes);
-    assert_eq!((compared.shared_keys, compared.same_partition_keys), (40, 40));
-    assert_eq!(differs(&compared), []);
-    assert!(compared.remedies.is_empty() && compared.advice.is_empty());
+fn topics_with_all_shared_keys_on_the_same_partitions_are_copartitioned() -> TestResult {
+    let one = build_topic("murmur2", 12, user_keys(0..60))?;
+    let other = build_topic("murmur2", 12, user_keys(20..80))?;
+    let comparison = compare_pair(&one, &other);
+
+    assert_eq!(comparison.copartitioned, CoPartitioned::Yes);
+    assert_eq!((comparison.shared_keys, comparison.same_partition_keys), (40, 40));
+    assert_eq!(failed_checks(&comparison), []);
+    assert!(comparison.remedies.is_empty() && comparison.advice.is_empty());
     assert_eq!(
-        compared.sentence,
+        comparison.sentence,
         "one and other are co-partitioned: all 40 shared keys are on the same partition in both"
     );
-    let not_checked = compared.not_checked.join("\n");
-    for what in [
+
+    let not_checked = comparison.not_checked.join("\n");
+    for expected in [
         "timestamps",
         "records without a key, which no join finds: 0 in one, 0 in other",
         "tombstones",
         "order",
         "keys that only one of them has: 20 in one, 20 in other",
     ] {
-        assert!(not_checked.contains(what), "{what}: {not_checked}");
+        assert!(not_checked.contains(expected), "{expected}: {not_checked}");
     }
     Ok(())
 }
 
 #[test]
-fn two_rules_mean_no_and_the_answer_has_the_setting() -> Outcome {
-    let (one, other) = (topic("murmur2", 12, users(0..40))?, topic("crc32", 12, users(0..40))?);
-    let compared = compare(&one, &other);
-    assert_eq!(compared.copartitioned, CoPartitioned::No);
-    assert_eq!(differs(&compared), [Checked::Partitioner, Checked::SharedKeys]);
+fn topics_with_different_rules_are_not_copartitioned_and_get_remedies() -> TestResult {
+    let one = build_topic("murmur2", 12, user_keys(0..40))?;
+    let other = build_topic("crc32", 12, user_keys(0..40))?;
+    let comparison = compare_pair(&one, &other);
+    assert_eq!(comparison.copartitioned, CoPartitioned::No);
+    assert_eq!(failed_checks(&comparison), [Checked::Partitioner, Checked::SharedKeys]);
     assert_eq!(
-        found(&compared, Checked::Partitioner),
+        check_description(&comparison, Checked::Partitioner),
         "murmur2 (java) in one, crc32 (librdkafka) in other"
     );
-    let elsewhere = compared.shared_keys - compared.same_partition_keys;
-    assert_eq!((compared.different_keys.len(), compared.split_keys), (elsewhere, 0));
-    for different in &compared.different_keys {
-        let at = ["murmur2", "crc32"].map(|rule| {
+
+    let differing_key_count = comparison.shared_keys - comparison.same_partition_keys;
+    assert_eq!((comparison.different_keys.len(), comparison.split_keys), (differing_key_count, 0));
+    for different in &comparison.different_keys {
+        let expected_partitions = ["murmur2", "crc32"].map(|rule| {
             let rule = Rule::named(rule)?;
             Some(vec![rule.partition(different.key.bytes()?, one.partition_count())])
         });
-        let is_on = [&different.one_lies_on, &different.other_lies_on];
-        assert_eq!(at, is_on.map(|partitions| Some(partitions.clone())));
+        let actual_partitions = [&different.one_lies_on, &different.other_lies_on];
+        assert_eq!(
+            expected_partitions,
+            actual_partitions.map(|partitions| Some(partitions.clone()))
+        );
     }
-    let remedies = compared.remedies;
-    let [of_other, of_one] = remedies.as_slice() else { return Err("two remedies".into()) };
-    assert_eq!((of_other.topic.as_str(), of_other.like), ("other", "java"));
-    let librdkafka = of_other.settings.first().ok_or("no setting")?;
+
+    let remedies = comparison.remedies;
+    let [remedy_for_other, remedy_for_one] = remedies.as_slice() else {
+        return Err("expected two remedies".into());
+    };
+    assert_eq!((remedy_for_other.topic.as_str(), remedy_for_other.like), ("other", "java"));
+    let librdkafka = remedy_for_other.settings.first().ok_or("no setting")?;
     assert_eq!(librdkafka.written, "partitioner=murmur2_random");
     assert!(librdkafka.clients.contains(&"librdkafka"));
-    // Java has no setting to match librdkafka, so that no Java client may be named.
-    assert_eq!((of_one.topic.as_str(), of_one.like), ("one", "librdkafka:consistent_random"));
-    assert!(of_one.settings.iter().all(|setting| !setting.clients.contains(&"java")));
+    // Java has no setting that matches librdkafka, so the remedy must not name the Java client.
+    assert_eq!(
+        (remedy_for_one.topic.as_str(), remedy_for_one.like),
+        ("one", "librdkafka:consistent_random")
+    );
+    assert!(remedy_for_one.settings.iter().all(|setting| !setting.clients.contains(&"java")));
     Ok(())
 }
 
-/// SA-12: confluent-kafka-dotnet#1729, one key, CRC-32 on 12 and Java on 13, of 30.
+/// From confluent-kafka-dotnet#1729: CRC-32 puts this key on partition 12 of 30, and Java on 13.
 #[test]
-fn one_key_on_two_partitions_is_enough_for_no() -> Outcome {
+fn one_shared_key_on_different_partitions_disproves_copartitioning() -> TestResult {
     let key = b"UFJPRDAuQVNTRVQuMzEwMQ.002.AC000HN.01_RMSVel";
     let (mut one, mut other) = (empty_topic(30)?, empty_topic(30)?);
     one.add_key(Some(key), 12, 1, RecordMetadata::default());
     other.add_key(Some(key), 13, 1, RecordMetadata::default());
-    let compared = compare(&one, &other);
-    assert_eq!(compared.copartitioned, CoPartitioned::No);
-    assert_eq!(found(&compared, Checked::Count), "30 in both");
-    assert_eq!(differs(&compared), [Checked::Partitioner, Checked::SharedKeys]);
-    let found = found(&compared, Checked::Partitioner);
-    for words in ["crc32 (librdkafka)", "in one", "murmur2 (java)", "in other", "only a guess"] {
-        assert!(found.contains(words), "{found}");
+
+    let comparison = compare_pair(&one, &other);
+    assert_eq!(comparison.copartitioned, CoPartitioned::No);
+    assert_eq!(check_description(&comparison, Checked::Count), "30 in both");
+    assert_eq!(failed_checks(&comparison), [Checked::Partitioner, Checked::SharedKeys]);
+
+    let description = check_description(&comparison, Checked::Partitioner);
+    for expected in ["crc32 (librdkafka)", "in one", "murmur2 (java)", "in other", "only a guess"] {
+        assert!(description.contains(expected), "{description}");
     }
-    let remedy = compared.remedies.into_iter().next().ok_or("no remedy")?;
+
+    let remedy = comparison.remedies.into_iter().next().ok_or("no remedy")?;
     assert_eq!((remedy.rule, remedy.like), ("murmur2", "librdkafka:consistent_random"));
     Ok(())
 }
 
 #[test]
-fn different_counts_mean_no_even_without_shared_keys() -> Outcome {
-    let one = topic("murmur2", 12, users(0..40))?;
+fn different_partition_counts_disprove_copartitioning_even_without_shared_keys() -> TestResult {
+    let one = build_topic("murmur2", 12, user_keys(0..40))?;
     for keys in [0..40, 40..80] {
-        let compared = compare(&one, &topic("murmur2", 24, users(keys.clone()))?);
-        assert_eq!(compared.copartitioned, CoPartitioned::No, "{keys:?}");
-        assert_eq!(differs(&compared).first(), Some(&Checked::Count));
-        assert!(!differs(&compared).contains(&Checked::Partitioner));
-        assert_eq!(found(&compared, Checked::Count), "12 in one, 24 in other");
-        let advice = compared.advice.join("\n");
+        let comparison = compare_pair(&one, &build_topic("murmur2", 24, user_keys(keys.clone()))?);
+        assert_eq!(comparison.copartitioned, CoPartitioned::No, "{keys:?}");
+        assert_eq!(failed_checks(&comparison).first(), Some(&Checked::Count));
+        assert!(!failed_checks(&comparison).contains(&Checked::Partitioner));
+        assert_eq!(check_description(&comparison, Checked::Count), "12 in one, 24 in other");
+        let advice = comparison.advice.join("\n");
         assert!(advice.contains("give one 24 partitions"), "{advice}");
     }
     Ok(())
 }
 
 #[test]
-fn no_shared_key_is_not_tested() -> Outcome {
-    let one = topic("murmur2", 12, users(0..40))?;
-    for other in [topic("murmur2", 12, users(40..80))?, empty_topic(12)?] {
-        for compared in [compare(&one, &other), compare(&other, &one)] {
-            assert_eq!(compared.copartitioned, CoPartitioned::NotTested);
-            assert!(compared.sentence.starts_with("cannot tell"));
+fn topics_without_shared_keys_are_not_tested_unless_their_rules_differ() -> TestResult {
+    let one = build_topic("murmur2", 12, user_keys(0..40))?;
+    for other in [build_topic("murmur2", 12, user_keys(40..80))?, empty_topic(12)?] {
+        for comparison in [compare_pair(&one, &other), compare_pair(&other, &one)] {
+            assert_eq!(comparison.copartitioned, CoPartitioned::NotTested);
+            assert!(comparison.sentence.starts_with("cannot tell"));
         }
     }
-    // Except if it is known that they were placed by two rules.
-    let compared = compare(&one, &topic("crc32", 12, users(40..80))?);
-    assert_eq!(compared.copartitioned, CoPartitioned::No);
-    // A few keys are not enough for that.
-    let (one, other) = (topic("murmur2", 12, users(0..1))?, topic("crc32", 12, users(1..2))?);
-    assert_eq!(compare(&one, &other).copartitioned, CoPartitioned::NotTested);
+
+    // If both rules are identified and differ, no shared key is needed.
+    let comparison = compare_pair(&one, &build_topic("crc32", 12, user_keys(40..80))?);
+    assert_eq!(comparison.copartitioned, CoPartitioned::No);
+
+    // One key per topic is too few to identify the rules.
+    let (one, other) =
+        (build_topic("murmur2", 12, user_keys(0..1))?, build_topic("crc32", 12, user_keys(1..2))?);
+    assert_eq!(compare_pair(&one, &other).copartitioned, CoPartitioned::NotTested);
+    Ok(())
+}
+
+/// The two rules differ only in the hash's highest bit, which does not affect the remainder for a
+/// power of two.
+#[test]
+fn rules_that_are_equivalent_for_the_partition_count_are_copartitioned() -> TestResult {
+    let comparison = compare_pair(
+        &build_topic("murmur2", 16, user_keys(0..200))?,
+        &build_topic("murmur2-unsigned", 16, user_keys(0..200))?,
+    );
+    assert_eq!(
+        (comparison.copartitioned, failed_checks(&comparison)),
+        (CoPartitioned::Yes, vec![])
+    );
+
+    let comparison = compare_pair(
+        &build_topic("murmur2", 12, user_keys(0..200))?,
+        &build_topic("murmur2-unsigned", 12, user_keys(0..200))?,
+    );
+    assert_eq!(comparison.copartitioned, CoPartitioned::No);
+    assert_eq!(failed_checks(&comparison), [Checked::Partitioner, Checked::SharedKeys]);
     Ok(())
 }
 
 #[test]
-fn rules_that_agree_for_a_count_do_not_differ_there() -> Outcome {
-    let compared = compare(
-        &topic("murmur2", 16, users(0..200))?,
-        &topic("murmur2-unsigned", 16, users(0..200))?,
-    );
-    assert_eq!((compared.copartitioned, differs(&compared)), (CoPartitioned::Yes, vec![]));
-    let compared = compare(
-        &topic("murmur2", 12, users(0..200))?,
-        &topic("murmur2-unsigned", 12, users(0..200))?,
-    );
-    assert_eq!(compared.copartitioned, CoPartitioned::No);
-    assert_eq!(differs(&compared), [Checked::Partitioner, Checked::SharedKeys]);
-    Ok(())
-}
-
-#[test]
-fn equal_values_in_different_bytes_are_found() -> Outcome {
-    type Pair = fn(u32) -> (Vec<u8>, Vec<u8>);
-    let cases: [(Pair, &str); 6] = [
+fn the_same_ids_in_different_key_forms_are_reported() -> TestResult {
+    /// Serializes an id as a key of the topic `one`, and as a key of the topic `other`.
+    type SerializeInBothForms = fn(u32) -> (Vec<u8>, Vec<u8>);
+    let cases: [(SerializeInBothForms, &str); 6] = [
         (
             |i| (i.to_string().into(), long(i.into()).to_vec()),
             "one has keys as text, other as 8-byte numbers",
@@ -229,231 +272,297 @@ fn equal_values_in_different_bytes_are_found() -> Outcome {
             "one has keys as text, other as 16-byte UUIDs",
         ),
     ];
-    for (pair, written) in cases {
-        let keys = (0..60).map(|i| pair(i * 3 + 1_000_000));
-        let (ones, others): (Vec<_>, Vec<_>) = keys.unzip();
-        let compared = compare(&topic("murmur2", 12, ones)?, &topic("murmur2", 12, others)?);
-        let found = found(&compared, Checked::KeyBytes);
-        assert!(found.starts_with(&format!("{written}; 60 keys are the same value, and")));
-        assert!(numbers(&found).last().is_some_and(|same| *same < 30), "{found}");
-        assert_eq!((compared.copartitioned, compared.shared_keys), (CoPartitioned::No, 0));
-        assert_eq!(differs(&compared), [Checked::KeyBytes]);
-        assert!(compared.sentence.ends_with("the same values are written as different key bytes"));
-        let same =
-            if written.contains("schema id") { "one key schema" } else { "same key serializer" };
-        let advice = compared.advice;
-        assert!(advice.iter().any(|advice| advice.contains(same)), "{written}: {advice:?}");
+
+    for (serialize, expected_forms) in cases {
+        let keys = (0..60).map(|i| serialize(i * 3 + 1_000_000));
+        let (keys_in_one, keys_in_other): (Vec<_>, Vec<_>) = keys.unzip();
+        let comparison = compare_pair(
+            &build_topic("murmur2", 12, keys_in_one)?,
+            &build_topic("murmur2", 12, keys_in_other)?,
+        );
+
+        let description = check_description(&comparison, Checked::KeyBytes);
+        assert!(
+            description.starts_with(&format!("{expected_forms}; 60 keys are the same value, and"))
+        );
+        // The last number counts the ids that share a partition by coincidence.
+        assert!(
+            extract_integers(&description).last().is_some_and(|count| *count < 30),
+            "{description}"
+        );
+        assert_eq!((comparison.copartitioned, comparison.shared_keys), (CoPartitioned::No, 0));
+        assert_eq!(failed_checks(&comparison), [Checked::KeyBytes]);
+        assert!(
+            comparison.sentence.ends_with("the same values are written as different key bytes")
+        );
+
+        let expected_advice = if expected_forms.contains("schema id") {
+            "one key schema"
+        } else {
+            "same key serializer"
+        };
+        let advice = comparison.advice;
+        assert!(
+            advice.iter().any(|advice| advice.contains(expected_advice)),
+            "{expected_forms}: {advice:?}"
+        );
     }
     Ok(())
 }
 
 #[test]
-fn a_few_equal_values_are_not_reported() -> Outcome {
-    // A few numbers equal the text of the other topic's keys by accident.
+fn a_few_ids_in_different_key_forms_are_not_reported() -> TestResult {
+    // The text keys `1` and `2` equal two of the other topic's numbers by coincidence.
     let numbers = (0..100).map(|i: i64| long(i).to_vec());
-    let texts = users(0..200).chain([b"1".to_vec(), b"2".to_vec()]);
-    let compared = compare(&topic("murmur2", 12, numbers)?, &topic("murmur2", 12, texts)?);
-    let bytes = "no key is in both: they look like `0x0000000000000000` in one and `1` in other";
-    assert_eq!(found(&compared, Checked::KeyBytes), bytes);
-    assert_eq!(compared.copartitioned, CoPartitioned::NotTested);
+    let texts = user_keys(0..200).chain([b"1".to_vec(), b"2".to_vec()]);
+    let comparison =
+        compare_pair(&build_topic("murmur2", 12, numbers)?, &build_topic("murmur2", 12, texts)?);
+    let expected = "no key is in both: they look like `0x0000000000000000` in one and `1` in other";
+    assert_eq!(check_description(&comparison, Checked::KeyBytes), expected);
+    assert_eq!(comparison.copartitioned, CoPartitioned::NotTested);
     Ok(())
 }
 
 #[test]
-fn a_key_on_two_partitions_of_a_topic_is_split() -> Outcome {
-    let one = topic("murmur2", 12, users(0..40))?;
-    let mut other = topic("murmur2", 12, users(0..40))?;
-    let n = other.partition_count();
+fn split_keys_disprove_copartitioning() -> TestResult {
+    let one = build_topic("murmur2", 12, user_keys(0..40))?;
+    let mut other = build_topic("murmur2", 12, user_keys(0..40))?;
+    let partition_count = other.partition_count();
     let crc32 = Rule::named("crc32").ok_or("no rule")?;
-    let second = |key: &Vec<u8>| crc32.partition(key, n);
-    let split: Vec<Vec<u8>> =
-        users(0..40).filter(|key| partition_of(&one, key) != Some(second(key))).collect();
-    for key in split.iter().take(5) {
-        other.add_key(Some(key), second(key), 1, RecordMetadata::default());
+    let crc32_partition = |key: &Vec<u8>| crc32.partition(key, partition_count);
+    let splittable_keys: Vec<Vec<u8>> = user_keys(0..40)
+        .filter(|key| partition_of(&one, key) != Some(crc32_partition(key)))
+        .collect();
+    for key in splittable_keys.iter().take(5) {
+        other.add_key(Some(key), crc32_partition(key), 1, RecordMetadata::default());
     }
-    let compared = compare(&one, &other);
-    assert_eq!(compared.copartitioned, CoPartitioned::No);
-    assert_eq!((compared.split_keys, compared.same_partition_keys), (5, 35));
-    assert!(differs(&compared).contains(&Checked::SplitKeys));
+
+    let comparison = compare_pair(&one, &other);
+    assert_eq!(comparison.copartitioned, CoPartitioned::No);
+    assert_eq!((comparison.split_keys, comparison.same_partition_keys), (5, 35));
+    assert!(failed_checks(&comparison).contains(&Checked::SplitKeys));
+
     let advice = "copy other into a new topic with a producer that matches java. At the switch, make all \
                   producers of other match java, also idle jobs";
-    assert_eq!(compared.advice, [advice]);
-    let page = comparisons(&one, &other).to_report("", 10).to_html_page();
+    assert_eq!(comparison.advice, [advice]);
+    let page = run_compare(&one, &other).to_report("", 10).to_html_page();
     assert!(page.contains("copartition split-keys other") && page.contains("identify other"));
-    // Keys that are split in the same way in both topics count as split: a join finds only some of
-    // their records.
-    let twice = compare(&other, &other);
-    assert_eq!(twice.copartitioned, CoPartitioned::No);
-    assert_eq!((twice.same_partition_keys, twice.split_keys), (35, 5));
+
+    // Keys that are split identically in both topics still count as split, because a join finds
+    // only some of their records.
+    let with_itself = compare_pair(&other, &other);
+    assert_eq!(with_itself.copartitioned, CoPartitioned::No);
+    assert_eq!((with_itself.same_partition_keys, with_itself.split_keys), (35, 5));
     Ok(())
 }
 
-/// kcat's records stop three seconds before those of kafkajs with Java's partitioner.
+/// In `payments-switched`, kcat's records stop three seconds before KafkaJS starts to write with
+/// Java's partitioner.
 #[test]
-fn a_topic_whose_producer_was_exchanged_matches_since_then() -> Outcome {
-    let data = "../../examples/data";
-    let topic = |name: &str| -> Outcome<ObservedTopic> {
+fn advice_gives_the_time_since_which_a_replaced_producer_matches() -> TestResult {
+    let directory = "../../examples/data";
+    let load_example = |name: &str| -> TestResult<ObservedTopic> {
         let mut observed = empty_topic(12)?;
-        let file = std::fs::File::open(format!("{data}/{name}.ndjson"))?;
-        let fields = ReadOptions::default();
-        observed.read_source(open(InputFormat::Ndjson, name, Box::new(file), &fields)?.as_mut())?;
+        let file = std::fs::File::open(format!("{directory}/{name}.ndjson"))?;
+        let options = ReadOptions::default();
+        observed
+            .read_source(open(InputFormat::Ndjson, name, Box::new(file), &options)?.as_mut())?;
         Ok(observed)
     };
-    let (orders, switched) = (topic("orders")?, topic("payments-switched")?);
-    let advice = compare(&orders, &switched).advice;
+
+    let (orders, switched) = (load_example("orders")?, load_example("payments-switched")?);
+    let advice = compare_pair(&orders, &switched).advice;
     let since = "(all records after 2026-11-30 09:21:54.693Z match)";
-    assert!(advice.iter().any(|it| it.contains(since)), "{advice:?}");
-    // What both wrote in turn does not.
-    let advice = compare(&orders, &topic("purchases")?).advice;
-    assert!(advice.iter().any(|it| it.contains("make all producers of other match java")));
+    assert!(advice.iter().any(|step| step.contains(since)), "{advice:?}");
+
+    // In `purchases`, two producers write alternately, so there is no such time.
+    let advice = compare_pair(&orders, &load_example("purchases")?).advice;
+    assert!(advice.iter().any(|step| step.contains("make all producers of other match java")));
     Ok(())
 }
 
 #[test]
-fn keys_that_may_not_be_shown_are_no_examples() -> Outcome {
-    let topics = [0..40, 40..80].map(|range| topic("murmur2", 12, users(range)));
-    let mut named = Vec::new();
+fn a_redacted_report_has_no_example_keys() -> TestResult {
+    let topics = [0..40, 40..80].map(|range| build_topic("murmur2", 12, user_keys(range)));
+    let mut named_topics = Vec::new();
     for (observed, name) in topics.into_iter().zip(["one", "other"]) {
-        let [name, input, arguments] = [name; 3].map(String::from);
-        named.push(TopicToCompare { name, input, cli_arguments: arguments, observed: observed? });
+        let [name, input, cli_arguments] = [name; 3].map(String::from);
+        named_topics.push(TopicToCompare { name, input, cli_arguments, observed: observed? });
     }
+
     for redact in [false, true] {
-        let shown = KeyDisplay { redact, ..KeyDisplay::default() };
-        let page =
-            copartition_analysis::compare(&named, &shown, 10).to_report("", 10).to_html_page();
+        let key_display = KeyDisplay { redact, ..KeyDisplay::default() };
+        let page = copartition_analysis::compare(&named_topics, &key_display, 10)
+            .to_report("", 10)
+            .to_html_page();
         assert_eq!(page.contains("user-"), !redact);
     }
     Ok(())
 }
 
 #[test]
-fn the_empty_key_has_its_own_check() -> Outcome {
-    let [mut java, mut other] = [(); 2].map(|()| topic("murmur2", 12, users(0..40)));
-    let (java, other) = (java.as_mut().map_err(|_| "java")?, other.as_mut().map_err(|_| "other")?);
-    let placed = Partitioner::named("java")?.place(Some(b""), java.partition_count());
-    let Placement::Partition(at) = placed else { return Err("java hashes empty keys".into()) };
-    java.add_key(Some(b""), at, 1, RecordMetadata::default());
-    let is_same_in = |compared: &Comparison| {
-        let check = compared.checks.iter().find(|check| check.check == Checked::EmptyKey);
+fn the_empty_key_has_its_own_check() -> TestResult {
+    let java = &mut build_topic("murmur2", 12, user_keys(0..40))?;
+    let other = &mut build_topic("murmur2", 12, user_keys(0..40))?;
+    let placement = Partitioner::named("java")?.place(Some(b""), java.partition_count());
+    let Placement::Partition(java_partition) = placement else {
+        return Err("java hashes empty keys".into());
+    };
+    java.add_key(Some(b""), java_partition, 1, RecordMetadata::default());
+    let empty_key_check_passed = |comparison: &Comparison| {
+        let check = comparison.checks.iter().find(|check| check.check == Checked::EmptyKey);
         check.and_then(|check| check.fine)
     };
-    assert_eq!(is_same_in(&compare(java, other)), None);
-    for partition in [at, (at + 1) % 12] {
+
+    // The check has no result while only one topic has the empty key.
+    assert_eq!(empty_key_check_passed(&compare_pair(java, other)), None);
+    for partition in [java_partition, (java_partition + 1) % 12] {
         other.add_key(Some(b""), partition, 1, RecordMetadata::default());
-        let compared = compare(java, other);
-        let is_same = partition == at;
-        assert_eq!(is_same_in(&compared), Some(is_same));
-        assert_eq!((compared.shared_keys, compared.same_partition_keys), (40, 40));
-        assert_eq!(differs(&compared).contains(&Checked::EmptyKey), !is_same);
+        let comparison = compare_pair(java, other);
+        let is_same = partition == java_partition;
+        assert_eq!(empty_key_check_passed(&comparison), Some(is_same));
+        assert_eq!((comparison.shared_keys, comparison.same_partition_keys), (40, 40));
+        assert_eq!(failed_checks(&comparison).contains(&Checked::EmptyKey), !is_same);
     }
     Ok(())
 }
 
 #[test]
-fn a_topic_that_has_grown_is_named() -> Outcome {
-    // Mirrored from 12 partitions by number.
-    let one = topic("murmur2", 24, users(0..200))?;
-    let twelve = topic("murmur2", 12, users(0..200))?;
+fn a_topic_partitioned_for_a_smaller_count_is_reported() -> TestResult {
+    // `mirrored` has 24 partitions, but was copied from a topic with 12 by a tool that keeps each
+    // record's partition number.
+    let one = build_topic("murmur2", 24, user_keys(0..200))?;
+    let original = build_topic("murmur2", 12, user_keys(0..200))?;
     let mut mirrored = empty_topic(24)?;
-    for (key, seen) in twelve.sorted_keys() {
+    for (key, occurrences) in original.sorted_keys() {
         mirrored.add_key(
             Some(key),
-            seen.first().ok_or("nowhere")?.partition,
+            occurrences.first().ok_or("the key is on no partition")?.partition,
             1,
             RecordMetadata::default(),
         );
     }
-    let compared = compare(&one, &mirrored);
-    assert_eq!(compared.copartitioned, CoPartitioned::No);
-    assert!(differs(&compared).contains(&Checked::Partitioner));
-    let found = found(&compared, Checked::Partitioner);
-    assert!(found.contains("as for 12 partitions in other"), "{found}");
-    assert!(compared.remedies.is_empty(), "no setting helps");
+
+    let comparison = compare_pair(&one, &mirrored);
+    assert_eq!(comparison.copartitioned, CoPartitioned::No);
+    assert!(failed_checks(&comparison).contains(&Checked::Partitioner));
+    let description = check_description(&comparison, Checked::Partitioner);
+    assert!(description.contains("as for 12 partitions in other"), "{description}");
+    assert!(comparison.remedies.is_empty(), "no setting helps");
+
     // Two topics that were mirrored in this way are co-partitioned.
-    assert_eq!(compare(&mirrored, &mirrored).copartitioned, CoPartitioned::Yes);
+    assert_eq!(compare_pair(&mirrored, &mirrored).copartitioned, CoPartitioned::Yes);
     Ok(())
 }
 
 #[test]
-fn samples_of_two_topics_hold_the_same_keys() -> Outcome {
-    let n = PartitionCount::try_from(12)?;
+fn sampling_keeps_the_same_keys_in_both_topics() -> TestResult {
+    let partition_count = PartitionCount::try_from(12)?;
     let murmur2 = Rule::named("murmur2").ok_or("no rule")?;
-    let sampled = |keys: std::ops::Range<u32>, most| {
-        let mut observed = ObservedTopic::new(n, most);
-        for key in users(keys) {
-            observed.add_key(Some(&key), murmur2.partition(&key, n), 1, RecordMetadata::default());
+    let build_sampled_topic = |keys: std::ops::Range<u32>, max_keys| {
+        let mut observed = ObservedTopic::new(partition_count, max_keys);
+        for key in user_keys(keys) {
+            observed.add_key(
+                Some(&key),
+                murmur2.partition(&key, partition_count),
+                1,
+                RecordMetadata::default(),
+            );
         }
         observed
     };
-    let (one, other) = (sampled(0..20_000, 1_000), sampled(10_000..40_000, 500));
-    assert!(comparisons(&one, &other).topics.iter().all(|topic| topic.sampled));
-    let compared = compare(&one, &other);
-    assert_eq!(compared.copartitioned, CoPartitioned::Yes);
-    // Half of the one topic's and a third of the other's keys are shared.
-    let numbers = numbers(&found(&compared, Checked::KeyBytes));
-    let [shared, one, other] = numbers[..] else { return Err("three numbers".into()) };
-    let [shared, one, other] = [shared, one, other].map(|keys| keys as f64);
-    assert!((shared / one - 0.5).abs() < 0.15, "{compared:?}");
-    assert!((shared / other - 1.0 / 3.0).abs() < 0.1, "{compared:?}");
+
+    let (one, other) =
+        (build_sampled_topic(0..20_000, 1_000), build_sampled_topic(10_000..40_000, 500));
+    assert!(run_compare(&one, &other).topics.iter().all(|topic| topic.sampled));
+    let comparison = compare_pair(&one, &other);
+    assert_eq!(comparison.copartitioned, CoPartitioned::Yes);
+
+    // The 10,000 shared keys are half of `one` and a third of `other`. The samples must keep these
+    // fractions.
+    let key_counts = extract_integers(&check_description(&comparison, Checked::KeyBytes));
+    let [shared, in_one, in_other] = key_counts[..] else {
+        return Err("expected three key counts".into());
+    };
+    let [shared, in_one, in_other] = [shared, in_one, in_other].map(|keys| keys as f64);
+    assert!((shared / in_one - 0.5).abs() < 0.15, "{comparison:?}");
+    assert!((shared / in_other - 1.0 / 3.0).abs() < 0.1, "{comparison:?}");
     Ok(())
 }
 
 #[test]
-fn one_shared_key_on_the_same_partition_may_be_chance() -> Outcome {
-    let topic = || -> Outcome<ObservedTopic> {
-        let mut seen = ObservedTopic::new(PartitionCount::try_from(2)?, 10);
-        seen.add_key(Some(b"user-1"), 0, 1, RecordMetadata::default());
-        Ok(seen)
+fn one_shared_key_on_the_same_partition_is_inconclusive() -> TestResult {
+    let single_key_topic = || -> TestResult<ObservedTopic> {
+        let mut observed = ObservedTopic::new(PartitionCount::try_from(2)?, 10);
+        observed.add_key(Some(b"user-1"), 0, 1, RecordMetadata::default());
+        Ok(observed)
     };
-    let compared = compare(&topic()?, &topic()?);
-    assert_eq!(compared.copartitioned, CoPartitioned::NotTested);
+    let comparison = compare_pair(&single_key_topic()?, &single_key_topic()?);
+    assert_eq!(comparison.copartitioned, CoPartitioned::NotTested);
     let sentence = "cannot tell whether one and other are co-partitioned: \
                     the one shared key may be on the same partition by chance";
-    assert_eq!(compared.sentence, sentence);
+    assert_eq!(comparison.sentence, sentence);
     Ok(())
 }
 
-/// A topic that knows its partition count, as a live one does.
-struct Live {
-    count: Option<PartitionCount>,
-    placed_with: PartitionCount,
-    is_read: bool,
+/// A source of 200 records, partitioned by murmur2, that can report its partition count as a live
+/// topic does.
+struct FakeTopic {
+    /// The count that the source reports. It is `None` for a file, whose count the user supplies.
+    reported_count: Option<PartitionCount>,
+    /// The count that the producer used to partition the records.
+    producer_count: PartitionCount,
+    is_exhausted: bool,
 }
 
-impl RecordSource for Live {
+impl RecordSource for FakeTopic {
     fn name(&self) -> &'static str {
         "live"
     }
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, copartition_analysis::Error> {
         batch.clear();
-        let rule = Rule::named("murmur2").filter(|_| !self.is_read);
-        for key in rule.iter().flat_map(|_| users(0..200)) {
-            let partition = rule.map(|rule| rule.partition(&key, self.placed_with));
-            batch.key_buffer().extend_from_slice(&key);
-            batch.push(true, partition, 1, 1, RecordMetadata::default());
+        if self.is_exhausted {
+            return Ok(false);
         }
-        Ok(!std::mem::replace(&mut self.is_read, true))
+        self.is_exhausted = true;
+
+        let murmur2 = Rule::named("murmur2");
+        for key in user_keys(0..200) {
+            let partition = murmur2.map(|rule| rule.partition(&key, self.producer_count));
+            let (has_key, weight, line) = (true, 1, 1);
+            batch.key_buffer().extend_from_slice(&key);
+            batch.push(has_key, partition, weight, line, RecordMetadata::default());
+        }
+        Ok(true)
     }
 
     fn info(&self) -> SourceInfo<'_> {
-        SourceInfo { partition_count: self.count, ..SourceInfo::default() }
+        SourceInfo { partition_count: self.reported_count, ..SourceInfo::default() }
     }
 }
 
 #[test]
-fn a_count_that_a_user_gave_is_asked_about_and_that_of_a_live_topic_is_not() -> Outcome {
-    let [n, placed_with] = [12, 6].map(PartitionCount::try_from);
-    let (n, placed_with) = (n?, placed_with?);
-    for (count, is_asked) in [(None, true), (Some(n), false)] {
-        let mut observed = ObservedTopic::new(n, usize::MAX);
-        observed.read_source(&mut Live { count, placed_with, is_read: false })?;
-        let identified = Identified::new(&observed).to_report("", 10).to_html_page();
-        assert_eq!(identified.contains("use -n 6"), is_asked);
-        let compared = compare(&observed, &observed);
-        let [one, _] = compared.advice.as_slice() else { return Err("two".into()) };
-        assert_eq!(one.contains("use -n 6"), is_asked, "{one}");
-        assert_eq!(one.contains("copy one into a new topic"), !is_asked, "{one}");
+fn another_partition_count_is_suggested_only_if_the_source_reports_none() -> TestResult {
+    let partition_count = PartitionCount::try_from(12)?;
+    let producer_count = PartitionCount::try_from(6)?;
+    for (reported_count, is_count_questioned) in [(None, true), (Some(partition_count), false)] {
+        let mut observed = ObservedTopic::new(partition_count, usize::MAX);
+        observed.read_source(&mut FakeTopic {
+            reported_count,
+            producer_count,
+            is_exhausted: false,
+        })?;
+
+        let page = Identified::new(&observed).to_report("", 10).to_html_page();
+        assert_eq!(page.contains("use -n 6"), is_count_questioned);
+
+        let comparison = compare_pair(&observed, &observed);
+        let [advice, _] = comparison.advice.as_slice() else {
+            return Err("expected advice for both topics".into());
+        };
+        assert_eq!(advice.contains("use -n 6"), is_count_questioned, "{advice}");
+        assert_eq!(advice.contains("copy one into a new topic"), !is_count_questioned, "{advice}");
     }
     Ok(())
 }

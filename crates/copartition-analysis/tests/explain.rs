@@ -1,56 +1,67 @@
-//! Tests `explain`: every partitioner once, equal answers together.
+//! Tests `explain`, which shows the partition that each partitioner chooses for one key.
+//!
+//! The result has one *answer* per partitioner, and groups the partitioners that agree.
 
 use copartition::{CLIENTS, PARTITIONERS, PartitionCount, Usage};
 use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{AnalysisResult, ExplainOptions, Explanation, PartitionerAnswer};
 
-const ALL: bool = true;
-const CURRENT: bool = false;
+/// Makes [`explain`] include every partitioner, also old versions and bare rules.
+const ALL_PARTITIONERS: bool = true;
+/// Makes [`explain`] include only the defaults and settings of current clients.
+const CURRENT_CLIENTS_ONLY: bool = false;
 
-fn explain(key: Option<&[u8]>, n: PartitionCount, all: bool) -> Explanation {
-    ExplainOptions { all, ..Default::default() }.run(key, n)
+/// Runs `explain`. `include_all` is [`ALL_PARTITIONERS`] or [`CURRENT_CLIENTS_ONLY`].
+fn explain(key: Option<&[u8]>, partition_count: PartitionCount, include_all: bool) -> Explanation {
+    ExplainOptions { all: include_all, ..Default::default() }.run(key, partition_count)
 }
 
 #[test]
-fn every_partitioner_answers_once() -> Result<(), copartition::Error> {
-    let n = PartitionCount::try_from(6)?;
+fn every_partitioner_is_listed_once() -> Result<(), copartition::Error> {
+    let partition_count = PartitionCount::try_from(6)?;
     for key in [Some(b"user-3".as_slice()), Some(b""), None] {
-        let explained = explain(key, n, ALL);
+        let explanation = explain(key, partition_count, ALL_PARTITIONERS);
         let mut names: Vec<_> =
-            explained.answers.iter().map(|answer| answer.partitioner.name()).collect();
+            explanation.answers.iter().map(|answer| answer.partitioner.name()).collect();
         names.sort_unstable();
-        let mut all: Vec<_> = PARTITIONERS.iter().map(|partitioner| partitioner.name()).collect();
-        all.sort_unstable();
-        assert_eq!(names, all);
+        let mut expected: Vec<_> =
+            PARTITIONERS.iter().map(|partitioner| partitioner.name()).collect();
+        expected.sort_unstable();
+        assert_eq!(names, expected);
     }
     Ok(())
 }
 
 #[test]
-fn equal_answers_are_together_the_most_first_and_defaults_before_the_rest()
+fn equal_answers_are_grouped_with_the_largest_group_and_defaults_first()
 -> Result<(), copartition::Error> {
-    let explained = explain(Some(b"user-3"), PartitionCount::try_from(6)?, ALL);
-    let clients: Vec<_> = explained.answers.iter().take_while(|it| it.kind == "client").collect();
-    let place = |answer: &PartitionerAnswer| (answer.placement, answer.partition);
-    let groups: Vec<_> = clients.chunk_by(|one, next| place(one) == place(next)).collect();
-    let first = |group: &&[&PartitionerAnswer]| group.first().map(|answer| place(answer));
-    let mut partitions: Vec<_> = groups.iter().map(first).collect();
+    let explanation = explain(Some(b"user-3"), PartitionCount::try_from(6)?, ALL_PARTITIONERS);
+    let clients: Vec<_> =
+        explanation.answers.iter().take_while(|answer| answer.kind == "client").collect();
+    let outcome = |answer: &PartitionerAnswer| (answer.placement, answer.partition);
+    let groups: Vec<_> = clients.chunk_by(|one, next| outcome(one) == outcome(next)).collect();
+    let group_outcome = |group: &&[&PartitionerAnswer]| group.first().map(|answer| outcome(answer));
+    let mut outcomes: Vec<_> = groups.iter().map(group_outcome).collect();
+
     assert!(groups.is_sorted_by_key(|group| std::cmp::Reverse(group.len())));
     assert!(groups.iter().all(|group| group.is_sorted_by_key(|answer| !answer.default)));
-    partitions.sort_unstable();
-    partitions.dedup();
-    // The six partitions, unassigned and unknown.
-    assert_eq!((partitions.len(), groups.len()), (8, 8));
-    let rules = explained.answers.iter().skip(clients.len());
+    outcomes.sort_unstable();
+    outcomes.dedup();
+    // Each outcome has exactly one group: the six partitions, "unassigned" and "unknown".
+    assert_eq!((outcomes.len(), groups.len()), (8, 8));
+
+    // The bare rules follow the clients.
+    let rules = explanation.answers.iter().skip(clients.len());
     assert!(rules.clone().count() > 10 && rules.clone().all(|answer| answer.kind == "rule"));
     Ok(())
 }
 
 #[test]
-fn without_a_key_there_is_no_hash_and_the_policies_decide() -> Result<(), copartition::Error> {
-    let explained = explain(None, PartitionCount::try_from(6)?, ALL);
+fn a_null_key_has_no_hash_and_follows_each_clients_null_key_policy()
+-> Result<(), copartition::Error> {
+    let explanation = explain(None, PartitionCount::try_from(6)?, ALL_PARTITIONERS);
     let answer = |name: &str| {
-        let answer = explained.answers.iter().find(|answer| answer.partitioner.name() == name);
+        let answer = explanation.answers.iter().find(|answer| answer.partitioner.name() == name);
         answer.map(|answer| (answer.placement, answer.partition, answer.hash))
     };
     assert_eq!(answer("java"), Some(("unassigned", None, None)));
@@ -60,54 +71,67 @@ fn without_a_key_there_is_no_hash_and_the_policies_decide() -> Result<(), copart
 }
 
 #[test]
-fn a_client_that_agrees_on_this_key_only_is_not_shown_as_the_same() -> Result<(), copartition::Error>
-{
-    let text = |n| {
-        let explained = explain(Some(b"user-3"), PartitionCount::try_from(n)?, CURRENT);
-        let screen = TerminalOptions { width: 200, has_color: false, show_details: false };
-        Ok::<_, copartition::Error>(explained.to_report("", 10).to_text(screen))
+fn a_client_that_agrees_with_java_only_for_this_key_or_count_is_marked()
+-> Result<(), copartition::Error> {
+    let render = |partition_count| {
+        let explanation = explain(
+            Some(b"user-3"),
+            PartitionCount::try_from(partition_count)?,
+            CURRENT_CLIENTS_ONLY,
+        );
+        let terminal = TerminalOptions { width: 200, has_color: false, show_details: false };
+        Ok::<_, copartition::Error>(explanation.to_report("", 10).to_text(terminal))
     };
-    let platformatic = |text: &str| {
+    let platformatic_line = |text: &str| {
         let line = text.lines().find(|line| line.contains("platformatic"));
         line.unwrap_or_default().to_owned()
     };
-    let six = text(6)?;
-    assert!(six.contains("5  java, kafka-python, aiokafka, kafkajs and "), "{six}");
-    let said = "(differs from java for 83% of all keys), platformatic (50%)";
-    assert!(platformatic(&six).contains(said), "{six}");
-    let sixteen = text(16)?;
-    let said = "platformatic (same as java for every key, but not with 24 partitions)";
-    assert!(platformatic(&sixteen).contains(said), "{sixteen}");
+
+    let with_6_partitions = render(6)?;
+    assert!(
+        with_6_partitions.contains("5  java, kafka-python, aiokafka, kafkajs and "),
+        "{with_6_partitions}"
+    );
+    let expected = "(differs from java for 83% of all keys), platformatic (50%)";
+    assert!(platformatic_line(&with_6_partitions).contains(expected), "{with_6_partitions}");
+
+    let with_16_partitions = render(16)?;
+    let expected = "platformatic (same as java for every key, but not with 24 partitions)";
+    assert!(platformatic_line(&with_16_partitions).contains(expected), "{with_16_partitions}");
     Ok(())
 }
 
 #[test]
-fn unless_all_are_asked_only_current_clients_answer() -> Result<(), copartition::Error> {
-    let explained = explain(Some(b"user-3"), PartitionCount::try_from(6)?, CURRENT);
+fn only_current_clients_are_listed_by_default() -> Result<(), copartition::Error> {
+    let explanation = explain(Some(b"user-3"), PartitionCount::try_from(6)?, CURRENT_CLIENTS_ONLY);
     let is_current = |name: &str| {
         CLIENTS.iter().any(|client| {
             client.partitioner == name && matches!(client.usage, Usage::Default | Usage::Setting)
         })
     };
+
     let mut names: Vec<_> =
-        explained.answers.iter().map(|answer| answer.partitioner.name()).collect();
+        explanation.answers.iter().map(|answer| answer.partitioner.name()).collect();
     let all = PARTITIONERS.iter().map(|partitioner| partitioner.name());
     let mut current: Vec<_> = all.filter(|name| is_current(name)).collect();
     names.sort_unstable();
     current.sort_unstable();
     assert_eq!(names, current);
+
     assert!(names.contains(&"java") && names.contains(&"kafkajs@1"));
     assert!(!names.contains(&"java@0.8") && !names.contains(&"pykafka:hashing"));
-    assert!(explained.answers.iter().all(|answer| answer.kind == "client"));
+    assert!(explanation.answers.iter().all(|answer| answer.kind == "client"));
     Ok(())
 }
 
 #[test]
-fn rules_that_part_at_another_count_are_named_where_both_answer() -> Result<(), copartition::Error>
-{
-    let pairs = |n, asked| {
-        let explained = explain(Some(b"user-3"), PartitionCount::try_from(n)?, asked);
-        let names = explained
+fn rules_that_diverge_at_another_count_are_reported_if_both_are_listed()
+-> Result<(), copartition::Error> {
+    // Returns each pair of equivalent rules, with a partition count at which they diverge.
+    let equivalent_rules = |partition_count, scope| {
+        let explanation =
+            explain(Some(b"user-3"), PartitionCount::try_from(partition_count)?, scope);
+        let names = explanation
             .same_here
             .into_iter()
             .map(|same| (same.rules[0], same.rules[1], same.part_at));
@@ -115,13 +139,15 @@ fn rules_that_part_at_another_count_are_named_where_both_answer() -> Result<(), 
     };
     let murmur2 = ("murmur2", "murmur2-unsigned", 24);
     let seed0 = ("murmur2-seed0", "murmur2-seed0-unsigned", 24);
-    let current = pairs(16, CURRENT)?;
+
+    let current = equivalent_rules(16, CURRENT_CLIENTS_ONLY)?;
     assert!(current.contains(&murmur2) && !current.contains(&seed0), "{current:?}");
-    let all = pairs(16, ALL)?;
+    let all = equivalent_rules(16, ALL_PARTITIONERS)?;
     assert!(all.contains(&murmur2) && all.contains(&seed0), "{all:?}");
-    for n in [1, 12] {
-        assert_eq!(pairs(n, ALL)?, []);
+
+    for partition_count in [1, 12] {
+        assert_eq!(equivalent_rules(partition_count, ALL_PARTITIONERS)?, []);
     }
-    assert_eq!(explain(None, PartitionCount::try_from(16)?, ALL).same_here.len(), 0);
+    assert_eq!(explain(None, PartitionCount::try_from(16)?, ALL_PARTITIONERS).same_here.len(), 0);
     Ok(())
 }

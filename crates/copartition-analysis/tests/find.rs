@@ -1,111 +1,135 @@
-//! Tests `find`: the records of one key, and why some are on another partition.
+//! Tests `find`, which lists the records of one key, and explains why some of them are not on the
+//! partition that the partitioner chooses.
+//!
+//! In the result, `placed_on` is the expected partition, `lies_on` lists the actual partitions, and
+//! `elsewhere` describes each unexpected one.
 
 use copartition::{PartitionCount, Partitioner, Placement, Rule, resolve};
 use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{AnalysisResult, Error, Find, FindOptions, WriteOrder};
 use copartition_input::{InputFormat, ReadOptions, open};
 
-type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
+type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
+/// Java's partitioner puts this key on partition 5 of 6, and on partition 3 of 8.
 const KEY: &[u8] = b"user-3";
 
-/// Finds a key in `key,partition,timestamp` lines.
-fn searched(find: &mut Find, rows: &str) -> Outcome {
-    let fields = ReadOptions {
+/// Feeds CSV `rows` with the columns `key,partition,timestamp` to the search.
+fn search_rows(find: &mut Find, rows: &str) -> TestResult {
+    let options = ReadOptions {
         key_field: Some("key".into()),
         partition_field: Some("partition".into()),
         timestamp_field: Some("timestamp".into()),
         ..ReadOptions::default()
     };
     let csv = Box::new(std::io::Cursor::new(format!("key,partition,timestamp\n{rows}")));
-    let mut source = open(InputFormat::Csv, "orders.csv", csv, &fields)?;
+    let mut source = open(InputFormat::Csv, "orders.csv", csv, &options)?;
     Ok(find.read_source(source.as_mut(), |_| Ok::<_, Error>(()))?)
 }
 
-fn find(name: &str, n: i64, key: Option<&[u8]>) -> Outcome<Find> {
+/// Starts a search for `key` on all partitions, expecting the partitioner `name`.
+fn start_find(name: &str, partition_count: i64, key: Option<&[u8]>) -> TestResult<Find> {
     let options = FindOptions {
         partitioner: Some(resolve(name)?),
         all_partitions: true,
         ..Default::default()
     };
-    Ok(options.start(key, PartitionCount::try_from(n)?)?)
+    Ok(options.start(key, PartitionCount::try_from(partition_count)?)?)
 }
 
-/// The answer in one sentence.
-fn verdict(find: &Find) -> String {
+/// Returns the one-line summary of the search's report.
+fn headline(find: &Find) -> String {
     find.to_report("orders", 10).headline().to_owned()
 }
 
 #[test]
-fn only_a_keys_bytes_matter_to_find_it() -> Outcome {
-    let mut user_3 = find("java", 6, Some(KEY))?;
+fn only_records_with_exactly_the_keys_bytes_are_found() -> TestResult {
+    let mut user_3 = start_find("java", 6, Some(KEY))?;
     assert_eq!(user_3.placed_on, Some(5));
-    assert_eq!(verdict(&user_3), "not found on any partition");
-    searched(&mut user_3, "user-33,5,1\nuser-3,5,2\n,5,3\nuser-3,5,4\nUser-3,5,5\n")?;
+    assert_eq!(headline(&user_3), "not found on any partition");
+
+    search_rows(&mut user_3, "user-33,5,1\nuser-3,5,2\n,5,3\nuser-3,5,4\nUser-3,5,5\n")?;
     assert_eq!(
-        user_3.records.iter().map(|it| it.timestamp).collect::<Vec<_>>(),
+        user_3.records.iter().map(|record| record.timestamp).collect::<Vec<_>>(),
         [Some(2), Some(4)]
     );
-    assert_eq!(verdict(&user_3), "2 records on partition 5, where java puts it");
-    let on = user_3.lies_on.iter();
-    assert_eq!(on.map(|on| (on.partition, on.records)).collect::<Vec<_>>(), [(5, 2)]);
+    assert_eq!(headline(&user_3), "2 records on partition 5, where java puts it");
+    let partitions: Vec<_> =
+        user_3.lies_on.iter().map(|found| (found.partition, found.records)).collect();
+    assert_eq!(partitions, [(5, 2)]);
     Ok(())
 }
 
 #[test]
-fn a_topic_that_grew_has_the_older_records_where_the_older_count_puts_them() -> Outcome {
-    // With 6 partitions the key is on 5, with 8 on 3.
-    let mut grown = find("java", 8, Some(KEY))?;
-    let now = grown.placed_on.ok_or("no placement")?;
-    assert_ne!(now, 5);
-    searched(&mut grown, &format!("user-3,5,10\nuser-3,5,20\nuser-3,{now},30\n"))?;
-    let found = &grown.elsewhere;
-    assert_eq!(found.len(), 1);
-    for found in found {
-        assert_eq!(found.partition, 5);
-        assert_eq!(found.written, WriteOrder::Before);
-        assert!(found.counts.contains(&6), "{:?}", found.counts);
-        assert!(found.counts.iter().all(|count| (6..8).contains(count)));
+fn older_records_of_a_grown_topic_are_explained_by_the_earlier_count() -> TestResult {
+    let mut grown = start_find("java", 8, Some(KEY))?;
+    let current_partition = grown.placed_on.ok_or("no placement")?;
+    assert_ne!(current_partition, 5);
+    search_rows(&mut grown, &format!("user-3,5,10\nuser-3,5,20\nuser-3,{current_partition},30\n"))?;
+
+    let misplaced = &grown.elsewhere;
+    assert_eq!(misplaced.len(), 1);
+    for misplaced in misplaced {
+        assert_eq!(misplaced.partition, 5);
+        assert_eq!(misplaced.written, WriteOrder::Before);
+        assert!(misplaced.counts.contains(&6), "{:?}", misplaced.counts);
+        assert!(misplaced.counts.iter().all(|count| (6..8).contains(count)));
     }
     Ok(())
 }
 
 #[test]
-fn every_smaller_count_that_puts_the_key_there_is_named_the_largest_first() -> Outcome {
-    let (java, mut tried) = (Partitioner::named("java")?, 0);
-    for n in 2..40 {
-        let place = |n| java.place(Some(KEY), n);
-        let before = PartitionCount::try_from(n - 1)?;
-        let mut grown = find("java", n, Some(KEY))?;
-        let Placement::Partition(there) = place(before) else { return Err("no place".into()) };
-        if grown.placed_on == Some(there) {
+fn smaller_counts_that_explain_the_partition_are_listed_largest_first() -> TestResult {
+    let (java, mut checked_count) = (Partitioner::named("java")?, 0);
+    for partition_count in 2..40 {
+        let place = |partition_count| java.place(Some(KEY), partition_count);
+        let previous_count = PartitionCount::try_from(partition_count - 1)?;
+        let mut grown = start_find("java", partition_count, Some(KEY))?;
+        let Placement::Partition(other_partition) = place(previous_count) else {
+            return Err("java gave the key no partition".into());
+        };
+        if grown.placed_on == Some(other_partition) {
             continue;
         }
-        searched(&mut grown, &format!("user-3,{there},1\n"))?;
-        let counts = &grown.elsewhere.first().ok_or("nowhere else")?.counts;
-        assert_eq!(counts.first(), Some(&before.get()), "{n}");
-        assert!(counts.is_sorted_by(|one, other| one > other) && counts.len() <= 10, "{n}");
-        let mut counts = counts.iter().filter_map(|n| PartitionCount::new(*n)).map(place);
-        assert!(counts.all(|place| place == Placement::Partition(there)), "{n}");
-        tried += 1;
+
+        search_rows(&mut grown, &format!("user-3,{other_partition},1\n"))?;
+        let counts = &grown.elsewhere.first().ok_or("expected a misplaced record")?.counts;
+        assert_eq!(counts.first(), Some(&previous_count.get()), "{partition_count}");
+        assert!(
+            counts.is_sorted_by(|one, other| one > other) && counts.len() <= 10,
+            "{partition_count}"
+        );
+        let mut placements =
+            counts.iter().filter_map(|count| PartitionCount::new(*count)).map(place);
+        assert!(
+            placements.all(|placement| placement == Placement::Partition(other_partition)),
+            "{partition_count}"
+        );
+        checked_count += 1;
     }
-    assert!(tried > 20, "{tried}");
+    assert!(checked_count > 20, "{checked_count}");
     Ok(())
 }
 
 #[test]
-fn another_client_is_named_where_its_default_puts_the_key_there() -> Outcome {
-    let mut split = find("java", 12, Some(KEY))?;
-    let (n, crc32) = (PartitionCount::try_from(12)?, Rule::named("crc32"));
-    let there = crc32.ok_or("no crc32")?.partition(KEY, n);
-    let here = split.placed_on.ok_or("no placement")?;
-    assert_ne!(here, there);
-    searched(&mut split, &format!("user-3,{here},10\nuser-3,{there},20\nuser-3,{here},30\n"))?;
-    let found = &split.elsewhere;
-    assert_eq!(found.len(), 1);
-    for found in found {
-        assert_eq!(found.written, WriteOrder::Among);
-        let names = &found.partitioners;
+fn another_client_is_named_if_its_default_partitioner_explains_the_partition() -> TestResult {
+    let mut split = start_find("java", 12, Some(KEY))?;
+    let (partition_count, crc32) = (PartitionCount::try_from(12)?, Rule::named("crc32"));
+    let other_partition = crc32.ok_or("no crc32")?.partition(KEY, partition_count);
+    let java_partition = split.placed_on.ok_or("no placement")?;
+    assert_ne!(java_partition, other_partition);
+    search_rows(
+        &mut split,
+        &format!(
+            "user-3,{java_partition},10\nuser-3,{other_partition},20\nuser-3,{java_partition},30\n"
+        ),
+    )?;
+
+    let misplaced = &split.elsewhere;
+    assert_eq!(misplaced.len(), 1);
+    for misplaced in misplaced {
+        assert_eq!(misplaced.written, WriteOrder::Among);
+        let names = &misplaced.partitioners;
         assert!(names.contains(&"librdkafka:consistent_random"), "{names:?}");
         assert!(!names.contains(&"java"), "{names:?}");
     }
@@ -113,45 +137,50 @@ fn another_client_is_named_where_its_default_puts_the_key_there() -> Outcome {
 }
 
 #[test]
-fn records_on_other_partitions_are_earlier_later_or_of_unknown_time() -> Outcome {
+fn misplaced_records_are_ordered_in_time_against_the_correct_ones() -> TestResult {
     for (rows, expected) in [
         ("user-3,5,10\nuser-3,0,20\n", WriteOrder::After),
         ("user-3,0,10\nuser-3,5,20\n", WriteOrder::Before),
         ("user-3,0,10\nuser-3,5,10\n", WriteOrder::Among),
         ("user-3,0,10\n", WriteOrder::NotKnown),
     ] {
-        let mut user_3 = find("java", 6, Some(KEY))?;
-        searched(&mut user_3, rows)?;
-        assert_eq!(user_3.elsewhere.first().map(|found| found.written), Some(expected), "{rows}");
+        let mut user_3 = start_find("java", 6, Some(KEY))?;
+        search_rows(&mut user_3, rows)?;
+        assert_eq!(
+            user_3.elsewhere.first().map(|misplaced| misplaced.written),
+            Some(expected),
+            "{rows}"
+        );
     }
     Ok(())
 }
 
 #[test]
-fn records_that_the_client_places_are_never_wrong() -> Outcome {
+fn records_without_a_fixed_partition_are_never_misplaced() -> TestResult {
     for (name, key) in [
         ("java", None),
         ("librdkafka:consistent_random", Some(&b""[..])),
         ("java:ignore_keys", Some(KEY)),
     ] {
-        let mut unassigned = find(name, 6, key)?;
+        let mut unassigned = start_find(name, 6, key)?;
         assert_eq!(unassigned.placed_on, None);
         let text = key.map_or("NULL".into(), |key| String::from_utf8_lossy(key).into_owned());
-        searched(&mut unassigned, &format!("{text},0,1\n{text},3,2\n"))?;
-        let found = unassigned.records.len();
+        search_rows(&mut unassigned, &format!("{text},0,1\n{text},3,2\n"))?;
+
+        let found_count = unassigned.records.len();
         // An empty CSV field is an empty key. Without a null token, CSV has no null keys.
-        assert_eq!(found, if key.is_some() { 2 } else { 0 }, "{name}");
+        assert_eq!(found_count, if key.is_some() { 2 } else { 0 }, "{name}");
         assert!(unassigned.elsewhere.is_empty(), "{name}");
     }
     Ok(())
 }
 
 #[test]
-fn the_report_has_the_keys_partitions_and_possible_reasons() -> Outcome {
-    let mut grown = find("java", 8, Some(KEY))?;
-    searched(&mut grown, "user-3,5,10\nuser-3,5,20\nuser-3,3,30\n")?;
-    let screen = TerminalOptions { width: 100, has_color: false, show_details: false };
-    let text = grown.to_report("orders", 2).with_input("-t orders").to_text(screen);
+fn the_report_shows_the_keys_partitions_and_possible_causes() -> TestResult {
+    let mut grown = start_find("java", 8, Some(KEY))?;
+    search_rows(&mut grown, "user-3,5,10\nuser-3,5,20\nuser-3,3,30\n")?;
+    let terminal = TerminalOptions { width: 100, has_color: false, show_details: false };
+    let text = grown.to_report("orders", 2).with_input("-t orders").to_text(terminal);
     snapbox::assert_data_eq!(
         text,
         snapbox::str![[r#"

@@ -1,4 +1,6 @@
-//! The crate's integration tests. They share one binary, because each binary takes time to link.
+//! The integration tests of the analysis crate. They share one binary to save link time.
+//!
+//! The simulation in `health/` is a separate binary, because it replaces the process's clock.
 
 mod batches;
 mod check_config;

@@ -1,4 +1,8 @@
-//! Tests mixtures: which partitioner wrote how much of a topic, and since when.
+//! Tests `identify` and `verify` on *mixtures*: topics that were written with more than one rule or
+//! partition count.
+//!
+//! A *component* (`parts` in the result) is the set of records that one rule and count explain. The
+//! tests check each component's share of the topic, and when the change happened.
 
 use copartition::{PartitionCount, Rule, group_partition};
 use copartition_analysis::records::RecordMetadata;
@@ -11,179 +15,203 @@ use fastrand::Rng;
 
 use crate::scale::is_full_run;
 
-type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
+type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
-fn rule(name: &str) -> Outcome<&'static Rule> {
+/// Returns the rule called `name`, or an error if there is none.
+fn find_rule(name: &str) -> TestResult<&'static Rule> {
     Rule::named(name).ok_or_else(|| format!("no rule {name}").into())
 }
 
-fn count(n: i64) -> Outcome<PartitionCount> {
-    Ok(PartitionCount::try_from(n)?)
+fn to_partition_count(partition_count: i64) -> TestResult<PartitionCount> {
+    Ok(PartitionCount::try_from(partition_count)?)
 }
 
-/// The log of a topic: each record is the next one of its partition, a second after the one before.
-struct Log {
+/// Builds a topic record by record, assigning offsets and timestamps as a broker would.
+struct TopicWriter {
     observed: ObservedTopic,
-    ends: Vec<i64>,
+    /// The next offset of each partition.
+    end_offsets: Vec<i64>,
+    /// The number of records so far, which is also the next record's timestamp in seconds.
     records: i64,
 }
 
-impl Log {
-    fn new(n: PartitionCount) -> Self {
-        let ends = vec![0; n.get() as usize];
-        Self { observed: ObservedTopic::new(n, 20_000), ends, records: 0 }
+impl TopicWriter {
+    fn new(partition_count: PartitionCount) -> Self {
+        let end_offsets = vec![0; partition_count.get() as usize];
+        Self { observed: ObservedTopic::new(partition_count, 20_000), end_offsets, records: 0 }
     }
 
+    /// Appends a record to `partition`, one second after the topic's previous record.
     fn append(&mut self, key: &str, partition: u32) {
-        let Some(end) = self.ends.get_mut(partition as usize) else { return };
-        let log = RecordMetadata {
+        let Some(end) = self.end_offsets.get_mut(partition as usize) else { return };
+        let metadata = RecordMetadata {
             offset: Some(*end),
             timestamp: Some(self.records * 1000),
             ..RecordMetadata::default()
         };
         *end += 1;
         self.records += 1;
-        self.observed.add_key(Some(key.as_bytes()), partition, 1, log);
+        self.observed.add_key(Some(key.as_bytes()), partition, 1, metadata);
     }
 }
 
-/// Each part's first rule, count and share in percent.
-fn shares(identified: &Identification) -> Vec<(&'static str, u32, f64)> {
-    let parts = identified.parts.iter().filter_map(|part| {
-        let rule = part.candidates.first()?.rule.name();
-        Some((rule, part.partition_count.get(), part.share * 100.0))
+/// Returns each component's best rule, partition count and share in percent, sorted by rule and
+/// count.
+fn component_shares(identification: &Identification) -> Vec<(&'static str, u32, f64)> {
+    let components = identification.parts.iter().filter_map(|component| {
+        let rule = component.candidates.first()?.rule.name();
+        Some((rule, component.partition_count.get(), component.share * 100.0))
     });
-    let mut shares: Vec<_> = parts.collect();
-    shares.sort_by(|one, other| (one.0, one.1).cmp(&(other.0, other.1)));
+    let mut shares: Vec<_> = components.collect();
+    shares.sort_by_key(|&(rule, count, _)| (rule, count));
     shares
 }
 
 #[test]
-fn keys_that_fit_two_parts_are_divided_like_the_others() -> Outcome {
+fn keys_that_fit_two_components_do_not_distort_the_shares() -> TestResult {
     let mut rng = Rng::with_seed(1);
-    let (java, librdkafka) = (rule("murmur2")?, rule("crc32")?);
-    let n = count(3)?;
-    // A third of the keys are on the same partition with both rules.
-    let mut seen = ObservedTopic::new(n, 20_000);
+    let (java, librdkafka) = (find_rule("murmur2")?, find_rule("crc32")?);
+    let partition_count = to_partition_count(3)?;
+    // Java writes 50% of the keys, librdkafka 30%, and 20% are random. With 3 partitions, the two
+    // rules agree on a third of the keys.
+    let mut observed = ObservedTopic::new(partition_count, 20_000);
     for i in 0..6_000 {
         let key = format!("user-{i}");
-        let at = match rng.u8(0..10) {
-            0..5 => java.partition(key.as_bytes(), n),
-            5..8 => librdkafka.partition(key.as_bytes(), n),
+        let partition = match rng.u8(0..10) {
+            0..5 => java.partition(key.as_bytes(), partition_count),
+            5..8 => librdkafka.partition(key.as_bytes(), partition_count),
             _ => rng.u32(0..3),
         };
-        seen.add_key(Some(key.as_bytes()), at, 1, RecordMetadata::default());
+        observed.add_key(Some(key.as_bytes()), partition, 1, RecordMetadata::default());
     }
-    let identified = identify(&seen);
-    assert_eq!(identified.verdict, Verdict::Mixture);
-    let shares = shares(&identified);
-    let [(crc32, 3, thirty), (murmur2, 3, fifty)] = shares.as_slice() else {
+
+    let identification = identify(&observed);
+    assert_eq!(identification.verdict, Verdict::Mixture);
+    let shares = component_shares(&identification);
+    let [(crc32, 3, crc32_share), (murmur2, 3, murmur2_share)] = shares.as_slice() else {
         return Err(format!("{shares:?}").into());
     };
     assert_eq!((*crc32, *murmur2), ("crc32", "murmur2"));
-    assert!((fifty - 50.0).abs() < 3.0 && (thirty - 30.0).abs() < 3.0, "{shares:?}");
-    assert!((identified.unexplained_share - 0.2).abs() < 0.03, "{identified:?}");
+    assert!((murmur2_share - 50.0).abs() < 3.0 && (crc32_share - 30.0).abs() < 3.0, "{shares:?}");
+    assert!((identification.unexplained_share - 0.2).abs() < 0.03, "{identification:?}");
     Ok(())
 }
 
 #[test]
-fn a_label_tells_which_service_has_which_partitioner() -> Outcome {
+fn labels_show_which_service_uses_which_partitioner() -> TestResult {
     let csv: String = (0..900)
         .map(|i| {
             let service = ["billing", "shop", "web"].get(i % 3).copied().unwrap_or_default();
-            let by = if service == "billing" { rule("crc32")? } else { rule("murmur2")? };
+            let rule =
+                if service == "billing" { find_rule("crc32")? } else { find_rule("murmur2")? };
             let key = format!("user-{i}");
-            Ok(format!("{key},{},{service}\n", by.partition(key.as_bytes(), count(6)?)))
+            Ok(format!(
+                "{key},{},{service}\n",
+                rule.partition(key.as_bytes(), to_partition_count(6)?)
+            ))
         })
-        .collect::<Outcome<String>>()?;
-    let fields = ReadOptions {
+        .collect::<TestResult<String>>()?;
+    let options = ReadOptions {
         key_field: Some("key".into()),
         partition_field: Some("partition".into()),
         group_by: copartition_analysis::records::LabelSource::from_name("field:service"),
         ..ReadOptions::default()
     };
     let csv = Box::new(std::io::Cursor::new(format!("key,partition,service\n{csv}").into_bytes()));
-    let mut seen = ObservedTopic::new(count(6)?, 20_000);
-    seen.read_source(open(InputFormat::Csv, "in.csv", csv, &fields)?.as_mut())?;
-    let identified = identify(&seen);
-    assert_eq!(seen.labels(), ["billing", "shop", "web"]);
-    assert!(identified.labels.values().eq(&[300, 300, 300]));
-    let of = |rule: &str| {
-        let part = identified.parts.iter().find(|part| {
-            part.candidates.first().is_some_and(|candidate| candidate.rule.name() == rule)
+    let mut observed = ObservedTopic::new(to_partition_count(6)?, 20_000);
+    observed.read_source(open(InputFormat::Csv, "in.csv", csv, &options)?.as_mut())?;
+
+    let identification = identify(&observed);
+    assert_eq!(observed.labels(), ["billing", "shop", "web"]);
+    assert!(identification.labels.values().eq(&[300, 300, 300]));
+
+    let records_per_label = |rule: &str| {
+        let component = identification.parts.iter().find(|component| {
+            component.candidates.first().is_some_and(|candidate| candidate.rule.name() == rule)
         });
-        part.map(|part| part.labels.values().copied().collect::<Vec<_>>())
+        component.map(|component| component.labels.values().copied().collect::<Vec<_>>())
     };
-    assert_eq!(of("crc32"), Some(vec![300, 0, 0]));
-    assert_eq!(of("murmur2"), Some(vec![0, 300, 300]));
+    assert_eq!(records_per_label("crc32"), Some(vec![300, 0, 0]));
+    assert_eq!(records_per_label("murmur2"), Some(vec![0, 300, 300]));
     Ok(())
 }
 
 #[test]
-fn a_growth_is_between_the_reported_offsets() -> Outcome {
+fn the_reported_offset_bounds_contain_the_moment_that_partitions_were_added() -> TestResult {
     let mut rng = Rng::with_seed(2);
-    let (java, librdkafka) = (rule("murmur2")?, rule("crc32")?);
-    let (six, eight) = (count(6)?, count(8)?);
-    let mut log = Log::new(eight);
+    let (java, librdkafka) = (find_rule("murmur2")?, find_rule("crc32")?);
+    let (six, eight) = (to_partition_count(6)?, to_partition_count(8)?);
+    let mut writer = TopicWriter::new(eight);
     let mut ends_at_growth = Vec::new();
     for i in 0..3_000 {
         if i == 1_500 {
-            ends_at_growth.clone_from(&log.ends);
+            ends_at_growth.clone_from(&writer.end_offsets);
         }
         let key = format!("user-{}", rng.u32(0..1_000));
-        let n = if i < 1_500 { six } else { eight };
-        // A third of the records is from another client. The bounds must stay exact.
-        let by = if i % 3 == 2 { librdkafka } else { java };
-        log.append(&key, by.partition(key.as_bytes(), n));
+        let partition_count = if i < 1_500 { six } else { eight };
+        // Another client writes a third of the records, which must not blur the bounds.
+        let rule = if i % 3 == 2 { librdkafka } else { java };
+        writer.append(&key, rule.partition(key.as_bytes(), partition_count));
     }
-    let identified = identify(&log.observed);
-    let parts = shares(&identified);
-    let counts: Vec<_> = parts.iter().map(|(rule, count, _)| (*rule, *count)).collect();
+
+    let identification = identify(&writer.observed);
+    let components = component_shares(&identification);
+    let counts: Vec<_> = components.iter().map(|(rule, count, _)| (*rule, *count)).collect();
     assert_eq!(counts, [("crc32", 6), ("crc32", 8), ("murmur2", 6), ("murmur2", 8)]);
-    for ((_, _, share), expected) in parts.iter().zip([16.7, 16.7, 33.3, 33.3]) {
-        assert!((share - expected).abs() < 2.0, "{parts:?}");
+    for ((_, _, share), expected) in components.iter().zip([16.7, 16.7, 33.3, 33.3]) {
+        assert!((share - expected).abs() < 2.0, "{components:?}");
     }
-    let [change] = identified.changes.as_slice() else { return Err("one change is wanted".into()) };
+
+    let [change] = identification.changes.as_slice() else {
+        return Err("expected one count change".into());
+    };
     assert_eq!((change.from, change.to, change.bounds.len()), (six, eight, 8));
     for (bound, end) in change.bounds.iter().zip(ends_at_growth) {
         let last = bound.last_before.and_then(|last| last.offset);
         let first = bound.first_after.and_then(|first| first.offset);
-        let (least, most) = (last.unwrap_or(-1), first.ok_or("a first record is wanted")?);
-        assert!(least < end && end <= most, "{bound:?} does not hold {end}");
-        assert!(most - least < 30, "{bound:?} is wide");
+        // A partition that did not exist before the change has no earlier record.
+        let (lower, upper) =
+            (last.unwrap_or(-1), first.ok_or("expected a record after the change")?);
+        assert!(lower < end && end <= upper, "{bound:?} does not contain {end}");
+        assert!(upper - lower < 30, "{bound:?} is too wide");
     }
-    assert!(identified.sentence.contains("; the topic grew: first 6, then 8 partitions; "));
+    assert!(identification.sentence.contains("; the topic grew: first 6, then 8 partitions; "));
     Ok(())
 }
 
+/// `murmur2` and `murmur2-unsigned` are equivalent for 8 partitions, but not for 6.
 #[test]
-fn a_second_count_tells_similar_rules_apart() -> Outcome {
-    let platformatic = rule("murmur2-unsigned")?;
-    let mut log = Log::new(count(8)?);
+fn an_earlier_partition_count_distinguishes_otherwise_equivalent_rules() -> TestResult {
+    let platformatic = find_rule("murmur2-unsigned")?;
+    let mut writer = TopicWriter::new(to_partition_count(8)?);
     for i in 0..1_000 {
         let key = format!("user-{i}");
-        let n = if i < 500 { count(6)? } else { count(8)? };
-        log.append(&key, platformatic.partition(key.as_bytes(), n));
+        let partition_count = if i < 500 { to_partition_count(6)? } else { to_partition_count(8)? };
+        writer.append(&key, platformatic.partition(key.as_bytes(), partition_count));
     }
-    let identified = identify(&log.observed);
-    let parts = shares(&identified);
-    let counts: Vec<_> = parts.iter().map(|(rule, count, _)| (*rule, *count)).collect();
+
+    let identification = identify(&writer.observed);
+    let components = component_shares(&identification);
+    let counts: Vec<_> = components.iter().map(|(rule, count, _)| (*rule, *count)).collect();
     assert_eq!(counts, [("murmur2-unsigned", 6), ("murmur2-unsigned", 8)]);
-    assert_eq!(identified.changes.len(), 1);
+    assert_eq!(identification.changes.len(), 1);
     Ok(())
 }
 
 #[test]
-fn an_older_count_is_bounded_by_the_last_records() -> Outcome {
-    let (java, twelve) = (rule("murmur2")?, count(12)?);
-    let mut log = Log::new(count(24)?);
+fn a_count_change_after_the_last_record_has_only_lower_bounds() -> TestResult {
+    let (java, twelve) = (find_rule("murmur2")?, to_partition_count(12)?);
+    let mut writer = TopicWriter::new(to_partition_count(24)?);
     for i in 0..500 {
         let key = format!("user-{i}");
-        log.append(&key, java.partition(key.as_bytes(), twelve));
+        writer.append(&key, java.partition(key.as_bytes(), twelve));
     }
-    let identified = identify(&log.observed);
-    assert_eq!(identified.verdict, Verdict::OtherCount);
-    let [change] = identified.changes.as_slice() else { return Err("one change is wanted".into()) };
+
+    let identification = identify(&writer.observed);
+    assert_eq!(identification.verdict, Verdict::OtherCount);
+    let [change] = identification.changes.as_slice() else {
+        return Err("expected one count change".into());
+    };
     assert_eq!((change.from.get(), change.to.get(), change.bounds.len()), (12, 24, 12));
     assert!(change.bounds.iter().all(|bound| bound.first_after.is_none()));
     assert!(change.bounds.iter().all(|bound| bound.last_before.is_some()));
@@ -191,47 +219,57 @@ fn an_older_count_is_bounded_by_the_last_records() -> Outcome {
 }
 
 #[test]
-fn the_coordinators_formula_is_found_in_their_own_topics() -> Outcome {
-    let n = count(50)?;
-    let mut offsets = ObservedTopic::new(n, 1_000);
-    let mut transactions = ObservedTopic::new(n, 1_000);
+fn the_coordinator_formula_is_identified_in_the_offsets_and_transaction_topics() -> TestResult {
+    let partition_count = to_partition_count(50)?;
+    let mut offsets = ObservedTopic::new(partition_count, 1_000);
+    let mut transactions = ObservedTopic::new(partition_count, 1_000);
     for i in 0..100 {
         let id = format!("group-{i}");
-        let text = |text: &str| [&(text.len() as u16).to_be_bytes()[..], text.as_bytes()].concat();
-        let partition = group_partition(&id, n);
-        // An offset of a group, a group, and a transactional id.
-        let commit = [&[0, 1][..], &text(&id), &text("orders"), &[0, 0, 0, i]].concat();
-        let group = [&[0, 2][..], &text(&id)].concat();
-        let transaction = [&[0, 0][..], &text(&id)].concat();
+        let length_prefixed =
+            |text: &str| [&(text.len() as u16).to_be_bytes()[..], text.as_bytes()].concat();
+        let partition = group_partition(&id, partition_count);
+        // The keys of an offset commit, of group metadata and of a transaction. Each starts with a
+        // two-byte version.
+        let commit =
+            [&[0, 1][..], &length_prefixed(&id), &length_prefixed("orders"), &[0, 0, 0, i]]
+                .concat();
+        let group = [&[0, 2][..], &length_prefixed(&id)].concat();
+        let transaction = [&[0, 0][..], &length_prefixed(&id)].concat();
         for key in [commit, group] {
             offsets.add_key(Some(&key), partition, 1, RecordMetadata::default());
         }
         transactions.add_key(Some(&transaction), partition, 1, RecordMetadata::default());
     }
-    for seen in [offsets, transactions] {
-        let identified = identify(&seen);
-        assert_eq!(identified.verdict, Verdict::OtherBytes, "{}", identified.sentence);
-        let [part] = identified.parts.as_slice() else { return Err("one part is wanted".into()) };
-        assert_eq!(part.hashed_form, HashedForm::Coordinator);
-        let rules: Vec<_> = part.candidates.iter().map(|it| it.rule.name()).collect();
+
+    for observed in [offsets, transactions] {
+        let identification = identify(&observed);
+        assert_eq!(identification.verdict, Verdict::OtherBytes, "{}", identification.sentence);
+        let [component] = identification.parts.as_slice() else {
+            return Err("expected one component".into());
+        };
+        assert_eq!(component.hashed_form, HashedForm::Coordinator);
+        let rules: Vec<_> =
+            component.candidates.iter().map(|candidate| candidate.rule.name()).collect();
         assert_eq!(rules, ["java-string-java-abs"]);
-        assert!(identified.sentence.starts_with("placed by the coordinators' formula, all "));
+        assert!(identification.sentence.starts_with("placed by the coordinators' formula, all "));
     }
     Ok(())
 }
 
 #[test]
-fn the_sentence_says_what_a_person_needs() -> Outcome {
-    let java = rule("murmur2")?;
-    let sentence = |n: i64, keys: u32, before: i64| -> Outcome<String> {
-        let mut seen = ObservedTopic::new(count(n)?, 1_000);
-        for i in 0..keys {
-            let key = format!("user-{i}");
-            let at = java.partition(key.as_bytes(), count(before)?);
-            seen.add_key(Some(key.as_bytes()), at, 1, RecordMetadata::default());
-        }
-        Ok(identify(&seen).sentence)
-    };
+fn the_summary_names_the_rule_and_its_caveats_or_says_what_is_missing() -> TestResult {
+    let java = find_rule("murmur2")?;
+    let sentence =
+        |partition_count: i64, key_count: u32, producer_count: i64| -> TestResult<String> {
+            let mut observed = ObservedTopic::new(to_partition_count(partition_count)?, 1_000);
+            for i in 0..key_count {
+                let key = format!("user-{i}");
+                let partition = java.partition(key.as_bytes(), to_partition_count(producer_count)?);
+                observed.add_key(Some(key.as_bytes()), partition, 1, RecordMetadata::default());
+            }
+            Ok(identify(&observed).sentence)
+        };
+
     assert_eq!(sentence(12, 40, 12)?, "placed like java (murmur2), all 40 keys");
     assert_eq!(
         sentence(16, 200, 16)?,
@@ -256,17 +294,29 @@ fn the_sentence_says_what_a_person_needs() -> Outcome {
 }
 
 #[test]
-fn a_record_is_right_under_the_count_of_its_time() -> Outcome {
-    let java = rule("murmur2")?;
+fn verify_checks_each_record_against_the_partition_count_at_its_timestamp() -> TestResult {
+    let java = find_rule("murmur2")?;
     let key = "user-582";
-    let [six, eight] = [6, 8].map(|n| count(n).map(|n| java.partition(key.as_bytes(), n)));
-    let (six, eight) = (six?, eight?);
-    assert_ne!(six, eight);
-    let rows = [(99_000, six), (99_000, eight), (100_000, six), (100_000, eight)];
-    let csv: String =
-        rows.iter().map(|(time, at)| format!("{key},{at},{}\n", format_timestamp(*time))).collect();
-    let verified = |history: &str| -> Outcome<Vec<u64>> {
-        let fields = ReadOptions {
+    let [old_partition, new_partition] = [6, 8].map(|partition_count| {
+        to_partition_count(partition_count)
+            .map(|partition_count| java.partition(key.as_bytes(), partition_count))
+    });
+    let (old_partition, new_partition) = (old_partition?, new_partition?);
+    assert_ne!(old_partition, new_partition);
+    // Lines 2 to 5 of the CSV: both partitions, just before and exactly at 00:01:40.
+    let rows = [
+        (99_000, old_partition),
+        (99_000, new_partition),
+        (100_000, old_partition),
+        (100_000, new_partition),
+    ];
+    let csv: String = rows
+        .iter()
+        .map(|(time, partition)| format!("{key},{partition},{}\n", format_timestamp(*time)))
+        .collect();
+
+    let mismatched_lines = |history: &str| -> TestResult<Vec<u64>> {
+        let options = ReadOptions {
             key_field: Some("key".into()),
             partition_field: Some("partition".into()),
             timestamp_field: Some("time".into()),
@@ -274,69 +324,83 @@ fn a_record_is_right_under_the_count_of_its_time() -> Outcome {
         };
         let csv = format!("key,partition,time\n{csv}").into_bytes();
         let csv = Box::new(std::io::Cursor::new(csv));
-        let mut source = open(InputFormat::Csv, "in.csv", csv, &fields)?;
-        let now =
+        let mut source = open(InputFormat::Csv, "in.csv", csv, &options)?;
+        let current_count =
             PartitionCountPeriod::parse_history(history)?.last().ok_or("no count")?.partition_count;
-        let mut verify =
-            VerifyOptions { history: Some(history.into()), ..Default::default() }.start(now)?;
+        let mut verify = VerifyOptions { history: Some(history.into()), ..Default::default() }
+            .start(current_count)?;
         verify.read_source(source.as_mut())?;
         let verified = verify.finish()?;
         Ok(verified.mismatches.iter().map(|mismatch| mismatch.line).collect())
     };
-    assert_eq!(verified("8")?, [2, 4]);
-    assert_eq!(verified("6,8@1970-01-01T00:01:40Z")?, [3, 4]);
-    assert_eq!(verified("6,8")?, [0_u64; 0]);
-    let why = verified("6").map_err(|why| why.to_string());
-    let outside = eight >= 6;
-    assert!(!outside || why.is_err_and(|why| why.contains("below 6")));
+
+    assert_eq!(mismatched_lines("8")?, [2, 4]);
+    assert_eq!(mismatched_lines("6,8@1970-01-01T00:01:40Z")?, [3, 4]);
+    // Without a time for the change, either count is accepted.
+    assert_eq!(mismatched_lines("6,8")?, [0_u64; 0]);
+    // A partition that exists only with 8 partitions is an error in a topic that has 6.
+    let result = mismatched_lines("6").map_err(|error| error.to_string());
+    if new_partition >= 6 {
+        assert!(result.is_err_and(|message| message.contains("below 6")));
+    }
     Ok(())
 }
 
 #[test]
-fn a_rule_is_named_beside_records_that_no_rule_placed() -> Outcome {
-    let java = rule("murmur2")?;
-    for n in [6, 12, 30] {
-        let n = count(n)?;
+fn a_rule_is_identified_although_40_percent_of_the_records_are_random() -> TestResult {
+    let java = find_rule("murmur2")?;
+    for partition_count in [6, 12, 30] {
+        let partition_count = to_partition_count(partition_count)?;
         let seeds = if is_full_run() { 5 } else { 1 };
         for seed in 0..seeds {
             let mut rng = Rng::with_seed(seed);
-            let mut log = Log::new(n);
+            let mut writer = TopicWriter::new(partition_count);
             for key in 0..2_000 {
                 let key = format!("user-{key}");
-                let partition = match rng.u8(0..10) < 6 {
-                    true => java.partition(key.as_bytes(), n),
-                    false => rng.u32(0..n.get()),
+                let partition = if rng.u8(0..10) < 6 {
+                    java.partition(key.as_bytes(), partition_count)
+                } else {
+                    rng.u32(0..partition_count.get())
                 };
-                log.append(&key, partition);
+                writer.append(&key, partition);
             }
-            let identified = identify(&log.observed);
-            let what = format!("{} seed {seed}: {}", n.get(), identified.sentence);
-            assert_eq!(identified.verdict, Verdict::Mixture, "{what}");
-            let [(name, of, share)] = shares(&identified)[..] else { return Err(what.into()) };
-            assert_eq!((name, of), ("murmur2", n.get()), "{what}");
-            assert!((55.0..65.0).contains(&share), "{what}");
+
+            let identification = identify(&writer.observed);
+            let context =
+                format!("{} seed {seed}: {}", partition_count.get(), identification.sentence);
+            assert_eq!(identification.verdict, Verdict::Mixture, "{context}");
+            let [(name, inferred_count, share)] = component_shares(&identification)[..] else {
+                return Err(context.into());
+            };
+            assert_eq!((name, inferred_count), ("murmur2", partition_count.get()), "{context}");
+            assert!((55.0..65.0).contains(&share), "{context}");
         }
     }
     Ok(())
 }
 
-/// `PAUSES`.
+/// A producer that writes rarely may miss the start of a topic by chance. So a component gets a
+/// start time only if it was absent for ten times its usual gap between records.
 #[test]
-fn a_part_began_later_only_where_it_was_silent_for_ten_of_its_pauses() -> Outcome {
-    let n = count(50)?;
-    let (java, librdkafka) = (rule("murmur2")?, rule("crc32")?);
-    // One of them writes every fifth record, from the seventh or the thirteenth of its pauses on.
-    for (from, began_later) in [(35, false), (65, true)] {
-        let mut log = Log::new(n);
+fn a_component_has_a_start_time_only_after_an_absence_of_ten_gaps() -> TestResult {
+    let partition_count = to_partition_count(50)?;
+    let (java, librdkafka) = (find_rule("murmur2")?, find_rule("crc32")?);
+    // librdkafka writes every fifth record, starting after 7 such gaps or after 13.
+    for (first_record, began_later) in [(35, false), (65, true)] {
+        let mut writer = TopicWriter::new(partition_count);
         for i in 0..1_000 {
             let key = format!("user-{i}");
-            let by = if i >= from && i % 5 == 0 { librdkafka } else { java };
-            log.append(&key, by.partition(key.as_bytes(), n));
+            let rule = if i >= first_record && i % 5 == 0 { librdkafka } else { java };
+            writer.append(&key, rule.partition(key.as_bytes(), partition_count));
         }
-        let identified = identify(&log.observed);
-        let few = identified.parts.last().ok_or("two parts are wanted")?;
-        assert_eq!(few.candidates.first().map(|first| first.rule.name()), Some("crc32"));
-        assert_eq!(few.since.is_some(), began_later, "{:?}", few.since);
+
+        let identification = identify(&writer.observed);
+        let smaller_component = identification.parts.last().ok_or("expected two components")?;
+        assert_eq!(
+            smaller_component.candidates.first().map(|first| first.rule.name()),
+            Some("crc32")
+        );
+        assert_eq!(smaller_component.since.is_some(), began_later, "{:?}", smaller_component.since);
     }
     Ok(())
 }

@@ -1,4 +1,6 @@
-//! Chooses between the quick and the full size of a test. The tests of several crates include this file.
+//! Chooses between the quick and the full size of a test.
+//!
+//! The tests of the CLI and of the input crate include this file with `#[path]`.
 
 /// Returns whether `COPARTITION_FULL_TESTS=1` asks for all seeds and the largest inputs.
 /// `cargo xtask test --full` sets that variable.

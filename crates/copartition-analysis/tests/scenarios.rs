@@ -1,5 +1,6 @@
-//! Public bug reports with their right diagnosis. The keys, counts and partitions are from the
-//! reports.
+//! Tests that the data from public bug reports about partitioning gets the right diagnosis.
+//!
+//! The keys, partition counts and partitions come from the reports.
 
 use copartition::PartitionCount;
 use copartition_analysis::records::RecordMetadata;
@@ -9,33 +10,37 @@ use copartition_analysis::{
 };
 use copartition_input::{InputFormat, ReadOptions, open};
 
-type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
+type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
-/// A topic with its partition count, and the partitions of its keys.
-fn topic(n: i64, keys: &[(&str, u32)]) -> Outcome<ObservedTopic> {
-    let mut observed = ObservedTopic::new(PartitionCount::try_from(n)?, 1_000);
+/// Builds a topic with one record for each `(key, partition)` in `keys`.
+fn build_topic(partition_count: i64, keys: &[(&str, u32)]) -> TestResult<ObservedTopic> {
+    let mut observed = ObservedTopic::new(PartitionCount::try_from(partition_count)?, 1_000);
     for (key, partition) in keys {
         observed.add_key(Some(key.as_bytes()), *partition, 1, RecordMetadata::default());
     }
     Ok(observed)
 }
 
-/// The rules that explain every key, those included that are the same for keys like these.
-fn fits(identified: &Identification) -> Vec<&'static str> {
-    let candidates = identified.parts.iter().flat_map(|part| &part.candidates);
+/// Returns the names of the rules that explain the keys, including rules that are equivalent to a
+/// candidate for these keys.
+fn fitting_rules(identification: &Identification) -> Vec<&'static str> {
+    let candidates = identification.parts.iter().flat_map(|part| &part.candidates);
     let rules = candidates.flat_map(|candidate| {
-        let same = candidate.same_here.iter().map(|same| same.rule);
-        std::iter::once(candidate.rule).chain(same)
+        let equivalent = candidate.same_here.iter().map(|equivalent| equivalent.rule);
+        std::iter::once(candidate.rule).chain(equivalent)
     });
     rules.map(|rule| rule.name()).collect()
 }
 
+/// The key from confluent-kafka-dotnet#1729.
 const DOTNET_KEY: &str = "UFJPRDAuQVNTRVQuMzEwMQ.002.AC000HN.01_RMSVel";
 
-/// Where it was reported, the partition count, the keys, and the rules that must be among the fits.
-type Report<'a> = (&'a str, i64, &'a [(&'a str, u32)], &'a [&'a str]);
+/// A bug report: its issue and producer, the partition count, each key with its partition, and
+/// exactly those of [`COMMON_RULES`] that explain the keys.
+type BugReport<'a> = (&'a str, i64, &'a [(&'a str, u32)], &'a [&'a str]);
 
-const TOO_FEW_KEYS: [Report<'_>; 10] = [
+/// Reports that show only one or two keys, which is too few to identify a rule.
+const TOO_FEW_KEYS: [BugReport<'_>; 10] = [
     ("dotnet#1729, the .NET topic", 30, &[(DOTNET_KEY, 12)], &["crc32"]),
     ("dotnet#1729, the Java topic", 30, &[(DOTNET_KEY, 13)], &["murmur2"]),
     (
@@ -58,9 +63,9 @@ const TOO_FEW_KEYS: [Report<'_>; 10] = [
     ("franz-go#669, the new hasher", 840, &[("test", 180)], &["crc32-abs"]),
 ];
 
-/// The rules that must not fit according to the reports. If they fitted too, a fit would prove
-/// nothing.
-const COMMON: [&str; 9] = [
+/// The rules that each report is checked against. Those that a report does not list must not fit:
+/// if every rule fitted, a fit would prove nothing.
+const COMMON_RULES: [&str; 9] = [
     "murmur2",
     "crc32",
     "fnv1a-abs",
@@ -73,65 +78,83 @@ const COMMON: [&str; 9] = [
 ];
 
 #[test]
-fn one_or_two_keys_are_not_enough_for_an_answer() -> Outcome {
-    for (report, n, keys, expected) in TOO_FEW_KEYS {
-        let identified = identify(&topic(n, keys)?);
-        assert_eq!(identified.verdict, Verdict::TooFew, "{report}");
-        let fits = fits(&identified);
-        let mut of_common: Vec<&str> =
-            COMMON.into_iter().filter(|rule| fits.contains(rule)).collect();
+fn one_or_two_keys_are_too_few_to_identify_a_rule() -> TestResult {
+    for (report, partition_count, keys, expected) in TOO_FEW_KEYS {
+        let identification = identify(&build_topic(partition_count, keys)?);
+        assert_eq!(identification.verdict, Verdict::TooFew, "{report}");
+
+        let fitting = fitting_rules(&identification);
+        let mut fitting_common_rules: Vec<&str> =
+            COMMON_RULES.into_iter().filter(|rule| fitting.contains(rule)).collect();
         let mut expected = expected.to_vec();
-        of_common.sort_unstable();
+        fitting_common_rules.sort_unstable();
         expected.sort_unstable();
-        assert_eq!(of_common, expected, "{report}");
-        let sentence = identified.sentence;
+        assert_eq!(fitting_common_rules, expected, "{report}");
+
+        let sentence = identification.sentence;
         assert!(sentence.starts_with("cannot tell yet: "), "{report}: {sentence}");
-        // If several rules fit, there is a key that tells them apart.
-        let several = identified.parts.iter().any(|part| part.candidates.len() > 1);
-        assert_eq!(!identified.deciding_keys.is_empty(), several, "{report}");
+
+        // If several rules fit, the result must offer a key that distinguishes them.
+        let several_rules_fit = identification.parts.iter().any(|part| part.candidates.len() > 1);
+        assert_eq!(!identification.deciding_keys.is_empty(), several_rules_fit, "{report}");
     }
     Ok(())
 }
 
-/// Keys 1 to 4 on one partition and 5 to 8 on the other: the caller gave the partitions.
-const EXPLICIT: [(&str, u32); 8] =
+/// Keys 1 to 4 on one partition and 5 to 8 on the other. The application chose the partitions
+/// itself, so no hash explains them.
+const EXPLICITLY_PARTITIONED: [(&str, u32); 8] =
     [("1", 0), ("2", 0), ("3", 0), ("4", 0), ("5", 1), ("6", 1), ("7", 1), ("8", 1)];
 
 #[test]
-fn explicit_partitions_are_by_no_rule_that_is_known() -> Outcome {
-    let identified = identify(&topic(2, &EXPLICIT)?);
-    assert_eq!((identified.verdict, identified.parts.len()), (Verdict::None, 0));
-    let page = Identified::new(&topic(2, &EXPLICIT)?).to_report("orders", 10).to_html_page();
-    for what in ["explicit partitions", "of the producer&#39;s own", "other key bytes"] {
-        assert!(page.contains(what), "{page}");
+fn explicit_partitions_match_no_known_rule() -> TestResult {
+    let identification = identify(&build_topic(2, &EXPLICITLY_PARTITIONED)?);
+    assert_eq!((identification.verdict, identification.parts.len()), (Verdict::None, 0));
+
+    let page = Identified::new(&build_topic(2, &EXPLICITLY_PARTITIONED)?)
+        .to_report("orders", 10)
+        .to_html_page();
+    for possible_cause in ["explicit partitions", "of the producer&#39;s own", "other key bytes"] {
+        assert!(page.contains(possible_cause), "{page}");
     }
-    assert!(find_split_keys(&topic(2, &EXPLICIT)?, &KeyDisplay::default()).split.is_empty());
+
+    assert!(
+        find_split_keys(&build_topic(2, &EXPLICITLY_PARTITIONED)?, &KeyDisplay::default())
+            .split
+            .is_empty()
+    );
     Ok(())
 }
 
 #[test]
-fn verify_names_the_records_that_are_not_where_java_puts_them() -> Outcome {
-    let rows: String = EXPLICIT.iter().map(|(key, at)| format!("{key},{at}\n")).collect();
+fn verify_lists_the_records_that_java_would_put_on_another_partition() -> TestResult {
+    let rows: String = EXPLICITLY_PARTITIONED
+        .iter()
+        .map(|(key, partition)| format!("{key},{partition}\n"))
+        .collect();
     let csv = format!("key,partition\n{rows}").into_bytes();
-    let fields = ReadOptions {
+    let options = ReadOptions {
         key_field: Some("key".into()),
         partition_field: Some("partition".into()),
         ..ReadOptions::default()
     };
     let mut source =
-        open(InputFormat::Csv, "in.csv", Box::new(std::io::Cursor::new(csv)), &fields)?;
+        open(InputFormat::Csv, "in.csv", Box::new(std::io::Cursor::new(csv)), &options)?;
+
     let mut verify = VerifyOptions::default().start(PartitionCount::try_from(2)?)?;
     verify.read_source(source.as_mut())?;
     let verified = verify.finish()?;
-    let differ: Vec<&[u8]> =
+
+    let misplaced_keys: Vec<&[u8]> =
         verified.mismatches.iter().filter_map(|mismatch| mismatch.key.bytes()).collect();
-    assert_eq!(differ, [b"1", b"3", b"4", b"5", b"6"]);
-    let wanted: Vec<&[u32]> =
+    assert_eq!(misplaced_keys, [b"1", b"3", b"4", b"5", b"6"]);
+    let expected_partitions: Vec<&[u32]> =
         verified.mismatches.iter().map(|mismatch| mismatch.wanted.as_slice()).collect();
-    assert_eq!(wanted, [[1], [1], [1], [0], [0]]);
+    assert_eq!(expected_partitions, [[1], [1], [1], [0], [0]]);
+
     let totals = &verified.totals;
     assert_eq!((totals.records, totals.right_records, totals.keys), (8, 3, 8));
-    let elsewhere = verified.elsewhere.ok_or("no record is wrong")?;
-    assert_eq!(elsewhere.keys, 5);
+    let misplaced = verified.elsewhere.ok_or("no record is wrong")?;
+    assert_eq!(misplaced.keys, 5);
     Ok(())
 }

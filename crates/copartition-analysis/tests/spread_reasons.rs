@@ -1,5 +1,12 @@
-//! Tests the reasons of a spread: chance, busy keys, records without a key, patterns and the
-//! findings about keys. Also the error bounds with very many keys.
+//! Tests how `spread` explains an uneven distribution of records: by coincidence, hot keys, null
+//! keys, a pattern in the partitions, or a poor choice of key. `spread.rs` tests the counting
+//! itself.
+//!
+//! `hash_chance` in the result is a chi-square test of whether the distinct keys are uniformly
+//! distributed. `key_health` has one finding per *aspect* of the keys, such as their cardinality.
+//!
+//! The counter tracks a limited number of distinct keys exactly, and estimates beyond that limit.
+//! Several tests check the error bounds of those estimates.
 
 use std::collections::HashMap;
 use std::fmt::Write as _;
@@ -15,13 +22,22 @@ use copartition_input::{InputFormat, ReadOptions, open};
 
 use crate::scale::is_full_run;
 
-type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
+type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
-fn report_of(n: u32, max_keys: usize, format: InputFormat, input: String) -> Outcome<Spread> {
-    let count = PartitionCount::try_from(i64::from(n))?;
-    let mut spread = SpreadCounter::new(&resolve("java")?, count, SimulatedAssigner::Apart, 0)?
+/// Runs `spread` with Java's partitioner, counting at most `max_keys` distinct keys exactly.
+///
+/// The text `NO KEY` stands for a null key. In CSV, the column `k` is the key, `p` the partition
+/// and `o` the offset.
+fn compute_spread(
+    partition_count: u32,
+    max_keys: usize,
+    format: InputFormat,
+    input: String,
+) -> TestResult<Spread> {
+    let count = PartitionCount::try_from(i64::from(partition_count))?;
+    let mut counter = SpreadCounter::new(&resolve("java")?, count, SimulatedAssigner::Apart, 0)?
         .with_limits(max_keys, DEFAULT_KEY_MEMORY);
-    let fields = match format {
+    let options = match format {
         InputFormat::Lines => {
             ReadOptions { null_token: Some(b"NO KEY".to_vec()), ..ReadOptions::default() }
         }
@@ -33,274 +49,331 @@ fn report_of(n: u32, max_keys: usize, format: InputFormat, input: String) -> Out
             ..ReadOptions::default()
         },
     };
-    spread.read_source(
-        open(format, "in", Box::new(std::io::Cursor::new(input)), &fields)?.as_mut(),
+
+    counter.read_source(
+        open(format, "in", Box::new(std::io::Cursor::new(input)), &options)?.as_mut(),
     )?;
-    Ok(spread.to_result(10, &KeyDisplay::default()))
+    Ok(counter.to_result(10, &KeyDisplay::default()))
 }
 
-fn lines(n: u32, keys: impl IntoIterator<Item = String>) -> Outcome<Spread> {
+/// Runs `spread` on one record per entry of `keys`, on the partition that Java chooses.
+fn spread_from_keys(
+    partition_count: u32,
+    keys: impl IntoIterator<Item = String>,
+) -> TestResult<Spread> {
     let input = keys.into_iter().fold(String::new(), |input, key| input + &key + "\n");
-    report_of(n, SpreadCounter::MAX_KEYS, InputFormat::Lines, input)
+    compute_spread(partition_count, SpreadCounter::MAX_KEYS, InputFormat::Lines, input)
 }
 
-/// Records with a key, a partition and an offset.
-fn placed(n: u32, rows: impl IntoIterator<Item = (String, u32, u64)>) -> Outcome<Spread> {
+/// Runs `spread` on records that are given as `(key, partition, offset)`.
+fn spread_from_records(
+    partition_count: u32,
+    rows: impl IntoIterator<Item = (String, u32, u64)>,
+) -> TestResult<Spread> {
     let mut input = String::from("k,p,o\n");
     for (key, partition, offset) in rows {
         writeln!(input, "{key},{partition},{offset}")?;
     }
-    report_of(n, SpreadCounter::MAX_KEYS, InputFormat::Csv, input)
+    compute_spread(partition_count, SpreadCounter::MAX_KEYS, InputFormat::Csv, input)
 }
 
-fn state(report: &Spread, aspect: KeyAspect) -> Option<KeyState> {
-    let mut findings = report.keys.key_health.iter().filter(|finding| finding.aspect == aspect);
+/// Returns the state of the finding about `aspect`. Also asserts that there is no second such
+/// finding, and that it has advice exactly if its state is poor.
+fn aspect_state(spread: &Spread, aspect: KeyAspect) -> Option<KeyState> {
+    let mut findings = spread.keys.key_health.iter().filter(|finding| finding.aspect == aspect);
     let finding = findings.next()?;
     assert!(findings.next().is_none());
     assert_eq!(finding.advice.is_some(), finding.state == KeyState::Poor, "{finding:?}");
     Some(finding.state)
 }
 
-fn verdict(report: &Spread, aspect: KeyAspect) -> &str {
-    let mut findings = report.keys.key_health.iter();
+/// Returns the text of the finding about `aspect`, or `""` if there is no such finding.
+fn aspect_verdict(spread: &Spread, aspect: KeyAspect) -> &str {
+    let mut findings = spread.keys.key_health.iter();
     findings.find(|finding| finding.aspect == aspect).map_or("", |finding| &finding.verdict)
 }
 
-/// What a wide terminal prints with the details.
-fn told(spread: &Spread) -> String {
-    let screen = TerminalOptions { width: 1000, has_color: false, show_details: true };
-    spread.to_report("orders", usize::MAX).to_text(screen)
+/// Renders the detailed terminal report, wide enough that no line wraps.
+fn render_report(spread: &Spread) -> String {
+    let terminal = TerminalOptions { width: 1000, has_color: false, show_details: true };
+    spread.to_report("orders", usize::MAX).to_text(terminal)
 }
 
-/// Random numbers, the same in every run.
-fn drawn(seed: u64) -> impl FnMut() -> u64 {
+/// Returns a function that generates the same random numbers in every run.
+fn random_source(seed: u64) -> impl FnMut() -> u64 {
     let mut rng = fastrand::Rng::with_seed(seed);
     move || rng.u64(..)
 }
 
-fn uuid(bits: u64, more: u64, version: u64) -> String {
+/// Formats random bits as a UUID with this `version` digit.
+fn format_uuid(high_bits: u64, low_bits: u64, version: u64) -> String {
     format!(
         "{:08x}-{:04x}-{version}{:03x}-{:04x}-{:012x}",
-        bits >> 32,
-        bits & 0xffff,
-        more & 0xfff,
-        0x8000 | more >> 12 & 0x3fff,
-        more >> 16
+        high_bits >> 32,
+        high_bits & 0xffff,
+        low_bits & 0xfff,
+        0x8000 | low_bits >> 12 & 0x3fff,
+        low_bits >> 16
     )
 }
 
-/// SA-15 of the field cases.
+/// The counts per partition come from a field report.
 #[test]
-fn distinct_keys_within_noise_are_said_to_be() -> Outcome {
+fn key_counts_within_random_noise_are_reported_as_even() -> TestResult {
     let counts = [97_u32, 73, 81, 76, 93, 79];
     let rows = counts.iter().zip(0..).flat_map(|(&count, partition)| {
         (0..count).map(move |key| (format!("{partition}-{key}"), partition, 0))
     });
-    let report = placed(6, rows)?;
-    let chance = report.keys.hash_chance.ok_or("no chance")?;
+    let spread = spread_from_records(6, rows)?;
+
+    let uniformity = spread.keys.hash_chance.ok_or("no uniformity test")?;
     assert_eq!(
-        (chance.verdict, chance.keys, chance.degrees_of_freedom),
+        (uniformity.verdict, uniformity.keys, uniformity.degrees_of_freedom),
         (ChanceVerdict::Even, 499, 5)
     );
-    assert!((chance.chi_square.ok_or("untested")? - 5.589).abs() < 0.0005);
-    // pchisq(5.5892, 5, lower.tail = FALSE)
-    assert!((chance.p.ok_or("untested")? - 0.348).abs() < 0.001, "{:?}", chance.p);
-    assert!((report.totals.skew.ok_or("no skew")? - 1.166).abs() < 0.0005);
-    assert!(chance.fewest <= 73.0 && chance.most >= 97.0, "{chance:?}");
+    assert!((uniformity.chi_square.ok_or("untested")? - 5.589).abs() < 0.0005);
+    // The reference value comes from R: pchisq(5.5892, 5, lower.tail = FALSE)
+    assert!((uniformity.p.ok_or("untested")? - 0.348).abs() < 0.001, "{:?}", uniformity.p);
+    assert!((spread.totals.skew.ok_or("no skew")? - 1.166).abs() < 0.0005);
+    assert!(uniformity.fewest <= 73.0 && uniformity.most >= 97.0, "{uniformity:?}");
     Ok(())
 }
 
-/// SA-16 of the field cases.
+/// Java's round-robin partitioner can skip every second partition (KAFKA-9965).
 #[test]
-fn records_only_on_even_partitions_are_a_pattern() -> Outcome {
-    let turns = [0, 2, 4, 6];
-    let keyed = placed(8, turns.map(|partition| (format!("key-{partition}"), partition, 0)))?;
-    let chance = keyed.keys.hash_chance.as_ref().ok_or("no chance")?;
-    assert_eq!((chance.verdict, chance.p, chance.used), (ChanceVerdict::TooFewKeys, None, 4));
-    let keyless = placed(8, turns.map(|partition| ("NO KEY".into(), partition, 0)))?;
+fn records_only_on_even_partitions_are_a_pattern() -> TestResult {
+    let even_partitions = [0, 2, 4, 6];
+    let keyed = spread_from_records(
+        8,
+        even_partitions.map(|partition| (format!("key-{partition}"), partition, 0)),
+    )?;
+    let uniformity = keyed.keys.hash_chance.as_ref().ok_or("no uniformity test")?;
+    assert_eq!(
+        (uniformity.verdict, uniformity.p, uniformity.used),
+        (ChanceVerdict::TooFewKeys, None, 4)
+    );
+    let keyless =
+        spread_from_records(8, even_partitions.map(|partition| ("NO KEY".into(), partition, 0)))?;
     assert!(keyless.keys.hash_chance.is_none());
-    for report in [keyed, keyless] {
+
+    for spread in [keyed, keyless] {
         assert_eq!(
-            report.keys.pattern,
+            spread.keys.pattern,
             Some(LoadPattern { name: "every_nth", first: 0, step: Some(2) })
         );
-        let told = told(&report);
-        assert!(told.contains("\ncause  only even-numbered partitions have records\n"), "{told}");
-        assert!(told.contains("KAFKA-9965"), "{told}");
+        let text = render_report(&spread);
+        assert!(text.contains("\ncause  only even-numbered partitions have records\n"), "{text}");
+        assert!(text.contains("KAFKA-9965"), "{text}");
     }
     Ok(())
 }
 
-/// SA-17 of the field cases: the reported unevenness is not there.
+/// A field report claimed that such keys are spread unevenly, but they are not.
 #[test]
-fn random_uuids_under_javas_string_hash_are_even() -> Outcome {
-    let n = PartitionCount::try_from(8)?;
-    let mut draw = drawn(17);
+fn random_uuids_under_javas_string_hash_are_even() -> TestResult {
+    let partition_count = PartitionCount::try_from(8)?;
+    let mut random = random_source(17);
     let rows = (0..40_000).map(|offset| {
-        let key = uuid(draw(), draw(), 4);
-        let partition = copartition::group_partition(&key, n);
+        let key = format_uuid(random(), random(), 4);
+        let partition = copartition::group_partition(&key, partition_count);
         (key, partition, offset)
     });
-    let report = placed(8, rows)?;
-    let chance = report.keys.hash_chance.ok_or("no chance")?;
+    let spread = spread_from_records(8, rows)?;
+
+    let uniformity = spread.keys.hash_chance.ok_or("no uniformity test")?;
     assert_eq!(
-        (chance.verdict, chance.keys, chance.degrees_of_freedom),
+        (uniformity.verdict, uniformity.keys, uniformity.degrees_of_freedom),
         (ChanceVerdict::Even, 40_000, 7)
     );
-    assert!(chance.p.is_some_and(|p| p > 0.01), "{:?}", chance.p);
+    assert!(uniformity.p.is_some_and(|p| p > 0.01), "{:?}", uniformity.p);
     Ok(())
 }
 
 #[test]
 #[ignore = "is slow: `cargo xtask test --full` runs it"]
-fn the_expected_range_is_right_for_95_percent() -> Outcome {
-    let mut draw = drawn(3);
-    let (mut inside, trials) = (0, 400);
+fn the_expected_range_of_keys_holds_in_about_95_percent_of_random_topics() -> TestResult {
+    let mut random = random_source(3);
+    let (mut trials_in_range, trials) = (0, 400);
     for _ in 0..trials {
-        let report = lines(12, (0..600).map(|_| format!("{:x}", draw())))?;
-        let chance = report.keys.hash_chance.ok_or("no chance")?;
-        let keys = || report.per_partition.iter().map(|load| load.keys as f64);
-        inside += u32::from(keys().all(|keys| (chance.fewest..=chance.most).contains(&keys)));
-        assert_ne!(chance.verdict, ChanceVerdict::Uneven);
+        let spread = spread_from_keys(12, (0..600).map(|_| format!("{:x}", random())))?;
+        let uniformity = spread.keys.hash_chance.ok_or("no uniformity test")?;
+        let keys = || spread.per_partition.iter().map(|load| load.keys as f64);
+        trials_in_range +=
+            u32::from(keys().all(|keys| (uniformity.fewest..=uniformity.most).contains(&keys)));
+        assert_ne!(uniformity.verdict, ChanceVerdict::Uneven);
     }
-    assert!((374..=trials).contains(&inside), "{inside} of {trials}");
+
+    assert!((374..=trials).contains(&trials_in_range), "{trials_in_range} of {trials}");
     Ok(())
 }
 
 #[test]
-fn fifty_keys_leave_a_third_of_fifty_partitions_unused_by_chance() -> Outcome {
-    let report = lines(50, (0..50).map(|key| format!("sensor-{key}")))?;
-    let chance = report.keys.hash_chance.ok_or("no chance")?;
-    // 50 * (1 - (1 - 1 / 50)^50)
-    assert!((chance.expected_used - 31.79).abs() < 0.01, "{chance:?}");
-    assert_eq!(chance.verdict, ChanceVerdict::TooFewKeys);
+fn fifty_keys_leave_a_third_of_fifty_partitions_unused_by_chance() -> TestResult {
+    let spread = spread_from_keys(50, (0..50).map(|key| format!("sensor-{key}")))?;
+    let uniformity = spread.keys.hash_chance.ok_or("no uniformity test")?;
+    // The expected number of used partitions is 50 * (1 - (1 - 1 / 50)^50).
+    assert!((uniformity.expected_used - 31.79).abs() < 0.01, "{uniformity:?}");
+    assert_eq!(uniformity.verdict, ChanceVerdict::TooFewKeys);
     Ok(())
 }
 
 #[test]
-fn keys_that_only_half_of_the_partitions_get_are_not_chance() -> Outcome {
+fn key_counts_that_are_too_uneven_or_too_even_for_a_hash_are_reported() -> TestResult {
     let rows = (0..2000).map(|key| (format!("key-{key}"), key % 3, u64::from(key)));
-    let report = placed(6, rows)?;
-    let told = told(&report);
-    assert!(told.contains("\nwhy    no coincidence: two partitioners"), "{told}");
-    assert_eq!(report.keys.hash_chance.map(|chance| chance.verdict), Some(ChanceVerdict::Uneven));
-    let rows = (0..2000).map(|key| (format!("key-{key}"), key % 6, u64::from(key)));
-    let report = placed(6, rows)?;
-    assert_eq!(report.keys.hash_chance.map(|chance| chance.verdict), Some(ChanceVerdict::TooEven));
-    Ok(())
-}
-
-#[test]
-fn keys_that_come_again_elsewhere_are_not_tested() -> Outcome {
-    let rows = (0..2000).map(|turn| (format!("key-{}", turn % 301), turn % 6, u64::from(turn)));
-    let report = placed(6, rows)?;
-    let chance = report.keys.hash_chance.ok_or("no chance")?;
-    assert_eq!((chance.verdict, chance.p), (ChanceVerdict::NotByKey, None));
-    Ok(())
-}
-
-#[test]
-fn null_keys_are_counted_separately_and_have_no_p_value() -> Outcome {
-    let rows = (0..1000).map(|turn| ("NO KEY".to_string(), u32::from(turn % 10 == 0), turn));
-    let report = placed(2, rows)?;
-    assert!(
-        report.keys.hash_chance.is_none()
-            && report.keys.key_weight.is_none()
-            && report.keys.fullest.is_none()
+    let spread = spread_from_records(6, rows)?;
+    let text = render_report(&spread);
+    assert!(text.contains("\nwhy    no coincidence: two partitioners"), "{text}");
+    assert_eq!(
+        spread.keys.hash_chance.map(|uniformity| uniformity.verdict),
+        Some(ChanceVerdict::Uneven)
     );
-    let keyless = report.keys.keyless.as_ref().ok_or("no keyless records")?;
-    assert_eq!((keyless.records, keyless.min, keyless.max), (1000, 100, 900));
-    assert_eq!(report.per_partition.first().map(|load| load.keyless), Some(900));
-    assert!(!told(&report).contains(" p "));
+
+    let rows = (0..2000).map(|key| (format!("key-{key}"), key % 6, u64::from(key)));
+    let spread = spread_from_records(6, rows)?;
+    assert_eq!(
+        spread.keys.hash_chance.map(|uniformity| uniformity.verdict),
+        Some(ChanceVerdict::TooEven)
+    );
     Ok(())
 }
 
 #[test]
-fn a_hot_key_cannot_be_fixed_by_any_count() -> Outcome {
-    let keys = (0..1000).map(|turn| match turn % 5 {
+fn uniformity_is_not_tested_if_keys_repeat_on_different_partitions() -> TestResult {
+    let rows = (0..2000).map(|index| (format!("key-{}", index % 301), index % 6, u64::from(index)));
+    let spread = spread_from_records(6, rows)?;
+    let uniformity = spread.keys.hash_chance.ok_or("no uniformity test")?;
+    assert_eq!((uniformity.verdict, uniformity.p), (ChanceVerdict::NotByKey, None));
+    Ok(())
+}
+
+#[test]
+fn null_keys_are_counted_separately_and_have_no_p_value() -> TestResult {
+    let rows = (0..1000).map(|index| ("NO KEY".to_string(), u32::from(index % 10 == 0), index));
+    let spread = spread_from_records(2, rows)?;
+    assert!(
+        spread.keys.hash_chance.is_none()
+            && spread.keys.key_weight.is_none()
+            && spread.keys.fullest.is_none()
+    );
+    let keyless = spread.keys.keyless.as_ref().ok_or("no keyless records")?;
+    assert_eq!((keyless.records, keyless.min, keyless.max), (1000, 100, 900));
+    assert_eq!(spread.per_partition.first().map(|load| load.keyless), Some(900));
+    assert!(!render_report(&spread).contains(" p "));
+    Ok(())
+}
+
+#[test]
+fn a_hot_key_limits_how_many_partitions_can_be_evenly_loaded() -> TestResult {
+    let keys = (0..1000).map(|index| match index % 5 {
         0 | 1 => "hot".to_string(),
-        _ => format!("key-{turn}"),
+        _ => format!("key-{index}"),
     });
-    let report = lines(12, keys)?;
-    let weight = report.keys.key_weight.as_ref().ok_or("no weight")?;
+    let spread = spread_from_keys(12, keys)?;
+
+    let weight = spread.keys.key_weight.as_ref().ok_or("no weight")?;
     assert_eq!((weight.keys_above_even, weight.most_even_partitions), (1, 2));
-    // 1000^2 / (400^2 + 600)
+    // The effective number of keys is the squared total over the sum of each key's squared records:
+    // 1000^2 / (400^2 + 600).
     assert!((weight.effective_keys - 6.2266).abs() < 0.001, "{weight:?}");
-    assert_eq!(state(&report, KeyAspect::Evenness), Some(KeyState::Poor));
-    let fullest = report.keys.fullest.as_ref().ok_or("no fullest")?;
+    assert_eq!(aspect_state(&spread, KeyAspect::Evenness), Some(KeyState::Poor));
+
+    let fullest = spread.keys.fullest.as_ref().ok_or("no fullest")?;
     assert!((fullest.by_keys * fullest.by_weight - fullest.times_mean).abs() < 1e-9);
     assert!(fullest.by_weight > 3.0 && fullest.by_keys < 1.5, "{fullest:?}");
-    let even = lines(12, (0..1000).map(|key| format!("key-{key}")))?;
+
+    let even = spread_from_keys(12, (0..1000).map(|key| format!("key-{key}")))?;
     assert_eq!(even.keys.key_weight.map(|weight| weight.keys_above_even), Some(0));
     Ok(())
 }
 
 #[test]
-fn a_topic_that_grew_has_fewer_records_on_its_new_partitions() -> Outcome {
+fn fuller_first_partitions_are_attributed_to_added_partitions() -> TestResult {
     let murmur2 = resolve("java")?.partitioner;
-    for (before, first) in [(1, "the first partition has "), (6, "the first 6 partitions have ")] {
+    for (old_count, expected) in
+        [(1, "the first partition has "), (6, "the first 6 partitions have ")]
+    {
         let rows = (0..60_000_u64).map(|i| {
             let key = format!("user-{}", i * 7919 % 20_000);
-            let n = PartitionCount::new(if i < 30_000 { before } else { 12 });
-            let at = n.map(|n| murmur2.place(Some(key.as_bytes()), n));
-            let Some(Placement::Partition(at)) = at else { unreachable!("java places every key") };
-            (key, at, i)
+            let partition_count = PartitionCount::new(if i < 30_000 { old_count } else { 12 });
+            let placement = partition_count.map(|count| murmur2.place(Some(key.as_bytes()), count));
+            let Some(Placement::Partition(partition)) = placement else {
+                unreachable!("java places every key")
+            };
+            (key, partition, i)
         });
-        let spread = told(&placed(12, rows)?);
-        assert!(spread.contains(first), "{spread}");
-        assert!(spread.contains("partitions were probably added"), "{spread}");
+
+        let text = render_report(&spread_from_records(12, rows)?);
+        assert!(text.contains(expected), "{text}");
+        assert!(text.contains("partitions were probably added"), "{text}");
     }
     Ok(())
 }
 
 #[test]
-fn a_compacted_topic_shows_survivors() -> Outcome {
-    let survivors =
-        placed(3, (0..300).map(|key| (format!("key-{key}"), key % 3, 7 * u64::from(key))))?;
-    assert!(survivors.keys.survivors.is_some_and(|gone| (gone - 0.95).abs() < 0.01));
-    assert_eq!(state(&survivors, KeyAspect::Stability), Some(KeyState::CannotTell));
-    assert!(told(&survivors).contains("\nnote  this looks like a compacted topic"));
-    // Without gaps, and with keys of several records.
-    let whole = placed(3, (0..300).map(|key| (format!("key-{key}"), key % 3, u64::from(key / 3))))?;
-    assert_eq!(whole.keys.survivors, None);
-    let traffic =
-        placed(3, (0..300).map(|key| (format!("key-{}", key % 90), key % 3, 7 * u64::from(key))))?;
-    assert_eq!(traffic.keys.survivors, None);
+fn offset_gaps_with_one_record_per_key_are_reported_as_compaction() -> TestResult {
+    // Each partition has every 21st offset. Despite its name, `survivors` is the missing fraction.
+    let compacted = spread_from_records(
+        3,
+        (0..300).map(|key| (format!("key-{key}"), key % 3, 7 * u64::from(key))),
+    )?;
+    assert!(
+        compacted
+            .keys
+            .survivors
+            .is_some_and(|missing_fraction| (missing_fraction - 0.95).abs() < 0.01)
+    );
+    assert_eq!(aspect_state(&compacted, KeyAspect::Stability), Some(KeyState::CannotTell));
+    assert!(render_report(&compacted).contains("\nnote  this looks like a compacted topic"));
+
+    // A topic does not look compacted if it has no gaps, or if its keys have several records each.
+    let without_gaps = spread_from_records(
+        3,
+        (0..300).map(|key| (format!("key-{key}"), key % 3, u64::from(key / 3))),
+    )?;
+    assert_eq!(without_gaps.keys.survivors, None);
+    let repeated_keys = spread_from_records(
+        3,
+        (0..300).map(|key| (format!("key-{}", key % 90), key % 3, 7 * u64::from(key))),
+    )?;
+    assert_eq!(repeated_keys.keys.survivors, None);
     Ok(())
 }
 
 #[test]
-fn bytes_are_reported_if_every_value_has_a_size() -> Outcome {
-    let report = lines(3, (0..10).map(|key| format!("key-{key}")))?;
-    assert!(report.per_partition.iter().all(|load| load.bytes.is_none()));
-    let mut spread = SpreadCounter::new(
+fn bytes_are_reported_if_every_value_has_a_size() -> TestResult {
+    let spread = spread_from_keys(3, (0..10).map(|key| format!("key-{key}")))?;
+    assert!(spread.per_partition.iter().all(|load| load.bytes.is_none()));
+
+    let mut counter = SpreadCounter::new(
         &resolve("java")?,
         PartitionCount::try_from(3)?,
         SimulatedAssigner::Apart,
         0,
     )?;
     let input = [r#"{"key":"ab","p":1,"payload":"12345"}"#, r#"{"key":null,"p":1,"payload":"1"}"#];
-    let fields = ReadOptions {
+    let options = ReadOptions {
         key_field: Some("key".into()),
         partition_field: Some("p".into()),
         value_field: Some("payload".into()),
         ..ReadOptions::default()
     };
     let input = Box::new(std::io::Cursor::new(input.join("\n")));
-    spread.read_source(open(InputFormat::Ndjson, "in", input, &fields)?.as_mut())?;
-    let bytes: Vec<_> = spread
+    counter.read_source(open(InputFormat::Ndjson, "in", input, &options)?.as_mut())?;
+
+    let bytes: Vec<_> = counter
         .to_result(0, &KeyDisplay::default())
         .per_partition
         .iter()
         .map(|load| load.bytes)
         .collect();
+    // Partition 1 has 2 bytes of keys and 6 bytes of values.
     assert_eq!(bytes, [Some(0), Some(8), Some(0)]);
     Ok(())
 }
 
 #[test]
-fn rates_are_reported_if_every_record_has_a_timestamp() -> Outcome {
-    let fields = ReadOptions {
+fn rates_are_reported_if_every_record_has_a_timestamp() -> TestResult {
+    let options = ReadOptions {
         key_field: Some("key".into()),
         partition_field: Some("p".into()),
         timestamp_field: Some("t".into()),
@@ -308,172 +381,204 @@ fn rates_are_reported_if_every_record_has_a_timestamp() -> Outcome {
         weight_field: Some("w".into()),
         ..ReadOptions::default()
     };
-    let report = |rows: &[&str]| -> Outcome<Spread> {
-        let (java, n) = (&resolve("java")?, PartitionCount::try_from(3)?);
-        let mut spread = SpreadCounter::new(java, n, SimulatedAssigner::Apart, 0)?;
+    let spread_from_rows = |rows: &[&str]| -> TestResult<Spread> {
+        let (java, partition_count) = (&resolve("java")?, PartitionCount::try_from(3)?);
+        let mut counter = SpreadCounter::new(java, partition_count, SimulatedAssigner::Apart, 0)?;
         let input = format!("key,p,t,v,w\n{}\n", rows.join("\n"));
         let input = Box::new(std::io::Cursor::new(input));
-        spread.read_source(open(InputFormat::Csv, "in", input, &fields)?.as_mut())?;
-        Ok(spread.to_result(0, &KeyDisplay::default()))
+        counter.read_source(open(InputFormat::Csv, "in", input, &options)?.as_mut())?;
+        Ok(counter.to_result(0, &KeyDisplay::default()))
     };
-    // Not in the order of their times, and of two records each.
+
+    // The rows span 10 seconds, are out of time order, and each stand for two records.
     let rows = ["a,1,1764450008000,12345,2", "b,1,1764450010000,1,2", "c,2,1764450000000,1,2"];
-    let timed = report(&rows)?;
-    let seen = (timed.keys.first_timestamp, timed.keys.last_timestamp);
-    assert_eq!(seen, (Some(1_764_450_000_000), Some(1_764_450_010_000)));
+    let timed = spread_from_rows(&rows)?;
+    let time_range = (timed.keys.first_timestamp, timed.keys.last_timestamp);
+    assert_eq!(time_range, (Some(1_764_450_000_000), Some(1_764_450_010_000)));
+
     let rates =
         timed.per_partition.iter().map(|load| (load.records_per_second, load.bytes_per_second));
     let expected =
-        [(0.0, 0.0), (0.4, 1.6), (0.2, 0.4)].map(|(one, other)| (Some(one), Some(other)));
+        [(0.0, 0.0), (0.4, 1.6), (0.2, 0.4)].map(|(records, bytes)| (Some(records), Some(bytes)));
     assert_eq!(rates.collect::<Vec<_>>(), expected);
-    let told = told(&timed);
+
+    let text = render_report(&timed);
     assert!(
-        told.contains(
+        text.contains(
             "the busiest partition, 1, gets 0.40 records and 1.60 bytes per second (from \
              2025-11-29T21:00:00.000Z to 2025-11-29T21:00:10.000Z, by their timestamps"
         ),
-        "{told}"
+        "{text}"
     );
-    // One record without a time, and records of one time alone.
-    let untimed = report(&[rows[0], rows[1], "c,2,,1,1"])?;
-    let at_once = report(&[rows[0], rows[0]])?;
-    for none in [untimed, at_once] {
-        assert!(none.keys.first_timestamp.is_none() && none.keys.last_timestamp.is_none());
-        assert!(none.per_partition.iter().all(|load| load.records_per_second.is_none()));
+
+    // There is no rate if a record lacks a timestamp, or if all timestamps are equal.
+    let untimed = spread_from_rows(&[rows[0], rows[1], "c,2,,1,1"])?;
+    let simultaneous = spread_from_rows(&[rows[0], rows[0]])?;
+    for without_rates in [untimed, simultaneous] {
+        assert!(
+            without_rates.keys.first_timestamp.is_none()
+                && without_rates.keys.last_timestamp.is_none()
+        );
+        assert!(without_rates.per_partition.iter().all(|load| load.records_per_second.is_none()));
     }
     Ok(())
 }
 
-/// Records on `partition` according to the input, and evenly spread ones with keys.
-fn beside_even_keys(key: &str, partition: u32) -> Outcome<Spread> {
+/// Runs `spread` on 1,200 evenly distributed records, plus 900 records of `key` on `partition`.
+fn spread_with_heavy_key(key: &str, partition: u32) -> TestResult<Spread> {
     let even = (0..1200).map(|i| (format!("key-{}", i % 600), i % 12, u64::from(i)));
-    placed(12, even.chain((0..900).map(|i| (key.to_string(), partition, 2000 + i))))
+    spread_from_records(12, even.chain((0..900).map(|i| (key.to_string(), partition, 2000 + i))))
 }
 
 #[test]
-fn the_cause_comes_with_its_fix() -> Outcome {
-    let n = PartitionCount::try_from(12)?;
-    let null =
-        resolve("librdkafka:murmur2")?.partitioner.partition(None, n)?.ok_or("unassigned")?;
+fn each_cause_of_skew_is_reported_with_its_fix() -> TestResult {
+    let partition_count = PartitionCount::try_from(12)?;
+    let null_key_partition = resolve("librdkafka:murmur2")?
+        .partitioner
+        .partition(None, partition_count)?
+        .ok_or("unassigned")?;
     let cases = [
         (
-            beside_even_keys("NO KEY", null)?,
+            spread_with_heavy_key("NO KEY", null_key_partition)?,
             "cause  900 records without a key, all on this partition; the records with a key are \
              even\nwhy    probably a producer that hashes null keys, such as librdkafka with \
              partitioner=murmur2; by default also quixstreams\nfix    partitioner=murmur2_random (librdkafka)\n",
         ),
         // No client hashes null keys to this partition.
-        (beside_even_keys("NO KEY", null + 1)?, "even\nfix    find the producer that sends no key"),
         (
-            beside_even_keys("hot", 5)?,
+            spread_with_heavy_key("NO KEY", null_key_partition + 1)?,
+            "even\nfix    find the producer that sends no key",
+        ),
+        (
+            spread_with_heavy_key("hot", 5)?,
             "cause  one key has 42.9% of the records: hot\nfix    add a second field",
         ),
         (
-            beside_even_keys("", 9)?,
+            spread_with_heavy_key("", 9)?,
             "cause  42.9% of the records have an empty key\nwhy    an empty key is a key. These put it on this partition: java,",
         ),
-        (beside_even_keys("", 5)?, "\nfix    look for an unset variable"),
-        (beside_even_keys("null", 5)?, "42.9% of the records: null\nfix    send a null key in"),
+        (spread_with_heavy_key("", 5)?, "\nfix    look for an unset variable"),
         (
-            lines(12, (0..120).map(|i| format!("key-{}", i % 24)))?,
+            spread_with_heavy_key("null", 5)?,
+            "42.9% of the records: null\nfix    send a null key in",
+        ),
+        (
+            spread_from_keys(12, (0..120).map(|i| format!("key-{}", i % 24)))?,
             "\nwhy    coincidence: with 24 keys, 0 to 7 per partition are normal\nfix    use a key with more",
         ),
-        (lines(6, ["a", "b", "c"].map(String::from))?, "cause  cannot tell: too few records"),
+        (
+            spread_from_keys(6, ["a", "b", "c"].map(String::from))?,
+            "cause  cannot tell: too few records",
+        ),
     ];
-    for (spread, cause) in &cases {
-        let told = told(spread);
-        assert!(told.contains(cause), "{cause:?} must be in {told}");
+
+    for (spread, expected) in &cases {
+        let text = render_report(spread);
+        assert!(text.contains(expected), "{expected:?} must be in {text}");
     }
-    let even = told(&lines(3, (0..9000).map(|i| format!("key-{i}")))?);
+
+    let even = render_report(&spread_from_keys(3, (0..9000).map(|i| format!("key-{i}")))?);
     assert!(even.starts_with("orders: even: each of 3 partitions has 3"), "{even}");
     assert!(!even.contains("cause"), "{even}");
     Ok(())
 }
 
-/// Keys of a skewed stream: the k-th key has about 1/k as many records as the first one.
-fn skewed(records: u64) -> Vec<String> {
-    let mut draw = drawn(99);
-    let mut unit = move || (draw() >> 11) as f64 / (1_u64 << 53) as f64;
-    (0..records).map(|_| format!("key-{}", (unit() * 11.5).exp() as u64)).collect()
+/// Returns the keys of a skewed stream, in which the k-th key has about 1/k as many records as the
+/// first key.
+fn zipf_keys(record_count: u64) -> Vec<String> {
+    let mut random = random_source(99);
+    // The top 53 bits give a uniform number in 0..1, whose scaled exponential follows 1/k.
+    let mut random_fraction = move || (random() >> 11) as f64 / (1_u64 << 53) as f64;
+    (0..record_count).map(|_| format!("key-{}", (random_fraction() * 11.5).exp() as u64)).collect()
 }
 
 #[test]
 #[ignore = "is slow: `cargo xtask test --full` runs it"]
-fn hot_keys_beyond_the_bound_keep_their_guarantee() -> Outcome {
-    const MOST: usize = 12_800;
-    let keys = skewed(400_000);
-    let mut exact: HashMap<&[u8], u64> = HashMap::new();
+fn hot_key_counts_stay_within_their_error_bound_beyond_the_key_limit() -> TestResult {
+    const MAX_KEYS: usize = 12_800;
+    let keys = zipf_keys(400_000);
+    let mut exact_counts: HashMap<&[u8], u64> = HashMap::new();
     for key in &keys {
-        *exact.entry(key.as_bytes()).or_default() += 1;
+        *exact_counts.entry(key.as_bytes()).or_default() += 1;
     }
+
     let input = keys.iter().fold(String::new(), |input, key| input + key + "\n");
-    let report = report_of(12, MOST, InputFormat::Lines, input)?;
-    assert!(!report.keys.keys_exact && exact.len() > 2 * MOST, "{}", exact.len());
-    let mut heaviest: Vec<u64> = exact.values().copied().collect();
+    let spread = compute_spread(12, MAX_KEYS, InputFormat::Lines, input)?;
+    assert!(!spread.keys.keys_exact && exact_counts.len() > 2 * MAX_KEYS, "{}", exact_counts.len());
+
+    let mut heaviest: Vec<u64> = exact_counts.values().copied().collect();
     heaviest.sort_unstable_by_key(|records| std::cmp::Reverse(*records));
-    // The error is at most 128 records per number of keys that fit.
-    let most_unseen = report.totals.records * 128 / MOST as u64;
-    let mut inexact = 0;
-    for (hot, heaviest) in report.hot_keys.iter().zip(heaviest) {
+    // `SpreadCounter` guarantees an error of at most 128 * records / (the limit on keys).
+    let max_error = spread.totals.records * 128 / MAX_KEYS as u64;
+    let mut inexact_count = 0;
+    for (hot, heaviest) in spread.hot_keys.iter().zip(heaviest) {
         let records =
-            exact.get(hot.key.bytes().unwrap_or_default()).copied().ok_or("no such key")?;
+            exact_counts.get(hot.key.bytes().unwrap_or_default()).copied().ok_or("no such key")?;
         assert!((hot.records..=hot.records_at_most).contains(&records), "{hot:?}: {records}");
-        assert!(hot.records_at_most - hot.records <= most_unseen, "{hot:?}");
-        assert!(hot.records + most_unseen >= heaviest, "{hot:?}: {heaviest}");
-        inexact += u32::from(hot.records < hot.records_at_most);
+        assert!(hot.records_at_most - hot.records <= max_error, "{hot:?}");
+        assert!(hot.records + max_error >= heaviest, "{hot:?}: {heaviest}");
+        inexact_count += u32::from(hot.records < hot.records_at_most);
     }
-    assert_eq!(report.hot_keys.len(), 10);
-    assert!(inexact < 10);
+
+    assert_eq!(spread.hot_keys.len(), 10);
+    assert!(inexact_count < 10);
     Ok(())
 }
 
-/// The key occurred a few times before and was removed each time: its count may be too low by that.
+/// The key `late` is rare at first, so the counter evicts it several times. Its reported count may
+/// therefore be too low, but its upper bound must cover the true 3,060 records.
 #[test]
-fn a_hot_key_that_comes_late_is_found() -> Outcome {
-    const MOST: usize = 2_560;
-    let keys = (0..60_000).map(|turn| match turn {
-        30_000.. if turn % 10 == 0 => "late".to_string(),
-        _ if turn % 500 == 0 => "late".to_string(),
-        _ => format!("key-{turn}"),
+fn a_key_that_becomes_hot_late_is_found() -> TestResult {
+    const MAX_KEYS: usize = 2_560;
+    let keys = (0..60_000).map(|index| match index {
+        30_000.. if index % 10 == 0 => "late".to_string(),
+        _ if index % 500 == 0 => "late".to_string(),
+        _ => format!("key-{index}"),
     });
     let input = keys.fold(String::new(), |input, key| input + &key + "\n");
-    let report = report_of(12, MOST, InputFormat::Lines, input)?;
-    let late = report.hot_keys.first().ok_or("no hot key")?;
+    let spread = compute_spread(12, MAX_KEYS, InputFormat::Lines, input)?;
+
+    let late = spread.hot_keys.first().ok_or("no hot key")?;
     assert_eq!(late.key.to_text(), "late");
     assert!(late.records < 3_060 && late.records_at_most >= 3_060, "{late:?}");
-    assert!(late.records_at_most - late.records <= 60_000 * 128 / MOST as u64, "{late:?}");
+    assert!(late.records_at_most - late.records <= 60_000 * 128 / MAX_KEYS as u64, "{late:?}");
     Ok(())
 }
 
 #[test]
-fn distinct_keys_beyond_the_bound_are_within_two_percent() -> Outcome {
+fn the_distinct_key_estimate_is_within_two_percent_beyond_the_key_limit() -> TestResult {
     let largest = if is_full_run() { 300_000 } else { 40_000 };
     for distinct in [1_500_u64, 20_000, largest] {
-        let keys = (0..2 * distinct).map(|turn| format!("user-{}", turn % distinct));
+        let keys = (0..2 * distinct).map(|index| format!("user-{}", index % distinct));
         let input = keys.fold(String::new(), |input, key| input + &key + "\n");
-        let report = report_of(6, 1_000, InputFormat::Lines, input)?;
-        assert!(!report.keys.keys_exact);
-        let off = report.keys.keys as f64 / distinct as f64 - 1.0;
-        assert!(off.abs() < 0.02, "{} of {distinct}", report.keys.keys);
-        let of_partitions: u64 = report.per_partition.iter().map(|load| load.keys).sum();
+        let spread = compute_spread(6, 1_000, InputFormat::Lines, input)?;
+
+        assert!(!spread.keys.keys_exact);
+        let relative_error = spread.keys.keys as f64 / distinct as f64 - 1.0;
+        assert!(relative_error.abs() < 0.02, "{} of {distinct}", spread.keys.keys);
+        let sum_over_partitions: u64 = spread.per_partition.iter().map(|load| load.keys).sum();
         assert!(
-            of_partitions.abs_diff(report.keys.keys) <= 6,
-            "{of_partitions}, {}",
-            report.keys.keys
+            sum_over_partitions.abs_diff(spread.keys.keys) <= 6,
+            "{sum_over_partitions}, {}",
+            spread.keys.keys
         );
-        assert_eq!(report.keys.hash_chance.map(|chance| chance.verdict), Some(ChanceVerdict::Even));
-        let effective = report.keys.key_weight.map_or(0.0, |weight| weight.effective_keys);
+
+        assert_eq!(
+            spread.keys.hash_chance.map(|uniformity| uniformity.verdict),
+            Some(ChanceVerdict::Even)
+        );
+        let effective = spread.keys.key_weight.map_or(0.0, |weight| weight.effective_keys);
         assert!((effective / distinct as f64 - 1.0).abs() < 0.05, "{effective} of {distinct}");
     }
     Ok(())
 }
 
-/// Keys of a mebibyte, of which 256 are kept.
+/// Each long key has 1 MiB, so the default memory limit holds only about 256 of them.
 #[test]
 #[ignore = "is slow: `cargo xtask test --full` runs it"]
-fn long_keys_beyond_the_bound_in_bytes_are_estimated() -> Outcome {
+fn long_keys_beyond_the_memory_limit_are_estimated() -> TestResult {
     let long = (0..260).map(|key| format!("{key}{}", "-".repeat(1 << 20)));
-    let spread = lines(6, long.chain((0..1000).map(|_| "hot".to_string())))?;
+    let spread = spread_from_keys(6, long.chain((0..1000).map(|_| "hot".to_string())))?;
     assert!(!spread.keys.keys_exact);
     assert_eq!(spread.totals.placed_records, 1260);
     assert!(spread.keys.keys.abs_diff(261) <= 6, "{}", spread.keys.keys);
@@ -484,81 +589,86 @@ fn long_keys_beyond_the_bound_in_bytes_are_estimated() -> Outcome {
 }
 
 #[test]
-fn a_sample_of_keys_answers_as_all_of_them_do() -> Outcome {
-    let keys = skewed(200_000);
+fn estimates_beyond_the_key_limit_are_close_to_the_exact_result() -> TestResult {
+    let keys = zipf_keys(200_000);
     let input = keys.iter().fold(String::new(), |input, key| input + key + "\n");
-    let exact = report_of(12, SpreadCounter::MAX_KEYS, InputFormat::Lines, input.clone())?;
-    let bounded = report_of(12, 10_000, InputFormat::Lines, input)?;
+    let exact = compute_spread(12, SpreadCounter::MAX_KEYS, InputFormat::Lines, input.clone())?;
+    let bounded = compute_spread(12, 10_000, InputFormat::Lines, input)?;
     assert!(exact.keys.keys_exact && !bounded.keys.keys_exact);
-    let records = |report: &Spread| -> Vec<u64> {
-        report.per_partition.iter().map(|load| load.records).collect()
+
+    let records = |spread: &Spread| -> Vec<u64> {
+        spread.per_partition.iter().map(|load| load.records).collect()
     };
     assert_eq!(records(&exact), records(&bounded));
-    let hot = |report: &Spread| -> Vec<String> {
-        report.hot_keys.iter().map(|hot| hot.key.to_text()).collect()
+    let hot = |spread: &Spread| -> Vec<String> {
+        spread.hot_keys.iter().map(|hot| hot.key.to_text()).collect()
     };
     assert_eq!(hot(&exact), hot(&bounded));
-    let weights = exact.keys.key_weight.zip(bounded.keys.key_weight).ok_or("no weight")?;
-    let off = weights.1.effective_keys / weights.0.effective_keys - 1.0;
-    assert!(off.abs() < 0.05, "{weights:?}");
+
+    let exact_weight = exact.keys.key_weight.ok_or("no exact key weight")?;
+    let bounded_weight = bounded.keys.key_weight.ok_or("no estimated key weight")?;
+    let relative_error = bounded_weight.effective_keys / exact_weight.effective_keys - 1.0;
+    assert!(relative_error.abs() < 0.05, "{exact_weight:?}, {bounded_weight:?}");
+
     for (exact, bounded) in exact.per_partition.iter().zip(&bounded.per_partition) {
-        let off = bounded.keys as f64 / exact.keys as f64 - 1.0;
-        assert!(off.abs() < 0.2, "{} of {}", bounded.keys, exact.keys);
+        let relative_error = bounded.keys as f64 / exact.keys as f64 - 1.0;
+        assert!(relative_error.abs() < 0.2, "{} of {}", bounded.keys, exact.keys);
     }
     Ok(())
 }
 
 #[test]
-fn keys_of_any_length_stay_different() -> Outcome {
+fn keys_that_differ_only_in_the_last_byte_are_distinct_at_every_length() -> TestResult {
     let lengths = 1..80_usize;
     let keys = lengths.clone().flat_map(|length| {
-        let long = "k".repeat(length);
-        let other = format!("{}l", "k".repeat(length - 1));
-        [long.clone(), other.clone(), other, long.clone(), long]
+        let ending_in_k = "k".repeat(length);
+        let ending_in_l = format!("{}l", "k".repeat(length - 1));
+        [ending_in_k.clone(), ending_in_l.clone(), ending_in_l, ending_in_k.clone(), ending_in_k]
     });
-    let report = lines(6, keys)?;
-    assert_eq!(report.keys.keys, 2 * lengths.len() as u64);
-    assert!(report.hot_keys.iter().all(|hot| hot.records == 3 && hot.key.to_text().ends_with('k')));
+    let spread = spread_from_keys(6, keys)?;
+    assert_eq!(spread.keys.keys, 2 * lengths.len() as u64);
+    assert!(spread.hot_keys.iter().all(|hot| hot.records == 3 && hot.key.to_text().ends_with('k')));
     Ok(())
 }
 
 /// With this many keys, about 18 pairs have the same first 32 bits of their digest.
 #[test]
 #[ignore = "is slow: `cargo xtask test --full` runs it"]
-fn keys_with_half_a_digest_in_common_stay_different() -> Outcome {
-    let report = lines(6, (0..400_000).map(|key| format!("customer{key:06}")))?;
-    assert!(report.keys.keys_exact);
-    assert_eq!(report.keys.keys, 400_000);
+fn keys_whose_digests_share_32_bits_are_counted_as_distinct() -> TestResult {
+    let spread = spread_from_keys(6, (0..400_000).map(|key| format!("customer{key:06}")))?;
+    assert!(spread.keys.keys_exact);
+    assert_eq!(spread.keys.keys, 400_000);
     Ok(())
 }
 
 #[test]
-fn healthy_keys_have_no_advice() -> Outcome {
-    let report = lines(6, (0..5_000).map(|turn| format!("user-{}", turn % 700)))?;
-    assert_eq!(report.keys.key_health.len(), 7);
-    for finding in &report.keys.key_health {
+fn healthy_keys_have_no_advice() -> TestResult {
+    let spread = spread_from_keys(6, (0..5_000).map(|index| format!("user-{}", index % 700)))?;
+    assert_eq!(spread.keys.key_health.len(), 7);
+    for finding in &spread.keys.key_health {
         assert_eq!(finding.state, KeyState::Fine, "{finding:?}");
     }
     Ok(())
 }
 
 #[test]
-fn few_records_say_nothing_of_cardinality_evenness_and_stability() -> Outcome {
-    let report = lines(6, ["a", "a", "b"].map(String::from))?;
+fn cardinality_evenness_and_stability_are_inconclusive_with_few_records() -> TestResult {
+    let spread = spread_from_keys(6, ["a", "a", "b"].map(String::from))?;
     for aspect in [KeyAspect::Cardinality, KeyAspect::Evenness, KeyAspect::Stability] {
-        assert_eq!(state(&report, aspect), Some(KeyState::CannotTell), "{aspect:?}");
+        assert_eq!(aspect_state(&spread, aspect), Some(KeyState::CannotTell), "{aspect:?}");
     }
     Ok(())
 }
 
 #[test]
-fn each_kind_of_bad_key_is_found() -> Outcome {
-    let mut draw = drawn(5);
-    let mut times = drawn(6);
+fn each_kind_of_bad_key_is_found() -> TestResult {
+    let mut random = random_source(5);
+    let mut random_for_timestamps = random_source(6);
     let uuids = |version: u64| {
-        let mut draw = drawn(version);
-        (0..500).map(move |_| uuid(draw(), draw(), version)).collect::<Vec<_>>()
+        let mut random = random_source(version);
+        (0..500).map(move |_| format_uuid(random(), random(), version)).collect::<Vec<_>>()
     };
+    // Each case has the aspect that must be poor, a part of its verdict, and the keys.
     let cases: Vec<(KeyAspect, &str, Vec<String>)> = vec![
         (KeyAspect::Cardinality, "every key is the same", vec!["key".into(); 500]),
         (
@@ -574,7 +684,7 @@ fn each_kind_of_bad_key_is_found() -> Outcome {
         (
             KeyAspect::Stability,
             "have only one record",
-            (0..500).map(|_| format!("{:x}", draw())).collect(),
+            (0..500).map(|_| format!("{:x}", random())).collect(),
         ),
         (KeyAspect::Stability, "(version 1)", uuids(1)),
         (KeyAspect::Stability, "(version 6)", uuids(6)),
@@ -588,7 +698,9 @@ fn each_kind_of_bad_key_is_found() -> Outcome {
         (
             KeyAspect::Stability,
             "are timestamps",
-            (0..500).map(|_| (1_764_460_800_000 + times() % 99_999).to_string()).collect(),
+            (0..500)
+                .map(|_| (1_764_460_800_000 + random_for_timestamps() % 99_999).to_string())
+                .collect(),
         ),
         (
             KeyAspect::Stability,
@@ -628,77 +740,90 @@ fn each_kind_of_bad_key_is_found() -> Outcome {
                 .collect(),
         ),
     ];
-    for (aspect, words, keys) in cases {
-        let report = lines(6, keys)?;
-        assert_eq!(state(&report, aspect), Some(KeyState::Poor), "{aspect:?}, {words}");
-        let verdict = verdict(&report, aspect);
-        assert!(verdict.contains(words), "{verdict:?} must have {words:?}");
+
+    for (aspect, expected, keys) in cases {
+        let spread = spread_from_keys(6, keys)?;
+        assert_eq!(aspect_state(&spread, aspect), Some(KeyState::Poor), "{aspect:?}, {expected}");
+        let verdict = aspect_verdict(&spread, aspect);
+        assert!(verdict.contains(expected), "{verdict:?} must have {expected:?}");
     }
     Ok(())
 }
 
 #[test]
-fn keys_made_from_the_time_that_come_again_are_fine() -> Outcome {
-    let mut draw = drawn(7);
-    let ids: Vec<_> = (0..100).map(|_| uuid(draw(), draw(), 7)).collect();
-    let report = lines(6, ids.iter().cycle().take(5_000).cloned())?;
-    assert_eq!(state(&report, KeyAspect::Stability), Some(KeyState::Fine));
-    assert!(verdict(&report, KeyAspect::Stability).contains("UUIDs (version 7)"));
-    // Numbers of ten digits that are no times.
-    let numbers =
-        lines(6, (0..2_000).map(|_| (1_000_000_000 + draw() % 8_999_999_999).to_string()))?;
-    assert!(verdict(&numbers, KeyAspect::Stability).contains("have only one record"));
+fn time_based_uuids_that_repeat_are_stable_keys() -> TestResult {
+    let mut random = random_source(7);
+    let ids: Vec<_> = (0..100).map(|_| format_uuid(random(), random(), 7)).collect();
+    let spread = spread_from_keys(6, ids.iter().cycle().take(5_000).cloned())?;
+    assert_eq!(aspect_state(&spread, KeyAspect::Stability), Some(KeyState::Fine));
+    assert!(aspect_verdict(&spread, KeyAspect::Stability).contains("UUIDs (version 7)"));
+
+    // Random ten-digit numbers must not be mistaken for Unix timestamps.
+    let numbers = spread_from_keys(
+        6,
+        (0..2_000).map(|_| (1_000_000_000 + random() % 8_999_999_999).to_string()),
+    )?;
+    assert!(aspect_verdict(&numbers, KeyAspect::Stability).contains("have only one record"));
     Ok(())
 }
 
 #[test]
-fn text_and_numbers_in_bytes_are_two_encodings() -> Outcome {
-    let hex = |key: String| key.bytes().map(|byte| format!("{byte:02x}")).collect::<String>();
-    let of = |keys: Vec<String>| -> Outcome<Spread> {
+fn mixing_text_and_binary_keys_is_reported_as_poor_encoding() -> TestResult {
+    let to_hex = |key: String| key.bytes().map(|byte| format!("{byte:02x}")).collect::<String>();
+    let spread_from_hex_keys = |keys: Vec<String>| -> TestResult<Spread> {
         let count = PartitionCount::try_from(6)?;
-        let mut spread = SpreadCounter::new(&resolve("java")?, count, SimulatedAssigner::Apart, 0)?;
-        let fields =
+        let mut counter =
+            SpreadCounter::new(&resolve("java")?, count, SimulatedAssigner::Apart, 0)?;
+        let options =
             ReadOptions { key_format: copartition::key::KeyFormat::Hex, ..ReadOptions::default() };
         let input = Box::new(std::io::Cursor::new(keys.join("\n")));
-        spread.read_source(open(InputFormat::Lines, "in", input, &fields)?.as_mut())?;
-        Ok(spread.to_result(0, &KeyDisplay::default()))
+        counter.read_source(open(InputFormat::Lines, "in", input, &options)?.as_mut())?;
+        Ok(counter.to_result(0, &KeyDisplay::default()))
     };
-    let text = || (0..400).map(|i| hex(format!("user-{i}")));
+
+    let text = || (0..400).map(|i| to_hex(format!("user-{i}")));
     let longs = || (0..400).map(|i| format!("{:016x}", i * 77));
-    let framed = || (0..400).map(|i| format!("00000000{:02x}{}", i % 3, hex(format!("k{i}"))));
-    for (keys, mixed) in [
+    let with_schema_id =
+        || (0..400).map(|i| format!("00000000{:02x}{}", i % 3, to_hex(format!("k{i}"))));
+
+    for (keys, is_mixed) in [
         (text().collect(), false),
         (longs().collect(), false),
-        (framed().collect(), false),
+        (with_schema_id().collect(), false),
         (text().chain(longs()).collect(), true),
-        (text().chain(framed()).collect(), true),
+        (text().chain(with_schema_id()).collect(), true),
         // A single different key does not count as a second encoding.
         (text().chain(longs().take(1)).collect::<Vec<_>>(), false),
     ] {
-        let report = of(keys)?;
-        let expected = if mixed { KeyState::Poor } else { KeyState::Fine };
-        let verdict = verdict(&report, KeyAspect::Encoding);
-        assert_eq!(state(&report, KeyAspect::Encoding), Some(expected), "{verdict}");
+        let spread = spread_from_hex_keys(keys)?;
+        let expected = if is_mixed { KeyState::Poor } else { KeyState::Fine };
+        let verdict = aspect_verdict(&spread, KeyAspect::Encoding);
+        assert_eq!(aspect_state(&spread, KeyAspect::Encoding), Some(expected), "{verdict}");
     }
-    let verdict_of = |keys: Vec<String>| -> Outcome<String> {
-        Ok(verdict(&of(keys)?, KeyAspect::Encoding).to_string())
+
+    let encoding_verdict = |keys: Vec<String>| -> TestResult<String> {
+        Ok(aspect_verdict(&spread_from_hex_keys(keys)?, KeyAspect::Encoding).to_string())
     };
-    assert_eq!(verdict_of(longs().collect())?, "the keys are binary numbers or UUIDs");
+    assert_eq!(encoding_verdict(longs().collect())?, "the keys are binary numbers or UUIDs");
     assert_eq!(
-        verdict_of(framed().collect())?,
+        encoding_verdict(with_schema_id().collect())?,
         "the keys are binary data with a schema id (Avro, Protobuf or JSON Schema)"
     );
     Ok(())
 }
 
 #[test]
-fn no_sentence_holds_a_key() -> Outcome {
-    let keys = (0..3_000).map(|turn| format!("secret-{}", turn % 7));
-    let report = lines(6, keys)?;
-    let told = told(&report);
-    let (_, statistics) = told.split_once("\nStatistics\n").ok_or("no statistics")?;
-    let findings =
-        report.keys.key_health.iter().flat_map(|it| [Some(&*it.verdict), it.advice.as_deref()]);
+fn findings_and_statistics_never_contain_a_key() -> TestResult {
+    let keys = (0..3_000).map(|index| format!("secret-{}", index % 7));
+    let spread = spread_from_keys(6, keys)?;
+    let text = render_report(&spread);
+    let (_, statistics) = text.split_once("\nStatistics\n").ok_or("no statistics")?;
+
+    let findings = spread
+        .keys
+        .key_health
+        .iter()
+        .flat_map(|finding| [Some(&*finding.verdict), finding.advice.as_deref()]);
     let sentences: Vec<_> = findings.flatten().chain([statistics]).collect();
     assert!(sentences.len() > 8);
     assert!(sentences.iter().all(|sentence| !sentence.contains("secret")), "{sentences:?}");

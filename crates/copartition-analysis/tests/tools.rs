@@ -1,4 +1,8 @@
-//! Tests the names of tools that are built on a client, and the advice for them.
+//! Tests tools and frameworks that embed a Kafka client, such as Flink CDC or Redpanda Connect:
+//! which partitioner their name resolves to, how their settings are read, and which setting is
+//! recommended to match another client.
+//!
+//! A tool's *back end* is the client library that it uses. Some tools offer several.
 
 #![expect(clippy::unwrap_used, reason = "a test must stop if a name is unknown")]
 
@@ -7,8 +11,9 @@ use std::path::Path;
 use copartition::{CLIENTS, PartitionCount, Placement, Usage, resolve};
 use copartition_analysis::{CheckConfigOptions, CheckedConfig, find_matching_settings};
 
-fn checked(client: &str, given: &[&str]) -> CheckedConfig {
-    let settings = given.iter().map(|text| (*text).into()).collect();
+/// Runs `check-config` on the `settings` of `client`.
+fn check_config(client: &str, settings: &[&str]) -> CheckedConfig {
+    let settings = settings.iter().map(|text| (*text).into()).collect();
     CheckConfigOptions { settings, target_partitioner: None }.run(client).unwrap()
 }
 
@@ -32,13 +37,15 @@ fn a_tool_has_the_partitioner_of_its_version_and_back_end() {
     ] {
         assert_eq!(resolve(name).unwrap().partitioner.name(), partitioner, "{name}");
     }
+
+    // By default, Flink CDC sends every record to partition 0.
     let all_to_zero = resolve("flink-cdc").unwrap().partitioner;
     let twelve = PartitionCount::try_from(12).unwrap();
     assert_eq!(all_to_zero.place(Some(b"customer-2"), twelve), Placement::Partition(0));
 }
 
 #[test]
-fn a_back_end_is_never_guessed_in_silence() {
+fn an_unspecified_back_end_is_an_error_or_a_stated_assumption() {
     for name in ["faststream", "faststream@0.7.8", "faststream:confluent"] {
         for error in [resolve(name).unwrap_err(), find_matching_settings(name, "java").unwrap_err()]
         {
@@ -46,8 +53,9 @@ fn a_back_end_is_never_guessed_in_silence() {
             assert!(text.ends_with("name faststream.confluent or faststream.kafka"), "{text}");
         }
     }
+
     let assumed = "this assumes the output kafka";
-    let note = |client, setting| checked(client, &[setting]).version_note;
+    let note = |client, setting| check_config(client, &[setting]).version_note;
     assert!(note("redpanda-connect", "output.label=orders").unwrap().starts_with(assumed));
     assert_eq!(note("redpanda-connect", "output.kafka.topic=orders"), None);
     assert!(
@@ -58,16 +66,23 @@ fn a_back_end_is_never_guessed_in_silence() {
             .starts_with(assumed)
     );
     assert!(resolve("redpanda-connect:redpanda").unwrap().version_note.is_none());
-    // A doubt about the version stays, whether or not the back end is known.
-    let both = note("redpanda-connect@99", "output.label=orders").unwrap();
-    assert!(both.starts_with("this version of") && both.contains(assumed), "{both}");
-    let one = note("redpanda-connect@99", "output.kafka.topic=orders").unwrap();
-    assert!(one.starts_with("this version of") && !one.contains(assumed), "{one}");
+
+    // The warning about an unknown version appears whether or not the back end is known.
+    let back_end_assumed = note("redpanda-connect@99", "output.label=orders").unwrap();
+    assert!(
+        back_end_assumed.starts_with("this version of") && back_end_assumed.contains(assumed),
+        "{back_end_assumed}"
+    );
+    let back_end_known = note("redpanda-connect@99", "output.kafka.topic=orders").unwrap();
+    assert!(
+        back_end_known.starts_with("this version of") && !back_end_known.contains(assumed),
+        "{back_end_known}"
+    );
 }
 
 #[test]
-fn the_advice_is_a_setting_that_this_version_of_the_tool_has() {
-    for (client, part, possible) in [
+fn the_recommended_setting_depends_on_the_tools_version() {
+    for (client, expected_setting, is_available) in [
         (
             "cockroachdb",
             "partition_alg.enabled=true; CREATE CHANGEFEED ... WITH partition_alg",
@@ -82,9 +97,15 @@ fn the_advice_is_a_setting_that_this_version_of_the_tool_has() {
         ("flink-cdc@3.1.0", "partition.strategy: hash-by-key", false),
     ] {
         let advice = find_matching_settings(client, "java").unwrap();
-        assert!(advice.written.unwrap().contains(part), "{client}: {:?}", advice.written);
-        assert_eq!(advice.possible, possible, "{client}");
+        assert!(
+            advice.written.unwrap().contains(expected_setting),
+            "{client}: {:?}",
+            advice.written
+        );
+        assert_eq!(advice.possible, is_available, "{client}");
     }
+
+    // RisingWave cannot change its partitioner, so there is nothing to recommend.
     let advice = find_matching_settings("risingwave", "java").unwrap();
     assert_eq!((advice.written, advice.hook, advice.drop_in), (None, None, None));
     let error = resolve("risingwave:murmur2_random").unwrap_err().to_string();
@@ -92,19 +113,19 @@ fn the_advice_is_a_setting_that_this_version_of_the_tool_has() {
 }
 
 #[test]
-fn a_client_that_passes_a_partitioner_to_librdkafka_can_match_all_three_families() {
-    let passing = CLIENTS.iter().filter(|row| row.partitioner == "librdkafka:murmur2_random");
-    let passing: Vec<_> = passing.filter(|row| row.is_current()).collect();
-    for row in &passing {
-        for like in ["java", "librdkafka", "sarama"] {
+fn a_client_that_exposes_librdkafkas_partitioner_can_match_java_librdkafka_and_sarama() {
+    let configurable = CLIENTS.iter().filter(|row| row.partitioner == "librdkafka:murmur2_random");
+    let configurable: Vec<_> = configurable.filter(|row| row.is_current()).collect();
+    for row in &configurable {
+        for target in ["java", "librdkafka", "sarama"] {
             assert!(
-                find_matching_settings(row.name, like).unwrap().possible,
-                "{} like {like}",
+                find_matching_settings(row.name, target).unwrap().possible,
+                "{} like {target}",
                 row.name
             );
         }
     }
-    assert!(passing.len() >= 17, "{}", passing.len());
+    assert!(configurable.len() >= 17, "{}", configurable.len());
 }
 
 #[test]
@@ -114,6 +135,7 @@ fn check_config_reads_each_tool_in_its_own_syntax() {
     const MURMUR2: &str = "librdkafka:murmur2_random";
     const FNV1A: &str = "redpanda-connect:fnv1a_hash";
     const TOPIC: &str = "output.redpanda.topic=orders";
+    // Each case has the tool, its settings, and the selected partitioner ("" if unknown).
     let cases: &[(&str, &[&str], &str)] = &[
         (CONNECT, &[TOPIC, "output.redpanda.key=${! json(\"id\") }"], "franz-go"),
         (CONNECT, &["output.redpanda.partitioner=round_robin", TOPIC], "franz-go:round_robin"),
@@ -176,28 +198,34 @@ fn check_config_reads_each_tool_in_its_own_syntax() {
         ),
         ("kafka-rest", &["producer.partitioner.ignore.keys=true"], "java:ignore_keys"),
     ];
-    for (client, given, expected) in cases {
-        let found = checked(client, given).partitioner.unwrap_or_default();
-        assert_eq!(found, *expected, "{client} {given:?}");
+
+    for (client, settings, expected) in cases {
+        let actual = check_config(client, settings).partitioner.unwrap_or_default();
+        assert_eq!(actual, *expected, "{client} {settings:?}");
     }
 }
 
 #[test]
-fn settings_prints_the_lines_that_the_page_for_java_frameworks_shows() {
+fn the_settings_for_java_frameworks_match_the_drop_in_documentation() {
     let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/drop-in/kafka-clients.md");
     let page = std::fs::read_to_string(page).unwrap();
-    let blocks = page.split("```").skip(1).step_by(2).filter_map(|block| block.split_once('\n'));
+    // Every second piece between the fences is a code block, whose first line names the language.
+    let code_blocks =
+        page.split("```").skip(1).step_by(2).filter_map(|block| block.split_once('\n'));
     let is_recipe = |lines: &&str| lines.contains(".partitioner.class") && !lines.contains("$ ");
-    let mut shown: Vec<&str> = blocks.map(|(_, lines)| lines.trim()).filter(is_recipe).collect();
+    let mut documented: Vec<&str> =
+        code_blocks.map(|(_, lines)| lines.trim()).filter(is_recipe).collect();
+
     let frameworks = CLIENTS.iter().filter(|row| row.usage == Usage::Default);
     let mut printed: Vec<String> = frameworks
         .filter_map(|row| find_matching_settings(row.name, "librdkafka").unwrap().drop_in)
         .filter(|lines| lines.contains(".partitioner.class"))
         .map(|lines| lines.replace(":consistent_random", "").replace("TOPIC", "orders"))
         .collect();
-    shown.sort_unstable();
+
+    documented.sort_unstable();
     printed.sort_unstable();
     printed.dedup();
-    assert_eq!(printed, shown);
-    assert_eq!(shown.len(), 3);
+    assert_eq!(printed, documented);
+    assert_eq!(documented.len(), 3);
 }
