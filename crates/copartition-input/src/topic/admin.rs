@@ -1,4 +1,9 @@
-//! Asks brokers about a topic and about consumer groups: partitions, leaders, offsets, coordinators.
+//! Requests for a topic's partitions, leaders, offsets and configuration, and for a consumer
+//! group's coordinator and committed offsets.
+//!
+//! The requests are methods of [`Consumer`] (one topic) and [`Client`] (many topics). All of them
+//! block, and none changes the cluster. The file also has the wrappers that own librdkafka's
+//! partition lists and admin responses.
 
 use std::ffi::{CStr, CString, c_int};
 use std::ptr::NonNull;
@@ -9,35 +14,56 @@ use rdkafka_sys as librdkafka;
 use rdkafka_sys::rd_kafka_resp_err_t::*;
 
 use super::client::{
-    Client, RequestError, error_message, read_error_code, simplify_message, string_from_ptr,
-    time_until, to_timeout_ms,
+    Client, error_message, read_error_code, simplify_message, string_from_ptr, time_until,
+    to_timeout_ms,
 };
-use super::connection::{CONSUMER_OFFSETS_TOPIC, UNKNOWN_TOPIC_MESSAGE};
+use super::connection::{CONSUMER_OFFSETS_TOPIC, RequestError, UNKNOWN_TOPIC_MESSAGE};
 use super::consumer::Consumer;
 use super::error_buffer::ErrorBuffer;
 
+/// The pause before a request for offsets is retried.
+const RETRY_DELAY: Duration = Duration::from_millis(100);
+
+/// The errors after which a request for offsets is retried. They occur because a new topic's
+/// leaders are known later than the topic itself, and because leaders change.
+const RETRIABLE_ERRORS: [librdkafka::rd_kafka_resp_err_t; 6] = [
+    RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART,
+    RD_KAFKA_RESP_ERR_LEADER_NOT_AVAILABLE,
+    RD_KAFKA_RESP_ERR_NOT_LEADER_FOR_PARTITION,
+    RD_KAFKA_RESP_ERR_FENCED_LEADER_EPOCH,
+    RD_KAFKA_RESP_ERR_UNKNOWN_LEADER_EPOCH,
+    RD_KAFKA_RESP_ERR_OFFSET_NOT_AVAILABLE,
+];
+
+/// A failed request for offsets.
+struct OffsetsError {
+    /// librdkafka's error code, which decides whether the request is retried.
+    code: c_int,
+    message: String,
+}
+
 impl Consumer {
-    /// Returns the topic's partition count. The outer error means that no broker answers, the inner
-    /// one that the topic has a problem.
+    /// Returns the topic's partition count. The outer error means that no broker responded. The
+    /// inner error is a broker's response about the topic, for example that it does not exist.
     pub(super) fn fetch_partition_count(
         &self,
         deadline: Instant,
     ) -> Result<Result<i32, String>, RequestError> {
-        let ask = |within| self.client.fetch_metadata(Some(self.topic), within);
-        self.client.retry_until(deadline, ask).map(|metadata| metadata.partition_count())
+        let request = |timeout| self.client.fetch_metadata(Some(self.topic), timeout);
+        self.client.retry_until(deadline, request).map(|metadata| metadata.partition_count())
     }
 
-    /// Returns the leader of each partition of the topic; `None` if it has none.
+    /// Returns the broker id of each partition's leader, or `None` for a partition without one.
     pub(super) fn fetch_leaders(&self, deadline: Instant) -> Result<Vec<Option<i32>>, String> {
         self.client
             .fetch_metadata(Some(self.topic), time_until(deadline))
             .map(|metadata| metadata.leaders())
     }
 
-    /// Returns a group's coordinator: its id and its address.
+    /// Returns the broker id and the `host:port` address of a consumer group's coordinator.
     ///
-    /// librdkafka only finds the coordinator for another request, so that this one describes the
-    /// group, which changes nothing.
+    /// librdkafka looks up a coordinator only as a step of another request, so this sends
+    /// `DescribeConsumerGroups`, which changes nothing.
     pub(super) fn fetch_coordinator(
         &self,
         group: &str,
@@ -45,9 +71,10 @@ impl Consumer {
     ) -> Result<(i32, String), String> {
         let group = CString::new(group).map_err(|_| "group must be text without a NUL")?;
         let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_DESCRIBECONSUMERGROUPS;
-        let answer =
+        let response =
             self.client.send_admin_request(operation, time_until(deadline), |options, queue| {
-                // SAFETY: the client and `group` are live, and so is what `ask` gives.
+                // SAFETY: all pointers must be live during the call. `self` keeps the client alive,
+                // `group` is a local, and `send_admin_request` owns `options` and `queue`.
                 unsafe {
                     librdkafka::rd_kafka_DescribeConsumerGroups(
                         self.client.as_ptr(),
@@ -58,158 +85,176 @@ impl Consumer {
                     );
                 }
             })?;
-        answer.coordinator()
+        response.to_coordinator()
     }
 
-    /// Returns the offset after the last record of each of the partitions `0 .. count`, where records
-    /// of open transactions count too.
+    /// Returns the high watermark of each partition: the offset after its last record, including
+    /// the records of open transactions.
     pub(super) fn fetch_high_watermarks(
         &self,
-        count: i32,
+        partition_count: i32,
         deadline: Instant,
     ) -> Result<Vec<i64>, String> {
         let name = self.topic_name.to_string_lossy();
-        Ok(self.client.fetch_high_watermarks(&[(&name, count)], time_until(deadline))?.concat())
+        Ok(self
+            .client
+            .fetch_high_watermarks(&[(&name, partition_count)], time_until(deadline))?
+            .concat())
     }
 
-    /// Returns the topic's `cleanup.policy`; `None` if the broker does not tell it, such as to a user
-    /// who may not describe configurations.
-    pub(super) fn fetch_cleanup_policy(&self, within: Duration) -> Option<String> {
+    /// Returns the topic's `cleanup.policy`, or `None` if the broker does not return it, for
+    /// example because the user may not describe configurations.
+    pub(super) fn fetch_cleanup_policy(&self, timeout: Duration) -> Option<String> {
         let name = self.topic_name.to_string_lossy();
-        self.client.fetch_cleanup_policies(&[&name], within)?.pop()?
+        self.client.fetch_cleanup_policies(&[&name], timeout)?.pop()?
     }
 
-    /// Returns the offsets that a consumer group has committed for the partitions `0 .. count`; `None`
-    /// where it has committed none.
+    /// Returns the offset that a consumer group has committed for each partition, or `None` for a
+    /// partition without a commit. A group without any commit is an error.
     pub(super) fn fetch_committed_offsets(
         &self,
         group: &str,
-        count: i32,
+        partition_count: i32,
         deadline: Instant,
     ) -> Result<Vec<Option<i64>>, String> {
-        let nothing = || format!("consumer group {group} must have committed offsets, got none");
-        // The broker would create the topic of groups when it is asked for one. Most users may not
-        // describe that topic, and need not: only its certain absence is an answer.
-        let of_groups = Self::new(&self.client, CONSUMER_OFFSETS_TOPIC)?;
-        if matches!(of_groups.fetch_partition_count(deadline), Ok(Err(why)) if why == UNKNOWN_TOPIC_MESSAGE)
+        let no_offsets_error =
+            || format!("consumer group {group} must have committed offsets, got none");
+
+        // A request about a group would make the broker create `__consumer_offsets`, so stop if
+        // that topic certainly does not exist. Any other error is ignored: most users may not
+        // describe the topic, and do not need to.
+        let offsets_topic = Self::new(&self.client, CONSUMER_OFFSETS_TOPIC)?;
+        if matches!(offsets_topic.fetch_partition_count(deadline), Ok(Err(error)) if error == UNKNOWN_TOPIC_MESSAGE)
         {
-            return Err(nothing());
+            return Err(no_offsets_error());
         }
+
         let name = CString::new(group).map_err(|_| "group must be text without a NUL")?;
-        let list = self.partitions(count, librdkafka::RD_KAFKA_OFFSET_INVALID.into());
+        let list = self.partition_list(partition_count, librdkafka::RD_KAFKA_OFFSET_INVALID.into());
         let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_LISTCONSUMERGROUPOFFSETS;
-        let answer =
+        let response =
             self.client.send_admin_request(operation, time_until(deadline), |options, queue| {
-                // SAFETY: the client, the list and `name` are live, and so is what `ask` gives. The request is
-                // copied, and ours to destroy.
+                // SAFETY: all pointers must be live during the calls. `self` keeps the client
+                // alive, `list` and `name` are locals, and `send_admin_request` owns `options` and
+                // `queue`. librdkafka copies `request`, so it can be destroyed at once.
                 unsafe {
-                    let mut asked =
+                    let mut request =
                         librdkafka::rd_kafka_ListConsumerGroupOffsets_new(name.as_ptr(), list.0);
                     librdkafka::rd_kafka_ListConsumerGroupOffsets(
                         self.client.as_ptr(),
-                        &mut asked,
+                        &mut request,
                         1,
                         options,
                         queue,
                     );
-                    librdkafka::rd_kafka_ListConsumerGroupOffsets_destroy(asked);
+                    librdkafka::rd_kafka_ListConsumerGroupOffsets_destroy(request);
                 }
             })?;
-        let mut offsets = vec![None; usize::try_from(count).unwrap_or(0)];
-        answer.committed(|partition, offset| {
-            let at = usize::try_from(partition).ok().and_then(|at| offsets.get_mut(at));
-            at.into_iter().for_each(|at| *at = (offset >= 0).then_some(offset));
+
+        let mut offsets = vec![None; usize::try_from(partition_count).unwrap_or(0)];
+        response.for_each_committed_offset(|partition, offset| {
+            store_offset(&mut offsets, partition, offset)
         })?;
-        if offsets.iter().all(Option::is_none) { Err(nothing()) } else { Ok(offsets) }
+        if offsets.iter().all(Option::is_none) { Err(no_offsets_error()) } else { Ok(offsets) }
     }
 
-    /// The partitions `0 .. count` of the topic, each with this offset.
-    fn partitions(&self, count: i32, offset: i64) -> TopicPartitionList {
-        TopicPartitionList::new([(self.topic_name.as_c_str(), count)], offset)
+    /// Lists all partitions of the topic, with `offset` as the offset of each.
+    fn partition_list(&self, partition_count: i32, offset: i64) -> TopicPartitionList {
+        TopicPartitionList::new([(self.topic_name.as_c_str(), partition_count)], offset)
     }
 
-    /// Returns for each of the partitions `0 .. count` the offset of the first record at `time` or
-    /// later, in milliseconds since 1970, or its [`EARLIEST_OFFSET`] or [`LATEST_OFFSET`]; `None` if there is none.
+    /// Returns for each partition the offset of the first record at `time` or later, or `None` if
+    /// no record is that late. Retries the [`RETRIABLE_ERRORS`] until `deadline`.
+    ///
+    /// `time` is in milliseconds since 1970. It may also be
+    /// [`EARLIEST_OFFSET`](super::consumer::EARLIEST_OFFSET) or
+    /// [`LATEST_OFFSET`](super::consumer::LATEST_OFFSET), to get the start or the end offsets.
     pub(super) fn fetch_offsets(
         &self,
-        count: i32,
+        partition_count: i32,
         time: i64,
         deadline: Instant,
     ) -> Result<Vec<Option<i64>>, String> {
-        const PAUSE: Duration = Duration::from_millis(100);
         loop {
-            let (failed, why) = match self.ask_offsets(count, time, time_until(deadline)) {
+            let error = match self.try_fetch_offsets(partition_count, time, time_until(deadline)) {
                 Ok(offsets) => return Ok(offsets),
-                Err(failed) => failed,
+                Err(error) => error,
             };
-            // Retried, since a new topic's leaders are known later than the topic, and leaders may
-            // change.
-            let is_passing = [
-                RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART,
-                RD_KAFKA_RESP_ERR_LEADER_NOT_AVAILABLE,
-                RD_KAFKA_RESP_ERR_NOT_LEADER_FOR_PARTITION,
-                RD_KAFKA_RESP_ERR_FENCED_LEADER_EPOCH,
-                RD_KAFKA_RESP_ERR_UNKNOWN_LEADER_EPOCH,
-                RD_KAFKA_RESP_ERR_OFFSET_NOT_AVAILABLE,
-            ];
-            if !is_passing.iter().any(|passing| *passing as c_int == failed)
-                || time_until(deadline) < PAUSE
-            {
-                return Err(why);
+            let is_retriable = RETRIABLE_ERRORS.iter().any(|code| *code as c_int == error.code);
+            if !is_retriable || time_until(deadline) < RETRY_DELAY {
+                return Err(error.message);
             }
-            sleep(PAUSE);
+            sleep(RETRY_DELAY);
         }
     }
 
-    fn ask_offsets(
+    /// Makes one attempt of [`fetch_offsets`](Self::fetch_offsets).
+    fn try_fetch_offsets(
         &self,
-        count: i32,
+        partition_count: i32,
         time: i64,
-        within: Duration,
-    ) -> Result<Vec<Option<i64>>, (c_int, String)> {
-        let list = self.partitions(count, time);
-        // SAFETY: the client and the list are live.
-        let failed = unsafe {
+        timeout: Duration,
+    ) -> Result<Vec<Option<i64>>, OffsetsError> {
+        // librdkafka reads each element's offset as a time, and overwrites it with the result.
+        let list = self.partition_list(partition_count, time);
+        // SAFETY: the client and the list must be live. `self` and `list` own them.
+        let error_code = unsafe {
             librdkafka::rd_kafka_offsets_for_times(
                 self.client.as_ptr(),
                 list.0,
-                to_timeout_ms(within),
+                to_timeout_ms(timeout),
             )
         } as c_int;
         self.client.poll_callbacks(Duration::ZERO);
-        if failed != RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
-            return Err((
-                failed,
-                self.client.last_connection_error().unwrap_or_else(|| error_message(failed)),
-            ));
+        if error_code != RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
+            let message =
+                self.client.last_connection_error().unwrap_or_else(|| error_message(error_code));
+            return Err(OffsetsError { code: error_code, message });
         }
-        let mut offsets = vec![None; usize::try_from(count).unwrap_or(0)];
-        for (partition, offset, failed) in list.elements() {
-            if failed != RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
-                return Err((failed, format!("partition {partition}: {}", error_message(failed))));
-            }
-            let at = usize::try_from(partition).ok().and_then(|at| offsets.get_mut(at));
-            if let Some(at) = at {
-                *at = (offset >= 0).then_some(offset);
-            }
+
+        let mut offsets = vec![None; usize::try_from(partition_count).unwrap_or(0)];
+        for PartitionOffset { partition, offset, error_code } in list.elements() {
+            check_partition_error(partition, error_code)
+                .map_err(|message| OffsetsError { code: error_code, message })?;
+            store_offset(&mut offsets, partition, offset);
         }
         Ok(offsets)
     }
 }
 
+/// Stores an offset at its partition's index. A negative offset is librdkafka's way to say that
+/// there is none. A partition that is out of range is ignored.
+fn store_offset(offsets: &mut [Option<i64>], partition: i32, offset: i64) {
+    if let Ok(index) = usize::try_from(partition)
+        && let Some(slot) = offsets.get_mut(index)
+    {
+        *slot = (offset >= 0).then_some(offset);
+    }
+}
+
+/// Converts the error code of one partition in a response to a `Result`.
+fn check_partition_error(partition: i32, error_code: c_int) -> Result<(), String> {
+    if error_code != RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
+        return Err(format!("partition {partition}: {}", error_message(error_code)));
+    }
+    Ok(())
+}
+
 impl Client {
-    /// Returns for each topic what [`Consumer::fetch_cleanup_policy`] returns; `None` if no broker answers.
+    /// Returns each topic's `cleanup.policy`, or `None` for a topic for which the broker returns
+    /// none. The whole result is `None` if the request fails.
     pub(super) fn fetch_cleanup_policies(
         &self,
         topics: &[&str],
-        within: Duration,
+        timeout: Duration,
     ) -> Option<Vec<Option<String>>> {
         let names: Vec<CString> =
             topics.iter().map(|name| CString::new(*name).ok()).collect::<Option<_>>()?;
         let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_DESCRIBECONFIGS;
-        let answer = self.send_admin_request(operation, within, |options, queue| {
-            // SAFETY: the client and the names are live, and so is what `ask` gives. The resources are
-            // copied, and ours to destroy.
+        let response = self.send_admin_request(operation, timeout, |options, queue| {
+            // SAFETY: all pointers must be live during the calls. `self` owns the client, `names`
+            // is a local, and `send_admin_request` owns `options` and `queue`. librdkafka copies
+            // the resources, so they can be destroyed at once.
             unsafe {
                 let kind = librdkafka::rd_kafka_ResourceType_t::RD_KAFKA_RESOURCE_TOPIC;
                 let resource =
@@ -220,58 +265,75 @@ impl Client {
                 librdkafka::rd_kafka_ConfigResource_destroy_array(start, count);
             }
         });
-        let answer = answer.ok()?;
-        Some(topics.iter().map(|topic| answer.setting(topic, "cleanup.policy")).collect())
+        let response = response.ok()?;
+        Some(
+            topics
+                .iter()
+                .map(|topic| response.find_topic_config(topic, "cleanup.policy"))
+                .collect(),
+        )
     }
 
-    /// Sends a request of the admin API, which `send` makes with these options for this queue, and
-    /// waits for its answer.
+    /// Sends a request of the admin API and waits for its response.
+    ///
+    /// `send` must call the librdkafka function for `operation`. It receives the request options
+    /// and the queue for the response, which are live only until it returns.
     pub(super) fn send_admin_request(
         &self,
         operation: librdkafka::rd_kafka_admin_op_t,
-        within: Duration,
+        timeout: Duration,
         send: impl FnOnce(*mut librdkafka::rd_kafka_AdminOptions_t, *mut librdkafka::rd_kafka_queue_t),
     ) -> Result<AdminResponse, String> {
-        let within = to_timeout_ms(within).max(1);
-        let mut why = ErrorBuffer::new();
-        // SAFETY: the client is live; options and queue are ours until we destroy them, after their last
-        // use.
+        let timeout_ms = to_timeout_ms(timeout).max(1);
+        let mut error_buffer = ErrorBuffer::new();
+        // SAFETY: each pointer must be live when it is used. `self` owns the client. The options
+        // and the queue are created here and destroyed after their last use. The event, which owns
+        // its error string, lives as long as `response`. The buffer has `ErrorBuffer::SIZE` bytes.
         unsafe {
             let options = librdkafka::rd_kafka_AdminOptions_new(self.as_ptr(), operation);
             librdkafka::rd_kafka_AdminOptions_set_request_timeout(
                 options,
-                within,
-                why.as_mut_ptr(),
+                timeout_ms,
+                error_buffer.as_mut_ptr(),
                 ErrorBuffer::SIZE,
             );
             let queue = librdkafka::rd_kafka_queue_new(self.as_ptr());
             send(options, queue);
             librdkafka::rd_kafka_AdminOptions_destroy(options);
             let event =
-                NonNull::new(librdkafka::rd_kafka_queue_poll(queue, within)).map(AdminResponse);
+                NonNull::new(librdkafka::rd_kafka_queue_poll(queue, timeout_ms)).map(AdminResponse);
             librdkafka::rd_kafka_queue_destroy(queue);
-            let Some(answer) = event else {
+
+            let Some(response) = event else {
                 return Err(self
                     .last_connection_error()
                     .unwrap_or_else(|| error_message(RD_KAFKA_RESP_ERR__TIMED_OUT as c_int)));
             };
-            if librdkafka::rd_kafka_event_error(answer.0.as_ptr()) != RD_KAFKA_RESP_ERR_NO_ERROR {
-                let why = librdkafka::rd_kafka_event_error_string(answer.0.as_ptr());
-                return Err(simplify_message(&string_from_ptr(why)));
+            if librdkafka::rd_kafka_event_error(response.0.as_ptr()) != RD_KAFKA_RESP_ERR_NO_ERROR {
+                let error = librdkafka::rd_kafka_event_error_string(response.0.as_ptr());
+                return Err(simplify_message(&string_from_ptr(error)));
             }
-            Ok(answer)
+            Ok(response)
         }
     }
 }
 
-/// Partitions of topics, each with an offset.
+/// A copy of one element of a [`TopicPartitionList`].
+struct PartitionOffset {
+    partition: i32,
+    offset: i64,
+    error_code: c_int,
+}
+
+/// An owned librdkafka list of partitions, each with an offset and an error code.
 pub(super) struct TopicPartitionList(pub(super) *mut librdkafka::rd_kafka_topic_partition_list_t);
 
 impl TopicPartitionList {
-    /// Lists all partitions of these topics, which are given with their partition counts.
+    /// Lists all partitions of `topics`, which are pairs of a name and a partition count, with
+    /// `offset` as the offset of each.
     pub(super) fn new<'a>(topics: impl IntoIterator<Item = (&'a CStr, i32)>, offset: i64) -> Self {
-        // SAFETY: the list is ours until it is destroyed. It copies the names, and an element is used
-        // only until the list changes.
+        // SAFETY: an element pointer is valid only until the list changes, and `added` is used
+        // before the next addition. The list copies the names, so it may outlive them.
         unsafe {
             let list = librdkafka::rd_kafka_topic_partition_list_new(0);
             for (name, count) in topics {
@@ -288,19 +350,20 @@ impl TopicPartitionList {
         }
     }
 
-    /// Each partition, its offset, and its error.
-    fn elements(&self) -> impl Iterator<Item = (i32, i64, c_int)> {
-        // SAFETY: librdkafka's list is live.
+    /// Iterates over copies of the list's elements.
+    fn elements(&self) -> impl Iterator<Item = PartitionOffset> {
+        // SAFETY: the list must be live, and `self` owns it.
         let (start, count) = unsafe { ((*self.0).elems, (*self.0).cnt) };
-        (0..usize::try_from(count).unwrap_or(0)).map(move |at| {
-            // SAFETY: the list holds `count` elements, and lives as long as `self` is borrowed.
+        (0..usize::try_from(count).unwrap_or(0)).map(move |index| {
+            // SAFETY: `index` must be within a live list. It is below the list's `cnt`, and the
+            // iterator borrows `self`.
             unsafe {
-                let element = start.add(at);
-                (
-                    (*element).partition,
-                    (*element).offset,
-                    read_error_code(&raw const (*element).err),
-                )
+                let element = start.add(index);
+                PartitionOffset {
+                    partition: (*element).partition,
+                    offset: (*element).offset,
+                    error_code: read_error_code(&raw const (*element).err),
+                }
             }
         })
     }
@@ -308,35 +371,41 @@ impl TopicPartitionList {
 
 impl Drop for TopicPartitionList {
     fn drop(&mut self) {
-        // SAFETY: it is ours and not used again.
+        // SAFETY: the list must not be used after this. `self` is its only owner.
         unsafe { librdkafka::rd_kafka_topic_partition_list_destroy(self.0) };
     }
 }
 
-/// The answer to a request of the admin API.
+/// An owned librdkafka event with the response to an admin request.
+///
+/// Every pointer that librdkafka returns for the event points into it, and is valid until the
+/// event is dropped. A `rd_kafka_event_*_result` function returns null for another request type.
 pub(super) struct AdminResponse(pub(super) NonNull<librdkafka::rd_kafka_event_t>);
 
 impl AdminResponse {
-    /// Reads the coordinator out of the answer to `DescribeConsumerGroups` about one group.
-    fn coordinator(&self) -> Result<(i32, String), String> {
-        // SAFETY: the event is live, and owns all that is read of it. The answer is null in an event of
-        // another type, and holds as many groups as it says.
+    /// Returns the coordinator's broker id and address from a `DescribeConsumerGroups` response
+    /// about one group.
+    fn to_coordinator(&self) -> Result<(i32, String), String> {
+        // SAFETY: each pointer must be live and not null. All point into the event that `self`
+        // owns, and the result, the array's length, the error and the node are checked before use.
         unsafe {
-            let answer = librdkafka::rd_kafka_event_DescribeConsumerGroups_result(self.0.as_ptr());
+            let result = librdkafka::rd_kafka_event_DescribeConsumerGroups_result(self.0.as_ptr());
             let mut count = 0;
-            if answer.is_null() {
+            if result.is_null() {
                 return Err("broker must tell of the group, got another answer".into());
             }
             let groups =
-                librdkafka::rd_kafka_DescribeConsumerGroups_result_groups(answer, &mut count);
+                librdkafka::rd_kafka_DescribeConsumerGroups_result_groups(result, &mut count);
             if groups.is_null() || count != 1 {
                 return Err(format!("broker must tell of one group, got {count}"));
             }
+
             let group = *groups;
-            let failed = librdkafka::rd_kafka_ConsumerGroupDescription_error(group);
-            if !failed.is_null() {
-                return Err(string_from_ptr(librdkafka::rd_kafka_error_string(failed)));
+            let error = librdkafka::rd_kafka_ConsumerGroupDescription_error(group);
+            if !error.is_null() {
+                return Err(string_from_ptr(librdkafka::rd_kafka_error_string(error)));
             }
+
             let node = librdkafka::rd_kafka_ConsumerGroupDescription_coordinator(group);
             if node.is_null() {
                 return Err("broker must tell the group's coordinator, got none".into());
@@ -347,90 +416,88 @@ impl AdminResponse {
         }
     }
 
-    /// Calls `each` with each partition and its offset out of the answer to `ListConsumerGroupOffsets` about
-    /// one group.
-    fn committed(&self, mut each: impl FnMut(i32, i64)) -> Result<(), String> {
-        // SAFETY: as above.
+    /// Calls `visit` with each partition and its offset in a `ListConsumerGroupOffsets` response
+    /// about one group.
+    fn for_each_committed_offset(&self, mut visit: impl FnMut(i32, i64)) -> Result<(), String> {
+        // SAFETY: each pointer must be live and not null. All point into the event that `self`
+        // owns, null is checked before use, and indices are below librdkafka's counts.
         unsafe {
-            let answer =
+            let result =
                 librdkafka::rd_kafka_event_ListConsumerGroupOffsets_result(self.0.as_ptr());
             let mut count = 0;
-            if answer.is_null() {
+            if result.is_null() {
                 return Err("broker must tell the group's offsets, got another answer".into());
             }
             let groups =
-                librdkafka::rd_kafka_ListConsumerGroupOffsets_result_groups(answer, &mut count);
+                librdkafka::rd_kafka_ListConsumerGroupOffsets_result_groups(result, &mut count);
             if groups.is_null() || count != 1 {
                 return Err(format!("broker must tell of one group, got {count}"));
             }
-            let failed = librdkafka::rd_kafka_group_result_error(*groups);
-            if !failed.is_null() {
-                return Err(string_from_ptr(librdkafka::rd_kafka_error_string(failed)));
+            let error = librdkafka::rd_kafka_group_result_error(*groups);
+            if !error.is_null() {
+                return Err(string_from_ptr(librdkafka::rd_kafka_error_string(error)));
             }
+
             let partitions = librdkafka::rd_kafka_group_result_partitions(*groups);
-            for at in 0..partitions.as_ref().map_or(0, |list| list.cnt.max(0) as usize) {
-                let one = (*partitions).elems.add(at);
-                let failed = read_error_code(&raw const (*one).err);
-                if failed != RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
-                    return Err(format!(
-                        "partition {}: {}",
-                        (*one).partition,
-                        error_message(failed)
-                    ));
-                }
-                each((*one).partition, (*one).offset);
+            for index in 0..partitions.as_ref().map_or(0, |list| list.cnt.max(0) as usize) {
+                let element = (*partitions).elems.add(index);
+                check_partition_error(
+                    (*element).partition,
+                    read_error_code(&raw const (*element).err),
+                )?;
+                visit((*element).partition, (*element).offset);
             }
             Ok(())
         }
     }
 
-    /// Reads a topic's setting out of the answer to `DescribeConfigs`.
-    fn setting(&self, topic: &str, name: &str) -> Option<String> {
-        // SAFETY: as above. A topic with an error has no entries.
+    /// Returns the value of a topic's setting `name` from a `DescribeConfigs` response.
+    fn find_topic_config(&self, topic: &str, name: &str) -> Option<String> {
+        // SAFETY: each pointer must be live and not null. All point into the event that `self`
+        // owns, the result is checked for null, and indices are below librdkafka's counts. The
+        // count of entries is 0 for a topic with an error.
         unsafe {
-            let answer = librdkafka::rd_kafka_event_DescribeConfigs_result(self.0.as_ptr());
+            let result = librdkafka::rd_kafka_event_DescribeConfigs_result(self.0.as_ptr());
             let mut count = 0;
-            if answer.is_null() {
+            if result.is_null() {
                 return None;
             }
-            let topics = librdkafka::rd_kafka_DescribeConfigs_result_resources(answer, &mut count);
-            let mut topics = (0..count).map(|at| *topics.add(at));
-            let topic = topics.find(|it| {
-                string_from_ptr(librdkafka::rd_kafka_ConfigResource_name(*it)) == topic
+            let topics = librdkafka::rd_kafka_DescribeConfigs_result_resources(result, &mut count);
+            let mut topics = (0..count).map(|index| *topics.add(index));
+            let topic = topics.find(|resource| {
+                string_from_ptr(librdkafka::rd_kafka_ConfigResource_name(*resource)) == topic
             })?;
             let entries = librdkafka::rd_kafka_ConfigResource_configs(topic, &mut count);
-            let mut entries = (0..count).map(|at| *entries.add(at));
-            let entry = entries
-                .find(|it| string_from_ptr(librdkafka::rd_kafka_ConfigEntry_name(*it)) == name)?;
+            let mut entries = (0..count).map(|index| *entries.add(index));
+            let entry = entries.find(|entry| {
+                string_from_ptr(librdkafka::rd_kafka_ConfigEntry_name(*entry)) == name
+            })?;
             Some(string_from_ptr(librdkafka::rd_kafka_ConfigEntry_value(entry)))
         }
     }
 
-    /// Calls `each` with each topic, partition and offset out of the answer to `ListOffsets`.
+    /// Calls `visit` with each topic, partition and offset in a `ListOffsets` response.
     pub(super) fn for_each_listed_offset(
         &self,
-        mut each: impl FnMut(&str, i32, i64),
+        mut visit: impl FnMut(&str, i32, i64),
     ) -> Result<(), String> {
-        // SAFETY: as above.
+        // SAFETY: each pointer must be live and not null. All point into the event that `self`
+        // owns, the result is checked for null, and indices are below librdkafka's count.
         unsafe {
-            let answer = librdkafka::rd_kafka_event_ListOffsets_result(self.0.as_ptr());
+            let result = librdkafka::rd_kafka_event_ListOffsets_result(self.0.as_ptr());
             let mut count = 0;
-            if answer.is_null() {
+            if result.is_null() {
                 return Err("broker must tell the offsets, got another answer".into());
             }
-            let found = librdkafka::rd_kafka_ListOffsets_result_infos(answer, &mut count);
-            for at in 0..count {
-                let one =
-                    librdkafka::rd_kafka_ListOffsetsResultInfo_topic_partition(*found.add(at));
-                let failed = read_error_code(&raw const (*one).err);
-                if failed != RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
-                    return Err(format!(
-                        "partition {}: {}",
-                        (*one).partition,
-                        error_message(failed)
-                    ));
-                }
-                each(&string_from_ptr((*one).topic), (*one).partition, (*one).offset);
+            let infos = librdkafka::rd_kafka_ListOffsets_result_infos(result, &mut count);
+            for index in 0..count {
+                let element =
+                    librdkafka::rd_kafka_ListOffsetsResultInfo_topic_partition(*infos.add(index));
+                check_partition_error(
+                    (*element).partition,
+                    read_error_code(&raw const (*element).err),
+                )?;
+                visit(&string_from_ptr((*element).topic), (*element).partition, (*element).offset);
             }
             Ok(())
         }
@@ -439,7 +506,7 @@ impl AdminResponse {
 
 impl Drop for AdminResponse {
     fn drop(&mut self) {
-        // SAFETY: it is ours and not used again.
+        // SAFETY: the event must not be used after this. `self` is its only owner.
         unsafe { librdkafka::rd_kafka_event_destroy(self.0.as_ptr()) };
     }
 }

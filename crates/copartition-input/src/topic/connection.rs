@@ -1,65 +1,96 @@
-//! The properties and messages that all connections to a cluster share.
+//! The librdkafka properties and the errors that all connections to a cluster share.
 
 use std::time::Duration;
 
 use copartition_analysis::Error;
 use copartition_login::{ClientConfig, Properties};
 
-pub(super) const NO_BROKER_MESSAGE: &str =
-    "the broker must be given, such as -b localhost:9092, got none";
-
+/// The error for a topic that does not exist. Callers recognize that case by comparing with it.
 pub(super) const UNKNOWN_TOPIC_MESSAGE: &str = "the topic does not exist";
 
-/// The topic in which brokers keep consumer groups.
+/// The internal topic in which brokers store the state of consumer groups.
 pub(super) const CONSUMER_OFFSETS_TOPIC: &str = "__consumer_offsets";
 
-/// Properties that the user cannot change.
+/// The properties that keep every client read-only. They override the user's properties.
 pub(super) const FORCED_PROPERTIES: [(&str, &str); 5] = [
     ("allow.auto.create.topics", "false"),
     ("enable.auto.commit", "false"),
     ("auto.commit.enable", "false"),
     ("enable.auto.offset.store", "false"),
-    // A broker may ask clients to send metrics.
+    // Otherwise a broker may ask the client to send metrics.
     ("enable.metrics.push", "false"),
 ];
 
-/// Good defaults for reading a lot.
-const DEFAULTS: [(&str, &str); 2] = [
-    // The default waits a second after each full queue, which makes reading slow.
+/// Defaults that make reading many records faster. The user's properties override them.
+const DEFAULT_PROPERTIES: [(&str, &str); 2] = [
+    // librdkafka's default pauses for a second whenever the queue is full.
     ("fetch.queue.backoff.ms", "2"),
-    // How long a broker waits at the end before it answers.
+    // How long a broker holds a fetch at the end of a partition, waiting for new records.
     ("fetch.wait.max.ms", "100"),
 ];
 
-/// No fetch starts while so many records wait, in the queue that all partitions of a topic share.
-const RECORDS_AHEAD: usize = 16 * 1024;
+/// No new fetch starts while this many records wait in a topic's queue, which all its partitions
+/// share.
+const MAX_QUEUED_RECORDS: usize = 16 * 1024;
 
-/// Returns the properties that limit a fetch, and the queue, to about `bytes` for all partitions together.
+/// The smallest fetch size of one partition, however many partitions share the total.
+const MIN_BYTES_PER_PARTITION: usize = 32 << 10;
+
+/// The reason why no broker responded to a request.
+#[cfg_attr(not(feature = "librdkafka"), allow(dead_code, reason = "the stand-in never times out"))]
+pub(super) enum RequestError {
+    /// The deadline passed. Holds the latest error.
+    Timeout(String),
+    /// Retrying is useless, for example because authentication failed. Holds the cause.
+    Fatal(String),
+}
+
+impl RequestError {
+    /// Returns the message for the user. `timeout` is the time that the request was given.
+    pub(super) fn into_message(self, timeout: Duration) -> String {
+        match self {
+            Self::Fatal(error) => error,
+            Self::Timeout(error) => format!("{}: {error}", timeout_message(timeout)),
+        }
+    }
+}
+
+/// Returns `bootstrap.servers`, or an error if that property is missing or empty.
+pub(super) fn bootstrap_servers(properties: &Properties) -> Result<String, Error> {
+    match properties.get("bootstrap.servers") {
+        Some(servers) if !servers.is_empty() => Ok(servers.to_string()),
+        _ => Err(Error::new("the broker must be given, such as -b localhost:9092, got none")),
+    }
+}
+
+/// Returns the properties that limit a fetch, and the queue, to about `total_bytes` for all
+/// partitions together.
 ///
-/// librdkafka queues all records of a fetch at once, and needs some 300 bytes for each. A fetch of tiny
-/// records therefore takes 25 times its size in memory.
+/// librdkafka queues all records of a fetch at once, and needs about 300 bytes for each. A fetch of
+/// tiny records therefore takes 25 times its size in memory.
 pub(super) fn fetch_size_properties(
-    partitions: usize,
-    bytes: usize,
+    partition_count: usize,
+    total_bytes: usize,
 ) -> [(&'static str, String); 3] {
-    let per_partition = (bytes / partitions.max(1)).max(32 << 10);
+    let bytes_per_partition = (total_bytes / partition_count.max(1)).max(MIN_BYTES_PER_PARTITION);
     [
-        ("queued.min.messages", RECORDS_AHEAD.to_string()),
-        // It is also the default of `fetch.max.bytes`.
-        ("queued.max.messages.kbytes", (bytes >> 10).to_string()),
-        ("fetch.message.max.bytes", per_partition.to_string()),
+        ("queued.min.messages", MAX_QUEUED_RECORDS.to_string()),
+        // librdkafka also derives the default of `fetch.max.bytes` from this property.
+        ("queued.max.messages.kbytes", (total_bytes >> 10).to_string()),
+        ("fetch.message.max.bytes", bytes_per_partition.to_string()),
     ]
 }
 
-/// The user's properties, and defaults for the others.
+/// Returns the user's properties, completed with [`DEFAULT_PROPERTIES`] and `defaults`.
 pub(super) fn build_client_config(
-    given: &Properties,
+    properties: &Properties,
     defaults: &[(&str, String)],
 ) -> Result<ClientConfig, Error> {
     let defaults = defaults.iter().map(|(name, value)| (*name, value.as_str()));
-    given.with_defaults(DEFAULTS.into_iter().chain(defaults)).to_librdkafka_config()
+    properties.with_defaults(DEFAULT_PROPERTIES.into_iter().chain(defaults)).to_librdkafka_config()
 }
 
+/// Returns the start of the error for a broker that did not respond within `timeout`.
 pub(super) fn timeout_message(timeout: Duration) -> String {
     format!("broker must answer within {} s", timeout.as_secs_f64())
 }

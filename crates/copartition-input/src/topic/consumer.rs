@@ -1,9 +1,11 @@
-//! The parts of librdkafka's simple consumer that are needed to read a topic.
+//! [`Consumer`], a safe wrapper around librdkafka's simple (legacy) consumer for one topic.
 //!
-//! The `rdkafka` crate needs a consumer group to read. It then looks for the group's coordinator,
-//! and the broker creates `__consumer_offsets` for that. librdkafka's simple consumer needs no
-//! group, and returns records in batches. All unsafe code for it is here, in `admin.rs` and in
-//! `client.rs`.
+//! The `rdkafka` crate can read only as part of a consumer group. It then looks up the group's
+//! coordinator, which makes the broker create `__consumer_offsets`. The simple consumer needs no
+//! group, and returns records in batches.
+//!
+//! The readers import the wrappers only through this module, because `no_consumer.rs` replaces it
+//! in a build without librdkafka. Keep the signatures of the two files the same.
 
 use std::ffi::{CStr, CString, c_int, c_void};
 use std::ops::ControlFlow;
@@ -14,18 +16,29 @@ use std::time::Duration;
 use rdkafka_sys as librdkafka;
 use rdkafka_sys::rd_kafka_resp_err_t::*;
 
-pub(super) use super::client::{Client, RequestError};
+pub(super) use super::client::Client;
 use super::client::{
     error_message, read_error_code, simplify_message, string_from_ptr, to_timeout_ms,
 };
 
-/// A topic of a cluster, and the queue for its records.
+/// The `time` argument of `fetch_offsets` that requests each partition's first offset. It is also
+/// the `offset` argument of `start_partition` that starts there.
+pub(super) const EARLIEST_OFFSET: i64 = librdkafka::RD_KAFKA_OFFSET_BEGINNING as i64;
+
+/// The `time` argument of `fetch_offsets` that requests each partition's end offset. If only
+/// committed records are read, that is the last stable offset, before any open transaction.
+pub(super) const LATEST_OFFSET: i64 = librdkafka::RD_KAFKA_OFFSET_END as i64;
+
+/// The most messages that one call takes from librdkafka's queue.
+const MAX_MESSAGES_PER_CALL: usize = 1000;
+
+/// A handle of one topic, with the queue into which librdkafka fetches all started partitions.
 pub(super) struct Consumer {
     pub(super) client: Rc<Client>,
     pub(super) topic: NonNull<librdkafka::rd_kafka_topic_t>,
     queue: NonNull<librdkafka::rd_kafka_queue_t>,
     pub(super) topic_name: CString,
-    started: Vec<i32>,
+    started_partitions: Vec<i32>,
 }
 
 /// One record, borrowed from librdkafka until the callback returns.
@@ -33,11 +46,12 @@ pub(super) struct Message<'a> {
     pub(super) partition: i32,
     pub(super) offset: i64,
     pub(super) key: Option<&'a [u8]>,
+    /// The length of the value, or `None` for a tombstone.
     pub(super) value_bytes: Option<usize>,
     native: &'a librdkafka::rd_kafka_message_t,
 }
 
-/// An event from the queue.
+/// An item that [`Consumer::poll`] takes from the queue.
 pub(super) enum ConsumerEvent<'a> {
     Message(Message<'a>),
     /// All records before this offset were returned, and the partition currently ends here.
@@ -45,7 +59,7 @@ pub(super) enum ConsumerEvent<'a> {
         partition: i32,
         offset: i64,
     },
-    /// The partition cannot be read further, with the reason.
+    /// Fetching the partition has failed.
     Failed {
         partition: i32,
         error: String,
@@ -53,10 +67,11 @@ pub(super) enum ConsumerEvent<'a> {
 }
 
 impl Consumer {
-    /// Prepares to read a topic, which may not exist.
+    /// Creates the handle and the queue. This succeeds even if the topic does not exist.
     pub(super) fn new(client: &Rc<Client>, topic: &str) -> Result<Self, String> {
         let topic_name = CString::new(topic).map_err(|_| "topic must be text without a NUL")?;
-        // SAFETY: the client is live and `topic_name` ends with a NUL. No configuration is given.
+        // SAFETY: the client must be live, and is borrowed. `topic_name` is a `CString`, and
+        // librdkafka accepts null as the topic configuration.
         let (native, queue) = unsafe {
             let native = librdkafka::rd_kafka_topic_new(
                 client.as_ptr(),
@@ -67,19 +82,20 @@ impl Consumer {
         };
         let queue = NonNull::new(queue).ok_or("librdkafka made no queue")?;
         let Some(native) = NonNull::new(native) else {
-            // SAFETY: the queue is ours and not used again.
+            // SAFETY: the queue must not be used after this. It was created above and not shared.
             unsafe { librdkafka::rd_kafka_queue_destroy(queue.as_ptr()) };
             return Err(format!("topic must have 1 to 512 bytes, got {}", topic.len()));
         };
         let client = Rc::clone(client);
-        Ok(Self { client, topic: native, queue, topic_name, started: Vec::new() })
+        Ok(Self { client, topic: native, queue, topic_name, started_partitions: Vec::new() })
     }
 
-    /// Returns a partition's end as it was at the last answer of its broker.
+    /// Returns the partition's high watermark from the latest fetch response, if there was one.
+    /// Sends no request.
     pub(super) fn cached_end_offset(&self, partition: i32) -> Option<i64> {
         let (mut start, mut end) = (0, 0);
-        // SAFETY: the client is live and the topic's name ends with a NUL.
-        let failed = unsafe {
+        // SAFETY: the client must be live, and `self` keeps it alive. `topic_name` is a `CString`.
+        let error_code = unsafe {
             librdkafka::rd_kafka_get_watermark_offsets(
                 self.client.as_ptr(),
                 self.topic_name.as_ptr(),
@@ -88,13 +104,14 @@ impl Consumer {
                 &mut end,
             )
         };
-        (failed == RD_KAFKA_RESP_ERR_NO_ERROR && end >= 0).then_some(end)
+        (error_code == RD_KAFKA_RESP_ERR_NO_ERROR && end >= 0).then_some(end)
     }
 
-    /// Starts to fetch a partition.
+    /// Starts fetching a partition from `offset` in the background.
     pub(super) fn start_partition(&mut self, partition: i32, offset: i64) -> Result<(), String> {
-        // SAFETY: the topic and the queue are this client's, and live as long as it does.
-        let failed = unsafe {
+        // SAFETY: the topic and the queue must be live and belong to one client. `new` created
+        // both from `self.client`, and `self` owns them.
+        let status = unsafe {
             librdkafka::rd_kafka_consume_start_queue(
                 self.topic.as_ptr(),
                 partition,
@@ -102,64 +119,74 @@ impl Consumer {
                 self.queue.as_ptr(),
             )
         };
-        if failed != 0 {
-            // SAFETY: asks for this thread's last error.
+        if status != 0 {
+            // SAFETY: the call has no requirements. It reads a thread-local error code.
             return Err(error_message(unsafe { librdkafka::rd_kafka_last_error() } as c_int));
         }
-        self.started.push(partition);
+        self.started_partitions.push(partition);
         Ok(())
     }
 
-    /// Stops fetching a partition, and discards its fetched records.
+    /// Stops fetching a partition, and discards its queued records. Does nothing if the partition
+    /// is not started.
     pub(super) fn stop_partition(&mut self, partition: i32) {
-        if let Some(at) = self.started.iter().position(|started| *started == partition) {
-            self.started.swap_remove(at);
-            // SAFETY: the partition was started, and no callback is running.
+        if let Some(index) =
+            self.started_partitions.iter().position(|&started| started == partition)
+        {
+            self.started_partitions.swap_remove(index);
+            // SAFETY: the partition must have been started, and no callback may be running. It was
+            // in `started_partitions`, and `&mut self` excludes a running `poll`.
             unsafe { librdkafka::rd_kafka_consume_stop(self.topic.as_ptr(), partition) };
         }
     }
 
-    /// Calls `each` with the events of the queue until it returns `Break`, and then with the few that
-    /// were already taken. Waits at most this long for the first one.
+    /// Calls `on_event` for each queued event, waiting up to `timeout` for the first.
     ///
-    /// librdkafka's callbacks would take the whole queue at once. It then looks empty, so that more and
-    /// more is fetched while records are read.
+    /// Stops when the queue is empty or `on_event` returns `Break`. After `Break`, `on_event` still
+    /// receives the events that were already taken from the queue, so that none is lost.
+    ///
+    /// This avoids librdkafka's callback API, which takes the whole queue at once. The queue then
+    /// looks empty, so librdkafka would fetch more and more while the records are processed.
     pub(super) fn poll(
         &self,
-        within: Duration,
-        mut each: impl FnMut(ConsumerEvent<'_>) -> ControlFlow<()>,
+        timeout: Duration,
+        mut on_event: impl FnMut(ConsumerEvent<'_>) -> ControlFlow<()>,
     ) {
-        let mut messages = [ptr::null_mut(); 1000];
-        // A call waits until there are as many as it may return.
-        let (mut most, mut wait) = (1, within);
+        let mut messages = [ptr::null_mut(); MAX_MESSAGES_PER_CALL];
+        // librdkafka waits until it has `max_messages`. So the first call waits for only one
+        // message, and later calls take what is there without waiting.
+        let (mut max_messages, mut wait) = (1, timeout);
         loop {
-            // SAFETY: the queue is live, and there is room for `most` messages.
-            let taken = unsafe {
+            // SAFETY: the queue must be live, and `self` owns it. `messages` must have room for
+            // `max_messages` pointers, which is 1 or its length.
+            let message_count = unsafe {
                 librdkafka::rd_kafka_consume_batch_queue(
                     self.queue.as_ptr(),
                     to_timeout_ms(wait),
                     messages.as_mut_ptr(),
-                    most,
+                    max_messages,
                 )
             };
-            let taken = usize::try_from(taken).unwrap_or(0);
-            let mut next = ControlFlow::Continue(());
-            for &message in messages.iter().take(taken) {
-                // SAFETY: librdkafka wrote so many messages, which are ours to destroy after their last use.
+            let message_count = usize::try_from(message_count).unwrap_or(0);
+            let mut should_stop = false;
+            for &message in messages.iter().take(message_count) {
+                // SAFETY: `to_event` needs a message that outlives the event. librdkafka has handed
+                // over the first `message_count` messages, and each is destroyed only after
+                // `on_event` returns, which cannot keep the event.
                 unsafe {
-                    if each(event(message)).is_break() {
-                        next = ControlFlow::Break(());
+                    if on_event(to_event(message)).is_break() {
+                        should_stop = true;
                     }
                     librdkafka::rd_kafka_message_destroy(message);
                 }
             }
-            if taken > 0 {
+            if message_count > 0 {
                 self.client.clear_connection_errors();
             }
-            if taken == 0 || next.is_break() {
+            if message_count == 0 || should_stop {
                 break;
             }
-            (most, wait) = (messages.len(), Duration::ZERO);
+            (max_messages, wait) = (messages.len(), Duration::ZERO);
         }
         self.client.poll_callbacks(Duration::ZERO);
     }
@@ -167,10 +194,11 @@ impl Consumer {
 
 impl Drop for Consumer {
     fn drop(&mut self) {
-        while let Some(partition) = self.started.last() {
+        while let Some(partition) = self.started_partitions.last() {
             self.stop_partition(*partition);
         }
-        // SAFETY: both are live and not used again; the client is destroyed later.
+        // SAFETY: the topic and the queue must be destroyed once, and before their client. `self`
+        // is their only owner, and its `client` field is dropped after this function.
         unsafe {
             librdkafka::rd_kafka_topic_destroy(self.topic.as_ptr());
             librdkafka::rd_kafka_queue_destroy(self.queue.as_ptr());
@@ -179,35 +207,39 @@ impl Drop for Consumer {
 }
 
 impl Message<'_> {
-    /// Returns the record's time in milliseconds since 1970.
+    /// Returns the record's timestamp in milliseconds since 1970, if it has one.
     pub(super) fn timestamp(&self) -> Option<i64> {
-        let mut kind = librdkafka::rd_kafka_timestamp_type_t::RD_KAFKA_TIMESTAMP_NOT_AVAILABLE;
-        // SAFETY: the message is live.
-        let time = unsafe { librdkafka::rd_kafka_message_timestamp(self.native, &mut kind) };
+        let mut timestamp_type =
+            librdkafka::rd_kafka_timestamp_type_t::RD_KAFKA_TIMESTAMP_NOT_AVAILABLE;
+        // SAFETY: the message must be live, and `self.native` is a reference to it.
+        let time =
+            unsafe { librdkafka::rd_kafka_message_timestamp(self.native, &mut timestamp_type) };
         (time >= 0).then_some(time)
     }
 
-    /// Returns the record's value; `None` for a tombstone.
+    /// Returns the record's value, or `None` for a tombstone.
     pub(super) fn value(&self) -> Option<&[u8]> {
-        // SAFETY: the message is live, and its payload is null or so long.
-        unsafe { bytes(self.native.payload, self.native.len) }
+        // SAFETY: librdkafka guarantees that `payload` is null or has `len` bytes. They live as
+        // long as the message, which `self` borrows.
+        unsafe { slice_from_ptr(self.native.payload, self.native.len) }
     }
 
-    /// Adds the names of the record's headers that are not there yet.
+    /// Appends the record's header names to `names`, skipping duplicates and empty names.
     pub(super) fn add_header_names(&self, names: &mut Vec<String>) {
         let mut headers = ptr::null_mut();
-        // SAFETY: the message is live, and owns its headers.
+        // SAFETY: the headers and their names must be live. The message owns them, and `self`
+        // borrows the message. `headers` is used only on success, with indices below its count.
         unsafe {
             if librdkafka::rd_kafka_message_headers(self.native, &mut headers)
                 != RD_KAFKA_RESP_ERR_NO_ERROR
             {
                 return;
             }
-            for at in 0..librdkafka::rd_kafka_header_cnt(headers) {
+            for index in 0..librdkafka::rd_kafka_header_cnt(headers) {
                 let (mut name, mut value, mut length) = (ptr::null(), ptr::null(), 0);
                 librdkafka::rd_kafka_header_get_all(
                     headers,
-                    at,
+                    index,
                     &mut name,
                     &mut value,
                     &mut length,
@@ -220,11 +252,12 @@ impl Message<'_> {
         }
     }
 
-    /// Returns the value of the last header of this name; an absent value is an empty one.
+    /// Returns the value of the last header called `name`. A null value is returned as empty.
     pub(super) fn header(&self, name: &CStr) -> Option<&[u8]> {
         let mut headers = ptr::null_mut();
         let (mut value, mut length) = (ptr::null(), 0);
-        // SAFETY: the message is live, and owns its headers and their values.
+        // SAFETY: the value must outlive the result. The message owns its headers, and the result
+        // borrows `self`. `headers` and `value` are used only after the call that sets them.
         unsafe {
             if librdkafka::rd_kafka_message_headers(self.native, &mut headers)
                 != RD_KAFKA_RESP_ERR_NO_ERROR
@@ -237,46 +270,48 @@ impl Message<'_> {
             {
                 return None;
             }
-            Some(bytes(value, length).unwrap_or_default())
+            Some(slice_from_ptr(value, length).unwrap_or_default())
         }
     }
 }
 
-/// The value of `time` for a partition's first offset.
-pub(super) const EARLIEST_OFFSET: i64 = librdkafka::RD_KAFKA_OFFSET_BEGINNING as i64;
-/// The value of `time` for the offset after a partition's last record. If only committed records
-/// are read, open transactions do not count.
-pub(super) const LATEST_OFFSET: i64 = librdkafka::RD_KAFKA_OFFSET_END as i64;
-
+/// Converts an item of librdkafka's queue to an event. librdkafka uses its message struct for
+/// records, partition ends and errors alike, and distinguishes them by the `err` field.
+///
 /// # Safety
 ///
-/// `message` is librdkafka's and lives as long as `'a`.
-unsafe fn event<'a>(message: *mut librdkafka::rd_kafka_message_t) -> ConsumerEvent<'a> {
-    // SAFETY: as the caller says.
-    let (partition, offset, failed) = unsafe {
+/// `message` must point to a librdkafka message that is live for `'a`.
+unsafe fn to_event<'a>(message: *mut librdkafka::rd_kafka_message_t) -> ConsumerEvent<'a> {
+    // SAFETY: the caller guarantees that `message` points to a live message.
+    let (partition, offset, error_code) = unsafe {
         ((*message).partition, (*message).offset, read_error_code(&raw const (*message).err))
     };
-    if failed == RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
-        // SAFETY: as the caller says, and the message's error is one.
+    if error_code == RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
+        // SAFETY: a reference needs a live and valid struct. The caller guarantees that the message
+        // is live, and the check above shows that its `err` field is a valid enum value.
         let native = unsafe { &*message };
-        // SAFETY: librdkafka's key is null or so long.
-        let key = unsafe { bytes(native.key, native.key_len) };
+        // SAFETY: librdkafka guarantees that `key` is null or has `key_len` bytes, which live as
+        // long as the message.
+        let key = unsafe { slice_from_ptr(native.key, native.key_len) };
         let value_bytes = (!native.payload.is_null()).then_some(native.len);
         ConsumerEvent::Message(Message { partition, offset, key, value_bytes, native })
-    } else if failed == RD_KAFKA_RESP_ERR__PARTITION_EOF as c_int {
+    } else if error_code == RD_KAFKA_RESP_ERR__PARTITION_EOF as c_int {
         ConsumerEvent::PartitionEnd { partition, offset }
     } else {
-        // SAFETY: an error's text is its message's; it ends with a NUL or is null.
-        let why = unsafe { string_from_ptr(librdkafka::rd_kafka_message_errstr(message)) };
-        ConsumerEvent::Failed { partition, error: simplify_message(&why) }
+        // SAFETY: the caller guarantees a live message, for which librdkafka returns null or a C
+        // string.
+        let error = unsafe { string_from_ptr(librdkafka::rd_kafka_message_errstr(message)) };
+        ConsumerEvent::Failed { partition, error: simplify_message(&error) }
     }
 }
 
+/// Converts a pointer and a length to a slice, or to `None` if the pointer is null.
+///
 /// # Safety
 ///
-/// `start` is null, or `length` bytes from it live as long as `'a`.
-unsafe fn bytes<'a>(start: *const c_void, length: usize) -> Option<&'a [u8]> {
+/// `start` must be null, or point to `length` bytes that are live and unchanged for `'a`.
+unsafe fn slice_from_ptr<'a>(start: *const c_void, length: usize) -> Option<&'a [u8]> {
     let start = NonNull::new(start.cast_mut().cast::<u8>())?;
-    // SAFETY: as the caller says.
+    // SAFETY: the caller guarantees that a non-null `start` points to `length` live bytes.
     Some(unsafe { std::slice::from_raw_parts(start.as_ptr(), length) })
 }

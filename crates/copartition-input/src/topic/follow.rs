@@ -1,4 +1,8 @@
-//! Live topics, followed as they grow.
+//! [`TopicFollower`], which follows live topics as they grow.
+//!
+//! The follower owns the connections, and sends the requests that concern many topics. The state of
+//! each topic is in a [`FollowedTopic`]. The caller alternates between reading records from these
+//! and calling [`TopicFollower::refresh`].
 
 use std::collections::{HashSet, VecDeque};
 use std::rc::Rc;
@@ -9,264 +13,294 @@ use copartition_analysis::Error;
 use copartition_login::Properties;
 
 use super::connection::{
-    FORCED_PROPERTIES, NO_BROKER_MESSAGE, build_client_config, fetch_size_properties,
-    timeout_message,
+    FORCED_PROPERTIES, RequestError, bootstrap_servers, build_client_config, fetch_size_properties,
 };
-use super::consumer::{Client, Consumer, LATEST_OFFSET, RequestError};
+use super::consumer::{Client, Consumer, LATEST_OFFSET};
 use super::followed_topic::FollowedTopic;
 use super::topic_filter::TopicFilter;
 
-/// Which topics to follow, and how.
+/// The arguments of [`TopicFollower::open`]: which topics to follow, and from when.
 pub struct FollowRequest {
-    /// Their names, or regular expressions for whole names, such as `payments.*`. Topics that match
-    /// later are followed from their start.
+    /// Topic names, or regular expressions that must match a whole name, such as `payments.*`. A
+    /// matching topic that appears later is followed from its beginning.
     pub topics: Vec<String>,
     /// The client's configuration, at least `bootstrap.servers`.
     pub properties: Properties,
-    /// The time of the first records to read in milliseconds since 1970; without one, only what is
-    /// written from now on is read.
+    /// The time of the first records to read, in milliseconds since 1970. With `None`, only the
+    /// records that are written from now on are read.
     pub since: Option<i64>,
-    /// About how many records of each topic before these are read too, to learn from them.
+    /// About how many records before that start are also read from each topic, so that the caller
+    /// can learn how the topic is partitioned.
     pub warm_up_records: u32,
-    /// How long a broker may take to answer.
+    /// How long a broker may take to respond.
     pub timeout: Duration,
 }
 
-/// Live topics that are read as they are written, also after a broker was away, partitions were added
-/// or a topic was created again.
+/// Reads live topics as they are written. It keeps going after a broker was unavailable, partitions
+/// were added, or a topic was deleted and recreated.
 ///
 /// Read-only: joins no consumer group, and commits, creates and writes nothing.
 pub struct TopicFollower {
-    /// A broker answers the requests of a connection in their order, so that questions have a client
-    /// of their own and do not wait behind fetches.
-    asking: Rc<Client>,
-    /// `None` if it must be made again.
-    reading: Option<Rc<Client>>,
+    /// The client for metadata and offset requests. A broker handles the requests of a connection
+    /// in order, so on `fetch_client` they would wait behind fetches.
+    admin_client: Rc<Client>,
+    /// The client that fetches records, or `None` if the next `refresh` must create a new one.
+    fetch_client: Option<Rc<Client>>,
     properties: Properties,
-    names: TopicFilter,
+    filter: TopicFilter,
     topics: Vec<FollowedTopic>,
-    /// The places in `topics` in the order in which their ends are asked for, and whether each is asked
-    /// alone: one topic without an answer fails a request about many.
-    turns: VecDeque<(usize, bool)>,
-    ignored: Vec<String>,
-    /// Where a topic starts that was there at the beginning; `None` for its end.
+    /// All topics, in the order in which their offsets are requested next.
+    offset_queue: VecDeque<QueuedTopic>,
+    ignored_properties: Vec<String>,
+    /// The start time for topics that have no start offsets yet. With `None`, they start at their
+    /// end.
     since: Option<i64>,
-    earlier: u32,
+    warm_up_records: u32,
     timeout: Duration,
 }
 
-/// More properties that the user cannot change.
-const FOLLOWING: [(&str, &str); 2] = [
-    // A partition that was shortened is read from its new start.
+/// A topic that waits for the request for its offsets.
+#[derive(Clone, Copy)]
+struct QueuedTopic {
+    /// The topic's index in `TopicFollower::topics`.
+    index: usize,
+    /// Whether the topic was in a request that failed. One topic without a response fails a whole
+    /// request, so such topics are requested separately until they succeed.
+    needs_own_request: bool,
+}
+
+/// The properties that the follower forces in addition to [`FORCED_PROPERTIES`].
+const FOLLOWER_PROPERTIES: [(&str, &str); 2] = [
+    // If the next offset no longer exists, continue at the partition's first offset.
     ("auto.offset.reset", "earliest"),
-    // This proves that a partition without new records is read.
+    // The end-of-partition event shows that a partition without new records is readable.
     ("enable.partition.eof", "true"),
 ];
 
-/// A service runs within a fixed limit of memory, which must also hold while it catches up.
+/// The fetch size for all partitions together. It is small because a long-running service has a
+/// fixed memory limit, which must also hold while it catches up.
 const BYTES_PER_FETCH: usize = 1 << 20;
 
-/// The most partitions whose ends are asked for in one request.
-const PARTITIONS_AT_ONCE: u32 = 256;
+/// No further topic is added to a request for offsets once it has this many partitions.
+const PARTITIONS_PER_REQUEST: u32 = 256;
 
 impl TopicFollower {
-    /// Connects, and starts to read. A topic that cannot be read yet is tried again by
-    /// [`refresh`](Self::refresh), and is then read from the time of this call.
+    /// Connects, and starts fetching. A topic that cannot be read yet is retried by
+    /// [`refresh`](Self::refresh), and is then read from `since`, or else from the time of this
+    /// call.
     ///
     /// # Errors
     ///
-    /// As of [`Topic::open`](super::Topic::open); and patterns that no topic matches.
+    /// Fails in the same cases as [`TopicReader::open`](super::TopicReader::open), and if no topic
+    /// matches.
     pub fn open(request: FollowRequest) -> Result<Self, Error> {
-        let FollowRequest { topics, properties, since, warm_up_records: earlier, timeout } =
-            request;
-        let servers = properties.get("bootstrap.servers").unwrap_or_default().to_string();
-        if servers.is_empty() {
-            return Err(Error::new(NO_BROKER_MESSAGE));
-        }
-        let opened = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-        let names = TopicFilter::parse(topics)?;
-        let (asking, ignored) = connect(&properties, &[])?;
-        let of_servers = |why| Error::in_source(&servers, unanswered(why, timeout));
-        let listed = asking.list_topics(Instant::now() + timeout);
-        let listed = listed.map_err(of_servers)?;
-        let mut listed = without_errors(listed);
-        listed.retain(|(name, _)| names.matches(name));
-        for name in names.literal_names() {
-            if listed.iter().all(|(listed, _)| listed != name) {
-                // The cluster tells why it does not list a topic.
-                let deadline = Instant::now() + timeout;
-                let topic = Consumer::new(&asking, name).map_err(Error::new)?;
-                let count = topic.fetch_partition_count(deadline).map_err(of_servers)?;
-                let told = |why: String| {
-                    Error::in_source(name, topic.error_with_suggestion(&why, &servers, deadline))
-                };
-                listed.push((name.into(), count.map_err(told)?));
-            }
-        }
-        listed.sort_unstable();
-        let mut followed = Self {
-            asking,
-            reading: None,
+        let FollowRequest { topics, properties, since, warm_up_records, timeout } = request;
+        let servers = bootstrap_servers(&properties)?;
+        let opened_at = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+        let filter = TopicFilter::parse(topics)?;
+        let (admin_client, ignored_properties) = connect(&properties, &[])?;
+        let listed = list_matching_topics(&admin_client, &filter, &servers, timeout)?;
+
+        let mut follower = Self {
+            admin_client,
+            fetch_client: None,
             properties,
-            names,
+            filter,
             topics: Vec::new(),
-            turns: VecDeque::new(),
-            ignored,
+            offset_queue: VecDeque::new(),
+            ignored_properties,
             since,
-            earlier,
+            warm_up_records,
             timeout,
         };
-        followed.add(listed);
-        if followed.topics.is_empty() {
+        follower.add_topics(listed);
+        if follower.topics.is_empty() {
             return Err(Error::in_source(&servers, "no topic matches"));
         }
-        followed.refresh(true)?;
-        followed.since = since.or(i64::try_from(opened.as_millis()).ok());
-        Ok(followed)
+
+        let all_topics = true;
+        follower.refresh(all_topics)?;
+        // A topic that gets its start offsets later must not miss the records written until then.
+        follower.since = since.or(i64::try_from(opened_at.as_millis()).ok());
+        Ok(follower)
     }
 
-    /// Returns the topics. New ones are added at the end.
+    /// Returns the followed topics. New topics are appended, so indices stay valid.
     pub fn topics_mut(&mut self) -> &mut [FollowedTopic] {
         &mut self.topics
     }
 
-    /// Returns the ignored properties of files: those that librdkafka does not have.
+    /// Returns the properties from files that were ignored because librdkafka does not support
+    /// them.
     pub fn ignored_properties(&self) -> &[String] {
-        &self.ignored
+        &self.ignored_properties
     }
 
-    /// Looks for new topics that match a pattern. The next [`refresh`](Self::refresh) of all topics follows
-    /// them from their start, or tells that no broker answers.
+    /// Adds the new topics that match a pattern. The next [`refresh`](Self::refresh) of all topics
+    /// starts them at their beginning. A failed request is ignored here, because `refresh` reports
+    /// that no broker responds.
     pub fn find_new_topics(&mut self) {
+        if !self.filter.has_patterns() {
+            return;
+        }
         let known: HashSet<&str> = self.topics.iter().map(FollowedTopic::name).collect();
         let deadline = Instant::now() + self.timeout / 2;
-        let listed = self.names.has_patterns().then(|| self.asking.list_topics(deadline).ok());
-        let mut listed = without_errors(listed.flatten().unwrap_or_default());
-        listed.retain(|(name, _)| !known.contains(name.as_str()) && self.names.matches(name));
-        let before = self.topics.len();
-        self.add(listed);
-        self.topics
-            .iter_mut()
-            .skip(before)
-            .for_each(FollowedTopic::start_new_partitions_at_beginning);
+        let mut listed =
+            drop_failed_topics(self.admin_client.list_topics(deadline).unwrap_or_default());
+        listed.retain(|(name, _)| !known.contains(name.as_str()) && self.filter.matches(name));
+
+        let known_count = self.topics.len();
+        self.add_topics(listed);
+        for topic in self.topics.iter_mut().skip(known_count) {
+            topic.start_new_partitions_at_beginning();
+        }
     }
 
-    fn add(&mut self, topics: Vec<(String, i32)>) {
+    /// Appends topics, which are pairs of a name and a partition count.
+    fn add_topics(&mut self, topics: Vec<(String, i32)>) {
         for (name, count) in topics {
             let Ok(count) = PartitionCount::try_from(count) else { continue };
-            let is_named = self.names.literal_names().any(|plain| plain == name);
-            self.turns.push_back((self.topics.len(), false));
+            let is_named = self.filter.literal_names().any(|literal| literal == name);
+            self.offset_queue
+                .push_back(QueuedTopic { index: self.topics.len(), needs_own_request: false });
             self.topics.push(FollowedTopic::new(name, count, is_named));
         }
     }
 
-    /// Asks the cluster about the topics of which records were read since the last check; with `is_all`,
-    /// about all, and for their ends too. Nothing is read meanwhile. Each topic then tells what was found.
+    /// Updates the metadata of the topics from which records were read since their last refresh.
+    ///
+    /// With `all_topics`, it updates the metadata and the end offsets of every topic, and restarts
+    /// failed partitions. The call blocks, so nothing is read meanwhile. Results and errors are
+    /// stored in each [`FollowedTopic`].
     ///
     /// # Errors
     ///
-    /// No client can be made.
-    pub fn refresh(&mut self, is_all: bool) -> Result<(), Error> {
-        self.describe(is_all);
-        if is_all {
-            self.ask_for_ends();
+    /// Fails only if a new client is needed and cannot be created.
+    pub fn refresh(&mut self, all_topics: bool) -> Result<(), Error> {
+        self.update_descriptions(all_topics);
+        if all_topics {
+            self.update_offsets();
         }
-        let client = match &self.reading {
-            Some(_) if !is_all => return Ok(()),
+
+        let client = match &self.fetch_client {
+            Some(_) if !all_topics => return Ok(()),
             Some(client) => client,
             None => {
                 self.topics.iter_mut().for_each(FollowedTopic::stop);
-                let counts = self.topics.iter().map(|it| it.partition_count().get() as usize);
-                let fetching = fetch_size_properties(counts.sum(), BYTES_PER_FETCH);
-                self.reading.insert(connect(&self.properties, &fetching)?.0)
+                let counts = self.topics.iter().map(|topic| topic.partition_count().get() as usize);
+                let fetch_properties = fetch_size_properties(counts.sum(), BYTES_PER_FETCH);
+                self.fetch_client.insert(connect(&self.properties, &fetch_properties)?.0)
             }
         };
         self.topics.iter_mut().for_each(|topic| topic.start(client));
         Ok(())
     }
 
-    fn describe(&mut self, is_all: bool) {
-        let asked = self.topics.iter_mut().filter(|topic| is_all || !topic.is_checked());
-        let asked: Vec<&mut FollowedTopic> = asked.collect();
-        let names: Vec<&str> = asked.iter().map(|topic| topic.name()).collect();
+    /// Describes all topics, or those with unchecked records, and passes each its description.
+    fn update_descriptions(&mut self, all_topics: bool) {
+        let topics = self.topics.iter_mut().filter(|topic| all_topics || !topic.is_checked());
+        let topics: Vec<&mut FollowedTopic> = topics.collect();
+        let names: Vec<&str> = topics.iter().map(|topic| topic.name()).collect();
         if names.is_empty() {
             return;
         }
-        let patience = self.timeout / 2;
-        let ask = |within| self.asking.describe_topics(&names, within);
-        match self.asking.retry_until(Instant::now() + patience, ask) {
-            Ok(answers) => {
-                for (topic, answer) in asked.into_iter().zip(answers) {
-                    if topic.apply_description(answer) {
-                        self.reading = None;
+        let describe_timeout = self.timeout / 2;
+        let request = |timeout| self.admin_client.describe_topics(&names, timeout);
+        match self.admin_client.retry_until(Instant::now() + describe_timeout, request) {
+            Ok(descriptions) => {
+                for (topic, description) in topics.into_iter().zip(descriptions) {
+                    let needs_new_client = topic.apply_description(description);
+                    if needs_new_client {
+                        self.fetch_client = None;
                     }
                 }
             }
-            Err(why) => {
-                let why = unanswered(why, patience);
-                asked.into_iter().for_each(|topic| topic.set_request_error(&why));
+            Err(error) => {
+                let message = error.into_message(describe_timeout);
+                for topic in topics {
+                    topic.set_request_error(&message);
+                }
             }
         }
     }
 
-    /// Gives each topic its turn, as long as there is time. The others come first in the next call.
-    fn ask_for_ends(&mut self) {
+    /// Requests the offsets of the queued topics, group by group, for up to half the timeout. The
+    /// topics that are not reached in that time come first in the next call.
+    fn update_offsets(&mut self) {
         let deadline = Instant::now() + self.timeout / 2;
-        let mut done = Vec::new();
-        while Instant::now() < deadline && !self.turns.is_empty() {
-            let (mut group, mut partitions) = (Vec::new(), 0);
-            while partitions < PARTITIONS_AT_ONCE
-                && let Some(&(at, is_alone)) = self.turns.front()
-                && (group.is_empty() || !is_alone)
-            {
-                self.turns.pop_front();
-                match self.topics.get(at).filter(|topic| topic.has_all_leaders()) {
-                    None => done.push((at, is_alone)),
-                    Some(topic) => {
-                        group.push(at);
-                        partitions += if is_alone {
-                            PARTITIONS_AT_ONCE
-                        } else {
-                            topic.partition_count().get()
-                        };
-                    }
+        // These topics return to the queue only at the end, so that this call does not repeat them.
+        let mut finished = Vec::new();
+        while Instant::now() < deadline && !self.offset_queue.is_empty() {
+            let group = self.take_next_group(&mut finished);
+            let has_succeeded = group.is_empty() || self.update_group_offsets(&group).is_some();
+            let requeued =
+                group.iter().map(|&index| QueuedTopic { index, needs_own_request: !has_succeeded });
+            if has_succeeded {
+                finished.extend(requeued);
+            } else if let [index] = group[..] {
+                // The request had only one topic, so this topic has caused the failure.
+                if let Some(topic) = self.topics.get_mut(index) {
+                    topic.set_end_offsets(None);
                 }
-            }
-            let is_answered = group.is_empty() || self.ask_group(&group).is_some();
-            match group[..] {
-                _ if is_answered => done.extend(group.iter().map(|at| (*at, false))),
-                [at] => {
-                    self.topics
-                        .get_mut(at)
-                        .into_iter()
-                        .for_each(|topic| topic.set_end_offsets(None));
-                    done.push((at, true));
-                }
-                _ => self.turns.extend(group.iter().map(|at| (*at, true))),
+                finished.extend(requeued);
+            } else {
+                // Any of the topics may have caused the failure, so retry each in this call.
+                self.offset_queue.extend(requeued);
             }
         }
-        self.turns.extend(done);
+        self.offset_queue.extend(finished);
     }
 
-    /// Asks for the ends of some topics, and for the start of those that have none yet.
-    fn ask_group(&mut self, group: &[usize]) -> Option<()> {
-        let topics: Vec<_> = group.iter().filter_map(|at| self.topics.get(*at)).collect();
-        let counted = topics.iter().map(|it| (it.name(), it.partition_count().get() as i32));
-        let counted: Vec<_> = counted.collect();
-        let at = |time| self.asking.fetch_offsets(&counted, time, self.timeout / 2);
-        // The ends come first: a record that is written between the two answers is then behind them.
-        let ends = at(LATEST_OFFSET)?;
-        let starts =
-            match self.since.filter(|_| topics.iter().any(|topic| !topic.has_start_offsets())) {
-                Some(since) => at(since)?,
-                None => ends.clone(),
+    /// Removes the topics for one request from the queue, and returns their indices. A topic that
+    /// lacks a leader would fail the request, and is moved to `skipped` instead.
+    fn take_next_group(&mut self, skipped: &mut Vec<QueuedTopic>) -> Vec<usize> {
+        let mut group = Vec::new();
+        let mut partition_count = 0;
+        while partition_count < PARTITIONS_PER_REQUEST
+            && let Some(&queued) = self.offset_queue.front()
+            && (group.is_empty() || !queued.needs_own_request)
+        {
+            self.offset_queue.pop_front();
+            let Some(topic) = self.topics.get(queued.index).filter(|topic| topic.has_all_leaders())
+            else {
+                skipped.push(queued);
+                continue;
             };
-        for (at, (starts, ends)) in group.iter().zip(starts.iter().zip(&ends)) {
-            let topic = self.topics.get_mut(*at)?;
+            group.push(queued.index);
+            if queued.needs_own_request {
+                break;
+            }
+            partition_count += topic.partition_count().get();
+        }
+        group
+    }
+
+    /// Updates the end offsets of the topics with the indices `group`, and sets the start offsets
+    /// of those that have none yet. Returns `None` if a request fails.
+    fn update_group_offsets(&mut self, group: &[usize]) -> Option<()> {
+        let topics: Vec<_> = group.iter().filter_map(|&index| self.topics.get(index)).collect();
+        let partition_counts: Vec<_> = topics
+            .iter()
+            .map(|topic| (topic.name(), topic.partition_count().get() as i32))
+            .collect();
+        let fetch_offsets =
+            |time| self.admin_client.fetch_offsets(&partition_counts, time, self.timeout / 2);
+
+        // A partition without a record since the start time starts at its end. Requesting the ends
+        // first ensures that a record written between the two requests is not skipped.
+        let ends = fetch_offsets(LATEST_OFFSET)?;
+        let needs_starts = topics.iter().any(|topic| !topic.has_start_offsets());
+        let starts = match self.since {
+            Some(since) if needs_starts => fetch_offsets(since)?,
+            _ => ends.clone(),
+        };
+
+        for (&index, (starts, ends)) in group.iter().zip(starts.iter().zip(&ends)) {
+            let topic = self.topics.get_mut(index)?;
             if !topic.has_start_offsets() {
                 let starts =
                     starts.iter().zip(ends).map(|(start, end)| start.or(*end).unwrap_or(0));
-                topic.set_start_offsets(starts, self.earlier);
+                topic.set_start_offsets(starts, self.warm_up_records);
             }
             topic.set_end_offsets(Some(ends));
         }
@@ -274,22 +308,48 @@ impl TopicFollower {
     }
 }
 
+/// Creates a client, and returns it with the properties that it has ignored.
 fn connect(
     properties: &Properties,
     defaults: &[(&str, String)],
 ) -> Result<(Rc<Client>, Vec<String>), Error> {
-    let own: Vec<_> = FORCED_PROPERTIES.into_iter().chain(FOLLOWING).collect();
-    Client::new(&build_client_config(properties, defaults)?, &own).map_err(Error::new)
+    let forced_properties: Vec<_> =
+        FORCED_PROPERTIES.into_iter().chain(FOLLOWER_PROPERTIES).collect();
+    Client::new(&build_client_config(properties, defaults)?, &forced_properties).map_err(Error::new)
 }
 
-fn unanswered(why: RequestError, timeout: Duration) -> String {
-    match why {
-        RequestError::Fatal(why) => why,
-        RequestError::Timeout(why) => format!("{}: {why}", timeout_message(timeout)),
+/// Returns the name and the partition count of each topic that matches `filter`, sorted by name.
+/// Fails if a topic that the filter names literally is missing or has an error.
+fn list_matching_topics(
+    client: &Rc<Client>,
+    filter: &TopicFilter,
+    servers: &str,
+    timeout: Duration,
+) -> Result<Vec<(String, i32)>, Error> {
+    let cluster_error =
+        |error: RequestError| Error::in_source(servers, error.into_message(timeout));
+    let listed = client.list_topics(Instant::now() + timeout).map_err(cluster_error)?;
+    let mut listed = drop_failed_topics(listed);
+    listed.retain(|(name, _)| filter.matches(name));
+
+    for name in filter.literal_names() {
+        if listed.iter().any(|(listed_name, _)| listed_name == name) {
+            continue;
+        }
+        // A request for this topic alone returns the reason why the cluster does not list it.
+        let deadline = Instant::now() + timeout;
+        let consumer = Consumer::new(client, name).map_err(Error::new)?;
+        let partition_count =
+            consumer.fetch_partition_count(deadline).map_err(cluster_error)?.map_err(|error| {
+                Error::in_source(name, consumer.error_with_suggestion(&error, servers, deadline))
+            })?;
+        listed.push((name.into(), partition_count));
     }
+    listed.sort_unstable();
+    Ok(listed)
 }
 
-/// Leaves out the topics that are listed with an error. A later search for new topics finds them again.
-fn without_errors(listed: Vec<(String, Option<i32>)>) -> Vec<(String, i32)> {
+/// Removes the topics that are listed with an error. A later `find_new_topics` can still add them.
+fn drop_failed_topics(listed: Vec<(String, Option<i32>)>) -> Vec<(String, i32)> {
     listed.into_iter().filter_map(|(name, count)| Some((name, count?))).collect()
 }

@@ -1,4 +1,15 @@
-//! Reads live topics, and asks their cluster.
+//! Reads live topics and their metadata from a Kafka cluster, without changing anything there.
+//!
+//! There are three readers:
+//!
+//! - [`TopicReader`] (`reader`) reads an [`OffsetRange`] of one topic.
+//! - [`MultiTopicSampler`] (`multi_topic_sampler`) reads a sample of each of many topics. `sample`
+//!   reads one of these samples, and `sample_plan` chooses its offsets.
+//! - [`TopicFollower`] (`follow`) follows topics as they grow, with a [`FollowedTopic`] for each.
+//!
+//! The readers contain no unsafe code. They use the wrappers around librdkafka in `client`,
+//! `consumer` and the other modules that need the `librdkafka` feature. Without that feature,
+//! `no_consumer.rs` replaces all wrappers, and opening a reader fails with a hint.
 
 #[cfg(feature = "librdkafka")]
 mod admin;

@@ -1,7 +1,11 @@
-//! Replaces the files that call librdkafka in a build without it. The error says how to get support
-//! for live topics.
+//! The stand-in for `consumer.rs` and the other librdkafka wrappers, in a build without the
+//! `librdkafka` feature.
+//!
+//! It has the same signatures as the real wrappers, which document them, so the readers compile
+//! unchanged. Creating a [`Client`] succeeds, but every request and [`Consumer::new`] fail with an
+//! error that says how to get support for live topics.
 
-#![allow(dead_code, reason = "nothing comes from a client that cannot be made")]
+#![allow(dead_code, reason = "no consumer can be created, so no message or event exists")]
 
 use std::convert::Infallible;
 use std::ffi::CStr;
@@ -11,15 +15,18 @@ use std::time::{Duration, Instant};
 
 use copartition_login::ClientConfig;
 
-use super::connection::CONSUMER_OFFSETS_TOPIC;
+use super::connection::{CONSUMER_OFFSETS_TOPIC, RequestError};
 use super::topic_description::TopicDescription;
 
+/// A client that never connects. It keeps the servers for the `kcat` command in the error.
 pub(super) struct Client {
     servers: String,
 }
 
+/// An uninhabited type. Its methods can never be called, which `match self.0 {}` proves.
 pub(super) struct Consumer(Infallible);
 
+/// An uninhabited type, like [`Consumer`], with the fields that the readers use.
 pub(super) struct Message<'a> {
     pub(super) partition: i32,
     pub(super) offset: i64,
@@ -34,15 +41,12 @@ pub(super) enum ConsumerEvent<'a> {
     Failed { partition: i32, error: String },
 }
 
-pub(super) enum RequestError {
-    Timeout(String),
-    Fatal(String),
-}
-
+// These are the values of librdkafka's `RD_KAFKA_OFFSET_BEGINNING` and `RD_KAFKA_OFFSET_END`.
 pub(super) const EARLIEST_OFFSET: i64 = -2;
 pub(super) const LATEST_OFFSET: i64 = -1;
 
-const WHY: &str = "this build cannot connect to a broker: build it with `--features kafka`";
+const UNSUPPORTED_MESSAGE: &str =
+    "this build cannot connect to a broker: build it with `--features kafka`";
 
 impl Client {
     pub(super) fn new(
@@ -58,7 +62,7 @@ impl Client {
         _: Instant,
         _: impl Fn(Duration) -> Result<T, String>,
     ) -> Result<T, RequestError> {
-        Err(RequestError::Fatal(WHY.into()))
+        Err(RequestError::Fatal(UNSUPPORTED_MESSAGE.into()))
     }
 
     pub(super) fn describe_topics(
@@ -66,14 +70,14 @@ impl Client {
         _: &[&str],
         _: Duration,
     ) -> Result<Vec<Result<TopicDescription, String>>, String> {
-        Err(WHY.into())
+        Err(UNSUPPORTED_MESSAGE.into())
     }
 
     pub(super) fn list_topics(
         &self,
         _: Instant,
     ) -> Result<Vec<(String, Option<i32>)>, RequestError> {
-        Err(RequestError::Fatal(WHY.into()))
+        Err(RequestError::Fatal(UNSUPPORTED_MESSAGE.into()))
     }
 
     pub(super) fn fetch_high_watermarks(
@@ -81,7 +85,7 @@ impl Client {
         _: &[(&str, i32)],
         _: Duration,
     ) -> Result<Vec<Vec<i64>>, String> {
-        Err(WHY.into())
+        Err(UNSUPPORTED_MESSAGE.into())
     }
 
     pub(super) fn fetch_cleanup_policies(
@@ -104,12 +108,13 @@ impl Client {
 
 impl Consumer {
     pub(super) fn new(client: &Rc<Client>, topic: &str) -> Result<Self, String> {
+        // `find_coordinator` opens this topic, and a dump of it would not help.
         if topic == CONSUMER_OFFSETS_TOPIC {
-            return Err(WHY.into());
+            return Err(UNSUPPORTED_MESSAGE.into());
         }
         let servers = &client.servers;
         Err(format!(
-            "{WHY}, or read a file: kcat -C -J -e -b {servers} -t {topic} > {topic}.ndjson"
+            "{UNSUPPORTED_MESSAGE}, or read a file: kcat -C -J -e -b {servers} -t {topic} > {topic}.ndjson"
         ))
     }
 

@@ -1,4 +1,5 @@
-//! Which part of each partition is read.
+//! [`OffsetRange`], the part of each partition that the user wants to read, and helpers for
+//! counting and distributing offsets.
 
 use std::ops::Range;
 
@@ -6,184 +7,213 @@ use copartition_analysis::{Error, check_period, parse_timestamp_or_age, parse_un
 
 /// Where reading starts and ends in each partition, like kcat's `-o`.
 ///
-/// The end is never later than the partition's end when reading began.
+/// The range never extends past the end that a partition had when reading began.
 ///
 /// ```
 /// use copartition_input::OffsetRange;
 ///
-/// let last_hour_but_one = OffsetRange::parse(&["s@1764450000000", "e@1764453600000"])?;
-/// assert_ne!(last_hour_but_one, OffsetRange::parse(&["beginning"])?);
+/// let one_hour = OffsetRange::parse(&["s@1764450000000", "e@1764453600000"])?;
+/// assert_ne!(one_hour, OffsetRange::parse(&["beginning"])?);
 /// assert!(OffsetRange::parse(&["yesterday"]).is_err());
 /// # Ok::<(), copartition_analysis::Error>(())
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OffsetRange {
-    start: Start,
-    /// The records before the first of this time, in milliseconds since 1970.
-    end: Option<i64>,
+    start: StartPosition,
+    /// Reading stops before the first record at this time or later, in milliseconds since 1970.
+    end_time: Option<i64>,
 }
 
+/// The offsets that a broker has looked up in one partition for an [`OffsetRange`].
+#[derive(Clone, Copy, Default)]
+pub(super) struct LookedUpOffsets {
+    /// The offset for the start time, or the consumer group's committed offset. `None` if no
+    /// record is that late, the group has no commit, or the start needs no lookup.
+    pub(super) start: Option<i64>,
+    /// The offset for the end time. `None` if no record is that late, or there is no end time.
+    pub(super) end: Option<i64>,
+}
+
+/// Where reading starts in each partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-enum Start {
+enum StartPosition {
     #[default]
     Beginning,
     End,
-    At(i64),
+    Offset(i64),
     /// This many offsets before the end, including offsets without a record.
     Last(i64),
-    /// The first record of this time or later.
+    /// The first record at this time or later, in milliseconds since 1970.
     Time(i64),
     /// The first record that this consumer group has not committed.
     Group(String),
 }
 
 impl OffsetRange {
-    /// Parses `beginning`, `end`, an offset, a negative number for the last records, `group:` and a
-    /// consumer group to start where it is, `s@` and a time to start at, or `e@` and a time to stop before, as [`parse_timestamp_or_age`] reads it; `-1h` is
-    /// `s@1h`. If there are several starts or several ends, the last one wins.
+    /// Parses the values of the `-o` flag. If there are several starts or ends, the last one wins.
+    ///
+    /// | value | meaning |
+    /// |---|---|
+    /// | `beginning`, `end` | start at the partition's beginning or end |
+    /// | `42` | start at this offset |
+    /// | `-42` | start this many offsets before the end |
+    /// | `group:NAME` | start at this consumer group's committed offset |
+    /// | `s@TIME` | start at this time, in the syntax of [`parse_timestamp_or_age`] |
+    /// | `-1h` | short for `s@1h` |
+    /// | `e@TIME` | stop before this time |
     ///
     /// # Errors
     ///
-    /// Any other word.
+    /// Fails for any other value.
     pub fn parse(words: &[impl AsRef<str>]) -> Result<Self, Error> {
-        let mut offsets = Self::default();
+        let mut range = Self::default();
         for word in words {
             let word = word.as_ref();
-            let number =
-                |text: &str| parse_unsigned::<i64>(text.as_bytes()).ok_or_else(|| not(word));
-            match word {
-                "beginning" => offsets.start = Start::Beginning,
-                "end" => offsets.start = Start::End,
-                "stored" => {
-                    return Err(Error::new(
-                        "offset must name the consumer group, such as group:billing, got \"stored\"",
-                    ));
-                }
-                _ if word.starts_with("group:") => {
-                    offsets.start = Start::Group(tail(word, 6).into())
-                }
-                _ => match (word.get(..1), word.get(..2)) {
-                    (_, Some("s@")) => {
-                        offsets.start = Start::Time(parse_timestamp_or_age(tail(word, 2))?)
-                    }
-                    (_, Some("e@")) => offsets.end = Some(parse_timestamp_or_age(tail(word, 2))?),
-                    (Some("-"), _) if word.ends_with(['s', 'm', 'h', 'd']) => {
-                        offsets.start = Start::Time(parse_timestamp_or_age(tail(word, 1))?);
-                    }
-                    (Some("-"), _) => offsets.start = Start::Last(number(tail(word, 1))?),
-                    _ => offsets.start = Start::At(number(word)?),
-                },
+            match word.strip_prefix("e@") {
+                Some(time) => range.end_time = Some(parse_timestamp_or_age(time)?),
+                None => range.start = parse_start(word)?,
             }
         }
-        Ok(offsets)
+        Ok(range)
     }
 
-    /// Starts at the first record of this time or later, where no other start was given.
+    /// Starts at the time `since`, if there is one and the range starts at the beginning.
     ///
-    /// An end cannot be found like this: producers set the times, so that earlier ones can follow.
+    /// There is no counterpart for the end: producers set the timestamps, so a record after the
+    /// end time can be followed by earlier ones.
     pub fn with_default_start(self, since: Option<i64>) -> Self {
         let start = match (self.start, since) {
-            (Start::Beginning, Some(since)) => Start::Time(since),
+            (StartPosition::Beginning, Some(since)) => StartPosition::Time(since),
             (start, _) => start,
         };
         Self { start, ..self }
     }
 
-    /// Checks that these offsets leave something of the period from `since` to `until`.
+    /// Checks that this range's times overlap the period from `since` to `until`.
     /// The times are in milliseconds since 1970, and `None` means no limit.
     ///
     /// # Errors
     ///
-    /// One of the ends is not after both starts.
+    /// Fails unless both end times are after both start times.
     pub fn check_period(&self, since: Option<i64>, until: Option<i64>) -> Result<(), Error> {
         let [start, end] = self.timestamps();
         check_period(start.max(since), end.into_iter().chain(until).min())
     }
 
-    /// Returns the consumer group whose committed offsets [`resolve`](Self::resolve) needs as those of the
-    /// start.
+    /// Returns the consumer group whose committed offsets must be looked up for the start.
     pub(super) fn consumer_group(&self) -> Option<&str> {
         match &self.start {
-            Start::Group(group) => Some(group),
+            StartPosition::Group(group) => Some(group),
             _ => None,
         }
     }
 
-    /// Returns the times whose offsets [`resolve`](Self::resolve) needs: the start's and the end's.
+    /// Returns the start time and the end time, whose offsets must be looked up.
     pub(super) fn timestamps(&self) -> [Option<i64>; 2] {
         let start = match self.start {
-            Start::Time(time) => Some(time),
+            StartPosition::Time(time) => Some(time),
             _ => None,
         };
-        [start, self.end]
+        [start, self.end_time]
     }
 
-    /// Returns the offsets to read of a partition with the offsets `log`. `at` has the offsets for
-    /// the [`timestamps`](Self::timestamps), or `None` if no record is that late.
-    pub(super) fn resolve(&self, log: Range<i64>, at: [Option<i64>; 2]) -> Range<i64> {
-        let committed = at[0].unwrap_or(log.start);
-        let [at_start, at_end] = at.map(|offset| offset.unwrap_or(log.end));
+    /// Returns the offsets to read from a partition that has the offsets `available`. The result
+    /// always lies within `available`, and may be empty.
+    pub(super) fn resolve(&self, available: Range<i64>, looked_up: LookedUpOffsets) -> Range<i64> {
         let start = match self.start {
-            Start::Beginning => log.start,
-            Start::End => log.end,
-            Start::At(offset) => offset,
-            Start::Last(records) => log.end.saturating_sub(records),
-            Start::Time(_) => at_start,
-            Start::Group(_) => committed,
+            StartPosition::Beginning => available.start,
+            StartPosition::End => available.end,
+            StartPosition::Offset(offset) => offset,
+            StartPosition::Last(count) => available.end.saturating_sub(count),
+            StartPosition::Time(_) => looked_up.start.unwrap_or(available.end),
+            StartPosition::Group(_) => looked_up.start.unwrap_or(available.start),
         };
-        let start = start.max(log.start).min(log.end);
-        let end = if self.end.is_some() { at_end.min(log.end) } else { log.end };
+        let start = start.max(available.start).min(available.end);
+        let end = match looked_up.end {
+            Some(end) if self.end_time.is_some() => end.min(available.end),
+            _ => available.end,
+        };
         start..end.max(start)
     }
 }
 
-fn tail(word: &str, from: usize) -> &str {
-    word.get(from..).unwrap_or_default()
+/// Parses any value of [`OffsetRange::parse`] other than `e@TIME`.
+fn parse_start(word: &str) -> Result<StartPosition, Error> {
+    let parse_integer = |text: &str| {
+        parse_unsigned::<i64>(text.as_bytes()).ok_or_else(|| invalid_offset_error(word))
+    };
+
+    if word == "beginning" {
+        Ok(StartPosition::Beginning)
+    } else if word == "end" {
+        Ok(StartPosition::End)
+    } else if word == "stored" {
+        // kcat accepts this value, but the reader has no group of its own.
+        Err(Error::new(
+            "offset must name the consumer group, such as group:billing, got \"stored\"",
+        ))
+    } else if let Some(group) = word.strip_prefix("group:") {
+        Ok(StartPosition::Group(group.into()))
+    } else if let Some(time) = word.strip_prefix("s@") {
+        Ok(StartPosition::Time(parse_timestamp_or_age(time)?))
+    } else if let Some(age) = word.strip_prefix('-')
+        && age.ends_with(['s', 'm', 'h', 'd'])
+    {
+        Ok(StartPosition::Time(parse_timestamp_or_age(age)?))
+    } else if let Some(count) = word.strip_prefix('-') {
+        Ok(StartPosition::Last(parse_integer(count)?))
+    } else {
+        Ok(StartPosition::Offset(parse_integer(word)?))
+    }
 }
 
 #[cold]
-fn not(word: &str) -> Error {
+fn invalid_offset_error(word: &str) -> Error {
     Error::new(format_args!(
         "offset must be beginning, end, an offset, -N for the last N, group:NAME, s@TIME or e@TIME, got {word:?}"
     ))
 }
 
-/// Counts the offsets of a range.
+/// Returns the number of offsets in a range, or 0 if its end is before its start.
 pub(super) fn offset_count(range: &Range<i64>) -> u64 {
     u64::try_from(range.end - range.start).unwrap_or(0)
 }
 
-/// Distributes `most` records over partitions as evenly as possible. `held` is the number of
-/// records in each.
-pub(super) fn distribute_evenly(most: u64, held: &[u64]) -> Vec<u64> {
-    let mut shares = vec![0; held.len()];
-    let mut order: Vec<usize> = (0..held.len()).collect();
-    order.sort_by_key(|&at| held.get(at));
-    // The smallest partition comes first, and the rest of its share goes to the others.
-    let mut left = most;
-    for (given, &at) in order.iter().enumerate() {
-        let others = (order.len() - given) as u64;
-        if let (Some(share), Some(&held)) = (shares.get_mut(at), held.get(at)) {
-            *share = held.min(left / others);
-            left -= *share;
+/// Divides `total` records among partitions as evenly as possible, and returns each one's quota.
+///
+/// No partition gets more than its entry in `available`. For example, 10 records and partitions
+/// with `[100, 1, 100]` give `[4, 1, 5]`.
+pub(super) fn distribute_evenly(total: u64, available: &[u64]) -> Vec<u64> {
+    let mut quotas = vec![0; available.len()];
+    let mut order: Vec<usize> = (0..available.len()).collect();
+    order.sort_by_key(|&index| available.get(index));
+    // Smaller partitions come first, so that what they cannot use goes to the larger ones.
+    let mut remaining = total;
+    for (position, &index) in order.iter().enumerate() {
+        let partitions_left = (order.len() - position) as u64;
+        if let (Some(quota), Some(&available)) = (quotas.get_mut(index), available.get(index)) {
+            *quota = available.min(remaining / partitions_left);
+            remaining -= *quota;
         }
     }
-    shares
+    quotas
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const LOG: Range<i64> = 10..100;
+    const AVAILABLE: Range<i64> = 10..100;
 
-    fn read(words: &[&str], at: [Option<i64>; 2]) -> Result<Range<i64>, String> {
-        Ok(OffsetRange::parse(words).map_err(|why| why.to_string())?.resolve(LOG, at))
+    /// Parses `words` and resolves them, with the looked-up offsets of the start and the end.
+    fn resolve(words: &[&str], [start, end]: [Option<i64>; 2]) -> Result<Range<i64>, String> {
+        let range = OffsetRange::parse(words).map_err(|error| error.to_string())?;
+        Ok(range.resolve(AVAILABLE, LookedUpOffsets { start, end }))
     }
 
     #[test]
-    fn every_word_of_kcats_grammar_is_a_range_inside_the_log() {
-        let at = [Some(40), Some(60)];
+    fn every_kcat_offset_value_resolves_within_the_available_offsets() {
+        let looked_up = [Some(40), Some(60)];
         for (words, expected) in [
             (&[][..], 10..100),
             (&["beginning"], 10..100),
@@ -203,13 +233,13 @@ mod tests {
             (&["20", "end", "30"], 30..100),
             (&["group:billing"], 40..100),
         ] {
-            assert_eq!(read(words, at), Ok(expected), "{words:?}");
+            assert_eq!(resolve(words, looked_up), Ok(expected), "{words:?}");
         }
     }
 
     #[test]
-    fn the_start_of_the_question_holds_where_the_offsets_name_none() -> Result<(), Error> {
-        let at = [Some(40), Some(60)];
+    fn the_default_start_applies_only_without_an_explicit_start() -> Result<(), Error> {
+        let looked_up = LookedUpOffsets { start: Some(40), end: Some(60) };
         for (words, expected) in [
             (&[][..], 40..100),
             (&["20"], 20..100),
@@ -217,44 +247,44 @@ mod tests {
             (&["s@1h", "e@30m"], 40..60),
         ] {
             let offsets = OffsetRange::parse(words)?.with_default_start(Some(1));
-            assert_eq!(offsets.resolve(LOG, at), expected, "{words:?}");
+            assert_eq!(offsets.resolve(AVAILABLE, looked_up), expected, "{words:?}");
         }
         Ok(())
     }
 
     #[test]
-    fn a_period_ends_after_its_start() -> Result<(), Error> {
+    fn a_period_is_valid_only_if_it_ends_after_its_start() -> Result<(), Error> {
         for (words, since, until, is_valid) in [
             (&["s@5", "e@6"][..], Some(1), Some(9), true),
             (&["s@6", "e@5"], None, None, false),
             (&["e@5"], Some(5), Some(9), false),
             (&["s@6"], Some(1), Some(5), false),
         ] {
-            let checked = OffsetRange::parse(words)?.check_period(since, until);
-            assert_eq!(checked.is_ok(), is_valid, "{words:?}");
+            let result = OffsetRange::parse(words)?.check_period(since, until);
+            assert_eq!(result.is_ok(), is_valid, "{words:?}");
         }
         Ok(())
     }
 
     #[test]
-    fn a_time_after_the_last_record_is_the_end() {
-        assert_eq!(read(&["s@1"], [None, None]), Ok(100..100));
-        assert_eq!(read(&["e@1"], [None, None]), Ok(10..100));
-        // A record that was written after the end was read.
-        assert_eq!(read(&["s@1", "e@2"], [Some(120), Some(120)]), Ok(100..100));
+    fn a_time_after_the_last_record_resolves_to_the_end_offset() {
+        assert_eq!(resolve(&["s@1"], [None, None]), Ok(100..100));
+        assert_eq!(resolve(&["e@1"], [None, None]), Ok(10..100));
+        // These offsets belong to a record that was written after the end offset was fetched.
+        assert_eq!(resolve(&["s@1", "e@2"], [Some(120), Some(120)]), Ok(100..100));
     }
 
     #[test]
-    fn a_group_without_a_commit_has_not_read_the_partition() {
-        assert_eq!(read(&["group:billing"], [None, None]), Ok(10..100));
+    fn a_group_without_a_commit_starts_at_the_beginning() {
+        assert_eq!(resolve(&["group:billing"], [None, None]), Ok(10..100));
     }
 
     #[test]
     fn any_other_word_is_an_error_that_lists_the_valid_ones() {
         for word in ["", "-", "--1", "-1x", "+5", "earliest", "9223372036854775808"] {
-            let got = read(&[word], [None, None]).err().unwrap_or_default();
-            assert!(got.starts_with("offset must be beginning, end, "), "{word}: {got}");
-            assert!(got.ends_with(&format!("got {word:?}")), "{word}: {got}");
+            let message = resolve(&[word], [None, None]).err().unwrap_or_default();
+            assert!(message.starts_with("offset must be beginning, end, "), "{word}: {message}");
+            assert!(message.ends_with(&format!("got {word:?}")), "{word}: {message}");
         }
         for (word, expected) in [
             ("s@", "time must be like 1h "),
@@ -264,16 +294,16 @@ mod tests {
             ("-xh", "time must be like 1h "),
             ("s@1764450000", "time must be in milliseconds since 1970, got seconds: "),
         ] {
-            let got = read(&[word], [None, None]).err().unwrap_or_default();
-            assert!(got.starts_with(expected), "{word}: {got}");
+            let message = resolve(&[word], [None, None]).err().unwrap_or_default();
+            assert!(message.starts_with(expected), "{word}: {message}");
         }
-        let got = read(&["stored"], [None, None]).err().unwrap_or_default();
-        assert!(got.contains("such as group:billing"), "{got}");
+        let message = resolve(&["stored"], [None, None]).err().unwrap_or_default();
+        assert!(message.contains("such as group:billing"), "{message}");
     }
 
     #[test]
-    fn shares_are_as_even_as_the_partitions_allow() {
-        for (most, held, expected) in [
+    fn quotas_are_as_even_as_the_partition_sizes_allow() {
+        for (total, available, expected) in [
             (0, &[5, 5][..], &[0, 0][..]),
             (9, &[100, 100, 100], &[3, 3, 3]),
             (10, &[100, 100, 100], &[3, 3, 4]),
@@ -283,7 +313,7 @@ mod tests {
             (u64::MAX, &[u64::MAX, 2], &[u64::MAX - 2, 2]),
             (5, &[], &[]),
         ] {
-            assert_eq!(distribute_evenly(most, held), expected, "{most} of {held:?}");
+            assert_eq!(distribute_evenly(total, available), expected, "{total} of {available:?}");
         }
     }
 }

@@ -1,7 +1,10 @@
-//! Reads a live topic up to its end.
+//! [`TopicReader`], which reads one live topic up to the end that it had when it was opened.
+//!
+//! Opening fixes an offset range for each partition. Reading then fetches all partitions into one
+//! queue, and stops each partition at the end of its range, or when its quota of records is used.
 
 use std::collections::BTreeSet;
-use std::ffi::CString;
+use std::ffi::{CStr, CString};
 use std::ops::{ControlFlow, Range};
 use std::time::{Duration, Instant};
 
@@ -15,17 +18,15 @@ use copartition_analysis::records::{
 use copartition_login::Properties;
 
 use super::connection::{
-    FORCED_PROPERTIES, NO_BROKER_MESSAGE, build_client_config, fetch_size_properties,
+    FORCED_PROPERTIES, bootstrap_servers, build_client_config, fetch_size_properties,
     timeout_message,
 };
-use super::consumer::{
-    Client, Consumer, ConsumerEvent, EARLIEST_OFFSET, LATEST_OFFSET, Message, RequestError,
-};
-use super::offset_range::{OffsetRange, distribute_evenly, offset_count};
+use super::consumer::{Client, Consumer, ConsumerEvent, EARLIEST_OFFSET, LATEST_OFFSET, Message};
+use super::offset_range::{LookedUpOffsets, OffsetRange, distribute_evenly, offset_count};
 use super::transactions::{HighWatermarks, POLL_INTERVAL};
 use super::value_field::extract_value_field;
 
-/// What to read of a topic, and how.
+/// The arguments of [`TopicReader::open`]: which records of a topic to read.
 #[derive(Clone)]
 pub struct TopicRequest {
     /// The topic's name.
@@ -33,246 +34,321 @@ pub struct TopicRequest {
     /// The client's configuration, at least `bootstrap.servers`. With `isolation.level` set to
     /// `read_uncommitted`, records of aborted and open transactions are read too.
     pub properties: Properties,
-    /// Which part of each partition.
+    /// The part of each partition to read.
     pub offsets: OffsetRange,
-    /// The most records to read, evenly from the partitions, each from its start.
+    /// The maximum number of records to read. They are divided evenly among the partitions, and
+    /// taken from the start of each partition's range.
     pub max_records: Option<u64>,
     /// What to group records by.
     pub group_by: Option<LabelSource>,
-    /// How long a broker may take to answer.
+    /// How long a broker may take to respond.
     pub timeout: Duration,
 }
 
 /// Reads a live topic up to its end at the time when it was opened.
 ///
 /// Read-only: joins no consumer group, and commits, creates and writes nothing. Some offsets have
-/// no record (control records, compacted topics), so that a partition is finished when its end
-/// offset is reached. The end is the last stable offset, unless uncommitted records are read too.
+/// no record (control records, compacted topics), so a partition is finished when its end offset is
+/// reached, not after a number of records. The end offset is the last stable offset, unless
+/// uncommitted records are read too.
 pub struct TopicReader {
     name: String,
     servers: String,
-    count: PartitionCount,
+    partition_count: PartitionCount,
     consumer: Consumer,
-    partitions: Vec<Partition>,
+    partitions: Vec<PartitionState>,
     labels: LabelInterner,
     /// The header that records are grouped by.
-    header: Option<CString>,
+    label_header: Option<CString>,
     timeout: Duration,
-    /// The time since the last record.
-    waited: Duration,
-    ignored: Vec<String>,
-    /// The partitions that [`select_partitions`](Self::select_partitions) has chosen so far; `None` if all are read.
-    chosen: Option<BTreeSet<u32>>,
-    /// The names of headers, and the number of records that were asked for theirs.
-    headers: (Vec<String>, usize),
+    /// The time spent waiting since the last event.
+    idle_time: Duration,
+    ignored_properties: Vec<String>,
+    /// All partitions that `select_partitions` has ever selected, or `None` if it was never called.
+    selected_partitions: Option<BTreeSet<u32>>,
+    /// The distinct header names of the first records.
+    header_names: Vec<String>,
+    /// How many records have contributed to `header_names`.
+    records_scanned_for_headers: usize,
     first_values: FirstValues,
 }
 
-/// A larger fetch needs more memory, and a smaller one more round trips.
+/// The properties that the reader forces in addition to [`FORCED_PROPERTIES`].
+const READER_PROPERTIES: [(&str, &str); 2] = [
+    ("enable.partition.eof", "true"),
+    // If an offset no longer exists, fail instead of silently continuing at another one.
+    ("auto.offset.reset", "error"),
+];
+
+/// The fetch size for all partitions together. A larger fetch needs more memory, and a smaller one
+/// more round trips.
 const BYTES_PER_FETCH: usize = 4 << 20;
 
-/// So many records are asked for the names of their headers.
-const ASKED_FOR_HEADERS: usize = 100;
+/// Header names are collected from only this many records at the start.
+pub(super) const MAX_RECORDS_FOR_HEADER_NAMES: usize = 100;
 
+/// How long one call of `read` waits for a record.
+const POLL_TIMEOUT: Duration = Duration::from_millis(100);
+
+/// The longest wait for the cleanup policy, which only improves the advice.
+const MAX_CLEANUP_POLICY_TIMEOUT: Duration = Duration::from_secs(3);
+
+/// The progress of reading one partition.
 #[derive(Default)]
-struct Partition {
+struct PartitionState {
+    /// The offsets that are left to read.
     range: Range<i64>,
     /// How many more records may be returned.
-    left: u64,
+    remaining_quota: u64,
     /// The length of the range before anything was read.
-    readable: u64,
-    /// How many wanted offsets are behind an open transaction.
-    hidden: u64,
-    is_open: bool,
+    readable_offsets: u64,
+    /// How many requested offsets cannot be read because they are behind an open transaction.
+    hidden_offsets: u64,
+    /// Whether the partition is selected and has records left to read.
+    is_active: bool,
+    /// Whether librdkafka is fetching the partition.
     is_started: bool,
 }
 
 impl TopicReader {
-    /// Connects, and reads the topic's partitions and their ends. Waits a few seconds for the
-    /// transactions that are open now.
+    /// Connects, and determines the offsets to read from each partition. Waits a few seconds for
+    /// transactions that are open now to end.
     ///
     /// # Errors
     ///
-    /// Invalid properties, no answer from a broker in time, refused credentials, and a topic that
-    /// does not exist, each in one line.
+    /// Fails with a one-line message for invalid properties, rejected credentials, a topic that
+    /// does not exist, and if no broker responds in time.
     pub fn open(request: TopicRequest) -> Result<Self, Error> {
-        let TopicRequest { topic, properties, offsets, max_records: sample, group_by: by, timeout } =
-            request;
-        let servers = properties.get("bootstrap.servers").filter(|servers| !servers.is_empty());
-        let Some(servers) = servers.map(str::to_string) else {
-            return Err(Error::new(NO_BROKER_MESSAGE));
-        };
-        let own: Vec<_> = FORCED_PROPERTIES.into_iter().chain(UP_TO_AN_END).collect();
-        let (client, ignored) =
-            Client::new(&build_client_config(&properties, &[])?, &own).map_err(Error::new)?;
+        let TopicRequest { topic, properties, offsets, max_records, group_by, timeout } = request;
+        let servers = bootstrap_servers(&properties)?;
+        let forced_properties: Vec<_> =
+            FORCED_PROPERTIES.into_iter().chain(READER_PROPERTIES).collect();
+        let (client, ignored_properties) =
+            Client::new(&build_client_config(&properties, &[])?, &forced_properties)
+                .map_err(Error::new)?;
         let consumer = Consumer::new(&client, &topic).map_err(Error::new)?;
+
         let deadline = Instant::now() + timeout;
-        let of_servers = |why: String| Error::in_source(&servers, why);
-        let of_topic = |why: String| Error::in_source(&topic, why);
-        let count = match consumer.fetch_partition_count(deadline) {
-            Ok(count) => count.map_err(|why| {
-                of_topic(consumer.error_with_suggestion(&why, &servers, deadline))
-            })?,
-            Err(RequestError::Fatal(why)) => return Err(of_servers(why)),
-            Err(RequestError::Timeout(why)) => {
-                return Err(of_servers(format!("{}: {why}", timeout_message(timeout))));
-            }
-        };
+        let topic_error = |error: String| Error::in_source(&topic, error);
+        let count = consumer
+            .fetch_partition_count(deadline)
+            .map_err(|error| Error::in_source(&servers, error.into_message(timeout)))?
+            .map_err(|error| {
+                topic_error(consumer.error_with_suggestion(&error, &servers, deadline))
+            })?;
         let partition_count =
-            PartitionCount::try_from(count).map_err(|why| of_topic(why.to_string()))?;
-        let is_committed = properties.get("isolation.level") != Some("read_uncommitted");
-        let written = HighWatermarks::new(match is_committed {
-            true => consumer.fetch_high_watermarks(count, deadline).map_err(of_topic)?,
-            false => Vec::new(),
-        });
-        let ends = loop {
-            let ends = consumer
-                .fetch_offsets(count, LATEST_OFFSET, Instant::now() + timeout)
-                .map_err(of_topic)?;
-            if !written.should_wait(ends.iter().map(|end| end.unwrap_or(0))) {
-                break ends;
-            }
-            std::thread::sleep(POLL_INTERVAL);
+            PartitionCount::try_from(count).map_err(|error| topic_error(error.to_string()))?;
+
+        let high_watermarks = if properties.get("isolation.level") == Some("read_uncommitted") {
+            // Open transactions hide nothing, so there is nothing to wait for.
+            Vec::new()
+        } else {
+            consumer.fetch_high_watermarks(count, deadline).map_err(topic_error)?
         };
-        // The times come after the ends, because a broker finds no time behind an open transaction.
-        let deadline = Instant::now() + timeout;
-        let at = |time| consumer.fetch_offsets(count, time, deadline).map_err(of_topic);
-        let [start_times, end_times] = offsets.timestamps().map(|time| time.map(at));
-        let committed = offsets
-            .consumer_group()
-            .map(|group| consumer.fetch_committed_offsets(group, count, deadline));
-        let committed = committed.transpose().map_err(of_topic)?;
-        let times = [start_times.transpose()?.or(committed), end_times.transpose()?];
-        let mut partitions = Vec::new();
-        for (number, (start, end)) in at(EARLIEST_OFFSET)?.into_iter().zip(ends).enumerate() {
-            let [start, end] = [start, end].map(|offset| offset.unwrap_or(0));
-            let at_times = times.each_ref().map(|times| times.as_ref()?.get(number).copied()?);
-            let range = offsets.resolve(start..end, at_times);
-            // The offsets after an end that the user gave are not missing.
-            let wanted = at_times[1].map_or(u64::MAX, |given| offset_count(&(end..given)));
-            let (readable, hidden) =
-                (offset_count(&range), written.hidden_offsets(number, end).min(wanted));
-            partitions.push(Partition { range, readable, hidden, ..Partition::default() });
-        }
-        let held: Vec<u64> = partitions.iter().map(|partition| partition.readable).collect();
-        let shares = match sample {
-            Some(most) => distribute_evenly(most, &held),
-            None => held,
-        };
-        for (partition, left) in partitions.iter_mut().zip(shares) {
-            (partition.left, partition.is_open) = (left, left > 0);
-        }
-        // Only now it is known among how many partitions the memory is divided.
-        let open = partitions.iter().filter(|partition| partition.is_open).count();
-        let settings =
-            build_client_config(&properties, &fetch_size_properties(open, BYTES_PER_FETCH))?;
-        let (client, _) = Client::new(&settings, &own).map_err(Error::new)?;
+        let high_watermarks = HighWatermarks::new(high_watermarks);
+        let mut partitions =
+            resolve_partitions(&consumer, count, &offsets, &high_watermarks, timeout)
+                .map_err(topic_error)?;
+        assign_quotas(&mut partitions, max_records);
+
+        // The fetch size depends on the number of partitions to read, which is known only now. A
+        // client's configuration cannot be changed, so a second client fetches the records.
+        let active_count = partitions.iter().filter(|partition| partition.is_active).count();
+        let client_config = build_client_config(
+            &properties,
+            &fetch_size_properties(active_count, BYTES_PER_FETCH),
+        )?;
+        let (client, _) = Client::new(&client_config, &forced_properties).map_err(Error::new)?;
         let consumer = Consumer::new(&client, &topic).map_err(Error::new)?;
+
         Ok(Self {
-            labels: LabelInterner::new(by.as_ref(), &topic, "a live topic", |by| {
-                matches!(by, LabelSource::Header(_) | LabelSource::Hour | LabelSource::Field(_))
+            labels: LabelInterner::new(group_by.as_ref(), &topic, "a live topic", |source| {
+                matches!(source, LabelSource::Header(_) | LabelSource::Hour | LabelSource::Field(_))
             })?,
-            header: header_name(by, &topic)?,
+            label_header: to_label_header(group_by, &topic)?,
             name: topic,
             servers,
-            count: partition_count,
+            partition_count,
             consumer,
             partitions,
             timeout,
-            waited: Duration::ZERO,
-            ignored,
-            chosen: None,
-            headers: (Vec::new(), 0),
+            idle_time: Duration::ZERO,
+            ignored_properties,
+            selected_partitions: None,
+            header_names: Vec::new(),
+            records_scanned_for_headers: 0,
             first_values: FirstValues::default(),
         })
     }
 
-    /// Returns the number of partitions that the topic has now.
+    /// Returns the number of partitions that the topic had when it was opened.
     pub fn partition_count(&self) -> PartitionCount {
-        self.count
+        self.partition_count
     }
 
-    /// Reads only some of the partitions from now on, each from where it was.
+    /// Reads only the partitions for which `is_wanted` is true from now on. A partition that is
+    /// selected again continues where it stopped.
     pub fn select_partitions(&mut self, is_wanted: impl Fn(u32) -> bool) {
-        let wanted = (0..self.count.get()).filter(|number| is_wanted(*number));
-        self.chosen.get_or_insert_default().extend(wanted);
-        for (number, partition) in (0..).zip(&mut self.partitions) {
-            let Partition { range, left, .. } = partition;
-            partition.is_open = is_wanted(number) && *left > 0 && !range.is_empty();
-            if let (false, true, Ok(number)) =
-                (partition.is_open, partition.is_started, i32::try_from(number))
+        let wanted =
+            (0..self.partition_count.get()).filter(|partition_id| is_wanted(*partition_id));
+        self.selected_partitions.get_or_insert_default().extend(wanted);
+        for (partition_id, partition) in (0..).zip(&mut self.partitions) {
+            partition.is_active = is_wanted(partition_id) && partition.has_records_left();
+            if partition.is_started
+                && !partition.is_active
+                && let Ok(partition_id) = i32::try_from(partition_id)
             {
-                self.consumer.stop_partition(number);
+                self.consumer.stop_partition(partition_id);
                 partition.is_started = false;
             }
         }
     }
 
-    /// Starts to fetch partitions that must be read and are not fetched yet.
-    fn start(&mut self) -> Result<(), Error> {
-        let waiting = (0..).zip(&mut self.partitions);
-        let waiting = waiting.filter(|(_, partition)| partition.is_open && !partition.is_started);
-        for (number, partition) in waiting {
-            let started = self.consumer.start_partition(number, partition.range.start);
-            started.map_err(|why| Error::in_source(&self.name, why))?;
+    /// Starts fetching the active partitions that are not being fetched yet.
+    fn start_partitions(&mut self) -> Result<(), Error> {
+        let unstarted = (0..).zip(&mut self.partitions);
+        let unstarted =
+            unstarted.filter(|(_, partition)| partition.is_active && !partition.is_started);
+        for (partition_id, partition) in unstarted {
+            let started = self.consumer.start_partition(partition_id, partition.range.start);
+            started.map_err(|error| Error::in_source(&self.name, error))?;
             partition.is_started = true;
         }
         Ok(())
     }
 
-    /// Returns the greatest number of offsets that are left to read.
+    /// Returns an upper bound on the number of records that are left to read.
     pub fn remaining_offsets(&self) -> u64 {
-        let open = self.partitions.iter().filter(|partition| partition.is_open);
-        open.map(|partition| offset_count(&partition.range).min(partition.left)).sum()
+        let active = self.partitions.iter().filter(|partition| partition.is_active);
+        active.map(|partition| offset_count(&partition.range).min(partition.remaining_quota)).sum()
     }
 
-    /// Returns the offsets that open transactions hide in the partitions that are read.
-    fn hidden(&self) -> Option<HiddenOffsets> {
-        let (mut hidden, mut readable) = (0_u64, 0_u64);
-        for (number, partition) in (0..).zip(&self.partitions) {
-            if self.chosen.as_ref().is_none_or(|chosen| chosen.contains(&number)) {
-                hidden = hidden.saturating_add(partition.hidden);
-                readable = readable.saturating_add(partition.readable);
+    /// Counts the offsets that open transactions hide in the partitions that were ever selected.
+    fn hidden_offsets(&self) -> Option<HiddenOffsets> {
+        let (mut hidden_offsets, mut readable_offsets) = (0_u64, 0_u64);
+        for (partition_id, partition) in (0..).zip(&self.partitions) {
+            if self
+                .selected_partitions
+                .as_ref()
+                .is_none_or(|selected_partitions| selected_partitions.contains(&partition_id))
+            {
+                hidden_offsets = hidden_offsets.saturating_add(partition.hidden_offsets);
+                readable_offsets = readable_offsets.saturating_add(partition.readable_offsets);
             }
         }
-        HiddenOffsets::new(hidden, readable)
+        HiddenOffsets::new(hidden_offsets, readable_offsets)
     }
 
-    /// Returns the ignored properties of files: those that librdkafka does not have.
+    /// Returns the properties from files that were ignored because librdkafka does not support
+    /// them.
     pub fn ignored_properties(&self) -> &[String] {
-        &self.ignored
+        &self.ignored_properties
     }
 
-    /// The error when no record arrived for a long time; `None` if the broker is only slow.
-    fn stalled(&mut self) -> Option<String> {
-        let open = (0..).zip(&self.partitions).find(|(_, partition)| partition.is_open);
-        let (at, partition): (usize, _) = open?;
+    /// Investigates why no record has arrived for half the timeout, and returns an error message if
+    /// no broker responds or the first active partition was truncated. Otherwise reading is only
+    /// slow, and the idle time is reset.
+    fn check_for_stall(&mut self) -> Option<String> {
+        let active = (0..).zip(&self.partitions).find(|(_, partition)| partition.is_active);
+        let (partition_id, partition): (usize, _) = active?;
         let deadline = Instant::now() + self.timeout / 2;
         let count = i32::try_from(self.partitions.len()).unwrap_or(i32::MAX);
-        let why = match self.consumer.fetch_offsets(count, LATEST_OFFSET, deadline) {
-            Err(why) => format!("{}: {why}", timeout_message(self.timeout)),
-            Ok(ends) => match ends.get(at).copied().flatten() {
+        let error = match self.consumer.fetch_offsets(count, LATEST_OFFSET, deadline) {
+            Err(error) => format!("{}: {error}", timeout_message(self.timeout)),
+            Ok(ends) => match ends.get(partition_id).copied().flatten() {
                 Some(end) if end < partition.range.end => {
                     format!("the log now ends at {end}: it was truncated while it was read")
                 }
-                // There may be many aborted records between two others.
+                // librdkafka may be skipping many aborted records, which produce no events.
                 _ => {
-                    self.waited = Duration::ZERO;
+                    self.idle_time = Duration::ZERO;
                     return None;
                 }
             },
         };
         let Range { start, end } = partition.range;
-        Some(format!("partition {at} was read to offset {start} of {end}: {}: {why}", self.servers))
+        Some(format!(
+            "partition {partition_id} was read to offset {start} of {end}: {}: {error}",
+            self.servers
+        ))
     }
 }
 
-/// More properties that the user cannot change, where a topic is read up to its end.
-const UP_TO_AN_END: [(&str, &str); 2] = [
-    ("enable.partition.eof", "true"),
-    // Fails instead of continuing at another offset.
-    ("auto.offset.reset", "error"),
-];
+impl PartitionState {
+    fn has_records_left(&self) -> bool {
+        self.remaining_quota > 0 && !self.range.is_empty()
+    }
+}
+
+/// Resolves `offsets` to a range for each partition, after waiting for open transactions.
+fn resolve_partitions(
+    consumer: &Consumer,
+    partition_count: i32,
+    offsets: &OffsetRange,
+    high_watermarks: &HighWatermarks,
+    timeout: Duration,
+) -> Result<Vec<PartitionState>, String> {
+    let ends = loop {
+        let ends =
+            consumer.fetch_offsets(partition_count, LATEST_OFFSET, Instant::now() + timeout)?;
+        if !high_watermarks.should_wait(ends.iter().map(|end| end.unwrap_or(0))) {
+            break ends;
+        }
+        std::thread::sleep(POLL_INTERVAL);
+    };
+
+    // Times are looked up after the wait, because a broker's search by time does not see past an
+    // open transaction.
+    let deadline = Instant::now() + timeout;
+    let fetch_offsets = |time| consumer.fetch_offsets(partition_count, time, deadline);
+    let [at_start_time, at_end_time] = offsets.timestamps().map(|time| time.map(fetch_offsets));
+    let committed = offsets
+        .consumer_group()
+        .map(|group| consumer.fetch_committed_offsets(group, partition_count, deadline))
+        .transpose()?;
+    let looked_up_starts = at_start_time.transpose()?.or(committed).unwrap_or_default();
+    let looked_up_ends = at_end_time.transpose()?.unwrap_or_default();
+    let starts = fetch_offsets(EARLIEST_OFFSET)?;
+
+    let mut partitions = Vec::new();
+    for (index, (start, end)) in starts.into_iter().zip(ends).enumerate() {
+        let (start, end) = (start.unwrap_or(0), end.unwrap_or(0));
+        let looked_up = LookedUpOffsets {
+            start: looked_up_starts.get(index).copied().flatten(),
+            end: looked_up_ends.get(index).copied().flatten(),
+        };
+        let range = offsets.resolve(start..end, looked_up);
+
+        let mut hidden_offsets = high_watermarks.hidden_offsets(index, end);
+        if let Some(requested_end) = looked_up.end {
+            // The user has not asked for offsets after this end, so they are not missing.
+            hidden_offsets = hidden_offsets.min(offset_count(&(end..requested_end)));
+        }
+        let readable_offsets = offset_count(&range);
+        partitions.push(PartitionState {
+            range,
+            readable_offsets,
+            hidden_offsets,
+            ..PartitionState::default()
+        });
+    }
+    Ok(partitions)
+}
+
+/// Divides `max_records` among the partitions, and activates those that get any. Without a limit,
+/// a partition's quota is the length of its range.
+fn assign_quotas(partitions: &mut [PartitionState], max_records: Option<u64>) {
+    let available: Vec<u64> =
+        partitions.iter().map(|partition| partition.readable_offsets).collect();
+    let quotas = match max_records {
+        Some(max_records) => distribute_evenly(max_records, &available),
+        None => available,
+    };
+    for (partition, quota) in partitions.iter_mut().zip(quotas) {
+        partition.remaining_quota = quota;
+        partition.is_active = quota > 0;
+    }
+}
 
 impl RecordSource for TopicReader {
     fn name(&self) -> &str {
@@ -281,93 +357,96 @@ impl RecordSource for TopicReader {
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
         batch.clear();
-        self.start()?;
+        self.start_partitions()?;
         let Self {
             consumer,
             partitions,
             labels,
-            header,
-            headers: (names, asked),
+            label_header,
+            header_names,
+            records_scanned_for_headers,
             first_values,
             ..
         } = self;
-        if !partitions.iter().any(|partition| partition.is_open) {
+        if !partitions.iter().any(|partition| partition.is_active) {
             return Ok(false);
         }
-        let started = Instant::now();
-        let (mut done, mut failed, mut is_idle) = (Vec::new(), None, true);
-        consumer.poll(Duration::from_millis(100), |event| {
+
+        let poll_start = Instant::now();
+        let mut finished = Vec::new();
+        let mut first_failure = None;
+        let mut is_idle = true;
+        consumer.poll(POLL_TIMEOUT, |event| {
             is_idle = false;
-            let number = match &event {
+            let partition_id = match &event {
                 ConsumerEvent::Message(Message { partition, .. })
                 | ConsumerEvent::PartitionEnd { partition, .. }
                 | ConsumerEvent::Failed { partition, .. } => *partition,
             };
-            let partition = usize::try_from(number).ok().and_then(|at| partitions.get_mut(at));
-            let Some(partition) = partition.filter(|partition| partition.is_open) else {
+            let partition =
+                usize::try_from(partition_id).ok().and_then(|index| partitions.get_mut(index));
+            let Some(partition) = partition.filter(|partition| partition.is_active) else {
                 return ControlFlow::Continue(());
             };
+
             match event {
                 ConsumerEvent::Message(message) if message.offset < partition.range.end => {
                     partition.range.start = message.offset + 1;
-                    partition.left -= 1;
-                    if *asked < ASKED_FOR_HEADERS {
-                        *asked += 1;
-                        message.add_header_names(names);
+                    partition.remaining_quota -= 1;
+                    if *records_scanned_for_headers < MAX_RECORDS_FOR_HEADER_NAMES {
+                        *records_scanned_for_headers += 1;
+                        message.add_header_names(header_names);
                     }
                     if first_values.wants_more() {
                         first_values.add(message.value().unwrap_or_default());
                     }
-                    let header = header.as_deref().and_then(|header| message.header(header));
-                    let field = match labels.label_source() {
-                        Some(LabelSource::Field(name)) => {
-                            message.value().and_then(|it| extract_value_field(it, name))
-                        }
-                        _ => None,
-                    };
-                    push_message(
-                        &message,
-                        labels.intern(message.timestamp(), header.or(field.as_deref())),
-                        batch,
-                    );
-                    partition.is_open = partition.left > 0 && !partition.range.is_empty();
+                    let label = intern_label(&message, labels, label_header.as_deref());
+                    push_message(&message, label, batch);
+                    partition.is_active = partition.has_records_left();
                 }
-                ConsumerEvent::Message(_) => partition.is_open = false,
+                // This record is past the range, whose last offsets therefore have no records.
+                ConsumerEvent::Message(_) => partition.is_active = false,
                 ConsumerEvent::PartitionEnd { offset, .. } => {
-                    partition.is_open = offset < partition.range.end
+                    partition.is_active = offset < partition.range.end;
                 }
-                ConsumerEvent::Failed { error: why, .. } => {
-                    failed = failed.take().or(Some((number, why)))
+                ConsumerEvent::Failed { error, .. } => {
+                    first_failure.get_or_insert((partition_id, error));
                 }
             }
-            if !partition.is_open {
+            if !partition.is_active {
                 partition.is_started = false;
-                done.push(number);
+                finished.push(partition_id);
             }
-            match batch.is_full() || failed.is_some() {
-                true => ControlFlow::Break(()),
-                false => ControlFlow::Continue(()),
+            if batch.is_full() || first_failure.is_some() {
+                ControlFlow::Break(())
+            } else {
+                ControlFlow::Continue(())
             }
         });
-        if let Some((partition, why)) = failed {
-            return Err(Error::in_source(&self.name, format_args!("partition {partition}: {why}")));
+
+        if let Some((partition, error)) = first_failure {
+            return Err(Error::in_source(
+                &self.name,
+                format_args!("partition {partition}: {error}"),
+            ));
         }
-        for partition in done {
+        for partition in finished {
             consumer.stop_partition(partition);
         }
-        self.waited = if is_idle { self.waited + started.elapsed() } else { Duration::ZERO };
-        if self.waited >= self.timeout / 2
-            && let Some(why) = self.stalled()
+
+        self.idle_time =
+            if is_idle { self.idle_time + poll_start.elapsed() } else { Duration::ZERO };
+        if self.idle_time >= self.timeout / 2
+            && let Some(error) = self.check_for_stall()
         {
-            return Err(Error::in_source(&self.name, why));
+            return Err(Error::in_source(&self.name, error));
         }
         Ok(true)
     }
 
     fn is_compacted(&self) -> Option<bool> {
-        // The answer only improves the advice, and is not worth a long wait.
         let policy =
-            self.consumer.fetch_cleanup_policy(self.timeout.min(Duration::from_secs(3)))?;
+            self.consumer.fetch_cleanup_policy(self.timeout.min(MAX_CLEANUP_POLICY_TIMEOUT))?;
         Some(policy.contains("compact"))
     }
 
@@ -375,15 +454,33 @@ impl RecordSource for TopicReader {
         SourceInfo {
             labels: self.labels.texts(),
             first_values: self.first_values.values(),
-            header_names: &self.headers.0,
-            hidden_offsets: self.hidden(),
+            header_names: &self.header_names,
+            hidden_offsets: self.hidden_offsets(),
             ..SourceInfo::default()
         }
     }
 }
 
+/// Returns the id of the label by which a record is grouped, or `None` without grouping.
+#[inline]
+fn intern_label(
+    message: &Message<'_>,
+    labels: &mut LabelInterner,
+    label_header: Option<&CStr>,
+) -> Option<u32> {
+    let header = label_header.and_then(|name| message.header(name));
+    let field = match labels.label_source() {
+        Some(LabelSource::Field(name)) => {
+            message.value().and_then(|value| extract_value_field(value, name))
+        }
+        _ => None,
+    };
+    labels.intern(message.timestamp(), header.or(field.as_deref()))
+}
+
+/// Appends a librdkafka message to `batch` as one record. The value itself is not copied.
 pub(super) fn push_message(message: &Message<'_>, label: Option<u32>, batch: &mut Batch) {
-    let log = RecordMetadata {
+    let metadata = RecordMetadata {
         offset: Some(message.offset),
         timestamp: message.timestamp(),
         value_bytes: Some(message.value_bytes.unwrap_or(0) as u64),
@@ -391,16 +488,28 @@ pub(super) fn push_message(message: &Message<'_>, label: Option<u32>, batch: &mu
         label,
     };
     batch.key_buffer().extend_from_slice(message.key.unwrap_or_default());
+    // A topic has no lines, so the offset serves as the record's location.
     let line = u64::try_from(message.offset).unwrap_or(0);
-    batch.push(message.key.is_some(), u32::try_from(message.partition).ok(), 1, line, log);
-    let source = SOURCE_PARTITION_HEADERS.iter().find_map(|name| message.header(name));
-    if source == Some(&message.partition.to_be_bytes()) {
+    let weight = 1;
+    batch.push(
+        message.key.is_some(),
+        u32::try_from(message.partition).ok(),
+        weight,
+        line,
+        metadata,
+    );
+
+    // A dead letter has a header with the partition of the original record. If it kept that
+    // partition, its own key did not decide where it went.
+    let source_partition = SOURCE_PARTITION_HEADERS.iter().find_map(|name| message.header(name));
+    if source_partition == Some(&message.partition.to_be_bytes()) {
         batch.mark_on_source_partition();
     }
 }
 
-fn header_name(by: Option<LabelSource>, topic: &str) -> Result<Option<CString>, Error> {
-    let Some(LabelSource::Header(name)) = by else {
+/// Returns the header's name as a C string if records are grouped by a header.
+fn to_label_header(group_by: Option<LabelSource>, topic: &str) -> Result<Option<CString>, Error> {
+    let Some(LabelSource::Header(name)) = group_by else {
         return Ok(None);
     };
     let name = CString::new(name);

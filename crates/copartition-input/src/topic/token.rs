@@ -1,4 +1,4 @@
-//! Gives librdkafka the tokens of `--token-command`.
+//! Passes the OAuth tokens that `--token-command` prints to librdkafka.
 
 use std::ffi::CString;
 
@@ -8,40 +8,50 @@ use rdkafka_sys::rd_kafka_resp_err_t::RD_KAFKA_RESP_ERR_NO_ERROR;
 
 use super::error_buffer::ErrorBuffer;
 
-/// Sets a client's token, or the reason why there is none. librdkafka asks again in both cases.
+/// Sets a client's token, or the reason why there is none. In both cases librdkafka calls the
+/// refresh callback again later.
 ///
 /// # Safety
 ///
-/// The client is live.
+/// `client` must be a live librdkafka handle.
 pub(super) unsafe fn set_token(
     client: *mut librdkafka::rd_kafka_t,
     config: &ClientConfig,
     token: Result<Token, String>,
 ) {
-    let c_text = |text: &str| CString::new(text).unwrap_or_default();
-    let words: Vec<_> = config.sasl_extensions().flat_map(<[_; 2]>::from).map(c_text).collect();
-    let mut extensions: Vec<_> = words.iter().map(|word| word.as_ptr()).collect();
-    let set = token.and_then(|token| {
-        let (value, mut why) = (c_text(&token.value), ErrorBuffer::new());
-        // SAFETY: the client is live, all texts end with a NUL, and librdkafka copies them.
-        let failed = unsafe {
+    let to_c_string = |text: &str| CString::new(text).unwrap_or_default();
+    // librdkafka takes the SASL extensions as one array of alternating names and values.
+    let extension_strings: Vec<_> =
+        config.sasl_extensions().flat_map(<[_; 2]>::from).map(to_c_string).collect();
+    let mut extensions: Vec<_> = extension_strings.iter().map(|string| string.as_ptr()).collect();
+
+    let result = token.and_then(|token| {
+        let (value, mut error_buffer) = (to_c_string(&token.value), ErrorBuffer::new());
+        // SAFETY: the caller guarantees a live client. All strings are C strings that outlive the
+        // call, which copies them, and the buffer has `ErrorBuffer::SIZE` bytes.
+        let error_code = unsafe {
             librdkafka::rd_kafka_oauthbearer_set_token(
                 client,
                 value.as_ptr(),
                 token.lifetime_end_ms,
-                // The principal is only for messages. The broker takes it from the token.
+                // librdkafka uses the principal only in messages. The broker reads the token's.
                 c"".as_ptr(),
                 extensions.as_mut_ptr(),
                 extensions.len(),
-                why.as_mut_ptr(),
+                error_buffer.as_mut_ptr(),
                 ErrorBuffer::SIZE,
             )
         };
-        if failed == RD_KAFKA_RESP_ERR_NO_ERROR { Ok(()) } else { Err(why.to_message()) }
+        if error_code == RD_KAFKA_RESP_ERR_NO_ERROR {
+            Ok(())
+        } else {
+            Err(error_buffer.to_message())
+        }
     });
-    if let Err(why) = set {
-        let why = c_text(&why);
-        // SAFETY: the client is live, and librdkafka copies the text.
-        unsafe { librdkafka::rd_kafka_oauthbearer_set_token_failure(client, why.as_ptr()) };
+    if let Err(error) = result {
+        let error = to_c_string(&error);
+        // SAFETY: the caller guarantees a live client. `error` is a C string that outlives the
+        // call, which copies it.
+        unsafe { librdkafka::rd_kafka_oauthbearer_set_token_failure(client, error.as_ptr()) };
     }
 }

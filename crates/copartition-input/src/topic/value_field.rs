@@ -2,19 +2,26 @@
 
 use copartition_analysis::records::for_each_json_field;
 
-/// Kafka refuses larger records by default, and the tree of a JSON text takes many times its bytes.
-const MOST_BYTES: usize = 4 << 20;
+/// Larger values are not parsed. Kafka rejects such records by default, and parsed JSON takes many
+/// times its size in memory.
+const MAX_VALUE_BYTES: usize = 4 << 20;
 
-/// Returns the text of a field such as `service.name`, if the value is a JSON object that has it. The
-/// object may follow a schema id, or be the payload of Connect's envelope.
+/// Returns the text of a field such as `service.name`, if the value is a JSON object that has it.
+///
+/// The object may follow a schema id prefix. It may also be the `payload` of Kafka Connect's
+/// envelope, but a field at the exact path takes priority. A JSON null gives the text `null`.
 pub(super) fn extract_value_field(value: &[u8], name: &str) -> Option<Vec<u8>> {
+    if value.len() > MAX_VALUE_BYTES {
+        return None;
+    }
     let json = match value {
-        _ if value.len() > MOST_BYTES => return None,
-        [0, _, _, _, _, json @ ..] | json => json,
+        // A Schema Registry prefix is a zero byte and a four-byte schema id.
+        [0, _, _, _, _, json @ ..] => json,
+        json => json,
     };
     let mut found = None;
     for_each_json_field(&serde_json::from_slice(json).ok()?, &mut |path, text| {
-        if path == name || found.is_none() && path.strip_prefix("payload.") == Some(name) {
+        if path == name || (found.is_none() && path.strip_prefix("payload.") == Some(name)) {
             found = Some(text.unwrap_or(b"null").to_vec());
         }
     });
