@@ -1,30 +1,57 @@
-//! The formats in which topics are written.
+//! The dump formats in which `file.rs` writes the generated topics.
 
-/// In its texts, `$K` is the key, `$B` its base64, `$S` its size, `$P` the partition, `$O` the offset
-/// and `$T` the topic. `$D` is a date with a time, and `$Q` the key with quotes if logfmt needs them. `$<K`
-/// and `$>K` are the key with spaces after it and before it, and likewise for `P` and `O`.
+/// The patterns from which a dump is written. They may contain these placeholders:
+///
+/// | placeholder | replaced by |
+/// |---|---|
+/// | `$K`, `$B`, `$S` | the key, its base64, its size |
+/// | `$Q` | the key, with quotes if logfmt needs them |
+/// | `$P`, `$O`, `$T` | the partition, the offset, the topic |
+/// | `$D` | a date with a time |
+/// | `$<K`, `$>K` | the key, aligned left or right with spaces; likewise for `P` and `O` |
 #[derive(Clone, Copy)]
 pub(crate) struct Format {
     pub(crate) family: Family,
+    /// The text before the first record.
     pub(crate) start: &'static str,
+    /// The pattern of each record.
     pub(crate) record: &'static str,
+    /// The text between two records.
     pub(crate) between: &'static str,
+    /// The text after the last record.
     pub(crate) end: &'static str,
-    /// A text of the record, and what stands there for a null key.
-    pub(crate) null: (&'static str, &'static str),
+    pub(crate) null_key: NullKey,
 }
 
+/// How a format writes a null key: `pattern_part` of the record pattern becomes `replacement`.
+#[derive(Clone, Copy)]
+pub(crate) struct NullKey {
+    pub(crate) pattern_part: &'static str,
+    pub(crate) replacement: &'static str,
+}
+
+/// A group of similar formats. Most concatenated dumps stay within one family.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Family {
+    /// A delimited table with a header.
     Table,
+    /// Delimited lines without a header.
     Headerless,
+    /// The output of kafka-console-consumer.
     Console,
+    /// A sequence of JSON objects.
     JsonLines,
+    /// One JSON document with arrays of records.
     JsonDocument,
+    /// The output of another tool, such as ksqlDB or kafka-dump-log.
     OtherTool,
+    /// A table with borders, as a database client prints it.
     Printed,
+    /// A table whose columns are aligned with spaces.
     Aligned,
+    /// An application's log.
     Log,
+    /// One JSON array per record.
     JsonRows,
 }
 
@@ -32,19 +59,26 @@ use Family::{
     Aligned, Console, Headerless, JsonDocument, JsonLines, JsonRows, Log, OtherTool, Printed, Table,
 };
 
+const fn null_as(pattern_part: &'static str, replacement: &'static str) -> NullKey {
+    NullKey { pattern_part, replacement }
+}
+
+/// Returns a format whose records directly follow each other, with `null_token` for a null key.
 const fn lines(
     family: Family,
     start: &'static str,
     record: &'static str,
-    null: &'static str,
+    null_token: &'static str,
 ) -> Format {
-    Format { family, start, record, between: "", end: "", null: ("$K", null) }
+    Format { family, start, record, between: "", end: "", null_key: null_as("$K", null_token) }
 }
 
+/// Returns a format with one JSON value per record.
 const fn json(record: &'static str) -> Format {
-    Format { null: ("\"$K\"", "null"), ..lines(JsonLines, "", record, "") }
+    Format { null_key: null_as("\"$K\"", "null"), ..lines(JsonLines, "", record, "") }
 }
 
+/// Returns a format whose records are array elements between `start` and `end`.
 const fn document(start: &'static str, end: &'static str) -> Format {
     let record = r#"{"key":"$K","partition":$P}"#;
     Format { family: JsonDocument, start, between: ",\n", end, ..json(record) }
@@ -52,6 +86,7 @@ const fn document(start: &'static str, end: &'static str) -> Format {
 
 const BORDER: &str = "+-----------+------------------------+\n";
 
+/// The formats for all topics.
 #[rustfmt::skip]
 pub(crate) const FORMATS: [Format; 40] = [
     lines(Table, "key,partition\n", "$K,$P\n", ""),
@@ -82,8 +117,8 @@ pub(crate) const FORMATS: [Format; 40] = [
     json("{\"kafka\":{\"key\":\"$K\",\"partition\":$P}}\n"),
     json("{\n  \"partition_id\": $P,\n  \"message_key\": \"$K\"\n}\n"),
     json("{\"topic\":\"$T\",\"partition\":$P,\"offset\":$O,\"ts\":1,\"key\":\"$K\",\"payload\":\"v\"}\n"),
-    Format { null: ("\"key\":\"$K\",", ""), ..json("{\"topic\":\"$T\",\"key\":\"$K\",\"timestamp\":1,\"partition\":$P,\"offset\":$O}\n") },
-    Format { null: ("\"key\":\"$B\",", ""), ..json("{\"key\":\"$B\",\"topic\":\"$T\",\"partition\":$P,\"offset\":$O,\"timestampType\":0}\n") },
+    Format { null_key: null_as("\"key\":\"$K\",", ""), ..json("{\"topic\":\"$T\",\"key\":\"$K\",\"timestamp\":1,\"partition\":$P,\"offset\":$O}\n") },
+    Format { null_key: null_as("\"key\":\"$B\",", ""), ..json("{\"key\":\"$B\",\"topic\":\"$T\",\"partition\":$P,\"offset\":$O,\"timestampType\":0}\n") },
     document("[\n", "\n]\n"),
     document("{\"topic\":\"$T\",\"messages\":[\n", "\n],\"brokers\":[1,2]}\n"),
     document("{\"data\":{\"records\":[\n", "\n]}}\n"),
@@ -91,7 +126,7 @@ pub(crate) const FORMATS: [Format; 40] = [
     lines(OtherTool, "", "$K\tTimestamp:1 Partition:$P Offset:$O\tv\n", "null"),
     lines(OtherTool, "Key format: KAFKA_STRING\n", "rowtime: N/A, key: $K, value: v, partition: $P\n", "<null>"),
     Format {
-        null: ("$S valueSize: 1 sequence: -1 headerKeys: [] key: $K", "-1 valueSize: 1 sequence: -1 headerKeys: []"),
+        null_key: null_as("$S valueSize: 1 sequence: -1 headerKeys: [] key: $K", "-1 valueSize: 1 sequence: -1 headerKeys: []"),
         ..lines(OtherTool, "", "Dumping $T-$P/0.log\nbaseOffset: $O count: 1\n| offset: $O CreateTime: 1 keySize: $S valueSize: 1 sequence: -1 headerKeys: [] key: $K payload: v\n", "")
     },
     lines(OtherTool, "", "Partition: $P, Offset: $O, Key: $K, Value: v\n", ""),
@@ -99,9 +134,9 @@ pub(crate) const FORMATS: [Format; 40] = [
     Format { end: BORDER, ..lines(Printed, "+-----------+------------------------+\n| partition | key                    |\n+-----------+------------------------+\n", "|         $P | $K   |\n", "NULL") },
 ];
 
-/// Further formats, for the tricky topics.
+/// Further formats, which only tricky topics use.
 #[rustfmt::skip]
-pub(crate) const MORE_FORMATS: [Format; 22] = [
+pub(crate) const TRICKY_FORMATS: [Format; 22] = [
     // sqlite3 and `column -t`
     lines(Aligned, "partition  timestamp            key                         value\n---------  -------------------  --------------------------  -----\n", "$<P  $D  $<K  a b\n", ""),
     lines(Aligned, "key                         created_at           partition\n", "$<K  $D  $P\n", ""),
@@ -122,14 +157,14 @@ pub(crate) const MORE_FORMATS: [Format; 22] = [
     lines(Log, "2026-11-30 09:00:00 INFO starting\n", "$D INFO sent key=$K partition=$P\n", "None"),
     Format { end: "Done.\n", ..lines(Log, "Connecting\n", "[$D] INFO got (partition=$P, key=$K, offset=$O)\n", "undefined") },
     lines(Log, "level=INFO msg=started\n", "level=INFO msg=sent partition=$P offset=$O key=$Q\n", "<nil>"),
-    Format { null: ("'$K'", "None"), ..lines(Log, "", "sent key='$K' partition=$P in $O ms\n", "") },
+    Format { null_key: null_as("'$K'", "None"), ..lines(Log, "", "sent key='$K' partition=$P in $O ms\n", "") },
     Format { family: Log, ..json("orders-1  | {\"key\":\"$K\",\"partition\":$P}\n") },
     Format { family: JsonRows, ..json("[\"$K\",$P]\n") },
     Format { family: JsonRows, start: "[", between: ",", end: "]\n", ..json("[$P,\"$K\",\"paid\"]") },
     json("{\"topic\":\"$T\",\"key\":\"$K\",\"value\":\"paid\",\"partition\":$P,\"offset\":$O}\n"),
 ];
 
-/// What consumers print between their records.
+/// Tool messages that consumers print between their records.
 pub(crate) const LOG_LINES: [&str; 6] = [
     "[2026-11-30 02:10:08,123] WARN [Consumer clientId=c, groupId=g] Connection to node 1 was lost\n",
     "2026-11-30 02:10:08,123 INFO Seeking to offset 0 for partition orders-3\n",

@@ -1,4 +1,4 @@
-//! Reads a file as `verify` and `split-keys` do.
+//! Reads a generated dump and analyzes it, as the commands `verify` and `split-keys` do.
 
 use std::io::{self, Cursor, Read};
 
@@ -11,91 +11,126 @@ use copartition_analysis::{
 use copartition_input::{ReadOptions, ReadPurpose, detect};
 use fastrand::Rng;
 
-use super::file::File;
-use super::formats::MORE_FORMATS;
+use super::file::DumpFile;
+use super::formats::TRICKY_FORMATS;
 use super::topic::Record;
 
-/// A verdict is `None` for "cannot tell".
+/// The outcome of reading and analyzing a file. A verdict is `None` for "cannot tell".
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Verdicts {
-    /// Whether all keys are where Java puts them.
-    pub(crate) is_right: Option<bool>,
-    /// Whether no key is split.
-    pub(crate) is_whole: Option<bool>,
+    /// The verdict of `verify`: whether every key is where Java's partitioner puts it.
+    pub(crate) is_placed_like_java: Option<bool>,
+    /// The verdict of `split-keys`: whether every key is on only one partition.
+    pub(crate) has_no_split_keys: Option<bool>,
+    /// The records that were read.
     pub(crate) records: Vec<Record>,
 }
 
-/// With `pieces`, the bytes come in pieces of random lengths.
-pub(crate) fn read(file: &File, options: &str, pieces: Option<Rng>) -> Result<Verdicts, String> {
-    verdicts(file, options, pieces).map_err(|why| why.to_string())
+/// Reads a file without flags.
+pub(crate) fn read(file: &DumpFile) -> Result<Verdicts, String> {
+    read_with_flags(file, "")
 }
 
-/// Returns the options that an error suggests, each as a user would paste it.
-pub(crate) fn hints(error: &str) -> Vec<&str> {
-    let starts = ["add it: ", "Add the right one: ", "is right, add: "];
-    let list = starts.iter().find_map(|start| error.split_once(start)).map(|(_, list)| list);
-    list.into_iter().flat_map(|it| it.trim_end_matches(", or the like").split(", or ")).collect()
+/// Reads a file with `flags`, which are written as on a command line.
+pub(crate) fn read_with_flags(file: &DumpFile, flags: &str) -> Result<Verdicts, String> {
+    analyze(file, Cursor::new(file.bytes.clone()), flags).map_err(|error| error.to_string())
 }
 
-fn verdicts(file: &File, options: &str, pieces: Option<Rng>) -> Result<Verdicts, Error> {
-    let mut fields = ReadOptions {
-        partition_count: Some(file.count),
+/// Reads a file without flags, from a stream that delivers chunks of random sizes.
+pub(crate) fn read_in_random_chunks(file: &DumpFile, rng: Rng) -> Result<Verdicts, String> {
+    let input = RandomChunkReader { bytes: Cursor::new(file.bytes.clone()), rng };
+    analyze(file, input, "").map_err(|error| error.to_string())
+}
+
+/// Returns the alternative sets of flags that an error suggests, each as a user would paste it.
+pub(crate) fn suggested_flags(error: &str) -> Vec<&str> {
+    let introductions = ["add it: ", "Add the right one: ", "is right, add: "];
+    match introductions.iter().find_map(|introduction| error.split_once(introduction)) {
+        Some((_, list)) => list.trim_end_matches(", or the like").split(", or ").collect(),
+        None => Vec::new(),
+    }
+}
+
+/// Converts the flags that errors can suggest to read options. Each flag has one value.
+fn parse_flags(flags: &str, file: &DumpFile) -> ReadOptions {
+    let mut options = ReadOptions {
+        partition_count: Some(file.partition_count),
         purpose: ReadPurpose::KeysAndPartitions,
         ..ReadOptions::default()
     };
-    for option in shlex::split(options).unwrap().chunks(2) {
-        let value = option[1].as_str();
-        match option[0].as_str() {
-            "--line-format" => fields.line_format = Some(value.into()),
-            "--key-field" => fields.key_field = Some(value.into()),
-            "--partition-field" => fields.partition_field = Some(value.into()),
-            "--null-token" => fields.null_token = Some(value.into()),
+    for flag_and_value in shlex::split(flags).unwrap().chunks(2) {
+        let value = flag_and_value[1].as_str();
+        match flag_and_value[0].as_str() {
+            "--line-format" => options.line_format = Some(value.into()),
+            "--key-field" => options.key_field = Some(value.into()),
+            "--partition-field" => options.partition_field = Some(value.into()),
+            "--null-token" => options.null_token = Some(value.into()),
             flag => {
                 assert_eq!(flag, "--key-format");
-                fields.key_format = KeyFormat::named(value).unwrap();
-                fields.is_key_format_explicit = true;
+                options.key_format = KeyFormat::named(value).unwrap();
+                options.is_key_format_explicit = true;
             }
         }
     }
-    let input = Pieces { bytes: Cursor::new(file.bytes.clone()), random: pieces };
-    let mut source = detect(None, file.name, Box::new(input), &fields)?.source;
+    options
+}
+
+/// Detects the format of `input`, which has the bytes of `file`, and runs both analyses on it.
+fn analyze(file: &DumpFile, input: impl Read + 'static, flags: &str) -> Result<Verdicts, Error> {
+    let options = parse_flags(flags, file);
+    let mut source = detect(None, file.name, Box::new(input), &options)?.source;
     let (mut batch, mut batches) = (Batch::new(), Vec::new());
     while source.read(&mut batch)? {
         batches.push(std::mem::take(&mut batch));
     }
-    let is_word_at_home = |key: &[u8], partition| {
-        let is_home =
-            |rule| Some(Rule::named(rule).unwrap().partition(key, file.count)) == partition;
-        MORE_FORMATS.iter().any(|it| !key.is_empty() && it.null.1.as_bytes() == key)
-            && (is_home("murmur2") || is_home("crc32"))
-    };
-    let record = |it: copartition_analysis::records::Record<'_>| Record {
-        // A null key that is by chance where its word belongs cannot be told from that word.
-        key: it.key.filter(|key| !is_word_at_home(key, it.partition)).map(Into::into),
-        partition: it.partition.unwrap_or(u32::MAX),
-    };
-    let records = batches.iter().flat_map(Batch::records).map(record).collect();
+
+    let records = batches
+        .iter()
+        .flat_map(Batch::records)
+        .map(|record| {
+            let key =
+                record.key.filter(|key| !is_ambiguous_null_token(key, record.partition, file));
+            Record { key: key.map(Into::into), partition: record.partition.unwrap_or(u32::MAX) }
+        })
+        .collect();
+
     let coverage = source.info().coverage();
-    let verdict = |status: Status| match coverage.adjust_status(status) {
+    let to_verdict = |status: Status| match coverage.adjust_status(status) {
         Status::Unknown => None,
         status => Some(status != Status::Failed),
     };
-    let is_right = verdict(status(VerifyOptions::default().start(file.count)?, &batches)?);
-    let is_whole = verdict(status(SplitKeysOptions::default().start(file.count)?, &batches)?);
-    Ok(Verdicts { is_right, is_whole, records })
+    let verify_status =
+        run_analysis(VerifyOptions::default().start(file.partition_count)?, &batches)?;
+    let split_keys_status =
+        run_analysis(SplitKeysOptions::default().start(file.partition_count)?, &batches)?;
+    let is_placed_like_java = to_verdict(verify_status);
+    let has_no_split_keys = to_verdict(split_keys_status);
+    Ok(Verdicts { is_placed_like_java, has_no_split_keys, records })
 }
 
-fn status(
+/// Returns whether `key` is a null token such as `None` that lies on the partition to which that
+/// text hashes. A null key can land there by chance, and no reader can then tell it from the text.
+/// The test therefore counts it as a null key.
+fn is_ambiguous_null_token(key: &[u8], partition: Option<u32>, file: &DumpFile) -> bool {
+    let is_null_token = !key.is_empty()
+        && TRICKY_FORMATS.iter().any(|format| format.null_key.replacement.as_bytes() == key);
+    let is_explained_by =
+        |rule| Some(Rule::named(rule).unwrap().partition(key, file.partition_count)) == partition;
+    is_null_token && (is_explained_by("murmur2") || is_explained_by("crc32"))
+}
+
+fn run_analysis(
     mut analysis: impl Analysis<Output: AnalysisResult>,
     batches: &[Batch],
 ) -> Result<Status, Error> {
-    analysis.read_source(&mut Again(batches.iter()))?;
+    analysis.read_source(&mut ReplaySource(batches.iter()))?;
     Ok(analysis.finish()?.status())
 }
 
-struct Again<'a>(std::slice::Iter<'a, Batch>);
+/// A record source that replays stored batches, so that two analyses can read the same records.
+struct ReplaySource<'a>(std::slice::Iter<'a, Batch>);
 
-impl RecordSource for Again<'_> {
+impl RecordSource for ReplaySource<'_> {
     fn name(&self) -> &'static str {
         "orders"
     }
@@ -117,14 +152,16 @@ impl RecordSource for Again<'_> {
     }
 }
 
-struct Pieces {
+/// A stream that returns at most 1, 2, 4, ... or 256 bytes per read, chosen at random.
+struct RandomChunkReader {
     bytes: Cursor<Vec<u8>>,
-    random: Option<Rng>,
+    rng: Rng,
 }
 
-impl Read for Pieces {
-    fn read(&mut self, out: &mut [u8]) -> io::Result<usize> {
-        let most = self.random.as_mut().map_or(usize::MAX, |it| 1 << it.u8(..9)).min(out.len());
-        self.bytes.read(&mut out[..most])
+impl Read for RandomChunkReader {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let chunk_size: usize = 1 << self.rng.u8(..9);
+        let length = chunk_size.min(buffer.len());
+        self.bytes.read(&mut buffer[..length])
     }
 }

@@ -1,4 +1,4 @@
-//! Draws the records of a topic, and knows the truth about them.
+//! Generates the records of a random topic, and computes the true verdicts about them.
 
 use std::collections::HashMap;
 
@@ -11,24 +11,43 @@ pub(crate) struct Record {
     pub(crate) partition: u32,
 }
 
-/// So many records are longer than the sample in most formats.
-pub(crate) const LONG: usize = 5500;
+/// The kind of topic to generate.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Difficulty {
+    /// A short topic whose keys have no spaces, commas or quotes.
+    Simple,
+    /// A topic that may have such keys, random partitions, or more records than detection examines.
+    Tricky,
+}
 
-/// Half of the topics are written by Java only. A tricky one may have signs in its keys, no partitioner, or
-/// more records than the detection looks at.
-pub(crate) fn draw(random: &mut Rng, count: PartitionCount, is_tricky: bool) -> Vec<Record> {
-    let styles = if is_tricky { 13 } else { 5 };
-    let (length, style, salt) = (random.usize(30..90), random.u8(..styles), random.u64(..));
-    let (is_long, is_scattered) =
-        (is_tricky && random.u8(..16) == 0, is_tricky && random.u8(..4) == 0);
-    let length = if is_long { length + LONG } else { length };
-    let first_nulls = if is_long && random.bool() { LONG } else { 0 };
-    let key = |number: u64| match style {
+/// A long topic has more than this many records, which in most formats is more than detection
+/// examines.
+pub(crate) const LONG_TOPIC_RECORDS: usize = 5500;
+
+/// Generates a topic. In half of the topics, librdkafka's partitioner places some or all records.
+/// Java's places the others, unless a tricky topic has random partitions.
+pub(crate) fn generate(
+    rng: &mut Rng,
+    partition_count: PartitionCount,
+    difficulty: Difficulty,
+) -> Vec<Record> {
+    let is_tricky = difficulty == Difficulty::Tricky;
+    let key_style_count = if is_tricky { 13 } else { 5 };
+    let base_length = rng.usize(30..90);
+    let key_style = rng.u8(..key_style_count);
+    let salt = rng.u64(..);
+    let is_long = is_tricky && rng.u8(..16) == 0;
+    let is_scattered = is_tricky && rng.u8(..4) == 0;
+    let length = if is_long { base_length + LONG_TOPIC_RECORDS } else { base_length };
+    let leading_nulls = if is_long && rng.bool() { LONG_TOPIC_RECORDS } else { 0 };
+
+    let format_key = |number: u64| match key_style {
         0 => format!("user-{number}"),
         1 => format!("{:016x}", Rng::with_seed(salt ^ number).u64(..)),
         2 => format!("{}", 100_000 + number * 37),
         3 => format!("tenant{}/order.{number}", number % 3),
         4 => format!("müller{number}@example.org"),
+        // The remaining styles are for tricky topics.
         5 => format!("{} Berg{number}", ["Ana", "Bo", "Chidi"][number as usize % 3]),
         6 => format!("{}town{number}", ["", "", "", "New "][number as usize % 4]),
         7 => format!("Berg{number}, Ana"),
@@ -39,39 +58,47 @@ pub(crate) fn draw(random: &mut Rng, count: PartitionCount, is_tricky: bool) -> 
         // These are valid base64.
         _ => format!("user{number:04}"),
     };
-    let of_librdkafka = match random.u8(..8) {
+
+    let librdkafka_records = match rng.u8(..8) {
         0 => 0..length,
         1 => length / 2..length,
         2 => length - 1..length,
         3 => length / 3..length / 3 + 2,
         _ => 0..0,
     };
-    let has_nulls = random.u8(..4) == 0;
-    let record = |at| {
-        if at < first_nulls || has_nulls && random.u8(..10) == 0 {
-            return Record { key: None, partition: random.u32(..count.get()) };
+    let has_nulls = rng.u8(..4) == 0;
+
+    let generate_record = |index| {
+        if index < leading_nulls || (has_nulls && rng.u8(..10) == 0) {
+            return Record { key: None, partition: rng.u32(..partition_count.get()) };
         }
-        let key = key(random.u64(1..60)).into_bytes();
+        let key = format_key(rng.u64(1..60)).into_bytes();
         if is_scattered {
-            return Record { partition: random.u32(..count.get()), key: Some(key) };
+            return Record { partition: rng.u32(..partition_count.get()), key: Some(key) };
         }
-        let rule = Rule::named(if of_librdkafka.contains(&at) { "crc32" } else { "murmur2" });
-        Record { partition: rule.unwrap().partition(&key, count), key: Some(key) }
+        let rule =
+            Rule::named(if librdkafka_records.contains(&index) { "crc32" } else { "murmur2" });
+        Record { partition: rule.unwrap().partition(&key, partition_count), key: Some(key) }
     };
-    (0..length).map(record).collect()
+    (0..length).map(generate_record).collect()
 }
 
-/// Whether each key is where Java puts it.
-pub(crate) fn is_right(records: &[Record], count: PartitionCount) -> bool {
+/// Returns whether every key is on the partition that Java's partitioner chooses.
+pub(crate) fn is_placed_like_java(records: &[Record], partition_count: PartitionCount) -> bool {
     let java = Rule::named("murmur2").unwrap();
-    records
-        .iter()
-        .all(|it| it.key.as_ref().is_none_or(|key| java.partition(key, count) == it.partition))
+    records.iter().all(|record| {
+        record
+            .key
+            .as_ref()
+            .is_none_or(|key| java.partition(key, partition_count) == record.partition)
+    })
 }
 
-/// Whether no key is on two partitions.
-pub(crate) fn is_whole(records: &[Record]) -> bool {
+/// Returns whether no key is on two partitions.
+pub(crate) fn has_no_split_keys(records: &[Record]) -> bool {
     let mut partitions = HashMap::new();
-    let mut keyed = records.iter().filter(|it| it.key.is_some());
-    keyed.all(|it| *partitions.entry(&it.key).or_insert(it.partition) == it.partition)
+    let mut keyed = records.iter().filter(|record| record.key.is_some());
+    keyed.all(|record| {
+        *partitions.entry(&record.key).or_insert(record.partition) == record.partition
+    })
 }

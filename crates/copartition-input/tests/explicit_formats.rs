@@ -1,4 +1,5 @@
-//! Tests the file formats: the keys that each one reads, and its errors.
+//! Tests the list, CSV and JSON formats when the format is given: the records that each one yields,
+//! its errors, and sampling by key.
 
 use std::io::{self, Read};
 
@@ -9,40 +10,28 @@ use copartition_analysis::records::{Batch, RecordFilter};
 use copartition_analysis::{KeyDisplay, ObservedTopic, SimulatedAssigner, SpreadCounter};
 use copartition_input::{InputFormat, ReadOptions, open};
 
+use crate::common::ChunkedReader;
+
+/// A record's key, partition, weight and line number.
 type Row = (Option<Vec<u8>>, Option<u32>, u64, u64);
 
-/// Returns at most `step` bytes per read, so that lines are split between reads.
-struct Dribble {
-    bytes: Vec<u8>,
-    at: usize,
-    step: usize,
+fn read(format: InputFormat, input: &[u8], options: &ReadOptions) -> Result<Vec<Row>, String> {
+    read_in_chunks(format, input, options, usize::MAX)
 }
 
-impl Read for Dribble {
-    fn read(&mut self, out: &mut [u8]) -> io::Result<usize> {
-        let rest = self.bytes.get(self.at..).unwrap_or_default();
-        let mut rest = rest.get(..self.step.min(rest.len())).unwrap_or_default();
-        let read = rest.read(out)?;
-        self.at += read;
-        Ok(read)
-    }
-}
-
-fn read(format: InputFormat, input: &[u8], fields: &ReadOptions) -> Result<Vec<Row>, String> {
-    read_by(format, input, fields, usize::MAX)
-}
-
-fn read_by(
+/// Reads all records of an input that arrives `chunk_size` bytes at a time.
+fn read_in_chunks(
     format: InputFormat,
     input: &[u8],
-    fields: &ReadOptions,
-    step: usize,
+    options: &ReadOptions,
+    chunk_size: usize,
 ) -> Result<Vec<Row>, String> {
-    let input = Dribble { bytes: input.to_vec(), at: 0, step };
-    let mut source = open(format, "in", Box::new(input), fields).map_err(|why| why.to_string())?;
+    let input = ChunkedReader::new(input, chunk_size);
+    let mut source =
+        open(format, "in", Box::new(input), options).map_err(|error| error.to_string())?;
     let mut batch = Batch::new();
     let mut rows = Vec::new();
-    while source.read(&mut batch).map_err(|why| why.to_string())? {
+    while source.read(&mut batch).map_err(|error| error.to_string())? {
         rows.extend(batch.records().map(|record| {
             (record.key.map(<[u8]>::to_vec), record.partition, record.weight, record.line)
         }));
@@ -50,19 +39,21 @@ fn read_by(
     Ok(rows)
 }
 
-fn keys(
+fn read_keys(
     format: InputFormat,
     input: &[u8],
-    fields: &ReadOptions,
+    options: &ReadOptions,
 ) -> Result<Vec<Option<Vec<u8>>>, String> {
-    Ok(read(format, input, fields)?.into_iter().map(|row| row.0).collect())
+    Ok(read(format, input, options)?.into_iter().map(|row| row.0).collect())
 }
 
-fn some(keys: &[&[u8]]) -> Vec<Option<Vec<u8>>> {
+/// Converts keys to the result type of [`read_keys`].
+fn non_null(keys: &[&[u8]]) -> Vec<Option<Vec<u8>>> {
     keys.iter().map(|key| Some(key.to_vec())).collect()
 }
 
-fn fields(key: &str, partition: Option<&str>, weight: Option<&str>) -> ReadOptions {
+/// Returns options that name the fields of the key, the partition and the weight.
+fn with_fields(key: &str, partition: Option<&str>, weight: Option<&str>) -> ReadOptions {
     ReadOptions {
         key_field: Some(key.into()),
         partition_field: partition.map(Into::into),
@@ -72,35 +63,41 @@ fn fields(key: &str, partition: Option<&str>, weight: Option<&str>) -> ReadOptio
 }
 
 #[test]
-fn a_blank_line_is_an_empty_key_and_the_last_line_needs_no_end() {
-    let all = ReadOptions::default();
-    assert_eq!(keys(InputFormat::Lines, b"a\n\nb", &all), Ok(some(&[b"a", b"", b"b"])));
-    assert_eq!(keys(InputFormat::Lines, b"a\n\nb\n", &all), Ok(some(&[b"a", b"", b"b"])));
-    assert_eq!(keys(InputFormat::Lines, b"\n", &all), Ok(some(&[b""])));
-    assert_eq!(keys(InputFormat::Lines, b"", &all), Ok(some(&[])));
+fn a_blank_line_is_an_empty_key_and_the_last_line_needs_no_line_ending() {
+    let options = ReadOptions::default();
+    assert_eq!(
+        read_keys(InputFormat::Lines, b"a\n\nb", &options),
+        Ok(non_null(&[b"a", b"", b"b"]))
+    );
+    assert_eq!(
+        read_keys(InputFormat::Lines, b"a\n\nb\n", &options),
+        Ok(non_null(&[b"a", b"", b"b"]))
+    );
+    assert_eq!(read_keys(InputFormat::Lines, b"\n", &options), Ok(non_null(&[b""])));
+    assert_eq!(read_keys(InputFormat::Lines, b"", &options), Ok(non_null(&[])));
 }
 
 #[test]
-fn keys_stay_bytes_that_are_not_text() {
-    let all = ReadOptions::default();
-    let keys = keys(InputFormat::Lines, b"\xff\0\n\xff\xfe\0\n\xc3\n", &all);
-    assert_eq!(keys, Ok(some(&[b"\xff\0", b"\xff\xfe\0", b"\xc3"])));
+fn keys_that_are_not_utf_8_keep_their_bytes() {
+    let options = ReadOptions::default();
+    let keys = read_keys(InputFormat::Lines, b"\xff\0\n\xff\xfe\0\n\xc3\n", &options);
+    assert_eq!(keys, Ok(non_null(&[b"\xff\0", b"\xff\xfe\0", b"\xc3"])));
 }
 
 #[test]
-fn a_list_of_keys_is_text_unless_exact_bytes_are_asked_for() {
+fn byte_order_marks_and_carriage_returns_are_removed_unless_exact_bytes_is_set() {
     let input = b"\xef\xbb\xbfa\r\n\xef\xbb\xbfb\r\nc\rd\n";
-    let text = keys(InputFormat::Lines, input, &ReadOptions::default());
-    assert_eq!(text, Ok(some(&[b"a", b"b", b"c\rd"])));
-    let exact = keys(
+    let text = read_keys(InputFormat::Lines, input, &ReadOptions::default());
+    assert_eq!(text, Ok(non_null(&[b"a", b"b", b"c\rd"])));
+    let exact = read_keys(
         InputFormat::Lines,
         input,
         &ReadOptions { exact_bytes: true, ..ReadOptions::default() },
     );
-    assert_eq!(exact, Ok(some(&[b"\xef\xbb\xbfa\r", b"\xef\xbb\xbfb\r", b"c\rd"])));
+    assert_eq!(exact, Ok(non_null(&[b"\xef\xbb\xbfa\r", b"\xef\xbb\xbfb\r", b"c\rd"])));
     assert_eq!(
-        keys(InputFormat::Lines, b"a\rb\r", &ReadOptions::default()),
-        Ok(some(&[b"a", b"b"]))
+        read_keys(InputFormat::Lines, b"a\rb\r", &ReadOptions::default()),
+        Ok(non_null(&[b"a", b"b"]))
     );
 }
 
@@ -124,20 +121,24 @@ fn spaces_and_blank_lines_at_the_end_are_kept_with_a_warning()
 }
 
 #[test]
-fn every_cut_of_the_input_gives_the_same_records() -> Result<(), String> {
+fn every_chunk_size_gives_the_same_records() -> Result<(), String> {
     let lines = b"user-1\n\nuser-2\r\n\xff\nlast";
     let csv = b"\xef\xbb\xbfkey,weight\r\nuser-1,1\n\r\n,2\n\"a,\"\"\r\nb\",3\r\n\"c\",4";
     let ndjson = b"\xef\xbb\xbf{\"key\":\"user-1\"}\n\n{\"key\":null}\r\n{\"key\":\"\\u00e9\"}";
     let inputs: [(InputFormat, &[u8], ReadOptions); 3] = [
         (InputFormat::Lines, lines, ReadOptions::default()),
-        (InputFormat::Csv, csv, fields("key", None, Some("weight"))),
-        (InputFormat::Ndjson, ndjson, fields("key", None, None)),
+        (InputFormat::Csv, csv, with_fields("key", None, Some("weight"))),
+        (InputFormat::Ndjson, ndjson, with_fields("key", None, None)),
     ];
     let mut compared = 0;
-    for (format, input, fields) in &inputs {
-        let whole = read(*format, input, fields)?;
-        for step in 1..=input.len() {
-            assert_eq!(read_by(*format, input, fields, step)?, whole, "{format:?} by {step}");
+    for (format, input, options) in &inputs {
+        let expected = read(*format, input, options)?;
+        for chunk_size in 1..=input.len() {
+            assert_eq!(
+                read_in_chunks(*format, input, options, chunk_size)?,
+                expected,
+                "{format:?} by {chunk_size}"
+            );
             compared += 1;
         }
     }
@@ -146,27 +147,28 @@ fn every_cut_of_the_input_gives_the_same_records() -> Result<(), String> {
 }
 
 #[test]
-fn a_line_longer_than_a_block_is_one_key() -> Result<(), String> {
+fn a_line_longer_than_the_read_buffer_is_one_key() -> Result<(), String> {
     let long = vec![b'x'; 1_000_000];
     let input = [b"a\n".as_slice(), &long, b"\nb\n"].concat();
-    let found = keys(InputFormat::Lines, &input, &ReadOptions::default())?;
-    assert_eq!(found, some(&[b"a", &long, b"b"]));
+    let result = read_keys(InputFormat::Lines, &input, &ReadOptions::default())?;
+    assert_eq!(result, non_null(&[b"a", &long, b"b"]));
     Ok(())
 }
 
 #[test]
-fn a_line_above_the_limit_is_refused_even_if_it_ends() -> Result<(), Box<dyn std::error::Error>> {
+fn a_line_above_the_size_limit_is_rejected_even_if_it_is_terminated()
+-> Result<(), Box<dyn std::error::Error>> {
     let long = io::repeat(b'x').take(65 << 20);
     let input = Box::new(b"a\n".chain(long).chain(&b"\n"[..]));
     let mut source = open(InputFormat::Lines, "in", input, &ReadOptions::default())?;
     assert!(source.read(&mut Batch::new())?);
-    let why = source.read(&mut Batch::new()).map_err(|why| why.to_string());
-    assert_eq!(why, Err("in:2: line must end within 67108864 bytes, got more".into()));
+    let error = source.read(&mut Batch::new()).map_err(|error| error.to_string());
+    assert_eq!(error, Err("in:2: line must end within 67108864 bytes, got more".into()));
     Ok(())
 }
 
 #[test]
-fn many_batches_keep_their_line_numbers() -> Result<(), String> {
+fn line_numbers_stay_correct_across_many_batches() -> Result<(), String> {
     let input: String = (1..=200_000).map(|line| format!("key-{line}\n")).collect();
     let rows = read(InputFormat::Lines, input.as_bytes(), &ReadOptions::default())?;
     assert_eq!(rows.len(), 200_000);
@@ -180,7 +182,7 @@ fn many_batches_keep_their_line_numbers() -> Result<(), String> {
 fn csv_reads_the_named_columns_as_bytes() {
     let input = b"n,key,p\r\n3,\xff,1\r\n4,,\r\n\r\n5,\"a\nb\",0\r\n6,z,2\r\n";
     assert_eq!(
-        read(InputFormat::Csv, input, &fields("key", Some("p"), Some("n"))),
+        read(InputFormat::Csv, input, &with_fields("key", Some("p"), Some("n"))),
         Ok(vec![
             (Some(b"\xff".to_vec()), Some(1), 3, 2),
             (Some(vec![]), None, 4, 3),
@@ -191,16 +193,16 @@ fn csv_reads_the_named_columns_as_bytes() {
 }
 
 #[test]
-fn an_input_without_a_byte_has_no_records() {
+fn an_empty_input_has_no_records() {
     for format in InputFormat::ALL {
-        let fields = match format {
+        let options = match format {
             InputFormat::Csv | InputFormat::Tsv | InputFormat::Ndjson => {
-                fields("key", None, Some("n"))
+                with_fields("key", None, Some("n"))
             }
             InputFormat::Parquet => continue,
             _ => ReadOptions::default(),
         };
-        assert_eq!(read(format, b"", &fields), Ok(vec![]), "{format:?}");
+        assert_eq!(read(format, b"", &options), Ok(vec![]), "{format:?}");
     }
 }
 
@@ -212,19 +214,19 @@ fn json_null_is_a_null_key_and_empty_text_is_a_key() {
 {"key":"caf\u00e9"}
 "#;
     assert_eq!(
-        keys(InputFormat::Ndjson, input, &fields("key", None, None)),
+        read_keys(InputFormat::Ndjson, input, &with_fields("key", None, None)),
         Ok(vec![None, None, Some(vec![]), Some("café".into())])
     );
 }
 
 #[test]
-fn json_paths_go_into_objects_and_names_may_hold_dots() {
+fn a_dotted_json_path_matches_nested_objects_and_names_with_dots() {
     let input = br#"{"m":{"key":"a","p":{"n":3}},"w":7,"x":[{"key":"no"}]}
 {"m.key":"b","m":5,"w":1}
 {"m":{"p.n":4},"w":2}
 "#;
     assert_eq!(
-        read(InputFormat::Ndjson, input, &fields("m.key", Some("m.p.n"), Some("w"))),
+        read(InputFormat::Ndjson, input, &with_fields("m.key", Some("m.p.n"), Some("w"))),
         Ok(vec![
             (Some(b"a".to_vec()), Some(3), 7, 1),
             (Some(b"b".to_vec()), None, 1, 2),
@@ -234,49 +236,56 @@ fn json_paths_go_into_objects_and_names_may_hold_dots() {
 }
 
 #[test]
-fn kcat_envelopes_are_read_as_they_are() {
+fn a_kcat_envelope_gives_its_own_key_and_not_the_payloads() {
     let input = br#"{"topic":"t","partition":5,"offset":0,"tstype":"create","ts":1,"broker":1,"headers":["a","b"],"key":"user-3","payload":"{\"key\":\"no\"}"}"#;
     assert_eq!(
-        read(InputFormat::Ndjson, input, &fields("key", Some("partition"), None)),
+        read(InputFormat::Ndjson, input, &with_fields("key", Some("partition"), None)),
         Ok(vec![(Some(b"user-3".to_vec()), Some(5), 1, 1)])
     );
 }
 
 #[test]
 fn the_null_token_is_a_null_key_in_every_format() {
-    let token = |fields: ReadOptions| ReadOptions { null_token: Some(b"NULL".to_vec()), ..fields };
+    let with_null_token =
+        |options: ReadOptions| ReadOptions { null_token: Some(b"NULL".to_vec()), ..options };
     let expected = Ok(vec![None, Some(b"a".to_vec())]);
-    assert_eq!(keys(InputFormat::Lines, b"NULL\na\n", &token(ReadOptions::default())), expected);
-    let key = token(fields("k", None, None));
-    assert_eq!(keys(InputFormat::Csv, b"k\nNULL\na\n", &key), expected);
-    assert_eq!(keys(InputFormat::Ndjson, b"{\"k\":\"NULL\"}\n{\"k\":\"a\"}\n", &key), expected);
+    assert_eq!(
+        read_keys(InputFormat::Lines, b"NULL\na\n", &with_null_token(ReadOptions::default())),
+        expected
+    );
+    let options = with_null_token(with_fields("k", None, None));
+    assert_eq!(read_keys(InputFormat::Csv, b"k\nNULL\na\n", &options), expected);
+    assert_eq!(
+        read_keys(InputFormat::Ndjson, b"{\"k\":\"NULL\"}\n{\"k\":\"a\"}\n", &options),
+        expected
+    );
 }
 
 #[test]
-fn a_json_number_is_its_text_or_has_a_key_format() {
-    let long = ReadOptions { key_format: KeyFormat::Long, ..fields("key", None, None) };
+fn a_json_number_or_boolean_is_serialized_by_the_key_format() {
+    let long = ReadOptions { key_format: KeyFormat::Long, ..with_fields("key", None, None) };
     assert_eq!(
-        keys(
+        read_keys(
             InputFormat::Ndjson,
             b"{\"key\":42}\n{\"key\":\"-1\"}\n{\"key\":-9223372036854775808}",
             &long
         ),
-        Ok(some(&[&42_i64.to_be_bytes(), &(-1_i64).to_be_bytes(), &i64::MIN.to_be_bytes()]))
+        Ok(non_null(&[&42_i64.to_be_bytes(), &(-1_i64).to_be_bytes(), &i64::MIN.to_be_bytes()]))
     );
-    let int = ReadOptions { key_format: KeyFormat::Int, ..fields("key", None, None) };
+    let int = ReadOptions { key_format: KeyFormat::Int, ..with_fields("key", None, None) };
     assert_eq!(
-        keys(InputFormat::Ndjson, b"{\"key\":2147483648}", &int),
+        read_keys(InputFormat::Ndjson, b"{\"key\":2147483648}", &int),
         Err("in:1: key must be a 32-bit whole number for key format int, got \"2147483648\"".into())
     );
-    let of = |key_format, value: &str| {
-        let fields = ReadOptions { key_format, ..fields("key", None, None) };
-        keys(InputFormat::Ndjson, format!("{{\"key\":{value}}}").as_bytes(), &fields)
+    let read_value = |key_format, value: &str| {
+        let options = ReadOptions { key_format, ..with_fields("key", None, None) };
+        read_keys(InputFormat::Ndjson, format!("{{\"key\":{value}}}").as_bytes(), &options)
     };
     for (format, value, bytes) in [
         (KeyFormat::Utf8, "-42", &b"-42"[..]),
         (KeyFormat::Short, "-1", &[0xff, 0xff]),
         (KeyFormat::Double, "-1.7976931348623157e308", &f64::MIN.to_be_bytes()),
-        // A less exact parser would return the next number.
+        // A less exact parser would return the adjacent double.
         (
             KeyFormat::Double,
             "2.638344616030823e-256",
@@ -287,7 +296,7 @@ fn a_json_number_is_its_text_or_has_a_key_format() {
         (KeyFormat::KafkajsNumber, "1.0", b"1"),
         (KeyFormat::Boolean, "true", &[1]),
     ] {
-        assert_eq!(of(format, value), Ok(some(&[bytes])), "{value}");
+        assert_eq!(read_value(format, value), Ok(non_null(&[bytes])), "{value}");
     }
     for (format, value) in [
         (KeyFormat::Short, "1.5"),
@@ -297,21 +306,21 @@ fn a_json_number_is_its_text_or_has_a_key_format() {
         (KeyFormat::Json, "1"),
         (KeyFormat::UuidBytes, "1"),
     ] {
-        assert!(of(format, value).is_err(), "{value}");
+        assert!(read_value(format, value).is_err(), "{value}");
     }
 }
 
 #[test]
 fn the_error_for_an_invalid_record_has_its_line_and_value() {
-    let ndjson = |input: &str| ("ndjson", input.to_string());
-    let csv = |input: &str| ("csv", format!("k,p,w\na,0,1\n{input}"));
-    let wanted_key = "key must be text, or fit its --key-format: a whole number for utf8, int or \
+    let ndjson = |input: &str| (InputFormat::Ndjson, input.to_string());
+    let csv = |input: &str| (InputFormat::Csv, format!("k,p,w\na,0,1\n{input}"));
+    let key_requirement = "key must be text, or fit its --key-format: a whole number for utf8, int or \
                       long, a fraction for double, true or false for boolean";
-    let wanted_line = "JSON must have an object here, got";
-    let once = "in:1: line must have the field F once, got it twice";
+    let line_requirement = "JSON must have an object here, got";
+    let duplicate_error = "in:1: line must have the field F once, got it twice";
     let cases = [
-        (ndjson(r#"{"k":4.5,"w":1}"#), format!("in:1: {wanted_key}, got 4.5")),
-        (ndjson(r#"{"k":true,"w":1}"#), format!("in:1: {wanted_key}, got true")),
+        (ndjson(r#"{"k":4.5,"w":1}"#), format!("in:1: {key_requirement}, got 4.5")),
+        (ndjson(r#"{"k":true,"w":1}"#), format!("in:1: {key_requirement}, got true")),
         (
             ndjson("{\"k\":\"a\",\"w\":1}\n{\"k\":\"a\""),
             "in:2: JSON must be complete, got the end of the input".into(),
@@ -320,9 +329,9 @@ fn the_error_for_an_invalid_record_has_its_line_and_value() {
             ndjson(r#"[{"k":"a","w":1}"#),
             "in:1: JSON must be complete, got the end of the input".into(),
         ),
-        (ndjson(r#"{"k":"a","w":1} x"#), format!("in:1: {wanted_line} \"x\"")),
-        (ndjson("7"), format!("in:1: {wanted_line} \"7\"")),
-        (ndjson("[1]"), format!("in:1: {wanted_line} \"1]\"")),
+        (ndjson(r#"{"k":"a","w":1} x"#), format!("in:1: {line_requirement} \"x\"")),
+        (ndjson("7"), format!("in:1: {line_requirement} \"7\"")),
+        (ndjson("[1]"), format!("in:1: {line_requirement} \"1]\"")),
         (
             ndjson("{\n\"k\": \"a\"\n\"w\": 1}"),
             r#"in:3: JSON must have a comma or a closing bracket here, got "\"w\": 1}""#.into(),
@@ -342,8 +351,8 @@ fn the_error_for_an_invalid_record_has_its_line_and_value() {
             ndjson(r#"{"k":"a","w":1,"p":"0.5"}"#),
             "in:1: partition in field p must be a whole number of 0 or more, got \"0.5\"".into(),
         ),
-        (ndjson(r#"{"k":"a","w":1,"k":"a"}"#), once.replace('F', "k")),
-        (ndjson(r#"{"k":"a","w":1,"w":1}"#), once.replace('F', "w")),
+        (ndjson(r#"{"k":"a","w":1,"k":"a"}"#), duplicate_error.replace('F', "k")),
+        (ndjson(r#"{"k":"a","w":1,"w":1}"#), duplicate_error.replace('F', "w")),
         (csv("b,0\n"), "in:3: line must have 3 fields as the header has, got 2".into()),
         (
             csv("b,0,-3\n"),
@@ -371,52 +380,51 @@ fn the_error_for_an_invalid_record_has_its_line_and_value() {
     let total = cases.len();
     let mut checked = 0;
     for ((format, input), expected) in cases {
-        let format = if format == "csv" { InputFormat::Csv } else { InputFormat::Ndjson };
-        let got = read(format, input.as_bytes(), &fields("k", Some("p"), Some("w")));
-        assert_eq!(got, Err(expected), "{input}");
+        let actual = read(format, input.as_bytes(), &with_fields("k", Some("p"), Some("w")));
+        assert_eq!(actual, Err(expected), "{input}");
         checked += 1;
     }
     assert_eq!(checked, total);
 }
 
 #[test]
-fn fields_that_a_format_lacks_are_named() {
+fn the_error_for_a_missing_or_ambiguous_field_lists_what_the_input_has() {
     let input = b"origin,destination,origin2,twice,twice\n";
-    let asked =
-        |format, fields: &ReadOptions| read(format, input, fields).err().unwrap_or_default();
+    let read_error =
+        |format, options: &ReadOptions| read(format, input, options).err().unwrap_or_default();
     assert_eq!(
-        asked(InputFormat::Csv, &fields("orign", None, None)),
+        read_error(InputFormat::Csv, &with_fields("orign", None, None)),
         "in:1: header must have a column orign, got origin, destination, origin2, twice, twice"
     );
     assert_eq!(
-        asked(InputFormat::Csv, &fields("twice", None, None)),
+        read_error(InputFormat::Csv, &with_fields("twice", None, None)),
         "in:1: header must have only one column twice, \
          got origin, destination, origin2, twice, twice"
     );
     assert_eq!(
-        asked(InputFormat::Csv, &ReadOptions::default()),
+        read_error(InputFormat::Csv, &ReadOptions::default()),
         "in: add --key-field NAME for the field with the key, and --partition-field NAME for the one with \
          the partition, if there is one, got the fields origin, destination, origin2, twice, twice"
     );
     assert_eq!(
-        asked(InputFormat::Lines, &fields("k", None, None)),
+        read_error(InputFormat::Lines, &with_fields("k", None, None)),
         "in: input format must be csv, tsv, ndjson or parquet to have a field k, got lines"
     );
 }
 
 #[test]
-fn a_json_field_that_no_record_has_is_warned_about() -> Result<(), Box<dyn std::error::Error>> {
+fn a_json_field_that_no_record_has_causes_a_warning() -> Result<(), Box<dyn std::error::Error>> {
     let input = Box::new(&b"{\"key\":\"a\"}\n"[..]);
-    let mut source = open(InputFormat::Ndjson, "in", input, &fields("kee", None, None))?;
+    let mut source = open(InputFormat::Ndjson, "in", input, &with_fields("kee", None, None))?;
     while source.read(&mut Batch::new())? {}
     assert_eq!(source.info().warnings, ["in: no record has a field kee"]);
     Ok(())
 }
 
 #[test]
-fn csv_quotes_are_read_as_rfc_4180_has_them() {
+fn csv_quoting_follows_rfc_4180() {
     let read = |input: &str| {
-        let rows = read(InputFormat::Csv, input.as_bytes(), &fields("k", None, None))?;
+        let rows = read(InputFormat::Csv, input.as_bytes(), &with_fields("k", None, None))?;
         Ok(rows.into_iter().map(|(key, _, _, line)| (key, line)).collect::<Vec<_>>())
     };
     let row = |key: &str, line| (Some(key.as_bytes().to_vec()), line);
@@ -451,27 +459,29 @@ fn csv_quotes_are_read_as_rfc_4180_has_them() {
     assert_eq!(checked, 12);
 }
 
-/// Never ends.
-struct Endless;
+/// A stream of `x` bytes that never ends.
+struct EndlessReader;
 
-impl Read for Endless {
-    fn read(&mut self, out: &mut [u8]) -> io::Result<usize> {
-        out.fill(b'x');
-        Ok(out.len())
+impl Read for EndlessReader {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        buffer.fill(b'x');
+        Ok(buffer.len())
     }
 }
 
 #[test]
 #[ignore = "is slow: `cargo xtask test --full` runs it"]
-fn a_csv_row_without_an_end_is_refused_before_it_takes_all_memory() {
+fn an_endless_csv_row_is_rejected_before_it_exhausts_memory() {
     let mut checked = 0;
-    for (start, what) in [("k\n\"", "quoted field"), ("k\n", "row")] {
-        let input = Box::new(start.as_bytes().chain(Endless));
-        let mut why = String::new();
-        if let Ok(mut source) = open(InputFormat::Csv, "in", input, &fields("k", None, None)) {
-            why = source.read(&mut Batch::new()).err().map_or(why, |why| why.to_string());
+    for (start, subject) in [("k\n\"", "quoted field"), ("k\n", "row")] {
+        let input = Box::new(start.as_bytes().chain(EndlessReader));
+        let mut error = String::new();
+        if let Ok(mut source) = open(InputFormat::Csv, "in", input, &with_fields("k", None, None))
+            && let Err(read_error) = source.read(&mut Batch::new())
+        {
+            error = read_error.to_string();
         }
-        assert_eq!(why, format!("in:2: {what} must end within 67108864 bytes, got more"));
+        assert_eq!(error, format!("in:2: {subject} must end within 67108864 bytes, got more"));
         checked += 1;
     }
     assert_eq!(checked, 2);
@@ -479,34 +489,39 @@ fn a_csv_row_without_an_end_is_refused_before_it_takes_all_memory() {
 
 #[test]
 fn a_byte_order_mark_is_removed_from_csv_and_json() {
-    let key = fields("k", None, None);
-    assert_eq!(keys(InputFormat::Csv, b"\xef\xbb\xbfk\na\n", &key), Ok(some(&[b"a"])));
+    let options = with_fields("k", None, None);
+    assert_eq!(read_keys(InputFormat::Csv, b"\xef\xbb\xbfk\na\n", &options), Ok(non_null(&[b"a"])));
     let quoted = b"\xef\xbb\xbf\"k\"\na\n";
-    assert_eq!(keys(InputFormat::Csv, quoted, &key), Ok(some(&[b"a"])));
+    assert_eq!(read_keys(InputFormat::Csv, quoted, &options), Ok(non_null(&[b"a"])));
     let json = b"\xef\xbb\xbf{\"k\":\"a\"}\n";
-    assert_eq!(keys(InputFormat::Ndjson, json, &key), Ok(some(&[b"a"])));
+    assert_eq!(read_keys(InputFormat::Ndjson, json, &options), Ok(non_null(&[b"a"])));
 }
 
 #[test]
-fn utf_16_is_read_with_and_without_its_mark() {
-    for mark in ["\u{feff}", ""] {
-        for unit in [u16::to_le_bytes, u16::to_be_bytes] {
-            let text = format!("{mark}k\r\né😀\r\n");
-            let input: Vec<u8> = text.encode_utf16().flat_map(unit).collect();
-            for step in [1, 3, usize::MAX] {
-                let read = read_by(InputFormat::Csv, &input, &fields("k", None, None), step);
+fn utf_16_is_read_with_and_without_a_byte_order_mark() {
+    for bom in ["\u{feff}", ""] {
+        for to_bytes in [u16::to_le_bytes, u16::to_be_bytes] {
+            let text = format!("{bom}k\r\né😀\r\n");
+            let input: Vec<u8> = text.encode_utf16().flat_map(to_bytes).collect();
+            for chunk_size in [1, 3, usize::MAX] {
+                let read = read_in_chunks(
+                    InputFormat::Csv,
+                    &input,
+                    &with_fields("k", None, None),
+                    chunk_size,
+                );
                 assert_eq!(read, Ok(vec![(Some("é😀".into()), None, 1, 2)]));
             }
         }
     }
-    let cut = keys(InputFormat::Lines, b"\xff\xfek\0\n", &ReadOptions::default());
-    assert_eq!(cut, Err("in: UTF-16 text is incomplete".into()));
+    let truncated = read_keys(InputFormat::Lines, b"\xff\xfek\0\n", &ReadOptions::default());
+    assert_eq!(truncated, Err("in: UTF-16 text is incomplete".into()));
 }
 
 #[test]
-fn a_duplicate_json_field_is_an_error_at_any_depth() {
-    let twice = Err("in:1: line must have the field a.b once, got it twice".into());
-    let key = fields("a.b", None, None);
+fn a_duplicate_of_a_requested_json_field_is_an_error_at_any_depth() {
+    let duplicate_error = Err("in:1: line must have the field a.b once, got it twice".into());
+    let options = with_fields("a.b", None, None);
     let mut checked = 0;
     for input in [
         r#"{"a":{"b":"x"},"a":5}"#,
@@ -517,36 +532,43 @@ fn a_duplicate_json_field_is_an_error_at_any_depth() {
         r#"{"a.b":"x","a":{"b":"x"}}"#,
         r#"{"a.b":null,"a.b":"x"}"#,
     ] {
-        assert_eq!(keys(InputFormat::Ndjson, input.as_bytes(), &key), twice, "{input}");
+        assert_eq!(
+            read_keys(InputFormat::Ndjson, input.as_bytes(), &options),
+            duplicate_error,
+            "{input}"
+        );
         checked += 1;
     }
     assert_eq!(checked, 7);
-    let unwanted = br#"{"c":1,"c":2,"a":{"d":1,"d":2,"b":"x"},"b":1,"b":2,"a.b.c":1}"#;
-    assert_eq!(keys(InputFormat::Ndjson, unwanted, &key), Ok(some(&[b"x"])));
-    let deep_key = fields("a.b.c", None, None);
+    let unrelated_duplicates = br#"{"c":1,"c":2,"a":{"d":1,"d":2,"b":"x"},"b":1,"b":2,"a.b.c":1}"#;
+    assert_eq!(
+        read_keys(InputFormat::Ndjson, unrelated_duplicates, &options),
+        Ok(non_null(&[b"x"]))
+    );
+    let deep_key = with_fields("a.b.c", None, None);
     let deep = br#"{"a":{"b.c":"x"},"a.b":{"d":2}}"#;
-    assert_eq!(keys(InputFormat::Ndjson, deep, &deep_key), Ok(some(&[b"x"])));
+    assert_eq!(read_keys(InputFormat::Ndjson, deep, &deep_key), Ok(non_null(&[b"x"])));
 }
 
 #[test]
-fn a_number_must_not_have_a_plus_sign() {
-    let csv = fields("k", Some("p"), Some("w"));
-    let mut refused = 0;
+fn an_integer_with_a_plus_sign_is_rejected() {
+    let csv = with_fields("k", Some("p"), Some("w"));
+    let mut rejected = 0;
     for row in ["a,+1,1", "a,1,+1"] {
         let input = format!("k,p,w\n{row}\n");
-        refused += u32::from(read(InputFormat::Csv, input.as_bytes(), &csv).is_err());
+        rejected += u32::from(read(InputFormat::Csv, input.as_bytes(), &csv).is_err());
     }
     for format in [KeyFormat::Int, KeyFormat::Long] {
-        let fields = ReadOptions { key_format: format, ..ReadOptions::default() };
-        refused += u32::from(read(InputFormat::Lines, b"+5\n", &fields).is_err());
+        let options = ReadOptions { key_format: format, ..ReadOptions::default() };
+        rejected += u32::from(read(InputFormat::Lines, b"+5\n", &options).is_err());
     }
-    assert_eq!(refused, 4);
+    assert_eq!(rejected, 4);
 }
 
 #[test]
-fn a_sample_of_keys_holds_the_same_keys_of_every_input() -> Result<(), Box<dyn std::error::Error>> {
-    let n = PartitionCount::try_from(12)?;
-    let fields = ReadOptions {
+fn a_key_sample_selects_the_same_keys_from_every_input() -> Result<(), Box<dyn std::error::Error>> {
+    let partition_count = PartitionCount::try_from(12)?;
+    let options = ReadOptions {
         key_field: Some("k".into()),
         partition_field: Some("p".into()),
         null_token: Some(b"NO KEY".to_vec()),
@@ -557,48 +579,48 @@ fn a_sample_of_keys_holds_the_same_keys_of_every_input() -> Result<(), Box<dyn s
             let rows: String =
                 keys.map(|key| format!("user-{},{}\n", key % 9000, key % 12)).collect();
             let input = Box::new(io::Cursor::new(format!("k,p\n{rows}")));
-            let mut csv = open(InputFormat::Csv, "in", input, &fields)?;
-            let mut observed = ObservedTopic::new(n, usize::MAX);
+            let mut csv = open(InputFormat::Csv, "in", input, &options)?;
+            let mut observed = ObservedTopic::new(partition_count, usize::MAX);
             let sample =
                 RecordFilter { key_sample: Some("10%".parse()?), ..RecordFilter::default() };
             sample.apply(csv.as_mut(), |source| observed.read_source(source))?;
             Ok(observed)
         };
-    let [one, other] = [observed(0..9000)?, observed(3000..21_000)?];
-    assert!(one.is_sampled() && (850..950).contains(&one.key_count()), "{}", one.key_count());
-    assert_eq!(one.record_count(), one.key_count() as u64);
-    // All records of each key.
-    assert_eq!(other.record_count(), 2 * other.key_count() as u64);
-    let keys = |of: &ObservedTopic| {
-        of.sorted_keys().iter().map(|(key, _)| key.to_vec()).collect::<Vec<_>>()
+    let [first, second] = [observed(0..9000)?, observed(3000..21_000)?];
+    assert!(first.is_sampled() && (850..950).contains(&first.key_count()), "{}", first.key_count());
+    assert_eq!(first.record_count(), first.key_count() as u64);
+    // The second input has each key twice, and the sample keeps both records.
+    assert_eq!(second.record_count(), 2 * second.key_count() as u64);
+    let sampled_keys = |topic: &ObservedTopic| {
+        topic.sorted_keys().iter().map(|(key, _)| key.to_vec()).collect::<Vec<_>>()
     };
-    assert_eq!(keys(&one), keys(&other));
+    assert_eq!(sampled_keys(&first), sampled_keys(&second));
     Ok(())
 }
 
 #[test]
-fn a_sample_of_keys_keeps_the_share_of_records_without_a_key_and_the_estimates()
+fn a_key_sample_keeps_the_fraction_of_null_keys_and_an_accurate_key_count_estimate()
 -> Result<(), Box<dyn std::error::Error>> {
     let rows: String =
         (0..400_000).map(|row| format!("{}\n", if row % 4 == 0 { -1 } else { row })).collect();
-    let fields = ReadOptions { null_token: Some(b"-1".to_vec()), ..ReadOptions::default() };
-    let mut lines = open(InputFormat::Lines, "in", Box::new(io::Cursor::new(rows)), &fields)?;
+    let options = ReadOptions { null_token: Some(b"-1".to_vec()), ..ReadOptions::default() };
+    let mut lines = open(InputFormat::Lines, "in", Box::new(io::Cursor::new(rows)), &options)?;
     let java = copartition::resolve("java")?;
-    // The limit for exact counting is so low that their number is an estimate.
+    // The limit for exact counting is so low that the number of distinct keys is estimated.
     let mut spread =
         SpreadCounter::new(&java, PartitionCount::try_from(12)?, SimulatedAssigner::Apart, 0)?
             .with_limits(1000, DEFAULT_KEY_MEMORY);
     let sample = RecordFilter { key_sample: Some("10%".parse()?), ..RecordFilter::default() };
     sample.apply(lines.as_mut(), |source| spread.read_source(source))?;
-    let report = spread.to_result(0, &KeyDisplay::default());
-    assert!((9_700..10_300).contains(&report.totals.null_key_records), "{report:?}");
-    assert!(!report.keys.keys_exact);
-    let keyed = report.totals.records - report.totals.null_key_records;
+    let result = spread.to_result(0, &KeyDisplay::default());
+    assert!((9_700..10_300).contains(&result.totals.null_key_records), "{result:?}");
+    assert!(!result.keys.keys_exact);
+    let keyed = result.totals.records - result.totals.null_key_records;
     assert!((29_500..30_500).contains(&keyed), "{keyed}");
     assert!(
-        (keyed as f64 / report.keys.keys as f64 - 1.0).abs() < 0.03,
+        (keyed as f64 / result.keys.keys as f64 - 1.0).abs() < 0.03,
         "{} of {keyed}",
-        report.keys.keys
+        result.keys.keys
     );
     Ok(())
 }

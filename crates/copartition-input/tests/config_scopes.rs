@@ -1,91 +1,129 @@
-//! Checks configuration files with several scopes: a setting counts only for the producers that it reaches.
+//! Tests `check-config` on parsed files that configure several producers, such as the services of a
+//! Compose file or Spring profiles. Each producer is a *scope*, and a setting must count only for
+//! the scopes that it applies to.
+//!
+//! The cases compare a [`summary`] such as `0 murmur2` or `3 a=murmur2; b=?`. Its number is the
+//! exit code: 0 for passed, 1 for failed (here, a setting without effect), and 3 for "cannot tell".
 
 #![expect(clippy::unwrap_used, reason = "a test must stop if its file cannot be read")]
 
 use copartition_analysis::{AnalysisResult, CheckConfigOptions, CheckedConfig};
 use copartition_input::parse_settings;
 
+/// The class name for which `RR` stands in files and arguments.
 const ROUND_ROBIN: &str = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
 const DOTNET: &str = "confluent-kafka-dotnet";
 
-fn checked(client: &str, name: &str, text: &str, arguments: &[&str]) -> CheckedConfig {
+/// Checks the file `name` with the content `text` for a client. `arguments` are further settings
+/// from the command line.
+fn check(client: &str, name: &str, text: &str, arguments: &[&str]) -> CheckedConfig {
     let file = parse_settings(name, text.replace("RR", ROUND_ROBIN).as_bytes()).unwrap();
     let settings = arguments.iter().map(|text| text.replace("RR", ROUND_ROBIN)).collect();
     CheckConfigOptions { settings, target_partitioner: None }.run_with_file(client, &file).unwrap()
 }
 
-/// The exit status, and the partitioner; that of each producer if they differ.
+/// Returns the exit code and the partitioner, or each scope's partitioner if the result is "cannot
+/// tell". A partitioner is shown without its client prefix, and as `?` if it is unknown.
 fn summary(checked: &CheckedConfig) -> String {
-    let short =
+    let short_name =
         |name: Option<&'static str>| name.map_or("?", |name| name.rsplit(':').next().unwrap());
-    let each =
-        checked.scopes.iter().map(|scope| format!("{}={}", scope.name, short(scope.partitioner)));
-    let all = match checked.cannot_tell && !checked.scopes.is_empty() {
-        true => each.collect::<Vec<_>>().join("; "),
-        false => short(checked.partitioner).into(),
+    let partitioners = if checked.cannot_tell && !checked.scopes.is_empty() {
+        let scopes = checked
+            .scopes
+            .iter()
+            .map(|scope| format!("{}={}", scope.name, short_name(scope.partitioner)));
+        scopes.collect::<Vec<_>>().join("; ")
+    } else {
+        short_name(checked.partitioner).into()
     };
-    format!("{} {all}", checked.status().exit_code())
+    format!("{} {partitioners}", checked.status().exit_code())
 }
 
-/// Each case has a client, a file's name, its text and the summary.
-fn assert_all(cases: &[(&str, &str, &str, &str)]) {
-    let wrong = cases.iter().filter_map(|(client, name, text, expected)| {
-        let got = summary(&checked(client, name, text, &[]));
-        (got != *expected)
-            .then(|| format!("{client} {name}:\n{text}\nexpected {expected}\n     got {got}\n"))
-    });
-    let wrong: Vec<_> = wrong.collect();
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+/// Checks all cases, and reports every mismatch. A case is a client, a file name, the file's text
+/// and the expected [`summary`].
+fn assert_summaries(cases: &[(&str, &str, &str, &str)]) {
+    let mut mismatches = Vec::new();
+    for (client, name, text, expected) in cases {
+        let actual = summary(&check(client, name, text, &[]));
+        if actual != *expected {
+            mismatches.push(format!(
+                "{client} {name}:\n{text}\nexpected {expected}\n     got {actual}\n"
+            ));
+        }
+    }
+    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
 }
 
 #[test]
 fn each_service_of_compose_has_its_own_settings() {
-    let with = |other: &str| {
+    let compose_with = |service_b: &str| {
         format!(
-            "services:\n  a:\n    environment:\n    - Kafka__Partitioner=Murmur2Random\n  b:\n    {other}\n"
+            "services:\n  a:\n    environment:\n    - Kafka__Partitioner=Murmur2Random\n  b:\n    {service_b}\n"
         )
     };
-    let differ = "3 service a=murmur2_random; service b=consistent_random";
+    let differing_summary = "3 service a=murmur2_random; service b=consistent_random";
     let shared = "x-all: &all {Kafka__Partitioner: Murmur2Random}\nx-unused: {Kafka__Partitioner: Random}\n\
                   services:\n  a: {environment: *all}\n  consumer: {environment: {<<: *all}}\n";
-    assert_all(&[
-        (DOTNET, "a.yml", &with("environment: {KAFKA_BROKERS: k}"), differ),
-        (DOTNET, "a.yml", &with("{image: billing, depends_on: [kafka]}"), differ),
-        (DOTNET, "a.yml", &with("image: shop").replace("a:\n", "a:\n    image: shop\n"), differ),
+    assert_summaries(&[
+        (DOTNET, "a.yml", &compose_with("environment: {KAFKA_BROKERS: k}"), differing_summary),
         (
             DOTNET,
             "a.yml",
-            &with("{image: web, networks: [kafka], environment: {PORT: 80}}"),
+            &compose_with("{image: billing, depends_on: [kafka]}"),
+            differing_summary,
+        ),
+        (
+            DOTNET,
+            "a.yml",
+            &compose_with("image: shop").replace("a:\n", "a:\n    image: shop\n"),
+            differing_summary,
+        ),
+        (
+            DOTNET,
+            "a.yml",
+            &compose_with("{image: web, networks: [kafka], environment: {PORT: 80}}"),
             "0 murmur2_random",
         ),
         (
             DOTNET,
             "a.yml",
-            &with("environment: {Kafka__Partitioner: Murmur2Random}"),
+            &compose_with("environment: {Kafka__Partitioner: Murmur2Random}"),
             "0 murmur2_random",
         ),
         (
             DOTNET,
             "a.yml",
-            &with("environment: {Kafka__Consumer__BootstrapServers: k}"),
+            &compose_with("environment: {Kafka__Consumer__BootstrapServers: k}"),
             "0 murmur2_random",
         ),
         (
             DOTNET,
             "a.yml",
-            &with("{image: apache/kafka:4, environment: {KAFKA_NODE_ID: 1}}"),
+            &compose_with("{image: apache/kafka:4, environment: {KAFKA_NODE_ID: 1}}"),
             "0 murmur2_random",
         ),
-        (DOTNET, "a.yml", &with("env_file: b.env"), "3 service a=murmur2_random; service b=?"),
+        (
+            DOTNET,
+            "a.yml",
+            &compose_with("env_file: b.env"),
+            "3 service a=murmur2_random; service b=?",
+        ),
         (DOTNET, "a.yml", shared, "0 murmur2_random"),
     ]);
-    let with_database = checked(DOTNET, "a.yml", &with("image: postgres"), &[]);
+    let with_database = check(DOTNET, "a.yml", &compose_with("image: postgres"), &[]);
     assert_eq!(with_database.other_services, ["service b"]);
-    let both = with("environment: {KAFKA_BROKERS: k}");
-    assert_eq!(summary(&checked(DOTNET, "a.yml", &both, &["Partitioner=Murmur2"])), "0 murmur2");
-    let one =
-        checked(DOTNET, "a.yml", &both, &["services.a.environment.Kafka__Partitioner=Random"]);
-    assert_eq!(summary(&one), "3 service a=random; service b=consistent_random");
+    let two_producers = compose_with("environment: {KAFKA_BROKERS: k}");
+    assert_eq!(
+        summary(&check(DOTNET, "a.yml", &two_producers, &["Partitioner=Murmur2"])),
+        "0 murmur2"
+    );
+    let for_service_a = check(
+        DOTNET,
+        "a.yml",
+        &two_producers,
+        &["services.a.environment.Kafka__Partitioner=Random"],
+    );
+    assert_eq!(summary(&for_service_a), "3 service a=random; service b=consistent_random");
 }
 
 #[test]
@@ -100,7 +138,7 @@ fn the_source_of_debezium_server_is_no_producer() {
                   debezium.transforms.r.type=io.debezium.transforms.partitions.PartitionRouting\n\
                   debezium.transforms.r.partition.payload.fields=change.name\n\
                   debezium.transforms.r.partition.topic.num=2\n";
-    assert_all(&[
+    assert_summaries(&[
         ("debezium", "a.properties", routed, "0 partition_routing"),
         ("debezium", "a.properties", properties, "0 round_robin"),
         ("debezium", "a.env", variables, "0 round_robin"),
@@ -108,54 +146,65 @@ fn the_source_of_debezium_server_is_no_producer() {
 }
 
 #[test]
-fn a_container_has_the_settings_of_what_it_refers_to() {
+fn a_container_gets_the_settings_of_the_config_maps_and_secrets_that_it_references() {
     let pod = |name: &str, container: &str| {
         format!(
             "---\nkind: Pod\nmetadata: {{name: {name}}}\nspec:\n  containers:\n  - name: c\n    image: app\n    {container}\n"
         )
     };
-    let map = "kind: ConfigMap\nmetadata: {name: m}\ndata: {Kafka__Partitioner: Murmur2}\n";
-    // The value is Murmur2.
+    let config_map = "kind: ConfigMap\nmetadata: {name: m}\ndata: {Kafka__Partitioner: Murmur2}\n";
+    // The value is `Murmur2` in base64.
     let secret = "kind: Secret\nmetadata: {name: m}\ndata: {Kafka__Partitioner: TXVybXVyMg==}\n";
-    let from = |kind: &str| pod("a", &format!("envFrom: [{{{kind}: {{name: m}}}}]"));
+    let pod_importing = |kind: &str| pod("a", &format!("envFrom: [{{{kind}: {{name: m}}}}]"));
     let by_key = "env: [{name: Kafka__Partitioner, valueFrom: {secretKeyRef: {name: m, key: Kafka__Partitioner}}}]";
-    let own = "envFrom: [{configMapRef: {name: m}}]\n    env: [{name: Kafka__Partitioner, value: Random}]";
-    let other = pod("b", "env: [{name: Kafka__BootstrapServers, value: k}]");
-    assert_all(&[
-        (DOTNET, "a.yml", &(map.to_owned() + &from("configMapRef")), "0 murmur2"),
-        (DOTNET, "a.yml", &(secret.to_owned() + &from("secretRef")), "0 murmur2"),
+    let own_value = "envFrom: [{configMapRef: {name: m}}]\n    env: [{name: Kafka__Partitioner, value: Random}]";
+    let other_pod = pod("b", "env: [{name: Kafka__BootstrapServers, value: k}]");
+    assert_summaries(&[
+        (DOTNET, "a.yml", &(config_map.to_owned() + &pod_importing("configMapRef")), "0 murmur2"),
+        (DOTNET, "a.yml", &(secret.to_owned() + &pod_importing("secretRef")), "0 murmur2"),
         (DOTNET, "a.yml", &(secret.to_owned() + &pod("a", by_key)), "0 murmur2"),
-        (DOTNET, "a.yml", &(pod("a", own) + "---\n" + map), "0 random"),
+        (DOTNET, "a.yml", &(pod("a", own_value) + "---\n" + config_map), "0 random"),
         (DOTNET, "a.yml", &pod("a", by_key), "3 ?"),
-        (DOTNET, "a.yml", &from("secretRef"), "3 ?"),
+        (DOTNET, "a.yml", &pod_importing("secretRef"), "3 ?"),
         (
             DOTNET,
             "a.yml",
-            &(map.to_owned() + &from("configMapRef") + &other),
+            &(config_map.to_owned() + &pod_importing("configMapRef") + &other_pod),
             "3 Pod a, container c=murmur2; Pod b, container c=consistent_random",
         ),
     ]);
 }
 
 #[test]
-fn a_profile_counts_only_for_a_start_with_it() {
+fn a_profiles_settings_count_only_when_it_is_active() {
     const CLASS: &str = "spring.kafka.producer.properties.partitioner.class";
-    let differ = "3 default=java; profile p=round_robin";
-    let second =
+    let differing_summary = "3 default=java; profile p=round_robin";
+    let with_second_document =
         |condition: &str| format!("spring.application.name: a\n---\n{condition}\n{CLASS}: RR\n");
-    let active = format!("spring.profiles.active: p\n{}", second("spring.profiles: p"));
+    let active =
+        format!("spring.profiles.active: p\n{}", with_second_document("spring.profiles: p"));
     let files = format!(
         "data:\n  application.yml: 'spring: {{a: 1}}'\n  application-p.properties: {CLASS}=RR\n"
     );
     let properties = format!("spring.a=1\n#---\nspring.config.activate.on-profile=p\n{CLASS}=RR\n");
-    assert_all(&[
-        ("spring-kafka", "a.yml", &second("spring.config.activate.on-profile: p"), differ),
-        ("spring-kafka", "a.yml", &second("spring: {profiles: [p]}"), differ),
-        ("spring-kafka", "a.yml", &second(""), "0 round_robin"),
+    assert_summaries(&[
+        (
+            "spring-kafka",
+            "a.yml",
+            &with_second_document("spring.config.activate.on-profile: p"),
+            differing_summary,
+        ),
+        (
+            "spring-kafka",
+            "a.yml",
+            &with_second_document("spring: {profiles: [p]}"),
+            differing_summary,
+        ),
+        ("spring-kafka", "a.yml", &with_second_document(""), "0 round_robin"),
         ("spring-kafka", "a.yml", &active, "0 round_robin"),
-        ("spring-kafka", "a.yml", &files, differ),
-        ("spring-kafka", "a.properties", &properties, differ),
-        ("quarkus", "a.properties", "%p.kafka.partitioner.class=RR\n", differ),
+        ("spring-kafka", "a.yml", &files, differing_summary),
+        ("spring-kafka", "a.properties", &properties, differing_summary),
+        ("quarkus", "a.properties", "%p.kafka.partitioner.class=RR\n", differing_summary),
         (
             "kcat",
             "a.yml",
@@ -168,9 +217,12 @@ fn a_profile_counts_only_for_a_start_with_it() {
 #[test]
 fn each_binding_section_and_connector_is_a_producer() {
     let stream = "spring-cloud-stream";
-    let bindings = |more: &str| {
-        let all = format!("a.producer.partitionKeyExpression=id\n{more}");
-        all.lines().map(|line| format!("spring.cloud.stream.bindings.{line}\n")).collect::<String>()
+    let bindings = |other_lines: &str| {
+        let lines = format!("a.producer.partitionKeyExpression=id\n{other_lines}");
+        lines
+            .lines()
+            .map(|line| format!("spring.cloud.stream.bindings.{line}\n"))
+            .collect::<String>()
     };
     let channels = "kafka.bootstrap.servers=k\nmp.messaging.outgoing.a.partitioner.class=RR\n\
                     mp.messaging.outgoing.a-b.topic=t\nmp.messaging.incoming.c.topic=t\n";
@@ -186,7 +238,7 @@ fn each_binding_section_and_connector_is_a_producer() {
     let broker = "output:\n  broker:\n    outputs:\n    - kafka: {topic: a}\n    - kafka: {topic: b, partitioner: murmur2_hash}\n";
     let nested = r#"{"Kafka": {"BootstrapServers": "k", "Partitioner": "Murmur2", "Audit": {"BootstrapServers": "l"}}}"#;
     let python = "confluent-kafka";
-    assert_all(&[
+    assert_summaries(&[
         (
             stream,
             "a.properties",
@@ -251,9 +303,9 @@ fn each_binding_section_and_connector_is_a_producer() {
 }
 
 #[test]
-fn a_setting_of_another_role_does_not_reach_the_producer() {
+fn a_setting_for_a_consumer_or_another_client_does_not_apply_to_the_producer() {
     let node = "node-rdkafka";
-    assert_all(&[
+    assert_summaries(&[
         (
             DOTNET,
             "a.json",
@@ -314,11 +366,10 @@ fn settings_inside_a_value_are_read_or_make_the_result_unknown() {
     let service = |line: &str| format!("services:\n  a:\n    {}\n", line.replace("CLASS", CLASS));
     let variable =
         |name: &str, value: &str| service(&format!("environment:\n      {name}: '{value}'"));
-    // The value is partitioner.ignore.keys=true.
     let secret = |value| {
         format!("kind: Secret\nmetadata: {{name: s}}\ndata:\n  producer.properties: {value}\n")
     };
-    assert_all(&[
+    assert_summaries(&[
         (
             spring,
             "a.yml",
@@ -334,6 +385,7 @@ fn settings_inside_a_value_are_read_or_make_the_result_unknown() {
         ("kcat", "a.yml", &service("command: [-b, k, -X, partitioner=murmur2]"), "0 murmur2"),
         ("kcat", "a.yml", &service("command: run --partitioner murmur2"), "3 ?"),
         ("java", "a.yml", &service("command: run --partitioner=mine"), "3 ?"),
+        // The value is `partitioner.ignore.keys=true` in base64.
         ("java", "a.yml", &secret("cGFydGl0aW9uZXIuaWdub3JlLmtleXM9dHJ1ZQ=="), "0 ignore_keys"),
         ("java", "a.yml", &secret("ENC[AES256_GCM,data:a]"), "3 ?"),
         (
@@ -349,9 +401,9 @@ fn settings_inside_a_value_are_read_or_make_the_result_unknown() {
 
 /// The results for kcat are those of kcat 1.7.1.
 #[test]
-fn quotes_count_as_the_reader_of_the_client_counts_them() {
+fn quotes_are_kept_or_removed_as_the_clients_own_parser_does() {
     let section = "[a]\npartitioner = \"murmur2\"\n";
-    assert_all(&[
+    assert_summaries(&[
         ("kcat", "a.conf", "partitioner=\"murmur2\"\n", "1 consistent_random"),
         ("kcat", "a.conf", "partitioner=murmur2;\n", "1 consistent_random"),
         ("java", "a.properties", "partitioner.class=\"RR\"\n", "1 java"),
@@ -371,40 +423,40 @@ fn quotes_count_as_the_reader_of_the_client_counts_them() {
 }
 
 #[test]
-fn the_setting_that_is_closest_to_the_producer_counts() {
+fn the_most_specific_setting_wins() {
     let both = "spring.kafka.producer.properties.partitioner.class=RR\nspring.kafka.properties.partitioner.class=a.B\n";
-    assert_all(&[
+    assert_summaries(&[
         ("spring-kafka", "a.properties", both, "0 round_robin"),
         ("java", "a.properties", "partitioner.class=a.B\npartitioner.ignore.keys=true\n", "3 ?"),
     ]);
-    let open =
-        checked("java", "a.yml", "a:\n  partitioner.class: ${CLASS}\n", &["partitioner.class=RR"]);
-    assert_eq!(summary(&open), "0 round_robin");
+    let overridden =
+        check("java", "a.yml", "a:\n  partitioner.class: ${CLASS}\n", &["partitioner.class=RR"]);
+    assert_eq!(summary(&overridden), "0 round_robin");
 }
 
 #[test]
-fn a_block_that_is_called_a_producer_is_one_beside_the_blocks_in_it() {
+fn a_spring_producer_block_and_a_streams_block_are_separate_scopes() {
     let plain = "spring.kafka.producer.acks=all\n";
     let streams = "spring.kafka.streams.properties.partitioner.class=RR\n";
     let both = format!("{plain}{streams}");
     let only_plain = "spring.kafka.producer.properties.partitioner.class=RR\n\
                       spring.kafka.streams.properties.acks=all\n";
     for text in [&both, only_plain] {
-        let checked = checked("spring-kafka", "a.properties", text, &[]);
+        let checked = check("spring-kafka", "a.properties", text, &[]);
         assert_eq!((checked.status().exit_code(), checked.scopes.len()), (3, 2), "{text}");
     }
 }
 
 #[test]
-fn a_partitioner_without_a_sign_of_kafka_does_not_replace_a_producer() {
+fn a_partitioner_in_a_block_unrelated_to_kafka_does_not_replace_the_default_producer() {
     let client = "librdkafka";
     let with_cache = |other: &str| format!("{other}\ncache: {{partitioner: murmur2}}\n");
-    let differ = "3 default=consistent_random; cache=murmur2";
+    let differing_summary = "3 default=consistent_random; cache=murmur2";
     let cassandra = "bootstrap.servers=b\ncassandra.partitioner=a.Murmur3Partitioner\n";
-    assert_all(&[
-        (client, "a.yml", &with_cache("bootstrap.servers: b"), differ),
-        (client, "a.yml", &with_cache("kafka: {host: b}"), differ),
-        (client, "a.yml", &with_cache("kafka: {debug: all}"), differ),
+    assert_summaries(&[
+        (client, "a.yml", &with_cache("bootstrap.servers: b"), differing_summary),
+        (client, "a.yml", &with_cache("kafka: {host: b}"), differing_summary),
+        (client, "a.yml", &with_cache("kafka: {debug: all}"), differing_summary),
         (
             client,
             "a.yml",
@@ -425,22 +477,22 @@ fn a_partitioner_without_a_sign_of_kafka_does_not_replace_a_producer() {
         ),
     ]);
     for text in [cassandra, "bootstrap.servers=b\ncache.partitioner=random\n"] {
-        let told = checked(client, "a.properties", text, &["partitioner=murmur2"]);
-        assert_eq!(summary(&told), "0 murmur2", "{text}");
+        let with_argument = check(client, "a.properties", text, &["partitioner=murmur2"]);
+        assert_eq!(summary(&with_argument), "0 murmur2", "{text}");
     }
 }
 
 #[test]
-fn a_level_that_only_holds_producers_is_none_itself() {
+fn a_block_that_only_contains_producers_is_not_a_producer_itself() {
     let client = "librdkafka";
-    let one = "[[producer]]\nbrokers='b'\npartitioner='murmur2'\n";
-    assert_all(&[
-        (client, "a.toml", one, "0 murmur2"),
-        (client, "a.toml", &one.repeat(2), "0 murmur2"),
+    let one_producer = "[[producer]]\nbrokers='b'\npartitioner='murmur2'\n";
+    assert_summaries(&[
+        (client, "a.toml", one_producer, "0 murmur2"),
+        (client, "a.toml", &one_producer.repeat(2), "0 murmur2"),
         (
             client,
             "a.toml",
-            &format!("{one}[[producer]]\nname='a'\n"),
+            &format!("{one_producer}[[producer]]\nname='a'\n"),
             "3 producer.0=murmur2; producer.1=consistent_random",
         ),
         (client, "a.yml", "producer:\n- {brokers: b, partitioner: murmur2}\n", "0 murmur2"),
@@ -449,26 +501,27 @@ fn a_level_that_only_holds_producers_is_none_itself() {
 }
 
 #[test]
-fn an_argument_says_what_a_program_makes_of_its_variable() {
+fn an_argument_resolves_an_environment_variable_of_unknown_meaning() {
     const ARGUMENT: &str = "partitioner=murmur2_random";
     for name in ["KAFKA_PARTITIONER", "KAFKA_PRODUCER_PARTITIONER", "PARTITIONER"] {
         let text = format!("KAFKA_BROKERS=b\n{name}=murmur2_random\n");
-        let open = checked("librdkafka", "a.env", &text, &[]);
-        let names_way_out = open.settings.iter().any(|it| it.text.ends_with(ARGUMENT));
-        assert!(open.cannot_tell && names_way_out, "{open:?}");
-        let told = checked("librdkafka", "a.env", &text, &[ARGUMENT]);
-        assert_eq!(summary(&told), "0 murmur2_random", "{name}");
+        let undecided = check("librdkafka", "a.env", &text, &[]);
+        let suggests_argument =
+            undecided.settings.iter().any(|setting| setting.text.ends_with(ARGUMENT));
+        assert!(undecided.cannot_tell && suggests_argument, "{undecided:?}");
+        let with_argument = check("librdkafka", "a.env", &text, &[ARGUMENT]);
+        assert_eq!(summary(&with_argument), "0 murmur2_random", "{name}");
     }
 }
 
 #[test]
-fn a_tool_with_the_address_of_a_broker_is_no_producer() {
+fn a_known_kafka_tool_with_a_broker_address_is_not_a_producer() {
     let compose = "services:
   ui: {image: provectuslabs/kafka-ui, environment: {KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: 'k:9092'}}
   init: {image: confluentinc/cp-kafka, command: 'kafka-topics --create --bootstrap-server k:9092'}
   metrics: {image: danielqsj/kafka-exporter, command: ['--kafka.server=k:9092']}
   orders: {build: ., environment: {KAFKA_BROKERS: 'k:9092'}}
 ";
-    let others = checked("java", "compose.yml", compose, &[]).other_services;
+    let others = check("java", "compose.yml", compose, &[]).other_services;
     assert_eq!(others, ["service ui", "service init", "service metrics"]);
 }

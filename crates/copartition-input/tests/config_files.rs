@@ -1,0 +1,109 @@
+//! Tests `parse_settings`, which lists the settings of a configuration file: each syntax and text
+//! encoding, error messages, and the limits against files that would exhaust memory.
+
+use copartition_analysis::FileSetting;
+use copartition_input::parse_settings;
+
+/// Parses a file, and returns each setting as `dotted.name=value`, or else the error as one line.
+fn parse_to_lines(name: &str, text: impl AsRef<[u8]>) -> Vec<String> {
+    let to_line = |setting: &FileSetting| {
+        setting
+            .value_text()
+            .map_or(setting.dotted_name(), |text| format!("{}={text}", setting.dotted_name()))
+    };
+    match parse_settings(name, text.as_ref()) {
+        Ok(settings) => settings.iter().map(to_line).collect(),
+        Err(error) => vec![error.to_string()],
+    }
+}
+
+#[test]
+fn each_syntax_gives_the_same_settings_under_any_name_and_encoding() {
+    let files = [
+        ("a.properties", "# caf\u{e9}\na.b.c = 1\na.d true\n"),
+        ("a.json", "// .NET allows this.\n{\"a\": {\"b:c\": 1, \"e\": null,\n\"d\": true,}}\n"),
+        ("a.yml", "a:\n  b:\n    c: 1 # one\n  d: 'true'\n"),
+        ("a.yml", "a:\n- {key: b.c, value: 1}\n- name: d\n  value: true\n"),
+        ("a.toml", "# caf\u{e9}\n[a]\nb = {c = 1} # one\nd = 'true'\n"),
+        ("a.ini", "; caf\u{e9}\n[a]\nb.c = 1\nd: true\n"),
+        (".env", "export a.b.c=1 # one\nexport a.d=\"true\"\n"),
+    ];
+    for (name, text) in files {
+        let latin1 = text.chars().map(|character| character as u8).collect();
+        let with_bom = format!("\u{feff}{text}");
+        let utf16_le = with_bom.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let utf16_be = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
+        let texts = [text.into(), text.replace('\n', "\r"), text.replace('\n', "\r\n"), with_bom];
+        for bytes in texts.map(String::into_bytes).into_iter().chain([latin1, utf16_le, utf16_be]) {
+            for name in [name, "stdin"] {
+                assert_eq!(
+                    parse_to_lines(name, &bytes),
+                    ["a.b.c=1", "a.d=true"],
+                    "{name}: {bytes:?}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn yaml_merge_keys_documents_and_embedded_files_are_flattened() {
+    let merged = "x: &x {a: 1, b: {c: 2}}\ny:\n  <<: *x\n  b: {d: 3}\n---\nz:\n";
+    assert_eq!(
+        parse_to_lines("a.yml", merged),
+        ["x.a=1", "x.b.c=2", "y.b.d=3", "y.a=1", "document2.z"]
+    );
+    let config_map = "data:\n  a.properties: |\n    b=1\n    c=2\n";
+    assert_eq!(
+        parse_to_lines("a.yml", config_map),
+        ["data.a.properties.b=1", "data.a.properties.c=2"]
+    );
+}
+
+#[test]
+fn env_files_keep_variables_unexpanded_and_accept_unquoted_values() {
+    assert_eq!(parse_to_lines(".env", "A_B=${PATH}\nC=\"1\n2\"\n"), ["A_B=${PATH}", "C=1\n2"]);
+    assert_eq!(parse_to_lines(".env", "A_B=it's a\nC=1\n"), ["A_B=it's a", "C=1"]);
+}
+
+#[test]
+fn a_syntax_error_has_the_line_number_but_not_the_possibly_secret_text() {
+    for (name, text, expected) in [
+        ("a.json", "{\n\"a\": secret}", "a.json:2: file must be valid JSON: "),
+        ("a.yml", "a: 1\nb: secret: c\n", "a.yml:2: file must be valid YAML: "),
+        ("a.toml", "a = 1\nb = secret\n", "a.toml:2: file must be valid TOML: "),
+        ("a.ini", "[a]\n[b]\n= secret\n", "a.ini:2: file must be valid INI"),
+        ("a.properties", "a=1\nsecret\n", "a.properties:2: line must be name=value"),
+    ] {
+        let actual = parse_to_lines(name, text).concat();
+        assert!(actual.starts_with(expected) && !actual.contains("secret"), "{actual}");
+    }
+}
+
+#[test]
+fn excessive_aliases_nesting_and_tokens_are_rejected() {
+    // Each of the 60 anchors refers twice to the previous one, so it expands to twice the size.
+    let doubling_chain = |value_for: fn(usize) -> String| {
+        (0..60).map(|n| format!("a{0}: &a{0} {1}\n", n + 1, value_for(n))).collect::<String>()
+    };
+    let lists = doubling_chain(|n| format!("[*a{n}, *a{n}]"));
+    let merges = doubling_chain(|n| format!("{{<<: [*a{n}, *a{n}]}}"));
+    let long = format!("a: &a {}\nb: [{}]", "x".repeat(1 << 16), "*a,".repeat(100));
+    for (name, text, expected) in [
+        ("a.yml", format!("a0: &a0 x\n{lists}"), "at most 1000 settings"),
+        ("a.yml", format!("a0: &a0 {{x: 1}}\n{merges}"), "at most 1000 settings"),
+        ("a.yml", long, "at most 4194304 bytes"),
+        ("a.yml", "a: &a [*a]".into(), "inside its own anchor"),
+        ("a.yml", "- ".repeat(10_000), "at most 64 levels"),
+        ("a.yml", format!("[{}", "a,".repeat(1 << 20)), "at most 200000 words and signs"),
+        ("a.json", format!("[{}", "1,".repeat(1 << 20)), "at most 200000 words and signs"),
+        ("a.toml", "a.".repeat(1 << 20), "at most 200000 words and signs"),
+        ("a.toml", format!("a = {}", "[".repeat(10_000)), "must be valid TOML"),
+        ("a.toml", format!("{}a = 1", "a.".repeat(10_000)), "must be valid TOML"),
+        ("a.ini", "[a]\n".repeat(10_000), "at most 1000 settings"),
+        ("a.json", "[".repeat(10_000), "nesting depth"),
+    ] {
+        let actual = parse_to_lines(name, text).concat();
+        assert!(actual.contains(expected), "{expected}: {actual}");
+    }
+}
