@@ -13,7 +13,7 @@ use super::parser::{
 };
 use super::printed_table::is_row_count;
 use super::row::{Cell, FIXED_SLOT_COUNT, KEY_SLOT, PARTITION_SLOT, Row, count_key_fields};
-pub(super) use super::row_splitter::{Dialect, RowSplitter, separator_name};
+use super::row_splitter::{Dialect, RowSplitter};
 use super::special_rows::{self, is_separator_directive};
 use super::text_bytes::BYTE_ORDER_MARK;
 

@@ -7,11 +7,11 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::formats::column_alignment::{ColumnAlignment, split_words};
-use crate::formats::delimited::{Dialect, RowSplitter};
 use crate::formats::dump_tools::is_tool_message;
 use crate::formats::input_head::InputHead;
 use crate::formats::read_options::{ReadOptions, ReadPurpose};
 use crate::formats::row::Cell;
+use crate::formats::row_splitter::{Dialect, RowSplitter};
 
 /// The first lines of an input, split into columns in one particular way.
 pub(super) struct ColumnSplit {

@@ -9,9 +9,7 @@ use copartition_analysis::Error;
 use super::candidate_format::{CandidateFormat, Candidates};
 use super::named_fields;
 use super::sample::RecordSample;
-use crate::formats::delimited::{
-    DelimitedParser, Dialect, RowSplitter, TableColumns, separator_name,
-};
+use crate::formats::delimited::{DelimitedParser, TableColumns};
 use crate::formats::dump_tools::{self, DumpTool};
 use crate::formats::field_mapping::{FieldChoice, FieldMapping, RowKind};
 use crate::formats::field_names;
@@ -19,6 +17,7 @@ use crate::formats::input_format::InputFormat;
 use crate::formats::input_head::InputHead;
 use crate::formats::read_options::{KeyField, ReadOptions};
 use crate::formats::row::{Cell, FIXED_SLOT_COUNT, KEY_SLOT, PARTITION_SLOT};
+use crate::formats::row_splitter::{Dialect, RowSplitter, separator_name};
 
 /// Maximum number of non-blank rows that are searched for the header.
 const MAX_ROWS: usize = 50;

@@ -20,7 +20,7 @@ use super::columns::{
 use super::line_format;
 use super::suggested_flags::SuggestedFlags;
 use crate::formats::binary_keys::has_control_byte;
-use crate::formats::delimited::{DelimitedParser, Dialect, TableColumns, separator_name};
+use crate::formats::delimited::{DelimitedParser, TableColumns};
 use crate::formats::dump_tools;
 use crate::formats::field_mapping::{FieldMapping, RowKind};
 use crate::formats::field_names;
@@ -30,6 +30,7 @@ use crate::formats::line_format::escape_literal;
 use crate::formats::printed_table::{PrintedTableParser, TableFrame};
 use crate::formats::read_options::{ReadOptions, ReadPurpose};
 use crate::formats::row::{KEY_SLOT, PARTITION_SLOT, TOPIC_SLOT};
+use crate::formats::row_splitter::{Dialect, separator_name};
 
 /// Minimum number of rows per additional distinct name, for a column to count as topic names.
 /// A higher value allows fewer topics in one dump.
