@@ -340,9 +340,8 @@ fn verify_checks_each_record_against_the_partition_count_at_its_timestamp() -> T
     assert_eq!(mismatched_lines("6,8")?, [0_u64; 0]);
     // A partition that exists only with 8 partitions is an error in a topic that has 6.
     let result = mismatched_lines("6").map_err(|error| error.to_string());
-    if new_partition >= 6 {
-        assert!(result.is_err_and(|message| message.contains("below 6")));
-    }
+    assert!(new_partition >= 6);
+    assert!(result.is_err_and(|message| message.contains("below 6")));
     Ok(())
 }
 

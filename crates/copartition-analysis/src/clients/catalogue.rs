@@ -14,7 +14,7 @@ use crate::report::{Report, ReportBlock, Severity};
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Clients {
-    /// The version of this JSON format.
+    /// The version of the JSON format.
     pub schema: u32,
     /// The settings of each client, in current and earlier versions.
     pub clients: Vec<ClientSetting>,

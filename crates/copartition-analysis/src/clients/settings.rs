@@ -22,7 +22,7 @@ use crate::status::Status;
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Settings {
-    /// The version of this JSON format.
+    /// The version of the JSON format.
     pub schema: u32,
     /// The client to configure.
     pub client: &'static str,

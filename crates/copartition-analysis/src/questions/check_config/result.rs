@@ -8,7 +8,7 @@ use crate::deprecated;
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct CheckedConfig {
-    /// The version of this JSON format.
+    /// The version of the JSON format.
     pub schema: u32,
     /// The client's name.
     pub client: &'static str,

@@ -11,7 +11,7 @@ use crate::key::ShownKey;
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct KeyChoice {
-    /// The version of this JSON format.
+    /// The version of the JSON format.
     pub schema: u32,
     /// The topic's partition count.
     pub partitions: u32,

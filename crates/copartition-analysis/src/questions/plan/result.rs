@@ -10,7 +10,7 @@ use crate::key::{KeyDisplay, ShownKey};
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Plan {
-    /// The version of this JSON format.
+    /// The version of the JSON format.
     pub schema: u32,
     /// The summary and its numbers.
     #[serde(flatten)]
