@@ -15,20 +15,20 @@ const NANOS_PER_SECOND: u64 = 1_000_000_000;
 ///
 /// - Unix seconds, milliseconds, microseconds or nanoseconds in decimal digits;
 /// - Unix milliseconds as a big-endian `long`;
-/// - text that starts with an ISO 8601 date, unless it has 13 or 16 bytes. Keys of those lengths
-///   are only tried as digits.
+/// - text that starts with an ISO 8601 date.
 ///
 /// It accepts `1764460800` and `2026-11-30T10:00:00Z`. It rejects `8999999999`, which as seconds
 /// is outside [`PLAUSIBLE_UNIX_SECONDS`].
 pub(crate) fn looks_like_timestamp(key: &[u8]) -> bool {
-    match key.len() {
+    let is_unix_time = match key.len() {
         8 => is_binary_unix_millis(key),
-        10 => is_decimal_unix_time(key, 1) || starts_with_iso_date(key),
+        10 => is_decimal_unix_time(key, 1),
         13 => is_decimal_unix_time(key, MILLIS_PER_SECOND),
         16 => is_decimal_unix_time(key, MICROS_PER_SECOND),
-        19 => is_decimal_unix_time(key, NANOS_PER_SECOND) || starts_with_iso_date(key),
-        _ => starts_with_iso_date(key),
-    }
+        19 => is_decimal_unix_time(key, NANOS_PER_SECOND),
+        _ => false,
+    };
+    is_unix_time || starts_with_iso_date(key)
 }
 
 fn is_binary_unix_millis(key: &[u8]) -> bool {
@@ -53,5 +53,24 @@ fn starts_with_iso_date(key: &[u8]) -> bool {
             [year3, year4, month1, month2, day1, day2].iter().all(u8::is_ascii_digit)
         }
         _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::looks_like_timestamp;
+
+    #[test]
+    fn iso_times_of_every_precision_are_timestamps() {
+        for key in ["2026-11-30", "2026-11-30T10", "2026-11-30T10:00", "2026-11-30T10:00:00"] {
+            assert!(looks_like_timestamp(key.as_bytes()), "{key}");
+        }
+    }
+
+    #[test]
+    fn ids_with_the_length_of_a_unix_time_are_not_timestamps() {
+        for key in ["8999999999", "customer-1234", "customer-1234567"] {
+            assert!(!looks_like_timestamp(key.as_bytes()), "{key}");
+        }
     }
 }
