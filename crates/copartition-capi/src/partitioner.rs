@@ -39,8 +39,8 @@ pub unsafe extern "C" fn cop_partitioner_why(
 
 /// Writes a warning if the partitioner that `name` resolves to may be the wrong one.
 ///
-/// There are two such cases. Either the named version of the client has not been tested, and the
-/// warning lists the tested versions, or the name covers only one of the tool's back ends.
+/// For example, the named version has not been tested, is too old or is ambiguous, or the name
+/// covers only one of the tool's back ends.
 ///
 /// Writes to `out` and allocates memory like cop_partitioner_why. Returns the length of the
 /// complete warning without the NUL, or 0 if there is no warning or the name is unknown.

@@ -273,7 +273,7 @@ class Login:
     def is_running_out(self, within_ms: int) -> bool:
         """Returns whether the token expires within `within_ms`, and its renewal has failed so far."""
     def explained(self, why: str) -> str:
-        """Returns a librdkafka error message with a hint added, and with secrets removed."""
+        """Returns a librdkafka error message with a hint added, and with OAuth tokens removed."""
     def close(self) -> None:
         """Stops the token command, so that a client does not wait for it when it is destroyed."""
 
@@ -639,7 +639,7 @@ class Settings:
     @property
     def drop_in(self) -> str | None:
         """The line that installs copartition's partitioner in the client; `None` if copartition has
-        none for this client, or if the partitioner does not place records by their key.
+        none for this client, or if the partitioner can send one key to several partitions.
         """
     @property
     def empty_key_differs(self) -> tuple[str, str] | None:
@@ -849,7 +849,7 @@ def place_records(
 def input_note(partitioner: str) -> str | None:
     """Explains how record keys are read for a partitioner that does not hash the key itself.
 
-    Returns `None` for a partitioner that does.
+    Returns `None` for a partitioner that does, or that has no hash rule.
     """
 def probe_keys(partitions: SupportsIndex) -> _Reported:
     """Generates keys whose partitions reveal which partitioner a service uses."""

@@ -136,8 +136,8 @@ fn byte_buffer<'env>(
         };
 
         // `flips` selects the serializer of kafka-clients 3.4.0 to 3.5.1 and 3.6.0, which calls
-        // `flip()` and so sends the bytes up to the position. All other versions call `rewind()`
-        // and send the bytes up to the limit.
+        // `flip()` and so sends the bytes up to the position, unless the buffer covers its whole
+        // array. All other versions call `rewind()` and send the bytes up to the limit.
         let kind = if flips { ByteBufferSerializer::Flips } else { ByteBufferSerializer::Rewinds };
         let serialized = serializer::byte_buffer(&bytes, position as usize, limit as usize, kind);
         // `serialized` is never `None`, because the ranges above ensure that

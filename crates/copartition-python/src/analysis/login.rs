@@ -127,7 +127,7 @@ impl Login {
             .is_some_and(|command| command.is_about_to_expire(within_ms))
     }
 
-    /// Returns a librdkafka error message with a hint added, and with secrets removed.
+    /// Returns a librdkafka error message with a hint added, and with OAuth tokens removed.
     fn explained(&self, why: &str) -> String {
         self.config.explain_error(why)
     }

@@ -110,7 +110,7 @@ pub(crate) fn place_records(
 
 /// Explains how record keys are read for a partitioner that does not hash the key itself.
 ///
-/// Returns `None` for a partitioner that does.
+/// Returns `None` for a partitioner that does, or that has no hash rule.
 #[pyfunction]
 pub(crate) fn input_note(partitioner: &Bound<'_, PyAny>) -> PyResult<Option<String>> {
     let partitioner = extract_partitioner(partitioner, "partitioner")?.partitioner;

@@ -48,7 +48,7 @@ pub(crate) struct Settings {
     #[pyo3(get)]
     hook: Option<&'static str>,
     /// The line that installs copartition's partitioner in the client; `None` if copartition has
-    /// none for this client, or if the partitioner does not place records by their key.
+    /// none for this client, or if the partitioner can send one key to several partitions.
     #[pyo3(get)]
     drop_in: Option<String>,
     /// How an empty key is placed with the setting, and how `like` places it; `None` if they agree,
