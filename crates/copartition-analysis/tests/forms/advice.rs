@@ -1,27 +1,32 @@
-//! Advice that does no harm.
+//! Tests that the advice for a topic with two partitioners, added partitions or empty keys is not
+//! misleading.
 
 use copartition::PartitionCount;
+use copartition_analysis::SplitKeysOptions;
 use copartition_analysis::report::Severity;
-use copartition_analysis::{AnalysisResult, SplitKeysOptions};
 
-use super::{Outcome, Topic, users, words};
+use super::{TestResult, ToReport, Topic, html_text, user_keys};
 
-fn mixture(by_librdkafka: u32, by_java: u32) -> Outcome<Topic> {
+/// Returns a topic to which librdkafka and then Java have sent this many keys. Both start at
+/// `user-0`, so their keys overlap.
+fn mixture(librdkafka_keys: u32, java_keys: u32) -> TestResult<Topic> {
     Topic::new("orders", 6)?
-        .send("crc32", users(0..by_librdkafka))?
-        .send("murmur2", users(0..by_java))
+        .send("crc32", user_keys(0..librdkafka_keys))?
+        .send("murmur2", user_keys(0..java_keys))
 }
 
 #[test]
-fn the_producers_of_nearly_all_records_stay_unless_a_join_says_otherwise() -> Outcome {
+fn the_partitioner_of_nearly_all_records_is_kept_unless_a_join_needs_another() -> TestResult {
     let topic = mixture(940, 60)?;
     let identified = topic.identify()?;
     assert_eq!(identified.partitioner, Some("librdkafka:consistent_random"));
-    assert!(words(&identified.to_report("", 10)).contains("joined with a topic that Java wrote"));
-    assert!(words(&topic.verify()?.to_report("", 10)).contains("own partitioner is librdkafka"));
+    assert!(html_text(&identified.report()).contains("joined with a topic that Java wrote"));
+    assert!(html_text(&topic.verify()?.report()).contains("own partitioner is librdkafka"));
+
     let advice = mixture(0, 100)?.compare(&topic)?.advice;
     assert!(
-        advice.iter().all(|it| it.contains("matches java. At the switch")) && !advice.is_empty(),
+        advice.iter().all(|sentence| sentence.contains("matches java. At the switch"))
+            && !advice.is_empty(),
         "{advice:?}"
     );
     assert_eq!(mixture(200, 100)?.identify()?.partitioner, Some("java"));
@@ -29,20 +34,20 @@ fn the_producers_of_nearly_all_records_stay_unless_a_join_says_otherwise() -> Ou
 }
 
 #[test]
-fn verify_says_that_a_topic_of_one_other_partitioner_is_consistent() -> Outcome {
+fn verify_says_that_a_topic_of_one_other_partitioner_is_consistent() -> TestResult {
     let verified = mixture(100, 0)?.verify()?;
     assert_eq!(verified.written_by, Some("librdkafka:consistent_random"));
-    assert!(words(&verified.to_report("", 10)).contains("one partitioner wrote the whole topic"));
+    assert!(html_text(&verified.report()).contains("one partitioner wrote the whole topic"));
     assert_eq!(mixture(100, 100)?.verify()?.written_by, None);
     Ok(())
 }
 
 #[test]
-fn nobody_is_told_to_wait_for_a_compacted_topic() -> Outcome {
+fn keeping_the_topic_is_offered_only_if_it_is_not_compacted() -> TestResult {
     for is_compacted in [true, false] {
         let topic = Topic { is_compacted: Some(is_compacted), ..mixture(40, 40)? };
         assert_eq!(
-            words(&topic.split_keys()?.to_report("", 10)).contains("keep the topic, unless"),
+            html_text(&topic.split_keys()?.report()).contains("keep the topic, unless"),
             !is_compacted
         );
     }
@@ -50,33 +55,34 @@ fn nobody_is_told_to_wait_for_a_compacted_topic() -> Outcome {
 }
 
 #[test]
-fn growth_is_harmless_if_no_key_has_two_records() -> Outcome {
-    let before = Topic::new("events", 6)?.send("murmur2", users(0..150))?;
-    let grown = Topic { count: PartitionCount::try_from(12)?, ..before }
-        .send("murmur2", users(150..300))?;
-    assert_eq!(grown.identify()?.to_report("", 10).severity(), Severity::Notice);
+fn growth_is_only_a_notice_if_no_key_repeats_and_the_topic_is_not_compacted() -> TestResult {
+    let before = Topic::new("events", 6)?.send("murmur2", user_keys(0..150))?;
+    let grown = Topic { partition_count: PartitionCount::try_from(12)?, ..before }
+        .send("murmur2", user_keys(150..300))?;
+    assert_eq!(grown.identify()?.report().severity(), Severity::Notice);
+
     let compacted = Topic { is_compacted: Some(true), ..grown.clone() };
-    for topic in [compacted, grown.send("murmur2", users(299..300))?] {
-        assert_eq!(topic.identify()?.to_report("", 10).severity(), Severity::Failure);
+    for topic in [compacted, grown.send("murmur2", user_keys(299..300))?] {
+        assert_eq!(topic.identify()?.report().severity(), Severity::Failure);
     }
     Ok(())
 }
 
 #[test]
-fn counts_from_a_sample_say_so() -> Outcome {
+fn the_headline_says_when_its_counts_come_from_a_sample() -> TestResult {
     let topic = mixture(2_000, 2_000)?;
     let options = SplitKeysOptions { max_keys: Some(500), ..SplitKeysOptions::default() };
-    let report = topic.ask(options.start(topic.count)?)?.to_report("", 10);
+    let report = topic.analyze(options.start(topic.partition_count)?)?.report();
     assert!(report.headline().contains("keys of a sample are on"), "{}", report.headline());
-    assert!(!topic.split_keys()?.to_report("", 10).headline().contains("sample"));
+    assert!(!topic.split_keys()?.report().headline().contains("sample"));
     Ok(())
 }
 
 #[test]
-fn empty_keys_on_one_partition_name_the_clients() -> Outcome {
-    for keyed in [0, 40] {
-        let topic = mixture(0, keyed)?.send("murmur2", vec![Vec::new(); 200])?;
-        let page = words(&topic.identify()?.to_report("", 10));
+fn identify_names_the_clients_that_put_empty_keys_on_one_partition() -> TestResult {
+    for non_empty_keys in [0, 40] {
+        let topic = mixture(0, non_empty_keys)?.send("murmur2", vec![Vec::new(); 200])?;
+        let page = html_text(&topic.identify()?.report());
         assert!(page.contains("These put it on this partition: java, "), "{page}");
     }
     Ok(())

@@ -1,4 +1,7 @@
-//! Tests that binary keys are not judged as text, and that their real faults are still found.
+//! Tests that binary keys are not mistaken for text, and that their real faults are still found.
+//!
+//! The bytes of an integer can look like text by accident. For example, two consecutive integers
+//! may look like `kim` with and without a trailing space, which would be a fault for text keys.
 
 use copartition_analysis::records::RecordMetadata;
 use copartition_analysis::{
@@ -7,53 +10,58 @@ use copartition_analysis::{
 };
 use fastrand::Rng;
 
-use super::{Outcome, topic, users, words};
+use super::{TestResult, ToReport, html_text, java_topic, user_keys};
 use crate::scale::is_full_run;
 
-/// Returns the encodings in which `split-keys` finds one id twice.
-fn key_form_faults(keys: impl IntoIterator<Item = Vec<u8>>) -> Outcome<Vec<(&'static str, usize)>> {
+/// Returns each encoding in which `split-keys` finds duplicate ids, with the number of those ids.
+fn key_form_faults(
+    keys: impl IntoIterator<Item = Vec<u8>>,
+) -> TestResult<Vec<(&'static str, usize)>> {
     let mut observed = ObservedTopic::new(1_i64.try_into()?, usize::MAX);
-    for (time, key) in (0..).zip(keys) {
+    for (timestamp, key) in (0..).zip(keys) {
         observed.add_key(
             Some(&key),
             0,
             1,
-            RecordMetadata { timestamp: Some(time), ..RecordMetadata::default() },
+            RecordMetadata { timestamp: Some(timestamp), ..RecordMetadata::default() },
         );
     }
+
     let faults = find_split_keys(&observed, &KeyDisplay::default()).totals.two_encodings;
     Ok(faults.iter().map(|fault| (fault.encoding, fault.ids)).collect())
 }
 
+/// Returns 600 consecutive Unix times as 4-byte keys. Their bytes start with `kb`, so many of them
+/// are printable text.
 fn unix_seconds() -> impl Iterator<Item = Vec<u8>> {
     (1_801_610_000_u32..1_801_610_600).map(|second| second.to_be_bytes().into())
 }
 
-/// Draws a number whose bytes often look like text, JSON or the start of a schema id.
-fn draw_start(random: &mut Rng, width: usize) -> u128 {
+/// Draws an integer of `width` bytes that often looks like text, JSON or a schema id prefix.
+fn draw_text_like_integer(rng: &mut Rng, width: usize) -> u128 {
     let alphabets: [Vec<u8>; 4] = [
         (0..=255).collect(),
         (b' '..=b'~').collect(),
         b"aA01 \t\n\"[]{}".into(),
         b"\0\0\0\x01a \xff".into(),
     ];
-    let alphabet = random.choice(alphabets).unwrap_or_default();
+    let alphabet = rng.choice(alphabets).unwrap_or_default();
     (0..width)
-        .filter_map(|_| random.choice(&alphabet))
+        .filter_map(|_| rng.choice(&alphabet))
         .fold(0, |number, byte| number << 8 | u128::from(*byte))
 }
 
 #[test]
-fn the_integers_of_one_producer_have_one_form() -> Outcome {
+fn the_integers_of_one_producer_have_one_form() -> TestResult {
     for seed in 0..if is_full_run() { 1000 } else { 150 } {
-        let mut random = Rng::with_seed(seed);
-        let width = random.choice([1, 2, 2, 3, 4, 4, 4, 5, 6, 7, 8, 8, 16]).ok_or("no width")?;
-        let (start, is_big_endian) = (draw_start(&mut random, width), random.bool());
-        let max_step = random.choice([1, 1, 3, 20]).ok_or("no step")?;
+        let mut rng = Rng::with_seed(seed);
+        let width = rng.choice([1, 2, 2, 3, 4, 4, 4, 5, 6, 7, 8, 8, 16]).ok_or("no width")?;
+        let (start, is_big_endian) = (draw_text_like_integer(&mut rng, width), rng.bool());
+        let max_step = rng.choice([1, 1, 3, 20]).ok_or("no step")?;
 
         let mut number = start;
-        let keys = (0..random.usize(30..600)).map(|_| {
-            number = number.wrapping_add(random.u128(1..=max_step));
+        let keys = (0..rng.usize(30..600)).map(|_| {
+            number = number.wrapping_add(rng.u128(1..=max_step));
             let bytes = number.to_le_bytes().into_iter().take(width);
             if is_big_endian { bytes.rev().collect() } else { bytes.collect() }
         });
@@ -63,7 +71,7 @@ fn the_integers_of_one_producer_have_one_form() -> Outcome {
 }
 
 #[test]
-fn integers_without_leading_zeros_have_one_form() -> Outcome {
+fn integers_without_leading_zeros_have_one_form() -> TestResult {
     let bytes =
         |number: u16| number.to_be_bytes().into_iter().skip_while(|byte| *byte == 0).collect();
     assert_eq!(key_form_faults((1..13_000).map(bytes))?, []);
@@ -71,22 +79,22 @@ fn integers_without_leading_zeros_have_one_form() -> Outcome {
 }
 
 #[test]
-fn unix_seconds_are_healthy_in_every_question() -> Outcome {
-    let seconds = topic(unix_seconds())?;
+fn unix_seconds_are_healthy_in_every_question() -> TestResult {
+    let seconds = java_topic(unix_seconds())?;
     assert_eq!(seconds.identify()?.findings, []);
     assert_eq!(seconds.verify()?.two_encodings, []);
     assert_eq!(seconds.compare(&seconds)?.copartitioned, CoPartitioned::Yes);
 
-    let mut spread = SpreadOptions::default().start(seconds.count)?;
+    let mut spread = SpreadOptions::default().start(seconds.partition_count)?;
     spread.read_source(&mut seconds.clone())?;
     assert!(serde_json::to_string(&spread.finish()?)?.contains("the keys are binary numbers"));
     Ok(())
 }
 
 #[test]
-fn shorts_that_read_as_digits_share_no_ids_with_another_topic() -> Outcome {
-    let mut shorts = topic((12_500..14_000_u16).map(|id| id.to_be_bytes().into()))?;
-    let mut ints = topic((0..100_u32).map(|id| id.to_be_bytes().into()))?;
+fn shorts_that_look_like_digits_share_no_ids_with_another_topic() -> TestResult {
+    let mut shorts = java_topic((12_500..14_000_u16).map(|id| id.to_be_bytes().into()))?;
+    let mut ints = java_topic((0..100_u32).map(|id| id.to_be_bytes().into()))?;
     assert_eq!(shorts.compare(&ints)?.copartitioned, CoPartitioned::NotTested);
 
     let mut scan = ScanOptions::default().start(2);
@@ -97,7 +105,8 @@ fn shorts_that_read_as_digits_share_no_ids_with_another_topic() -> Outcome {
 }
 
 #[test]
-fn real_faults_are_found_beside_binary_keys_of_the_same_width() -> Outcome {
+fn real_faults_are_found_beside_binary_keys_of_the_same_width() -> TestResult {
+    // Each case has two keys for one id, and the encoding that must be reported.
     let cases: [(&[u8], &[u8], &str); 7] = [
         (b"kim", b"kim ", "trailing-space"),
         (b"A17\n", b"A17 ", "trailing-space"),
@@ -108,60 +117,66 @@ fn real_faults_are_found_beside_binary_keys_of_the_same_width() -> Outcome {
         (b"\"k1\"", b"k1", "json"),
     ];
     let longs = || (1..300_u64).map(|id| id.to_be_bytes().to_vec());
-    for (one, other, encoding) in cases {
-        let keys = unix_seconds().chain(longs()).chain([one.into(), other.into()]);
+    for (first_key, second_key, encoding) in cases {
+        let keys = unix_seconds().chain(longs()).chain([first_key.into(), second_key.into()]);
         assert_eq!(key_form_faults(keys)?, [(encoding, 1)]);
     }
 
-    let mut random = Rng::with_seed(1);
+    let mut rng = Rng::with_seed(1);
     let binary: Vec<Vec<u8>> =
-        (0..1000).map(|index| (0..3 + index % 2).map(|_| random.u8(..)).collect()).collect();
+        (0..1000).map(|index| (0..3 + index % 2).map(|_| rng.u8(..)).collect()).collect();
     let keys = binary.iter().cloned().chain(["EUR".into(), "EUR ".into()]);
     assert_eq!(key_form_faults(keys)?, [("trailing-space", 1)]);
+
     let keys = binary.into_iter().chain(["user-1".into(), "user-1\0".into()]);
     assert_eq!(key_form_faults(keys)?, [("trailing-nul", 1)]);
 
-    let c_strings = users(10..60).map(|key| [key, vec![0]].concat());
-    let keys = longs().chain(users(10..60)).chain(c_strings);
+    let c_strings = user_keys(10..60).map(|key| [key, vec![0]].concat());
+    let keys = longs().chain(user_keys(10..60)).chain(c_strings);
     assert_eq!(key_form_faults(keys)?, [("trailing-nul", 50)]);
+
     let keys = unix_seconds().chain(longs()).chain((1..9_u64).map(|id| id.to_le_bytes().into()));
     assert_eq!(key_form_faults(keys)?, [("little-endian", 8)]);
     Ok(())
 }
 
 #[test]
-fn keys_that_a_relay_decoded_do_not_pass() -> Outcome {
+fn binary_keys_that_a_relay_decoded_as_utf_8_are_reported_as_damaged() -> TestResult {
     let longs = |ids: std::ops::Range<u64>| ids.map(|id| id.to_be_bytes().to_vec()).collect();
     let sources: [Vec<Vec<u8>>; 3] = [longs(2000..2600), longs(1..130), unix_seconds().collect()];
     for keys in sources {
-        let relayed = topic(keys.iter().map(|key| String::from_utf8_lossy(key).as_bytes().into()))?;
+        // A relay that treats keys as strings replaces invalid UTF-8 with U+FFFD.
+        let relayed =
+            java_topic(keys.iter().map(|key| String::from_utf8_lossy(key).as_bytes().into()))?;
         let kinds: Vec<_> =
             relayed.identify()?.findings.iter().map(|finding| finding.kind).collect();
         assert_eq!(kinds, [FindingKind::DamagedKeys]);
         assert_eq!(relayed.split_keys()?.status(), Status::Failed);
-        assert!(words(&relayed.verify()?.to_report("", 10)).contains("U+FFFD"));
+        assert!(html_text(&relayed.verify()?.report()).contains("U+FFFD"));
 
-        let compared = topic(keys)?.compared(&relayed)?;
+        let compared = java_topic(keys)?.run_compare(&relayed)?;
         assert_eq!(compared.status(), Status::Unknown);
-        let report = words(&compared.to_report("", 10));
+
+        let report = html_text(&compared.report());
         assert!(report.contains("U+FFFD") && report.contains("either a producer or the dump"));
     }
     Ok(())
 }
 
 #[test]
-fn relayed_keys_whose_other_bytes_are_printable_do_not_pass() -> Outcome {
+fn compare_is_inconclusive_for_damaged_keys_whose_other_bytes_are_printable() -> TestResult {
     let keys = (b'A'..=b'Z')
         .map(|byte| String::from_utf8_lossy(&[b'k', b'1', 0x90, byte]).as_bytes().into());
-    let relayed = topic(keys)?;
-    assert_eq!(relayed.compared(&relayed)?.status(), Status::Unknown);
+    let relayed = java_topic(keys)?;
+    assert_eq!(relayed.run_compare(&relayed)?.status(), Status::Unknown);
     Ok(())
 }
 
 #[test]
-fn the_bytes_of_a_replacement_character_are_fine_in_a_number_or_a_name() -> Outcome {
-    let numbers = topic((0x00ef_bfb5..0x00ef_bfc5_u32).map(|id| id.to_be_bytes().into()))?;
-    let names = topic(users(0..15).chain(["m\u{fffd}ller".into()]))?;
+fn the_bytes_of_a_replacement_character_are_fine_in_a_number_or_a_name() -> TestResult {
+    // U+FFFD is `ef bf bd` in UTF-8, which this range includes.
+    let numbers = java_topic((0x00ef_bfb5..0x00ef_bfc5_u32).map(|id| id.to_be_bytes().into()))?;
+    let names = java_topic(user_keys(0..15).chain(["m\u{fffd}ller".into()]))?;
     for healthy in [numbers, names] {
         assert_eq!(healthy.split_keys()?.status(), Status::Passed);
     }

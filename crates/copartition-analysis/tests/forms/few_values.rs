@@ -1,4 +1,5 @@
-//! Tests the reports on keys with few values: the empty key, one key for all records, and three tenants.
+//! Tests the reports for topics with few distinct hashed values: empty keys, one key for nearly all
+//! records, or three tenants. So few values give little evidence about the partitioner.
 
 use std::iter::repeat_n;
 
@@ -7,43 +8,47 @@ use copartition_analysis::{
     AnalysisResult, IdentifyOptions, KeyDisplay, ScanFinding, ScanOptions, ScanState, Status,
 };
 
-use super::{Outcome, topic, users, words};
+use super::{TestResult, ToReport, html_text, java_topic, user_keys};
 
 #[test]
-fn verify_says_when_only_the_empty_keys_differ() -> Outcome {
-    let mut orders = topic(users(0..30))?;
-    for record in 0..30 {
-        orders.put(b"", record % 6);
+fn verify_says_when_only_the_empty_keys_differ() -> TestResult {
+    let mut orders = java_topic(user_keys(0..30))?;
+    for index in 0..30 {
+        orders.push(b"", index % 6);
     }
+
     let verified = orders.verify()?;
     assert_eq!(verified.status(), Status::Failed);
-    let report = words(&verified.to_report("", 10));
+
+    let report = html_text(&verified.report());
     assert!(report.contains("only the empty keys differ") && !report.contains("tenant"));
     assert!(report.contains("Change the producers of the empty or null keys to match java."));
 
-    let verified = orders.send("crc32", users(0..9))?.verify()?;
-    assert!(!words(&verified.to_report("", 10)).contains("only the empty keys differ"));
+    let verified = orders.send("crc32", user_keys(0..9))?.verify()?;
+    assert!(!html_text(&verified.report()).contains("only the empty keys differ"));
     Ok(())
 }
 
 #[test]
-fn identify_and_scan_show_a_dominant_key_unless_it_is_redacted() -> Outcome {
+fn identify_and_scan_show_a_dominant_key_unless_it_is_redacted() -> TestResult {
     for (other_keys, redact) in [(0, false), (2, false), (0, true)] {
-        let mut logs = topic(repeat_n(b"$pod".to_vec(), 300).chain(users(0..other_keys)))?;
-        let shown = KeyDisplay { redact, ..KeyDisplay::default() };
-        let identified = logs.ask(
-            IdentifyOptions { key_display: shown, ..IdentifyOptions::default() }
-                .start(logs.count)?,
+        let mut pod_logs =
+            java_topic(repeat_n(b"$pod".to_vec(), 300).chain(user_keys(0..other_keys)))?;
+        let key_display = KeyDisplay { redact, ..KeyDisplay::default() };
+        let identified = pod_logs.analyze(
+            IdentifyOptions { key_display, ..IdentifyOptions::default() }
+                .start(pod_logs.partition_count)?,
         )?;
         assert_eq!(identified.status(), Status::Unknown);
-        assert!(!words(&logs.compared(&logs)?.to_report("", 10)).contains("$pod"));
+        assert!(!html_text(&pod_logs.run_compare(&pod_logs)?.report()).contains("$pod"));
 
-        let mut scan = ScanOptions { key_display: shown, ..ScanOptions::default() }.start(1);
-        scan.add_topic(&mut logs);
+        let mut scan = ScanOptions { key_display, ..ScanOptions::default() }.start(1);
+        scan.add_topic(&mut pod_logs);
         let scan = scan.finish();
         assert_eq!(scan.status(), Status::Unknown);
         assert_eq!(scan.topics.first().map(|topic| topic.finding), Some(ScanFinding::DominantKey));
-        for text in [words(&identified.to_report("", 10)), serde_json::to_string(&scan)?] {
+
+        for text in [html_text(&identified.report()), serde_json::to_string(&scan)?] {
             assert!(text.contains("records have the same key"));
             assert_eq!(text.contains("$pod"), !redact);
         }
@@ -52,14 +57,15 @@ fn identify_and_scan_show_a_dominant_key_unless_it_is_redacted() -> Outcome {
 }
 
 #[test]
-fn one_busy_client_is_not_a_dominant_key_in_kafkas_internal_topics() -> Outcome {
+fn one_busy_client_is_not_a_dominant_key_in_kafkas_internal_topics() -> TestResult {
+    // The keys of `__transaction_state` and `__consumer_offsets` for the id `shop`.
     let transaction_key = b"\0\0\0\x04shop".as_slice();
     let offset_key = b"\0\x01\0\x04shop\0\x06orders\0\0\0\0".as_slice();
     for key in [transaction_key, offset_key] {
         for records in [1, 101, 5_000] {
-            let mut internal = topic([])?;
+            let mut internal = java_topic([])?;
             for _ in 0..records {
-                internal.put(key, group_partition("shop", internal.count));
+                internal.push(key, group_partition("shop", internal.partition_count));
             }
 
             let mut scan = ScanOptions::default().start(1);
@@ -72,28 +78,33 @@ fn one_busy_client_is_not_a_dominant_key_in_kafkas_internal_topics() -> Outcome 
 }
 
 #[test]
-fn the_rule_of_three_tenants_is_named_before_any_copy() -> Outcome {
+fn a_possible_tenant_rule_is_mentioned_before_any_advice_to_copy() -> TestResult {
     let orders = |ids: std::ops::Range<u32>| {
         ids.flat_map(|id| {
             ["north", "south", "west"].map(|tenant| format!("{tenant}:order{id}").into_bytes())
         })
     };
     let by_tenant = Partitioner::named("java+before=:")?.rule().ok_or("no rule")?;
-    let plain = topic(orders(0..60))?;
-    for mut tenants in [plain.clone(), topic([])?] {
+    let plain = java_topic(orders(0..60))?;
+    for mut tenants in [plain.clone(), java_topic([])?] {
         for key in orders(0..20) {
-            tenants.put(&key, by_tenant.partition(&key, tenants.count));
+            tenants.push(&key, by_tenant.partition(&key, tenants.partition_count));
         }
+
         let identified = tenants.identify()?;
+
+        // Three tenants are too few to prove the rule, but a copy could scatter them.
         assert_ne!(identified.partitioner, Some("java+before=:"));
-        for report in [
-            identified.to_report("", 10),
-            tenants.verify()?.to_report("", 10),
-            plain.compared(&tenants)?.to_report("", 10),
-        ] {
-            let text = words(&report);
-            let named = text.find("uses 'java+before=:'").ok_or_else(|| text.clone())?;
-            assert!(text.find("copartition.copy").is_none_or(|copy| named < copy));
+
+        for report in
+            [identified.report(), tenants.verify()?.report(), plain.run_compare(&tenants)?.report()]
+        {
+            let text = html_text(&report);
+            let rule_position = text.find("uses 'java+before=:'").ok_or_else(|| text.clone())?;
+            assert!(
+                text.find("copartition.copy")
+                    .is_none_or(|copy_position| rule_position < copy_position)
+            );
         }
     }
     Ok(())

@@ -1,4 +1,9 @@
-//! Findings and advice follow who wrote when.
+//! Tests that findings and advice depend on when each producer wrote, for example whether it still
+//! writes.
+//!
+//! The topics last ten days, numbered 0 to 9. A producer whose last day is 9 is still active.
+
+use std::ops::{Range, RangeInclusive};
 
 use copartition::{PartitionCount, Rule};
 use copartition_analysis::{
@@ -6,24 +11,48 @@ use copartition_analysis::{
     ScanState, Status,
 };
 
-use super::{Outcome, Topic, users, words};
+use super::{TestResult, ToReport, Topic, html_text, user_keys};
 
+/// The length of a day in milliseconds.
 const DAY: i64 = 86_400_000;
-/// The name of a topic whose newest records a scan does not reach.
-const CUT: &str = "cut";
+/// A topic with this name tells `scan` that its newest records were not read.
+const TRUNCATED_TOPIC: &str = "cut";
 
-/// A producer: its rule and partition count, the numbers of its keys, and its first and last day.
-pub(crate) type Producer = (&'static str, i64, std::ops::Range<u32>, std::ops::RangeInclusive<i64>);
+/// A producer that sends each of its keys once on each of its days.
+#[derive(Clone)]
+pub(super) struct Producer {
+    rule: &'static str,
+    /// The partition count that it uses. With 1, it sends everything to partition 0.
+    partition_count: i64,
+    /// The ids of its keys, which look like `user-7`.
+    ids: Range<u32>,
+    days: RangeInclusive<i64>,
+}
 
-/// A topic to which each producer sends each of its keys once a day.
-pub(crate) fn written(name: &str, count: i64, producers: &[Producer]) -> Outcome<Topic> {
-    let mut topic = Topic::new(name, count)?;
+/// Creates a [`Producer`].
+pub(super) fn producer(
+    rule: &'static str,
+    partition_count: i64,
+    ids: Range<u32>,
+    days: RangeInclusive<i64>,
+) -> Producer {
+    Producer { rule, partition_count, ids, days }
+}
+
+/// Returns the topic that `producers` write in ten days.
+pub(super) fn daily_topic(
+    name: &str,
+    partition_count: i64,
+    producers: &[Producer],
+) -> TestResult<Topic> {
+    let mut topic = Topic::new(name, partition_count)?;
     for day in 0..10 {
-        for (rule, count, keys, _) in producers.iter().filter(|it| it.3.contains(&day)) {
-            let rule = Rule::named(rule).ok_or("no such rule")?;
-            for key in users(keys.clone()) {
-                topic.put(&key, rule.partition(&key, PartitionCount::try_from(*count)?));
-                topic.records.last_mut().ok_or("no record")?.2.timestamp = Some(day * DAY);
+        for producer in producers.iter().filter(|producer| producer.days.contains(&day)) {
+            let rule = Rule::named(producer.rule).ok_or("no such rule")?;
+            let producer_count = PartitionCount::try_from(producer.partition_count)?;
+            for key in user_keys(producer.ids.clone()) {
+                topic.push(&key, rule.partition(&key, producer_count));
+                topic.records.last_mut().ok_or("no record")?.metadata.timestamp = Some(day * DAY);
             }
         }
     }
@@ -32,7 +61,7 @@ pub(crate) fn written(name: &str, count: i64, producers: &[Producer]) -> Outcome
 
 impl SampledSource for Topic {
     fn extent(&self) -> ReadExtent {
-        ReadExtent { is_missing_newest: self.name == CUT, ..ReadExtent::default() }
+        ReadExtent { is_missing_newest: self.name == TRUNCATED_TOPIC, ..ReadExtent::default() }
     }
 }
 
@@ -42,61 +71,74 @@ fn scan(topics: &[Topic]) -> Scan {
     scan.finish()
 }
 
-fn finding(topic: &Topic) -> Option<ScanFinding> {
-    scan(std::slice::from_ref(topic)).topics.first().map(|it| it.finding)
+/// Returns the topic's main finding in `scan`.
+fn scan_finding(topic: &Topic) -> Option<ScanFinding> {
+    scan(std::slice::from_ref(topic)).topics.first().map(|scanned| scanned.finding)
 }
 
 #[test]
-fn the_only_current_writer_stays_however_little_it_wrote() -> Outcome {
+fn the_only_active_producer_is_kept_however_little_it_wrote() -> TestResult {
     for (old, new) in [("crc32", "murmur2"), ("murmur2", "crc32")] {
-        let topic = written("orders", 6, &[(old, 6, 0..80, 0..=7), (new, 6, 0..80, 9..=9)])?;
+        let topic = daily_topic(
+            "orders",
+            6,
+            &[producer(old, 6, 0..80, 0..=7), producer(new, 6, 0..80, 9..=9)],
+        )?;
         let identified = topic.identify()?;
         let changed: Vec<_> =
             identified.identification.fixes.iter().map(|fix| fix.rule.name()).collect();
         assert_eq!(changed, [old]);
-        assert!(words(&identified.to_report("", 10)).contains("also idle jobs"));
-        let warns =
-            words(&topic.verify()?.to_report("", 10)).contains("own partitioner is librdkafka");
-        assert_eq!(warns, new == "crc32");
+        assert!(html_text(&identified.report()).contains("also idle jobs"));
+
+        let has_warning =
+            html_text(&topic.verify()?.report()).contains("own partitioner is librdkafka");
+        assert_eq!(has_warning, new == "crc32");
     }
     Ok(())
 }
 
 #[test]
-fn strays_that_fit_by_chance_do_not_keep_a_stopped_producer_alive() -> Outcome {
+fn records_that_fit_by_chance_do_not_make_a_stopped_producer_look_active() -> TestResult {
     let producers = [
-        ("murmur2", 6, 0..300, 0..=5),
-        ("crc32", 6, 0..300, 6..=9),
-        ("murmur2", 1, 300..312, 0..=9),
+        producer("murmur2", 6, 0..300, 0..=5),
+        producer("crc32", 6, 0..300, 6..=9),
+        producer("murmur2", 1, 300..312, 0..=9),
     ];
-    let placed = written("orders", 6, &producers)?.identify()?.identification;
-    assert_eq!(placed.fixes.iter().map(|fix| fix.rule.name()).collect::<Vec<_>>(), ["murmur2"]);
+    let inference = daily_topic("orders", 6, &producers)?.identify()?.identification;
+    assert_eq!(inference.fixes.iter().map(|fix| fix.rule.name()).collect::<Vec<_>>(), ["murmur2"]);
     Ok(())
 }
 
 #[test]
-fn a_stale_count_is_not_growth_and_no_suggested_check_hides_it() -> Outcome {
+fn a_stale_count_is_not_growth_and_no_suggested_check_hides_it() -> TestResult {
     for (last_day, expected) in [(9, ScanFinding::StalePartitionCount), (4, ScanFinding::Grown)] {
-        let producers = [("murmur2", 12, 0..80, 0..=last_day), ("murmur2", 18, 0..80, 5..=9)];
-        let topic = written("trips", 18, &producers)?;
-        assert_eq!(finding(&topic), Some(expected));
+        let producers =
+            [producer("murmur2", 12, 0..80, 0..=last_day), producer("murmur2", 18, 0..80, 5..=9)];
+        let topic = daily_topic("trips", 18, &producers)?;
+        assert_eq!(scan_finding(&topic), Some(expected));
+
         let findings = topic.identify()?.findings;
         assert!(
-            findings.iter().all(|it| it.ongoing == (last_day == 9).then_some(true)),
+            findings.iter().all(|finding| finding.ongoing == (last_day == 9).then_some(true)),
             "{findings:?}"
         );
-        for report in [topic.identify()?.to_report("", 10), topic.verify()?.to_report("", 10)] {
-            assert_eq!(words(&report).contains("--history 12,18"), expected == ScanFinding::Grown);
+
+        for report in [topic.identify()?.report(), topic.verify()?.report()] {
+            assert_eq!(
+                html_text(&report).contains("--history 12,18"),
+                expected == ScanFinding::Grown
+            );
         }
     }
     Ok(())
 }
 
 #[test]
-fn two_partitioners_are_found_among_a_few_busy_keys() -> Outcome {
+fn two_partitioners_are_found_among_a_few_busy_keys() -> TestResult {
     for keys in [6, 12] {
-        let producers = [("murmur2", 10, 0..keys, 0..=9), ("crc32", 10, 0..keys, 8..=9)];
-        let identified = written("positions", 10, &producers)?.identify()?;
+        let producers =
+            [producer("murmur2", 10, 0..keys, 0..=9), producer("crc32", 10, 0..keys, 8..=9)];
+        let identified = daily_topic("positions", 10, &producers)?.identify()?;
         assert!(identified.identification.sentence.starts_with("two partitioners"), "{keys}");
         assert_eq!(identified.partitioner, Some("java"));
     }
@@ -104,24 +146,29 @@ fn two_partitioners_are_found_among_a_few_busy_keys() -> Outcome {
 }
 
 #[test]
-fn strays_on_one_partition_are_a_fault_only_if_their_keys_are_elsewhere_too() -> Outcome {
+fn records_on_a_fixed_partition_are_a_fault_only_if_their_keys_are_split() -> TestResult {
     for (keys, expected) in
         [(0..8, ScanFinding::MisplacedRecords), (80..88, ScanFinding::PinnedKeys)]
     {
-        let producers = [("murmur2", 12, 0..80, 0..=9), ("murmur2", 1, keys, 0..=9)];
-        let topic = written("moves", 12, &producers)?;
-        assert_eq!(finding(&topic), Some(expected));
+        let producers =
+            [producer("murmur2", 12, 0..80, 0..=9), producer("murmur2", 1, keys, 0..=9)];
+        let topic = daily_topic("moves", 12, &producers)?;
+        assert_eq!(scan_finding(&topic), Some(expected));
         assert!(topic.identify()?.identification.sentence.contains("is all on partition 0"));
     }
     Ok(())
 }
 
 #[test]
-fn keys_that_never_meet_are_a_notice_and_get_no_fix_that_splits_them() -> Outcome {
+fn producers_with_separate_keys_get_a_fix_only_if_no_key_repeats() -> TestResult {
     for last_day in [0, 9] {
-        let producers = [("murmur2", 6, 0..80, 0..=last_day), ("crc32", 6, 80..160, 0..=last_day)];
-        let topic = written("trail", 6, &producers)?;
-        assert_eq!(finding(&topic), Some(ScanFinding::SeparatePartitioners));
+        let producers = [
+            producer("murmur2", 6, 0..80, 0..=last_day),
+            producer("crc32", 6, 80..160, 0..=last_day),
+        ];
+        let topic = daily_topic("trail", 6, &producers)?;
+        assert_eq!(scan_finding(&topic), Some(ScanFinding::SeparatePartitioners));
+
         let identified = topic.identify()?;
         assert_eq!(identified.status(), Status::Failed);
         assert_eq!(identified.identification.fixes.is_empty(), last_day > 0);
@@ -130,18 +177,24 @@ fn keys_that_never_meet_are_a_notice_and_get_no_fix_that_splits_them() -> Outcom
 }
 
 #[test]
-fn without_its_newest_records_a_topic_is_not_healthy_and_no_fault_has_ended() -> Outcome {
-    let java = ("murmur2", 6, 0..80, 0..=9);
-    assert_eq!(finding(&written(CUT, 6, std::slice::from_ref(&java))?), Some(ScanFinding::Unread));
-    let scanned = scan(&[written(CUT, 6, &[java, ("crc32", 6, 0..80, 2..=4)])?]);
-    let worst = scanned.topics.first().and_then(|it| it.findings.first()).ok_or("no finding")?;
-    assert_eq!((worst.kind, worst.ongoing), (FindingKind::TwoPartitioners, None));
+fn without_its_newest_records_a_topic_is_not_healthy_and_no_fault_has_ended() -> TestResult {
+    let java = producer("murmur2", 6, 0..80, 0..=9);
+    assert_eq!(
+        scan_finding(&daily_topic(TRUNCATED_TOPIC, 6, std::slice::from_ref(&java))?),
+        Some(ScanFinding::Unread)
+    );
+
+    let scanned =
+        scan(&[daily_topic(TRUNCATED_TOPIC, 6, &[java, producer("crc32", 6, 0..80, 2..=4)])?]);
+    let main_finding =
+        scanned.topics.first().and_then(|topic| topic.findings.first()).ok_or("no finding")?;
+    assert_eq!((main_finding.kind, main_finding.ongoing), (FindingKind::TwoPartitioners, None));
     Ok(())
 }
 
 #[test]
-fn scan_names_the_clients_that_put_empty_keys_on_one_partition() -> Outcome {
-    let topic = Topic::new("clicks", 6)?.send("murmur2", users(0..80))?;
+fn scan_names_the_clients_that_put_empty_keys_on_one_partition() -> TestResult {
+    let topic = Topic::new("clicks", 6)?.send("murmur2", user_keys(0..80))?;
     let scanned = scan(&[topic.send("murmur2", vec![Vec::new(); 200])?]);
     let topic = scanned.topics.first().ok_or("no topic")?;
     assert_eq!(topic.finding, ScanFinding::Skew);
@@ -150,47 +203,54 @@ fn scan_names_the_clients_that_put_empty_keys_on_one_partition() -> Outcome {
 }
 
 #[test]
-fn dead_letters_of_two_sources_are_not_two_key_forms() -> Outcome {
+fn dead_letters_of_two_sources_are_not_two_key_forms() -> TestResult {
     for (name, is_fault) in [("dlq-sink", false), ("orders", true)] {
         let topic = Topic::new(name, 6)?
             .send("murmur2", (1..80).map(|id: i64| id.to_string().into_bytes()))?
             .send("murmur2", (1..80).map(|id: i64| id.to_be_bytes().into()))?;
-        assert_eq!(finding(&topic) == Some(ScanFinding::TwoKeyForms), is_fault);
+        assert_eq!(scan_finding(&topic) == Some(ScanFinding::TwoKeyForms), is_fault);
         assert_eq!(topic.split_keys()?.status() == Status::Failed, is_fault);
     }
     Ok(())
 }
 
 #[test]
-fn scan_lists_what_goes_on_first_and_says_when_the_rest_was_last_seen() -> Outcome {
-    let java = ("murmur2", 6, 0..80, 0..=9);
-    let mended = written("a-mended", 6, &[java.clone(), ("crc32", 6, 0..80, 2..=4)])?;
-    let broken = written("b-broken", 6, &[java, ("crc32", 6, 0..30, 6..=9)])?;
-    let scanned = scan(&[Topic { is_compacted: Some(true), ..mended }, broken]);
-    let worst = scanned.topics.iter().filter_map(|topic| topic.findings.first());
-    let worst: Vec<_> =
-        worst.map(|it| (it.kind, it.state, it.since, it.last_seen, it.ongoing)).collect();
+fn scan_lists_ongoing_faults_first_and_says_when_each_was_last_seen() -> TestResult {
+    let java = producer("murmur2", 6, 0..80, 0..=9);
+    let ended = daily_topic("a-mended", 6, &[java.clone(), producer("crc32", 6, 0..80, 2..=4)])?;
+    let ongoing = daily_topic("b-broken", 6, &[java, producer("crc32", 6, 0..30, 6..=9)])?;
+    let scanned = scan(&[Topic { is_compacted: Some(true), ..ended }, ongoing]);
+    let main_finding = scanned.topics.iter().filter_map(|topic| topic.findings.first());
+    let main_finding: Vec<_> = main_finding
+        .map(|finding| {
+            (finding.kind, finding.state, finding.since, finding.last_seen, finding.ongoing)
+        })
+        .collect();
     let (kind, state) = (FindingKind::TwoPartitioners, ScanState::Fault);
     assert_eq!(
-        worst,
+        main_finding,
         [
             (kind, state, Some(6 * DAY), Some(9 * DAY), Some(true)),
             (kind, state, Some(2 * DAY), Some(4 * DAY), None)
         ]
     );
+
     let report = scanned.to_report("cluster", 10);
-    let screen = copartition_analysis::report::TerminalOptions {
+    let terminal = copartition_analysis::report::TerminalOptions {
         width: 100,
         has_color: false,
         show_details: false,
     };
-    let text = report.to_text(screen);
+    let text = report.to_text(terminal);
     let line = |topic| text.lines().find(|line| line.starts_with(topic)).unwrap_or_default();
+
+    // A topic's row has two numbers: how many days ago its fault began, and was last seen.
     let days_active = |topic| {
         let ages: Vec<i64> = line(topic).split(' ').filter_map(|word| word.parse().ok()).collect();
         ages.first().zip(ages.last()).map(|(began, last_seen)| began - last_seen)
     };
     assert_eq!(["b-broken", "a-mended"].map(days_active), [Some(3), Some(2)], "{text}");
+
     // The second producer of the broken topic starts after two thirds of the time.
     assert!(report.to_html_page().contains(r#"x="66.00%" width="34.00%""#));
     assert_eq!(report.to_html_page().matches("<summary>Evidence</summary>").count(), 2);
@@ -198,27 +258,36 @@ fn scan_lists_what_goes_on_first_and_says_when_the_rest_was_last_seen() -> Outco
 }
 
 #[test]
-fn verify_and_compare_follow_the_history_too() -> Outcome {
-    let apart = [("murmur2", 6, 0..80, 0..=9), ("crc32", 6, 80..160, 0..=9)];
-    let taken_over = [("murmur2", 6, 0..80, 0..=6), ("crc32", 6, 0..80, 7..=9)];
-    let verified = written("trail", 6, &apart)?.verify()?;
-    assert!(words(&verified.to_report("", 10)).contains("each key stays on one partition"));
+fn verify_and_compare_adapt_their_advice_to_separate_keys_and_handovers() -> TestResult {
+    let separate_keys =
+        [producer("murmur2", 6, 0..80, 0..=9), producer("crc32", 6, 80..160, 0..=9)];
+    let handover = [producer("murmur2", 6, 0..80, 0..=6), producer("crc32", 6, 0..80, 7..=9)];
+    let verified = daily_topic("trail", 6, &separate_keys)?.verify()?;
+    assert!(html_text(&verified.report()).contains("each key stays on one partition"));
+
     for (producers, advice) in
-        [(apart, "no key of a is split"), (taken_over, "of a match librdkafka")]
+        [(separate_keys, "no key of a is split"), (handover, "of a match librdkafka")]
     {
-        let compared = written("a", 6, &producers)?.compare(&written("b", 6, &producers)?)?;
-        let told = compared.advice.join(" ");
-        assert!(told.contains(advice) && !told.contains("match java"), "{told}");
+        let compared =
+            daily_topic("a", 6, &producers)?.compare(&daily_topic("b", 6, &producers)?)?;
+        let all_advice = compared.advice.join(" ");
+        assert!(all_advice.contains(advice) && !all_advice.contains("match java"), "{all_advice}");
     }
     Ok(())
 }
 
 #[test]
-fn a_stale_count_goes_on_if_only_it_is_still_used() -> Outcome {
-    let producers =
-        [("murmur2", 6, 0..80, 0..=2), ("murmur2", 12, 0..80, 3..=4), ("murmur2", 6, 0..80, 5..=9)];
-    let findings = written("trips", 12, &producers)?.identify()?.findings;
-    let worst = findings.first().ok_or("no finding")?;
-    assert_eq!((worst.kind, worst.ongoing), (FindingKind::StalePartitionCount, Some(true)));
+fn a_stale_count_is_ongoing_if_it_is_the_only_count_still_in_use() -> TestResult {
+    let producers = [
+        producer("murmur2", 6, 0..80, 0..=2),
+        producer("murmur2", 12, 0..80, 3..=4),
+        producer("murmur2", 6, 0..80, 5..=9),
+    ];
+    let findings = daily_topic("trips", 12, &producers)?.identify()?.findings;
+    let main_finding = findings.first().ok_or("no finding")?;
+    assert_eq!(
+        (main_finding.kind, main_finding.ongoing),
+        (FindingKind::StalePartitionCount, Some(true))
+    );
     Ok(())
 }

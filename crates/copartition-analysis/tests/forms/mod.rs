@@ -1,108 +1,154 @@
-//! Tests the forms of keys: one entity under two keys is a fault, and Kafka's own topics are not.
+//! Tests how the analysis treats key forms, which are the ways to serialize an id as a key.
 //!
-//! `topics.csv` has some records of topics that Kafka 3.9.1 and 4.1.0, its Streams library and confluent-kafka's
-//! `AvroSerializer` wrote. `out-windowed-2` is `out-windowed` after a copy with a plain producer.
+//! One entity under two keys, such as `42` as text and as a long, is a fault. Keys that only look
+//! alike are not, and neither are the unusual keys of Kafka's internal topics. This file has the
+//! in-memory [`Topic`] that the tests share.
+//!
+//! `topics.csv` has records that Kafka 3.9.1 and 4.1.0, Kafka Streams and confluent-kafka's
+//! `AvroSerializer` wrote. Its columns are the topic, the key in hex, the partition, the offset and
+//! the timestamp. `out-windowed-2` is a copy of `out-windowed` made with a plain producer.
 
 mod advice;
+mod agreement;
 mod binary_keys;
 mod entities;
 mod few_values;
-mod framings;
 mod history;
-mod own_topics;
+mod internal_topics;
+mod schema_prefixes;
 mod spellings;
-mod views;
 
 use copartition::{PartitionCount, Rule};
 use copartition_analysis::records::{Batch, RecordMetadata, RecordSource, SourceInfo};
 use copartition_analysis::report::Report;
 use copartition_analysis::{
-    Analysis, CompareOptions, Compared, Comparison, Error, Identified, IdentifyOptions, SplitKeys,
-    SplitKeysOptions, Verified, VerifyOptions,
+    Analysis, AnalysisResult, CompareOptions, Compared, Comparison, Error, Identified,
+    IdentifyOptions, SplitKeys, SplitKeysOptions, Verified, VerifyOptions,
 };
 
-type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
+type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
-/// A topic in memory.
+/// The most records in one batch. It is small, as the batches of a live topic are.
+const MAX_BATCH_SIZE: usize = 500;
+
+/// A topic in memory. Reading it as a [`RecordSource`] removes its records, so tests read clones.
 #[derive(Clone)]
 struct Topic {
     name: String,
-    count: PartitionCount,
-    /// Each with its key and partition, and whether a header names that as the source's partition.
-    records: Vec<(Vec<u8>, u32, RecordMetadata, bool)>,
+    partition_count: PartitionCount,
+    records: Vec<Record>,
+    /// Whether the topic is compacted, or `None` if that is unknown.
     is_compacted: Option<bool>,
 }
 
+#[derive(Clone)]
+struct Record {
+    key: Vec<u8>,
+    partition: u32,
+    metadata: RecordMetadata,
+    /// Whether a header says that this dead letter had the same partition in its source topic.
+    is_on_source_partition: bool,
+}
+
+/// Builds a result's report with the arguments that all these tests use.
+trait ToReport: AnalysisResult {
+    /// Returns the report for an unnamed input, which lists at most 10 keys or records.
+    fn report(&self) -> Report {
+        self.to_report("", 10)
+    }
+}
+
+impl<T: AnalysisResult> ToReport for T {}
+
 impl Topic {
-    fn new(name: &str, count: i64) -> Outcome<Self> {
-        let count = PartitionCount::try_from(count)?;
-        Ok(Self { name: name.into(), count, records: Vec::new(), is_compacted: None })
+    fn new(name: &str, partition_count: i64) -> TestResult<Self> {
+        let partition_count = PartitionCount::try_from(partition_count)?;
+        Ok(Self { name: name.into(), partition_count, records: Vec::new(), is_compacted: None })
     }
 
-    /// Reads a topic of `topics.csv`.
-    fn real(name: &str) -> Outcome<Self> {
+    /// Loads the topic with this name from `topics.csv`. The broker's topics have 50 partitions,
+    /// and the others have 6.
+    fn recorded(name: &str) -> TestResult<Self> {
         let mut topic = Self::new(name, if name.starts_with("__") { 50 } else { 6 })?;
         for line in include_str!("topics.csv").lines() {
             let cells: Vec<&str> = line.split(',').collect();
-            let &[of, hex, partition, offset, time] = cells.as_slice() else { continue };
-            if of == name {
-                let key = bytes(hex)?;
-                let (offset, timestamp) = (Some(offset.parse()?), Some(time.parse()?));
-                let log = RecordMetadata { offset, timestamp, ..RecordMetadata::default() };
-                topic.records.push((key, partition.parse()?, log, false));
+            let &[topic_name, hex, partition, offset, timestamp] = cells.as_slice() else {
+                continue;
+            };
+            if topic_name == name {
+                let key = decode_hex(hex)?;
+                let (offset, timestamp) = (Some(offset.parse()?), Some(timestamp.parse()?));
+                let metadata = RecordMetadata { offset, timestamp, ..RecordMetadata::default() };
+                topic.records.push(Record {
+                    key,
+                    partition: partition.parse()?,
+                    metadata,
+                    is_on_source_partition: false,
+                });
             }
         }
         assert!(!topic.records.is_empty(), "{name}");
         Ok(topic)
     }
 
-    /// Appends a record.
-    fn put(&mut self, key: &[u8], partition: u32) {
-        let at = Some(self.records.len() as i64);
-        let log = RecordMetadata {
-            offset: at,
-            timestamp: at,
+    /// Appends a record that is no tombstone. Its offset and timestamp are its index in the topic.
+    fn push(&mut self, key: &[u8], partition: u32) {
+        let index = Some(self.records.len() as i64);
+        let metadata = RecordMetadata {
+            offset: index,
+            timestamp: index,
             tombstone: Some(false),
             ..RecordMetadata::default()
         };
-        self.records.push((key.to_vec(), partition, log, false));
+        self.records.push(Record {
+            key: key.to_vec(),
+            partition,
+            metadata,
+            is_on_source_partition: false,
+        });
     }
 
-    /// Appends records as a producer with this rule does.
-    fn send(mut self, rule: &str, keys: impl IntoIterator<Item = Vec<u8>>) -> Outcome<Self> {
+    /// Appends a record for each key, on the partition that the named rule chooses.
+    fn send(mut self, rule: &str, keys: impl IntoIterator<Item = Vec<u8>>) -> TestResult<Self> {
         let rule = Rule::named(rule).ok_or("no such rule")?;
-        keys.into_iter().for_each(|key| self.put(&key, rule.partition(&key, self.count)));
+        for key in keys {
+            self.push(&key, rule.partition(&key, self.partition_count));
+        }
         Ok(self)
     }
 
-    fn ask<A: Analysis>(&self, mut analysis: A) -> Outcome<A::Output> {
+    /// Gives all records to `analysis`, and returns its result.
+    fn analyze<A: Analysis>(&self, mut analysis: A) -> TestResult<A::Output> {
         analysis.read_source(&mut self.clone())?;
         Ok(analysis.finish()?)
     }
 
-    fn identify(&self) -> Outcome<Identified> {
-        self.ask(IdentifyOptions::default().start(self.count)?)
+    fn identify(&self) -> TestResult<Identified> {
+        self.analyze(IdentifyOptions::default().start(self.partition_count)?)
     }
 
-    fn verify(&self) -> Outcome<Verified> {
-        self.ask(VerifyOptions::default().start(self.count)?)
+    /// Runs `verify` against Java's partitioner, which is the default.
+    fn verify(&self) -> TestResult<Verified> {
+        self.analyze(VerifyOptions::default().start(self.partition_count)?)
     }
 
-    fn split_keys(&self) -> Outcome<SplitKeys> {
-        self.ask(SplitKeysOptions::default().start(self.count)?)
+    fn split_keys(&self) -> TestResult<SplitKeys> {
+        self.analyze(SplitKeysOptions::default().start(self.partition_count)?)
     }
 
-    fn compare(&self, other: &Self) -> Outcome<Comparison> {
-        Ok(self.compared(other)?.comparisons.swap_remove(0))
+    /// Runs `compare`, and returns the comparison of the two topics.
+    fn compare(&self, other: &Self) -> TestResult<Comparison> {
+        Ok(self.run_compare(other)?.comparisons.swap_remove(0))
     }
 
-    fn compared(&self, other: &Self) -> Outcome<Compared> {
+    /// Runs `compare`, and returns its entire result.
+    fn run_compare(&self, other: &Self) -> TestResult<Compared> {
         let options = CompareOptions::default();
         let mut topics = Vec::new();
         for topic in [self, other] {
-            let mut read = options.new_topic(topic.name.clone(), topic.count);
-            read.read_source(&mut topic.clone())?;
-            topics.push(read);
+            let mut compared_topic = options.new_topic(topic.name.clone(), topic.partition_count);
+            compared_topic.read_source(&mut topic.clone())?;
+            topics.push(compared_topic);
         }
         Ok(options.run(&topics)?)
     }
@@ -115,12 +161,11 @@ impl RecordSource for Topic {
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
         batch.clear();
-        // Small batches, as a live topic has them.
-        for (key, partition, log, is_forwarded) in self.records.drain(..self.records.len().min(500))
-        {
-            batch.key_buffer().extend(key);
-            batch.push(true, Some(partition), 1, 1, log);
-            if is_forwarded {
+        let batch_size = self.records.len().min(MAX_BATCH_SIZE);
+        for record in self.records.drain(..batch_size) {
+            batch.key_buffer().extend(record.key);
+            batch.push(true, Some(record.partition), 1, 1, record.metadata);
+            if record.is_on_source_partition {
                 batch.mark_on_source_partition();
             }
         }
@@ -132,25 +177,26 @@ impl RecordSource for Topic {
     }
 
     fn info(&self) -> SourceInfo<'_> {
-        SourceInfo { partition_count: Some(self.count), ..SourceInfo::default() }
+        SourceInfo { partition_count: Some(self.partition_count), ..SourceInfo::default() }
     }
 }
 
-fn bytes(hex: &str) -> Outcome<Vec<u8>> {
-    let byte = |at: usize| u8::from_str_radix(hex.get(at..at + 2).unwrap_or(""), 16);
+fn decode_hex(hex: &str) -> TestResult<Vec<u8>> {
+    let byte = |index: usize| u8::from_str_radix(hex.get(index..index + 2).unwrap_or(""), 16);
     Ok((0..hex.len()).step_by(2).map(byte).collect::<Result<_, _>>()?)
 }
 
-/// A topic that Java wrote.
-fn topic(keys: impl IntoIterator<Item = Vec<u8>>) -> Outcome<Topic> {
+/// Returns a topic with 6 partitions to which the Java client has sent these keys.
+fn java_topic(keys: impl IntoIterator<Item = Vec<u8>>) -> TestResult<Topic> {
     Topic::new("orders", 6)?.send("murmur2", keys)
 }
 
-fn users(range: std::ops::Range<u32>) -> impl Iterator<Item = Vec<u8>> {
-    range.map(|i| format!("user-{i}").into_bytes())
+/// Returns keys such as `user-7` for a range of ids.
+fn user_keys(ids: std::ops::Range<u32>) -> impl Iterator<Item = Vec<u8>> {
+    ids.map(|id| format!("user-{id}").into_bytes())
 }
 
-/// The text of a report as a page has it: on one line.
-fn words(report: &Report) -> String {
+/// Renders a report as HTML, in which no sentence is wrapped, and restores its apostrophes.
+fn html_text(report: &Report) -> String {
     report.to_html_page().replace("&#39;", "'")
 }

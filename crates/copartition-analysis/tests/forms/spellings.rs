@@ -1,124 +1,153 @@
-//! Spellings that may be meant are notices, and other byte orders and NUL bytes are faults.
+//! Tests small variations in how one id is written.
+//!
+//! Letter case and leading zeros may be intentional, so they are only mentioned. Another byte
+//! order, padding or a trailing NUL byte is a fault.
 
+use copartition_analysis::CoPartitioned;
 use copartition_analysis::report::Severity;
-use copartition_analysis::{AnalysisResult, CoPartitioned};
 
-use super::{Outcome, bytes, topic, words};
+use super::{TestResult, ToReport, decode_hex, html_text, java_topic};
 
 #[test]
-fn letter_case_and_leading_zeros_are_notices_in_every_question() -> Outcome {
-    type Writer = fn(u32) -> String;
-    let cases: [(Writer, Writer, &str); 3] = [
-        (|i| format!("eva{i}@example.org"), |i| format!("Eva{i}@Example.Org"), "capitals"),
-        (|i| format!("SKU-{i}X"), |i| format!("sku-{i}x"), "capitals"),
-        (|i| format!("{i:012}"), |i| i.to_string(), "leading-zeros"),
+fn letter_case_and_leading_zeros_are_notices_in_every_question() -> TestResult {
+    type Spelling = fn(u32) -> String;
+
+    // Each case has the usual spelling, a rare spelling, and the encoding that must be reported.
+    let cases: [(Spelling, Spelling, &str); 3] = [
+        (|id| format!("eva{id}@example.org"), |id| format!("Eva{id}@Example.Org"), "capitals"),
+        (|id| format!("SKU-{id}X"), |id| format!("sku-{id}x"), "capitals"),
+        (|id| format!("{id:012}"), |id| id.to_string(), "leading-zeros"),
     ];
     for (usual, other, encoding) in cases {
         let usual = || (0..200).map(usual).map(Vec::from);
-        let both = topic(usual().chain((0..9).map(other).map(Vec::from)))?;
+        let both = java_topic(usual().chain((0..9).map(other).map(Vec::from)))?;
         let (split, identified, verified) = (both.split_keys()?, both.identify()?, both.verify()?);
         for (found, report) in [
-            (&split.totals.two_spellings, split.to_report("", 10)),
-            (&identified.two_spellings, identified.to_report("", 10)),
-            (&verified.two_spellings, verified.to_report("", 10)),
+            (&split.totals.two_spellings, split.report()),
+            (&identified.two_spellings, identified.report()),
+            (&verified.two_spellings, verified.report()),
         ] {
-            let found: Vec<_> = found.iter().map(|it| (it.encoding, it.ids)).collect();
+            let found: Vec<_> =
+                found.iter().map(|duplicates| (duplicates.encoding, duplicates.ids)).collect();
             assert_eq!(found, [(encoding, 9)]);
             assert_eq!(report.severity(), Severity::Ok);
-            assert!(words(&report).contains("9 ids occur"), "{encoding}");
+            assert!(html_text(&report).contains("9 ids occur"), "{encoding}");
         }
-        let compared = topic(usual())?.compare(&both)?;
+
+        let compared = java_topic(usual())?.compare(&both)?;
         assert_eq!(compared.copartitioned, CoPartitioned::Yes);
-        assert!(compared.not_checked.iter().any(|it| it.contains("9 keys are the same value")));
+        assert!(compared.not_checked.iter().any(|note| note.contains("9 keys are the same value")));
     }
     Ok(())
 }
 
 #[test]
 #[ignore = "is slow: `cargo xtask test --full` runs it"]
-fn five_trimmed_keys_among_very_many_are_all_found() -> Outcome {
-    let padded = (0..60_000).map(|i| format!("{i:<8}").into());
-    let both = topic(padded.chain((0..5).map(|i| i.to_string().into())))?;
+fn five_trimmed_keys_among_very_many_are_all_found() -> TestResult {
+    let padded = (0..60_000).map(|id| format!("{id:<8}").into());
+    let both = java_topic(padded.chain((0..5).map(|id| id.to_string().into())))?;
     let found = both.split_keys()?.totals.two_encodings;
-    assert_eq!(found.iter().map(|it| (it.ids, it.estimated)).collect::<Vec<_>>(), [(5, false)]);
+    assert_eq!(
+        found.iter().map(|duplicates| (duplicates.ids, duplicates.estimated)).collect::<Vec<_>>(),
+        [(5, false)]
+    );
     Ok(())
 }
 
 #[test]
-fn ids_in_base62_get_no_notice() -> Outcome {
+fn ids_in_base62_get_no_notice() -> TestResult {
     let digits = || (b'0'..=b'9').chain(b'A'..=b'Z').chain(b'a'..=b'z');
-    for start in ["", "x7", "id-"] {
-        let keys =
-            digits().flat_map(|a| digits().map(move |b| [start.as_bytes(), &[a, b]].concat()));
-        assert_eq!(topic(keys)?.split_keys()?.totals.two_spellings, [], "{start}");
+    for prefix in ["", "x7", "id-"] {
+        let keys = digits().flat_map(|first| {
+            digits().map(move |second| [prefix.as_bytes(), &[first, second]].concat())
+        });
+        assert_eq!(java_topic(keys)?.split_keys()?.totals.two_spellings, [], "{prefix}");
     }
     Ok(())
 }
 
 #[test]
-fn a_guid_of_dotnet_is_its_uuid() -> Outcome {
+fn a_dotnet_guid_is_a_duplicate_of_its_uuid() -> TestResult {
     // The example in the documentation of `Guid.ToByteArray`.
     let keys = ["35918bc9196d40ea9779889d79b753f0", "c98b91356d19ea409779889d79b753f0"];
-    let found = topic([bytes(keys[0])?, bytes(keys[1])?])?.split_keys()?.totals.two_encodings;
-    let forms = found.iter().flat_map(|it| &it.forms).map(|form| form.encoding);
+    let found = java_topic([decode_hex(keys[0])?, decode_hex(keys[1])?])?
+        .split_keys()?
+        .totals
+        .two_encodings;
+    let forms = found.iter().flat_map(|duplicates| &duplicates.forms).map(|form| form.encoding);
     assert_eq!(forms.collect::<Vec<_>>(), ["uuid-bytes", "uuid-bytes-le"]);
     Ok(())
 }
 
 #[test]
-fn guids_that_are_uuids_in_both_orders_count_once_and_keep_the_times_apart() -> Outcome {
-    let mut random = fastrand::Rng::with_seed(2);
+fn guids_that_are_valid_in_both_byte_orders_count_once_and_in_the_right_form() -> TestResult {
+    let mut rng = fastrand::Rng::with_seed(2);
     let uuids: Vec<Vec<u8>> = (0..2_000)
         .map(|_| {
-            (random.u128(..) & !(0xf << 76 | 3 << 62) | 4 << 76 | 2 << 62).to_be_bytes().into()
+            // Set the version and variant bits of a version 4 UUID.
+            (rng.u128(..) & !(0xf << 76 | 3 << 62) | 4 << 76 | 2 << 62).to_be_bytes().into()
         })
         .collect();
+    // .NET writes the first three groups in little-endian order. Some of the results are valid
+    // version 4 UUIDs too.
     let guids = uuids.iter().take(1_000).cloned().map(|mut uuid| {
         for group in [0..4, 4..6, 6..8] {
             uuid.get_mut(group).into_iter().for_each(<[u8]>::reverse);
         }
         uuid
     });
-    let healthy = topic(uuids.clone())?;
+    let healthy = java_topic(uuids.clone())?;
     assert_eq!(healthy.split_keys()?.totals.two_encodings, []);
     assert_eq!(healthy.compare(&healthy)?.copartitioned, CoPartitioned::Yes);
-    let both = topic(uuids.iter().cloned().chain(guids))?;
-    assert!(both.compare(&both)?.checks.iter().any(|it| it.found.contains("; 1000 keys are")));
+
+    let both = java_topic(uuids.iter().cloned().chain(guids))?;
+    assert!(
+        both.compare(&both)?.checks.iter().any(|check| check.found.contains("; 1000 keys are"))
+    );
+
     let found = both.split_keys()?.totals.two_encodings;
-    assert_eq!(found.iter().map(|it| it.ids).collect::<Vec<_>>(), [1_000]);
+    assert_eq!(found.iter().map(|duplicates| duplicates.ids).collect::<Vec<_>>(), [1_000]);
+
     let [standard, dotnet] =
-        found.first().and_then(|it| it.forms.first_chunk()).ok_or("no forms")?;
+        found.first().and_then(|duplicates| duplicates.forms.first_chunk()).ok_or("no forms")?;
     assert_eq!(dotnet.encoding, "uuid-bytes-le");
     assert!(standard.last_timestamp < Some(2_000) && dotnet.first_timestamp >= Some(2_000));
     Ok(())
 }
 
-type Id = fn(u32) -> Vec<u8>;
+/// Serializes an id as a key.
+type Serializer = fn(u32) -> Vec<u8>;
 
 #[test]
-fn the_keys_of_a_c_producer_are_a_second_form() -> Outcome {
-    let cases: [(Id, Id, &str); 7] = [
-        (|i| format!("rider-{i}").into(), |i| format!("rider-{i}\0").into(), "trailing-nul"),
-        (|i| i.to_string().into(), |i| format!("{i}\0").into(), "trailing-nul"),
-        (|i| format!("r{i}").into(), |i| format!("r{i:\0<15}").into(), "trailing-nul"),
-        (|i| format!("r{i}\0").into(), |i| format!("r{i:\0<31}").into(), "trailing-nul"),
-        (|i| i.to_be_bytes().into(), |i| i.to_le_bytes().into(), "little-endian"),
+fn the_keys_of_a_c_producer_are_a_second_form() -> TestResult {
+    // Each case has the usual serializer, a C program's, and the encoding that must be reported.
+    let cases: [(Serializer, Serializer, &str); 7] = [
+        (|id| format!("rider-{id}").into(), |id| format!("rider-{id}\0").into(), "trailing-nul"),
+        (|id| id.to_string().into(), |id| format!("{id}\0").into(), "trailing-nul"),
+        (|id| format!("r{id}").into(), |id| format!("r{id:\0<15}").into(), "trailing-nul"),
+        (|id| format!("r{id}\0").into(), |id| format!("r{id:\0<31}").into(), "trailing-nul"),
+        (|id| id.to_be_bytes().into(), |id| id.to_le_bytes().into(), "little-endian"),
         (
-            |i| u64::from(i).to_be_bytes().into(),
-            |i| u64::from(i).to_le_bytes().into(),
+            |id| u64::from(id).to_be_bytes().into(),
+            |id| u64::from(id).to_le_bytes().into(),
             "little-endian",
         ),
         (
-            |i| (u64::from(i) * 99_999_989).to_be_bytes().into(),
-            |i| (u64::from(i) * 99_999_989).to_le_bytes().into(),
+            |id| (u64::from(id) * 99_999_989).to_be_bytes().into(),
+            |id| (u64::from(id) * 99_999_989).to_le_bytes().into(),
             "little-endian",
         ),
     ];
-    for (usual, of_c, encoding) in cases {
-        for (others, ids) in [(1..301, 300), (77..78, 1)] {
-            let totals = topic((1..500).map(usual).chain(others.map(of_c)))?.split_keys()?.totals;
-            let found: Vec<_> =
-                totals.two_encodings.iter().map(|it| (it.encoding, it.ids)).collect();
+    for (usual, c_serializer, encoding) in cases {
+        for (c_ids, ids) in [(1..301, 300), (77..78, 1)] {
+            let totals = java_topic((1..500).map(usual).chain(c_ids.map(c_serializer)))?
+                .split_keys()?
+                .totals;
+            let found: Vec<_> = totals
+                .two_encodings
+                .iter()
+                .map(|duplicates| (duplicates.encoding, duplicates.ids))
+                .collect();
             assert_eq!((found, totals.passed), (vec![(encoding, ids)], Some(false)));
         }
     }
@@ -126,25 +155,28 @@ fn the_keys_of_a_c_producer_are_a_second_form() -> Outcome {
 }
 
 #[test]
-fn one_long_that_outlives_a_change_of_the_byte_order_is_found() -> Outcome {
+fn a_single_long_written_in_both_byte_orders_is_found() -> TestResult {
     let keys = (1..=750).map(u64::to_le_bytes).chain((750..1_500).map(u64::to_be_bytes));
-    let found = topic(keys.map(Vec::from))?.split_keys()?.totals.two_encodings;
-    assert_eq!(found.iter().map(|it| it.ids).collect::<Vec<_>>(), [1]);
-    let forms = found.iter().flat_map(|it| &it.forms).map(|form| form.encoding);
+    let found = java_topic(keys.map(Vec::from))?.split_keys()?.totals.two_encodings;
+    assert_eq!(found.iter().map(|duplicates| duplicates.ids).collect::<Vec<_>>(), [1]);
+
+    let forms = found.iter().flat_map(|duplicates| &duplicates.forms).map(|form| form.encoding);
     assert_eq!(forms.collect::<Vec<_>>(), ["little-endian", "long"]);
     Ok(())
 }
 
 #[test]
 #[ignore = "is slow: `cargo xtask test --full` runs it"]
-fn ids_of_a_shard_and_a_counter_are_not_their_own_reversal() -> Outcome {
+fn ids_of_a_shard_and_a_counter_are_not_taken_for_two_byte_orders() -> TestResult {
     for (shards, counters) in [(0..16, 0..100), (1..17, 1..20), (0..3, 0..5), (1..200, 1..200)] {
-        let pairs = Vec::from_iter(shards.flat_map(|it| counters.clone().map(move |to| (it, to))));
+        let pairs = Vec::from_iter(
+            shards.flat_map(|shard| counters.clone().map(move |counter| (shard, counter))),
+        );
         for zeros in [2, 6] {
             let keys = pairs.iter().map(|&(shard, counter): &(u8, u8)| {
                 [vec![shard], vec![0; zeros], vec![counter]].concat()
             });
-            let found = topic(keys)?.split_keys()?.totals.two_encodings;
+            let found = java_topic(keys)?.split_keys()?.totals.two_encodings;
             assert!(found.is_empty(), "{counters:?}: {found:?}");
         }
     }
@@ -153,21 +185,24 @@ fn ids_of_a_shard_and_a_counter_are_not_their_own_reversal() -> Outcome {
 
 #[test]
 #[ignore = "is slow: `cargo xtask test --full` runs it"]
-fn ids_that_count_upwards_are_not_their_own_reversal() -> Outcome {
-    let writers: [Id; 8] = [
-        |i| i.to_be_bytes().into(),
-        |i| i.to_le_bytes().into(),
-        |i| (i * 256).to_be_bytes().into(),
-        |i| (i * 1001).to_be_bytes().into(),
-        |i| i.wrapping_neg().to_be_bytes().into(),
-        |i| (0x0a00_0000 + i).to_be_bytes().into(),
-        |i| format!("{i:04}").into(),
-        |i| i.to_be_bytes().into_iter().skip_while(|byte| *byte == 0).collect(),
+fn sequential_ids_are_not_taken_for_two_byte_orders_or_c_strings() -> TestResult {
+    let serializers: [Serializer; 8] = [
+        |id| id.to_be_bytes().into(),
+        |id| id.to_le_bytes().into(),
+        |id| (id * 256).to_be_bytes().into(),
+        |id| (id * 1001).to_be_bytes().into(),
+        |id| id.wrapping_neg().to_be_bytes().into(),
+        |id| (0x0a00_0000 + id).to_be_bytes().into(),
+        |id| format!("{id:04}").into(),
+        |id| id.to_be_bytes().into_iter().skip_while(|byte| *byte == 0).collect(),
     ];
-    for (row, writer) in writers.into_iter().enumerate() {
-        let found = topic((1..70_000).map(writer))?.split_keys()?.totals.two_encodings;
-        let is_of_c = |name| matches!(name, "little-endian" | "trailing-nul");
-        assert!(!found.iter().any(|it| is_of_c(it.encoding)), "{row}: {found:?}");
+    for (row, serializer) in serializers.into_iter().enumerate() {
+        let found = java_topic((1..70_000).map(serializer))?.split_keys()?.totals.two_encodings;
+        let is_c_encoding = |name| matches!(name, "little-endian" | "trailing-nul");
+        assert!(
+            !found.iter().any(|duplicates| is_c_encoding(duplicates.encoding)),
+            "{row}: {found:?}"
+        );
     }
     Ok(())
 }

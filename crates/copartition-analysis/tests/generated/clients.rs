@@ -1,12 +1,16 @@
-//! The client tables of the README and of `docs/clients/`.
+//! Generates the Markdown tables of Kafka clients in the README, `docs/clients.md` and
+//! `docs/clients/`.
+//!
+//! The source is the core library's catalogue, [`CLIENTS`]. A *row* of the catalogue ([`Client`])
+//! describes one client with one setting and a range of versions.
 
 use copartition::{CLIENTS, Client, Keyed, Known, RULES, Usage, client_rows};
 use copartition_analysis::{Settings, find_matching_settings};
 
 use super::page::table;
 
-/// The README's clients.
-const OFTEN_USED: [(&str, &str); 10] = [
+/// The language and name of each client in the README's table.
+const README_CLIENTS: [(&str, &str); 10] = [
     ("Python", "confluent-kafka"),
     ("Python", "kafka-python"),
     ("Node.js", "kafkajs"),
@@ -19,19 +23,32 @@ const OFTEN_USED: [(&str, &str); 10] = [
     ("C, C++", "librdkafka"),
 ];
 
-/// The pages in `docs/clients/`, and what they are about. The first client of a page is followed by all
-/// up to the next page's, in the order of [`CLIENTS`].
-const PAGES: [(&str, &str, &str); 6] = [
-    ("java", "Java", "java"),
-    ("librdkafka", "librdkafka", "librdkafka"),
-    ("go", "Go", "sarama"),
-    ("nodejs", "Node.js", "kafkajs"),
-    ("python", "Python", "kafka-python"),
-    ("others", "Ruby, Rust, Erlang, Elixir, PHP, Lua, C#, Event Hubs", "ruby-kafka"),
+/// A page in `docs/clients/`.
+struct Page {
+    /// The file's name without `.md`.
+    name: &'static str,
+    title: &'static str,
+    /// The page has the clients from this one up to the next page's first, in the order of
+    /// [`CLIENTS`].
+    first_client: &'static str,
+}
+
+const PAGES: [Page; 6] = [
+    Page { name: "java", title: "Java", first_client: "java" },
+    Page { name: "librdkafka", title: "librdkafka", first_client: "librdkafka" },
+    Page { name: "go", title: "Go", first_client: "sarama" },
+    Page { name: "nodejs", title: "Node.js", first_client: "kafkajs" },
+    Page { name: "python", title: "Python", first_client: "kafka-python" },
+    Page {
+        name: "others",
+        title: "Ruby, Rust, Erlang, Elixir, PHP, Lua, C#, Event Hubs",
+        first_client: "ruby-kafka",
+    },
 ];
 
-/// What people call a client, if its name here is not clear, or a condition.
-const KNOWN_AS: [(&str, &str); 26] = [
+/// Notes that follow a client's name in parentheses: a better-known name, its language, or the
+/// condition under which its row applies.
+const CLIENT_NOTES: [(&str, &str); 26] = [
     ("java", "kafka-clients"),
     ("spring-cloud-stream", "with `partitionKeyExpression`"),
     ("beam", "Apache Beam's KafkaIO"),
@@ -60,110 +77,126 @@ const KNOWN_AS: [(&str, &str); 26] = [
     ("azure-eventhub", "Python"),
 ];
 
-/// Which of the often used clients match Java, and what to set if not.
-pub(crate) fn like_java() -> String {
-    let rows = OFTEN_USED.map(|(language, name)| {
+/// Returns the table that says which popular clients match Java, and what to set if they do not.
+pub(crate) fn readme_table() -> String {
+    let rows = README_CLIENTS.map(|(language, name)| {
         let default = client_rows(name).unwrap().find(|row| row.usage == Usage::Default).unwrap();
         let matches = match default.partitioner().unwrap().keyed() {
-            _ if matches_java(default) => format!("yes{}", since(default)),
+            _ if matches_java(default) => format!("yes{}", since_suffix(default)),
             Keyed::Ignored(_) => "no: it ignores keys".into(),
             _ if name == "confluent-kafka-javascript" => "only with a `kafkaJS` block".into(),
             _ => "no".into(),
         };
         let link = format!("[{name}](docs/clients/{}.md)", page_of(name));
-        let to_set = match matches_java(default) {
-            true => to_match_java_before(default).unwrap_or_default(),
-            false => to_match_java(name),
+        let to_set = if matches_java(default) {
+            java_setting_for_old_versions(default).unwrap_or_default()
+        } else {
+            java_setting(name)
         };
         [language.into(), link, matches, to_set]
     });
-    let head = "| language | client | matches Java? | to match Java, set |";
-    format!("\n{}\n", table(head, rows.into_iter()))
+    let header = "| language | client | matches Java? | to match Java, set |";
+    format!("\n{}\n", table(header, rows.into_iter()))
 }
 
-/// The clients of each page.
-pub(crate) fn index() -> String {
-    let rows = PAGES.map(|(page, title, _)| {
-        let names: Vec<String> = defaults(page).map(|row| known_as(row.name)).collect();
+/// Returns the table that links to each page and lists its clients.
+pub(crate) fn index_table() -> String {
+    let rows = PAGES.map(|Page { name: page, title, .. }| {
+        let names: Vec<String> = default_rows(page).map(|row| display_name(row.name)).collect();
         [format!("[{title}](clients/{page}.md)"), names.join(", ")]
     });
     format!("\n{}\n", table("| page | clients |", rows.into_iter()))
 }
 
-/// The names of the rules, which are not those of a client.
-pub(crate) fn rules() -> String {
+/// Returns the names of all rules, separated by commas.
+pub(crate) fn rule_list() -> String {
     let rules: Vec<String> = RULES.iter().map(|rule| format!("`{}`", rule.name())).collect();
     format!("\n{}\n\n", rules.join(", "))
 }
 
-/// What the clients of each page do, by the page's path.
+/// The header of a page's table of current defaults.
+const DEFAULTS_HEADER: &str = "| client | a key | an empty key | a null key | to match Java | versions checked | tested with |";
+/// The header of a page's table of settings and earlier defaults.
+const OTHERS_HEADER: &str =
+    "| name for `-P` | setting | versions | versions checked | a key | an empty key | a null key |";
+
+/// Returns the path and the generated text of each page.
 pub(crate) fn pages() -> impl Iterator<Item = (String, String)> {
-    PAGES.into_iter().map(|(page, ..)| {
-        let by_default = table(
-            "| client | a key | an empty key | a null key | to match Java | versions checked | tested with |",
-            defaults(page).map(|row| {
-                let [key, empty_key, null_key] = policies(row);
-                let to_match_java = match matches_java(row) {
-                    true => {
-                        let before = to_match_java_before(row).map(|before| format!("; {before}"));
-                        let before = before.unwrap_or_default();
-format!("nothing to do{}{}{before}", since(row), only_if(row))
-                    }
-                    false => to_match_java(row.name),
-                };
-                let tested = match row.known {
-                    Known::Run(versions) => versions.into(),
-                    Known::Read { source, .. } => format!("not run, source read: {source}"),
-                };
-                let whose = row.numbering().map(|whose| format!(" ({whose})")).unwrap_or_default();
-                let client = known_as(row.name);
-                [client, key, empty_key, null_key, to_match_java, checked(row) + &whose, tested]
-            }),
-        );
-        let others = table(
-            "| name for `-P` | setting | versions | versions checked | a key | an empty key | a null key |",
-            others(page).map(|row| {
-                let [key, empty_key, null_key] = policies(row);
-                let [name, written] = [&row.full_name(), row.written].map(|it| format!("`{it}`"));
-                [name, written, row.versions(), checked(row), key, empty_key, null_key]
-            }),
-        );
-        let text = format!("\n{by_default}\n## Other settings and versions\n\n{others}\n");
-        (format!("docs/clients/{page}.md"), text)
+    PAGES.into_iter().map(|page| {
+        let defaults = table(DEFAULTS_HEADER, default_rows(page.name).map(default_row_cells));
+        let others = table(OTHERS_HEADER, other_rows(page.name).map(other_row_cells));
+        let text = format!("\n{defaults}\n## Other settings and versions\n\n{others}\n");
+        (format!("docs/clients/{}.md", page.name), text)
     })
 }
 
-fn page_of(client: &str) -> &'static str {
-    let at = |name: &str| CLIENTS.iter().position(|row| row.name == name);
-    PAGES.iter().rfind(|(.., first)| at(first) <= at(client)).unwrap().0
+/// Returns the table cells for a client's current default.
+fn default_row_cells(row: &Client) -> [String; 7] {
+    let [key, empty_key, null_key] = describe_policies(row);
+    let to_match_java = if matches_java(row) {
+        let for_old_versions = java_setting_for_old_versions(row)
+            .map(|setting| format!("; {setting}"))
+            .unwrap_or_default();
+        format!("nothing to do{}{}{for_old_versions}", since_suffix(row), condition_suffix(row))
+    } else {
+        java_setting(row.name)
+    };
+    let tested_with = match row.known {
+        Known::Run(versions) => versions.into(),
+        Known::Read { source, .. } => format!("not run, source read: {source}"),
+    };
+
+    // If a client has two version numberings, say which one the row uses.
+    let numbering = row.numbering().map(|name| format!(" ({name})")).unwrap_or_default();
+    let versions = checked_versions(row) + &numbering;
+    [display_name(row.name), key, empty_key, null_key, to_match_java, versions, tested_with]
 }
 
-fn rows(page: &str) -> impl Iterator<Item = &'static Client> {
+/// Returns the table cells for a setting or an earlier default.
+fn other_row_cells(row: &Client) -> [String; 7] {
+    let [key, empty_key, null_key] = describe_policies(row);
+    let name = format!("`{}`", row.full_name());
+    let setting = format!("`{}`", row.written);
+    [name, setting, row.versions(), checked_versions(row), key, empty_key, null_key]
+}
+
+/// Returns the name of the page that lists `client`.
+fn page_of(client: &str) -> &'static str {
+    let position = |name: &str| CLIENTS.iter().position(|row| row.name == name);
+    PAGES.iter().rfind(|page| position(page.first_client) <= position(client)).unwrap().name
+}
+
+/// Returns the catalogue's rows for a page, without hand-written reimplementations of partitioners.
+fn page_rows(page: &str) -> impl Iterator<Item = &'static Client> {
     CLIENTS.iter().filter(move |row| row.usage != Usage::Port && page_of(row.name) == page)
 }
 
-fn defaults(page: &str) -> impl Iterator<Item = &'static Client> {
-    rows(page).filter(|row| row.usage == Usage::Default)
+/// Returns the current default of each client on a page.
+fn default_rows(page: &str) -> impl Iterator<Item = &'static Client> {
+    page_rows(page).filter(|row| row.usage == Usage::Default)
 }
 
-/// All rows except current defaults: earlier defaults, and settings. Clients that are built on
-/// librdkafka accept its settings.
-fn others(page: &str) -> impl Iterator<Item = &'static Client> {
-    rows(page).filter(move |row| {
-        let is_of_librdkafka = row.partitioner.starts_with("librdkafka:");
+/// Returns a page's earlier defaults and settings. The settings that a binding inherits from
+/// librdkafka are listed only once, for librdkafka.
+fn other_rows(page: &str) -> impl Iterator<Item = &'static Client> {
+    page_rows(page).filter(move |row| {
+        let is_librdkafka_setting = row.partitioner.starts_with("librdkafka:");
         let is_binding = page == "librdkafka" && row.name != "librdkafka";
-        let is_inherited = is_of_librdkafka && is_binding && !row.default && row.is_current();
+        let is_inherited = is_librdkafka_setting && is_binding && !row.default && row.is_current();
         row.usage != Usage::Default && !is_inherited
     })
 }
 
-fn checked(row: &Client) -> String {
+fn checked_versions(row: &Client) -> String {
     row.checked_versions().unwrap_or_else(|| "none".into())
 }
 
-fn known_as(name: &str) -> String {
-    let known_as = KNOWN_AS.iter().find(|(client, _)| *client == name);
-    known_as.map_or_else(|| name.into(), |(_, known_as)| format!("{name} ({known_as})"))
+/// Returns a client's name, followed by its note from [`CLIENT_NOTES`] if it has one.
+fn display_name(name: &str) -> String {
+    match CLIENT_NOTES.iter().find(|(client, _)| *client == name) {
+        Some((_, note)) => format!("{name} ({note})"),
+        None => name.into(),
+    }
 }
 
 fn matches_java(row: &Client) -> bool {
@@ -171,56 +204,60 @@ fn matches_java(row: &Client) -> bool {
     matches!(keyed, Keyed::Rule(rule) if rule.name() == "murmur2")
 }
 
-/// The setting that makes a client match Java, or the code that does.
-fn to_match_java(client: &str) -> String {
+/// Describes the setting or the code that makes a client match Java.
+fn java_setting(client: &str) -> String {
     match find_matching_settings(client, "java").unwrap() {
         Settings { client_row: Some(row), .. } => {
             let since = row.since.map_or_else(String::new, |since| format!(" ({since} and later)"));
-            format!("`{}`{since}{}", row.written, only_if(row))
+            format!("`{}`{since}{}", row.written, condition_suffix(row))
         }
         Settings { hook: Some(hook), .. } => format!("no setting; in code: {hook}"),
         _ => "not possible".into(),
     }
 }
 
-fn only_if(row: &Client) -> String {
+/// Returns `, if CONDITION` for a row that has a condition, or an empty string.
+fn condition_suffix(row: &Client) -> String {
     row.condition().map_or_else(String::new, |condition| format!(", if {condition}"))
 }
 
-/// The version since which a client matches Java by default, if an older one did not.
-fn since(default: &Client) -> String {
+/// Returns `, since VERSION` if older versions did not match Java by default, or an empty string.
+fn since_suffix(default: &Client) -> String {
     let since = find_matching_settings(default.name, "java").unwrap().since;
     since.map_or_else(String::new, |since| format!(", since {since}"))
 }
 
-/// The setting with which older versions match Java, if they did not by default.
-fn to_match_java_before(default: &Client) -> Option<String> {
+/// Describes how to make the versions before the current default match Java. Returns `None` if they
+/// need nothing, or if no setting helps.
+fn java_setting_for_old_versions(default: &Client) -> Option<String> {
     let since = find_matching_settings(default.name, "java").unwrap().since?;
     let earlier = client_rows(default.name).unwrap().find(|row| row.until == Some(since))?;
-    let earlier = earlier.full_name();
-    let is_possible = find_matching_settings(&earlier, "java").unwrap().possible;
-    is_possible.then(|| format!("before {since}: {}", to_match_java(&earlier)))
+    let earlier_name = earlier.full_name();
+    if !find_matching_settings(&earlier_name, "java").unwrap().possible {
+        return None;
+    }
+    Some(format!("before {since}: {}", java_setting(&earlier_name)))
 }
 
-/// What happens to a key, an empty key and a null key.
-fn policies(row: &Client) -> [String; 3] {
+/// Describes how a row partitions a non-empty key, an empty key and a null key.
+fn describe_policies(row: &Client) -> [String; 3] {
     let partitioner = row.partitioner().unwrap();
     let [keyed, empty_key, null_key] = [
         partitioner.keyed().to_string(),
         partitioner.empty_key().to_string(),
         partitioner.null_key().to_string(),
     ];
-    let words = |policy: &str| match policy {
+    let describe_policy = |policy: &str| match policy {
         policy if policy.starts_with("hashed") => "hashed".into(),
         policy => policy.replace(':', ", ").replace('_', " "),
     };
     let key = match partitioner.keyed() {
         Keyed::Rule(rule) => format!("`{}`", rule.name()),
-        _ => words(&keyed),
+        _ => describe_policy(&keyed),
     };
     let key = match partitioner.input_setting() {
-        Some(_) => format!("{key}, by {}", words(partitioner.hashed_input().name())),
+        Some(_) => format!("{key}, by {}", describe_policy(partitioner.hashed_input().name())),
         None => key,
     };
-    [key, words(&empty_key), words(&null_key)]
+    [key, describe_policy(&empty_key), describe_policy(&null_key)]
 }

@@ -1,8 +1,9 @@
-//! The deprecated names of the classes and interfaces, and of their members.
+//! The deprecated names that the generated Python classes and TypeScript interfaces keep, so that
+//! code written for an earlier release still works.
 
-use super::shape::{Field, Kind, Shape};
+use super::shape::{Field, FieldType, Shape};
 
-/// Each old name of a type, and its name now.
+/// Each renamed type, as its old name and its current name.
 pub(crate) const TYPES: [(&str, &str); 6] = [
     ("Diagnosed", "CheckedConfig"),
     ("HashLuck", "HashChance"),
@@ -12,8 +13,8 @@ pub(crate) const TYPES: [(&str, &str); 6] = [
     ("WhoPlaced", "Identification"),
 ];
 
-/// Each old name of a member, its name now, and the types that had it.
-const MEMBERS: [(&str, &str, &[&str]); 7] = [
+/// Each renamed field, as its old name, its current name and the types that had the old name.
+const FIELDS: [(&str, &str, &[&str]); 7] = [
     ("checklist", "checklists", &["Plan"]),
     ("hash_luck", "hash_chance", &["Spread"]),
     ("missing_key", "null_key", &["CheckedConfig", "Plan"]),
@@ -27,15 +28,22 @@ const MEMBERS: [(&str, &str, &[&str]); 7] = [
     ("unkeyed_records", "unassigned_records", &["Spread", "Verified"]),
 ];
 
-/// Returns the deprecated members of a shape. The `doc` of each is the name that replaced it.
-pub(crate) fn members(shape: &Shape) -> impl Iterator<Item = Field> {
-    let own = MEMBERS.into_iter().filter(|(.., owners)| owners.contains(&shape.name.as_str()));
-    own.map(|(old, name, _)| {
-        let now = shape.fields.iter().find(|field| field.name == name).unwrap();
-        let kind = match old {
-            "checklist" => Kind::List(Kind::Text.into()),
-            _ => now.kind.clone(),
+/// Returns the deprecated fields of a shape. `describe` gets the name of the field that replaced
+/// one, and returns the deprecation notice.
+pub(crate) fn fields(shape: &Shape, describe: fn(&str) -> String) -> impl Iterator<Item = Field> {
+    let renamed = FIELDS.into_iter().filter(|(.., types)| types.contains(&shape.name.as_str()));
+    renamed.map(move |(old_name, new_name, _)| {
+        let replacement = shape.fields.iter().find(|field| field.name == new_name).unwrap();
+        let field_type = match old_name {
+            // This is the only field whose replacement has another type.
+            "checklist" => FieldType::List(FieldType::String.into()),
+            _ => replacement.field_type.clone(),
         };
-        Field { name: old.into(), doc: name.into(), kind, is_optional: now.is_optional }
+        Field {
+            name: old_name.into(),
+            doc: describe(new_name),
+            field_type,
+            is_optional: replacement.is_optional,
+        }
     })
 }

@@ -1,16 +1,18 @@
-//! The table of findings in `docs/health.md`.
+//! Generates the table of findings in `docs/health.md`.
 
 use copartition_analysis::{CheckCommand, FindingKind};
 
 use super::page::table;
 
-pub(crate) fn findings() -> String {
+/// Returns a Markdown table with a row for each finding: its meaning, how `scan` labels it, and the
+/// exit code that it causes in each other command. An exit code of 0 is left blank.
+pub(crate) fn findings_table() -> String {
     let rows = FindingKind::ALL.iter().map(|&(kind, meaning)| {
         let name = serde_json::to_value(kind).unwrap();
-        let in_scan = kind.to_scan_finding();
-        let scan = match in_scan.state().name() {
-            state if state == in_scan.label() => state.into(),
-            state => format!("{state}: {}", in_scan.label()),
+        let scan_finding = kind.to_scan_finding();
+        let scan = match scan_finding.state().name() {
+            state if state == scan_finding.label() => state.into(),
+            state => format!("{state}: {}", scan_finding.label()),
         };
         let [identify, split_keys, verify, compare] = [
             CheckCommand::Identify,
@@ -20,7 +22,7 @@ pub(crate) fn findings() -> String {
         ]
         .map(|command| match kind.status(command).exit_code() {
             0 => String::new(),
-            exit => exit.to_string(),
+            exit_code => exit_code.to_string(),
         });
         let name = format!("`{}`", name.as_str().unwrap());
         [name, meaning.trim().into(), scan, identify, split_keys, verify, compare]

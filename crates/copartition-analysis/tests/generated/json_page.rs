@@ -1,20 +1,22 @@
-//! `docs/json.md`: a table for each document and part.
+//! Generates the reference in `docs/json.md`, with a table for each JSON document and each nested
+//! type.
 
 use super::page::table;
-use super::shape::{Kind, Shape};
+use super::shape::{FieldType, Shape};
 
-/// Makes the tables: those of the documents, then those of their parts.
+/// Returns the Markdown for the documents and then for their nested types, each sorted by name.
 pub(crate) fn tables(shapes: &[Shape]) -> String {
     let mut shapes: Vec<&Shape> = shapes.iter().collect();
     shapes.sort_unstable_by_key(|shape| &shape.name);
-    let (documents, parts): (Vec<&Shape>, Vec<&Shape>) =
+    let (documents, nested_types): (Vec<&Shape>, Vec<&Shape>) =
         shapes.into_iter().partition(|shape| shape.is_document());
-    let section = |shapes: Vec<&Shape>| shapes.into_iter().map(section).collect::<String>();
-    format!("\n## Documents\n{}\n## Parts\n{}\n", section(documents), section(parts))
+    let sections = |shapes: Vec<&Shape>| shapes.into_iter().map(section).collect::<String>();
+    format!("\n## Documents\n{}\n## Parts\n{}\n", sections(documents), sections(nested_types))
 }
 
+/// Returns a shape's heading, its description, and a table of its values or fields.
 fn section(shape: &Shape) -> String {
-    if shape.is_choice() {
+    if shape.is_enum() {
         let rows = shape.values.iter().map(|(value, doc)| [format!("`{value}`"), doc.clone()]);
         let table = table("| value | meaning |", rows);
         return format!("\n### `{}`\n\n{}\n\n{table}", shape.name, shape.doc);
@@ -23,7 +25,7 @@ fn section(shape: &Shape) -> String {
         let absent = if field.is_optional { ", or absent" } else { "" };
         [
             format!("`{}`", field.name),
-            words(&field.kind) + absent,
+            describe_type(&field.field_type) + absent,
             field.doc.replace("\n\n", " ").replace('|', "\\|"),
         ]
     });
@@ -31,15 +33,16 @@ fn section(shape: &Shape) -> String {
     format!("\n### `{}`\n\n{}\n\n{table}", shape.name, shape.doc)
 }
 
-fn words(kind: &Kind) -> String {
-    match kind {
-        Kind::Text => "text".into(),
-        Kind::Whole => "whole number".into(),
-        Kind::Number => "number".into(),
-        Kind::Flag => "true or false".into(),
-        Kind::Shape(name) => format!("[`{name}`](#{})", name.to_lowercase()),
-        Kind::List(inner) => format!("list of: {}", words(inner)),
-        Kind::Map(inner) => format!("object, each member: {}", words(inner)),
-        Kind::Nullable(inner) => format!("{}, or null", words(inner)),
+/// Describes a field's type in words, with a link if it is another shape.
+fn describe_type(field_type: &FieldType) -> String {
+    match field_type {
+        FieldType::String => "text".into(),
+        FieldType::Integer => "whole number".into(),
+        FieldType::Number => "number".into(),
+        FieldType::Boolean => "true or false".into(),
+        FieldType::Shape(name) => format!("[`{name}`](#{})", name.to_lowercase()),
+        FieldType::List(inner) => format!("list of: {}", describe_type(inner)),
+        FieldType::Map(inner) => format!("object, each member: {}", describe_type(inner)),
+        FieldType::Nullable(inner) => format!("{}, or null", describe_type(inner)),
     }
 }

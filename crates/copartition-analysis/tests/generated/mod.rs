@@ -1,6 +1,12 @@
-//! The committed files that are made from the schemas of the JSON documents and from the answers.
+//! Checks that the committed files which are generated from this crate are up to date.
 //!
-//! `SNAPSHOTS=overwrite cargo test -p copartition-analysis --test integration generated::` writes them.
+//! The JSON schemas of the result types generate Python's classes, TypeScript's interfaces and
+//! `docs/json.md`. The client catalogue, the findings and the steps of `plan` generate sections of
+//! the manual. This command rewrites them all:
+//!
+//! ```text
+//! SNAPSHOTS=overwrite cargo test -p copartition-analysis --test integration generated::
+//! ```
 
 #![expect(
     clippy::unwrap_used,
@@ -23,57 +29,60 @@ mod typescript;
 use copartition_analysis::schemas;
 
 use page::{assert_file, assert_part};
-use shape::{Shape, shapes};
+use shape::{Shape, parse_shapes};
 
 #[test]
 fn python_has_a_class_for_every_document() {
-    assert_file("python/src/copartition/results.py", &python::classes(&of_hosts()));
+    assert_file("python/src/copartition/results.py", &python::classes(&binding_shapes()));
 }
 
 #[test]
 fn node_has_an_interface_for_every_document() {
-    assert_file("node/runtime/results.d.ts", &typescript::interfaces(&of_hosts()));
+    assert_file("node/runtime/results.d.ts", &typescript::interfaces(&binding_shapes()));
 }
 
 #[test]
-fn the_page_of_answers_explains_every_member() {
-    let all = shapes(schemas().into_iter().map(|(_, schema)| schema.to_value()));
-    assert_part("docs/json.md", "documents", &json_page::tables(&all));
+fn the_json_reference_explains_every_field() {
+    let shapes = parse_shapes(schemas().into_iter().map(|(_, schema)| schema.to_value()));
+    assert_part("docs/json.md", "documents", &json_page::tables(&shapes));
 }
 
 #[test]
 fn the_page_of_findings_has_their_exit_statuses() {
-    assert_part("docs/health.md", "findings", &health::findings());
+    assert_part("docs/health.md", "findings", &health::findings_table());
 }
 
 #[test]
 fn the_task_pages_have_the_steps_that_plan_prints() {
-    let [moved, changed] = procedure::step_lists("confluent-kafka", 12);
-    assert_part("docs/tasks/new-topic.md", "steps", &moved);
-    assert_part("docs/tasks/match-producers.md", "steps", &changed);
-    let [_, grown] = procedure::step_lists("java", 24);
+    let procedure::StepLists { with_move, without_move } =
+        procedure::step_lists("confluent-kafka", 12);
+    assert_part("docs/tasks/new-topic.md", "steps", &with_move);
+    assert_part("docs/tasks/match-producers.md", "steps", &without_move);
+
+    let grown = procedure::step_lists("java", 24).without_move;
     assert_part("docs/tasks/add-partitions.md", "steps", &grown);
 }
 
 #[test]
 fn the_readme_says_which_clients_match_java() {
-    assert_part("README.md", "clients", &clients::like_java());
+    assert_part("README.md", "clients", &clients::readme_table());
 }
 
 #[test]
 fn every_client_is_on_a_page() {
-    assert_part("docs/clients.md", "clients", &clients::index());
-    assert_part("docs/clients.md", "rules", &clients::rules());
+    assert_part("docs/clients.md", "clients", &clients::index_table());
+    assert_part("docs/clients.md", "rules", &clients::rule_list());
+
     for (path, text) in clients::pages() {
         assert_part(&path, "clients", &text);
     }
 }
 
-/// Documents that Python and Node.js do not have: they have their own objects for `settings` and
-/// `clients`, always count keys, and have no functions for the other questions about one key or a
-/// live topic.
-fn of_hosts() -> Vec<Shape> {
-    const OTHERS: [&str; 9] = [
+/// Returns the shapes that the Python and Node.js bindings export.
+fn binding_shapes() -> Vec<Shape> {
+    // The bindings have their own objects for `settings` and `clients`, always count keys in
+    // `spread`, and have no functions for the other questions about one key or a live topic.
+    const CLI_ONLY_DOCUMENTS: [&str; 9] = [
         "settings",
         "clients",
         "spread --counts-only",
@@ -84,9 +93,12 @@ fn of_hosts() -> Vec<Shape> {
         "scan",
         "watch",
     ];
-    let documents = schemas().into_iter().filter(|it| !OTHERS.contains(&it.0));
-    let mut shapes = shapes(documents.map(|(_, schema)| schema.to_value()));
-    // Only the command reads schemas.
-    shapes.iter_mut().for_each(|shape| shape.fields.retain(|field| field.name != "key_decoded"));
+    let documents = schemas().into_iter().filter(|(name, _)| !CLI_ONLY_DOCUMENTS.contains(name));
+    let mut shapes = parse_shapes(documents.map(|(_, schema)| schema.to_value()));
+
+    // Only the CLI decodes keys with their schemas.
+    for shape in &mut shapes {
+        shape.fields.retain(|field| field.name != "key_decoded");
+    }
     shapes
 }

@@ -1,15 +1,20 @@
-//! `copartition.results`: a class with read-only properties for each document and part.
+//! Generates the Python module `copartition.results`, which has a class for each JSON document and
+//! each nested type.
+//!
+//! The classes wrap the parsed JSON in read-only properties. Their base classes, with `_given` (the
+//! parsed JSON) and `_made` (which wraps a nested object), are in `copartition/_result.py`.
 
 use super::deprecated;
-use super::shape::{Field, Kind, Shape, wrapped};
+use super::shape::{Field, FieldType, MAX_LINE_WIDTH, Shape, wrap_text};
 
-/// The classes and fields that a stored result of an earlier version lacks. They are `None` there.
+/// The pairs of class and field that results stored by an earlier version lack. Their properties
+/// return `None` for such results.
 const ADDED_FIELDS: &[(&str, &str)] = &[("SplitKeys", "undecided_keys")];
 
-/// Python's keywords: such a field has a `_` at its end.
+/// Python keywords. A field with such a name gets a trailing `_`.
 const KEYWORDS: [&str; 5] = ["from", "in", "is", "not", "as"];
 
-const HEAD: &str =
+const FILE_HEADER: &str =
     "\"\"\"The answers of the analysis: a class for each JSON document and each of its parts.
 
 A member is named as in JSON, with `_` behind a word of Python's own, as in `from_`. One that may be
@@ -29,94 +34,114 @@ from copartition._result import Answer, Result
 
 ";
 
-/// Makes the file.
+/// Returns the text of `results.py`.
 pub(crate) fn classes(shapes: &[Shape]) -> String {
     let mut names: Vec<&str> = shapes.iter().map(|shape| shape.name.as_str()).collect();
     names.extend(deprecated::TYPES.map(|(old, _)| old));
     names.sort_unstable();
     let names: String = names.iter().map(|name| format!("    \"{name}\",\n")).collect();
-    let choices: Vec<&str> =
-        shapes.iter().filter(|it| it.is_choice()).map(|it| it.name.as_str()).collect();
-    let define = |shape: &Shape| match shape.is_choice() {
-        true => alias(shape),
-        false => class(shape, &choices),
+    let enum_names: Vec<&str> =
+        shapes.iter().filter(|shape| shape.is_enum()).map(|shape| shape.name.as_str()).collect();
+    let define = |shape: &Shape| {
+        if shape.is_enum() { literal_alias(shape) } else { class(shape, &enum_names) }
     };
     let classes: String = shapes.iter().map(define).collect();
-    let old = deprecated::TYPES.map(|(old, name)| format!("{old} = {name}\n")).concat();
-    format!("{HEAD}__all__ = [\n{names}]\n{classes}\n\n# These names are deprecated.\n{old}")
+    let deprecated_aliases =
+        deprecated::TYPES.map(|(old, name)| format!("{old} = {name}\n")).concat();
+    format!(
+        "{FILE_HEADER}__all__ = [\n{names}]\n{classes}\n\n# These names are deprecated.\n{deprecated_aliases}"
+    )
 }
 
-/// The name of a type with these values only.
-fn alias(shape: &Shape) -> String {
+/// Returns the `Literal` type alias for an enum.
+fn literal_alias(shape: &Shape) -> String {
     let values: String =
         shape.values.iter().map(|(value, _)| format!("    \"{value}\",\n")).collect();
     let doc = docstring(&shape.doc, "");
     format!("\n\n{}: TypeAlias = Literal[\n{values}]\n{doc}\n", shape.name)
 }
 
-/// `choices` are the names of the types that have fixed values, and no class.
-fn class(shape: &Shape, choices: &[&str]) -> String {
+/// Returns the class for an object shape. `enum_names` are the shapes that have no class.
+fn class(shape: &Shape, enum_names: &[&str]) -> String {
     let base = if shape.is_document() { "Answer" } else { "Result" };
     let doc = docstring(&shape.doc, "    ");
     let mut text = format!("\n\nclass {}({base}):\n{doc}\n", shape.name);
-    let old = deprecated::members(shape)
-        .map(|old| Field { doc: format!("Deprecated: use `{}`.", old.doc), ..old });
-    for field in shape.fields.iter().cloned().chain(old) {
-        let name = &field.name;
-        let keyword = if KEYWORDS.contains(&name.as_str()) { "_" } else { "" };
-        let is_optional = field.is_optional || ADDED_FIELDS.contains(&(&shape.name, name));
-        let kind = match (&field.kind, is_optional) {
-            (Kind::Nullable(_), _) | (_, false) => annotation(&field.kind),
-            (kind, true) => format!("{} | None", annotation(kind)),
-        };
-        let value = match field.kind.shape().filter(|part| !choices.contains(part)) {
-            Some(part) => format!("self._made({part}, \"{name}\")"),
-            None if is_optional => format!("self._given.get(\"{name}\")"),
-            None => format!("self._given[\"{name}\"]"),
-        };
-        text += &property(&format!("{name}{keyword}"), &kind, &field.doc, &value);
+
+    let deprecated_fields =
+        deprecated::fields(shape, |new_name| format!("Deprecated: use `{new_name}`."));
+    for field in shape.fields.iter().cloned().chain(deprecated_fields) {
+        text += &field_property(shape, &field, enum_names);
     }
-    if let Some(field) = shape.fields.iter().find(|field| field.name == "key_hex") {
-        text += &match field.kind {
-            Kind::Text if !field.is_optional => {
-                property("key_bytes", "bytes", "The key's bytes.", "bytes.fromhex(self.key_hex)")
-            }
-            _ => property(
-                "key_bytes",
-                "bytes | None",
-                "The key's bytes; `None` for no key.",
-                "None if self.key_hex is None else bytes.fromhex(self.key_hex)",
-            ),
-        };
+    if let Some(key_hex) = shape.fields.iter().find(|field| field.name == "key_hex") {
+        text += &key_bytes_property(key_hex);
     }
     text
 }
 
-fn property(name: &str, kind: &str, doc: &str, value: &str) -> String {
-    let doc = docstring(doc, "        ");
-    format!("\n    @property\n    def {name}(self) -> {kind}:\n{doc}\n        return {value}\n")
+/// Returns the property that reads one field of `shape`.
+fn field_property(shape: &Shape, field: &Field, enum_names: &[&str]) -> String {
+    let name = &field.name;
+    let suffix = if KEYWORDS.contains(&name.as_str()) { "_" } else { "" };
+    let is_optional = field.is_optional || ADDED_FIELDS.contains(&(&shape.name, name));
+
+    let mut return_type = annotation(&field.field_type);
+    if is_optional && !matches!(field.field_type, FieldType::Nullable(_)) {
+        return_type += " | None";
+    }
+
+    let nested_class = field.field_type.shape_name().filter(|nested| !enum_names.contains(nested));
+    let value = match nested_class {
+        Some(class) => format!("self._made({class}, \"{name}\")"),
+        None if is_optional => format!("self._given.get(\"{name}\")"),
+        None => format!("self._given[\"{name}\"]"),
+    };
+    property(&format!("{name}{suffix}"), &return_type, &field.doc, &value)
 }
 
-/// A docstring inside a class or a function.
+/// Returns the extra property `key_bytes`, which decodes the field `key_hex`.
+fn key_bytes_property(key_hex: &Field) -> String {
+    if matches!(key_hex.field_type, FieldType::String) && !key_hex.is_optional {
+        return property("key_bytes", "bytes", "The key's bytes.", "bytes.fromhex(self.key_hex)");
+    }
+    property(
+        "key_bytes",
+        "bytes | None",
+        "The key's bytes; `None` for no key.",
+        "None if self.key_hex is None else bytes.fromhex(self.key_hex)",
+    )
+}
+
+/// Returns a property whose body returns the Python expression `value`.
+fn property(name: &str, return_type: &str, doc: &str, value: &str) -> String {
+    let doc = docstring(doc, "        ");
+    format!(
+        "\n    @property\n    def {name}(self) -> {return_type}:\n{doc}\n        return {value}\n"
+    )
+}
+
+/// Returns `text` as an indented docstring, on one line if it fits.
 fn docstring(text: &str, indent: &str) -> String {
     let text = text.replace('\\', "\\\\");
     let one_line = format!("{indent}\"\"\"{text}\"\"\"");
-    if !text.contains('\n') && one_line.chars().count() <= 100 {
+    if !text.contains('\n') && one_line.chars().count() <= MAX_LINE_WIDTH {
         return one_line;
     }
-    let wrapped = wrapped(&text, indent, 100 - 3);
+
+    // Leave room for the opening quotes on the first line.
+    let wrapped = wrap_text(&text, indent, MAX_LINE_WIDTH - "\"\"\"".len());
     format!("{indent}\"\"\"{}\n{indent}\"\"\"", wrapped.trim_start())
 }
 
-fn annotation(kind: &Kind) -> String {
-    match kind {
-        Kind::Text => "str".into(),
-        Kind::Whole => "int".into(),
-        Kind::Number => "float".into(),
-        Kind::Flag => "bool".into(),
-        Kind::Shape(name) => name.clone(),
-        Kind::List(inner) => format!("list[{}]", annotation(inner)),
-        Kind::Map(inner) => format!("dict[str, {}]", annotation(inner)),
-        Kind::Nullable(inner) => format!("{} | None", annotation(inner)),
+/// Returns the Python type annotation for a field's type.
+fn annotation(field_type: &FieldType) -> String {
+    match field_type {
+        FieldType::String => "str".into(),
+        FieldType::Integer => "int".into(),
+        FieldType::Number => "float".into(),
+        FieldType::Boolean => "bool".into(),
+        FieldType::Shape(name) => name.clone(),
+        FieldType::List(inner) => format!("list[{}]", annotation(inner)),
+        FieldType::Map(inner) => format!("dict[str, {}]", annotation(inner)),
+        FieldType::Nullable(inner) => format!("{} | None", annotation(inner)),
     }
 }

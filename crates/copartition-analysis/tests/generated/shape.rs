@@ -1,97 +1,113 @@
-//! Reads JSON schemas as shapes that other languages can write as types.
+//! Parses JSON schemas into [`Shape`]s, a simple description of types from which the Python,
+//! TypeScript and Markdown generators work.
+//!
+//! A *document* is the JSON that a command prints. Its schema lists its nested types in `$defs`.
 
 use serde_json::Value;
 
-/// An object with fixed members, or text with fixed values. Shapes are sorted so that each one comes
-/// after those that it uses.
+/// The width at which generated comments and docstrings are wrapped.
+pub(crate) const MAX_LINE_WIDTH: usize = 100;
+
+/// A named type: either an object with `fields`, or a string enum with `values`.
 pub(crate) struct Shape {
     pub(crate) name: String,
     pub(crate) doc: String,
     pub(crate) fields: Vec<Field>,
-    /// The values of a text, and what each means.
+    /// Each value of an enum, with its description. This is empty for an object.
     pub(crate) values: Vec<(String, String)>,
 }
 
-/// A member.
+/// A field of a JSON object.
 #[derive(Clone)]
 pub(crate) struct Field {
     pub(crate) name: String,
     pub(crate) doc: String,
-    pub(crate) kind: Kind,
-    /// Whether it may be absent.
+    pub(crate) field_type: FieldType,
+    /// Whether the field may be absent. That differs from being null.
     pub(crate) is_optional: bool,
 }
 
-/// What a member holds.
+/// The type of a field's value.
 #[derive(Clone)]
-pub(crate) enum Kind {
-    Text,
-    Whole,
+pub(crate) enum FieldType {
+    String,
+    Integer,
     Number,
-    Flag,
+    Boolean,
+    /// The [`Shape`] with this name.
     Shape(String),
-    List(Box<Kind>),
-    /// An object whose member names are data.
-    Map(Box<Kind>),
-    Nullable(Box<Kind>),
+    List(Box<FieldType>),
+    /// An object with arbitrary keys, and values of this type.
+    Map(Box<FieldType>),
+    Nullable(Box<FieldType>),
 }
 
 impl Shape {
-    /// Whether a function returns it as its whole answer.
+    /// Returns whether this is a command's entire result, which starts with the field `schema`.
     pub(crate) fn is_document(&self) -> bool {
         self.fields.first().is_some_and(|field| field.name == "schema")
     }
 
-    /// Whether it is text with fixed values.
-    pub(crate) fn is_choice(&self) -> bool {
+    /// Returns whether this is a string with a fixed set of values.
+    pub(crate) fn is_enum(&self) -> bool {
         !self.values.is_empty()
     }
 }
 
-/// Reads schemas, each of a document by its title with its parts in `$defs`.
-pub(crate) fn shapes(schemas: impl Iterator<Item = Value>) -> Vec<Shape> {
+/// Returns the shapes of some documents and of their nested types. Each shape occurs once, after
+/// the shapes that it uses.
+pub(crate) fn parse_shapes(schemas: impl Iterator<Item = Value>) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for schema in schemas {
-        add(schema["title"].as_str().unwrap(), &schema, &schema["$defs"], &mut shapes);
+        add_shape(schema["title"].as_str().unwrap(), &schema, &schema["$defs"], &mut shapes);
     }
     shapes
 }
 
-/// Adds a shape after those that it uses, unless it was added before.
-fn add(name: &str, schema: &Value, parts: &Value, shapes: &mut Vec<Shape>) {
+/// Appends the shapes that `schema` uses and then its own shape, unless `shapes` already has it.
+/// `definitions` is the document's `$defs`.
+fn add_shape(name: &str, schema: &Value, definitions: &Value, shapes: &mut Vec<Shape>) {
     if shapes.iter().any(|shape| shape.name == name) {
         return;
     }
-    let fields = fields(schema);
-    for part in fields.iter().filter_map(|field| field.kind.shape()) {
-        add(part, &parts[part], parts, shapes);
+    let fields = parse_fields(schema);
+    for nested_name in fields.iter().filter_map(|field| field.field_type.shape_name()) {
+        add_shape(nested_name, &definitions[nested_name], definitions, shapes);
     }
+
     let values = schema["oneOf"].as_array().into_iter().flatten();
-    let values = values.map(|value| (value["const"].as_str().unwrap().into(), doc(value)));
-    shapes.push(Shape { name: name.into(), doc: doc(schema), fields, values: values.collect() });
+    let values =
+        values.map(|value| (value["const"].as_str().unwrap().into(), parse_description(value)));
+    shapes.push(Shape {
+        name: name.into(),
+        doc: parse_description(schema),
+        fields,
+        values: values.collect(),
+    });
 }
 
-fn fields(schema: &Value) -> Vec<Field> {
-    // `required` has the members in their order; `properties` is sorted.
+/// Returns an object's required fields in their declared order, and then its optional fields.
+fn parse_fields(schema: &Value) -> Vec<Field> {
+    // Only `required` keeps the declared order: `properties` is sorted by name.
     let required: Vec<&str> =
         schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
-    let Some(members) = schema["properties"].as_object() else {
+    let Some(properties) = schema["properties"].as_object() else {
         return Vec::new();
     };
-    let optional = members.keys().map(String::as_str).filter(|name| !required.contains(name));
+    let optional = properties.keys().map(String::as_str).filter(|name| !required.contains(name));
     let names = required.iter().copied().chain(optional);
     names
         .map(|name| Field {
             name: name.into(),
-            doc: doc(&members[name]),
-            kind: kind(&members[name]),
+            doc: parse_description(&properties[name]),
+            field_type: parse_type(&properties[name]),
             is_optional: !required.contains(&name),
         })
         .collect()
 }
 
-/// A description with one line per paragraph, without the Rust example.
-fn doc(schema: &Value) -> String {
+/// Returns a schema's description with each paragraph on one line, up to its first code block.
+fn parse_description(schema: &Value) -> String {
     let Some(text) = schema["description"].as_str() else {
         panic!("no description, write a doc comment: {schema}");
     };
@@ -100,48 +116,52 @@ fn doc(schema: &Value) -> String {
     text.split("\n\n").map(one_line).collect::<Vec<_>>().join("\n\n")
 }
 
-fn kind(schema: &Value) -> Kind {
+/// Returns the type that a field's schema describes. Panics if the generators do not support it.
+fn parse_type(schema: &Value) -> FieldType {
     if let Some((_, name)) = schema["$ref"].as_str().and_then(|path| path.rsplit_once('/')) {
-        return Kind::Shape(name.into());
+        return FieldType::Shape(name.into());
     }
+
+    // schemars writes an `Option` in two ways: with `anyOf`, or with a list of two type names.
     if let Some([inner, null]) = schema["anyOf"].as_array().map(Vec::as_slice)
         && null["type"] == "null"
     {
-        return Kind::Nullable(kind(inner).into());
+        return FieldType::Nullable(parse_type(inner).into());
     }
     if let Some([name, null]) = schema["type"].as_array().map(Vec::as_slice)
         && null == "null"
     {
         let mut inner = schema.clone();
         inner["type"] = name.clone();
-        return Kind::Nullable(kind(&inner).into());
+        return FieldType::Nullable(parse_type(&inner).into());
     }
     match schema["type"].as_str() {
-        Some("string") => Kind::Text,
-        Some("integer") => Kind::Whole,
-        Some("number") => Kind::Number,
-        Some("boolean") => Kind::Flag,
-        Some("array") => Kind::List(kind(&schema["items"]).into()),
+        Some("string") => FieldType::String,
+        Some("integer") => FieldType::Integer,
+        Some("number") => FieldType::Number,
+        Some("boolean") => FieldType::Boolean,
+        Some("array") => FieldType::List(parse_type(&schema["items"]).into()),
         Some("object") if schema["additionalProperties"].is_object() => {
-            Kind::Map(kind(&schema["additionalProperties"]).into())
+            FieldType::Map(parse_type(&schema["additionalProperties"]).into())
         }
-        _ => panic!("no word for this type in Python, TypeScript and docs/json.md: {schema}"),
+        _ => panic!("this type is not supported in Python, TypeScript and docs/json.md: {schema}"),
     }
 }
 
-impl Kind {
-    /// The shape that it holds, or whose list it is.
-    pub(crate) fn shape(&self) -> Option<&str> {
+impl FieldType {
+    /// Returns the name of the shape that this type contains, also inside a list, a map or a
+    /// nullable.
+    pub(crate) fn shape_name(&self) -> Option<&str> {
         match self {
             Self::Shape(name) => Some(name),
-            Self::List(inner) | Self::Map(inner) | Self::Nullable(inner) => inner.shape(),
+            Self::List(inner) | Self::Map(inner) | Self::Nullable(inner) => inner.shape_name(),
             _ => None,
         }
     }
 }
 
-/// Breaks text between words so that no line is wider than `width`, each with `indent` before it.
-pub(crate) fn wrapped(text: &str, indent: &str, width: usize) -> String {
+/// Wraps `text` between words at `width` columns, and starts each line with `indent`.
+pub(crate) fn wrap_text(text: &str, indent: &str, width: usize) -> String {
     let mut lines: Vec<String> = Vec::new();
     for paragraph in text.split("\n\n") {
         if !lines.is_empty() {

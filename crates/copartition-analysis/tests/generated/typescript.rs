@@ -1,49 +1,57 @@
-//! `node/runtime/results.d.ts`: an interface for each document and part, and a type for each verdict.
+//! Generates `node/runtime/results.d.ts`, which has an interface for each JSON document and each
+//! nested object, and a union type for each enum.
 
 use super::deprecated;
-use super::shape::{Field, Kind, Shape, wrapped};
+use super::shape::{FieldType, MAX_LINE_WIDTH, Shape, wrap_text};
 
-const HEAD: &str = "// The answers of the analysis: an interface for each JSON document and each of its parts, with
+const FILE_HEADER: &str = "// The answers of the analysis: an interface for each JSON document and each of its parts, with
 // the members' names in camelCase.
 //
 // Written by `cargo xtask generate`.
 ";
 
-/// Makes the file.
+/// Returns the text of `results.d.ts`.
 pub(crate) fn interfaces(shapes: &[Shape]) -> String {
-    let old = deprecated::TYPES.map(|(old, name)| {
+    let deprecated_aliases = deprecated::TYPES.map(|(old, name)| {
         format!("\n/** @deprecated Use `{name}`. */\nexport type {old} = {name}\n")
     });
-    HEAD.to_owned() + &shapes.iter().map(interface).chain(old).collect::<String>()
+    FILE_HEADER.to_owned()
+        + &shapes.iter().map(declaration).chain(deprecated_aliases).collect::<String>()
 }
 
-fn interface(shape: &Shape) -> String {
-    if shape.is_choice() {
+/// Returns the union type for an enum, or the interface for an object.
+fn declaration(shape: &Shape) -> String {
+    if shape.is_enum() {
         let values: String =
             shape.values.iter().map(|(value, _)| format!("\n  | '{value}'")).collect();
         return format!("\n{}\nexport type {} ={values}\n", comment(&shape.doc, ""), shape.name);
     }
     let mut text = format!("\n{}\nexport interface {} {{\n", comment(&shape.doc, ""), shape.name);
-    let old = deprecated::members(shape)
-        .map(|old| Field { doc: format!("@deprecated Use `{}`.", camel_case(&old.doc)), ..old });
-    for field in shape.fields.iter().cloned().chain(old) {
+    let deprecated_fields = deprecated::fields(shape, |new_name| {
+        format!("@deprecated Use `{}`.", camel_case(new_name))
+    });
+    for field in shape.fields.iter().cloned().chain(deprecated_fields) {
         let optional = if field.is_optional { "?" } else { "" };
         text += &format!(
             "{}\n  readonly {}{optional}: {};\n",
             comment(&field.doc, "  "),
             camel_case(&field.name),
-            annotation(&field.kind)
+            annotation(&field.field_type)
         );
     }
     text + "}\n"
 }
 
+/// Returns `text` as an indented JSDoc comment, on one line if it fits.
 fn comment(text: &str, indent: &str) -> String {
     let one_line = format!("{indent}/** {text} */");
-    if !text.contains('\n') && one_line.chars().count() <= 100 {
+    if !text.contains('\n') && one_line.chars().count() <= MAX_LINE_WIDTH {
         return one_line;
     }
-    format!("{indent}/**\n{}\n{indent} */", wrapped(text, &format!("{indent} * "), 100))
+    format!(
+        "{indent}/**\n{}\n{indent} */",
+        wrap_text(text, &format!("{indent} * "), MAX_LINE_WIDTH)
+    )
 }
 
 fn camel_case(name: &str) -> String {
@@ -55,17 +63,18 @@ fn camel_case(name: &str) -> String {
     })
 }
 
-fn annotation(kind: &Kind) -> String {
-    match kind {
-        Kind::Text => "string".into(),
-        Kind::Whole | Kind::Number => "number".into(),
-        Kind::Flag => "boolean".into(),
-        Kind::Shape(name) => name.clone(),
-        Kind::List(inner) => match **inner {
-            Kind::Nullable(_) => format!("({})[]", annotation(inner)),
+/// Returns the TypeScript type for a field's type.
+fn annotation(field_type: &FieldType) -> String {
+    match field_type {
+        FieldType::String => "string".into(),
+        FieldType::Integer | FieldType::Number => "number".into(),
+        FieldType::Boolean => "boolean".into(),
+        FieldType::Shape(name) => name.clone(),
+        FieldType::List(inner) => match **inner {
+            FieldType::Nullable(_) => format!("({})[]", annotation(inner)),
             _ => format!("{}[]", annotation(inner)),
         },
-        Kind::Map(inner) => format!("Record<string, {}>", annotation(inner)),
-        Kind::Nullable(inner) => format!("{} | null", annotation(inner)),
+        FieldType::Map(inner) => format!("Record<string, {}>", annotation(inner)),
+        FieldType::Nullable(inner) => format!("{} | null", annotation(inner)),
     }
 }

@@ -1,4 +1,7 @@
-//! Checks what a user is told about the cause of a finding, and what to do about it.
+//! Checks what the reports say about the cause of a finding, and which repair they advise.
+//!
+//! Each test builds a [`History`] and runs the commands on its topic. By default, a history has 600
+//! records about 80 entities on 12 partitions, and lasts 30 days.
 
 use std::collections::BTreeSet;
 
@@ -6,191 +9,214 @@ use copartition_analysis::records::RecordMetadata;
 use copartition_analysis::{Identified, ObservedTopic};
 
 use crate::commands::{self, identify_text};
-use crate::details::{JAVA, LIBRDKAFKA, assert_says, identify};
-use crate::history::Placing::{Always, Custom, Random, Rule};
-use crate::history::{History, Producer, TODAY, partition_by, start_of};
+use crate::history::Placement::{Always, Custom, Random};
+use crate::history::{History, Producer, TODAY, partition_by_rule, start_of};
 use crate::key_form::KeyForm::*;
+use crate::support::{JAVA, LIBRDKAFKA, SARAMA, assert_contains, assert_not_contains, identify};
 use crate::topic::{Record, Topic};
-use crate::{Outcome, draw};
+use crate::{TestResult, draw};
 
-const SARAMA: Producer = Producer::new(Rule("fnv1a-abs"));
-
-fn assert_lacks(text: &str, words: &str) {
-    assert!(!text.contains(words), "{words:?} is in: {text}");
-}
-
-/// Drops the records of a producer after its first ones.
-fn thin_out(topic: &mut Topic, producer: usize, kept: usize) {
-    let mut records = 0;
+/// Keeps only the first `count` records of one producer, and all records of the others.
+fn keep_first_records(topic: &mut Topic, producer_index: usize, count: usize) {
+    let mut seen = 0;
     topic.records.retain(|record| {
-        records += usize::from(record.producer == producer);
-        record.producer != producer || records <= kept
+        if record.producer_index != producer_index {
+            return true;
+        }
+        seen += 1;
+        seen <= count
     });
 }
 
 #[test]
-fn a_busy_newcomer_is_the_one_to_change() -> Outcome {
-    for (first, newcomer, changed) in [
+fn the_fix_changes_a_newcomer_even_if_it_writes_most_records() -> TestResult {
+    for (first, newcomer, newcomer_rule) in [
         (JAVA, LIBRDKAFKA, "crc32"),
         (LIBRDKAFKA, SARAMA, "fnv1a-abs"),
         (SARAMA, LIBRDKAFKA, "crc32"),
     ] {
-        let both = History::of([first, newcomer.share(1500).days(5..TODAY)]);
-        let identified = identify(&History { records: 3000, ..both })?;
-        assert_eq!(identified.text("/parts/0/candidates/0/rule")?, changed);
-        assert_eq!(identified.each("/fixes", "rule")?, [changed]);
+        let history = History::new([first, newcomer.weight(1500).days(5..TODAY)]);
+        let identified = identify(&History { record_count: 3000, ..history })?;
+        assert_eq!(identified.text_at("/parts/0/candidates/0/rule")?, newcomer_rule);
+        assert_eq!(identified.array_field("/fixes", "rule")?, [newcomer_rule]);
     }
     Ok(())
 }
 
 #[test]
-fn java_is_not_told_to_use_a_setting_that_it_lacks() -> Outcome {
-    let late_java = History::of([LIBRDKAFKA, JAVA.days(10..TODAY)]);
-    assert_eq!(identify(&late_java)?.each("/fixes", "like")?, ["java"]);
+fn java_is_the_target_unless_it_always_wrote_very_little() -> TestResult {
+    // Java has no setting that matches librdkafka, so changing Java would need code.
+    let late_java = History::new([LIBRDKAFKA, JAVA.days(10..TODAY)]);
+    assert_eq!(identify(&late_java)?.array_field("/fixes", "like")?, ["java"]);
 
-    let topic = History::of([LIBRDKAFKA, JAVA.share(20)]).topic()?;
-    assert_says(&identify_text(&topic)?, "copartition settings java --like librdkafka");
-    let topic = History::of([LIBRDKAFKA, JAVA.share(50)]).topic()?;
-    let mut without_times = ObservedTopic::new(topic.count, 1000);
+    let topic = History::new([LIBRDKAFKA, JAVA.weight(20)]).to_topic()?;
+    assert_contains(&identify_text(&topic)?, "copartition settings java --like librdkafka");
+
+    let topic = History::new([LIBRDKAFKA, JAVA.weight(50)]).to_topic()?;
+    let mut without_timestamps = ObservedTopic::new(topic.partition_count, 1000);
     for record in &topic.records {
-        without_times.add_key(
+        without_timestamps.add_key(
             record.key.as_deref(),
             record.partition,
             1,
             RecordMetadata::default(),
         );
     }
-    assert_eq!(Identified::new(&without_times).partitioner, Some("java"));
+    assert_eq!(Identified::new(&without_timestamps).partitioner, Some("java"));
     Ok(())
 }
 
 #[test]
-fn keys_that_a_stopped_producer_left_behind_need_a_copy() -> Outcome {
-    let deletes = Producer { sends_tombstones: true, ..JAVA.days(27..TODAY) };
-    let load = History::of([LIBRDKAFKA.days(0..20), deletes]);
-    let topic = History { entities: Some(400), is_compacted: true, ..load }.topic()?;
-    let keys_of = |producer| -> BTreeSet<_> {
-        topic.records.iter().filter(|it| it.producer == producer).flat_map(|it| &it.key).collect()
+fn keys_that_a_stopped_producer_left_behind_need_a_copy() -> TestResult {
+    let deleter = Producer { sends_only_tombstones: true, ..JAVA.days(27..TODAY) };
+    let history = History::new([LIBRDKAFKA.days(0..20), deleter]);
+    let topic = History { entity_count: Some(400), is_compacted: true, ..history }.to_topic()?;
+    let keys_written_by = |index| -> BTreeSet<_> {
+        topic
+            .records
+            .iter()
+            .filter(|record| record.producer_index == index)
+            .flat_map(|record| &record.key)
+            .collect()
     };
-    let mut waiting = 0;
-    for key in keys_of(0).difference(&keys_of(1)) {
-        waiting +=
-            usize::from(partition_by("crc32", key, 12)? != partition_by("murmur2", key, 12)?);
+    let mut moved_keys = 0;
+    for key in keys_written_by(0).difference(&keys_written_by(1)) {
+        moved_keys += usize::from(
+            partition_by_rule("crc32", key, 12)? != partition_by_rule("murmur2", key, 12)?,
+        );
     }
+
     let text = identify_text(&topic)?;
-    assert_says(&text, &format!("moves {waiting} keys that only they wrote"));
-    assert_says(&text, "python -m copartition.copy kafka:9092 orders NEW -P java");
+    assert_contains(&text, &format!("moves {moved_keys} keys that only they wrote"));
+    assert_contains(&text, "python -m copartition.copy kafka:9092 orders NEW -P java");
     Ok(())
 }
 
 #[test]
-fn a_heartbeat_on_every_partition_is_told_as_that() -> Outcome {
-    let mut topic = History::of([JAVA]).topic()?;
+fn a_key_sent_to_every_partition_is_reported_as_a_heartbeat() -> TestResult {
+    let mut topic = History::new([JAVA]).to_topic()?;
     let entity = topic.records.first().ok_or("no record")?.entity;
-    for (day, partition) in (20..TODAY).flat_map(|day| (0..12).map(move |on| (day, on))) {
+    for (day, partition) in
+        (20..TODAY).flat_map(|day| (0..12).map(move |partition| (day, partition)))
+    {
         topic.records.push(Record {
-            producer: 1,
+            producer_index: 1,
             entity,
             form: Text,
             key: Some(b"heartbeat".into()),
             partition,
             offset: 1000 + i64::from(day),
-            time: start_of(day),
+            timestamp: start_of(day),
             is_tombstone: false,
-            names_source_partition: false,
+            has_source_partition_header: false,
         });
     }
     assert_eq!(
-        commands::identify(&topic)?.text("/sentence")?,
+        commands::identify(&topic)?.text_at("/sentence")?,
         "1 key is sent to every partition about equally; all other keys are placed like java (murmur2)"
     );
+
     for text in [identify_text(&topic)?, commands::split_keys_text(&topic)?] {
-        assert_says(&text, "as a heartbeat");
-        assert_lacks(&text, "two producers");
+        assert_contains(&text, "as a heartbeat");
+        assert_not_contains(&text, "two producers");
     }
+
     let scanned = commands::scan(&topic)?;
-    assert_eq!((scanned.status, &*scanned.text("/topics/0/finding")?), (0, "heartbeat_keys"));
-    let ignored = History { entities: Some(5), ..History::of([Producer::new(Random)]) };
-    assert_lacks(&commands::split_keys_text(&ignored.topic()?)?, "heartbeat");
+    assert_eq!((scanned.exit_code, &*scanned.text_at("/topics/0/finding")?), (0, "heartbeat_keys"));
+
+    let keys_ignored = History { entity_count: Some(5), ..History::new([Producer::new(Random)]) };
+    assert_not_contains(&commands::split_keys_text(&keys_ignored.to_topic()?)?, "heartbeat");
     Ok(())
 }
 
 #[test]
-fn an_id_in_utf_16_and_in_utf_8_is_two_keys() -> Outcome {
+fn an_id_in_utf_16_and_in_utf_8_is_two_keys() -> TestResult {
     for (form, name) in [(Utf16Le, "utf-16le"), (Utf16Be, "utf-16be"), (Utf16WithMark, "utf-16be")]
     {
-        let both = History::of([JAVA, JAVA.form(form).days(10..TODAY)]);
-        let identified = identify(&History { entities: Some(20), ..both })?;
-        assert_eq!(identified.each("/findings", "kind")?, ["two_key_forms"]);
-        assert_eq!(identified.each("/two_encodings", "ids")?, ["20"]);
-        assert_eq!(identified.each("/two_encodings/0/forms", "encoding")?, ["text", name]);
-        assert_eq!(identify(&History::of([JAVA.form(form)]))?.status, 0);
+        let history = History::new([JAVA, JAVA.form(form).days(10..TODAY)]);
+        let identified = identify(&History { entity_count: Some(20), ..history })?;
+        assert_eq!(identified.array_field("/findings", "kind")?, ["two_key_forms"]);
+        assert_eq!(identified.array_field("/two_encodings", "ids")?, ["20"]);
+        assert_eq!(identified.array_field("/two_encodings/0/forms", "encoding")?, ["text", name]);
+        assert_eq!(identify(&History::new([JAVA.form(form)]))?.exit_code, 0);
     }
     Ok(())
 }
 
 #[test]
-fn split_keys_are_counted_without_a_known_partitioner() -> Outcome {
+fn split_keys_are_counted_without_a_known_partitioner() -> TestResult {
     let mut topic =
-        History { entities: Some(20), ..History::of([Producer::new(Custom)]) }.topic()?;
-    let late =
-        topic.records.iter_mut().filter(|it| it.entity.number <= 2 && it.time > start_of(15));
-    late.for_each(|record| record.partition = (record.partition + 1) % 12);
+        History { entity_count: Some(20), ..History::new([Producer::new(Custom)]) }.to_topic()?;
+    for record in &mut topic.records {
+        if record.entity.number <= 2 && record.timestamp > start_of(15) {
+            record.partition = (record.partition + 1) % 12;
+        }
+    }
+
     let text = identify_text(&topic)?;
-    assert_says(&text, "2 of 20 keys are on more than one partition");
-    assert_says(&text, "if two partitioners wrote this topic, it takes about");
+    assert_contains(&text, "2 of 20 keys are on more than one partition");
+    assert_contains(&text, "if two partitioners wrote this topic, it takes about");
     Ok(())
 }
 
 #[test]
-fn a_few_strays_that_fit_a_common_client_are_named() -> Outcome {
-    let both = History::of([LIBRDKAFKA, JAVA.days(20..TODAY)]);
-    let mut topic = History { partitions: 3, ..both }.topic()?;
-    thin_out(&mut topic, 1, 16);
-    assert_says(&identify_text(&topic)?, "fits java (murmur2), but has too few keys to be sure");
+fn a_few_unexplained_keys_that_fit_a_common_client_name_it_tentatively() -> TestResult {
+    let history = History::new([LIBRDKAFKA, JAVA.days(20..TODAY)]);
+    let mut topic = History { partition_count: 3, ..history }.to_topic()?;
+    keep_first_records(&mut topic, 1, 16);
+    assert_contains(
+        &identify_text(&topic)?,
+        "fits java (murmur2), but has too few keys to be sure",
+    );
     Ok(())
 }
 
 #[test]
-fn unique_ids_get_no_warning_about_moved_keys() -> Outcome {
+fn unique_ids_get_no_warning_about_moved_keys() -> TestResult {
+    let text = identify_text(
+        &History { entity_count: None, ..History::new([JAVA, LIBRDKAFKA]) }.to_topic()?,
+    )?;
+    assert_contains(&text, "needed only for a join");
+    assert_not_contains(&text, "Do not change");
+    Ok(())
+}
+
+#[test]
+fn producers_that_differ_in_rule_and_key_form_get_a_step_for_each() -> TestResult {
+    let text = identify_text(&History::new([JAVA, LIBRDKAFKA.form(Json).weight(40)]).to_topic()?)?;
+    assert_contains(&text, ". Make the librdkafka producers match java");
+    assert_contains(&text, ". Write each id in one form");
+    Ok(())
+}
+
+#[test]
+fn a_producer_with_a_fixed_partition_gets_a_hint_and_no_client_is_changed() -> TestResult {
     let text =
-        identify_text(&History { entities: None, ..History::of([JAVA, LIBRDKAFKA]) }.topic()?)?;
-    assert_says(&text, "needed only for a join");
-    assert_lacks(&text, "Do not change");
+        identify_text(&History::new([JAVA, Producer::new(Always(0)).weight(2)]).to_topic()?)?;
+    assert_contains(&text, "all on partition 0: look for a call that sets the partition");
+    assert_not_contains(&text, "Make the");
     Ok(())
 }
 
 #[test]
-fn producers_that_share_ids_in_two_forms_get_both_changes() -> Outcome {
-    let text = identify_text(&History::of([JAVA, LIBRDKAFKA.form(Json).share(40)]).topic()?)?;
-    assert_says(&text, ". Make the librdkafka producers match java");
-    assert_says(&text, ". Write each id in one form");
+fn scan_reports_two_key_forms_as_a_share_of_the_entities() -> TestResult {
+    let history = History::new([JAVA.form(Uuid), JAVA.form(UpperUuid)]);
+    let mut topic = History { entity_count: Some(20), ..history }.to_topic()?;
+
+    // Only one of the 20 entities keeps its second form.
+    topic.records.retain(|record| record.producer_index == 0 || record.entity.number == 1);
+    assert_contains(&commands::scan_text(&topic), " 5.0% ");
     Ok(())
 }
 
 #[test]
-fn a_producer_of_one_partition_is_the_only_one_to_change() -> Outcome {
-    let text = identify_text(&History::of([JAVA, Producer::new(Always(0)).share(2)]).topic()?)?;
-    assert_says(&text, "all on partition 0: look for a call that sets the partition");
-    assert_lacks(&text, "Make the");
-    Ok(())
-}
-
-#[test]
-fn the_share_of_two_key_forms_is_that_of_the_entities() -> Outcome {
-    let both = History::of([JAVA.form(Uuid), JAVA.form(UpperUuid)]);
-    let mut topic = History { entities: Some(20), ..both }.topic()?;
-    topic.records.retain(|record| record.producer == 0 || record.entity.number == 1);
-    assert_says(&commands::scan_text(&topic), " 5.0% ");
-    Ok(())
-}
-
-#[test]
-fn compaction_is_no_handover_and_a_schema_id_is_no_window() -> Outcome {
+fn harmless_compacted_topics_with_odd_producers_are_no_fault() -> TestResult {
+    // In these random histories, compaction can look like a change of producer, or a schema id
+    // prefix like the timestamp of a window.
     for seed in [7880, 14655, 14800, 7919] {
         let history = draw::plain_history(seed);
         assert_ne!(
-            commands::scan(&history.topic()?)?.text("/topics/0/state")?,
+            commands::scan(&history.to_topic()?)?.text_at("/topics/0/state")?,
             "fault",
             "{history}"
         );

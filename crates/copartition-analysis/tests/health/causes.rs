@@ -1,116 +1,139 @@
-//! Checks that a report names a cause, or its end, only if the records show it.
+//! Checks that a report names the cause of a finding, or says that it has ended, only if the
+//! records show it.
+//!
+//! Each test builds a [`History`] and runs the commands on its topic. By default, a history has 600
+//! records about 80 entities on 12 partitions, and lasts 30 days.
 
 use std::collections::BTreeMap;
 
 use fastrand::Rng;
 
-use crate::details::{JAVA, LIBRDKAFKA, assert_says, identify};
-use crate::history::Placing::{Always, Random, Rule};
+use crate::history::Placement::{Always, Random, Rule};
 use crate::history::{
-    DAY, Growth, History, Producer, START, TODAY, Traffic, partition_by, start_of,
+    DAY, Growth, History, Producer, START, TODAY, Traffic, partition_by_rule, start_of,
 };
 use crate::key_form::KeyForm::{Digits, Empty, Json, Null};
 use crate::scale::is_full_run;
-use crate::topic::{Record, Topic, put_in_order};
-use crate::user::steps;
-use crate::{Outcome, commands};
+use crate::step::parse_steps;
+use crate::support::{JAVA, LIBRDKAFKA, assert_contains, day_at, identify};
+use crate::topic::{Record, Topic, sort_and_assign_offsets};
+use crate::{TestResult, commands};
 
-fn finding_of_scan(topic: &Topic) -> Outcome<String> {
-    commands::scan(topic)?.text("/topics/0/finding")
+/// Returns the name of the topic's main finding in `scan`.
+fn scan_finding(topic: &Topic) -> TestResult<String> {
+    commands::scan(topic)?.text_at("/topics/0/finding")
 }
 
 #[test]
-fn a_nightly_job_has_ended_only_after_many_nights_and_always_gets_its_step() -> Outcome {
+fn a_nightly_job_has_ended_only_after_a_long_silence_and_always_gets_a_step() -> TestResult {
+    // `ongoing` is null if the records do not show whether the job still runs.
     for (days, ongoing) in
         [(0..TODAY, "true"), (0..25, "null"), (0..10, "false"), (29..TODAY, "null")]
     {
-        let job = Producer { runs_every: Some(1), ..LIBRDKAFKA.share(30).days(days.clone()) };
-        let identified =
-            identify(&History { records: 3000, entities: Some(600), ..History::of([JAVA, job]) })?;
-        assert_eq!(identified.text("/findings/0/ongoing")?, ongoing, "{days:?}");
-        let last_seen: i64 = identified.text("/findings/0/last_seen")?.parse()?;
-        assert_eq!((last_seen - START) / DAY, i64::from(days.end) - 1);
-        assert_says(&identified.printed, ". Make the librdkafka producers match java");
-        assert_eq!(identified.printed.contains("was up to 24 hours"), days.len() > 1);
+        let job =
+            Producer { days_between_runs: Some(1), ..LIBRDKAFKA.weight(30).days(days.clone()) };
+        let identified = identify(&History {
+            record_count: 3000,
+            entity_count: Some(600),
+            ..History::new([JAVA, job])
+        })?;
+        assert_eq!(identified.text_at("/findings/0/ongoing")?, ongoing, "{days:?}");
+        assert_eq!(day_at(&identified, "/findings/0/last_seen")?, i64::from(days.end) - 1);
+        assert_contains(&identified.report, ". Make the librdkafka producers match java");
+        assert_eq!(identified.report.contains("was up to 24 hours"), days.len() > 1);
     }
     Ok(())
 }
 
 #[test]
-fn missed_deletes_are_kept_first_and_sent_again_also_if_their_keys_are_not_sampled() -> Outcome {
-    let eraser = Producer { sends_tombstones: true, ..LIBRDKAFKA.share(1).days(28..29) };
-    let history = History { is_compacted: true, ..History::of([JAVA, eraser]) };
+fn steps_preserve_ineffective_tombstones_first_even_if_keys_are_sampled() -> TestResult {
+    let deleter = Producer { sends_only_tombstones: true, ..LIBRDKAFKA.weight(1).days(28..29) };
+    let history = History { is_compacted: true, ..History::new([JAVA, deleter]) };
     let mut sizes = vec![(20_000, 300)];
     if is_full_run() {
         sizes.push((120_000, 40_000));
     }
-    for (records, entities) in sizes {
-        let topic = History { records, entities: Some(entities), ..history.clone() }.topic()?;
+    for (records, entity_count) in sizes {
+        let topic =
+            History { record_count: records, entity_count: Some(entity_count), ..history.clone() }
+                .to_topic()?;
         for output in [
             commands::identify(&topic)?,
             commands::split_keys(&topic)?,
             commands::identify_sample(&topic)?,
         ] {
-            let words: Vec<_> =
-                steps(&output.printed).iter().filter_map(|it| it.0.split(' ').next()).collect();
-            assert!(
-                matches!(words.as_slice(), ["Raise", "Create", "Copy", ..] | ["Raise", "Save", ..])
-                    && matches!(
-                        words.as_slice(),
-                        [.., "Delete", "Make" | "Change", "Start", "Check"]
-                    ),
-                "{}",
-                output.printed
-            );
+            // The first word of a step identifies it. "Raise" extends the tombstone retention.
+            let steps = parse_steps(&output.report);
+            let verbs: Vec<_> =
+                steps.iter().filter_map(|step| step.text.split(' ').next()).collect();
+            let preserves_tombstones_first =
+                matches!(verbs.as_slice(), ["Raise", "Create", "Copy", ..] | ["Raise", "Save", ..]);
+            let deletes_before_restart =
+                matches!(verbs.as_slice(), [.., "Delete", "Make" | "Change", "Start", "Check"]);
+            assert!(preserves_tombstones_first && deletes_before_restart, "{}", output.report);
         }
     }
     Ok(())
 }
 
 #[test]
-fn keys_that_moved_at_deployments_are_not_ignored() -> Outcome {
-    for (entities, days_between) in [(80, 15), (80, 6), (400, 10), (400, 6), (800, 15)] {
-        let mut topic =
-            History { records: 1200, entities: Some(entities), ..History::of([JAVA]) }.topic()?;
+fn keys_that_move_only_at_deployments_are_not_reported_as_ignored() -> TestResult {
+    for (entity_count, days_per_deployment) in [(80, 15), (80, 6), (400, 10), (400, 6), (800, 15)] {
+        let mut topic = History {
+            record_count: 1200,
+            entity_count: Some(entity_count),
+            ..History::new([JAVA])
+        }
+        .to_topic()?;
         for record in &mut topic.records {
-            let salt = ((record.time - START) / DAY / days_between) as u64;
+            // Each deployment hashes with a new seed, as a per-process string hash does.
+            let deployment = ((record.timestamp - START) / DAY / days_per_deployment) as u64;
             record.partition =
-                Rng::with_seed(salt << 32 | u64::from(record.entity.number)).u32(0..12);
+                Rng::with_seed(deployment << 32 | u64::from(record.entity.number)).u32(0..12);
         }
+
         let identified = commands::identify(&topic)?;
-        assert_eq!(identified.text("/verdict")?, "none", "{entities} {days_between}");
-        assert_says(&identified.printed, "Look for an explicit partition");
-        let random = History { entities: Some(entities), ..History::of([Producer::new(Random)]) };
-        assert_eq!(identify(&random)?.text("/verdict")?, "keys_ignored");
+        assert_eq!(identified.text_at("/verdict")?, "none", "{entity_count} {days_per_deployment}");
+        assert_contains(&identified.report, "Look for an explicit partition");
+
+        let random =
+            History { entity_count: Some(entity_count), ..History::new([Producer::new(Random)]) };
+        assert_eq!(identify(&random)?.text_at("/verdict")?, "keys_ignored");
     }
     Ok(())
 }
 
 #[test]
-fn a_partition_with_records_from_the_start_was_not_added() -> Outcome {
-    let tenant = Producer::new(Always(11)).family("tenant").share(10);
-    let topic = History::of([JAVA.stale(11), tenant]).topic()?;
+fn a_partition_reserved_for_a_tenant_is_not_taken_for_growth() -> TestResult {
+    let tenant = Producer::new(Always(11)).family("tenant").weight(10);
+    let topic = History::new([JAVA.stale_count(11), tenant]).to_topic()?;
     let identified = commands::identify(&topic)?;
-    assert_eq!(identified.each("/findings", "kind")?, ["pinned_keys"]);
-    assert_eq!(identified.length("/changes")?, 0);
-    assert_says(&identified.printed, "keys are hashed over 11 of the 12 partitions");
+    assert_eq!(identified.array_field("/findings", "kind")?, ["pinned_keys"]);
+    assert_eq!(identified.array_len("/changes")?, 0);
+    assert_contains(&identified.report, "keys are hashed over 11 of the 12 partitions");
     Ok(())
 }
 
 #[test]
-fn keys_that_stopped_are_a_notice_and_verify_counts_the_records_without_one() -> Outcome {
+fn a_switch_to_keyless_records_is_found_and_verify_counts_the_null_keys() -> TestResult {
     for form in [Null, Empty] {
         let keyless = Producer::new(Random).form(form);
-        let topic = History::of([JAVA.days(0..28), keyless.clone().days(28..TODAY)]).topic()?;
-        assert_eq!(finding_of_scan(&topic)?, "keys_stopped");
-        assert_says(&commands::identify_text(&topic)?, "no record has had a key since 2026-01-28");
+        let topic = History::new([JAVA.days(0..28), keyless.clone().days(28..TODAY)]).to_topic()?;
+        assert_eq!(scan_finding(&topic)?, "keys_stopped");
+        assert_contains(
+            &commands::identify_text(&topic)?,
+            "no record has had a key since 2026-01-28",
+        );
+
         let verified = commands::verify(&topic)?;
-        assert_eq!(verified.number("/null_key_records")?, if form == Null { 40 } else { 0 });
-        assert_eq!(verified.printed.contains("40 records have no key"), form == Null);
-        let nightly = Producer { runs_every: Some(1), ..JAVA };
+        assert_eq!(verified.integer_at("/null_key_records")?, if form == Null { 40 } else { 0 });
+        assert_eq!(verified.report.contains("40 records have no key"), form == Null);
+
+        // The keyed records of a nightly job only pause, so they have not stopped.
+        let nightly = Producer { days_between_runs: Some(1), ..JAVA };
         assert_eq!(
-            finding_of_scan(
-                &History { records: 3000, ..History::of([nightly, keyless]) }.topic()?
+            scan_finding(
+                &History { record_count: 3000, ..History::new([nightly, keyless]) }.to_topic()?
             )?,
             "consistent"
         );
@@ -119,147 +142,175 @@ fn keys_that_stopped_are_a_notice_and_verify_counts_the_records_without_one() ->
 }
 
 #[test]
-fn a_prefix_is_a_notice_only_if_the_keys_without_it_have_stopped() -> Outcome {
-    for (step, finding) in [(1, "keys_gained_prefix"), (2, "consistent")] {
-        let mut topic = History::of([JAVA.form(Digits)]).topic()?;
-        for record in topic.records.iter_mut().filter(|it| it.time > start_of(20)).step_by(step) {
+fn a_prefix_is_a_notice_only_if_the_keys_without_it_have_stopped() -> TestResult {
+    // After day 20, every record gets the prefix, or only every second record.
+    for (interval, finding) in [(1, "keys_gained_prefix"), (2, "consistent")] {
+        let mut topic = History::new([JAVA.form(Digits)]).to_topic()?;
+        for record in topic
+            .records
+            .iter_mut()
+            .filter(|record| record.timestamp > start_of(20))
+            .step_by(interval)
+        {
             let key = format!("shop:{}", record.entity.number).into_bytes();
-            (record.partition, record.key) = (partition_by("murmur2", &key, 12)?, Some(key));
+            record.partition = partition_by_rule("murmur2", &key, 12)?;
+            record.key = Some(key);
         }
-        assert_eq!(finding_of_scan(&topic)?, finding);
+        assert_eq!(scan_finding(&topic)?, finding);
     }
     Ok(())
 }
 
 #[test]
-fn a_history_that_passes_still_reports_the_split_keys() -> Outcome {
-    let growth = Some(Growth { from: 6, day: 15 });
-    let topic = History { growth, is_compacted: true, ..History::of([JAVA]) }.topic()?;
+fn verify_with_earlier_counts_passes_but_still_reports_the_split_keys() -> TestResult {
+    let growth = Some(Growth { old_count: 6, day: 15 });
+    let topic = History { growth, is_compacted: true, ..History::new([JAVA]) }.to_topic()?;
     let verified =
         commands::run("copartition verify -P java --history 6,12 -b kafka:9092 -t orders", &topic)?;
-    assert_eq!(verified.status, 0);
-    assert_says(
-        &verified.printed,
-        &format!("but  {} keys are split", crate::harm::split_keys(&topic)),
+    assert_eq!(verified.exit_code, 0);
+    assert_contains(
+        &verified.report,
+        &format!("but  {} keys are split", crate::harm::count_split_keys(&topic)),
     );
     Ok(())
 }
 
 #[test]
-fn each_rare_client_that_fits_is_named() -> Outcome {
-    let sentence =
-        identify(&History::of([Producer::new(Rule("kafka-node-string"))]))?.text("/sentence")?;
-    assert_says(&sentence, "debezium:partition_routing");
-    assert_says(&sentence, "kafka-node:keyed");
+fn each_rare_client_that_fits_is_named() -> TestResult {
+    let sentence = identify(&History::new([Producer::new(Rule("kafka-node-string"))]))?
+        .text_at("/sentence")?;
+    assert_contains(&sentence, "debezium:partition_routing");
+    assert_contains(&sentence, "kafka-node:keyed");
     Ok(())
 }
 
 #[test]
-fn deletes_that_were_sent_again_do_not_change_who_writes() -> Outcome {
-    let handover = History::of([JAVA.days(0..24), LIBRDKAFKA.days(24..TODAY)]);
-    let grown = History { growth: Some(Growth { from: 6, day: 24 }), ..History::of([JAVA]) };
+fn tombstones_resent_to_old_partitions_do_not_change_the_diagnosis() -> TestResult {
+    let handover = History::new([JAVA.days(0..24), LIBRDKAFKA.days(24..TODAY)]);
+    let grown = History { growth: Some(Growth { old_count: 6, day: 24 }), ..History::new([JAVA]) };
     for history in [handover, grown] {
-        let mut topic = History { has_deletes: true, ..history }.topic()?;
+        let mut topic = History { has_tombstones: true, ..history }.to_topic()?;
         let before = commands::identify(&topic)?;
-        assert_says(&before.printed, "missed their values");
+        assert_contains(&before.report, "missed their values");
+
+        // Send a tombstone to each partition on which a deleted entity still has a record.
         let newest: BTreeMap<_, _> =
-            topic.records.iter().map(|it| (it.entity, it.clone())).collect();
-        let is_missed = |it: &&Record| {
+            topic.records.iter().map(|record| (record.entity, record.clone())).collect();
+        let is_missed_by_tombstone = |record: &&Record| {
             newest
-                .get(&it.entity)
-                .is_some_and(|last| last.is_tombstone && last.partition != it.partition)
+                .get(&record.entity)
+                .is_some_and(|last| last.is_tombstone && last.partition != record.partition)
         };
-        let again = |it: &Record| Record {
-            time: start_of(TODAY),
+        let to_tombstone = |record: &Record| Record {
+            timestamp: start_of(TODAY),
             offset: 1000,
             is_tombstone: true,
-            ..it.clone()
+            ..record.clone()
         };
-        let deletes: Vec<_> = topic.records.iter().filter(is_missed).map(again).collect();
-        topic.records.extend(deletes);
-        let new_value = |it: Record| Record {
-            time: start_of(TODAY) + 1,
+        let tombstones: Vec<_> =
+            topic.records.iter().filter(is_missed_by_tombstone).map(to_tombstone).collect();
+        topic.records.extend(tombstones);
+
+        // Then write half of the recently used entities again.
+        let to_new_value = |record: Record| Record {
+            timestamp: start_of(TODAY) + 1,
             offset: 1001,
             is_tombstone: false,
-            ..it
+            ..record
         };
-        let recreated = newest.into_values().filter(|it| it.time > start_of(24)).step_by(2);
-        topic.records.extend(recreated.map(new_value));
+        let recreated =
+            newest.into_values().filter(|record| record.timestamp > start_of(24)).step_by(2);
+        topic.records.extend(recreated.map(to_new_value));
         let after = commands::identify(&topic)?;
-        for member in ["/partitioner", "/findings/0/kind"] {
-            assert_eq!(after.text(member)?, before.text(member)?);
+        for pointer in ["/partitioner", "/findings/0/kind"] {
+            assert_eq!(after.text_at(pointer)?, before.text_at(pointer)?);
         }
     }
     Ok(())
 }
 
 #[test]
-fn a_heartbeat_neither_dates_a_fault_nor_fails_the_check_of_its_copy() -> Outcome {
-    let add_heartbeats = |topic: &mut Topic, days: std::ops::Range<u32>| -> Outcome {
+fn a_heartbeat_changes_neither_the_dates_of_a_fault_nor_the_final_check() -> TestResult {
+    let add_heartbeats = |topic: &mut Topic, days: std::ops::Range<u32>| -> TestResult {
         let first = topic.records.first().ok_or("no record")?.clone();
-        for (day, partition) in days.flat_map(|day| (0..12).map(move |on| (day, on))) {
-            let (key, time) = (Some(b"heartbeat".into()), start_of(day));
-            topic.records.push(Record { key, time, partition, ..first.clone() });
+        for (day, partition) in days.flat_map(|day| (0..12).map(move |partition| (day, partition)))
+        {
+            let key = Some(b"heartbeat".into());
+            let timestamp = start_of(day);
+            topic.records.push(Record { key, timestamp, partition, ..first.clone() });
         }
-        put_in_order(&mut topic.records);
+        sort_and_assign_offsets(&mut topic.records);
         Ok(())
     };
-    let mut topic =
-        History { records: 3000, ..History::of([JAVA, LIBRDKAFKA.days(10..15)]) }.topic()?;
+    let mut topic = History { record_count: 3000, ..History::new([JAVA, LIBRDKAFKA.days(10..15)]) }
+        .to_topic()?;
     add_heartbeats(&mut topic, 0..TODAY)?;
     let identified = commands::identify(&topic)?;
-    for (member, day) in [("/findings/0/since", 10), ("/findings/0/last_seen", 14)] {
-        assert_eq!((identified.text(member)?.parse::<i64>()? - START) / DAY, day);
+    for (pointer, day) in [("/findings/0/since", 10), ("/findings/0/last_seen", 14)] {
+        assert_eq!(day_at(&identified, pointer)?, day);
     }
+
+    // Repair the topic as a copy would, and let the heartbeats continue.
     for record in &mut topic.records {
-        record.partition = partition_by("murmur2", record.key.as_deref().unwrap_or_default(), 12)?;
+        record.partition =
+            partition_by_rule("murmur2", record.key.as_deref().unwrap_or_default(), 12)?;
     }
     add_heartbeats(&mut topic, TODAY..TODAY + 2)?;
-    let (_, check) = steps(&identified.printed).pop().ok_or("no steps")?;
-    assert_eq!(commands::run(check, &topic)?.status, 0);
+    let check = parse_steps(&identified.report).pop().ok_or("no steps")?;
+    assert_eq!(commands::run(check.command, &topic)?.exit_code, 0);
     Ok(())
 }
 
 #[test]
-fn the_first_run_of_a_job_at_night_takes_nothing_over() -> Outcome {
-    for (job, words) in
+fn the_first_run_of_a_nightly_job_does_not_make_it_the_target() -> TestResult {
+    for (job, advice) in
         [(LIBRDKAFKA, "librdkafka producers match java"), (JAVA.form(Json), "their keys as text")]
     {
-        let job = Producer { runs_every: Some(1), ..job.days(29..TODAY) };
-        let both = History::of([JAVA.days(0..29), job]);
-        let history = History { traffic: Traffic::OfficeHours, records: 6000, ..both };
-        assert_says(&identify(&history)?.printed, words);
+        // The job has the newest records, but only because the other producer rests at night.
+        let job = Producer { days_between_runs: Some(1), ..job.days(29..TODAY) };
+        let both = History::new([JAVA.days(0..29), job]);
+        let history = History { traffic: Traffic::OfficeHours, record_count: 6000, ..both };
+        assert_contains(&identify(&history)?.report, advice);
     }
     Ok(())
 }
 
 #[test]
-fn watch_by_the_own_partitioner_has_no_steps_for_a_mirror_or_a_reserved_partition() -> Outcome {
-    let tenant = Producer::new(Always(11)).family("tenant").share(10);
-    for producers in [vec![JAVA.stale(6)], vec![JAVA.stale(11), tenant]] {
-        let text = commands::watch_text(&History::of(producers).topic()?)?;
-        assert!(text.contains("note") && steps(&text).is_empty(), "{text}");
+fn watch_auto_gives_no_steps_for_a_mirror_or_a_reserved_partition() -> TestResult {
+    let tenant = Producer::new(Always(11)).family("tenant").weight(10);
+
+    // A mirror keeps the partitions of its smaller source topic, which looks like a stale count.
+    for producers in [vec![JAVA.stale_count(6)], vec![JAVA.stale_count(11), tenant]] {
+        let text = commands::watch_text(&History::new(producers).to_topic()?)?;
+        assert!(text.contains("note") && parse_steps(&text).is_empty(), "{text}");
     }
     Ok(())
 }
 
 #[test]
-fn only_a_key_whose_delete_is_newest_is_undead_and_scan_lists_its_topic_first() -> Outcome {
-    let history = History::of([JAVA, LIBRDKAFKA.days(0..27)]);
-    let topic = History { has_deletes: true, is_compacted: true, ..history }.topic()?;
-    let newest: BTreeMap<_, _> = topic.records.iter().map(|it| (it.entity, it)).collect();
-    let replaced = |was_delete: bool| {
-        let olds = topic.records.iter().filter(|it| it.is_tombstone == was_delete);
-        olds.filter(|old| newest.get(&old.entity).is_some_and(|it| it.is_tombstone != was_delete))
-            .count()
-    };
-    let (missed, written_again) = (replaced(false), replaced(true));
+fn only_a_newest_tombstone_counts_as_ineffective_and_scan_lists_its_topic_first() -> TestResult {
+    let history = History::new([JAVA, LIBRDKAFKA.days(0..27)]);
+    let topic = History { has_tombstones: true, is_compacted: true, ..history }.to_topic()?;
+    let newest: BTreeMap<_, _> =
+        topic.records.iter().map(|record| (record.entity, record)).collect();
+    let (mut missed, mut written_again) = (0, 0);
+    for record in &topic.records {
+        let last = newest.get(&record.entity).ok_or("no newest record")?;
+        if last.is_tombstone && !record.is_tombstone {
+            missed += 1;
+        } else if record.is_tombstone && !last.is_tombstone {
+            written_again += 1;
+        }
+    }
     assert!(missed > 1 && written_again > 1);
-    assert_eq!(commands::split_keys(&topic)?.number("/undead_keys")?, missed);
+    assert_eq!(commands::split_keys(&topic)?.integer_at("/undead_keys")?, missed);
 
-    let going_on = History { name: "a", ..History::of([JAVA, LIBRDKAFKA]) }.topic()?;
-    let scanned = commands::scan_all(vec![going_on.reader(), topic.reader()])?;
-    assert_eq!(scanned.each("/topics", "missed_deletes")?, [&missed.to_string(), "0"]);
-    assert_says(&scanned.printed, &format!("orders still has a value for {missed} deleted keys"));
+    let ongoing_fault = History { name: "a", ..History::new([JAVA, LIBRDKAFKA]) }.to_topic()?;
+    let scanned = commands::scan_all(vec![ongoing_fault.reader(), topic.reader()])?;
+    assert_eq!(scanned.array_field("/topics", "missed_deletes")?, [&missed.to_string(), "0"]);
+    assert_contains(
+        &scanned.report,
+        &format!("orders still has a value for {missed} deleted keys"),
+    );
     Ok(())
 }

@@ -1,4 +1,6 @@
-//! Runs the commands on a topic, and keeps what a program or a reader can see of their answers.
+//! Runs the analysis behind each CLI command on a simulated topic.
+//!
+//! Tests see only what a user or a script sees: the exit code, the JSON document and the report.
 
 use copartition::{PartitionCount, resolve};
 use copartition_analysis::records::Batch;
@@ -9,47 +11,58 @@ use copartition_analysis::{
 };
 use serde_json::{Value, json};
 
-use crate::Outcome;
+use crate::TestResult;
 use crate::history::{History, TODAY, start_of};
-use crate::topic::{Reader, Topic, fill};
+use crate::topic::{Reader, Topic, fill_batch};
 
-/// A command's exit status, JSON document and report.
-pub(crate) struct Output {
-    pub(crate) status: u8,
+/// The key memory, in bytes, with which `identify` has to sample the keys of a large topic.
+const SAMPLING_KEY_MEMORY: usize = 40_000;
+/// The number of distinct keys that `watch` may store.
+const MAX_WATCHED_KEYS: usize = 10_000;
+
+/// A command's exit code, JSON document and terminal report.
+pub(crate) struct CommandOutput {
+    pub(crate) exit_code: u8,
     document: Value,
-    pub(crate) printed: String,
+    pub(crate) report: String,
 }
 
-impl Output {
-    fn of(answer: &impl AnalysisResult) -> Outcome<Self> {
-        let status = answer.status().exit_code();
+impl CommandOutput {
+    fn from_result(result: &impl AnalysisResult) -> TestResult<Self> {
+        let status = result.status().exit_code();
         Ok(Self {
-            status,
-            document: serde_json::to_value(answer)?,
-            printed: printed(answer.to_report("orders", 1)),
+            exit_code: status,
+            document: serde_json::to_value(result)?,
+            report: render(result.to_report("orders", 1)),
         })
     }
 
-    /// Returns the member at a JSON pointer as text, without quotes.
-    pub(crate) fn text(&self, pointer: &str) -> Outcome<String> {
-        let value = self.member(pointer)?;
+    /// Returns the value at a JSON pointer as text. Strings have no quotes, and null is `"null"`.
+    pub(crate) fn text_at(&self, pointer: &str) -> TestResult<String> {
+        let value = self.value_at(pointer)?;
         Ok(value.as_str().map_or_else(|| value.to_string(), String::from))
     }
 
-    pub(crate) fn number(&self, pointer: &str) -> Outcome<usize> {
-        Ok(self.text(pointer)?.parse()?)
+    pub(crate) fn integer_at(&self, pointer: &str) -> TestResult<usize> {
+        Ok(self.text_at(pointer)?.parse()?)
     }
 
-    pub(crate) fn length(&self, list: &str) -> Outcome<usize> {
-        Ok(self.member(list)?.as_array().ok_or_else(|| format!("{list} is no list"))?.len())
+    pub(crate) fn array_len(&self, array_pointer: &str) -> TestResult<usize> {
+        Ok(self
+            .value_at(array_pointer)?
+            .as_array()
+            .ok_or_else(|| format!("{array_pointer} is not an array"))?
+            .len())
     }
 
-    /// Returns one member of each element of a list.
-    pub(crate) fn each(&self, list: &str, member: &str) -> Outcome<Vec<String>> {
-        (0..self.length(list)?).map(|at| self.text(&format!("{list}/{at}/{member}"))).collect()
+    /// Returns `field` of each element of an array, as text.
+    pub(crate) fn array_field(&self, array_pointer: &str, field: &str) -> TestResult<Vec<String>> {
+        (0..self.array_len(array_pointer)?)
+            .map(|index| self.text_at(&format!("{array_pointer}/{index}/{field}")))
+            .collect()
     }
 
-    fn member(&self, pointer: &str) -> Outcome<&Value> {
+    fn value_at(&self, pointer: &str) -> TestResult<&Value> {
         Ok(self
             .document
             .pointer(pointer)
@@ -57,55 +70,62 @@ impl Output {
     }
 }
 
-/// Makes it the last day of the histories, so that no answer depends on when the tests run.
+/// Fixes the analysis' clock at the start of [`TODAY`], so that no result depends on when the tests
+/// run. This affects the entire process.
 pub(crate) fn stop_the_clock() {
     set_clock(|| start_of(TODAY));
 }
 
-pub(crate) fn scan(topic: &Topic) -> Outcome<Output> {
+pub(crate) fn scan(topic: &Topic) -> TestResult<CommandOutput> {
     scan_all(vec![topic.reader()])
 }
 
-pub(crate) fn scan_all(topics: Vec<Reader<'_>>) -> Outcome<Output> {
+/// Runs one `scan` over several topics.
+pub(crate) fn scan_all(topics: Vec<Reader<'_>>) -> TestResult<CommandOutput> {
     let mut scan = ScanOptions::default().start(topics.len());
-    topics.into_iter().for_each(|mut topic| scan.add_topic(&mut topic));
-    Output::of(&scan.finish())
+    for mut topic in topics {
+        scan.add_topic(&mut topic);
+    }
+    CommandOutput::from_result(&scan.finish())
 }
 
-pub(crate) fn identify(topic: &Topic) -> Outcome<Output> {
-    ask(IdentifyOptions::default().start(topic.count)?, topic)
+pub(crate) fn identify(topic: &Topic) -> TestResult<CommandOutput> {
+    run_analysis(IdentifyOptions::default().start(topic.partition_count)?, topic)
 }
 
-/// Returns what `identify` prints, with one space between all words.
-pub(crate) fn identify_text(topic: &Topic) -> Outcome<String> {
-    Ok(one_line(&identify(topic)?.printed))
+/// Returns the report of `identify` on one line.
+pub(crate) fn identify_text(topic: &Topic) -> TestResult<String> {
+    Ok(collapse_whitespace(&identify(topic)?.report))
 }
 
-pub(crate) fn split_keys_text(topic: &Topic) -> Outcome<String> {
-    Ok(one_line(&split_keys(topic)?.printed))
+/// Returns the report of `split-keys` on one line.
+pub(crate) fn split_keys_text(topic: &Topic) -> TestResult<String> {
+    Ok(collapse_whitespace(&split_keys(topic)?.report))
 }
 
 /// Runs `identify` with memory for only a sample of the keys.
-pub(crate) fn identify_sample(topic: &Topic) -> Outcome<Output> {
-    let options = IdentifyOptions { key_memory: Some(40_000), ..IdentifyOptions::default() };
-    ask(options.start(topic.count)?, topic)
+pub(crate) fn identify_sample(topic: &Topic) -> TestResult<CommandOutput> {
+    let options =
+        IdentifyOptions { key_memory: Some(SAMPLING_KEY_MEMORY), ..IdentifyOptions::default() };
+    run_analysis(options.start(topic.partition_count)?, topic)
 }
 
-/// Runs a command that a report has printed, on the topic that it names.
-pub(crate) fn run(line: &str, topic: &Topic) -> Outcome<Output> {
+/// Runs a command line that a report has printed, with `topic` as its input. Fails for a command or
+/// an option that the model does not know.
+pub(crate) fn run(line: &str, topic: &Topic) -> TestResult<CommandOutput> {
     let words = shlex::split(line).ok_or("a quote is not closed")?;
     let verify = |name, history: Option<&str>| {
-        let (partitioner, history) = (Some(resolve(name)?), history.map(Into::into));
-        ask(
-            VerifyOptions { partitioner, history, ..VerifyOptions::default() }
-                .start(topic.count)?,
-            topic,
-        )
+        let options = VerifyOptions {
+            partitioner: Some(resolve(name)?),
+            history: history.map(Into::into),
+            ..VerifyOptions::default()
+        };
+        run_analysis(options.start(topic.partition_count)?, topic)
     };
     match words.iter().map(String::as_str).collect::<Vec<_>>().as_slice() {
-        ["copartition", "settings", client, "--like", like] => {
-            Output::of(&find_matching_settings(&client.replace("CLIENT", "librdkafka"), like)?)
-        }
+        ["copartition", "settings", client, "--like", like] => CommandOutput::from_result(
+            &find_matching_settings(&client.replace("CLIENT", "librdkafka"), like)?,
+        ),
         ["copartition", command @ .., "-b", "kafka:9092", "-t", "orders" | "NEW"] => {
             match command {
                 ["identify"] => identify(topic),
@@ -122,99 +142,121 @@ pub(crate) fn run(line: &str, topic: &Topic) -> Outcome<Output> {
     }
 }
 
-/// Returns the first finding of `watch -P auto` as it is printed, if it reads the whole topic at once.
-pub(crate) fn watch_text(topic: &Topic) -> Outcome<String> {
-    let watch = TopicWatcher::new(
-        topic.name,
-        resolve("java")?,
-        topic.count,
-        10_000,
-        &KeyDisplay::default(),
-    );
-    let (mut watch, mut batch, mut findings) =
-        (watch.with_inferred_partitioner(), Batch::new(), Vec::new());
-    fill(&mut batch, &topic.records);
-    watch.add_batch(&batch);
+/// Runs `watch -P auto` on the entire topic as one batch, and returns the report of its first
+/// finding. The text is empty if it finds nothing.
+pub(crate) fn watch_text(topic: &Topic) -> TestResult<String> {
+    let mut watcher = new_watcher(topic.name, "auto", topic.partition_count)?;
+    let mut batch = Batch::new();
+    fill_batch(&mut batch, &topic.records);
+    watcher.add_batch(&batch);
+
+    // The watcher holds records back for a while, so it is evaluated again a minute later.
+    let mut findings = Vec::new();
     for now in [0, 60_000] {
-        watch.try_infer_partitioner();
-        findings.extend(watch.evaluate(topic.count, now));
+        watcher.try_infer_partitioner();
+        findings.extend(watcher.evaluate(topic.partition_count, now));
     }
-    Ok(findings.first().map(|finding| printed(finding.to_report())).unwrap_or_default())
+    Ok(findings.first().map(|finding| render(finding.to_report())).unwrap_or_default())
 }
 
+/// Creates the watcher of `watch -P partitioner`. With `auto`, it infers the partitioner.
+pub(crate) fn new_watcher(
+    topic_name: &str,
+    partitioner: &str,
+    partition_count: PartitionCount,
+) -> TestResult<TopicWatcher> {
+    let is_inferred = partitioner == "auto";
+    let expected = resolve(if is_inferred { "java" } else { partitioner })?;
+    let watcher = TopicWatcher::new(
+        topic_name,
+        expected,
+        partition_count,
+        MAX_WATCHED_KEYS,
+        &KeyDisplay::default(),
+    );
+    Ok(if is_inferred { watcher.with_inferred_partitioner() } else { watcher })
+}
+
+/// Returns the report of `scan` on one line.
 pub(crate) fn scan_text(topic: &Topic) -> String {
     let mut scan = ScanOptions::default().start(1);
     scan.add_topic(&mut topic.reader());
-    one_line(&printed(scan.finish().to_report(topic.name, 10)))
+    collapse_whitespace(&render(scan.finish().to_report(topic.name, 10)))
 }
 
-/// The screen is so wide that no sentence is wrapped.
-fn printed(report: Report) -> String {
-    let screen = TerminalOptions { width: 1000, has_color: false, show_details: false };
-    report.with_input("-b kafka:9092 -t orders").to_text(screen)
+/// Renders a report for a terminal that is so wide that no sentence is wrapped.
+fn render(report: Report) -> String {
+    let terminal = TerminalOptions { width: 1000, has_color: false, show_details: false };
+    report.with_input("-b kafka:9092 -t orders").to_text(terminal)
 }
 
-fn one_line(text: &str) -> String {
+/// Joins the words of `text` with single spaces, so that tests do not depend on the layout.
+pub(crate) fn collapse_whitespace(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Verifies against Java's partitioner, which is the default.
-pub(crate) fn verify(topic: &Topic) -> Outcome<Output> {
-    ask(VerifyOptions::default().start(topic.count)?, topic)
+pub(crate) fn verify(topic: &Topic) -> TestResult<CommandOutput> {
+    run_analysis(VerifyOptions::default().start(topic.partition_count)?, topic)
 }
 
-pub(crate) fn split_keys(topic: &Topic) -> Outcome<Output> {
-    ask(SplitKeysOptions::default().start(topic.count)?, topic)
+pub(crate) fn split_keys(topic: &Topic) -> TestResult<CommandOutput> {
+    run_analysis(SplitKeysOptions::default().start(topic.partition_count)?, topic)
 }
 
-pub(crate) fn compare(one: &Topic, other: &Topic) -> Outcome<Output> {
+pub(crate) fn compare(first: &Topic, second: &Topic) -> TestResult<CommandOutput> {
     let options = CompareOptions::default();
     let mut topics = Vec::new();
-    for topic in [one, other] {
-        let mut read = options.new_topic(topic.name.into(), topic.count);
-        read.read_source(&mut topic.reader())?;
-        topics.push(read);
+    for topic in [first, second] {
+        let mut compared_topic = options.new_topic(topic.name.into(), topic.partition_count);
+        compared_topic.read_source(&mut topic.reader())?;
+        topics.push(compared_topic);
     }
-    Output::of(&options.run(&topics)?)
+    CommandOutput::from_result(&options.run(&topics)?)
 }
 
-/// Watches the topic from its first day on. `partitioner` is a name, or `auto` for the topic's own.
-pub(crate) fn watch(history: &History, topic: &Topic, partitioner: &str) -> Outcome<Output> {
-    let count_on = |day| PartitionCount::try_from(i64::from(history.partitions_at(start_of(day))));
-    let is_by_own = partitioner == "auto";
-    let expected = resolve(if is_by_own { "java" } else { partitioner })?;
-    let mut watch =
-        TopicWatcher::new(topic.name, expected, count_on(0)?, 10_000, &KeyDisplay::default());
-    if is_by_own {
-        watch = watch.with_inferred_partitioner();
-    }
-    let (mut batch, mut findings) = (Batch::new(), Vec::new());
+/// Runs `watch` on the topic day by day. `partitioner` is the value of `-P`: a name, or `auto`.
+pub(crate) fn watch(
+    history: &History,
+    topic: &Topic,
+    partitioner: &str,
+) -> TestResult<CommandOutput> {
+    let partition_count_on =
+        |day| PartitionCount::try_from(i64::from(history.partition_count_at(start_of(day))));
+    let mut watcher = new_watcher(topic.name, partitioner, partition_count_on(0)?)?;
+    let mut batch = Batch::new();
+    let mut findings = Vec::new();
     let mut unread = topic.records.as_slice();
-    // Two more days without records let it judge those that it holds back.
+
+    // Two extra days without records let the watcher judge the records that it holds back.
     for day in 0..TODAY + 2 {
         let end = start_of(day + 1);
-        let (records, later) = unread.split_at(unread.partition_point(|record| record.time < end));
+        let (records, later) =
+            unread.split_at(unread.partition_point(|record| record.timestamp < end));
         unread = later;
-        // A real watch asks for the count every second, so it sees growth before the day's records.
-        findings.extend(watch.evaluate(count_on(day)?, start_of(day)));
-        fill(&mut batch, records);
-        watch.add_batch(&batch);
-        watch.try_infer_partitioner();
+
+        // The CLI polls the count every second, so it sees growth before the day's records.
+        findings.extend(watcher.evaluate(partition_count_on(day)?, start_of(day)));
+        fill_batch(&mut batch, records);
+        watcher.add_batch(&batch);
+        watcher.try_infer_partitioner();
     }
+
     let document = json!({
         "findings": findings,
-        "partitioner": watch.expected_partitioner(),
-        "wrong_records": watch.totals().wrong_records(),
+        "partitioner": watcher.expected_partitioner(),
+        "wrong_records": watcher.totals().wrong_records(),
     });
-    // The command runs until it is stopped, so wrong records do not change its exit status.
-    Ok(Output {
-        status: if watch.inconclusive_reason().is_some() { 3 } else { 0 },
+
+    // `watch` runs until it is stopped, so wrong records do not change its exit code.
+    Ok(CommandOutput {
+        exit_code: if watcher.inconclusive_reason().is_some() { 3 } else { 0 },
         document,
-        printed: String::new(),
+        report: String::new(),
     })
 }
 
-fn ask(mut analysis: impl Analysis, topic: &Topic) -> Outcome<Output> {
+fn run_analysis(mut analysis: impl Analysis, topic: &Topic) -> TestResult<CommandOutput> {
     analysis.read_source(&mut topic.reader())?;
-    Output::of(&analysis.finish()?)
+    CommandOutput::from_result(&analysis.finish()?)
 }

@@ -1,13 +1,16 @@
-//! A lagging consumer, which reads nothing until a step waits for it.
+//! A model of a lagging consumer, which detects repair steps that break the order of a key's
+//! records.
 //!
-//! It reads the partitions in any order. So a key loses its order if a step moves it away from a
-//! partition on which it has unread records.
+//! The consumer reads nothing until a step waits for it, and then reads the partitions in any
+//! order. So a key loses its order if a step moves it away from a partition on which it has unread
+//! records.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::key_form::Entity;
 use crate::topic::Record;
 
+/// A consumer that lags as far behind as the repair steps allow.
 #[derive(Default)]
 pub(crate) struct Consumer {
     /// The partitions on which each entity has unread records.
@@ -17,6 +20,7 @@ pub(crate) struct Consumer {
 }
 
 impl Consumer {
+    /// Adds records to the consumer's lag.
     pub(crate) fn add_unread(&mut self, records: &[Record]) {
         for record in records {
             self.unread.entry(record.entity).or_default().insert(record.partition);
@@ -31,8 +35,11 @@ impl Consumer {
         self.unread.is_empty()
     }
 
-    /// Notes a record of a changed producer, which would have sent it to `previous_partition`.
+    /// Checks a record from a producer that a step has changed. Without the change, the record
+    /// would be on `previous_partition`.
     pub(crate) fn add_moved(&mut self, record: &Record, previous_partition: u32) {
+        // If the entity has unread records on other partitions too, its order was lost before the
+        // step, and the step is not to blame.
         let was_in_order =
             self.unread.get(&record.entity) == Some(&BTreeSet::from([previous_partition]));
         self.has_reordered |= was_in_order && record.partition != previous_partition;

@@ -1,19 +1,24 @@
-//! Draws a history from a seed: a topic with one producer, and up to two things that happen to it.
+//! Generates a random [`History`] from a seed: a topic with one producer, and up to two events,
+//! such as a second producer or added partitions.
 //!
-//! The records of a harmless history must not be those of a harmful one, since no command could then
-//! be right about both. A comment names each such history that is left out.
+//! A harmless history must not produce the same records as a harmful one, because no command could
+//! then be right about both. Comments mark the histories that are excluded for this reason.
+//!
+//! Tests refer to histories by their seeds, so keep the order of the random draws.
 
 use std::ops::Range;
 
 use fastrand::Rng;
 
-use crate::history::{Growth, History, Placing, Popularity, Producer, TODAY, Traffic};
+use crate::history::{Growth, History, Placement, Popularity, Producer, TODAY, Traffic};
 use crate::key_form::KeyForm::{self, *};
 
-/// The default rules of Java, librdkafka and Sarama. Java's is the most common one.
+/// The default rules of Java, librdkafka and Sarama. Java's is repeated, so that it is drawn most
+/// often.
 const RULES: [&str; 5] = ["murmur2", "murmur2", "murmur2", "crc32", "fnv1a-abs"];
 
-/// A form of a key, and another in which a second producer may write the same entity.
+/// Pairs of the first producer's key form, and a second form in which another producer may write
+/// the same entities.
 const FORMS: [(KeyForm, KeyForm); 14] = [
     (Text, TrailingSpace),
     (Text, TrailingNewline),
@@ -31,51 +36,61 @@ const FORMS: [(KeyForm, KeyForm); 14] = [
     (Protobuf, ProtobufWithoutIndex),
 ];
 
-/// Returns the history of [`plain_history`], with the irregularities of real traffic.
+/// Returns the [`plain_history`] of `seed` with the irregularities of real traffic, such as bursts,
+/// popular keys, periodic jobs and tombstones.
 pub(crate) fn history(seed: u64) -> History {
     use Popularity::{Equal, ShortLived, Skewed};
     let mut history = plain_history(seed);
     let rng = &mut Rng::with_seed(!history.seed);
-    history.records *= one_of(rng, [1, 1, 1, 1, 2, 8]);
-    history.traffic = one_of(rng, [Traffic::Even, Traffic::OfficeHours, Traffic::Bursts]);
-    history.popularity = one_of(rng, [Equal, Equal, Skewed, ShortLived]);
-    history.has_deletes = history.is_compacted && rng.bool();
-    let grew_twice = history.growth.filter(|growth| growth.from > 2 && rng.bool());
-    history.earlier_growth =
-        grew_twice.map(|Growth { from, day }| Growth { from: from.div_ceil(2), day: day / 2 });
+    history.record_count *= choose(rng, [1, 1, 1, 1, 2, 8]);
+    history.traffic = choose(rng, [Traffic::Even, Traffic::OfficeHours, Traffic::Bursts]);
+    history.popularity = choose(rng, [Equal, Equal, Skewed, ShortLived]);
+    history.has_tombstones = history.is_compacted && rng.bool();
+    if let Some(Growth { old_count, day }) = history.growth
+        && old_count > 2
+        && rng.bool()
+    {
+        history.earlier_growth = Some(Growth { old_count: old_count.div_ceil(2), day: day / 2 });
+    }
+
+    // The first producer always writes values, and writes continuously.
     for producer in history.producers.iter_mut().skip(1) {
-        producer.runs_every = one_of(rng, [None, None, None, Some(1), Some(1), Some(7)]);
-        producer.sends_tombstones = history.is_compacted && rng.u32(0..4) == 0;
+        producer.days_between_runs = choose(rng, [None, None, None, Some(1), Some(1), Some(7)]);
+        producer.sends_only_tombstones = history.is_compacted && rng.u32(0..4) == 0;
     }
     match rng.u32(0..4) {
-        0 => place_by_tenant(&mut history, rng),
-        1 | 2 => write_in_c(&mut history),
+        0 => partition_by_tenant(&mut history, rng),
+        1 | 2 => use_c_key_forms(&mut history),
         _ => {}
     }
     history
 }
 
-/// Lets the first producer, and those like it, hash only the tenant in each key.
-fn place_by_tenant(history: &mut History, rng: &mut Rng) {
+/// Puts a tenant into all keys. The producers with the first producer's placement then hash only
+/// the tenant, and other clients hash the entire key. Does nothing if the history has few or unique
+/// entities, or several key forms.
+fn partition_by_tenant(history: &mut History, rng: &mut Rng) {
     let Some(first) = history.producers.first().cloned() else { return };
-    // With a few entities, each tenant has one key, and nothing is together.
-    let are_few = history.entities.is_none_or(|entities| entities < 30);
-    if are_few || history.producers.iter().any(|it| it.form != first.form) {
+
+    // With few entities, each tenant has one key, so a tenant rule keeps nothing together.
+    let has_few_entities = history.entity_count.is_none_or(|entity_count| entity_count < 30);
+    if has_few_entities || history.producers.iter().any(|producer| producer.form != first.form) {
         return;
     }
-    let by_tenant = one_of(rng, ["murmur2+before=:", "murmur2+before=:", "crc32+before=:"]);
+    let tenant_rule = choose(rng, ["murmur2+before=:", "murmur2+before=:", "crc32+before=:"]);
     for producer in &mut history.producers {
-        producer.form = OfTenant;
-        producer.placing = match producer.placing {
-            same if same == first.placing => Placing::Rule(by_tenant),
-            Placing::Rule(_) => Placing::Rule(one_of(rng, RULES)),
+        producer.form = WithTenant;
+        producer.placement = match producer.placement {
+            placement if placement == first.placement => Placement::Rule(tenant_rule),
+            Placement::Rule(_) => Placement::Rule(choose(rng, RULES)),
             other => other,
         };
     }
 }
 
-/// Replaces two pairs of forms by the mistakes of a producer in C.
-fn write_in_c(history: &mut History) {
+/// Replaces key forms with the typical mistakes of a producer written in C: trailing white space
+/// becomes a NUL terminator, and digits beside longs become little-endian longs.
+fn use_c_key_forms(history: &mut History) {
     let has_longs = history.producers.iter().any(|producer| producer.form == Long);
     for producer in &mut history.producers {
         match producer.form {
@@ -89,67 +104,83 @@ fn write_in_c(history: &mut History) {
 /// Returns a history whose records are evenly spread over its time and its entities.
 pub(crate) fn plain_history(seed: u64) -> History {
     let rng = &mut Rng::with_seed(seed);
-    let (form, other_form) = one_of(rng, FORMS);
-    let first = Producer::new(Placing::Rule(one_of(rng, RULES))).form(form);
-    let entities = one_of(rng, [5, 6, 12, 30, 80, 80, 300, 2000, 0, 0]);
+    let (form, other_form) = choose(rng, FORMS);
+    let first = Producer::new(Placement::Rule(choose(rng, RULES))).form(form);
+
+    // 0 stands for unique ids: every record has a new entity.
+    let entity_count = choose(rng, [5, 6, 12, 30, 80, 80, 300, 2000, 0, 0]);
     let mut history = History {
-        partitions: one_of(rng, [3, 4, 6, 10, 12, 12, 18, 24, 32, 50]),
-        records: one_of(rng, [150, 300, 600]),
-        entities: Some(entities).filter(|entities| *entities > 0),
+        partition_count: choose(rng, [3, 4, 6, 10, 12, 12, 18, 24, 32, 50]),
+        record_count: choose(rng, [150, 300, 600]),
+        entity_count: (entity_count > 0).then_some(entity_count),
         // Compaction leaves one record per key, so unique ids would look like keys that come again.
-        is_compacted: entities > 0 && rng.u32(0..4) == 0,
+        is_compacted: entity_count > 0 && rng.u32(0..4) == 0,
         seed: rng.u64(..),
-        ..History::of([first.clone()])
+        ..History::new([first.clone()])
     };
-    for _ in 0..one_of(rng, [0, 1, 1, 1, 1, 2, 2]) {
-        let other_rule = loop {
-            let placing = Placing::Rule(one_of(rng, RULES));
-            if placing != first.placing {
-                break Producer { placing, ..first.clone() };
-            }
-        };
-        let fewer = rng.u32(history.partitions.div_ceil(2)..history.partitions);
-        match rng.u32(0..12) {
-            0 | 1 => join(&mut history, other_rule, rng),
-            2 | 3 => take_over(&mut history, other_rule, rng),
-            // Numbers have no family: the same number would be two entities under one key.
-            4 | 5 if !matches!(form, Digits | LeadingZeros) => {
-                join(&mut history, other_rule.family("report"), rng);
-            }
-            // A stale producer that writes alone leaves the records of a topic that grew.
-            6 => join(&mut history, first.clone().stale(fewer), rng),
-            7 => join(&mut history, first.clone().form(other_form), rng),
-            8 => take_over(&mut history, first.clone().form(other_form), rng),
-            9 => {
-                let placing = one_of(rng, [Placing::Always(0), Placing::Random]);
-                join(&mut history, Producer { placing, ..first.clone() }, rng);
-            }
-            10 => history.pinned_tenants = rng.u32(1..=(entities / 10).clamp(1, 5)),
-            _ => {
-                history.growth = Some(Growth { from: fewer, day: one_of(rng, [5, 15, 25, TODAY]) })
-            }
-        }
+    let event_count = choose(rng, [0, 1, 1, 1, 1, 2, 2]);
+    for _ in 0..event_count {
+        add_event(&mut history, &first, other_form, rng);
     }
     history
 }
 
-/// Adds a producer that writes beside the others.
-fn join(history: &mut History, producer: Producer, rng: &mut Rng) {
+/// Adds one random event. A new producer is a variation of `first`, the history's original
+/// producer: it has another rule, a stale partition count or the key form `other_form`.
+fn add_event(history: &mut History, first: &Producer, other_form: KeyForm, rng: &mut Rng) {
+    let other_client = loop {
+        let placement = Placement::Rule(choose(rng, RULES));
+        if placement != first.placement {
+            break Producer { placement, ..first.clone() };
+        }
+    };
+    let smaller_count = rng.u32(history.partition_count.div_ceil(2)..history.partition_count);
+
+    match rng.u32(0..12) {
+        0 | 1 => add_concurrent_producer(history, other_client, rng),
+        2 | 3 => add_successor(history, other_client, rng),
+        // Numeric keys do not contain the family, so two entities would share one key.
+        4 | 5 if !matches!(first.form, Digits | LeadingZeros) => {
+            add_concurrent_producer(history, other_client.family("report"), rng);
+        }
+        // A stale producer is never a successor: alone, it writes the records of a topic that grew.
+        6 => add_concurrent_producer(history, first.clone().stale_count(smaller_count), rng),
+        7 => add_concurrent_producer(history, first.clone().form(other_form), rng),
+        8 => add_successor(history, first.clone().form(other_form), rng),
+        9 => {
+            let placement = choose(rng, [Placement::Always(0), Placement::Random]);
+            add_concurrent_producer(history, Producer { placement, ..first.clone() }, rng);
+        }
+        10 => {
+            let max_pinned = (history.entity_count.unwrap_or(0) / 10).clamp(1, 5);
+            history.pinned_entities = rng.u32(1..=max_pinned);
+        }
+        _ => {
+            let day = choose(rng, [5, 15, 25, TODAY]);
+            history.growth = Some(Growth { old_count: smaller_count, day });
+        }
+    }
+}
+
+/// Adds a producer that writes beside the others, with a random weight and period.
+fn add_concurrent_producer(history: &mut History, producer: Producer, rng: &mut Rng) {
     let periods: [Range<u32>; 5] = [0..TODAY, 0..TODAY, 0..15, 12..16, 23..TODAY];
-    let share = one_of(rng, [2, 5, 20, 50, 100, 400]);
-    history.producers.push(producer.share(share).days(one_of(rng, periods)));
+    let weight = choose(rng, [2, 5, 20, 50, 100, 400]);
+    history.producers.push(producer.weight(weight).days(choose(rng, periods)));
 }
 
 /// Adds a producer that replaces the first one, at once or after some days on which both write.
-fn take_over(history: &mut History, producer: Producer, rng: &mut Rng) {
-    let (day, overlap) = (one_of(rng, [7, 15, 23]), one_of(rng, [0, 0, 2]));
+fn add_successor(history: &mut History, producer: Producer, rng: &mut Rng) {
+    let day = choose(rng, [7, 15, 23]);
+    let overlap = choose(rng, [0, 0, 2]);
     if let Some(first) = history.producers.first_mut() {
         first.days.end = day;
     }
     history.producers.push(producer.days(day - overlap..TODAY));
 }
 
-fn one_of<T, const N: usize>(rng: &mut Rng, choices: [T; N]) -> T {
-    // An index of 32 bits draws the same on each platform.
+/// Returns a random element of `choices`. Repeating an element makes it more likely.
+fn choose<T, const N: usize>(rng: &mut Rng, choices: [T; N]) -> T {
+    // Unlike a `usize`, a `u32` index gives the same draw on every platform.
     Vec::from(choices).swap_remove(rng.u32(0..N as u32) as usize)
 }

@@ -1,16 +1,19 @@
-//! Pins what each command answers for each kind of topic. `kinds.txt` has the table.
+//! Pins each command's result for each well-known kind of topic. This file builds the topics, and
+//! `kinds.txt` has the expected table.
 //!
-//! Programs rely on these answers, so no command rewrites the table: change a cell by hand, and say in
-//! the commit why the old answer was wrong.
+//! Scripts rely on these results, so no command regenerates the table. Change a cell by hand, and
+//! explain in the commit why the old result was wrong.
 
 use std::collections::BTreeSet;
 
-use crate::Outcome;
-use crate::commands::{self, Output};
-use crate::history::Placing::{self, Always, Coordinator, Custom, InnerKey, Modulo, Random};
+use crate::TestResult;
+use crate::commands::{self, CommandOutput};
+use crate::history::Placement::{Always, Coordinator, Custom, InnerKey, Modulo, Random};
 use crate::history::{Growth, History, Producer, TODAY};
 use crate::key_form::KeyForm::{self, *};
+use crate::support::{JAVA, LIBRDKAFKA, SARAMA};
 
+/// The header row of `kinds.txt`.
 const COLUMNS: [&str; 9] = [
     "kind",
     "scan",
@@ -24,61 +27,67 @@ const COLUMNS: [&str; 9] = [
 ];
 
 #[test]
-fn each_kind_of_topic_gets_its_pinned_answers() -> Outcome {
+fn each_kind_of_topic_gets_its_pinned_results() -> TestResult {
     commands::stop_the_clock();
-    let kinds = [one_producer(), partitioners(), growth(), key_forms(), own_topics(), joins()];
+    let kinds = [one_producer(), partitioners(), growth(), key_forms(), internal_topics(), joins()];
     let mut rows = vec![COLUMNS.map(String::from).to_vec()];
     for kind in kinds.iter().flatten() {
-        rows.push(kind.row()?);
+        rows.push(kind.to_row()?);
     }
+
     let lines = include_str!("kinds.txt").lines();
     let pinned: Vec<Vec<&str>> = lines
         .filter(|line| !line.is_empty() && !line.starts_with('#'))
         .map(|line| line.split('|').map(str::trim).collect())
         .collect();
+
     let mut changes = Vec::new();
     for row in &rows {
         let name = row.first().ok_or("a row is empty")?.as_str();
         match pinned.iter().find(|cells| cells.first() == Some(&name)) {
             Some(cells) if cells.len() == row.len() => {
-                let cells = COLUMNS.iter().zip(cells).zip(row).filter(|((_, was), is)| *was != is);
-                changes.extend(
-                    cells.map(|((column, was), is)| format!("{name} | {column} | {was} -> {is}")),
-                );
+                for ((column, expected), actual) in COLUMNS.iter().zip(cells).zip(row) {
+                    if expected != actual {
+                        changes.push(format!("{name} | {column} | {expected} -> {actual}"));
+                    }
+                }
             }
             _ => changes.push(format!("not in the table: {}", row.join(" | "))),
         }
     }
-    assert!(changes.is_empty(), "answers differ from kinds.txt:\n{}", changes.join("\n"));
+    assert!(changes.is_empty(), "results differ from kinds.txt:\n{}", changes.join("\n"));
     assert_eq!(pinned.len(), rows.len(), "kinds.txt has a row that no kind has");
     Ok(())
 }
 
-struct Kind {
+/// A topic that has one row in the table.
+struct TopicKind {
+    /// The row's first cell.
     name: &'static str,
     history: History,
-    /// The form of the keys in the topic that `compare` gets as the first one.
+    /// The key form of the healthy topic with which `compare` compares this topic.
     joined_form: KeyForm,
 }
 
-impl Kind {
-    fn row(&self) -> Outcome<Vec<String>> {
-        let (history, topic) = (&self.history, self.history.topic()?);
+impl TopicKind {
+    /// Runs every command, and returns the cells in the order of [`COLUMNS`].
+    fn to_row(&self) -> TestResult<Vec<String>> {
+        let (history, topic) = (&self.history, self.history.to_topic()?);
         let joined = History {
             name: "customers",
-            partitions: history.partitions,
-            entities: history.entities,
-            ..History::of([java().form(self.joined_form)])
+            partition_count: history.partition_count,
+            entity_count: history.entity_count,
+            ..History::new([JAVA.form(self.joined_form)])
         };
         let identified = commands::identify(&topic)?;
-        let compared = commands::compare(&joined.topic()?, &topic)?;
+        let compared = commands::compare(&joined.to_topic()?, &topic)?;
         Ok(vec![
             self.name.into(),
             cell(&commands::scan(&topic)?, &["/topics/0/state", "/topics/0/finding"])?,
             cell(&identified, &["/verdict"])?,
             fixes_cell(&identified)?,
             cell(&commands::verify(&topic)?, &["/passed"])?,
-            split_cell(&commands::split_keys(&topic)?)?,
+            split_keys_cell(&commands::split_keys(&topic)?)?,
             cell(&compared, &["/comparisons/0/copartitioned"])?,
             watch_cell(&commands::watch(history, &topic, "java")?)?,
             watch_cell(&commands::watch(history, &topic, "auto")?)?,
@@ -86,169 +95,182 @@ impl Kind {
     }
 }
 
-fn cell(output: &Output, members: &[&str]) -> Outcome<String> {
-    let members: Outcome<Vec<_>> = members.iter().map(|member| output.text(member)).collect();
-    Ok(with_status(output, members?))
+/// Returns a cell with the exit code and the values at some JSON pointers.
+fn cell(output: &CommandOutput, pointers: &[&str]) -> TestResult<String> {
+    let values: TestResult<Vec<_>> =
+        pointers.iter().map(|pointer| output.text_at(pointer)).collect();
+    Ok(format_cell(output, values?))
 }
 
-fn fixes_cell(identified: &Output) -> Outcome<String> {
-    let fixes =
-        identified.each("/fixes", "rule")?.into_iter().zip(identified.each("/fixes", "like")?);
-    let fixes: Vec<_> = fixes.map(|(rule, like)| format!("{rule} to {like}")).collect();
+/// Returns a cell such as `crc32 to java`, or `-` if `identify` has no fix.
+fn fixes_cell(identified: &CommandOutput) -> TestResult<String> {
+    let fixes = identified
+        .array_field("/fixes", "rule")?
+        .into_iter()
+        .zip(identified.array_field("/fixes", "like")?);
+    let fixes: Vec<_> = fixes.map(|(rule, target)| format!("{rule} to {target}")).collect();
     Ok(if fixes.is_empty() { "-".into() } else { fixes.join(", ") })
 }
 
-fn split_cell(output: &Output) -> Outcome<String> {
+/// Returns a cell with the exit code and the types of problem that `split-keys` found.
+fn split_keys_cell(output: &CommandOutput) -> TestResult<String> {
     let counts = [
-        ("split", output.number("/split_keys")?),
-        ("undead", output.number("/undead_keys")?),
-        ("inner", output.number("/split_inner_keys")?),
-        ("encodings", output.length("/two_encodings")?),
+        ("split", output.integer_at("/split_keys")?),
+        ("undead", output.integer_at("/undead_keys")?),
+        ("inner", output.integer_at("/split_inner_keys")?),
+        ("encodings", output.array_len("/two_encodings")?),
     ];
     let found = counts.into_iter().filter(|(_, count)| *count > 0);
-    Ok(with_status(output, found.map(|(name, _)| name.into())))
+    Ok(format_cell(output, found.map(|(name, _)| name.into())))
 }
 
-fn watch_cell(output: &Output) -> Outcome<String> {
-    let mut words = BTreeSet::from_iter(output.each("/findings", "finding")?);
-    if output.text("/partitioner")? == "null" {
+/// Returns a cell with the exit code and the distinct findings of `watch`. `unjudged` means that it
+/// found no partitioner to check against.
+fn watch_cell(output: &CommandOutput) -> TestResult<String> {
+    let mut words = BTreeSet::from_iter(output.array_field("/findings", "finding")?);
+    if output.text_at("/partitioner")? == "null" {
         words.insert("unjudged".into());
     }
-    Ok(with_status(output, words))
+    Ok(format_cell(output, words))
 }
 
-fn with_status(output: &Output, words: impl IntoIterator<Item = String>) -> String {
-    words.into_iter().fold(output.status.to_string(), |cell, word| format!("{cell} {word}"))
+/// Joins the exit code and `words` with spaces.
+fn format_cell(output: &CommandOutput, words: impl IntoIterator<Item = String>) -> String {
+    words.into_iter().fold(output.exit_code.to_string(), |cell, word| format!("{cell} {word}"))
 }
 
-/// Makes a kind that is compared with a topic whose keys have the form of its first producer.
-fn kind(name: &'static str, history: History) -> Kind {
+/// Creates a row whose topic is compared with a topic in its first producer's key form.
+fn kind(name: &'static str, history: History) -> TopicKind {
     let joined_form = history.producers.first().map_or(Text, |producer| producer.form);
-    Kind { name, history, joined_form }
+    TopicKind { name, history, joined_form }
 }
 
-fn written(name: &'static str, producers: impl Into<Vec<Producer>>) -> Kind {
-    kind(name, History::of(producers))
-}
-
-fn java() -> Producer {
-    Producer::new(Placing::Rule("murmur2"))
-}
-
-fn librdkafka() -> Producer {
-    Producer::new(Placing::Rule("crc32"))
+/// Creates a row for the default history with these producers.
+fn written_by(name: &'static str, producers: impl Into<Vec<Producer>>) -> TopicKind {
+    kind(name, History::new(producers))
 }
 
 fn compacted(history: History) -> History {
     History { is_compacted: true, ..history }
 }
 
-fn unique(history: History) -> History {
-    History { entities: None, ..history }
+fn with_unique_ids(history: History) -> History {
+    History { entity_count: None, ..history }
 }
 
-fn with_entities(entities: u32, history: History) -> History {
-    History { entities: Some(entities), ..history }
+fn with_entities(entity_count: u32, history: History) -> History {
+    History { entity_count: Some(entity_count), ..history }
 }
 
-fn one_producer() -> Vec<Kind> {
-    let by_java = || History::of([java()]);
+/// Returns the topics that have one placement for all their non-empty keys.
+fn one_producer() -> Vec<TopicKind> {
+    let by_java = || History::new([JAVA]);
     vec![
         kind("java", by_java()),
         kind("java, compacted", compacted(by_java())),
-        kind("java, unique keys", unique(by_java())),
+        kind("java, unique keys", with_unique_ids(by_java())),
         kind("java, 2 keys", with_entities(2, by_java())),
-        kind("java, one partition", History { partitions: 1, ..by_java() }),
-        kind("java, pinned tenants", History { pinned_tenants: 4, ..by_java() }),
-        kind("no records", History { records: 0, ..by_java() }),
-        written("crc32", [librdkafka()]),
-        written("crc32, Avro", [librdkafka().form(Avro(1))]),
-        written("number modulo count", [Producer::new(Modulo).form(Digits)]),
-        written("custom partitioner", [Producer::new(Custom)]),
-        kind("custom partitioner, unique keys", unique(History::of([Producer::new(Custom)]))),
-        written("keys ignored", [Producer::new(Random)]),
-        written("all keys on partition 0", [Producer::new(Always(0))]),
-        written("null keys", [Producer::new(Random).form(Null)]),
-        written("null keys on one partition", [java(), Producer::new(Always(0)).form(Null)]),
-        written("empty keys on one partition", [java(), java().form(Empty)]),
-        written("only empty keys", [java().form(Empty)]),
+        kind("java, one partition", History { partition_count: 1, ..by_java() }),
+        kind("java, pinned tenants", History { pinned_entities: 4, ..by_java() }),
+        kind("no records", History { record_count: 0, ..by_java() }),
+        written_by("crc32", [LIBRDKAFKA]),
+        written_by("crc32, Avro", [LIBRDKAFKA.form(Avro(1))]),
+        written_by("number modulo count", [Producer::new(Modulo).form(Digits)]),
+        written_by("custom partitioner", [Producer::new(Custom)]),
+        kind(
+            "custom partitioner, unique keys",
+            with_unique_ids(History::new([Producer::new(Custom)])),
+        ),
+        written_by("keys ignored", [Producer::new(Random)]),
+        written_by("all keys on partition 0", [Producer::new(Always(0))]),
+        written_by("null keys", [Producer::new(Random).form(Null)]),
+        written_by("null keys on one partition", [JAVA, Producer::new(Always(0)).form(Null)]),
+        written_by("empty keys on one partition", [JAVA, JAVA.form(Empty)]),
+        written_by("only empty keys", [JAVA.form(Empty)]),
     ]
 }
 
-fn partitioners() -> Vec<Kind> {
-    let both = |share| History::of([java(), librdkafka().share(share)]);
-    let sarama = Producer::new(Placing::Rule("fnv1a-abs"));
-    let deletes = Producer { sends_tombstones: true, ..librdkafka().share(20).days(27..TODAY) };
+/// Returns the topics whose producers use different partitioners.
+fn partitioners() -> Vec<TopicKind> {
+    let both = |weight| History::new([JAVA, LIBRDKAFKA.weight(weight)]);
+
+    let deletes = Producer { sends_only_tombstones: true, ..LIBRDKAFKA.weight(20).days(27..TODAY) };
     vec![
         kind("java and crc32", both(50)),
         kind("java and crc32, compacted", compacted(both(50))),
         kind(
             "java and rare crc32",
-            History { records: 2000, ..History::of([java().share(700), librdkafka().share(1)]) },
+            History {
+                record_count: 2000,
+                ..History::new([JAVA.weight(700), LIBRDKAFKA.weight(1)])
+            },
         ),
-        written("crc32 and a little java", [librdkafka(), java().share(6)]),
+        written_by("crc32 and a little java", [LIBRDKAFKA, JAVA.weight(6)]),
         kind("java and crc32, 6 busy keys", with_entities(6, both(50))),
         kind("java and a little crc32, 12 busy keys", with_entities(12, both(3))),
         kind(
             "three partitioners, unique keys",
-            unique(History::of([java(), librdkafka(), sarama])),
+            with_unique_ids(History::new([JAVA, LIBRDKAFKA, SARAMA])),
         ),
-        written("java and crc32, keys never meet", [java(), librdkafka().family("report")]),
-        written(
+        written_by("java and crc32, keys never meet", [JAVA, LIBRDKAFKA.family("report")]),
+        written_by(
             "crc32 until a week ago, then java",
-            [librdkafka().days(0..23), java().days(23..TODAY)],
+            [LIBRDKAFKA.days(0..23), JAVA.days(23..TODAY)],
         ),
-        written(
+        written_by(
             "java until a week ago, then crc32",
-            [java().days(0..23), librdkafka().days(23..TODAY)],
+            [JAVA.days(0..23), LIBRDKAFKA.days(23..TODAY)],
         ),
-        written("java, and a backfill by crc32", [java(), librdkafka().days(12..15)]),
-        kind("java, and deletes by crc32", compacted(History::of([java(), deletes]))),
-        written("java, and strays on partition 0", [java(), Producer::new(Always(0)).share(2)]),
+        written_by("java, and a backfill by crc32", [JAVA, LIBRDKAFKA.days(12..15)]),
+        kind("java, and deletes by crc32", compacted(History::new([JAVA, deletes]))),
+        written_by("java, and strays on partition 0", [JAVA, Producer::new(Always(0)).weight(2)]),
     ]
 }
 
-fn growth() -> Vec<Kind> {
-    let grown = |day, history| History { growth: Some(Growth { from: 6, day }), ..history };
-    let by_java = || History::of([java()]);
-    let stale = with_entities(400, History::of([java(), java().stale(12).share(4)]));
+/// Returns the topics that were written with more than one partition count.
+fn growth() -> Vec<TopicKind> {
+    let grown = |day, history| History { growth: Some(Growth { old_count: 6, day }), ..history };
+    let by_java = || History::new([JAVA]);
+    let stale = with_entities(400, History::new([JAVA, JAVA.stale_count(12).weight(4)]));
     vec![
         kind("grown", grown(15, by_java())),
         kind("grown, compacted", compacted(grown(15, by_java()))),
-        kind("grown, unique keys", unique(grown(15, by_java()))),
+        kind("grown, unique keys", with_unique_ids(grown(15, by_java()))),
         kind("grown, idle since", grown(TODAY, by_java())),
         kind("grown, idle since, compacted", compacted(grown(TODAY, by_java()))),
-        kind("grown, idle since, unique keys", unique(grown(TODAY, by_java()))),
+        kind("grown, idle since, unique keys", with_unique_ids(grown(TODAY, by_java()))),
         kind(
             "grown, one producer keeps the old count",
-            grown(15, History::of([java(), java().stale(6).share(20)])),
+            grown(15, History::new([JAVA, JAVA.stale_count(6).weight(20)])),
         ),
         kind(
             "never grown, one producer has a stale count",
-            History { partitions: 18, records: 1200, ..stale },
+            History { partition_count: 18, record_count: 1200, ..stale },
         ),
     ]
 }
 
-fn key_forms() -> Vec<Kind> {
-    let only = |name, form| written(name, [java().form(form)]);
+/// Returns the topics with one key form, with a switch to a second form, or with a rare second
+/// form.
+fn key_forms() -> Vec<TopicKind> {
+    let one_form = |name, form| written_by(name, [JAVA.form(form)]);
     let switched = |name, old, new| {
-        written(name, [java().form(old).days(0..20), java().form(new).days(20..TODAY)])
+        written_by(name, [JAVA.form(old).days(0..20), JAVA.form(new).days(20..TODAY)])
     };
-    let beside =
-        |name, usual, rare| written(name, [java().form(usual), java().form(rare).share(5)]);
+    let with_rare_form =
+        |name, usual, rare| written_by(name, [JAVA.form(usual), JAVA.form(rare).weight(5)]);
     vec![
-        only("Avro", Avro(1)),
-        only("Protobuf", Protobuf),
-        only("Glue", Glue(1)),
-        only("Apicurio", Apicurio(1)),
-        only("JSON", Json),
-        only("JSON with spaces", SpacedJson),
-        only("JSON in an envelope", Envelope),
-        only("UUID", Uuid),
-        only("UUID as bytes", UuidBytes),
-        only("long", Long),
-        only("different ids that differ in case", Base62),
+        one_form("Avro", Avro(1)),
+        one_form("Protobuf", Protobuf),
+        one_form("Glue", Glue(1)),
+        one_form("Apicurio", Apicurio(1)),
+        one_form("JSON", Json),
+        one_form("JSON with spaces", SpacedJson),
+        one_form("JSON in an envelope", Envelope),
+        one_form("UUID", Uuid),
+        one_form("UUID as bytes", UuidBytes),
+        one_form("long", Long),
+        one_form("different ids that differ in case", Base62),
         switched("Avro, new schema id", Avro(1), Avro(2)),
         switched("Glue, new schema version", Glue(1), Glue(2)),
         switched("Apicurio, new schema id", Apicurio(1), Apicurio(2)),
@@ -256,57 +278,57 @@ fn key_forms() -> Vec<Kind> {
         switched("JSON, spaces dropped", SpacedJson, Json),
         switched("UUID, then upper case", Uuid, UpperUuid),
         switched("digits, then long", Digits, Long),
-        beside("Protobuf, some without index", Protobuf, ProtobufWithoutIndex),
-        beside("UUID as bytes, some in .NET's order", UuidBytes, GuidBytes),
-        beside("text, some with a trailing space", Text, TrailingSpace),
-        beside("text, some with a trailing newline", Text, TrailingNewline),
-        beside("text, some capitalized", Text, Capitalized),
-        beside("leading zeros, some without", LeadingZeros, Digits),
+        with_rare_form("Protobuf, some without index", Protobuf, ProtobufWithoutIndex),
+        with_rare_form("UUID as bytes, some in .NET's order", UuidBytes, GuidBytes),
+        with_rare_form("text, some with a trailing space", Text, TrailingSpace),
+        with_rare_form("text, some with a trailing newline", Text, TrailingNewline),
+        with_rare_form("text, some capitalized", Text, Capitalized),
+        with_rare_form("leading zeros, some without", LeadingZeros, Digits),
     ]
 }
 
-/// The topics of Kafka and Kafka Streams, and dead letters.
-fn own_topics() -> Vec<Kind> {
-    let named = |name, topic, producers: &[Producer]| Kind {
+/// Returns the internal topics of Kafka and Kafka Streams, and dead-letter topics.
+fn internal_topics() -> Vec<TopicKind> {
+    let named = |name, topic, producers: &[Producer]| TopicKind {
         name,
-        history: History { name: topic, ..History::of(producers) },
+        history: History { name: topic, ..History::new(producers) },
         joined_form: Text,
     };
     let streams = |form| Producer::new(InnerKey).form(form);
-    let brokers = |name, form| {
-        let history = History::of([Producer::new(Coordinator).form(form)]);
-        kind(name, History { name, partitions: 50, ..history })
+    let broker_topic = |name, form| {
+        let history = History::new([Producer::new(Coordinator).form(form)]);
+        kind(name, History { name, partition_count: 50, ..history })
     };
-    let two_sources = [java().stale(6), librdkafka().stale(6).family("report")];
+    let two_sources = [JAVA.stale_count(6), LIBRDKAFKA.stale_count(6).family("report")];
     let with_headers =
-        two_sources.clone().map(|source| Producer { names_source_partition: true, ..source });
-    let two_forms = [java().form(Digits), java().form(Long).family("product")];
+        two_sources.clone().map(|source| Producer { has_source_partition_header: true, ..source });
+    let two_forms = [JAVA.form(Digits), JAVA.form(Long).family("product")];
     vec![
-        brokers("__consumer_offsets", OffsetCommit),
-        brokers("__transaction_state", Transaction),
+        broker_topic("__consumer_offsets", OffsetCommit),
+        broker_topic("__transaction_state", Transaction),
         named("windows", "counts", &[streams(Window)]),
-        named("windows, copied by a plain producer", "counts", &[java().form(Window)]),
+        named("windows, copied by a plain producer", "counts", &[JAVA.form(Window)]),
         named("window store", "shop-window-changelog", &[streams(WindowStore)]),
         named(
             "window store, and a foreign producer",
             "shop-window-changelog",
-            &[streams(WindowStore), java().share(2)],
+            &[streams(WindowStore), JAVA.weight(2)],
         ),
         named("join store", "shop-this-join-store-changelog", &[streams(JoinStore)]),
         named("session store", "shop-session-changelog", &[streams(Session)]),
         named("foreign-key store", "shop-subscription-store-changelog", &[streams(ForeignKey)]),
-        named("dead letters", "orders.DLT", &[java()]),
-        named("dead letters of a smaller topic", "orders.DLT", &[java().stale(6)]),
+        named("dead letters", "orders.DLT", &[JAVA]),
+        named("dead letters of a smaller topic", "orders.DLT", &[JAVA.stale_count(6)]),
         named("dead letters of two topics", "shared.DLT", &two_sources),
         named("dead letters of two topics, with headers", "failed", &with_headers),
         named("dead letters with digits and with longs", "dlq-sink", &two_forms),
     ]
 }
 
-/// Healthy topics, each compared with one that has the same entities in another form.
-fn joins() -> Vec<Kind> {
+/// Returns healthy topics that are compared with a topic that has their entities in another form.
+fn joins() -> Vec<TopicKind> {
     let joined =
-        |name, form, joined_form| Kind { joined_form, ..written(name, [java().form(form)]) };
+        |name, form, joined_form| TopicKind { joined_form, ..written_by(name, [JAVA.form(form)]) };
     vec![
         joined("Avro, joined with another schema id", Avro(2), Avro(1)),
         joined("Avro, joined with text", Avro(1), Text),

@@ -1,21 +1,35 @@
-//! Tests how the commands judge a topic's health, by their JSON documents and exit statuses.
+//! The health model: tests how the CLI's commands judge a topic, and whether their advice repairs
+//! it.
 //!
-//! A [`history::History`] says who wrote a topic, how and when. `kinds` pins what each command answers
-//! for well-known histories. `simulation` draws others, and holds the commands to their `promises`;
-//! `harm` says what is true. In `steps`, a `user` follows the printed advice, beside a lagging `consumer`
-//! and the log `cleaner`. `procedure` checks the order of the steps.
-//! `causes` and `details` check times, shares and sentences, `advice` what a user is told to
-//! do, and `expected` the advice of the commands that expect a partitioner. `tenants` has the
-//! topics that are placed by a part of the key.
+//! The model simulates producers, so it knows the truth about each topic. The commands see only the
+//! records. Their exit codes, JSON documents and reports are compared with that truth.
+//!
+//! # The model
+//!
+//! - `history` describes who wrote a topic, how and when, and generates the records. `draw`
+//!   generates random histories.
+//! - `key_form` serializes an *entity*, such as one customer, as a key.
+//! - `topic` stores the records, and `commands` runs the commands on them.
+//! - `harm` computes the truth: which entities are in two places.
+//! - `step` parses a report's repair steps. `user` follows them, while a lagging `consumer` reads
+//!   and the log `cleaner` removes tombstones.
+//!
+//! # The tests
+//!
+//! - `kinds` pins each command's result for well-known histories.
+//! - `simulation` checks the `promises` and `advice_promises` for random histories.
+//! - `procedure` checks the order of the repair steps.
+//! - `advice`, `causes`, `details`, `expected_partitioner` and `tenants` check single scenarios.
 
 mod advice;
+mod advice_promises;
 mod causes;
 mod cleaner;
 mod commands;
 mod consumer;
 mod details;
 mod draw;
-mod expected;
+mod expected_partitioner;
 mod harm;
 mod history;
 mod key_form;
@@ -25,9 +39,10 @@ mod promises;
 #[path = "../scale.rs"]
 mod scale;
 mod simulation;
-mod steps;
+mod step;
+mod support;
 mod tenants;
 mod topic;
 mod user;
 
-type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
+type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;

@@ -1,59 +1,73 @@
-//! What the commands promise about every history. `harm` supplies the truth.
+//! Compares the commands' results for one history with the truth that `harm` computes.
 //!
-//! An invariant holds for any seed. A rate is a promise that records cannot always support, such as that a
-//! silent producer has stopped: it may be broken in a stated share of the histories.
+//! A *promise* is a statement about the commands, such as "a split key gives exit status 1". There
+//! are two types:
+//!
+//! - An *invariant* must hold for every history to which it applies.
+//! - A *budgeted* promise cannot always be kept, because records do not show everything, such as
+//!   whether a silent producer has stopped. It may be broken for a stated percentage of histories.
+//!
+//! `simulation.rs` adds up the results of many histories. `advice_promises.rs` has the promises
+//! about repair steps.
 
-use copartition_analysis::{CheckCommand as Command, FindingKind, Status};
+use copartition_analysis::{CheckCommand, FindingKind, Status};
 use serde_json::json;
 
-use crate::Outcome;
-use crate::commands::{self, Output};
+use crate::TestResult;
+use crate::commands::{self, CommandOutput};
 use crate::harm;
-use crate::history::{History, Producer, TODAY, partition_by};
+use crate::history::{History, Producer, TODAY, partition_by_rule};
 use crate::topic::Topic;
 
-/// With fewer records of a producer, its silence of some days may be chance, and so may its keys.
-pub(crate) const ENOUGH_RECORDS: usize = 50;
+/// The fewest records that a producer needs before the promises about timing apply. With fewer,
+/// some days of silence, and the fit of its keys, may be coincidence.
+pub(crate) const MIN_RECORDS_PER_PRODUCER: usize = 50;
 
-/// Whether the commands kept a promise that applies to a history.
+/// The result of one promise for one history.
 pub(crate) struct Check {
     pub(crate) promise: &'static str,
     pub(crate) is_kept: bool,
-    /// In how many of 100 histories it may be broken; 0 for an invariant.
-    pub(crate) budget: f64,
+    /// The percentage of checks that may fail. It is 0 for an invariant.
+    pub(crate) budget_percent: f64,
 }
 
-/// A history, the truth about it, and what the commands answered.
+/// One history, the truth about it, the commands' outputs, and the checked promises.
 pub(crate) struct Trial<'a> {
     pub(crate) history: &'a History,
     pub(crate) topic: Topic,
-    harmed_entities: usize,
-    split_keys: usize,
-    pub(crate) scan: Output,
-    pub(crate) identify: Output,
-    pub(crate) verify: Output,
-    pub(crate) split: Output,
+    /// The true number of harmed entities.
+    harmed_entity_count: usize,
+    /// The true number of keys that are on more than one partition.
+    split_key_count: usize,
+    pub(crate) scan: CommandOutput,
+    pub(crate) identify: CommandOutput,
+    pub(crate) verify: CommandOutput,
+    pub(crate) split_keys: CommandOutput,
     pub(crate) checks: Vec<Check>,
 }
 
 impl<'a> Trial<'a> {
-    pub(crate) fn run(history: &'a History) -> Outcome<Self> {
-        let topic = history.topic()?;
+    /// Runs the commands on the topic of `history`, and checks every promise that applies. A broken
+    /// promise is recorded in `checks`. An error means that a command or a printed step could not
+    /// be run.
+    pub(crate) fn run(history: &'a History) -> TestResult<Self> {
+        let topic = history.to_topic()?;
         let mut trial = Self {
             history,
-            harmed_entities: harm::harmed_entities(history, &topic)?.len(),
-            split_keys: harm::split_keys(&topic),
+            harmed_entity_count: harm::harmed_entities(history, &topic)?.len(),
+            split_key_count: harm::count_split_keys(&topic),
             scan: commands::scan(&topic)?,
             identify: commands::identify(&topic)?,
             verify: commands::verify(&topic)?,
-            split: commands::split_keys(&topic)?,
+            split_keys: commands::split_keys(&topic)?,
             topic,
             checks: Vec::new(),
         };
         trial.check_scan()?;
-        trial.check_time()?;
+        trial.check_stale_count()?;
+        trial.check_ongoing()?;
         trial.check_agreement()?;
-        trial.check_table()?;
+        trial.check_exit_code_table()?;
         trial.check_against_java()?;
         trial.check_sample()?;
         trial.check_steps()?;
@@ -62,238 +76,327 @@ impl<'a> Trial<'a> {
         Ok(trial)
     }
 
-    /// Returns the truth and the answers, for the message of a failure.
-    pub(crate) fn summary(&self) -> Outcome<String> {
+    /// Describes the truth and the commands' results, for a failure message.
+    pub(crate) fn summary(&self) -> TestResult<String> {
         Ok(format!(
             "  truth: {} entities are harmed, {} are split already; {} keys are split\n  \
              scan: {} {}: {}\n  findings: {}\n  identify: exit {}, {}; fixes {:?}\n  \
              verify: exit {}; split-keys: exit {}",
-            self.harmed_entities,
-            harm::split_entities(&self.topic),
-            self.split_keys,
-            self.scan.text("/topics/0/state")?,
-            self.scan.text("/topics/0/finding")?,
-            self.scan.text("/topics/0/evidence")?,
-            self.scan.text("/topics/0/findings")?,
-            self.identify.status,
-            self.identify.text("/verdict")?,
-            self.identify.each("/fixes", "rule")?,
-            self.verify.status,
-            self.split.status,
+            self.harmed_entity_count,
+            harm::count_split_entities(&self.topic),
+            self.split_key_count,
+            self.scan.text_at("/topics/0/state")?,
+            self.scan.text_at("/topics/0/finding")?,
+            self.scan.text_at("/topics/0/evidence")?,
+            self.scan.text_at("/topics/0/findings")?,
+            self.identify.exit_code,
+            self.identify.text_at("/verdict")?,
+            self.identify.array_field("/fixes", "rule")?,
+            self.verify.exit_code,
+            self.split_keys.exit_code,
         ))
     }
 
-    /// Records an invariant.
-    pub(crate) fn check(&mut self, promise: &'static str, applies: bool, is_kept: bool) {
-        self.rate(0.0, promise, applies, is_kept);
+    /// Records whether an invariant `is_kept`, if it `applies` to this history.
+    pub(crate) fn record_invariant(&mut self, promise: &'static str, applies: bool, is_kept: bool) {
+        self.record_budgeted(0.0, promise, applies, is_kept);
     }
 
-    pub(crate) fn rate(
+    /// Records whether a promise `is_kept`, if it `applies` to this history. The promise may be
+    /// broken in `budget_percent` percent of its checks.
+    pub(crate) fn record_budgeted(
         &mut self,
-        budget: f64,
+        budget_percent: f64,
         promise: &'static str,
         applies: bool,
         is_kept: bool,
     ) {
-        self.checks.extend(applies.then_some(Check { promise, is_kept, budget }));
+        if applies {
+            self.checks.push(Check { promise, is_kept, budget_percent });
+        }
     }
 
-    /// Whether one producer wrote the topic, and nothing happened to it.
+    /// Records whether an invariant that applies to every history `is_kept`.
+    pub(crate) fn record_always(&mut self, promise: &'static str, is_kept: bool) {
+        self.checks.push(Check { promise, is_kept, budget_percent: 0.0 });
+    }
+
+    /// Returns whether the topic has one producer, never grew, and has no pinned entities.
     fn is_uneventful(&self) -> bool {
-        let History { producers, growth, pinned_tenants, .. } = self.history;
-        producers.len() == 1 && growth.is_none() && *pinned_tenants == 0
+        let history = self.history;
+        history.producers.len() == 1 && history.growth.is_none() && history.pinned_entities == 0
     }
 
     /// Counts a producer's records in the log. No command can know of a producer that has none.
-    pub(crate) fn records_of(&self, producer: usize) -> usize {
-        self.topic.records.iter().filter(|record| record.producer == producer).count()
+    pub(crate) fn count_records_by(&self, producer_index: usize) -> usize {
+        self.topic.records.iter().filter(|record| record.producer_index == producer_index).count()
     }
 
-    fn check_scan(&mut self) -> Outcome {
-        let state = self.scan.text("/topics/0/state")?;
-        let is_harmless = self.harmed_entities == 0;
-        self.check(
+    /// Checks the state that `scan` gives the topic.
+    fn check_scan(&mut self) -> TestResult {
+        let state = self.scan.text_at("/topics/0/state")?;
+        let is_harmless = self.harmed_entity_count == 0;
+        self.record_invariant(
             "scan: an uneventful history gets no fault or notice",
             self.is_uneventful(),
-            !["fault", "notice"].contains(&&*state),
+            !["fault", "notice"].contains(&state.as_str()),
         );
-        self.rate(1.0, "scan: a history without harm gets no fault", is_harmless, state != "fault");
-        let is_heartbeat = self.scan.text("/topics/0/findings")?.contains("heartbeat_keys");
-        self.check(
+        self.record_budgeted(
+            1.0,
+            "scan: a history without harm gets no fault",
+            is_harmless,
+            state != "fault",
+        );
+
+        let is_heartbeat = self.scan.text_at("/topics/0/findings")?.contains("heartbeat_keys");
+        self.record_invariant(
             "scan: a split key is a fault or a heartbeat",
-            self.split_keys > 0,
+            self.split_key_count > 0,
             state == "fault" || is_heartbeat,
         );
-        self.rate(0.1, "scan: a split key is a fault", self.split_keys > 0, state == "fault");
-        let is_split = self.split_keys == 0 && harm::split_entities(&self.topic) > 0;
-        self.check(
+        self.record_budgeted(
+            0.1,
+            "scan: a split key is a fault",
+            self.split_key_count > 0,
+            state == "fault",
+        );
+
+        let is_split_by_key_forms =
+            self.split_key_count == 0 && harm::count_split_entities(&self.topic) > 0;
+        self.record_invariant(
             "scan: an entity split by its key forms is not healthy",
-            is_split,
+            is_split_by_key_forms,
             state != "healthy",
         );
-        self.check(
+        self.record_always(
             "scan: exit status 1 means a fault",
-            true,
-            (self.scan.status == 1) == (state == "fault"),
+            (self.scan.exit_code == 1) == (state == "fault"),
         );
-        // Growth ends the records of the old count. Here, both counts are in use up to today.
-        let is_stale = |(at, producer): (usize, &Producer)| {
-            producer.stale_count.is_some() && producer.days.end == TODAY && self.records_of(at) > 0
+        Ok(())
+    }
+
+    /// Checks that a stale partition count is not mistaken for growth. After growth, the old count
+    /// gets no more records. A *live* stale count is still in use today, beside the real count.
+    fn check_stale_count(&mut self) -> TestResult {
+        let is_active_and_stale = |(index, producer): (usize, &Producer)| {
+            producer.stale_count.is_some()
+                && producer.days.end == TODAY
+                && self.count_records_by(index) > 0
         };
-        let is_live = self.history.growth.is_none()
-            && self.history.producers.iter().enumerate().any(is_stale);
-        let is_grown = self.scan.text("/topics/0/finding")?.starts_with("grown");
-        self.rate(5.0, "scan: a live stale count is not called growth", is_live, !is_grown);
-        let has_changes = self.identify.length("/changes")? > 0;
-        self.rate(
+        let has_live_stale_count = self.history.growth.is_none()
+            && self.history.producers.iter().enumerate().any(is_active_and_stale);
+        let is_grown = self.scan.text_at("/topics/0/finding")?.starts_with("grown");
+        self.record_budgeted(
+            5.0,
+            "scan: a live stale count is not called growth",
+            has_live_stale_count,
+            !is_grown,
+        );
+
+        let has_changes = self.identify.array_len("/changes")? > 0;
+        self.record_budgeted(
             5.0,
             "identify: a live stale count is no change of the count",
-            is_live,
+            has_live_stale_count,
             !has_changes,
         );
         Ok(())
     }
 
-    fn check_time(&mut self) -> Outcome {
-        let is_seen =
-            (0..self.history.producers.len()).all(|at| self.records_of(at) >= ENOUGH_RECORDS);
-        let is_fault = is_seen && self.scan.status == 1;
-        let is_going_on = harm::is_going_on(self.history)?;
-        let ongoing = self.scan.text("/topics/0/findings/0/ongoing").unwrap_or_default();
-        self.rate(
+    /// Checks the field `ongoing` of the first finding of `scan`, which is true, false, or null if
+    /// the records do not show whether the cause still exists.
+    fn check_ongoing(&mut self) -> TestResult {
+        let has_enough_records = (0..self.history.producers.len())
+            .all(|index| self.count_records_by(index) >= MIN_RECORDS_PER_PRODUCER);
+        let is_fault = has_enough_records && self.scan.exit_code == 1;
+        let is_ongoing = harm::is_ongoing(self.history)?;
+        let ongoing = self.scan.text_at("/topics/0/findings/0/ongoing").unwrap_or_default();
+        self.record_budgeted(
             8.0,
             "time: a fault that goes on is called so",
-            is_fault && is_going_on,
+            is_fault && is_ongoing,
             ongoing == "true",
         );
-        self.rate(
+        self.record_budgeted(
             8.0,
             "time: a fault that ended does not go on",
-            is_fault && !is_going_on,
+            is_fault && !is_ongoing,
             ongoing != "true",
         );
-        self.rate(
+        self.record_budgeted(
             3.0,
             "time: a fault that goes on has not ended",
-            is_fault && is_going_on,
+            is_fault && is_ongoing,
             ongoing != "false",
         );
+
         let History { producers, growth, is_compacted, .. } = self.history;
-        let is_job = matches!(producers.as_slice(), [_, job] if job.runs_every.is_some() && job.days == (0..TODAY));
-        self.check(
+        let is_job = match producers.as_slice() {
+            [_, second] => second.days_between_runs.is_some() && second.days == (0..TODAY),
+            _ => false,
+        };
+        self.record_invariant(
             "time: a periodic job has not ended",
-            is_fault && is_job && growth.is_none() && !is_compacted && is_going_on,
+            is_fault && is_job && growth.is_none() && !is_compacted && is_ongoing,
             ongoing != "false",
         );
         Ok(())
     }
 
-    /// Checks that the findings of `scan` and the table of exit statuses predict the other commands.
-    fn check_table(&mut self) -> Outcome {
-        let names = self.scan.each("/topics/0/findings", "kind")?;
-        let is_found = |kind: &FindingKind| names.iter().any(|name| json!(kind) == json!(name));
+    /// Checks that the findings of `scan` predict the exit codes of `identify` and `split-keys`, by
+    /// the table in `docs/health.md`.
+    fn check_exit_code_table(&mut self) -> TestResult {
+        let finding_names = self.scan.array_field("/topics/0/findings", "kind")?;
+        let is_found =
+            |kind: &FindingKind| finding_names.iter().any(|name| json!(kind) == json!(name));
         let found: Vec<_> =
             FindingKind::ALL.iter().map(|(kind, _)| *kind).filter(is_found).collect();
-        let status = |command| Status::from_findings(command, found.iter().copied()).exit_code();
-        let is_same = names == self.identify.each("/findings", "kind")?;
-        self.check("table: scan and identify have the same findings", true, is_same);
-        let is_as_told = self.identify.status == status(Command::Identify)
-            && self.split.status == status(Command::SplitKeys);
-        self.check(
+        let expected_exit_code =
+            |command| Status::from_findings(command, found.iter().copied()).exit_code();
+        let have_same_findings = finding_names == self.identify.array_field("/findings", "kind")?;
+        self.record_always("table: scan and identify have the same findings", have_same_findings);
+
+        let matches_table = self.identify.exit_code == expected_exit_code(CheckCommand::Identify)
+            && self.split_keys.exit_code == expected_exit_code(CheckCommand::SplitKeys);
+        self.record_always(
             "table: it gives the exit statuses of identify and split-keys",
-            true,
-            is_as_told,
+            matches_table,
         );
         Ok(())
     }
 
-    fn check_agreement(&mut self) -> Outcome {
-        let (is_fault, is_split) = (self.scan.status == 1, self.split.status == 1);
-        let is_exact = self.split.number("/split_keys")? == self.split_keys;
-        self.check("split-keys: it counts the split keys", true, is_exact);
-        self.check("split-keys: a split key gives exit status 1", self.split_keys > 0, is_split);
-        self.check("split-keys: exit status 1 needs harm", self.harmed_entities == 0, !is_split);
-        let is_heartbeat = self.scan.text("/topics/0/findings")?.contains("heartbeat_keys");
-        self.check(
+    /// Checks `split-keys` against the truth, and that `scan`, `identify` and `split-keys` do not
+    /// contradict each other.
+    fn check_agreement(&mut self) -> TestResult {
+        let (is_fault, split_keys_fails) =
+            (self.scan.exit_code == 1, self.split_keys.exit_code == 1);
+        let is_exact = self.split_keys.integer_at("/split_keys")? == self.split_key_count;
+        self.record_always("split-keys: it counts the split keys", is_exact);
+        self.record_invariant(
+            "split-keys: a split key gives exit status 1",
+            self.split_key_count > 0,
+            split_keys_fails,
+        );
+        self.record_invariant(
+            "split-keys: exit status 1 needs harm",
+            self.harmed_entity_count == 0,
+            !split_keys_fails,
+        );
+
+        let is_heartbeat = self.scan.text_at("/topics/0/findings")?.contains("heartbeat_keys");
+        self.record_invariant(
             "agreement: what fails split-keys is a fault in scan",
-            is_split && !is_heartbeat,
+            split_keys_fails && !is_heartbeat,
             is_fault,
         );
-        let fails = self.identify.status == 1;
-        self.check("agreement: what fails split-keys fails identify", is_split, fails);
-        self.check("agreement: a fault in scan fails identify", is_fault, fails);
+
+        let identify_fails = self.identify.exit_code == 1;
+        self.record_invariant(
+            "agreement: what fails split-keys fails identify",
+            split_keys_fails,
+            identify_fails,
+        );
+        self.record_invariant(
+            "agreement: a fault in scan fails identify",
+            is_fault,
+            identify_fails,
+        );
         Ok(())
     }
 
-    /// Checks the three commands that hold a topic against Java's partitioner.
-    fn check_against_java(&mut self) -> Outcome {
+    /// Checks `verify`, `watch` and `compare`, with Java's partitioner as the expected one.
+    fn check_against_java(&mut self) -> TestResult {
         let history = self.history;
-        let (mut wrong_today, mut wrong_then) = (0, 0);
+        let (mut wrong_by_current_count, mut wrong_by_count_when_sent) = (0, 0);
         for record in &self.topic.records {
             let key = record.key.as_deref().unwrap_or_default();
-            let is_wrong =
-                |count| Outcome::Ok(partition_by("murmur2", key, count)? != record.partition);
-            wrong_today += usize::from(is_wrong(history.partitions)?);
-            wrong_then += usize::from(is_wrong(history.partitions_at(record.time))?);
+            let is_wrong = |count| {
+                TestResult::Ok(partition_by_rule("murmur2", key, count)? != record.partition)
+            };
+            wrong_by_current_count += usize::from(is_wrong(history.partition_count)?);
+            wrong_by_count_when_sent +=
+                usize::from(is_wrong(history.partition_count_at(record.timestamp))?);
         }
-        let is_exact = self.verify.number("/wrong_records")? == wrong_today
-            && self.verify.status == u8::from(wrong_today > 0);
-        self.check("verify: it counts the wrong records, and fails for one", true, is_exact);
+
+        let is_exact = self.verify.integer_at("/wrong_records")? == wrong_by_current_count
+            && self.verify.exit_code == u8::from(wrong_by_current_count > 0);
+        self.record_always("verify: it counts the wrong records, and fails for one", is_exact);
 
         // After growth, `watch` allows the old count for a while.
-        let watched = commands::watch(history, &self.topic, "java")?.number("/wrong_records")?;
-        let is_right =
-            if history.growth.is_some() { watched <= wrong_then } else { watched == wrong_then };
-        self.check("watch: it counts the wrong records", true, is_right);
+        let wrong_in_watch =
+            commands::watch(history, &self.topic, "java")?.integer_at("/wrong_records")?;
+        let is_right = if history.growth.is_some() {
+            wrong_in_watch <= wrong_by_count_when_sent
+        } else {
+            wrong_in_watch == wrong_by_count_when_sent
+        };
+        self.record_always("watch: it counts the wrong records", is_right);
 
-        let compared = commands::compare(&self.copy_by_java()?, &self.topic)?.status;
-        self.check(
+        let compare_exit_code = commands::compare(&self.copy_by_java()?, &self.topic)?.exit_code;
+        self.record_invariant(
             "compare: a key that Java puts elsewhere fails it",
-            wrong_today > 0,
-            compared == 1,
+            wrong_by_current_count > 0,
+            compare_exit_code == 1,
         );
-        let is_same = wrong_today == 0 && self.harmed_entities == 0;
-        self.check("compare: a harmless topic passes against its equal", is_same, compared != 1);
+
+        let equals_java_copy = wrong_by_current_count == 0 && self.harmed_entity_count == 0;
+        self.record_invariant(
+            "compare: a harmless topic passes against its equal",
+            equals_java_copy,
+            compare_exit_code != 1,
+        );
         Ok(())
     }
 
-    /// Returns the same records, each on the partition that Java gives it today.
-    fn copy_by_java(&self) -> Outcome<Topic> {
-        let mut copy = Topic { name: "copy", ..self.history.topic()? };
+    /// Returns a copy of the topic with each record on the partition that Java would choose today.
+    fn copy_by_java(&self) -> TestResult<Topic> {
+        let mut copy = Topic { name: "copy", ..self.history.to_topic()? };
         for (offset, record) in (0..).zip(&mut copy.records) {
             let key = record.key.as_deref().unwrap_or_default();
-            record.partition = partition_by("murmur2", key, self.history.partitions)?;
+            record.partition = partition_by_rule("murmur2", key, self.history.partition_count)?;
             record.offset = offset;
         }
         Ok(copy)
     }
 
-    /// Checks what `scan` makes of a sample of the records.
-    fn check_sample(&mut self) -> Outcome {
+    /// Checks the result of `scan` for a sample of the records. A report marks an estimated share
+    /// with `~`.
+    fn check_sample(&mut self) -> TestResult {
         let sample = self.topic.sample();
         let scan = commands::scan(&sample)?;
-        let (is_fault, is_split) = (scan.status == 1, harm::split_keys(&sample) > 0);
-        let is_heartbeat = scan.text("/topics/0/findings")?.contains("heartbeat_keys");
-        self.check("sample: an uneventful history gets no fault", self.is_uneventful(), !is_fault);
-        self.check(
+        let (is_fault, is_split) = (scan.exit_code == 1, harm::count_split_keys(&sample) > 0);
+        let is_heartbeat = scan.text_at("/topics/0/findings")?.contains("heartbeat_keys");
+        self.record_invariant(
+            "sample: an uneventful history gets no fault",
+            self.is_uneventful(),
+            !is_fault,
+        );
+        self.record_invariant(
             "sample: a split key is a fault or a heartbeat",
             is_split,
             is_fault || is_heartbeat,
         );
-        self.check(
+        self.record_invariant(
             "sample: its share is marked",
-            is_split && is_fault && sample.skipped > 0 && scan.printed.contains('%'),
-            scan.printed.contains('~'),
+            is_split && is_fault && sample.skipped_records > 0 && scan.report.contains('%'),
+            scan.report.contains('~'),
         );
-        self.rate(
+        self.record_budgeted(
             3.0,
             "sample: a history without harm gets no fault",
-            self.harmed_entities == 0,
+            self.harmed_entity_count == 0,
             !is_fault,
         );
-        let has_ended = scan.text("/topics/0/findings/0/ongoing").is_ok_and(|it| it == "false");
-        let goes_on = is_fault && harm::is_going_on(self.history)?;
-        self.rate(2.0, "sample: a fault that goes on has not ended", goes_on, !has_ended);
+
+        let has_ended =
+            scan.text_at("/topics/0/findings/0/ongoing").is_ok_and(|ongoing| ongoing == "false");
+        let is_ongoing_fault = is_fault && harm::is_ongoing(self.history)?;
+        self.record_budgeted(
+            2.0,
+            "sample: a fault that goes on has not ended",
+            is_ongoing_fault,
+            !has_ended,
+        );
         Ok(())
     }
 }

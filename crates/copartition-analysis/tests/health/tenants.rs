@@ -1,104 +1,128 @@
-//! Checks that a rule over a part of the key is found and kept, whoever else writes the topic.
+//! Checks topics that are partitioned by tenant: the producer hashes only the text before the colon
+//! in keys such as `user7:order-27`.
+//!
+//! The commands must find that rule and keep it, whoever else writes the topic. Advice to hash the
+//! entire key would scatter each tenant's keys.
 
-use crate::details::{JAVA, LIBRDKAFKA, assert_says, identify};
-use crate::history::Placing::{Always, Custom, Random, Rule};
+use crate::history::Placement::{Always, Custom, Random, Rule};
 use crate::history::{Growth, History, Producer, TODAY};
-use crate::key_form::KeyForm::{Digits, OfTenant};
+use crate::key_form::KeyForm::{Digits, WithTenant};
 use crate::promises::Trial;
-use crate::user::steps;
-use crate::{Outcome, commands, draw};
+use crate::step::parse_steps;
+use crate::support::{JAVA, LIBRDKAFKA, assert_contains, identify};
+use crate::{TestResult, commands, draw};
 
-const NAME: &str = "java+before=:";
-const BY_TENANT: Producer = Producer { form: OfTenant, ..Producer::new(Rule("murmur2+before=:")) };
+/// The name that the commands print for the partitioner of [`BY_TENANT`].
+const TENANT_PARTITIONER: &str = "java+before=:";
+/// A producer that applies Java's rule to the tenant.
+const BY_TENANT: Producer =
+    Producer { form: WithTenant, ..Producer::new(Rule("murmur2+before=:")) };
 
 #[test]
-fn a_clean_topic_is_healthy_and_gets_no_steps_that_scatter_it() -> Outcome {
+fn a_clean_topic_is_healthy_and_gets_no_steps_that_scatter_it() -> TestResult {
     for producers in [vec![BY_TENANT], vec![BY_TENANT, BY_TENANT.form(Digits)]] {
-        let topic = History::of(producers).topic()?;
+        let topic = History::new(producers).to_topic()?;
         let identified = commands::identify(&topic)?;
-        assert_eq!((identified.status, &*identified.text("/partitioner")?), (0, NAME));
+        assert_eq!(
+            (identified.exit_code, &*identified.text_at("/partitioner")?),
+            (0, TENANT_PARTITIONER)
+        );
+
         let verified = commands::verify(&topic)?;
-        assert_eq!((verified.status, &*verified.text("/written_by")?), (1, NAME));
-        assert_eq!(steps(&verified.printed), []);
+        assert_eq!(
+            (verified.exit_code, &*verified.text_at("/written_by")?),
+            (1, TENANT_PARTITIONER)
+        );
+        assert_eq!(parse_steps(&verified.report), []);
     }
     Ok(())
 }
 
 #[test]
-fn the_newcomer_is_named_and_changed_however_busy_it_is() -> Outcome {
+fn the_newcomer_is_named_and_changed_however_busy_it_is() -> TestResult {
     for (newcomer, rule) in [(JAVA, "murmur2"), (LIBRDKAFKA, "crc32")] {
-        for (share, entities) in [(15, Some(80)), (900, Some(80)), (15, None), (900, None)] {
-            let newcomer = newcomer.clone().form(OfTenant).share(share).days(8..TODAY);
-            let identified = identify(&History { entities, ..History::of([BY_TENANT, newcomer]) })?;
-            assert_eq!(identified.text("/findings/0/kind")?, "two_partitioners");
-            assert_eq!(identified.each("/fixes", "rule")?, [rule]);
-            assert_eq!(identified.each("/fixes", "like")?, [NAME]);
+        for (weight, entity_count) in [(15, Some(80)), (900, Some(80)), (15, None), (900, None)] {
+            let newcomer = newcomer.clone().form(WithTenant).weight(weight).days(8..TODAY);
+            let identified =
+                identify(&History { entity_count, ..History::new([BY_TENANT, newcomer]) })?;
+            assert_eq!(identified.text_at("/findings/0/kind")?, "two_partitioners");
+            assert_eq!(identified.array_field("/fixes", "rule")?, [rule]);
+            assert_eq!(identified.array_field("/fixes", "like")?, [TENANT_PARTITIONER]);
         }
     }
     Ok(())
 }
 
 #[test]
-fn the_rule_stays_with_three_tenants_and_beside_a_producer_that_ignores_keys() -> Outcome {
-    for (other, tenants) in [(Rule("murmur2"), 3), (Random, 20), (Always(0), 20)] {
-        let both = History::of([BY_TENANT, Producer::new(other).form(OfTenant).share(200)]);
-        let mut topic = History { entities: Some(400), records: 2000, ..both }.topic()?;
-        topic.records.retain(|record| record.entity.number % 20 < tenants);
-        assert_eq!(commands::identify(&topic)?.text("/partitioner")?, NAME, "{other:?}");
+fn the_tenant_rule_is_kept_with_three_tenants_or_beside_a_producer_that_ignores_keys() -> TestResult
+{
+    for (other, tenant_count) in [(Rule("murmur2"), 3), (Random, 20), (Always(0), 20)] {
+        let history = History::new([BY_TENANT, Producer::new(other).form(WithTenant).weight(200)]);
+        let mut topic =
+            History { entity_count: Some(400), record_count: 2000, ..history }.to_topic()?;
+        topic.records.retain(|record| record.entity.number % 20 < tenant_count);
+        assert_eq!(
+            commands::identify(&topic)?.text_at("/partitioner")?,
+            TENANT_PARTITIONER,
+            "{other:?}"
+        );
     }
     Ok(())
 }
 
 #[test]
-fn a_growth_splits_tenants_although_no_key_repeats() -> Outcome {
-    let growth = Some(Growth { from: 7, day: 15 });
-    let identified = identify(&History { growth, entities: None, ..History::of([BY_TENANT]) })?;
-    assert_eq!(identified.each("/findings", "kind")?, ["grown"]);
+fn growth_is_a_finding_for_tenants_even_if_no_key_repeats() -> TestResult {
+    let growth = Some(Growth { old_count: 7, day: 15 });
+    let identified =
+        identify(&History { growth, entity_count: None, ..History::new([BY_TENANT]) })?;
+    assert_eq!(identified.array_field("/findings", "kind")?, ["grown"]);
     Ok(())
 }
 
 #[test]
-fn compare_changes_the_topic_that_has_the_plain_client() -> Outcome {
-    let plain = History { name: "plain", ..History::of([JAVA.form(OfTenant)]) }.topic()?;
-    let compared = commands::compare(&plain, &History::of([BY_TENANT]).topic()?)?;
-    assert_eq!(compared.length("/comparisons/0/advice")?, 1);
-    assert_says(
-        &compared.printed,
-        &format!("copy plain into a new topic with a producer that matches {NAME}"),
+fn compare_changes_the_topic_that_has_the_plain_client() -> TestResult {
+    let plain = History { name: "plain", ..History::new([JAVA.form(WithTenant)]) }.to_topic()?;
+    let compared = commands::compare(&plain, &History::new([BY_TENANT]).to_topic()?)?;
+    assert_eq!(compared.array_len("/comparisons/0/advice")?, 1);
+    assert_contains(
+        &compared.report,
+        &format!("copy plain into a new topic with a producer that matches {TENANT_PARTITIONER}"),
     );
-    assert_says(&compared.printed, "follow the steps in docs/tasks/new-topic.md");
+    assert_contains(&compared.report, "follow the steps in docs/tasks/new-topic.md");
     Ok(())
 }
 
 #[test]
-fn a_rule_that_fits_a_few_keys_of_a_custom_partitioner_is_not_named() -> Outcome {
-    let history = History::of([BY_TENANT.share(20), Producer::new(Custom).family("report")]);
-    assert_eq!(identify(&history)?.text("/verdict")?, "none");
+fn a_rule_that_fits_a_few_keys_of_a_custom_partitioner_is_not_named() -> TestResult {
+    let history = History::new([BY_TENANT.weight(20), Producer::new(Custom).family("report")]);
+    assert_eq!(identify(&history)?.text_at("/verdict")?, "none");
     Ok(())
 }
 
 #[test]
-fn the_tenants_of_another_producer_do_not_hide_the_rule() -> Outcome {
-    let found = identify(&draw::history(641))?.text("/partitioner")?;
+fn the_tenants_of_another_producer_do_not_hide_the_rule() -> TestResult {
+    // In this history, one producer hashes the tenant with CRC-32. Two others hash the entire key,
+    // and one of them has its own tenants.
+    let found = identify(&draw::history(641))?.text_at("/partitioner")?;
     assert_eq!(found, "librdkafka:consistent_random+before=:");
     Ok(())
 }
 
 #[test]
-fn a_second_rule_over_a_part_gets_a_step_of_its_own() -> Outcome {
-    let other = Producer::new(Rule("crc32+before=:")).form(OfTenant).share(50);
-    let printed = identify(&History::of([BY_TENANT, other]))?.printed;
-    assert_says(
-        &printed,
+fn a_second_tenant_rule_gets_its_own_step() -> TestResult {
+    let other = Producer::new(Rule("crc32+before=:")).form(WithTenant).weight(50);
+    let report = identify(&History::new([BY_TENANT, other]))?.report;
+    assert_contains(
+        &report,
         "that use 'librdkafka:consistent_random+before=:' to match 'java+before=:'",
     );
     Ok(())
 }
 
 #[test]
-fn a_producer_with_half_the_count_does_not_seem_to_cut_off_a_prefix() -> Outcome {
+fn a_producer_with_half_the_count_does_not_seem_to_cut_off_a_prefix() -> TestResult {
     let history = draw::history(10_938);
     let trial = Trial::run(&history)?;
-    assert!(trial.checks.iter().all(|check| check.is_kept || check.budget > 0.0));
+    assert!(trial.checks.iter().all(|check| check.is_kept || check.budget_percent > 0.0));
     Ok(())
 }

@@ -1,8 +1,12 @@
-//! A user who does what the printed steps say, in their order, and nothing else.
+//! A simulated user who follows a report's repair steps literally, in their order.
 //!
-//! A step that asks to find something out gets the true answer of the history. The producers keep
-//! writing between the steps, until a step stops them. Every step takes days, unless it is one command
-//! that affects no client.
+//! The steps usually copy the topic to a new topic, which reports call `NEW`, and change some
+//! producers. The user recognizes each step by its wording, and fails for a step that it does not
+//! know. Afterwards, its fields say whether a record was lost, reordered or wrongly kept.
+//!
+//! The model is pessimistic. The producers keep writing until a step stops them, and every step
+//! takes days unless it is a single command that affects no client. A step that asks the user to
+//! find something out gets the true answer from the history.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,103 +15,139 @@ use fastrand::Rng;
 
 use crate::cleaner::Cleaner;
 use crate::consumer::Consumer;
-use crate::history::{DAY, History, Placing, TODAY, partition_by};
+use crate::history::{DAY, History, Placement, TODAY, partition_by_rule};
 use crate::key_form::{Entity, KeyForm};
-use crate::topic::{Record, Topic, put_in_order};
-use crate::{Outcome, commands, harm};
+use crate::step::{Step, parse_steps};
+use crate::topic::{Record, Topic, sort_and_assign_offsets};
+use crate::{TestResult, commands, harm};
 
 /// The rule that the user takes if a step leaves the choice open.
-const OWN_CHOICE: &str = "murmur2";
+const DEFAULT_RULE: &str = "murmur2";
+/// The days that pass before a slow step takes effect. This exceeds the default tombstone retention
+/// of one day.
 const SLOW_STEP_DAYS: u32 = 2;
+/// The first words of the steps that take no time.
 const QUICK_STEPS: [&str; 4] = ["Raise", "Save the deletes now", "Create", "Copy the records now"];
-const COPIER: &str = "python -m copartition.copy kafka:9092 orders NEW ";
+/// The topic copier's command line, up to its options.
+const COPY_COMMAND: &str = "python -m copartition.copy kafka:9092 orders NEW ";
 
+/// The prefix of a step that applies only to compacted topics.
+const IF_COMPACTED: &str = "If the topic is compacted: ";
+
+/// The state of a repair: the producers, the old topic, its copy, and what has gone wrong.
 pub(crate) struct User {
+    /// The producers, with the changes that the steps have made so far.
     history: History,
     /// The producers as they were before the first step of the report.
-    unchanged: History,
+    original_history: History,
+    /// The topic that the clients use: the old topic, and after the switch the new one.
     pub(crate) topic: Topic,
     /// The topic's records when the report was printed.
-    reported: Vec<Record>,
+    reported_records: Vec<Record>,
     pub(crate) consumer: Consumer,
     cleaner: Cleaner,
-    /// The form that all keys have now, if a step asked for one.
-    form: Option<KeyForm>,
-    /// The rule to use in place of the printed one, if a step said so.
-    own_rule: Option<&'static str>,
-    /// All that the producers have sent, also the tombstones that have expired.
+    /// The form into which all keys are converted, if a step asked the user to choose one.
+    chosen_form: Option<KeyForm>,
+    /// The tenant rule that replaces the partitioner which the steps name, if a step said so.
+    substitute_rule: Option<&'static str>,
+    /// Every record that the producers have sent, including tombstones that have expired.
     sent: Vec<Record>,
-    /// The entities that lost a tombstone before the first report, so that only their source knows.
-    expired: BTreeSet<Entity>,
+    /// The entities whose tombstone expired before the first report. Only the data's source, such
+    /// as a database, still knows that they were deleted.
+    entities_with_expired_tombstone: BTreeSet<Entity>,
     /// The tombstones that a step has saved in a file.
-    saved_deletes: Vec<Record>,
-    /// The records of NEW, and the rule that places them.
+    saved_tombstones: Vec<Record>,
+    /// The records of the new topic.
     copied: Vec<Record>,
-    rule_of_copy: &'static str,
+    /// The rule that partitions the new topic.
+    copy_rule: &'static str,
+    /// Whether a step has deleted keys in the new topic, which then differs from the old one.
     has_deleted_in_copy: bool,
     /// Whether the consumer will start after the last copied record.
     are_offsets_reset: bool,
     are_producers_stopped: bool,
-    pub(crate) lost_record: bool,
-    pub(crate) left_deleted_value: bool,
+    /// Whether a record is missing from the new topic, or was never read by the consumer.
+    pub(crate) has_lost_record: bool,
+    /// Whether the new topic has a value for a key that was deleted.
+    pub(crate) has_kept_deleted_value: bool,
 }
 
 impl User {
-    /// The tombstones before `expiry` are gone when the first report is printed.
-    pub(crate) fn new(history: &History, topic: &Topic, expiry: i64) -> Self {
-        let (expired, records): (Vec<_>, _) =
-            topic.records.iter().cloned().partition(|it| it.is_tombstone && it.time < expiry);
+    /// Creates a user whose topic still has all its tombstones.
+    pub(crate) fn new(history: &History, topic: &Topic) -> Self {
+        Self::with_expired_tombstones(history, topic, 0)
+    }
+
+    /// Creates a user whose topic has lost the tombstones before the timestamp `expiry`.
+    pub(crate) fn with_expired_tombstones(history: &History, topic: &Topic, expiry: i64) -> Self {
+        let (expired, records): (Vec<_>, _) = topic
+            .records
+            .iter()
+            .cloned()
+            .partition(|record| record.is_tombstone && record.timestamp < expiry);
         Self {
             history: history.clone(),
             topic: Topic { records, ..*topic },
-            unchanged: history.clone(),
-            reported: Vec::new(),
+            original_history: history.clone(),
+            reported_records: Vec::new(),
             consumer: Consumer::default(),
             cleaner: Cleaner::new(),
-            form: None,
-            own_rule: None,
+            chosen_form: None,
+            substitute_rule: None,
             sent: topic.records.clone(),
-            expired: expired.iter().map(|record| record.entity).collect(),
-            saved_deletes: Vec::new(),
+            entities_with_expired_tombstone: expired.iter().map(|record| record.entity).collect(),
+            saved_tombstones: Vec::new(),
             has_deleted_in_copy: false,
             are_offsets_reset: false,
             copied: Vec::new(),
-            rule_of_copy: OWN_CHOICE,
+            copy_rule: DEFAULT_RULE,
             are_producers_stopped: false,
-            lost_record: false,
-            left_deleted_value: false,
+            has_lost_record: false,
+            has_kept_deleted_value: false,
         }
     }
 
-    /// Follows the steps of a report, and returns the answer of the last one, which is the check.
-    pub(crate) fn follow(&mut self, report: &str) -> Outcome<commands::Output> {
-        self.follow_steps(&steps(report))
+    /// Follows all steps of a report, and returns the output of the last step, which checks the new
+    /// topic.
+    pub(crate) fn follow(&mut self, report: &str) -> TestResult<commands::CommandOutput> {
+        self.follow_steps(&parse_steps(report))
     }
 
-    /// Follows steps that move the topic, and returns the answer of their final check.
-    pub(crate) fn follow_steps(&mut self, steps: &[(&str, &str)]) -> Outcome<commands::Output> {
-        let [others @ .., (start, _), (check, command)] = steps else {
+    /// Follows steps that move to a new topic, and returns the output of their final check. The
+    /// last two steps must start the clients and check the new topic.
+    pub(crate) fn follow_steps(
+        &mut self,
+        steps: &[Step<'_>],
+    ) -> TestResult<commands::CommandOutput> {
+        let [preparation @ .., start, check] = steps else {
             return Err("the report has no steps".into());
         };
-        if !start.ends_with("the producers, on NEW.") || !check.starts_with("Check NEW") {
-            return Err(
-                format!("the steps do not end with a start and a check: {start} {check}").into()
-            );
+        if !start.text.ends_with("the producers, on NEW.") || !check.text.starts_with("Check NEW") {
+            let ending = format!("{} {}", start.text, check.text);
+            return Err(format!("the steps do not end with a start and a check: {ending}").into());
         }
-        self.take_steps(others)?;
-        self.switch();
+
+        self.take_steps(preparation)?;
+        self.switch_to_new_topic();
         self.let_all_producers_write()?;
-        let Some(rule) = self.own_rule else { return commands::run(command, &self.topic) };
+
+        let Some(rule) = self.substitute_rule else {
+            return commands::run(check.command, &self.topic);
+        };
+
+        // The printed check names the partitioner that the user has replaced.
         let name = rule.replace("murmur2", "java").replace("crc32", "librdkafka");
         commands::run(&format!("copartition verify -P {name} -b kafka:9092 -t NEW"), &self.topic)
     }
 
-    /// Follows the report's alternative to a move. Returns whether it has one.
-    pub(crate) fn keep_topic(&mut self, report: &str) -> Outcome<bool> {
-        let Some(numbers) = between(report, "do only steps ", ", then start the clients") else {
+    /// Follows the report's alternative that keeps the topic, such as "do only steps 3 and 4, then
+    /// start the clients". Returns whether the report has such an alternative.
+    pub(crate) fn follow_without_move(&mut self, report: &str) -> TestResult<bool> {
+        let Some(numbers) = text_between(report, "do only steps ", ", then start the clients")
+        else {
             return Ok(false);
         };
-        let all_steps = steps(report);
+        let all_steps = parse_steps(report);
         let mut chosen = Vec::new();
         for number in numbers.replace(" and ", ", ").split(", ") {
             chosen.push(*all_steps.get(number.parse::<usize>()? - 1).ok_or("no such step")?);
@@ -117,26 +157,29 @@ impl User {
         Ok(true)
     }
 
-    /// Counts the split keys, or the split entities once their keys are to have one form.
-    pub(crate) fn splits(&self) -> usize {
-        if self.form.is_some() {
-            harm::split_entities(&self.topic)
+    /// Counts the split keys in the topic. After a step has chosen one key form, counts the split
+    /// entities instead.
+    pub(crate) fn count_splits(&self) -> usize {
+        if self.chosen_form.is_some() {
+            harm::count_split_entities(&self.topic)
         } else {
-            harm::split_keys(&self.topic)
+            harm::count_split_keys(&self.topic)
         }
     }
 
-    fn take_steps(&mut self, steps: &[(&str, &str)]) -> Outcome {
-        self.unchanged = self.history.clone();
-        self.reported = self.topic.records.clone();
-        self.own_rule = None;
+    /// Takes the steps in order. Time passes before each slow step, and the producers write after
+    /// each step.
+    fn take_steps(&mut self, steps: &[Step<'_>]) -> TestResult {
+        self.original_history = self.history.clone();
+        self.reported_records = self.topic.records.clone();
+        self.substitute_rule = None;
         self.cleaner = Cleaner::new();
         self.consumer.add_unread(&self.topic.records);
-        for (text, command) in steps {
-            if text.starts_with("If the topic is compacted: ") && !self.topic.is_compacted {
+        for Step { text, command } in steps {
+            if text.starts_with(IF_COMPACTED) && !self.topic.is_compacted {
                 continue;
             }
-            let text = text.trim_start_matches("If the topic is compacted: ");
+            let text = text.trim_start_matches(IF_COMPACTED);
             let is_quick = QUICK_STEPS.iter().any(|start| text.starts_with(start));
             self.cleaner.run(&mut self.topic, if is_quick { 0 } else { SLOW_STEP_DAYS });
             self.take_step(text, command)?;
@@ -145,38 +188,42 @@ impl User {
         Ok(())
     }
 
-    fn take_step(&mut self, text: &str, command: &str) -> Outcome {
+    /// Applies the effect of one step, which is recognized by its text or its command.
+    fn take_step(&mut self, text: &str, command: &str) -> TestResult {
         if text.starts_with("Check that each id has one form") {
             return self.check_converted_copy(command);
         }
+
+        // These commands change nothing, but they must be valid.
         if command.starts_with("copartition") {
             commands::run(command, &self.topic)?;
         }
 
+        let create_topic =
+            format!("--create --topic NEW --partitions {} ", self.history.partition_count);
         if command.contains("--add-config delete.retention.ms=") {
             self.cleaner.retention_days = 365;
         } else if command.ends_with("> deletes.ndjson") {
-            self.saved_deletes = self.topic.records.clone();
-            self.saved_deletes.retain(|record| record.is_tombstone);
+            self.saved_tombstones = self.topic.records.clone();
+            self.saved_tombstones.retain(|record| record.is_tombstone);
         } else if text.contains("use its rule instead") {
-            self.own_rule = self.history.tenant_rule();
+            self.substitute_rule = self.history.tenant_rule();
         } else if text.starts_with("Choose one form") {
-            self.form = Some(self.topic.records.last().ok_or("no record")?.form);
-        } else if command
-            .contains(&format!("--create --topic NEW --partitions {} ", self.history.partitions))
-        {
+            self.chosen_form = Some(self.topic.records.last().ok_or("no record")?.form);
+        } else if command.contains(&create_topic) {
             self.has_deleted_in_copy = false;
-        } else if command.strip_prefix(COPIER) == Some("--check") {
+        } else if command.strip_prefix(COPY_COMMAND) == Some("--check") {
             if self.has_deleted_in_copy || !self.are_producers_stopped || self.are_keys_converted()
             {
                 return Err("--check fails, because the topics differ".into());
             }
-        } else if let Some(options) = command.strip_prefix(COPIER) {
-            self.rule_of_copy = self.rule(options.trim_start_matches("-P "))?;
+        } else if let Some(options) = command.strip_prefix(COPY_COMMAND) {
+            self.copy_rule = self.rule_to_use(options.trim_start_matches("-P "))?;
             self.copy()?;
         } else if text.contains("converts each key to that form") {
-            self.form.ok_or("no step has chosen a form")?;
-            self.rule_of_copy = self.rule(between(text, "It must use ", ", keep").ok_or(text)?)?;
+            self.chosen_form.ok_or("no step has chosen a form")?;
+            self.copy_rule =
+                self.rule_to_use(text_between(text, "It must use ", ", keep").ok_or(text)?)?;
             self.copy()?;
         } else if text.starts_with("Copy the records that arrived since") {
             self.copy()?;
@@ -187,123 +234,182 @@ impl User {
         } else if command.contains("--topic NEW --reset-offsets --to-latest") {
             self.are_offsets_reset = true;
         } else if text.contains("whose delete in deletes.ndjson is newer") {
-            for delete in self.converted(&self.saved_deletes) {
-                self.copied.retain(|record| record.key != delete.key || record.time > delete.time);
-            }
-            self.has_deleted_in_copy = true;
+            self.apply_saved_tombstones();
         } else if text.contains("gone from their source") {
-            // The source is asked only about the deletes that no step could have captured.
-            let gone = deleted_keys(&self.converted(&self.sent));
-            self.copied.retain(|record| {
-                !(self.expired.contains(&record.entity) && gone.contains(&record.key))
-            });
-            self.has_deleted_in_copy = true;
+            self.delete_keys_missing_from_source();
         } else {
             self.change_producers(text)?;
         }
         Ok(())
     }
 
-    fn change_producers(&mut self, text: &str) -> Outcome {
-        if let Some(client) = between(text, "Make the ", " producers match ") {
-            let like = self.rule(between(text, " match ", ", also").ok_or(text)?)?;
-            let old = Placing::Rule(rule_of(client)?);
-            let named = self.history.producers.iter_mut().filter(|it| it.placing == old);
-            named.for_each(|producer| producer.placing = Placing::Rule(like));
-        } else if let Some(current) = between(text, "with any count other than ", ". ") {
+    /// Removes each record of the new topic for which a saved tombstone is at least as new.
+    fn apply_saved_tombstones(&mut self) {
+        for tombstone in self.convert_keys(&self.saved_tombstones) {
+            self.copied.retain(|record| {
+                record.key != tombstone.key || record.timestamp > tombstone.timestamp
+            });
+        }
+        self.has_deleted_in_copy = true;
+    }
+
+    /// Removes from the new topic the deleted keys whose tombstones expired before the first
+    /// report. Other deleted keys stay, because earlier steps must have preserved their tombstones.
+    fn delete_keys_missing_from_source(&mut self) {
+        let deleted = deleted_keys(&self.convert_keys(&self.sent));
+        self.copied.retain(|record| {
+            let has_expired = self.entities_with_expired_tombstone.contains(&record.entity);
+            !(has_expired && deleted.contains(&record.key))
+        });
+        self.has_deleted_in_copy = true;
+    }
+
+    /// Applies a step that changes producers. Fails if `text` is no such step.
+    fn change_producers(&mut self, text: &str) -> TestResult {
+        if let Some(client) = text_between(text, "Make the ", " producers match ") {
+            let target_rule =
+                self.rule_to_use(text_between(text, " match ", ", also").ok_or(text)?)?;
+            let old_placement = Placement::Rule(resolve_rule(client)?);
             for producer in &mut self.history.producers {
-                producer.stale_count.take_if(|it| it.to_string() != current);
+                if producer.placement == old_placement {
+                    producer.placement = Placement::Rule(target_rule);
+                }
+            }
+        } else if let Some(current_count) = text_between(text, "with any count other than ", ". ") {
+            for producer in &mut self.history.producers {
+                producer.stale_count.take_if(|count| count.to_string() != current_count);
             }
         } else if text.starts_with("Change all producers to match PARTITIONER") {
-            self.history.pinned_tenants = 0;
-            let rule = self.rule("PARTITIONER")?;
-            (0..self.history.producers.len()).for_each(|at| self.mend(at, rule));
-        } else if let Some(like) = between(&format!("{text} "), " to match ", ". ") {
-            self.mend_producers_of_misplaced_records(self.rule(like)?)?;
+            self.history.pinned_entities = 0;
+            let rule = self.rule_to_use("PARTITIONER")?;
+            for index in 0..self.history.producers.len() {
+                self.repair_producer(index, rule);
+            }
+        } else if let Some(target) = text_between(&format!("{text} "), " to match ", ". ") {
+            // The appended space lets ". " also match a period at the end of the text.
+            self.repair_producers_of_misplaced_records(self.rule_to_use(target)?)?;
         } else if text.starts_with("Write each id in one form") {
-            let form = self.form.ok_or("no step has chosen a form")?;
-            self.history.producers.iter_mut().for_each(|producer| producer.form = form);
+            let form = self.chosen_form.ok_or("no step has chosen a form")?;
+            for producer in &mut self.history.producers {
+                producer.form = form;
+            }
         } else {
             return Err(format!("unknown step: {text}").into());
         }
         Ok(())
     }
 
+    /// Returns whether copying changes the bytes of any key.
     fn are_keys_converted(&self) -> bool {
-        self.form.is_some_and(|form| self.topic.records.iter().any(|record| record.form != form))
+        self.chosen_form
+            .is_some_and(|form| self.topic.records.iter().any(|record| record.form != form))
     }
 
-    fn check_converted_copy(&self, command: &str) -> Outcome {
+    /// Runs a step's command on the new topic, whose keys were converted. Fails unless the command
+    /// passes.
+    fn check_converted_copy(&self, command: &str) -> TestResult {
         let mut records = self.copied.clone();
-        put_in_order(&mut records);
+        sort_and_assign_offsets(&mut records);
         let output = commands::run(command, &Topic { records, ..self.topic })?;
-        if output.status != 0 {
-            return Err(format!("the check of a correct copy fails: {}", output.printed).into());
+        if output.exit_code != 0 {
+            return Err(format!("the check of a correct copy fails: {}", output.report).into());
         }
         Ok(())
     }
 
-    fn rule(&self, printed: &str) -> Outcome<&'static str> {
-        let chosen = self.own_rule.or((printed == "PARTITIONER").then_some(OWN_CHOICE));
-        chosen.map_or_else(|| rule_of(printed), Ok)
-    }
-
-    fn mend(&mut self, producer: usize, rule: &'static str) {
-        if let Some(producer) = self.history.producers.get_mut(producer) {
-            (producer.placing, producer.stale_count) = (Placing::Rule(rule), None);
+    /// Returns the rule that the user applies where a step names `partitioner`. The placeholder
+    /// `PARTITIONER` leaves the choice to the user.
+    fn rule_to_use(&self, partitioner: &str) -> TestResult<&'static str> {
+        match self.substitute_rule {
+            Some(rule) => Ok(rule),
+            None if partitioner == "PARTITIONER" => Ok(DEFAULT_RULE),
+            None => resolve_rule(partitioner),
         }
     }
 
-    /// The user can only find a producer that had a misplaced record in the log when the report was printed.
-    fn mend_producers_of_misplaced_records(&mut self, like: &'static str) -> Outcome {
-        let pinned = self.history.pinned_tenants;
-        for record in self.reported.clone() {
+    /// Makes the producer with this index use `rule` and the topic's real partition count.
+    fn repair_producer(&mut self, index: usize, rule: &'static str) {
+        if let Some(producer) = self.history.producers.get_mut(index) {
+            producer.placement = Placement::Rule(rule);
+            producer.stale_count = None;
+        }
+    }
+
+    /// Repairs each producer that had a misplaced record in the log when the report was printed.
+    /// The user has no way to find other producers.
+    fn repair_producers_of_misplaced_records(&mut self, target_rule: &'static str) -> TestResult {
+        let pinned = self.history.pinned_entities;
+        for record in self.reported_records.clone() {
             let key = record.key.unwrap_or_default();
-            if partition_by(like, &key, self.history.partitions)? == record.partition {
+            if partition_by_rule(target_rule, &key, self.history.partition_count)?
+                == record.partition
+            {
                 continue;
             }
-            match record.entity.number <= pinned {
-                true => self.history.pinned_tenants = 0,
-                false => self.mend(record.producer, like),
+            if record.entity.number <= pinned {
+                self.history.pinned_entities = 0;
+            } else {
+                self.repair_producer(record.producer_index, target_rule);
             }
         }
         Ok(())
     }
 
-    fn copy(&mut self) -> Outcome {
+    /// Appends the records that are newer than the last copied record to the new topic. Consumer
+    /// offsets that were reset before are then no longer at its end.
+    fn copy(&mut self) -> TestResult {
         self.are_offsets_reset = false;
-        let end = self.copied.last().map(|record| record.time);
-        for record in
-            self.converted(&self.topic.records).into_iter().filter(|it| Some(it.time) > end)
+        let last_copied_timestamp = self.copied.last().map(|record| record.timestamp);
+        for record in self
+            .convert_keys(&self.topic.records)
+            .into_iter()
+            .filter(|record| Some(record.timestamp) > last_copied_timestamp)
         {
             let key = record.key.as_deref().unwrap_or_default();
-            let partition = partition_by(self.rule_of_copy, key, self.history.partitions)?;
+            let partition = partition_by_rule(self.copy_rule, key, self.history.partition_count)?;
             self.copied.push(Record { partition, ..record });
         }
         Ok(())
     }
 
-    fn converted(&self, records: &[Record]) -> Vec<Record> {
-        let Some(form) = self.form else { return records.into() };
-        records.iter().map(|it| Record { form, key: form.key(it.entity, it.time), ..*it }).collect()
+    /// Returns `records` with their keys in the chosen form, or unchanged if no form is chosen.
+    fn convert_keys(&self, records: &[Record]) -> Vec<Record> {
+        let Some(form) = self.chosen_form else { return records.into() };
+        records
+            .iter()
+            .map(|record| Record {
+                form,
+                key: form.serialize(record.entity, record.timestamp),
+                ..*record
+            })
+            .collect()
     }
 
-    /// Compares NEW with what was sent, and makes it the topic of all clients.
-    fn switch(&mut self) {
-        self.sent = self.converted(&self.sent);
-        let (sent, copied) = (values(&self.sent), values(&self.copied));
-        self.lost_record |= sent.iter().any(|(key, time)| copied.get(key) != Some(time))
-            || !self.topic.is_compacted && self.copied.len() < self.sent.len();
-        self.left_deleted_value |= copied.keys().any(|key| !sent.contains_key(key));
-        // The consumer skips its unread records, or reads old ones again after newer ones.
-        self.lost_record |= !self.consumer.has_read_everything();
+    /// Records what the new topic lacks or wrongly keeps, and then makes all clients use it.
+    fn switch_to_new_topic(&mut self) {
+        self.sent = self.convert_keys(&self.sent);
+        let sent = live_values(&self.sent);
+        let copied = live_values(&self.copied);
+
+        let lacks_newest_value =
+            sent.iter().any(|(key, timestamp)| copied.get(key) != Some(timestamp));
+        // Only a compacted topic may lose older records.
+        let lacks_older_record = !self.topic.is_compacted && self.copied.len() < self.sent.len();
+        let skips_unread_records = !self.consumer.has_read_everything();
+        self.has_lost_record |= lacks_newest_value || lacks_older_record || skips_unread_records;
+        self.has_kept_deleted_value |= copied.keys().any(|key| !sent.contains_key(key));
+
+        // Without reset offsets, the consumer reads old records again after newer ones.
         self.consumer.has_reordered |= !self.are_offsets_reset;
+
         self.topic.records = std::mem::take(&mut self.copied);
         self.are_producers_stopped = false;
     }
 
-    fn keep_writing(&mut self) -> Outcome {
-        let mut history = History { records: 20, seed: self.now() as u64, ..self.history.clone() };
+    /// Lets the active producers write 20 more records, unless a step has stopped them.
+    fn keep_writing(&mut self) -> TestResult {
+        let mut history =
+            History { record_count: 20, seed: self.now() as u64, ..self.history.clone() };
         for producer in &mut history.producers {
             producer.days = if producer.days.end == TODAY { 0..TODAY } else { 0..0 };
         }
@@ -314,74 +420,88 @@ impl User {
         Ok(())
     }
 
-    /// Adds another month, in which the producers that were silent come back too.
-    fn let_all_producers_write(&mut self) -> Outcome {
-        self.history.producers.iter_mut().for_each(|it| (it.days, it.share) = (0..TODAY, 1));
-        self.append(History { records: 300, ..self.history.clone() })?;
-        put_in_order(&mut self.topic.records);
+    /// Adds another month of records from all producers, including those that were silent. This
+    /// exposes any producer that the steps did not repair.
+    fn let_all_producers_write(&mut self) -> TestResult {
+        for producer in &mut self.history.producers {
+            producer.days = 0..TODAY;
+            producer.weight = 1;
+        }
+        self.append(History { record_count: 300, ..self.history.clone() })?;
+        sort_and_assign_offsets(&mut self.topic.records);
         Ok(())
     }
 
-    /// Lets the producers of a history write, and returns their records.
-    fn append(&mut self, history: History) -> Outcome<Vec<Record>> {
-        let mut new = History { growth: None, earlier_growth: None, ..history }.topic()?.records;
-        let shift = self.now() - new.first().map_or(0, |first| first.time);
-        new.iter_mut().for_each(|record| record.time += shift);
-        self.sent.extend(new.clone());
-        self.topic.records.extend(new.clone());
-        for record in &new {
+    /// Appends the records of `history` to the topic, starting at [`Self::now`], and returns them.
+    fn append(&mut self, history: History) -> TestResult<Vec<Record>> {
+        let mut new_records =
+            History { growth: None, earlier_growth: None, ..history }.to_topic()?.records;
+        let shift = self.now() - new_records.first().map_or(0, |first| first.timestamp);
+        for record in &mut new_records {
+            record.timestamp += shift;
+        }
+        self.sent.extend(new_records.clone());
+        self.topic.records.extend(new_records.clone());
+        for record in &new_records {
             self.note_if_moved(record)?;
         }
-        Ok(new)
+        Ok(new_records)
     }
 
-    /// Tells the consumer about a record that a step has sent to another partition.
-    fn note_if_moved(&mut self, record: &Record) -> Outcome {
+    /// Tells the consumer about `record` if a step has changed the partition that its producer
+    /// chooses.
+    fn note_if_moved(&mut self, record: &Record) -> TestResult {
+        // Both calls use the same seed, so an unchanged random producer gives the same partition.
         let place = |history: &History| {
-            let producer = history.producers.get(record.producer).ok_or("no such producer")?;
-            history.place(producer, record.entity, record.time, &mut Rng::with_seed(0))
+            let producer =
+                history.producers.get(record.producer_index).ok_or("no such producer")?;
+            history.place(producer, record.entity, record.timestamp, &mut Rng::with_seed(0))
         };
-        let previous_partition = place(&self.unchanged)?;
+        let previous_partition = place(&self.original_history)?;
         if place(&self.history)? != previous_partition {
             self.consumer.add_moved(record, previous_partition);
         }
         Ok(())
     }
 
+    /// Returns the simulated time, which is one day after the newest record.
     fn now(&self) -> i64 {
         let newest = self.sent.last().into_iter().chain(self.topic.records.last());
-        newest.map(|record| record.time + DAY).max().unwrap_or(0)
+        newest.map(|record| record.timestamp + DAY).max().unwrap_or(0)
     }
 }
 
-/// Returns the keys that are not deleted, each with the time of its value.
-fn values(records: &[Record]) -> BTreeMap<&Option<Vec<u8>>, i64> {
-    let newest: BTreeMap<_, _> = records.iter().map(|it| (&it.key, it)).collect();
-    newest.into_values().filter(|it| !it.is_tombstone).map(|it| (&it.key, it.time)).collect()
+/// Returns each key whose last record is a value, with that record's timestamp.
+fn live_values(records: &[Record]) -> BTreeMap<&Option<Vec<u8>>, i64> {
+    let newest: BTreeMap<_, _> = records.iter().map(|record| (&record.key, record)).collect();
+    newest
+        .into_values()
+        .filter(|record| !record.is_tombstone)
+        .map(|record| (&record.key, record.timestamp))
+        .collect()
 }
 
+/// Returns the keys whose last record is a tombstone.
 fn deleted_keys(records: &[Record]) -> BTreeSet<Option<Vec<u8>>> {
-    let values = values(records);
-    records.iter().map(|it| &it.key).filter(|key| !values.contains_key(key)).cloned().collect()
+    let values = live_values(records);
+    records
+        .iter()
+        .map(|record| &record.key)
+        .filter(|key| !values.contains_key(key))
+        .cloned()
+        .collect()
 }
 
-/// Returns each numbered step of a report with its last indented line, which may be a command.
-pub(crate) fn steps(report: &str) -> Vec<(&str, &str)> {
-    let mut steps: Vec<(&str, &str)> = Vec::new();
-    let lines = report.lines().skip_while(|line| *line != "What to do").skip(1);
-    for line in lines.take_while(|line| !line.is_empty()) {
-        match (line.strip_prefix(&format!("{}. ", steps.len() + 1)), steps.last_mut()) {
-            (None, Some((_, command))) => *command = line.trim(),
-            (text, _) => steps.push((text.unwrap_or(line), "")),
-        }
-    }
-    steps
-}
-
-fn between<'a>(text: &'a str, start: &str, end: &str) -> Option<&'a str> {
+/// Returns the text between the first `start` and the next `end`.
+fn text_between<'a>(text: &'a str, start: &str, end: &str) -> Option<&'a str> {
     Some(text.split_once(start)?.1.split_once(end)?.0)
 }
 
-fn rule_of(partitioner: &str) -> Outcome<&'static str> {
-    Ok(resolve(partitioner.trim_matches('\''))?.partitioner.rule().ok_or("it has no rule")?.name())
+/// Returns the rule of a partitioner whose name a report printed, possibly in shell quotes.
+fn resolve_rule(partitioner: &str) -> TestResult<&'static str> {
+    Ok(resolve(partitioner.trim_matches('\''))?
+        .partitioner
+        .rule()
+        .ok_or("the partitioner has no rule")?
+        .name())
 }

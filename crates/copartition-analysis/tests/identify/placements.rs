@@ -1,63 +1,77 @@
-//! Placements that no client uses: partitioners that people write themselves, and some that ignore
-//! the key.
+//! Ways to choose a partition that no Kafka client uses: custom partitioners, and producers that
+//! ignore the key. `structured_keys.rs` checks that `identify` names no client for them.
 
 use copartition::{PartitionCount, Rule};
 use fastrand::Rng;
 
-/// A key of a topic, with the data that a placement may use.
-pub(crate) struct Sent<'a> {
+/// A key that is being sent, with everything that a placement may use to choose its partition.
+pub(crate) struct SentKey<'a> {
     pub(crate) key: &'a [u8],
-    /// How many keys were sent before it.
-    pub(crate) turn: u64,
-    /// Where it is among all keys in ascending order, from 0 to 1.
+    /// The number of keys that were sent before this key.
+    pub(crate) index: u64,
+    /// The key's position among all keys in ascending order, from 0 to 1.
     pub(crate) rank: f64,
-    pub(crate) n: PartitionCount,
+    pub(crate) partition_count: PartitionCount,
 }
 
+/// A way to choose a key's partition.
 pub(crate) enum Placement {
-    /// The partition is the remainder of a number.
-    Remainder(fn(&Sent<'_>, &mut Rng) -> u64),
-    /// A client's rule that hashes other bytes than the key.
+    /// The partition is the function's result modulo the partition count.
+    Remainder(fn(&SentKey<'_>, &mut Rng) -> u64),
+    /// The named client rule, applied to the bytes that the function derives from the key.
     Hash(&'static str, fn(&[u8]) -> Vec<u8>),
 }
 
 impl Placement {
-    pub(crate) fn partition(&self, sent: &Sent<'_>, rng: &mut Rng) -> u32 {
+    pub(crate) fn partition(&self, sent: &SentKey<'_>, rng: &mut Rng) -> u32 {
         match self {
-            Self::Remainder(number) => (number(sent, rng) % u64::from(sent.n.get())) as u32,
-            Self::Hash(rule, bytes) => {
-                Rule::named(rule).map_or(0, |rule| rule.partition(&bytes(sent.key), sent.n))
+            Self::Remainder(number) => {
+                (number(sent, rng) % u64::from(sent.partition_count.get())) as u32
             }
+            Self::Hash(rule, hashed_bytes) => Rule::named(rule)
+                .map_or(0, |rule| rule.partition(&hashed_bytes(sent.key), sent.partition_count)),
         }
     }
 
-    /// Whether a rule is this placement's hash over a part of the key.
-    pub(crate) fn is_hash_of_a_part(&self, rule: &Rule) -> bool {
-        matches!((self, rule.name().split_once('+')), (Self::Hash(own, _), Some((hash, _))) if *own == hash)
+    /// Returns whether `rule` applies this placement's hash to a part of the key, as
+    /// `murmur2+before=:` does for `murmur2`.
+    pub(crate) fn is_hash_of_key_part(&self, rule: &Rule) -> bool {
+        let Self::Hash(hash_name, _) = self else { return false };
+        rule.name().split_once('+').is_some_and(|(rule_hash, _)| rule_hash == *hash_name)
     }
 
-    /// Whether the client that has the hash puts the keys on the same partitions, so that naming it is
-    /// right: it hashes the same bytes, or more than half of the keys are where it puts them, without
-    /// those that are there by chance.
-    pub(crate) fn is_the_clients(&self, keys: &[Vec<u8>], n: PartitionCount) -> bool {
-        let Self::Hash(rule, bytes) = self else { return false };
-        let partition = |key: &[u8]| Rule::named(rule).map(|rule| rule.partition(key, n));
-        let same = keys.iter().filter(|key| partition(key) == partition(&bytes(key))).count();
-        let unchanged = keys.iter().filter(|key| bytes(key) == **key).count();
-        let by_chance = 1.0 / f64::from(n.get());
-        unchanged * 50 > keys.len() || same as f64 > (1.0 + by_chance) / 2.0 * keys.len() as f64
+    /// Returns whether this placement behaves so much like the client whose hash it uses that
+    /// naming the client is correct.
+    ///
+    /// That is so if more than 2% of the keys are hashed unchanged, or if more than half of the
+    /// keys are on the client's partition, not counting those that are there by chance.
+    pub(crate) fn is_equivalent_to_client(
+        &self,
+        keys: &[Vec<u8>],
+        partition_count: PartitionCount,
+    ) -> bool {
+        let Self::Hash(rule, hashed_bytes) = self else { return false };
+        let partition =
+            |key: &[u8]| Rule::named(rule).map(|rule| rule.partition(key, partition_count));
+        let same_partition =
+            keys.iter().filter(|key| partition(key) == partition(&hashed_bytes(key))).count();
+        let unchanged = keys.iter().filter(|key| hashed_bytes(key) == **key).count();
+        let random_match_probability = 1.0 / f64::from(partition_count.get());
+        let min_agreement = (1.0 + random_match_probability) / 2.0;
+        unchanged * 50 > keys.len() || same_partition as f64 > min_agreement * keys.len() as f64
     }
 }
 
-/// `h = factor * h + byte`, in 32 bits.
+/// Returns a 32-bit polynomial hash: `hash = factor * hash + byte` for each byte.
 fn polynomial<'a>(key: impl Iterator<Item = &'a u8>, start: u32, factor: u32) -> u64 {
-    key.fold(start, |h, byte| h.wrapping_mul(factor).wrapping_add(u32::from(*byte))).into()
+    key.fold(start, |hash, byte| hash.wrapping_mul(factor).wrapping_add(u32::from(*byte))).into()
 }
 
-/// The digits at the key's end, or its bytes, as a number.
-fn number(key: &[u8]) -> u64 {
-    let digits = key.iter().rev().take_while(|byte| byte.is_ascii_digit()).take(18).count();
-    let digits = key.get(key.len() - digits..).unwrap_or_default();
+/// Parses up to 18 digits at the end of the key. Without such digits, reads the key's last eight
+/// bytes as a big-endian integer.
+fn key_as_integer(key: &[u8]) -> u64 {
+    let digit_count = key.iter().rev().take_while(|byte| byte.is_ascii_digit()).take(18).count();
+    let digits = key.get(key.len() - digit_count..).unwrap_or_default();
     match std::str::from_utf8(digits).ok().and_then(|digits| digits.parse().ok()) {
         Some(number) => number,
         None => key.iter().fold(0, |number, byte| number << 8 | u64::from(*byte)),
@@ -65,29 +79,29 @@ fn number(key: &[u8]) -> u64 {
 }
 
 fn adler32(key: &[u8]) -> u64 {
-    let (a, b) = key.iter().fold((1, 0), |(a, b), byte| {
-        let a = (a + u64::from(*byte)) % 65_521;
-        (a, (a + b) % 65_521)
+    let (low, high) = key.iter().fold((1, 0), |(low, high), byte| {
+        let low = (low + u64::from(*byte)) % 65_521;
+        (low, (low + high) % 65_521)
     });
-    b << 16 | a
+    high << 16 | low
 }
 
-/// The check digit of a number, as on credit cards.
+/// Returns the Luhn checksum of the key's digits, as used for credit card numbers.
 fn luhn(key: &[u8]) -> u64 {
     let digits = key.iter().rev().filter(|byte| byte.is_ascii_digit());
-    let weighted = digits.enumerate().map(|(i, digit)| {
-        let digit = u64::from(digit & 15) * (1 + i as u64 % 2);
+    let weighted = digits.enumerate().map(|(index, digit)| {
+        let digit = u64::from(digit & 15) * (1 + index as u64 % 2);
         digit / 10 + digit % 10
     });
     weighted.sum()
 }
 
 fn fnv1a_64(key: &[u8]) -> u64 {
-    let add = |h: u64, byte: &u8| (h ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
+    let add = |hash: u64, byte: &u8| (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
     key.iter().fold(0xcbf2_9ce4_8422_2325, add)
 }
 
-/// Redis Cluster's.
+/// Returns the CRC-16 that Redis Cluster uses to choose a slot.
 fn crc16(key: &[u8]) -> u64 {
     let shifted = |crc: u16| crc << 1 ^ if crc & 0x8000 == 0 { 0 } else { 0x1021 };
     let add = |crc, byte: &u8| (0..8).fold(crc ^ u16::from(*byte) << 8, |crc, _| shifted(crc));
@@ -98,17 +112,18 @@ fn reversed(key: &[u8]) -> Vec<u8> {
     key.iter().rev().copied().collect()
 }
 
+/// Each placement, with its name for failure messages.
 pub(crate) const PLACEMENTS: &[(&str, Placement)] = &[
-    ("number", Placement::Remainder(|sent, _| number(sent.key))),
-    ("number from 1", Placement::Remainder(|sent, _| number(sent.key).wrapping_sub(1))),
-    ("number / 10", Placement::Remainder(|sent, _| number(sent.key) / 10)),
+    ("number", Placement::Remainder(|sent, _| key_as_integer(sent.key))),
+    ("number from 1", Placement::Remainder(|sent, _| key_as_integer(sent.key).wrapping_sub(1))),
+    ("number / 10", Placement::Remainder(|sent, _| key_as_integer(sent.key) / 10)),
     (
         "sum of bytes",
         Placement::Remainder(|sent, _| sent.key.iter().map(|byte| u64::from(*byte)).sum()),
     ),
     (
         "xor of bytes",
-        Placement::Remainder(|sent, _| sent.key.iter().fold(0, |all, it| all ^ u64::from(*it))),
+        Placement::Remainder(|sent, _| sent.key.iter().fold(0, |all, byte| all ^ u64::from(*byte))),
     ),
     ("first byte", Placement::Remainder(|sent, _| sent.key.first().copied().map_or(0, u64::from))),
     ("last byte", Placement::Remainder(|sent, _| sent.key.last().copied().map_or(0, u64::from))),
@@ -126,8 +141,8 @@ pub(crate) const PLACEMENTS: &[(&str, Placement)] = &[
     (
         "Java's of the part before the last separator",
         Placement::Hash("murmur2", |key| {
-            let at = key.iter().rposition(|byte| b":/-_.|".contains(byte)).unwrap_or(1);
-            key.get(..at).unwrap_or_default().to_vec()
+            let position = key.iter().rposition(|byte| b":/-_.|".contains(byte)).unwrap_or(1);
+            key.get(..position).unwrap_or_default().to_vec()
         }),
     ),
     (
@@ -164,23 +179,24 @@ pub(crate) const PLACEMENTS: &[(&str, Placement)] = &[
         Placement::Remainder(|sent, _| {
             sent.key
                 .iter()
-                .filter(|it| it.is_ascii_digit())
+                .filter(|byte| byte.is_ascii_digit())
                 .map(|digit| u64::from(digit & 15))
                 .sum()
         }),
     ),
     (
         "number, but for a tenth",
-        Placement::Remainder(
-            |sent, rng| {
-                if rng.u8(0..10) == 0 { rng.u64(..) } else { number(sent.key) }
-            },
-        ),
+        Placement::Remainder(|sent, rng| {
+            if rng.u8(0..10) == 0 { rng.u64(..) } else { key_as_integer(sent.key) }
+        }),
     ),
-    ("batches of 16 in turn", Placement::Remainder(|sent, _| sent.turn / 16)),
+    ("batches of 16 in turn", Placement::Remainder(|sent, _| sent.index / 16)),
     ("two halves", Placement::Remainder(|sent, _| u64::from(sent.rank >= 0.5))),
-    ("in turn", Placement::Remainder(|sent, _| sent.turn)),
-    ("ranges", Placement::Remainder(|sent, _| (sent.rank * f64::from(sent.n.get())) as u64)),
+    ("in turn", Placement::Remainder(|sent, _| sent.index)),
+    (
+        "ranges",
+        Placement::Remainder(|sent, _| (sent.rank * f64::from(sent.partition_count.get())) as u64),
+    ),
     ("random", Placement::Remainder(|_, rng| rng.u64(..))),
     ("constant", Placement::Remainder(|_, _| 0)),
     (

@@ -1,50 +1,56 @@
-//! Realistic keys: if they were placed in a way that no client uses, no client may be named. If a
-//! common client placed them, it must be named.
+//! Tests `identify` with realistic keys (`key_shapes.rs`), whose patterns can make a hash fit by
+//! accident.
+//!
+//! If no client partitioned the keys (`placements.rs`), naming a client is a false positive. If a
+//! common client partitioned them, it must be named.
 
 use copartition::PartitionCount;
 use copartition_analysis::records::RecordMetadata;
 use copartition_analysis::{Identification, ObservedTopic, Verdict, identify};
 use fastrand::Rng;
 
-use super::placements::{PLACEMENTS, Sent};
-use super::shapes::{SHAPES, Shape};
-use super::{Outcome, named, rule};
+use super::key_shapes::{KEY_SHAPES, KeyShape};
+use super::placements::{PLACEMENTS, SentKey};
+use super::{TestResult, find_rule, named_rules};
 use crate::scale::is_full_run;
 
-const COUNTS: [u32; 6] = [2, 3, 6, 8, 12, 50];
-const KEYS: [usize; 4] = [5, 40, 300, 3_000];
-/// The partitioners of most producers.
-const COMMON: [&str; 5] = ["murmur2", "crc32", "fnv1a-abs", "fnv1a-mask", "murmur2-unsigned"];
+const PARTITION_COUNTS: [u32; 6] = [2, 3, 6, 8, 12, 50];
+const KEY_COUNTS: [usize; 4] = [5, 40, 300, 3_000];
+/// The rules that most producers use.
+const COMMON_RULES: [&str; 5] = ["murmur2", "crc32", "fnv1a-abs", "fnv1a-mask", "murmur2-unsigned"];
 
-/// Consecutive keys, perhaps not from the first one, and not in order.
-fn keys(shape: Shape, keys: usize, rng: &mut Rng) -> Vec<Vec<u8>> {
-    let first = if rng.bool() { 0 } else { rng.u64(0..5_000) };
-    let mut made: Vec<Vec<u8>> = (first..).take(keys).map(|i| shape(i, rng)).collect();
+/// Returns the keys of consecutive ids. Half of the time they start at a random id, and half of the
+/// time they are shuffled.
+fn generate_keys(shape: KeyShape, key_count: usize, rng: &mut Rng) -> Vec<Vec<u8>> {
+    let first_id = if rng.bool() { 0 } else { rng.u64(0..5_000) };
+    let mut keys: Vec<Vec<u8>> = (first_id..).take(key_count).map(|id| shape(id, rng)).collect();
     if rng.bool() {
-        rng.shuffle(&mut made);
+        rng.shuffle(&mut keys);
     }
-    made
+    keys
 }
 
-fn topic(
+/// Returns a topic with one record for each key, on the partition that `place` chooses.
+fn observe_topic(
     keys: &[Vec<u8>],
-    n: PartitionCount,
-    mut place: impl FnMut(&Sent<'_>) -> u32,
+    partition_count: PartitionCount,
+    mut place: impl FnMut(&SentKey<'_>) -> u32,
 ) -> ObservedTopic {
     let mut sorted: Vec<&Vec<u8>> = keys.iter().collect();
     sorted.sort_unstable();
-    let mut observed = ObservedTopic::new(n, 20_000);
-    for (turn, key) in (0..).zip(keys) {
+    let mut observed = ObservedTopic::new(partition_count, 20_000);
+    for (index, key) in (0..).zip(keys) {
         let rank = sorted.partition_point(|other| *other < key) as f64 / sorted.len() as f64;
-        let partition = place(&Sent { key, turn, rank, n });
+        let partition = place(&SentKey { key, index, rank, partition_count });
         observed.add_key(Some(key), partition, 1, RecordMetadata::default());
     }
     observed
 }
 
-/// Whether an answer names a client as the only possible writer of the topic or of a part of it.
+/// Returns whether a result attributes records to a client, without offering a custom formula as an
+/// alternative.
 fn names_a_client(identified: &Identification) -> bool {
-    let says_so = matches!(
+    let has_client_verdict = matches!(
         identified.verdict,
         Verdict::One
             | Verdict::Several
@@ -52,84 +58,110 @@ fn names_a_client(identified: &Identification) -> bool {
             | Verdict::OtherBytes
             | Verdict::Mixture
     );
-    says_so && identified.by_hand.is_none()
+    has_client_verdict && identified.by_hand.is_none()
 }
 
-/// Identifies one in `one_in` of the topics that no client wrote. Returns how many there were, and
-/// those for which a client was named.
-pub(crate) fn accusations(
-    n: u32,
-    number: usize,
-    one_in: u32,
+/// The result of [`find_false_positives`].
+pub(crate) struct FalsePositiveSearch {
+    pub(crate) tested_topics: usize,
+    /// A description of each topic for which a client was wrongly named.
+    pub(crate) false_positives: Vec<String>,
+}
+
+/// Runs `identify` on topics that no client wrote. Each combination of a key shape and a placement
+/// is tested with a probability of 1 / `sampling_interval`.
+pub(crate) fn find_false_positives(
+    partition_count: u32,
+    key_count: usize,
+    sampling_interval: u32,
     rng: &mut Rng,
-) -> Outcome<(usize, Vec<String>)> {
-    let n = PartitionCount::try_from(i64::from(n))?;
-    let (mut asked, mut false_ones) = (0, Vec::new());
-    for (shape_name, shape) in SHAPES {
+) -> TestResult<FalsePositiveSearch> {
+    let partition_count = PartitionCount::try_from(i64::from(partition_count))?;
+    let (mut tested_topics, mut false_positives) = (0, Vec::new());
+    for (shape_name, shape) in KEY_SHAPES {
         for (name, placement) in PLACEMENTS {
-            if rng.u32(0..one_in) > 0 {
+            if rng.u32(0..sampling_interval) > 0 {
                 continue;
             }
-            let keys = keys(*shape, number, rng);
-            if placement.is_the_clients(&keys, n) {
+            let keys = generate_keys(*shape, key_count, rng);
+            if placement.is_equivalent_to_client(&keys, partition_count) {
                 continue;
             }
-            let identified = identify(&topic(&keys, n, |sent| placement.partition(sent, rng)));
-            asked += 1;
-            // A name such as `java+before=:` is right if it has the real hash, and gives every partition.
+            let identified = identify(&observe_topic(&keys, partition_count, |sent| {
+                placement.partition(sent, rng)
+            }));
+            tested_topics += 1;
+
+            // A name such as `java+before=:` is correct if it has the real hash and explains
+            // every key.
             let mut candidates = identified.parts.iter().flat_map(|part| &part.candidates);
-            let is_right = identified.verdict == Verdict::One
-                && candidates.all(|it| placement.is_hash_of_a_part(it.rule));
-            if names_a_client(&identified) && !is_right {
-                let what = format!("{shape_name} by {name}, {number} keys of {}", n.get());
-                false_ones.push(format!("{what}: {}", identified.sentence));
+            let is_correct = identified.verdict == Verdict::One
+                && candidates.all(|candidate| placement.is_hash_of_key_part(candidate.rule));
+            if names_a_client(&identified) && !is_correct {
+                let context = format!(
+                    "{shape_name} by {name}, {key_count} keys of {}",
+                    partition_count.get()
+                );
+                false_positives.push(format!("{context}: {}", identified.sentence));
             }
         }
     }
-    Ok((asked, false_ones))
+    Ok(FalsePositiveSearch { tested_topics, false_positives })
 }
 
-/// All topics take a few minutes: `ALL_TOPICS=1 cargo test --release -p copartition-analysis --test
-/// identify structured`. Without it, a sample is used.
+/// Tests a sample of the topics. Testing all of them takes a few minutes: `ALL_TOPICS=1 cargo test
+/// --release -p copartition-analysis --test integration structured_keys`.
 #[test]
-fn no_client_is_named_for_a_topic_that_it_did_not_write() -> Outcome {
-    let all = std::env::var_os("ALL_TOPICS").is_some();
-    let thinning = if is_full_run() { 1 } else { 8 };
+fn no_client_is_named_for_a_topic_that_it_did_not_write() -> TestResult {
+    let tests_all_topics = std::env::var_os("ALL_TOPICS").is_some();
+    let interval_factor = if is_full_run() { 1 } else { 8 };
     let mut rng = Rng::with_seed(1);
-    let (mut asked, mut false_ones) = (0, Vec::new());
-    for n in COUNTS {
-        for (number, one_in) in KEYS.into_iter().zip([20, 20, 20, 200]) {
-            let one_in = if all { 1 } else { one_in * thinning };
-            let (topics, named) = accusations(n, number, one_in, &mut rng)?;
-            asked += topics;
-            false_ones.extend(named);
+    let (mut tested_topics, mut false_positives) = (0, Vec::new());
+    for partition_count in PARTITION_COUNTS {
+        // The largest topics are slow, so fewer of them are tested.
+        for (key_count, sampling_interval) in KEY_COUNTS.into_iter().zip([20, 20, 20, 200]) {
+            let sampling_interval =
+                if tests_all_topics { 1 } else { sampling_interval * interval_factor };
+            let search =
+                find_false_positives(partition_count, key_count, sampling_interval, &mut rng)?;
+            tested_topics += search.tested_topics;
+            false_positives.extend(search.false_positives);
         }
     }
-    assert!(false_ones.is_empty(), "of {asked}: {false_ones:#?}");
-    let min_topics = if all {
+    assert!(false_positives.is_empty(), "of {tested_topics}: {false_positives:#?}");
+
+    let min_topics = if tests_all_topics {
         20_000
     } else if is_full_run() {
         800
     } else {
         80
     };
-    assert!(asked > min_topics, "{asked}");
+    assert!(tested_topics > min_topics, "{tested_topics}");
     Ok(())
 }
 
 #[test]
-fn a_common_client_is_named_with_as_few_keys_as_random_ones() -> Outcome {
+fn a_common_client_is_named_with_as_few_keys_as_random_ones() -> TestResult {
     let mut rng = Rng::with_seed(2);
-    for (n, number) in [(2, 12), (3, 8), (6, 5), (8, 4), (12, 4), (50, 3)] {
-        let n = PartitionCount::try_from(n)?;
-        for (name, shape) in SHAPES {
-            for client in COMMON {
-                let by = rule(client)?;
-                let keys = keys(*shape, number, &mut rng);
-                let identified = identify(&topic(&keys, n, |sent| by.partition(sent.key, n)));
-                let what = format!("{name} by {client} of {}: {}", n.get(), identified.sentence);
-                assert!(named(&identified).contains(&client), "{what}");
-                assert!(matches!(identified.verdict, Verdict::One | Verdict::Several), "{what}");
+
+    // Each key count is enough to name a common client if the keys are random.
+    for (partition_count, key_count) in [(2, 12), (3, 8), (6, 5), (8, 4), (12, 4), (50, 3)] {
+        let partition_count = PartitionCount::try_from(partition_count)?;
+        for (name, shape) in KEY_SHAPES {
+            for client in COMMON_RULES {
+                let rule = find_rule(client)?;
+                let keys = generate_keys(*shape, key_count, &mut rng);
+                let identified = identify(&observe_topic(&keys, partition_count, |sent| {
+                    rule.partition(sent.key, partition_count)
+                }));
+                let context = format!(
+                    "{name} by {client} of {}: {}",
+                    partition_count.get(),
+                    identified.sentence
+                );
+                assert!(named_rules(&identified).contains(&client), "{context}");
+                assert!(matches!(identified.verdict, Verdict::One | Verdict::Several), "{context}");
             }
         }
     }

@@ -1,166 +1,208 @@
-//! The topics that determine the constants of `identify`: with other values the answers are wrong.
+//! Tests the topics that constrain the thresholds of `identify`.
+//!
+//! Each doc comment names the constant in `src/inference` that the test constrains. Most tests have
+//! a topic on each side of the threshold, so they fail if it is raised or lowered much.
 
 use copartition::PartitionCount;
 use copartition_analysis::{Identification, Verdict, identify};
 use fastrand::Rng;
 
-use super::{Outcome, firsts, identified, rule, topic};
+use super::{TestResult, component_rules, find_rule, identify_keys, random_topic};
 
-/// `MAX_P_VALUE`.
+/// Constrains `MAX_P_VALUE`, the largest probability of coincidence at which a client is named.
 #[test]
-fn a_common_client_needs_five_keys_with_six_partitions() -> Outcome {
-    let (mut rng, crc32) = (Rng::with_seed(1), rule("crc32")?);
-    for (keys, verdict) in [(4, Verdict::TooFew), (5, Verdict::One)] {
-        let identified = identify(&topic(6, keys, &mut rng, |key, n, _| crc32.partition(key, n))?);
+fn a_common_client_needs_five_keys_with_six_partitions() -> TestResult {
+    let (mut rng, crc32) = (Rng::with_seed(1), find_rule("crc32")?);
+    for (key_count, verdict) in [(4, Verdict::TooFew), (5, Verdict::One)] {
+        let identified =
+            identify(&random_topic(6, key_count, &mut rng, |key, partition_count, _| {
+                crc32.partition(key, partition_count)
+            })?);
         assert_eq!(identified.verdict, verdict, "{}", identified.sentence);
     }
     Ok(())
 }
 
-/// `MAX_RARE_P_VALUE`.
+/// Constrains `MAX_RARE_P_VALUE`, the stricter limit for rarely used rules.
 #[test]
-fn five_ids_in_turn_are_not_by_a_client_that_few_run() -> Outcome {
-    let (legacy, n) = (rule("kafkajs-legacy")?, PartitionCount::try_from(9)?);
-    let id = |id: u32| format!("{{\"tenant\":{},\"id\":{id}}}", id % 7);
-    let placed = |first: u32, keys: u32| {
-        let ids = (first..).take(keys as usize);
-        ids.map(|i| (id(i), legacy.partition(id(i).as_bytes(), n))).collect::<Vec<_>>()
+fn five_keys_are_too_few_to_name_a_rare_client_but_six_are_enough() -> TestResult {
+    let (legacy, partition_count) = (find_rule("kafkajs-legacy")?, PartitionCount::try_from(9)?);
+    let key = |id: u32| format!("{{\"tenant\":{},\"id\":{id}}}", id % 7);
+    let records = |first: u32, key_count: u32| {
+        let ids = (first..).take(key_count as usize);
+        ids.map(|index| (key(index), legacy.partition(key(index).as_bytes(), partition_count)))
+            .collect::<Vec<_>>()
     };
-    let in_turn = (0..).find(|first| (0..).zip(placed(*first, 5)).all(|(turn, it)| it.1 == turn));
-    let first = in_turn.ok_or("it places some five in turn")?;
-    assert_eq!(identified(9, placed(first, 5))?.verdict, Verdict::TooFew);
-    assert_ne!(identified(9, placed(first, 6))?.verdict, Verdict::TooFew);
+
+    // Find five consecutive ids that the rule happens to put on the partitions 0 to 4.
+    let looks_round_robin =
+        |first: &u32| (0..).zip(records(*first, 5)).all(|(turn, (_, partition))| partition == turn);
+    let first = (0..).find(looks_round_robin).ok_or("no five ids look like round robin")?;
+    assert_eq!(identify_keys(9, records(first, 5))?.verdict, Verdict::TooFew);
+    assert_ne!(identify_keys(9, records(first, 6))?.verdict, Verdict::TooFew);
     Ok(())
 }
 
-/// `MAX_COMPONENT_P_VALUE`.
+/// Constrains `MAX_COMPONENT_P_VALUE`, which also limits the verdict that keys are ignored.
 #[test]
-fn twenty_keys_on_one_of_two_partitions_may_be_chance() -> Outcome {
+fn a_constant_partition_among_two_needs_more_than_twenty_keys() -> TestResult {
     let mut rng = Rng::with_seed(2);
-    for (keys, verdict) in [(20, Verdict::None), (22, Verdict::Constant)] {
-        assert_eq!(identify(&topic(2, keys, &mut rng, |_, _, _| 0)?).verdict, verdict);
+    for (key_count, verdict) in [(20, Verdict::None), (22, Verdict::Constant)] {
+        assert_eq!(identify(&random_topic(2, key_count, &mut rng, |_, _, _| 0)?).verdict, verdict);
     }
     Ok(())
 }
 
-/// A topic in which a rule placed a few percent of the keys, and the others are at random.
-fn partly_by(name: &str, hundredths: u32, n: u32) -> Outcome<Identification> {
-    let (mut rng, by) = (Rng::with_seed(7), rule(name)?);
-    Ok(identify(&topic(n, 2_000, &mut rng, |key, n, rng| {
-        if rng.u32(0..100) < hundredths { by.partition(key, n) } else { rng.u32(0..n.get()) }
+/// Runs `identify` on 2,000 keys, of which the named rule placed about `percent` percent. The
+/// others are on random partitions.
+fn identify_partly_random(
+    name: &str,
+    percent: u32,
+    partition_count: u32,
+) -> TestResult<Identification> {
+    let (mut rng, rule) = (Rng::with_seed(7), find_rule(name)?);
+    Ok(identify(&random_topic(partition_count, 2_000, &mut rng, |key, partition_count, rng| {
+        if rng.u32(0..100) < percent {
+            rule.partition(key, partition_count)
+        } else {
+            rng.u32(0..partition_count.get())
+        }
     })?))
 }
 
-/// Asserts that a client is named that placed `enough` in a hundred keys, and not with `too_few`.
-fn is_named_from(name: &str, enough: u32, too_few: u32) -> Outcome {
-    let some = partly_by(name, enough, 12)?;
-    assert_eq!(some.verdict, Verdict::Mixture, "{name}: {}", some.sentence);
-    let few = partly_by(name, too_few, 12)?;
-    assert_eq!(few.verdict, Verdict::None, "{name}: {}", few.sentence);
+/// Asserts that a rule is named if it placed `enough_percent` of the keys, and not if it placed
+/// only `too_low_percent`.
+fn assert_named_only_above(name: &str, enough_percent: u32, too_low_percent: u32) -> TestResult {
+    let above = identify_partly_random(name, enough_percent, 12)?;
+    assert_eq!(above.verdict, Verdict::Mixture, "{name}: {}", above.sentence);
+
+    let below = identify_partly_random(name, too_low_percent, 12)?;
+    assert_eq!(below.verdict, Verdict::None, "{name}: {}", below.sentence);
     Ok(())
 }
 
-/// `MAX_UNEXPLAINED_FRACTION`.
+/// Constrains `MAX_UNEXPLAINED_FRACTION`, the fraction of records that may stay unexplained.
 #[test]
-fn a_common_client_is_named_that_wrote_more_than_half() -> Outcome {
-    is_named_from("murmur2", 55, 45)
+fn a_common_client_is_named_if_it_wrote_more_than_half() -> TestResult {
+    assert_named_only_above("murmur2", 55, 45)
 }
 
-/// `MAX_UNEXPLAINED_FRACTION_IF_DOUBTFUL`.
+/// Constrains `MAX_UNEXPLAINED_FRACTION_IF_DOUBTFUL`, the stricter limit for rare rules.
 #[test]
-fn a_rare_client_is_named_beside_less_than_a_fifth() -> Outcome {
-    is_named_from("kafkajs-legacy", 85, 75)
+fn a_rare_client_is_named_if_less_than_a_fifth_is_unexplained() -> TestResult {
+    assert_named_only_above("kafkajs-legacy", 85, 75)
 }
 
-/// `MAX_UNEXPLAINED_FRACTION_FOR_WEAK_HASH`.
+/// Constrains `MAX_UNEXPLAINED_FRACTION_FOR_WEAK_HASH`, the limit for hashes that correlate with
+/// the digits in a key.
 #[test]
-fn a_hash_that_follows_digits_is_named_beside_a_few_strays() -> Outcome {
-    is_named_from("java-string-abs", 97, 92)
+fn a_weak_hash_is_named_only_if_a_few_percent_are_unexplained() -> TestResult {
+    assert_named_only_above("java-string-abs", 97, 92)
 }
 
-/// `MAX_CUSTOM_HASH_RATIO`, if it is too high: by 3, a number leaves what the sum of its digits does.
+/// Fails if `MAX_CUSTOM_HASH_RATIO` is too high. Modulo 3, an integer equals the sum of its digits,
+/// so a client with a weak hash fits `id % 3`.
 #[test]
-fn numbers_by_their_remainder_are_no_clients_though_a_few_are_elsewhere() -> Outcome {
-    let placed = (1_000..1_300).map(|i| (i.to_string(), (i + u32::from(i % 25 == 0)) % 3));
-    let identified = identified(3, placed)?;
+fn id_modulo_3_is_not_taken_for_a_client_even_with_a_few_misplaced_keys() -> TestResult {
+    let records =
+        (1_000..1_300).map(|index| (index.to_string(), (index + u32::from(index % 25 == 0)) % 3));
+    let identified = identify_keys(3, records)?;
     assert!(identified.parts.is_empty(), "{}", identified.sentence);
     Ok(())
 }
 
-/// `MAX_CUSTOM_HASH_RATIO`, if it is too low: by accident, a homemade hash explains nearly half as many of these keys.
+/// Fails if `MAX_CUSTOM_HASH_RATIO` is too low. By accident, a custom hash explains nearly half as
+/// many of these keys as the client does.
 #[test]
-fn a_rare_client_is_found_though_a_homemade_hash_explains_some_of_its_keys() -> Outcome {
-    let by = [rule("kafkajs-legacy")?, rule("crc32")?];
+fn a_rare_client_is_found_even_if_a_custom_hash_explains_some_of_its_keys() -> TestResult {
+    let rules = [find_rule("kafkajs-legacy")?, find_rule("crc32")?];
     let two = PartitionCount::try_from(2)?;
-    let placed = (49_000..49_240).zip(by.into_iter().cycle()).map(|(i, by)| {
-        let key = format!("user-{i}");
-        let partition = by.partition(key.as_bytes(), two);
+    let records = (49_000..49_240).zip(rules.into_iter().cycle()).map(|(index, rule)| {
+        let key = format!("user-{index}");
+        let partition = rule.partition(key.as_bytes(), two);
         (key, partition)
     });
-    let identified = identified(2, placed)?;
+    let identified = identify_keys(2, records)?;
     assert_eq!(identified.parts.len(), 2, "{}", identified.sentence);
     Ok(())
 }
 
-/// Java's hash of a byte array agrees with the remainder by 7, since 31 and 10 leave the same.
+/// Java's hash of a byte array multiplies by 31, and 31 equals 10 modulo 7. So with 7 partitions
+/// that hash follows `id % 7`, and could look like a client with an old partition count.
 #[test]
-fn a_remainder_with_a_smaller_count_is_not_a_client() -> Outcome {
-    let placed = |i: u32| (format!("2024/{i:05}"), i % 7);
-    assert_eq!(identified(8, (0..300).map(placed))?.verdict, Verdict::None);
+fn a_remainder_with_a_smaller_count_is_not_a_client() -> TestResult {
+    let records = |index: u32| (format!("2024/{index:05}"), index % 7);
+    assert_eq!(identify_keys(8, (0..300).map(records))?.verdict, Verdict::None);
     Ok(())
 }
 
-/// `MAX_COMPONENTS` and `MAX_FINALISTS`.
+/// Constrains `MAX_COMPONENTS` and `MAX_FINALISTS`, which limit the search for mixture components.
 #[test]
-fn two_clients_in_a_topic_that_grew_twice_are_six_parts() -> Outcome {
-    let (mut rng, by) = (Rng::with_seed(3), [rule("murmur2")?, rule("crc32")?]);
+fn two_clients_in_a_topic_that_grew_twice_are_six_components() -> TestResult {
+    let mut rng = Rng::with_seed(3);
+    let rules = [find_rule("murmur2")?, find_rule("crc32")?];
     let mut sent = 0;
-    let seen = topic(25, 6_000, &mut rng, |key, n, rng| {
+    let observed = random_topic(25, 6_000, &mut rng, |key, partition_count, rng| {
         sent += 1;
-        let before = [10, 16].get(sent / 2_001).copied().and_then(PartitionCount::new);
-        let by = rng.choice(by).unwrap_or(by[0]);
-        by.partition(key, before.unwrap_or(n))
+
+        // About a third of the keys each are sent with 10, 16 and 25 partitions.
+        let old_count = [10, 16].get(sent / 2_001).copied().and_then(PartitionCount::new);
+        let rule = rng.choice(rules).unwrap_or(rules[0]);
+        rule.partition(key, old_count.unwrap_or(partition_count))
     })?;
-    let mut parts = firsts(&identify(&seen).parts);
-    parts.sort_unstable();
-    let both = ["crc32", "murmur2"].map(|rule| [10, 16, 25].map(|n| (rule, n)));
-    assert_eq!(parts, both.concat());
+    let mut components = component_rules(&identify(&observed).parts);
+    components.sort_unstable();
+    let expected = ["crc32", "murmur2"]
+        .map(|rule| [10, 16, 25].map(|partition_count| (rule, partition_count)));
+    assert_eq!(components, expected.concat());
     Ok(())
 }
 
-/// `MIN_ROUND_ROBIN_FRACTION`, and a test that a few records can be in turn by accident.
+/// Constrains `MIN_ROUND_ROBIN_FRACTION`. One retry in 30 records is accepted, and one in 6 is not.
+/// Eight records are too few, because they can alternate by accident.
 #[test]
-fn round_robin_is_found_despite_retries() -> Outcome {
+fn round_robin_is_found_despite_retries() -> TestResult {
     let mut rng = Rng::with_seed(4);
-    let mut placed = |keys: u32, again: u32| {
-        let placed = (0..keys).map(|i| {
-            let at = if i % again == again - 1 { i + 1 } else { i };
-            (format!("{:08x}", rng.u32(..)), at % 2)
+    let mut identify_with_retries = |key_count: u32, retry_interval: u32| {
+        let records = (0..key_count).map(|index| {
+            let partition =
+                if index % retry_interval == retry_interval - 1 { index + 1 } else { index };
+            (format!("{:08x}", rng.u32(..)), partition % 2)
         });
-        identified(2, placed.collect::<Vec<_>>())
+        identify_keys(2, records.collect::<Vec<_>>())
     };
-    assert_eq!(placed(300, 30)?.verdict, Verdict::RoundRobin);
-    assert_ne!(placed(300, 6)?.verdict, Verdict::RoundRobin);
-    assert_ne!(placed(8, 30)?.verdict, Verdict::RoundRobin);
+    assert_eq!(identify_with_retries(300, 30)?.verdict, Verdict::RoundRobin);
+    assert_ne!(identify_with_retries(300, 6)?.verdict, Verdict::RoundRobin);
+    assert_ne!(identify_with_retries(8, 30)?.verdict, Verdict::RoundRobin);
     Ok(())
 }
 
-/// `MIN_SPLIT_KEYS` and `MIN_SCATTER_RATIO`.
+/// Constrains `MIN_SPLIT_KEYS` and `MIN_SCATTER_RATIO`. With two partitions, a producer that
+/// ignores keys splits half of the keys that it sends twice.
 #[test]
-fn keys_are_ignored_where_those_with_two_records_are_on_two_partitions() -> Outcome {
+fn keys_are_reported_as_ignored_only_if_enough_repeated_keys_are_split() -> TestResult {
     let mut rng = Rng::with_seed(5);
-    // Keys with two records, and how many of them are on another partition the second time.
-    let cases = [(300, 130, true), (300, 100, false), (3, 3, true), (2, 2, false)];
-    for (keys, moved, ignored) in cases {
-        let placed: Vec<(String, u32)> = (0..300)
-            .flat_map(|i| {
-                let (key, at) = (format!("{:08x}", rng.u32(..)), rng.u32(0..2));
-                let again = (i < keys).then(|| (key.clone(), if i < moved { 1 - at } else { at }));
-                [Some((key, at)), again].into_iter().flatten()
-            })
-            .collect();
-        let expected = if ignored { Verdict::KeysIgnored } else { Verdict::None };
-        assert_eq!(identified(2, placed)?.verdict, expected, "{moved} of {keys}");
+
+    // Each case has the number of keys with two records, the number of those that are split, and
+    // the expected verdict.
+    let cases = [
+        (300, 130, Verdict::KeysIgnored),
+        (300, 100, Verdict::None),
+        (3, 3, Verdict::KeysIgnored),
+        (2, 2, Verdict::None),
+    ];
+    for (repeated_keys, split_keys, expected) in cases {
+        let mut records = Vec::new();
+        for index in 0..300 {
+            let key = format!("{:08x}", rng.u32(..));
+            let partition = rng.u32(0..2);
+            records.push((key.clone(), partition));
+            if index < repeated_keys {
+                let second_partition = if index < split_keys { 1 - partition } else { partition };
+                records.push((key, second_partition));
+            }
+        }
+        assert_eq!(identify_keys(2, records)?.verdict, expected, "{split_keys} of {repeated_keys}");
     }
     Ok(())
 }
