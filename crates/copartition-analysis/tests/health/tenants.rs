@@ -4,12 +4,14 @@
 //! The commands must find that rule and keep it, whoever else writes the topic. Advice to hash the
 //! entire key would scatter each tenant's keys.
 
+use copartition::resolve;
+
 use crate::history::Placement::{Always, Custom, Random, Rule};
 use crate::history::{Growth, History, Producer, TODAY};
-use crate::key_form::KeyForm::{Digits, WithTenant};
-use crate::promises::Trial;
+use crate::key_form::KeyForm::{Digits, Envelope, WithTenant};
+
 use crate::step::parse_steps;
-use crate::support::{JAVA, LIBRDKAFKA, assert_contains, identify};
+use crate::support::{JAVA, LIBRDKAFKA, assert_contains, assert_not_contains, identify};
 use crate::{TestResult, commands, draw};
 
 /// The name that the commands print for the partitioner of [`BY_TENANT`].
@@ -119,10 +121,34 @@ fn a_second_tenant_rule_gets_its_own_step() -> TestResult {
     Ok(())
 }
 
+/// Cutting a fixed prefix off keys of one length flips fixed bits of their CRC-32. Using 2 of 4
+/// partitions also flips a fixed bit, for the keys that it misplaces. `verify` examines only the
+/// misplaced keys, so both explanations fit, and it must prefer the smaller partition count.
 #[test]
 fn a_producer_with_half_the_count_does_not_seem_to_cut_off_a_prefix() -> TestResult {
-    let history = draw::history(10_938);
-    let trial = Trial::run(&history)?;
-    assert!(trial.checks.iter().all(|check| check.is_kept || check.budget_percent > 0.0));
+    let producers = [LIBRDKAFKA.form(Envelope), LIBRDKAFKA.form(Envelope).stale_count(2)];
+    let mut topic = History { partition_count: 4, ..History::new(producers) }.to_topic()?;
+    // Keep only the ids with two digits, so that all keys have the same length.
+    topic.records.retain(|record| record.entity.number >= 10);
+
+    // Confirm the coincidence: hashing the key after its first comma explains every misplaced
+    // record.
+    let entire_key = resolve("librdkafka")?.partitioner.rule().ok_or("no rule")?;
+    let after_comma = resolve("librdkafka+after=,")?.partitioner.rule().ok_or("no rule")?;
+    let mut misplaced_records = 0;
+    for record in &topic.records {
+        let key = record.key.as_deref().ok_or("no key")?;
+        if entire_key.partition(key, topic.partition_count) != record.partition {
+            assert_eq!(after_comma.partition(key, topic.partition_count), record.partition);
+            misplaced_records += 1;
+        }
+    }
+
+    let verified =
+        commands::run("copartition verify -P librdkafka -b kafka:9092 -t orders", &topic)?;
+    assert_eq!(verified.integer_at("/wrong_records")?, misplaced_records);
+    assert_eq!(verified.array_field("/elsewhere/parts", "candidates/0/rule")?, ["crc32"]);
+    assert_eq!(verified.array_field("/elsewhere/parts", "partitions")?, ["2"]);
+    assert_not_contains(&verified.report, "+after");
     Ok(())
 }
