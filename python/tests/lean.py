@@ -6,9 +6,9 @@ The file name does not start with `test_`, so pytest runs it only when it is nam
 import pytest
 
 import copartition
-from copartition.copy._config import Login
 from copartition.copy._console import CopyError
-from copartition.copy._input import tell_input
+from copartition.copy._hashed_input import print_hashed_input
+from copartition.copy._login import Login
 
 # The arguments `keys`, `observed` and `partitions`.
 RECORDS = (["user-3"], [5], 6)
@@ -42,7 +42,7 @@ def test_every_name_can_still_be_imported() -> None:
 
 
 def test_the_topic_copier_accepts_librdkafka_properties_and_rejects_other_logins() -> None:
-    tell_input(copartition.Partitioner("java", 1))
+    print_hashed_input(copartition.Partitioner("java", 1))
     assert Login([], ["sasl.password=a=b", "acks=0"]).properties == {"sasl.password": "a=b"}
     for pairs, token_command in (
         (["sasl.jaas.config=hunter2"], None),

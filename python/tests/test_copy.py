@@ -11,16 +11,16 @@ from pathlib import Path
 import pytest
 
 from copartition import Partitioner
-from copartition.copy._absence import Log
 from copartition.copy._backlog import Backlog
 from copartition.copy._comparison import Comparison, Finding
-from copartition.copy._config import Login
-from copartition.copy._console import CannotTell, CopyError
-from copartition.copy._input import place
-from copartition.copy._keys import key_id, key_text
-from copartition.copy._options import parse
-from copartition.copy._progress import MOST_SKIPS, Progress, Stamp, decode, encode
-from copartition.copy._sorter import Sorter
+from copartition.copy._console import CannotTellError, CopyError
+from copartition.copy._evidence import TopicEvidence
+from copartition.copy._hashed_input import partition_keys
+from copartition.copy._keys import format_key, key_id
+from copartition.copy._login import Login
+from copartition.copy._options import parse_options
+from copartition.copy._progress import MAX_SKIPS, Progress, Stamp, decode, encode
+from copartition.copy._sorter import ExternalSorter
 from copartition.copy._topic import Record, Topic
 
 COMPACT = {"cleanup.policy": "compact"}
@@ -51,7 +51,9 @@ def topic(text: str, config: dict[str, str]) -> tuple[Topic, list[Record]]:
 
 def findings(old: tuple[Topic, list[Record]], new: tuple[Topic, list[Record]], *flags: str) -> str:
     comparison = Comparison(
-        Log(old[0], None), Log(new[0], None), parse(["b", "old", "new", *flags])
+        TopicEvidence(old[0], None),
+        TopicEvidence(new[0], None),
+        parse_options(["b", "old", "new", *flags]),
     )
     comparison.run([old[1]], [new[1]])
     return " ".join(finding.name for finding, keys in comparison.findings.items() if keys.count)
@@ -119,9 +121,11 @@ def test_without_times_repeated_values_pair_in_the_order_of_a_copy_or_of_a_mirro
 def test_a_record_that_is_known_to_be_uncopied_is_never_taken_for_a_deleted_one() -> None:
     (old, olds), (new, news) = topic(". b5", {}), topic("b5 a1", {})
     for offset, extra in ((2, 0), (1, 1)):
-        back = Progress([offset], [offset], Stamp("", "", 1, 1), is_exact=True)
+        reverse = Progress([offset], [offset], Stamp("", "", 1, 1), is_exact=True)
         found = Comparison(
-            Log(old, None), Log(new, back), parse(["b", "o", "n", "--allow=expired"])
+            TopicEvidence(old, None),
+            TopicEvidence(new, reverse),
+            parse_options(["b", "o", "n", "--allow=expired"]),
         )
         found.run([olds], [news])
         assert found.findings[Finding.EXTRA].count == extra
@@ -143,14 +147,14 @@ def test_progress_has_just_the_ranges_that_were_added_and_can_be_stored(seed: in
     for _ in range(20):
         start = draw.randrange(60)
         end = start + draw.randrange(5)
-        progress = progress.including([start], [end])
+        progress = progress.with_ranges([start], [end])
         copied.update(range(start, end))
-        assert {offset for offset in range(70) if progress.has(0, offset)} == copied
+        assert {offset for offset in range(70) if progress.covers(0, offset)} == copied
         assert decode(encode(progress)) == progress
 
 
 def test_the_most_skips_fit_into_the_metadata_that_a_broker_accepts() -> None:
-    skips = {0: [(2**62 + 2 * it, 2**62 + 2 * it + 1) for it in range(MOST_SKIPS + 1)]}
+    skips = {0: [(2**62 + 2 * it, 2**62 + 2 * it + 1) for it in range(MAX_SKIPS + 1)]}
     stamp = Stamp("a" * 22, "b" * 22, 9999, 9999, "p" * 80, "f" * 40)
     assert len(encode(Progress([1], [2**62], stamp, skips))[0][1]) <= 4096
 
@@ -180,10 +184,10 @@ def test_a_copy_that_restarts_after_each_transaction_has_each_record_once(seed: 
             unread = [it for it in records if it[5] >= offsets[it[4]]]
             backlog.add(unread, [0] * len(unread), lambda _: None)
             backlog.sort(rank)
-            if not backlog.uncopied:
+            if not backlog.uncopied_count:
                 break
-            contents, rank = next(backlog.transactions(draw.randint(1, length), 10**6))
-            offsets = backlog.offsets(rank)
+            contents, rank = next(backlog.chunks(draw.randint(1, length), 10**6))
+            offsets = backlog.resume_offsets(rank)
         for key, value, headers, timestamp, partition in map(marshal.loads, contents):
             copied.append((key, value, headers, timestamp, partition, len(copied)))
 
@@ -199,7 +203,7 @@ def test_a_copy_that_restarts_after_each_transaction_has_each_record_once(seed: 
 def test_the_sorter_merges_in_several_passes(length: int) -> None:
     draw = random.Random(length)
     parts = [[draw.randbytes(length) for _ in range(draw.randrange(900))] for _ in range(40)]
-    with closing(Sorter(None, run_entries=700, fan_in=3)) as sorter:
+    with closing(ExternalSorter(None, run_entries=700, fan_in=3)) as sorter:
         for part in parts:
             sorter.extend(part)
         batches = list(sorter.batches())
@@ -242,14 +246,14 @@ def test_properties_cannot_weaken_the_copy_and_errors_show_no_secret(tmp_path: P
 def test_a_key_is_shown_without_control_characters() -> None:
     keys = [None, b"", "é".encode(), b"\x1b[m", b"\xff", b"k" * 81]
     shown = ["(null key)", "(empty key)", "é", "0x1b5b6d", "0xff", "k" * 64 + "..."]
-    assert [key_text(key_id(key)) for key in keys] == shown
+    assert [format_key(key_id(key)) for key in keys] == shown
 
 
 def test_a_copy_places_by_what_the_tool_hashes() -> None:
     keys: list[bytes | None] = [b'{"database":"shop","table":"users","pk.id":7}', b"shop"]
-    assert place(Partitioner("maxwell", 20), keys) == [2, 2]
-    with pytest.raises(CannotTell, match="producer_partition_by"):
-        place(Partitioner("maxwell:column", 20), keys)
+    assert partition_keys(Partitioner("maxwell", 20), keys) == [2, 2]
+    with pytest.raises(CannotTellError, match="producer_partition_by"):
+        partition_keys(Partitioner("maxwell:column", 20), keys)
 
 
 @pytest.mark.parametrize(
@@ -319,7 +323,7 @@ def test_only_values_of_vanished_keys_are_dropped(
     (old, records), (cleaned, remaining) = topic(first, COMPACT), topic(second, COMPACT)
     with closing(Backlog(old.starts, old.ends, None, 1)) as backlog:
         backlog.add(records, [0] * len(records), lambda _: None)
-        backlog.keep_values_of([remaining], cleaned.starts)
+        backlog.add_second_read([remaining], cleaned.starts)
         backlog.sort(b"")
-        ((contents, _),) = backlog.transactions(100, 10_000)
+        ((contents, _),) = backlog.chunks(100, 10_000)
     assert [marshal.loads(content)[3] for content in contents] == times

@@ -9,8 +9,8 @@ from unittest import mock
 import pytest
 
 from copartition.copy import __main__ as program
-from copartition.copy import _feed
-from copartition.copy._feed import Feed
+from copartition.copy import _pacer
+from copartition.copy._pacer import TransactionPacer
 
 
 class Quota:
@@ -31,17 +31,17 @@ class Quota:
 
     def copy(self, chunk: list[bytes], chunks: int, most: int = 10**5) -> list[tuple[float, int]]:
         """Returns the seconds and the records of each transaction."""
-        feed = Feed(((chunk, b"%d" % (n + 1)) for n in range(chunks)), self.flush, 6)
+        pacer = TransactionPacer(((chunk, b"%d" % (n + 1)) for n in range(chunks)), self.flush, 6)
         found, taken = [], 0
-        with mock.patch.object(_feed, "time", SimpleNamespace(monotonic=lambda: self.now)):
-            while feed.has_more:
+        with mock.patch.object(_pacer, "time", SimpleNamespace(monotonic=lambda: self.now)):
+            while pacer.has_more:
                 began, before = self.now, taken
-                for contents in feed.transaction(most, 10):
+                for contents in pacer.next_transaction(most, 10):
                     self.queue += contents
                     taken += 1
                 while self.flush(0.1):
                     pass
-                assert int(feed.rank) == taken
+                assert int(pacer.rank) == taken
                 found.append((self.now - began, (taken - before) * len(chunk)))
         assert taken == chunks
         return found

@@ -7,29 +7,29 @@ import traceback
 from importlib.util import find_spec
 
 from copartition import Error
-from copartition.copy._console import CannotTell, CopyError, note, write
-from copartition.copy._options import Options, parse
+from copartition.copy._console import CannotTellError, CopyError, print_note, write_stderr
+from copartition.copy._options import Options, parse_options
 
 
 def main(arguments: list[str]) -> int:
     """Copies or checks, and returns the exit status."""
-    options = parse(arguments)
+    options = parse_options(arguments)
     try:
         _require_client(options)
         return _run(options)
-    except CannotTell as error:
-        note(f"cannot tell: {error}")
+    except CannotTellError as error:
+        print_note(f"cannot tell: {error}")
         return 3
     except (CopyError, Error, OSError) as error:
-        note(str(error))
+        print_note(str(error))
         return 2
     except KeyboardInterrupt:
-        note("interrupted. It is safe to run this again")
+        print_note("interrupted. It is safe to run this again")
         return 130
     # Python would exit with 1, which means that the check failed. A Rust panic is no Exception.
     except BaseException:
-        write(traceback.format_exc())
-        note("stopped by the unexpected error above. Please report it")
+        write_stderr(traceback.format_exc())
+        print_note("stopped by the unexpected error above. Please report it")
         return 2
 
 
@@ -63,14 +63,14 @@ def _run(options: Options) -> int:
 
     from copartition.copy._check import check
     from copartition.copy._copier import copy
-    from copartition.copy._failure import explain
+    from copartition.copy._kafka_errors import format_kafka_error
 
     try:
         if options.check:
             return 0 if check(options) else 1
         copy(options)
     except KafkaException as error:
-        raise CopyError(explain(error.args[0])) from error
+        raise CopyError(format_kafka_error(error.args[0])) from error
     return 0
 
 

@@ -21,18 +21,18 @@ from confluent_kafka.admin import (  # type: ignore[attr-defined]
     OffsetSpec,
 )
 
-from copartition.copy._config import Login
-from copartition.copy._console import CopyError, Meter
-from copartition.copy._failure import is_denial, needing
+from copartition.copy._console import CopyError, ProgressMeter
+from copartition.copy._kafka_errors import explain_denial, is_denial
+from copartition.copy._login import Login
 from copartition.copy._topic import Record, Topic
 
 T = TypeVar("T")
 
 _EARLIEST, _LATEST = OffsetSpec.earliest(), OffsetSpec.latest()  # type: ignore[no-untyped-call]
-_CERTIFICATE = re.compile("certificate verify failed|alert (bad )?certificate")
+_CERTIFICATE_ERROR = re.compile("certificate verify failed|alert (bad )?certificate")
 # Fetches are small because librdkafka decompresses a whole response at once.
 _FETCH_BYTES = 512 << 10
-_FETCHING = {
+_FETCH_DEFAULTS = {
     "fetch.max.bytes": _FETCH_BYTES,
     "fetch.queue.backoff.ms": 5,
     "fetch.wait.max.ms": 50,
@@ -52,7 +52,7 @@ class Cluster:
         self._config: dict[str, Any] = {
             "client.id": "copartition-copy",
             "log_level": 7 if "debug" in properties else 0,
-            "reconnect.backoff.max.ms": max(1000, login.number("reconnect.backoff.ms", 0)),
+            "reconnect.backoff.max.ms": max(1000, login.get_int("reconnect.backoff.ms", 0)),
             # After a rebootstrap, librdkafka can wait forever for a coordinator that it dropped.
             "metadata.recovery.strategy": "none",
             **properties,
@@ -60,9 +60,9 @@ class Cluster:
             "allow.auto.create.topics": False,
         }
         try:
-            self._admin = self._new_admin()
+            self._admin = self._create_admin()
         except KafkaException as error:
-            why = login.explained(error.args[0].str())
+            why = login.explain_error(error.args[0].str())
             raise CopyError(f"librdkafka rejects a property: {why}") from error
 
     @property
@@ -71,10 +71,10 @@ class Cluster:
         self.login.renew_token()
         return self._config
 
-    def topic(self, name: str) -> Topic:
+    def fetch_topic(self, name: str) -> Topic:
         identity, partitions = self._describe(name)
         resource = ConfigResource("topic", name)
-        with needing("DescribeConfigs", "topic", name):
+        with explain_denial("DescribeConfigs", "topic", name):
             entries = self._retry(
                 f"read the settings of {name}",
                 lambda wait: self._admin.describe_configs([resource], request_timeout=wait)[
@@ -86,11 +86,11 @@ class Cluster:
         ends = self._list_offsets(name, partitions, _LATEST)
         return Topic(name, identity, config, starts, ends)
 
-    def ends(self, topic: Topic) -> list[int]:
+    def fetch_ends(self, topic: Topic) -> list[int]:
         """Returns the high watermarks now."""
         return self._list_offsets(topic.name, topic.partitions, _LATEST)
 
-    def offsets_at(self, topic: Topic, moment: float) -> list[int]:
+    def offsets_for_time(self, topic: Topic, moment: float) -> list[int]:
         """Returns each partition's first offset with a time from `moment` on, or else its end."""
         if moment <= 0:
             return topic.starts
@@ -110,7 +110,7 @@ class Cluster:
     def require_login(self) -> None:
         """Raises if the brokers now refuse the login, which a running client sees as a timeout."""
         self._errors.clear()
-        admin = self._new_admin()
+        admin = self._create_admin()
         with suppress(KafkaException):
             admin.describe_cluster(request_timeout=min(3, self.timeout)).result()
         admin.poll(0)
@@ -121,11 +121,11 @@ class Cluster:
         """Returns the error about a password, token or certificate, which no retry would mend."""
         for error in errors:
             # With TLS 1.3, a rejected certificate has the code of any broken connection.
-            if _CERTIFICATE.search(error.str()) or error.code() == KafkaError._AUTHENTICATION:
-                return self.login.explained(error.str().partition(" (after ")[0])
+            if _CERTIFICATE_ERROR.search(error.str()) or error.code() == KafkaError._AUTHENTICATION:
+                return self.login.explain_error(error.str().partition(" (after ")[0])
         return None
 
-    def allowed(self, resource: str, name: str) -> set[str]:
+    def fetch_allowed_operations(self, resource: str, name: str) -> set[str]:
         """Returns the login's operations on a topic or group; none if the brokers do not tell."""
         how = {"include_authorized_operations": True, "request_timeout": min(10, self.timeout)}
         if resource == "topic":
@@ -136,7 +136,7 @@ class Cluster:
             return set()
         return {it.name for it in asked.result().authorized_operations or ()}
 
-    def committed(self, group: str, topic: Topic) -> list[tuple[int, str]]:
+    def fetch_committed(self, group: str, topic: Topic) -> list[tuple[int, str]]:
         """Returns a group's offset and its metadata for each partition; negative if it has none."""
         partitions = [TopicPartition(topic.name, number) for number in range(topic.partitions)]
         # If the group is denied, the request only times out, and poll() has the real error. So the
@@ -157,18 +157,18 @@ class Cluster:
             return [(it.offset, it.metadata or "") for it in found]
 
         with (
-            closing(self.consumer(group)) as consumer,
-            needing("Read", "group", group),
-            needing("Read", "topic", topic.name),
+            closing(self.create_consumer(group)) as consumer,
+            explain_denial("Read", "group", group),
+            explain_denial("Read", "topic", topic.name),
         ):
             return self._retry(f"read the offsets of the group {group}", fetch)
 
-    def consumer(self, group: str, *, uncommitted: bool = False) -> Consumer:
+    def create_consumer(self, group: str, *, uncommitted: bool = False) -> Consumer:
         own = {
             "group.id": group,
             # librdkafka refuses a fetch that is smaller than this.
             "message.max.bytes": min(
-                _FETCH_BYTES, self.login.number("fetch.max.bytes", _FETCH_BYTES)
+                _FETCH_BYTES, self.login.get_int("fetch.max.bytes", _FETCH_BYTES)
             ),
             "enable.auto.commit": False,
             "enable.auto.offset.store": False,
@@ -176,7 +176,7 @@ class Cluster:
             "auto.offset.reset": "error",
             "isolation.level": "read_uncommitted" if uncommitted else "read_committed",
         }
-        return Consumer(_FETCHING | self.config | own)
+        return Consumer(_FETCH_DEFAULTS | self.config | own)
 
     def has_records(self, topic: Topic, starts: list[int], *, uncommitted: bool = False) -> bool:
         return any(self.read(topic.name, starts, topic.ends, uncommitted=uncommitted))
@@ -190,9 +190,9 @@ class Cluster:
             return
         positions, before = list(starts), sum(starts)
         with (
-            closing(self.consumer(f"copy-{topic}", uncommitted=uncommitted)) as consumer,
-            Meter(f"reading {topic}", sum(ends) - before) as meter,
-            needing("Read", "topic", topic),
+            closing(self.create_consumer(f"copy-{topic}", uncommitted=uncommitted)) as consumer,
+            ProgressMeter(f"reading {topic}", sum(ends) - before) as meter,
+            explain_denial("Read", "topic", topic),
         ):
             consumer.assign([TopicPartition(topic, number, starts[number]) for number in unread])
             while unread:
@@ -245,7 +245,7 @@ class Cluster:
             return asked[name].result()
 
         # Describe would do here, but Read includes it and is needed next.
-        with needing("Read", "topic", name):
+        with explain_denial("Read", "topic", name):
             found = self._retry(f"describe {name}", describe)
         return str(found.topic_id), len(found.partitions)
 
@@ -265,7 +265,7 @@ class Cluster:
                 raise KafkaException(KafkaError(KafkaError.OFFSET_NOT_AVAILABLE))
             return offsets
 
-        with needing("Read", "topic", name):
+        with explain_denial("Read", "topic", name):
             return self._retry(f"read the offsets of {name}", fetch)
 
     def _retry(self, action: str, request: Callable[[float], T]) -> T:
@@ -284,9 +284,9 @@ class Cluster:
                     reasons = refusal or "; ".join(it.str() for it in self._errors[:2])
                     raise CopyError(f"cannot {action}: {reasons}") from error
                 # The client would keep asking a partition's old leader, or with its old epoch.
-                self._admin = self._new_admin()
+                self._admin = self._create_admin()
 
-    def _new_admin(self) -> AdminClient:
+    def _create_admin(self) -> AdminClient:
         return AdminClient(self.config, error_cb=self._errors.append)
 
 

@@ -12,11 +12,11 @@ import math
 from collections.abc import Iterable, Iterator
 from enum import Enum
 
-from copartition.copy._absence import Log
+from copartition.copy._evidence import TopicEvidence
 from copartition.copy._keys import NULL_KEY, KeyList
 from copartition.copy._options import Options
-from copartition.copy._pairs import Pair, Side, pairs_by_key
-from copartition.copy._topic import Record, is_kept_by_last_value
+from copartition.copy._pairs import Pair, PairingInput, pairs_by_key
+from copartition.copy._topic import Record, compares_last_values
 
 
 class Finding(Enum):
@@ -36,38 +36,38 @@ class Finding(Enum):
 class Comparison:
     """Finds how `new` differs from `old`. Uncopied records are differences, whatever their age."""
 
-    def __init__(self, old: Log, new: Log, options: Options) -> None:
+    def __init__(self, old: TopicEvidence, new: TopicEvidence, options: Options) -> None:
         self.old, self.new, self._options = old, new, options
-        self.by_last_value = is_kept_by_last_value(old.topic, new.topic, options.allow)
+        self.last_values_only = compares_last_values(old.topic, new.topic, options.allow)
         self.findings = {finding: KeyList(options.top) for finding in Finding}
         # These keys are reported, but do not fail the check.
         self.still_split, self.outlived = KeyList(options.top), KeyList(options.top)
-        self.keys = 0
+        self.key_count = 0
 
     def run(self, old: Iterable[list[Record]], new: Iterable[list[Record]]) -> None:
         sides = [
-            Side(log.watch(batches), log.is_uncopied if log.progress else None)
+            PairingInput(log.observe(batches), log.is_uncopied if log.progress else None)
             for log, batches in ((self.old, old), (self.new, new))
         ]
         for key, pairs in pairs_by_key(sides[0], sides[1], self._options):
-            self.keys += key != NULL_KEY
+            self.key_count += key != NULL_KEY
             for finding, pair in self.judge(key, pairs).items():
-                self.findings[finding].add(key, self.place(pair))
+                self.findings[finding].add(key, self.format_position(pair))
 
     def judge(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
         """Returns what is wrong with a key, with one record as the example of each finding."""
-        if self.by_last_value and key != NULL_KEY:
+        if self.last_values_only and key != NULL_KEY:
             return self._judge_last_value(key, pairs)
         return self._judge_records(key, pairs)
 
-    def place(self, pair: Pair) -> str:
+    def format_position(self, pair: Pair) -> str:
         if pair.new_partition < 0:
             name, partition, offset = self.old.topic.name, pair.old_partition, pair.old_offset
         else:
             name, partition, offset = self.new.topic.name, pair.new_partition, pair.new_offset
         return f"({name}, partition {partition}, offset {offset})"
 
-    def judge_single(self, pair: Pair, *, is_first: bool = True) -> Finding | None:
+    def judge_unpaired(self, pair: Pair, *, is_first: bool = True) -> Finding | None:
         """Judges a record that only one topic has. Returns None if deletion explains that.
 
         Retention deletes a key's oldest records first. So it cannot explain a missing record if the
@@ -82,15 +82,15 @@ class Comparison:
             has_any_age = "expired" in allow or (
                 "times" in allow and not old.topic.is_compacted and new.was_copied(*place)
             )
-            return None if old.excuse(pair, of_any_age=has_any_age) else Finding.EXTRA
+            return None if old.try_excuse(pair, ignore_age=has_any_age) else Finding.EXTRA
         place = pair.old_partition, pair.old_offset
         if not is_first or old.is_uncopied(*place):
             return Finding.MISSING
-        if not new.excuse(pair, of_any_age=self._counts_as_copied(*place)):
+        if not new.try_excuse(pair, ignore_age=self._counts_as_copied(*place)):
             return Finding.MISSING
         if old.must_keep(*place) and "retention" not in allow:
             # The new topic has deleted the record too early, so the excuse is taken back.
-            new.excused -= 1
+            new.excused_count -= 1
             return Finding.DROPPED
         return None
 
@@ -110,7 +110,7 @@ class Comparison:
             partition = pair.old_partition
             if partition < 0 or pair.new_partition < 0:
                 is_first = pair.old_offset < offsets.get(partition, math.inf)
-                if finding := self.judge_single(pair, is_first=is_first):
+                if finding := self.judge_unpaired(pair, is_first=is_first):
                     found[finding] = pair
                 elif partition < 0 and "times" not in self._options.allow:
                     expired = pair
@@ -158,19 +158,19 @@ class Comparison:
             for it in (olds, news)
         )
         if old is None:
-            is_lost = new and not new.is_tombstone and self.judge_single(new)
+            is_lost = new and not new.is_tombstone and self.judge_unpaired(new)
             return {Finding.UNDELETED: new} if new and is_lost else {}
         if new is None:
             if old.is_tombstone or self._is_outlived(key, old, None):
                 return {}
-            finding = self.judge_single(old)
+            finding = self.judge_unpaired(old)
             return {finding: old} if finding else {}
         if not (old.is_tombstone and new.is_tombstone):
             if new.old_partition < 0 and new.time > old.time and not new.is_repeated:
                 if new.is_tombstone:
                     return {} if self._is_outlived(key, old, new) else {Finding.OUTLIVED: new}
                 # Retention can delete the newer one of a split key's values first.
-                if self.old.is_trimmed_beside(old.old_partition) and not self.judge_single(new):
+                if self.old.is_trimmed_outside(old.old_partition) and not self.judge_unpaired(new):
                     return {}
                 return {Finding.STALE: new}
             if new not in olds.values():
@@ -203,8 +203,8 @@ class Comparison:
         is_outlived = (
             is_explained
             and old.was_copied(value.old_partition, value.old_offset)
-            and old.has_holes_beside(value.old_partition)
+            and old.has_gaps_outside(value.old_partition)
         )
         if is_outlived:
-            self.outlived.add(key, self.place(value._replace(new_partition=-1)))
+            self.outlived.add(key, self.format_position(value._replace(new_partition=-1)))
         return is_outlived

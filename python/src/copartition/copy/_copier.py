@@ -5,22 +5,22 @@ from contextlib import closing
 from dataclasses import replace
 
 from copartition import Partitioner
-from copartition.copy._advice import require_no_undeleted, start_again, such_as
+from copartition.copy._audit import audit_progress
 from copartition.copy._backlog import Backlog
 from copartition.copy._cluster import Cluster
-from copartition.copy._config import Login
-from copartition.copy._console import CopyError, Meter, counted, note
-from copartition.copy._feed import CHUNK_BYTES, Feed
-from copartition.copy._fit import fit
-from copartition.copy._input import tell_input
+from copartition.copy._console import CopyError, ProgressMeter, format_count, print_note
+from copartition.copy._destination import COMPRESSION, Destination
+from copartition.copy._hashed_input import print_hashed_input
+from copartition.copy._hints import format_count_and_example, require_no_undeleted, restart_hint
+from copartition.copy._login import Login
 from copartition.copy._options import Options
+from copartition.copy._pacer import CHUNK_BYTES, TransactionPacer
 from copartition.copy._permissions import require_permissions
-from copartition.copy._placement import warn_of_default
+from copartition.copy._placement import warn_if_default_mismatches
 from copartition.copy._progress import Progress
 from copartition.copy._resume import resume
-from copartition.copy._retention import Retention
-from copartition.copy._target import COMPRESSION, Target
-from copartition.copy._topic import Record, is_kept_by_last_value
+from copartition.copy._retention import RetentionCheck
+from copartition.copy._topic import Record, compares_last_values
 from copartition.copy._writer import Writer, create_producer, producer_config
 
 
@@ -35,94 +35,107 @@ def copy(options: Options) -> None:
 class _Copier:
     def __init__(self, cluster: Cluster, options: Options) -> None:
         self._cluster, self._options = cluster, options
-        self._old, self._new = cluster.topic(options.old), cluster.topic(options.new)
+        self._old, self._new = cluster.fetch_topic(options.old), cluster.fetch_topic(options.new)
         self._writer = None if options.dry_run else Writer(cluster, self._old, self._new)
         if self._writer:
             # Another copy may have written until the writer fenced it.
-            self._old, self._new = cluster.topic(options.old), self._writer.new
+            self._old, self._new = cluster.fetch_topic(options.old), self._writer.new
         else:
             # librdkafka checks how properties fit together only when it creates a client.
             create_producer(producer_config(cluster, self._old, self._new))
-        self._progress, self._back = resume(cluster, self._old, self._new, options)
+        self._progress, self._reverse = resume(cluster, self._old, self._new, options)
         assert self._progress.stamp
         self._stamp = self._progress.stamp
-        tell_input(Partitioner(str(self._stamp.partitioner), 1))
+        print_hashed_input(Partitioner(str(self._stamp.partitioner), 1))
         is_default = options.partitioner is None and self._stamp.partitioner == "java"
         if is_default and (options.dry_run or self._progress.offsets == self._old.starts):
-            warn_of_default(cluster, self._old, "java")
+            warn_if_default_mismatches(cluster, self._old, "java")
 
     def run(self) -> None:
         old, new, progress = self._old, self._new, self._progress
         # Ranks depend on a round's ends, so an interrupted round is finished with its own.
-        copied = self._round(progress.offsets, progress.ends) if self._stamp.rank else 0
-        starts = self._progress.offsets if self._writer else progress.moved(progress.ends).offsets
-        copied += self._round(starts, list(map(max, starts, old.ends)))
+        copied = self._copy_round(progress.offsets, progress.ends) if self._stamp.rank else 0
+        starts = (
+            self._progress.offsets if self._writer else progress.advanced_to(progress.ends).offsets
+        )
+        copied += self._copy_round(starts, list(map(max, starts, old.ends)))
         print(
-            f"{'copied' if self._writer else 'would copy'} {counted(copied, 'record')} "
+            f"{'copied' if self._writer else 'would copy'} {format_count(copied, 'record')} "
             f"from {old.name} to {new.name} "
-            f"({self._stamp.partitioner}, {counted(new.partitions, 'partition')})"
+            f"({self._stamp.partitioner}, {format_count(new.partitions, 'partition')})"
         )
         if self._stamp.has_aborted:
-            note(
+            print_note(
                 f"{new.name} has aborted records, such as an interrupted run leaves. A consumer "
                 "of the copied records needs isolation.level=read_committed, or it reads those too"
             )
-        if self._cluster.topic(old.name).ends != old.ends:
-            note(f"{old.name} has grown during this run. Stop its producers, and run this again")
+        if self._cluster.fetch_topic(old.name).ends != old.ends:
+            print_note(
+                f"{old.name} has grown during this run. Stop its producers, and run this again"
+            )
         if not self._writer:
             require_permissions(self._cluster, old.name, new.name)
 
-    def _round(self, starts: list[int], ends: list[int]) -> int:
+    def _copy_round(self, starts: list[int], ends: list[int]) -> int:
         old, new, options = self._old, self._new, self._options
-        by_last_value = is_kept_by_last_value(old, new, options.allow)
+        last_values_only = compares_last_values(old, new, options.allow)
         with closing(Backlog(starts, ends, options.temp_dir, options.top)) as backlog:
-            self._read(backlog, starts, ends)
-            backlog.sort(bytes.fromhex(self._stamp.rank), drops_late=by_last_value)
-            if backlog.late.count and not by_last_value and "split-order" not in options.allow:
+            self._read_backlog(backlog, starts, ends)
+            backlog.sort(bytes.fromhex(self._stamp.rank), drop_late=last_values_only)
+            if (
+                backlog.late_keys.count
+                and not last_values_only
+                and "split-order" not in options.allow
+            ):
                 raise CopyError(
                     f"{new.name} has newer records of some keys than those that are still to copy. "
-                    f"Keys: {such_as(backlog.late)}. To write the older records after the newer "
+                    f"Keys: {format_count_and_example(backlog.late_keys)}. "
+                    "To write the older records after the newer "
                     "ones, use --allow split-order. For the right order, stop the producers. "
-                    + start_again(old, new)
+                    + restart_hint(old, new)
                     + ". If that copy back is refused for the same reason, no copy can give the "
                     "right order: use --allow split-order, and then send the latest value of each "
                     "listed key again"
                 )
-            backlog.split.show("split keys, put in the order of their times")
-            backlog.unordered.show("split keys whose order is unknown, as their times do not tell")
-            backlog.late.show(
+            backlog.split_keys.show("split keys, put in the order of their times")
+            backlog.unordered_keys.show(
+                "split keys whose order is unknown, as their times do not tell"
+            )
+            backlog.late_keys.show(
                 f"keys that keep their newer value in {new.name}"
-                if by_last_value
+                if last_values_only
                 else "keys that get older records after newer ones"
             )
             self._stamp = replace(self._stamp, rank="")
             if self._writer:
-                self._write(self._writer, backlog, ends)
-            return backlog.uncopied
+                self._write_backlog(self._writer, backlog, ends)
+            return backlog.uncopied_count
 
-    def _read(self, backlog: Backlog, starts: list[int], ends: list[int]) -> None:
+    def _read_backlog(self, backlog: Backlog, starts: list[int], ends: list[int]) -> None:
         cluster, old, new, options = self._cluster, self._old, self._new, self._options
         compression = cluster.config.get("compression.type", COMPRESSION)
-        target = Target(old, new, str(self._stamp.partitioner), compression, options.allow)
-        retention = None if "retention" in options.allow else Retention(cluster, old, new)
+        destination = Destination(
+            old, new, str(self._stamp.partitioner), compression, options.allow
+        )
+        retention = None if "retention" in options.allow else RetentionCheck(cluster, old, new)
         count = 0
         for found in cluster.read(old.name, starts, ends):
             count += len(found)
             records = self._without_skipped(found, backlog) if self._progress.skips else found
-            targets = target.place(records)
-            backlog.add(records, targets, target.check_size)
+            new_partitions = destination.place(records)
+            backlog.add(records, new_partitions, destination.check_size)
             if retention:
-                retention.add(records, targets)
+                retention.add(records, new_partitions)
         cluster.require_unchanged(old)
-        target.check_records()
+        destination.check_records()
         if retention:
             retention.check()
         # An offset without a record may have been a tombstone.
         if old.is_compacted and count < sum(ends) - sum(starts):
             self._drop_vanished_keys(backlog, starts, ends)
             self._require_no_lost_tombstone()
-        if any(new.ends) and target.oldest < math.inf:
-            self._read_newer(backlog, starts, target.oldest)
+        if any(new.ends) and destination.oldest_time < math.inf:
+            self._read_already_written(backlog, starts, destination.oldest_time)
 
     def _drop_vanished_keys(self, backlog: Backlog, starts: list[int], ends: list[int]) -> None:
         """Reads again, because a value's tombstone may have expired before the reader reached it.
@@ -132,52 +145,64 @@ class _Copier:
         read, and the next run might no longer find them.
         """
         cluster, old = self._cluster, self._old
-        starts = list(map(max, starts, cluster.topic(old.name).starts))
-        backlog.keep_values_of(cluster.read(old.name, starts, ends), starts)
+        starts = list(map(max, starts, cluster.fetch_topic(old.name).starts))
+        backlog.add_second_read(cluster.read(old.name, starts, ends), starts)
         cluster.require_unchanged(old)
 
     def _without_skipped(self, records: list[Record], backlog: Backlog) -> list[Record]:
-        has = self._progress.has
-        backlog.add_written([it for it in records if has(it[4], it[5])], origin=1)
+        has = self._progress.covers
+        backlog.add_already_written([it for it in records if has(it[4], it[5])], origin=1)
         return [it for it in records if not has(it[4], it[5])]
 
-    def _read_newer(self, backlog: Backlog, starts: list[int], oldest: float) -> None:
+    def _read_already_written(self, backlog: Backlog, starts: list[int], oldest: float) -> None:
         """Gives the backlog the records that the new topic has, if some of its own are older."""
-        cluster, old, new, back = self._cluster, self._old, self._new, self._back
+        cluster, old, new, reverse = self._cluster, self._old, self._new, self._reverse
         # Only the old topic tells from which partition a copied record came.
         if old.partitions > 1:
-            for records in cluster.read(old.name, cluster.offsets_at(old, oldest + 1), starts):
-                backlog.add_written(records, origin=0)
-        for records in cluster.read(new.name, list(map(max, back.offsets, new.starts)), new.ends):
-            backlog.add_written([it for it in records if not back.has(it[4], it[5])], origin=2)
+            for records in cluster.read(
+                old.name, cluster.offsets_for_time(old, oldest + 1), starts
+            ):
+                backlog.add_already_written(records, origin=0)
+        for records in cluster.read(
+            new.name, list(map(max, reverse.offsets, new.starts)), new.ends
+        ):
+            backlog.add_already_written(
+                [it for it in records if not reverse.covers(it[4], it[5])], origin=2
+            )
 
     def _require_no_lost_tombstone(self) -> None:
         old, new, options = self._old, self._new, self._options
         if not any(new.ends) or "expired" in options.allow:
             return
-        back = self._writer.way_back(self._back) if self._writer else self._back
-        require_no_undeleted(fit(self._cluster, options, self._progress, back).undeleted, old, new)
+        reverse = self._writer.reverse_progress(self._reverse) if self._writer else self._reverse
+        require_no_undeleted(
+            audit_progress(self._cluster, options, self._progress, reverse).undeleted, old, new
+        )
 
-    def _write(self, writer: Writer, backlog: Backlog, ends: list[int]) -> None:
-        stamp, most = self._stamp, self._options.transaction_records
+    def _write_backlog(self, writer: Writer, backlog: Backlog, ends: list[int]) -> None:
+        stamp, max_records = self._stamp, self._options.transaction_records
         if self._progress.lag is not None:
             self._progress = replace(self._progress, lag=max(self._progress.lag, backlog.lag))
 
-        def reached(offsets: list[int], rank: str) -> Progress:
-            return replace(self._progress, ends=ends, stamp=replace(stamp, rank=rank)).moved(
+        def progress_at(offsets: list[int], rank: str) -> Progress:
+            return replace(self._progress, ends=ends, stamp=replace(stamp, rank=rank)).advanced_to(
                 offsets
             )
 
-        feed = Feed(backlog.transactions(most, CHUNK_BYTES), writer.flush, self._new.partitions)
-        with Meter(f"writing {counted(backlog.uncopied, 'record')}", backlog.uncopied) as meter:
-            while feed.has_more:
+        pacer = TransactionPacer(
+            backlog.chunks(max_records, CHUNK_BYTES), writer.flush, self._new.partitions
+        )
+        with ProgressMeter(
+            f"writing {format_count(backlog.uncopied_count, 'record')}", backlog.uncopied_count
+        ) as meter:
+            while pacer.has_more:
                 writer.commit(
                     # Most of the time is left for the queued records and for a broker's restart.
-                    feed.transaction(most, writer.timeout / 9),
-                    lambda: reached(backlog.offsets(feed.rank), feed.rank.hex()),
-                    self._back,
+                    pacer.next_transaction(max_records, writer.timeout / 9),
+                    lambda: progress_at(backlog.resume_offsets(pacer.rank), pacer.rank.hex()),
+                    self._reverse,
                 )
-                meter.show(feed.count)
+                meter.show(pacer.count)
         # Even without new records this is written, since it restarts the offsets' expiry.
-        self._progress = reached(ends, "")
-        writer.commit([], lambda: self._progress, self._back)
+        self._progress = progress_at(ends, "")
+        writer.commit([], lambda: self._progress, self._reverse)

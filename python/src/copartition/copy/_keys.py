@@ -7,8 +7,8 @@ and a `+` instead. So `entry[: entry[0]]` is the id at the start of a sorted ent
 from dataclasses import dataclass, field
 from hashlib import blake2b
 
-_LONGEST = 80
-_LENGTHS = [bytes([length + 1]) for length in range(_LONGEST + 2)]
+_MAX_INLINE_KEY_BYTES = 80
+_LENGTH_PREFIXES = [bytes([length + 1]) for length in range(_MAX_INLINE_KEY_BYTES + 2)]
 _DIGEST_BYTES = 16
 
 NULL_KEY = b"\x01"
@@ -18,13 +18,13 @@ def key_id(key: bytes | None) -> bytes:
     """Returns bytes that only this key has. The end of a long key becomes a digest."""
     if key is None:
         return NULL_KEY
-    if len(key) <= _LONGEST:
-        return _LENGTHS[len(key) + 1] + key + b"."
+    if len(key) <= _MAX_INLINE_KEY_BYTES:
+        return _LENGTH_PREFIXES[len(key) + 1] + key + b"."
     digest = blake2b(key, digest_size=_DIGEST_BYTES).digest()
-    return _LENGTHS[-1] + key[: _LONGEST - _DIGEST_BYTES] + digest + b"+"
+    return _LENGTH_PREFIXES[-1] + key[: _MAX_INLINE_KEY_BYTES - _DIGEST_BYTES] + digest + b"+"
 
 
-def key_text(identity: bytes) -> str:
+def format_key(identity: bytes) -> str:
     """Returns the key of an id for people: as text, or else in hexadecimal."""
     if identity == NULL_KEY:
         return "(null key)"
@@ -46,7 +46,9 @@ class KeyList:
     def add(self, identity: bytes, detail: str = "") -> None:
         self.count += 1
         if len(self.names) < self.top:
-            self.names.append(f"{key_text(identity)}  {detail}" if detail else key_text(identity))
+            self.names.append(
+                f"{format_key(identity)}  {detail}" if detail else format_key(identity)
+            )
 
     def show(self, heading: str) -> None:
         if self.count:

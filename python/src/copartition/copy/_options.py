@@ -4,7 +4,7 @@ import argparse
 import re
 from dataclasses import dataclass
 
-ALLOWED = {
+ALLOW_CHOICES = {
     "differences": "NEW has other records than those copied so far: copy what it lacks",
     "expired": "OLD may have deleted any records, even uncopied ones and tombstones",
     "headers": "the check ignores headers",
@@ -39,14 +39,14 @@ class Options:
     top: int
 
 
-def parse(arguments: list[str]) -> Options:
+def parse_options(arguments: list[str]) -> Options:
     """Returns the options, or exits with 2."""
     parser = argparse.ArgumentParser(
         prog="python -m copartition.copy",
         description="Copies the committed records of a topic to a new one, each key to the\n"
         "partition that a partitioner gives it. Run it again, and it continues.",
         epilog="values of --allow:\n"
-        + "".join(f"  {name:13}{meaning}\n" for name, meaning in ALLOWED.items())
+        + "".join(f"  {name:13}{meaning}\n" for name, meaning in ALLOW_CHOICES.items())
         + "\nexit status: 0 done, 1 the check failed, 2 refused or an error, 3 cannot tell",
         formatter_class=argparse.RawDescriptionHelpFormatter,
         allow_abbrev=False,
@@ -57,11 +57,17 @@ def parse(arguments: list[str]) -> Options:
         add(*flags, dest=dest, metavar=metavar, help=text, action="append", default=[])
 
     def add_number(flag: str, default: int, text: str) -> None:
-        add(flag, type=_number, default=default, metavar="N", help=f"{text} (default: {default})")
+        add(
+            flag,
+            type=_parse_count,
+            default=default,
+            metavar="N",
+            help=f"{text} (default: {default})",
+        )
 
     add("bootstrap", metavar="BOOTSTRAP", help="the brokers, as HOST:PORT,...")
-    add("old", metavar="OLD", type=_topic, help="the topic to read")
-    add("new", metavar="NEW", type=_topic, help="the topic to write; it must exist")
+    add("old", metavar="OLD", type=_parse_topic_name, help="the topic to read")
+    add("new", metavar="NEW", type=_parse_topic_name, help="the topic to write; it must exist")
     add("-P", "--partitioner", metavar="NAME", help="default: that of the last run, or java")
     add_list("-F", "--config", dest="config", metavar="FILE", text="the login, for Java or kcat")
     add_list("-X", dest="properties", metavar="NAME=VALUE", text="one property")
@@ -72,7 +78,14 @@ def parse(arguments: list[str]) -> Options:
     add("--new-bootstrap", metavar="BOOTSTRAP", help="for --check: NEW is in this other cluster")
     add_list("--new-config", dest="new_config", metavar="FILE", text="that cluster's properties")
     add("--new-token-command", metavar="PROGRAM", help="prints that cluster's token")
-    add("--allow", action="append", default=[], choices=ALLOWED, metavar="WHAT", help="see below")
+    add(
+        "--allow",
+        action="append",
+        default=[],
+        choices=ALLOW_CHOICES,
+        metavar="WHAT",
+        help="see below",
+    )
     add("--temp-dir", metavar="FOLDER", help="where records are sorted (default: TMPDIR)")
     add_number("--transaction-records", 100_000, "the most records per transaction")
     add_number("--timeout", 90, "seconds to wait for a broker or an open transaction")
@@ -90,13 +103,13 @@ def parse(arguments: list[str]) -> Options:
     return options
 
 
-def _number(text: str) -> int:
+def _parse_count(text: str) -> int:
     if not text.isdecimal() or not 1 <= int(text) <= 1_000_000:
         raise argparse.ArgumentTypeError(f"must be 1 to 1000000, got {text!r}")
     return int(text)
 
 
-def _topic(text: str) -> str:
+def _parse_topic_name(text: str) -> str:
     if not re.fullmatch(r"[A-Za-z0-9._-]{1,249}", text):
         raise argparse.ArgumentTypeError(
             f"must be 1 to 249 letters, digits, dots, underscores and hyphens, got {text!r}"

@@ -17,16 +17,16 @@ from hashlib import blake2b
 from itertools import chain, groupby, islice
 from typing import NamedTuple
 
-from copartition.copy._console import Meter
+from copartition.copy._console import ProgressMeter
 from copartition.copy._keys import key_id
 from copartition.copy._options import Options
-from copartition.copy._sorter import Sorter
+from copartition.copy._sorter import ExternalSorter
 from copartition.copy._topic import Record
 
 _DIGEST_BYTES = 16
 # A place is a partition and an offset. Both are inverted, so that the last record sorts first.
-_PLACE_BYTES = 12
-_NOWHERE = struct.pack(">iq", -1, -1)
+_POSITION_BYTES = 12
+_ABSENT_POSITION = struct.pack(">iq", -1, -1)
 # This has whether the record is uncopied, its inverted sort time, place, time, and tombstone flag.
 _RECORD = struct.Struct(">?Qiqq?")
 # The first two fields of a `_RECORD` only order equal records, and are left out of a pair.
@@ -48,21 +48,23 @@ class Pair(NamedTuple):
     is_repeated: bool
 
 
-class Side(NamedTuple):
+class PairingInput(NamedTuple):
     """The records of a topic, and a test of whether a partition and offset are still uncopied."""
 
     batches: Iterable[list[Record]]
     is_uncopied: Callable[[int, int], bool] | None
 
 
-def pairs_by_key(old: Side, new: Side, options: Options) -> Iterator[tuple[bytes, Iterator[Pair]]]:
+def pairs_by_key(
+    old: PairingInput, new: PairingInput, options: Options
+) -> Iterator[tuple[bytes, Iterator[Pair]]]:
     """Yields each key's id with its pairs: from the last one in `new` to those that it lacks."""
-    folder = options.temp_dir
-    with closing(Sorter(folder)) as pairs:
-        with closing(Sorter(folder)) as olds, closing(Sorter(folder)) as news:
+    temp_dir = options.temp_dir
+    with closing(ExternalSorter(temp_dir)) as pairs:
+        with closing(ExternalSorter(temp_dir)) as olds, closing(ExternalSorter(temp_dir)) as news:
             if "times" in options.allow:
                 _fill_by_sort_time(
-                    _pack_records(old, options), _pack_records(new, options), olds, news, folder
+                    _pack_records(old, options), _pack_records(new, options), olds, news, temp_dir
                 )
             else:
                 for side, sorter in ((old, olds), (new, news)):
@@ -73,7 +75,7 @@ def pairs_by_key(old: Side, new: Side, options: Options) -> Iterator[tuple[bytes
             yield key, map(_unpack, found)
 
 
-def _pack_records(side: Side, options: Options) -> Iterator[list[bytes]]:
+def _pack_records(side: PairingInput, options: Options) -> Iterator[list[bytes]]:
     """Yields for each record the key's id, a digest of the content, and a `_RECORD`."""
     with_headers, with_times = (it not in options.allow for it in ("headers", "times"))
     is_uncopied, pack = side.is_uncopied, _RECORD.pack
@@ -94,9 +96,9 @@ def _pack_records(side: Side, options: Options) -> Iterator[list[bytes]]:
 def _fill_by_sort_time(
     old: Iterable[list[bytes]],
     new: Iterable[list[bytes]],
-    olds: Sorter,
-    news: Sorter,
-    folder: str | None,
+    olds: ExternalSorter,
+    news: ExternalSorter,
+    temp_dir: str | None,
 ) -> None:
     """Fills both sorters, so that equal values of a split key pair in the order of a copy.
 
@@ -105,9 +107,9 @@ def _fill_by_sort_time(
     start = _ORDER_BYTES - _RECORD.size
 
     def by_place(entry: bytes, side: bytes) -> bytes:
-        return entry[: entry[0]] + side + entry[start:][:_PLACE_BYTES] + entry[entry[0] :]
+        return entry[: entry[0]] + side + entry[start:][:_POSITION_BYTES] + entry[entry[0] :]
 
-    with closing(Sorter(folder)) as both:
+    with closing(ExternalSorter(temp_dir)) as both:
         for entries in old:
             both.extend([by_place(it, b"\1") for it in entries])
         for entries in new:
@@ -136,14 +138,14 @@ def _with_sort_times(entries: Iterator[bytes]) -> Iterator[bytes]:
             yield key + digest + _RECORD.pack(is_later, order, partition, offset, time, is_null)
 
 
-def _fill(sorter: Sorter, entries: Iterator[bytes]) -> None:
+def _fill(sorter: ExternalSorter, entries: Iterator[bytes]) -> None:
     while batch := list(islice(entries, 1000)):
         sorter.extend(batch)
 
 
-def _read_sorted(sorter: Sorter, step: str) -> Iterator[bytes]:
+def _read_sorted(sorter: ExternalSorter, step: str) -> Iterator[bytes]:
     done = 0
-    with Meter(step, sorter.count) as meter:
+    with ProgressMeter(step, sorter.count) as meter:
         for batch in sorter.batches():
             yield from batch
             done += len(batch)
@@ -158,15 +160,20 @@ def _join(olds: Iterator[bytes], news: Iterator[bytes]) -> Iterator[bytes]:
     old, new, matched = next(olds, end), next(news, end), b""
     while old != end or new != end:
         if old[:-tail] < new[:-tail]:
-            yield old[: old[0]] + _NOWHERE + old[-size:] + b"\0"
+            yield old[: old[0]] + _ABSENT_POSITION + old[-size:] + b"\0"
             old = next(olds, end)
             continue
-        start = new[: new[0]] + new[-size : _PLACE_BYTES - size]
+        start = new[: new[0]] + new[-size : _POSITION_BYTES - size]
         if old[:-tail] == new[:-tail]:
             yield start + old[-size:] + b"\0"
             old, matched = next(olds, end), new[:-tail]
         else:
-            yield start + _NOWHERE + new[_PLACE_BYTES - size :] + bytes([new[:-tail] == matched])
+            yield (
+                start
+                + _ABSENT_POSITION
+                + new[_POSITION_BYTES - size :]
+                + bytes([new[:-tail] == matched])
+            )
         new = next(news, end)
 
 

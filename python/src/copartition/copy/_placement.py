@@ -6,18 +6,18 @@ from functools import cache
 from shlex import quote
 
 from copartition import Partitioner, _native, identify
-from copartition.copy._advice import start_again
 from copartition.copy._cluster import Cluster
-from copartition.copy._console import CopyError, note
-from copartition.copy._input import is_derived, place
+from copartition.copy._console import CopyError, print_note
+from copartition.copy._hashed_input import hashes_part_of_key, partition_keys
+from copartition.copy._hints import restart_hint
 from copartition.copy._options import Options
 from copartition.copy._progress import Stamp
 from copartition.copy._topic import Record, Topic
 
 _SAMPLE_RECORDS = 1000
-_SAMPLE_BYTES = 16 << 20
+_MAX_SAMPLE_BYTES = 16 << 20
 
-_partitioner = cache(Partitioner)
+_cached_partitioner = cache(Partitioner)
 
 
 def require_same_placement(
@@ -31,34 +31,36 @@ def require_same_placement(
         return
     if (last.partitioner, last.new_partitions) == (name, new.partitions):
         # Earlier releases placed by the whole key here, and their copies must not go on otherwise.
-        if is_derived(_partitioner(name, new.partitions)):
+        if hashes_part_of_key(_cached_partitioner(name, new.partitions)):
             _require_fitting_sample(cluster, new, name, options)
         return
     batches = cluster.read(new.name, new.starts, new.ends)
-    if not any(_misplaced(records, name, new) for records in batches):
+    if not any(_find_misplaced_keys(records, name, new) for records in batches):
         return
     problem = (
         f"the copy to {new.name} began with {last.partitioner} and {last.new_partitions} "
         f"partitions, got {name} and {new.partitions}. That would split keys"
     )
     if "placement" in options.allow:
-        note(problem)
+        print_note(problem)
     elif last.new_partitions == new.partitions:
         earlier = quote(last.partitioner)
-        raise CopyError(f"{problem}. Use -P {earlier}. Or: {start_again(old, new)}")
+        raise CopyError(f"{problem}. Use -P {earlier}. Or: {restart_hint(old, new)}")
     else:
-        raise CopyError(f"{problem}. {start_again(old, new)}")
+        raise CopyError(f"{problem}. {restart_hint(old, new)}")
 
 
-def warn_of_default(cluster: Cluster, old: Topic, name: str) -> None:
+def warn_if_default_mismatches(cluster: Cluster, old: Topic, name: str) -> None:
     """Warns if the partitioner that nobody has named does not explain the old topic."""
     # A busy newcomer can hide the topic's own partitioner in the newest records.
     oldest = replace(
         old, ends=list(map(min, old.ends, [it + _SAMPLE_RECORDS for it in old.starts]))
     )
-    found = _newest_keys(cluster, old) + (_newest_keys(cluster, oldest) if oldest != old else [])
+    found = _sample_newest_keys(cluster, old) + (
+        _sample_newest_keys(cluster, oldest) if oldest != old else []
+    )
     sample = [it for it in found if it[0]]
-    misplaced = _misplaced(sample, name, old)
+    misplaced = _find_misplaced_keys(sample, name, old)
     if not misplaced:
         return
     way_out = "copartition identify names the partitioner to give to -P"
@@ -66,7 +68,7 @@ def warn_of_default(cluster: Cluster, old: Topic, name: str) -> None:
         own = identify([it[0] for it in sample], [it[4] for it in sample], old.partitions)
         if own.partitioner not in (name, None):
             way_out = f"To keep its own partitioner, use -P {quote(str(own.partitioner))}"
-    note(
+    print_note(
         f"warning: without -P, keys are placed like {name}, but {len(misplaced):,} of "
         f"{len({it[0] for it in sample}):,} sampled keys of {old.name} are not. That can scatter "
         f"keys that are together on purpose. {way_out}"
@@ -74,18 +76,18 @@ def warn_of_default(cluster: Cluster, old: Topic, name: str) -> None:
 
 
 def _require_fitting_sample(cluster: Cluster, new: Topic, name: str, options: Options) -> None:
-    sample = _newest_keys(cluster, new)
-    misplaced = _misplaced(sample, name, new)
+    sample = _sample_newest_keys(cluster, new)
+    misplaced = _find_misplaced_keys(sample, name, new)
     if not misplaced:
         return
     problem = f"{new.name} has keys that are not where {name} puts them"
     # A key that is split already, and has a record in the right place, comes to no harm.
-    in_place = {it[0] for it in sample if it[4] == _partition(it[0], name, new)}
+    in_place = {it[0] for it in sample if it[4] == _expected_partition(it[0], name, new)}
     if "placement" in options.allow or (options.partitioner and misplaced <= in_place):
-        note(problem)
+        print_note(problem)
         return
     found = identify([it[0] for it in sample], [it[4] for it in sample], new.partitions)
-    if found.partitioner and not _misplaced(sample, found.partitioner, new):
+    if found.partitioner and not _find_misplaced_keys(sample, found.partitioner, new):
         raise CopyError(
             f"{problem}, so the copy would split them. Name the partitioner of its producers: "
             f"-P {quote(found.partitioner)} fits its newest records"
@@ -97,7 +99,7 @@ def _require_fitting_sample(cluster: Cluster, new: Topic, name: str, options: Op
     )
 
 
-def _newest_keys(cluster: Cluster, topic: Topic) -> list[Record]:
+def _sample_newest_keys(cluster: Cluster, topic: Topic) -> list[Record]:
     """Returns keys with their partitions. It reads further back until it has enough of them."""
     found: dict[tuple[bytes, int], Record] = {}
     ends, step, size = topic.ends, _SAMPLE_RECORDS, 0
@@ -105,7 +107,7 @@ def _newest_keys(cluster: Cluster, topic: Topic) -> list[Record]:
         starts = list(map(max, topic.starts, [end - step for end in ends]))
         for records in cluster.read(topic.name, starts, ends):
             for key, _, _, time, partition, offset in records:
-                if key is not None and (key, partition) not in found and size < _SAMPLE_BYTES:
+                if key is not None and (key, partition) not in found and size < _MAX_SAMPLE_BYTES:
                     found[key, partition] = (key, None, None, time, partition, offset)
                     size += len(key) + 300
         # A few keys with many records tell all that there is to tell.
@@ -115,14 +117,14 @@ def _newest_keys(cluster: Cluster, topic: Topic) -> list[Record]:
     return list(found.values())
 
 
-def _misplaced(records: Iterable[Record], name: str, topic: Topic) -> set[bytes | None]:
-    return {it[0] for it in records if _partition(it[0], name, topic) not in (it[4], None)}
+def _find_misplaced_keys(records: Iterable[Record], name: str, topic: Topic) -> set[bytes | None]:
+    return {it[0] for it in records if _expected_partition(it[0], name, topic) not in (it[4], None)}
 
 
-def _partition(key: bytes | None, name: str, topic: Topic) -> int | None:
+def _expected_partition(key: bytes | None, name: str, topic: Topic) -> int | None:
     """Returns where the copy puts a key, or None if the producers put it anywhere."""
-    by = _partitioner(name, topic.partitions)
-    partition = place(by, [key])[0] if is_derived(by) else by.partition(key)
+    by = _cached_partitioner(name, topic.partitions)
+    partition = partition_keys(by, [key])[0] if hashes_part_of_key(by) else by.partition(key)
     if partition is None and key:
-        return _partitioner("java", topic.partitions).partition(key)
+        return _cached_partitioner("java", topic.partitions).partition(key)
     return None if key is None else partition

@@ -7,7 +7,7 @@ from pathlib import Path
 from copartition.copy._console import NEEDS_ANALYSIS, CopyError
 
 
-def read_plain(
+def read_plain_properties(
     files: Sequence[str], pairs: Sequence[str], token_command: str | None
 ) -> dict[str, str]:
     """Returns the properties; the last of a name wins. Errors omit values, which may be secret."""
@@ -16,7 +16,7 @@ def read_plain(
     lines = [
         (f"{file}:{number}", line)
         for file in files
-        for number, line in enumerate(_text(file).split("\n"), 1)
+        for number, line in enumerate(_read_text(file).split("\n"), 1)
         if line.strip() and not line.lstrip().startswith(("#", "!"))
     ]
     properties = {}
@@ -30,7 +30,7 @@ def read_plain(
     return properties
 
 
-def _text(file: str) -> str:
+def _read_text(file: str) -> str:
     try:
         return Path(file).read_text("utf-8-sig")
     except UnicodeError:

@@ -12,7 +12,7 @@ from dataclasses import asdict, dataclass, field, replace
 from copartition.copy._console import CopyError
 
 # A broker accepts 4,096 bytes of metadata by default.
-MOST_SKIPS = 64
+MAX_SKIPS = 64
 
 # Each range has its first offset and the one after its last. They ascend, and do not touch.
 Ranges = list[tuple[int, int]]
@@ -62,7 +62,7 @@ class Progress:
     # partition. None means unknown.
     lag: int | None = None
 
-    def has(self, partition: int, offset: int) -> bool:
+    def covers(self, partition: int, offset: int) -> bool:
         """Returns whether a record is before `offsets` or in `skips`. The rank is ignored."""
         if partition < len(self.offsets) and offset < self.offsets[partition]:
             return True
@@ -70,11 +70,11 @@ class Progress:
         after = bisect_left(ranges, (offset + 1,))
         return after > 0 and offset < ranges[after - 1][1]
 
-    def moved(self, offsets: list[int]) -> "Progress":
+    def advanced_to(self, offsets: list[int]) -> "Progress":
         """Returns the progress if the records before `offsets` are copied too."""
-        return self.including([0] * len(offsets), offsets)
+        return self.with_ranges([0] * len(offsets), offsets)
 
-    def including(self, starts: list[int], ends: list[int]) -> "Progress":
+    def with_ranges(self, starts: list[int], ends: list[int]) -> "Progress":
         """Returns the progress if the records between `starts` and `ends` are copied too."""
         offsets, skips = [], {}
         for partition, added in enumerate(zip(starts, ends, strict=True)):
@@ -90,7 +90,7 @@ class Progress:
         return replace(self, offsets=offsets, ends=list(map(max, self.ends, offsets)), skips=skips)
 
 
-def group(old: str, new: str) -> str:
+def group_id(old: str, new: str) -> str:
     return f"copy-{old}-to-{new}"
 
 

@@ -7,13 +7,13 @@ import time
 from contextlib import closing
 from dataclasses import replace
 
+from copartition.copy._audit import audit_progress
 from copartition.copy._cluster import Cluster
 from copartition.copy._correction import correct_start
-from copartition.copy._fit import fit
 from copartition.copy._options import Options
 from copartition.copy._placement import require_same_placement
-from copartition.copy._progress import Progress, decode, group
-from copartition.copy._sorter import Sorter
+from copartition.copy._progress import Progress, decode, group_id
+from copartition.copy._sorter import ExternalSorter
 from copartition.copy._start import ClusterState, decide_start, expiry_limit, first_unaccounted
 from copartition.copy._topic import Topic
 
@@ -22,47 +22,51 @@ def resume(cluster: Cluster, old: Topic, new: Topic, options: Options) -> tuple[
     """Returns where it is safe to go on: for this copy, and for a copy back to the old topic."""
     state = _read_state(cluster, old, new)
     start = decide_start(state, options)
-    progress, back = start.progress, start.back
+    progress, reverse = start.progress, start.reverse
     if not start.is_first_run:
         require_same_placement(cluster, old, new, (progress.stamp, start.stamp), options)
     # A comparison reads both topics whole, so it runs only if the stored progress leaves a doubt.
-    if back is None or not progress.is_exact or start.may_have_lost:
-        with closing(Sorter(options.temp_dir)) as marks:
+    if reverse is None or not progress.is_exact or start.may_have_lost:
+        with closing(ExternalSorter(options.temp_dir)) as marks:
             may_correct = not progress.is_exact and "differences" in options.allow
-            found = fit(cluster, options, progress, back, marks if may_correct else None)
-            progress, back = correct_start(old, new, start, found, options.allow)
+            found = audit_progress(
+                cluster, options, progress, reverse, marks if may_correct else None
+            )
+            progress, reverse = correct_start(old, new, start, found, options.allow)
     checked = replace(progress, is_exact=True, deleted=sum(new.starts), is_unused=False)
-    return replace(checked, stamp=start.stamp), back
+    return replace(checked, stamp=start.stamp), reverse
 
 
-def stored_progress(cluster: Cluster, old: Topic, new: Topic) -> Progress | None:
+def load_progress(cluster: Cluster, old: Topic, new: Topic) -> Progress | None:
     """Returns the progress in the copy's group, unless it is of earlier topics with these names."""
-    progress = decode(cluster.committed(group(old.name, new.name), old))
+    progress = decode(cluster.fetch_committed(group_id(old.name, new.name), old))
     stamp = progress.stamp if progress else None
     return None if stamp and (stamp.old_id, stamp.new_id) != (old.id, new.id) else progress
 
 
 def _read_state(cluster: Cluster, old: Topic, new: Topic) -> ClusterState:
-    progress, back = stored_progress(cluster, old, new), stored_progress(cluster, new, old)
+    progress, reverse = load_progress(cluster, old, new), load_progress(cluster, new, old)
     # Offsets that another program has set say nothing about what this copy wrote.
-    back = back if back and back.stamp else None
+    reverse = reverse if reverse and reverse.stamp else None
     now = time.time() * 1000
     # A topic without records is not unused if it has deleted those that were copied to it.
     was_used = progress is not None and any(new.ends if progress.stamp else new.starts)
     if not was_used and not cluster.has_records(new, new.starts):
         has_aborted = cluster.has_records(new, new.starts, uncommitted=True)
-        return ClusterState(old, new, progress, back, now, is_empty=True, has_aborted=has_aborted)
+        return ClusterState(
+            old, new, progress, reverse, now, is_empty=True, has_aborted=has_aborted
+        )
 
-    state = ClusterState(old, new, progress, back, now)
-    if back:
-        starts = first_unaccounted(back, new)
+    state = ClusterState(old, new, progress, reverse, now)
+    if reverse:
+        starts = first_unaccounted(reverse, new)
         has_foreign = any(
-            not back.has(partition, offset)
+            not reverse.covers(partition, offset)
             for records in cluster.read(new.name, starts, new.ends)
             for *_, partition, offset in records
         )
         has_aborted = not has_foreign and cluster.has_records(new, starts, uncommitted=True)
         state = replace(state, has_foreign=has_foreign, has_aborted=has_aborted)
     if progress and sum(new.starts) > progress.deleted:
-        state = replace(state, first_unexpired=cluster.offsets_at(new, expiry_limit(state)))
+        state = replace(state, first_unexpired=cluster.offsets_for_time(new, expiry_limit(state)))
     return state

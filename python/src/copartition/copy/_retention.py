@@ -11,7 +11,7 @@ from copartition.copy._topic import Record, Topic
 _RECORD_OVERHEAD = 12
 
 
-class _Moment(NamedTuple):
+class _RetentionSnapshot(NamedTuple):
     """What retention.ms has done to both topics at some time."""
 
     # The new topic deletes records before this time, unless a younger one precedes them.
@@ -22,7 +22,7 @@ class _Moment(NamedTuple):
     kept_from: list[int]
 
 
-class Retention:
+class RetentionCheck:
     """Finds records that the new topic would delete too early, even with equal settings.
 
     Kafka deletes a partition from its start, so a record with an old timestamp stays as long as a
@@ -31,41 +31,43 @@ class Retention:
 
     def __init__(self, cluster: Cluster, old: Topic, new: Topic) -> None:
         self._old, self._new, self._now = old, new, time.time() * 1000
-        self._oldest = math.inf
+        self._oldest_lost_time = math.inf
         self._sizes = [0] * new.partitions
-        self._moments = []
+        self._snapshots = []
         span = new.retention("ms")
-        if span < self._now and not new.replaces_times:
+        if span < self._now and not new.uses_log_append_time:
             # The later moment covers records that would be deleted soon after the copy.
             for moment in (self._now, self._now + span / 2):
-                young = cluster.offsets_at(new, moment - span)
+                young = cluster.offsets_for_time(new, moment - span)
                 is_protected = [at < end for at, end in zip(young, new.ends, strict=True)]
-                kept_from = cluster.offsets_at(old, old.young_since(moment))
-                self._moments.append(_Moment(moment - span, is_protected, kept_from))
+                kept_from = cluster.offsets_for_time(old, old.safely_retained_since(moment))
+                self._snapshots.append(_RetentionSnapshot(moment - span, is_protected, kept_from))
 
-    def add(self, records: list[Record], targets: list[int]) -> None:
-        """Notes the ages and the sizes of records. `targets` has their new partitions."""
-        for expired_before, is_protected, kept_from in self._moments:
+    def add(self, records: list[Record], new_partitions: list[int]) -> None:
+        """Notes the ages and the sizes of records. `new_partitions` has their new partitions."""
+        for expired_before, is_protected, kept_from in self._snapshots:
             lost_times = [
                 timestamp
-                for (_, _, _, timestamp, partition, offset), target in zip(
-                    records, targets, strict=True
+                for (_, _, _, timestamp, partition, offset), new_partition in zip(
+                    records, new_partitions, strict=True
                 )
                 if 0 <= timestamp < expired_before
                 and offset >= kept_from[partition]
-                and not is_protected[target]
+                and not is_protected[new_partition]
             ]
-            self._oldest = min([self._oldest, *lost_times])
+            self._oldest_lost_time = min([self._oldest_lost_time, *lost_times])
         if self._new.retention("bytes") < math.inf:
-            for (key, value, headers, *_), target in zip(records, targets, strict=True):
+            for (key, value, headers, *_), new_partition in zip(
+                records, new_partitions, strict=True
+            ):
                 parts = [key, value, *(part for header in headers or () for part in header)]
-                self._sizes[target] += sum(len(it) for it in parts if it) + _RECORD_OVERHEAD
+                self._sizes[new_partition] += sum(len(it) for it in parts if it) + _RECORD_OVERHEAD
 
     def check(self) -> None:
         """Raises if the new topic could delete some of the added records too early."""
         new = self._new
-        if self._oldest < math.inf:
-            hours = (self._now - self._oldest) / 3_600_000
+        if self._oldest_lost_time < math.inf:
+            hours = (self._now - self._oldest_lost_time) / 3_600_000
             self._refuse("retention.ms", f"Their times are up to {hours:,.1f} hours old")
         if max(self._sizes) > new.retention("bytes"):
             size = max(self._sizes)

@@ -13,16 +13,16 @@ from copartition.copy._console import CopyError
 _BLOCK_ENTRIES = 256
 
 
-class Spool:
+class SpoolFile:
     """A temporary file of blocks. The system removes it even if the process is killed."""
 
-    def __init__(self, folder: str | None) -> None:
-        self._folder = folder or tempfile.gettempdir()
+    def __init__(self, temp_dir: str | None) -> None:
+        self._temp_dir = temp_dir or tempfile.gettempdir()
         self.end = 0
         try:
-            self._file = tempfile.TemporaryFile(dir=self._folder)  # noqa: SIM115
+            self._file = tempfile.TemporaryFile(dir=self._temp_dir)  # noqa: SIM115
         except OSError as error:
-            raise self._failure(error) from error
+            raise self._make_error(error) from error
         self._is_at_end = True
 
     def append(self, block: bytes) -> int:
@@ -33,7 +33,7 @@ class Spool:
                 self._is_at_end = True
             self._file.write(len(block).to_bytes(4) + block)
         except OSError as error:
-            raise self._failure(error) from error
+            raise self._make_error(error) from error
         position, self.end = self.end, self.end + 4 + len(block)
         return position
 
@@ -53,22 +53,22 @@ class Spool:
         with suppress(OSError):
             self._file.close()
 
-    def _failure(self, error: OSError) -> CopyError:
+    def _make_error(self, error: OSError) -> CopyError:
         return CopyError(
-            f"cannot sort records in {self._folder}: {error.strerror}. "
+            f"cannot sort records in {self._temp_dir}: {error.strerror}. "
             "Choose another folder with --temp-dir"
         )
 
 
-class Sorter:
+class ExternalSorter:
     """An external merge sort of byte strings. They must be short, since the limits count entries.
 
     Each `run_entries` entries are sorted and written to disk as a run. At most `fan_in` runs are
     merged at once.
     """
 
-    def __init__(self, folder: str | None, run_entries: int = 100_000, fan_in: int = 256) -> None:
-        self._spool = Spool(folder)
+    def __init__(self, temp_dir: str | None, run_entries: int = 100_000, fan_in: int = 256) -> None:
+        self._spool = SpoolFile(temp_dir)
         self._run_entries, self._fan_in = run_entries, fan_in
         self._entries: list[bytes] = []
         self._runs: list[tuple[int, int]] = []

@@ -1,18 +1,18 @@
 """Decides where a run starts, and refuses if going on could lose or double records.
 
 A copy stores two progresses. `progress` says which records of the old topic are in the new one.
-`back` says the same of the other direction: it covers all that this copy wrote, so that a later
+`reverse` says the same of the other direction: it covers all that this copy wrote, so that a later
 copy from the new topic to the old one takes only the records that other producers have added.
 """
 
 from dataclasses import dataclass, field, replace
 
 from copartition import Partitioner
-from copartition.copy._advice import start_again
 from copartition.copy._backlog import sort_time
-from copartition.copy._console import CopyError, note
+from copartition.copy._console import CopyError, print_note
+from copartition.copy._hints import restart_hint
 from copartition.copy._options import Options
-from copartition.copy._progress import MOST_SKIPS, Progress, Stamp, group
+from copartition.copy._progress import MAX_SKIPS, Progress, Stamp, group_id
 from copartition.copy._topic import Topic
 
 
@@ -23,13 +23,13 @@ class ClusterState:
     old: Topic
     new: Topic
     progress: Progress | None
-    back: Progress | None
+    reverse: Progress | None
     now: float
     # The new topic has no committed record, and has not deleted a copied one.
     is_empty: bool = False
-    # The new topic has committed records that `back` does not cover: another producer's.
+    # The new topic has committed records that `reverse` does not cover: another producer's.
     has_foreign: bool = False
-    # The new topic has records that `back` does not cover, and all of them are aborted.
+    # The new topic has records that `reverse` does not cover, and all of them are aborted.
     has_aborted: bool = False
     # Each partition's first offset in the new topic with a time from `expiry_limit` on. It is read
     # only if the topic has deleted records since the last run.
@@ -37,21 +37,21 @@ class ClusterState:
 
 
 @dataclass(frozen=True)
-class Start:
+class StartPoint:
     """Where a run starts, unless a comparison of the records corrects it."""
 
     # It still has the stamp of the last run, and `stamp` is that of this run.
     progress: Progress
-    back: Progress | None
+    reverse: Progress | None
     stamp: Stamp
     is_first_run: bool = False
     # The new topic may have deleted copied records that the old one still has.
     may_have_lost: bool = False
 
 
-def decide_start(state: ClusterState, options: Options) -> Start:
+def decide_start(state: ClusterState, options: Options) -> StartPoint:
     """Raises `CopyError`, with the way out, if the stored progress does not fit the topics."""
-    old, new, progress, back = state.old, state.new, state.progress, state.back
+    old, new, progress, reverse = state.old, state.new, state.progress, state.reverse
     last = progress.stamp if progress else None
     asked = options.partitioner or (last and last.partitioner) or "java"
     name = Partitioner(asked, new.partitions).name
@@ -60,10 +60,10 @@ def decide_start(state: ClusterState, options: Options) -> Start:
         return _start_from_the_beginning(state, replace(stamp, has_aborted=state.has_aborted))
     if progress is None:
         raise CopyError(
-            f"{new.name} has records, but the group {group(old.name, new.name)} has no progress "
+            f"{new.name} has records, but the group {group_id(old.name, new.name)} has no progress "
             "for them: it has expired, a topic was recreated, or another program wrote them. A "
             "copy could double them. Set the group's offsets to the first records that are not "
-            f"copied yet. Or: {start_again(old, new)}"
+            f"copied yet. Or: {restart_hint(old, new)}"
         )
 
     _require_not_truncated(state, progress, old)
@@ -72,9 +72,11 @@ def decide_start(state: ClusterState, options: Options) -> Start:
         stamp = replace(stamp, rank=last.rank, has_aborted=last.has_aborted)
     # Only an unfinished run stores a rank: the place of its last record in the sorted backlog.
     was_interrupted = bool(stamp.rank)
-    if back:
-        _require_not_truncated(state, back, new)
-        back = _advance_way_back(state, back, options.allow, was_interrupted=was_interrupted)
+    if reverse:
+        _require_not_truncated(state, reverse, new)
+        reverse = _advance_reverse_progress(
+            state, reverse, options.allow, was_interrupted=was_interrupted
+        )
         # Among another producer's records, those of an interrupted run cannot be told apart.
         if state.has_aborted or (state.has_foreign and was_interrupted):
             stamp = replace(stamp, has_aborted=True)
@@ -87,10 +89,10 @@ def decide_start(state: ClusterState, options: Options) -> Start:
         and sort_time(bytes.fromhex(stamp.rank)) >= expiry_limit(state)
     ):
         raise lost_records_error(old, new, "some may be from the unfinished copy")
-    return Start(progress, back, stamp, may_have_lost=may_have_lost)
+    return StartPoint(progress, reverse, stamp, may_have_lost=may_have_lost)
 
 
-def new_way_back(old: Topic, new: Topic, offsets: list[int]) -> Progress:
+def create_reverse_progress(old: Topic, new: Topic, offsets: list[int]) -> Progress:
     """Returns where a copy from the new topic back to the old one would start.
 
     Unless that is the end of each partition, that copy must first check it against the records.
@@ -100,31 +102,33 @@ def new_way_back(old: Topic, new: Topic, offsets: list[int]) -> Progress:
     return Progress(offsets, offsets, stamp, is_exact=offsets == new.ends)
 
 
-def first_unaccounted(back: Progress, new: Topic) -> list[int]:
-    """Returns each partition's first offset in the new topic that `back` may not cover."""
-    return list(map(max, back.offsets, new.starts))
+def first_unaccounted(reverse: Progress, new: Topic) -> list[int]:
+    """Returns each partition's first offset in the new topic that `reverse` may not cover."""
+    return list(map(max, reverse.offsets, new.starts))
 
 
 def expiry_limit(state: ClusterState) -> float:
     """Returns the time before which the old topic's retention may delete a copied record too."""
     lag = state.progress.lag if state.progress else None
-    return state.old.young_since(state.now) - (lag or 0)
+    return state.old.safely_retained_since(state.now) - (lag or 0)
 
 
 def lost_records_error(old: Topic, new: Topic, what: str) -> CopyError:
     return CopyError(
         f"{new.name} has deleted records, and {what}. If that was intended, use "
-        f"--allow retention. Otherwise: {start_again(old, new)}"
+        f"--allow retention. Otherwise: {restart_hint(old, new)}"
     )
 
 
-def _start_from_the_beginning(state: ClusterState, stamp: Stamp) -> Start:
+def _start_from_the_beginning(state: ClusterState, stamp: Stamp) -> StartPoint:
     old, new = state.old, state.new
     if state.progress:
-        note(f"{new.name} is empty, so the copy starts from the beginning")
+        print_note(f"{new.name} is empty, so the copy starts from the beginning")
     progress = Progress(old.starts, old.starts, stamp, is_exact=True, lag=0)
-    back = replace(new_way_back(old, new, new.ends), deleted=sum(old.starts), is_unused=True, lag=0)
-    return Start(progress, back, stamp, is_first_run=True)
+    reverse = replace(
+        create_reverse_progress(old, new, new.ends), deleted=sum(old.starts), is_unused=True, lag=0
+    )
+    return StartPoint(progress, reverse, stamp, is_first_run=True)
 
 
 def _require_not_truncated(state: ClusterState, progress: Progress, topic: Topic) -> None:
@@ -135,7 +139,7 @@ def _require_not_truncated(state: ClusterState, progress: Progress, topic: Topic
             raise CopyError(
                 f"partition {partition} of {topic.name} ends at offset {end}, but the copy saw "
                 f"{reached}. Unless another copy is running, the topic has lost records. Set "
-                f"the offsets of the groups {group(old, new)} and {group(new, old)} to the "
+                f"the offsets of the groups {group_id(old, new)} and {group_id(new, old)} to the "
                 "earliest, and use --allow differences"
             )
 
@@ -150,34 +154,38 @@ def _skip_expired_offsets(state: ClusterState, progress: Progress, allow: list[s
                 f"{old.name} has deleted records that may not be copied: partition {partition} "
                 f"starts at offset {start}, and the copy is at {max(offset, 0)}. "
                 # A compacted copy would keep the values that these records have replaced.
-                + (start_again(old, state.new) if old.is_compacted else advice)
+                + (restart_hint(old, state.new) if old.is_compacted else advice)
             )
-    return progress.moved(old.starts)
+    return progress.advanced_to(old.starts)
 
 
-def _advance_way_back(
-    state: ClusterState, back: Progress, allow: list[str], *, was_interrupted: bool
+def _advance_reverse_progress(
+    state: ClusterState, reverse: Progress, allow: list[str], *, was_interrupted: bool
 ) -> Progress:
-    """Moves `back` past transaction markers and aborted records, never past a foreign record."""
+    """Moves `reverse` past transaction markers and aborted records, never past a foreign record."""
     new = state.new
     # For the way back, the new topic is the old one, and it may have grown since the last run.
-    back = replace(back, stamp=back.stamp and replace(back.stamp, old_partitions=new.partitions))
+    reverse = replace(
+        reverse, stamp=reverse.stamp and replace(reverse.stamp, old_partitions=new.partitions)
+    )
     if state.has_foreign:
-        _require_foreign_records_allowed(state, back, allow)
-        return back
-    starts = first_unaccounted(back, new)
+        _require_foreign_records_allowed(state, reverse, allow)
+        return reverse
+    starts = first_unaccounted(reverse, new)
     # If no run explains these empty offsets, compaction may have removed another producer's
     # tombstones from them. A copy back must then compare the topics.
     if new.is_compacted and starts != new.ends and not (was_interrupted or state.has_aborted):
-        back = replace(back, is_exact=False)
+        reverse = replace(reverse, is_exact=False)
     # Deleted offsets stay uncovered, so that a copy back sees that their records are lost.
-    return back.including(starts, new.ends)
+    return reverse.with_ranges(starts, new.ends)
 
 
-def _require_foreign_records_allowed(state: ClusterState, back: Progress, allow: list[str]) -> None:
+def _require_foreign_records_allowed(
+    state: ClusterState, reverse: Progress, allow: list[str]
+) -> None:
     old, new = state.old.name, state.new.name
     if "differences" not in allow:
-        if back.stamp and back.stamp.rank:
+        if reverse.stamp and reverse.stamp.rank:
             raise CopyError(
                 f"the copy from {new} to {old} is unfinished, so {new} may have "
                 f"records that are not in {old}. Finish that copy first"
@@ -187,8 +195,8 @@ def _require_foreign_records_allowed(state: ClusterState, back: Progress, allow:
             f"belong there, use --allow differences: a copy from {new} to {old} "
             "still takes them. Otherwise copy to an empty topic"
         )
-    # Each run after a foreign record adds a range to `back`, and a group's metadata is small.
-    if max(map(len, back.skips.values()), default=0) >= MOST_SKIPS:
+    # Each run after a foreign record adds a range to `reverse`, and a group's metadata is small.
+    if max(map(len, reverse.skips.values()), default=0) >= MAX_SKIPS:
         raise CopyError(
             f"the copy has written between the other records of {new} too often. First "
             f"copy from {new} to {old}, with --allow differences"

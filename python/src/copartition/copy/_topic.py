@@ -26,7 +26,7 @@ class Topic:
         return "compact" in self.config.get("cleanup.policy", "")
 
     @property
-    def replaces_times(self) -> bool:
+    def uses_log_append_time(self) -> bool:
         return self.config.get("message.timestamp.type") == "LogAppendTime"
 
     def limit(self, name: str) -> float:
@@ -39,7 +39,7 @@ class Topic:
         deletes = "delete" in self.config.get("cleanup.policy", "delete")
         return self.limit(f"retention.{unit}") if deletes else math.inf
 
-    def young_since(self, now: float) -> float:
+    def safely_retained_since(self, now: float) -> float:
         """Returns the time from which records are surely kept, also a moment after `now`.
 
         Times are never quite in order. Without the margin, some record at the limit of the
@@ -48,6 +48,6 @@ class Topic:
         return now - self.retention("ms") * 0.99
 
 
-def is_kept_by_last_value(old: Topic, new: Topic, allow: list[str]) -> bool:
+def compares_last_values(old: Topic, new: Topic, allow: list[str]) -> bool:
     """Returns whether only the last value of each key matters."""
     return old.is_compacted or (new.is_compacted and "retention" in allow)

@@ -14,14 +14,14 @@ from confluent_kafka import KafkaError, KafkaException, Producer, TopicPartition
 
 from copartition.copy._cluster import Cluster
 from copartition.copy._console import CopyError
-from copartition.copy._failure import TIMEOUTS, needing
-from copartition.copy._progress import Progress, encode, group, transactional_id
-from copartition.copy._reserved import default_times
-from copartition.copy._target import COMPRESSION, GZIP_LEVEL, batch_limit
+from copartition.copy._destination import COMPRESSION, GZIP_LEVEL, max_batch_bytes
+from copartition.copy._kafka_errors import TIMEOUT_CODES, explain_denial
+from copartition.copy._progress import Progress, encode, group_id, transactional_id
+from copartition.copy._reserved_properties import default_producer_timing
 from copartition.copy._topic import Topic
 
 # Windows has no SIGHUP.
-_SIGNALS = [it for it in signal.Signals if it.name in ("SIGINT", "SIGTERM", "SIGHUP")]
+_DEFERRED_SIGNALS = [it for it in signal.Signals if it.name in ("SIGINT", "SIGTERM", "SIGHUP")]
 
 
 def producer_config(cluster: Cluster, old: Topic, new: Topic) -> dict[str, Any]:
@@ -31,7 +31,7 @@ def producer_config(cluster: Cluster, old: Topic, new: Topic) -> dict[str, Any]:
         "transactional.id": transactional_id(old.name, new.name),
         "message.max.bytes": 1_000_000_000,
         # Half the limit leaves room for a broker that compresses a batch again.
-        "batch.size": min(batch_limit(new) // 2 + 1, 256 << 10),
+        "batch.size": min(max_batch_bytes(new) // 2 + 1, 256 << 10),
         # The size of a transaction limits the queue.
         "queue.buffering.max.messages": 2**31 - 1,
         "queue.buffering.max.kbytes": 2**31 - 1,
@@ -40,7 +40,7 @@ def producer_config(cluster: Cluster, old: Topic, new: Topic) -> dict[str, Any]:
     defaults: dict[str, object] = {
         "compression.type": COMPRESSION,
         "retry.backoff.ms": 20,
-        **default_times(cluster.timeout),
+        **default_producer_timing(cluster.timeout),
     }
     return defaults | cluster.config | own
 
@@ -66,8 +66,8 @@ class Writer:
     """
 
     def __init__(self, cluster: Cluster, old: Topic, new: Topic) -> None:
-        self._cluster, self._old = cluster, old.name
-        self._id = transactional_id(old.name, new.name)
+        self._cluster, self._old_name = cluster, old.name
+        self._transactional_id = transactional_id(old.name, new.name)
         self._errors: deque[KafkaError] = deque(maxlen=100)
         config = producer_config(cluster, old, new)
         self._producer = create_producer(config | {"error_cb": self._errors.append})
@@ -80,20 +80,20 @@ class Writer:
         self._has_tried_groups = False
         self._groups = {}
         for source, target in ((old.name, new.name), (new.name, old.name)):
-            with closing(cluster.consumer(group(source, target))) as consumer:
-                self._groups[source] = group(source, target), consumer.consumer_group_metadata()
+            with closing(cluster.create_consumer(group_id(source, target))) as consumer:
+                self._groups[source] = group_id(source, target), consumer.consumer_group_metadata()
         # The transaction of a killed run has ended now, so the topic's ends stand still.
-        self.new = cluster.topic(new.name)
+        self.new = cluster.fetch_topic(new.name)
         self._ends = self.new.ends
         # A commit marker takes one offset on each partition that the last transaction wrote to.
         self._markers = [0] * self.new.partitions
 
     def commit(
-        self, chunks: Iterable[list[bytes]], progress: Callable[[], Progress], back: Progress
+        self, chunks: Iterable[list[bytes]], progress: Callable[[], Progress], reverse: Progress
     ) -> None:
         """Writes marshalled records and the progress after them, or neither.
 
-        After a signal it takes no further chunk. `back` is the progress of the other direction
+        After a signal it takes no further chunk. `reverse` is the progress of the other direction
         from before this writer's first record.
         """
         new, produce = self.new.name, self._producer.produce
@@ -102,7 +102,7 @@ class Writer:
         self._cluster.login.wait_for_token(self.timeout)
         with _defer_signals() as signals, self._transaction():
             self._require_group_access()
-            with needing("Write", "topic", new), self._await_delivery():
+            with explain_denial("Write", "topic", new), self._await_delivery():
                 for contents in chunks:
                     for key, value, headers, time, partition in map(marshal.loads, contents):
                         # librdkafka would replace the time 0 by the current time.
@@ -110,18 +110,18 @@ class Writer:
                         counts[partition] += 1
                     if signals:
                         break
-            # This also waits for the previous transaction's markers, which `_advance` counts.
-            self._send_offsets(self._old, encode(progress()))
-            self._advance(counts)
-            self._send_offsets(new, encode(self.way_back(back)))
+            # This also waits for the previous transaction's markers, which `_update_ends` counts.
+            self._send_offsets(self._old_name, encode(progress()))
+            self._update_ends(counts)
+            self._send_offsets(new, encode(self.reverse_progress(reverse)))
 
-    def way_back(self, before: Progress) -> Progress:
+    def reverse_progress(self, before: Progress) -> Progress:
         """Returns the progress of the other direction, with the records of this writer."""
-        return before.including(self.new.ends, self._ends)
+        return before.with_ranges(self.new.ends, self._ends)
 
     def _fence_others(self) -> None:
         try:
-            with needing("Write", "transactional id", self._id):
+            with explain_denial("Write", "transactional id", self._transactional_id):
                 self._producer.init_transactions(self._cluster.timeout)
         except KafkaException as error:
             if not error.args[0].retriable():
@@ -155,14 +155,14 @@ class Writer:
                 if error.args[0].code() != KafkaError._STATE:
                     raise
 
-    def _advance(self, counts: list[int]) -> None:
+    def _update_ends(self, counts: list[int]) -> None:
         """Notes the new topic's end offsets, and raises if another producer has written to it.
 
         Its records would otherwise count as the copy's own, and a copy back would skip them.
         """
         cluster, new = self._cluster, self.new
         cluster.require_unchanged(new)
-        ends = cluster.ends(new)
+        ends = cluster.fetch_ends(new)
         if ends != [sum(it) for it in zip(self._ends, self._markers, counts, strict=True)]:
             # A broker may write a marker twice, so only the records can tell.
             found = sum(map(len, cluster.read(new.name, self._ends, ends, uncommitted=True)))
@@ -188,7 +188,7 @@ class Writer:
         # librdkafka ignores the timeout while it waits for the group's coordinator.
         Thread(target=send, daemon=True).start()
         try:
-            with needing("Read", "group", name), needing("Read", "topic", topic):
+            with explain_denial("Read", "group", name), explain_denial("Read", "topic", topic):
                 sent.result(timeout + 1)
         except TimeoutError:
             raise KafkaException(KafkaError(KafkaError._TIMED_OUT)) from None
@@ -197,7 +197,7 @@ class Writer:
     def _transaction(self) -> Iterator[None]:
         began = monotonic()
         try:
-            with needing("Write", "transactional id", self._id):
+            with explain_denial("Write", "transactional id", self._transactional_id):
                 self._producer.begin_transaction()
                 yield
                 self._producer.commit_transaction(self._cluster.timeout)
@@ -216,7 +216,7 @@ class Writer:
                     "another copy between these topics has taken over. Let it finish. If no other "
                     "copy is running, run this again"
                 ) from error
-            if code == KafkaError._FENCED or code in TIMEOUTS:
+            if code == KafkaError._FENCED or code in TIMEOUT_CODES:
                 self._cluster.require_login()
                 raise CopyError(
                     f"a transaction was not done after {seconds:.0f} s. If a broker is down, or "
@@ -244,7 +244,7 @@ def _defer_signals() -> Iterator[list[int]]:
     received: list[int] = []
     handlers = {
         number: signal.signal(number, lambda number, _: received.append(number))
-        for number in _SIGNALS
+        for number in _DEFERRED_SIGNALS
         # nohup ignores SIGHUP.
         if signal.getsignal(number) != signal.SIG_IGN
     }

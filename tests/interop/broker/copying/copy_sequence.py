@@ -10,7 +10,7 @@ from copy_lab import Lab, java
 from copy_truth import WEEK, Side, Truth, Write
 from waiting import wait_until
 
-from copartition.copy._options import ALLOWED
+from copartition.copy._options import ALLOW_CHOICES
 
 CONFIGS = {
     "plain": {},
@@ -196,7 +196,7 @@ class Sequence:
         raise AssertionError("the advice leads nowhere")
 
     def copy_allowing(self, source):
-        self.copy(source, [self.draw.choice(list(ALLOWED))])
+        self.copy(source, [self.draw.choice(list(ALLOW_CHOICES))])
 
     def copy_wrongly(self, source):
         target = self._other(source)

@@ -29,7 +29,7 @@ from test_copy_topic import PROGRAM
 from waiting import wait_until
 
 from copartition.copy._cluster import Cluster
-from copartition.copy._config import Login
+from copartition.copy._login import Login
 
 SMALL_STEPS = ("--transaction-records", "10")
 NOISE = random.Random(1).randbytes(1_500_000)
@@ -347,7 +347,9 @@ def test_records_whose_times_were_replaced_are_not_copied_back_again(lab):
     lab.set_offsets(new, old, lab.ends(new))
     assert "would copy 0" in lab.run(new, old, "--dry-run")
     lab.configure(new, "message.timestamp.type", "CreateTime")
-    wait_until(lambda: not Cluster(lab.bootstrap, Login(), 60).topic(new).replaces_times)
+    wait_until(
+        lambda: not Cluster(lab.bootstrap, Login(), 60).fetch_topic(new).uses_log_append_time
+    )
     assert "add --allow times" in lab.refusal(new, old, "--allow=differences")
     assert "copied 0" in lab.run(new, old, "--allow=times")
 

@@ -30,7 +30,7 @@ from topic import Topic
 from waiting import wait_until
 
 from copartition.copy._cluster import Cluster
-from copartition.copy._config import Login
+from copartition.copy._login import Login
 
 IS_FULL = os.environ.get("COPARTITION_ALL") == "true"
 RECORDS, KILLS = (1_000_000, 20) if IS_FULL else (10_000, 4)
@@ -255,12 +255,12 @@ def test_a_copy_in_another_cluster_is_checked(lab, broker):
 def test_offsets_are_read_after_their_leader_has_changed(lab, own_broker):
     name = lab.topic(1, [Record(b"key", b"value")])
     cluster = Cluster(lab.bootstrap, Login(), 60)
-    topic = cluster.topic(name)
+    topic = cluster.fetch_topic(name)
     own_broker.stop(1)
     own_broker.start(1)
     wait_until(lambda: cluster_at(own_broker.port))
     Topic(lab.bootstrap, name, 1).wait_until_led()
-    assert cluster.ends(topic) == [1]
+    assert cluster.fetch_ends(topic) == [1]
 
 
 @pytest.mark.timeout(3600 if IS_FULL else 600)

@@ -26,7 +26,7 @@ from kafka_broker import Broker, jars
 from waiting import wait_until
 
 from copartition.copy._cluster import Cluster
-from copartition.copy._config import Login
+from copartition.copy._login import Login
 
 IS_FULL = os.environ.get("COPARTITION_ALL") == "true"
 SECURED = """\
@@ -52,19 +52,19 @@ PERMISSION = re.compile(r"(\w+) on the (topic|group|transactional id) ([\w+-]+)"
 ON_TERMINAL = """
 import contextlib, fcntl, os, signal, sys, termios
 from copartition.copy.__main__ import main
-from copartition.copy._console import note
+from copartition.copy._console import print_note
 from copartition.copy._writer import Writer
 
-def advance_later(*arguments, advance=Writer._advance):
-    note("waiting")
+def advance_later(*arguments, advance=Writer._update_ends):
+    print_note("waiting")
     with contextlib.suppress(OSError):
         os.read(2, 1)
-    note("nobody reads this")
+    print_note("nobody reads this")
     advance(*arguments)
 
 fcntl.ioctl(2, termios.TIOCSCTTY, 0)
 signal.signal(signal.SIGHUP, getattr(signal, sys.argv[1]))
-Writer._advance = advance_later
+Writer._update_ends = advance_later
 sys.exit(main(sys.argv[2:]))
 """
 
@@ -240,7 +240,7 @@ def test_errors_that_would_repeat_do_not_say_to_run_again(lab, user, topics):
     def limit(size):
         lab.configure(new, "max.message.bytes", size)
         cluster = Cluster(lab.bootstrap, Login(), 120)
-        wait_until(lambda: cluster.topic(new).limit("max.message.bytes") == size)
+        wait_until(lambda: cluster.fetch_topic(new).limit("max.message.bytes") == size)
 
     with after_first_transaction(lambda: limit(600)):
         said = lab.run(old, new, "--transaction-records=5", status=2)

@@ -1,9 +1,12 @@
-"""Tests whether a progress fits the records of both topics, and computes one that does.
+"""Tests whether a stored progress fits the records of both topics, and computes one that does.
 
 A progress says which records of the old topic are copied. It can be wrong, for example if another
-program has set the offsets. Continuing from it would then lose or duplicate records. So both topics
-are compared, and each old record can get a "mark": done, or still to copy. `Fit.corrected` turns
-the marks into offsets. A record of the new topic is "foreign" if another producer wrote it.
+program has set the offsets. Continuing from it would then lose or duplicate records. So the audit
+compares both topics, and can give each old record a "mark": done, or still to copy.
+`ProgressAudit.corrected_progress` turns the marks into offsets.
+
+A record of the new topic is "foreign" if another producer wrote it. `_comparison.py` describes the
+order in which the pairs of a key arrive.
 """
 
 import math
@@ -12,37 +15,39 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import chain, groupby
 
-from copartition.copy._absence import Log
 from copartition.copy._cluster import Cluster
 from copartition.copy._comparison import Comparison, Finding
+from copartition.copy._evidence import TopicEvidence
 from copartition.copy._keys import NULL_KEY, KeyList
 from copartition.copy._options import Options
 from copartition.copy._pairs import Pair
-from copartition.copy._progress import MOST_SKIPS, Progress, Ranges
-from copartition.copy._sorter import Sorter
+from copartition.copy._progress import MAX_SKIPS, Progress, Ranges
+from copartition.copy._sorter import ExternalSorter
 from copartition.copy._topic import Record, Topic
 
 # `_read_latest` reads on until a pass has no gap in its offsets. Transaction markers are gaps too,
 # so on a busy topic it might never end without this limit.
-_MOST_PASSES = 8
+_MAX_READ_PASSES = 8
 # This has a partition, an offset, and whether the record needs no copy.
 _MARK = struct.Struct(">Iq?")
 
 
-class Fit(Comparison):
+class ProgressAudit(Comparison):
     """A comparison in which uncopied records are no differences.
 
     With `marks`, it notes for each record of the old topic whether the new one lacks it.
     """
 
-    def __init__(self, old: Log, new: Log, options: Options, marks: Sorter | None) -> None:
+    def __init__(
+        self, old: TopicEvidence, new: TopicEvidence, options: Options, marks: ExternalSorter | None
+    ) -> None:
         super().__init__(old, new, options)
         self._marks = marks
         # Offsets without a stamp were not stored by this copy, so they prove nothing.
         self._is_from_other_program = old.progress is not None and old.progress.stamp is None
-        # `lacking` has keys with a record that counts as copied, but is not in the new topic.
-        # `early` has keys with a record that counts as uncopied, but is already there.
-        self.lacking, self.early = KeyList(options.top), KeyList(options.top)
+        # `missing` has keys with a record that counts as copied, but is not in the new topic.
+        # `already_copied` has keys with a record that counts as uncopied, but is already there.
+        self.missing, self.already_copied = KeyList(options.top), KeyList(options.top)
         # The new topic has deleted records of these keys, although the old one keeps them.
         self.dropped = KeyList(options.top)
         # These keys lack a record and have another one, which may be the same with a new time.
@@ -54,13 +59,13 @@ class Fit(Comparison):
         self.undeleted = KeyList(options.top)
 
     def judge(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
-        if self.by_last_value and key != NULL_KEY:
+        if self.last_values_only and key != NULL_KEY:
             self._fit_last_value(key, pairs)
         else:
             self._fit_records(key, pairs)
         return {}
 
-    def corrected(self, progress: Progress) -> Progress | None:
+    def corrected_progress(self, progress: Progress) -> Progress | None:
         """Returns the progress that the marks show, or None if it has too many ranges to store.
 
         Each partition continues at its first lacking record, and skips the done ones after it.
@@ -71,58 +76,58 @@ class Fit(Comparison):
             # A record can have both marks. "Still to copy" sorts first, and wins.
             records = (next(same) for _, same in groupby(found, lambda it: it[1]))
             ranges: Ranges = []
-            first_lacking = None
+            first_missing = None
             for is_done, run in groupby(records, lambda it: it[2]):
-                start, end = _span(it[1] for it in run)
+                start, end = _offset_range(it[1] for it in run)
                 if not is_done:
-                    first_lacking = start if first_lacking is None else first_lacking
-                elif first_lacking is None:
+                    first_missing = start if first_missing is None else first_missing
+                elif first_missing is None:
                     offsets[partition] = max(offsets[partition], end)
                 else:
                     ranges.append((start, end))
-                if len(ranges) > MOST_SKIPS:
+                if len(ranges) > MAX_SKIPS:
                     return None
-            if first_lacking is not None:
-                offsets[partition] = first_lacking
+            if first_missing is not None:
+                offsets[partition] = first_missing
             if ranges:
                 skips[partition] = ranges
         return replace(progress, offsets=offsets, ends=offsets, skips=skips)
 
     def _fit_records(self, key: bytes, pairs: Iterator[Pair]) -> None:
         """Marks the records of a key, all of which must reach the new topic."""
-        lacking = early = dropped = surplus = None
+        missing = already_copied = dropped = surplus = None
         first_paired: dict[int, int] = {}
         for pair in pairs:
             partition, offset = pair.old_partition, pair.old_offset
             if partition < 0:
-                if not self._is_foreign(pair) and self.judge_single(pair):
+                if not self._is_foreign(pair) and self.judge_unpaired(pair):
                     surplus = self._add_surplus(pair)
                 continue
             is_done, is_uncopied = True, self.old.is_uncopied(partition, offset)
             if pair.new_partition >= 0:
-                early = pair if is_uncopied else early
+                already_copied = pair if is_uncopied else already_copied
                 if key != NULL_KEY:
                     first_paired[partition] = offset
             elif is_uncopied:
                 is_done = False
             else:
                 is_first = offset < first_paired.get(partition, math.inf)
-                finding = self.judge_single(pair, is_first=is_first)
+                finding = self.judge_unpaired(pair, is_first=is_first)
                 if finding == Finding.MISSING:
-                    lacking, is_done = pair, False
+                    missing, is_done = pair, False
                 elif finding:
                     dropped = pair
             self._mark(pair, is_done=is_done)
-        self._add(key, (self.lacking, lacking), (self.early, early))
-        self._add(key, (self.dropped, dropped), (self.surplus, surplus))
-        self._add(key, (self.changed, surplus and lacking))
+        self._report(key, (self.missing, missing), (self.already_copied, already_copied))
+        self._report(key, (self.dropped, dropped), (self.surplus, surplus))
+        self._report(key, (self.changed, surplus and missing))
 
     def _fit_last_value(self, key: bytes, pairs: Iterator[Pair]) -> None:
         """Marks the records of a compacted key. A copied value makes earlier ones needless."""
-        early, has_uncopied, has_foreign = None, False, False
+        already_copied, has_uncopied, has_foreign = None, False, False
 
         def mark_pairs() -> Iterator[Pair]:
-            nonlocal early, has_uncopied, has_foreign
+            nonlocal already_copied, has_uncopied, has_foreign
             last_paired: dict[int, int] = {}
             for pair in pairs:
                 partition, offset = pair.old_partition, pair.old_offset
@@ -132,7 +137,7 @@ class Fit(Comparison):
                     is_uncopied = self.old.is_uncopied(partition, offset)
                     has_uncopied |= is_uncopied
                     if pair.new_partition >= 0:
-                        early = pair if is_uncopied else early
+                        already_copied = pair if is_uncopied else already_copied
                         last_paired[partition] = max(offset, last_paired.get(partition, 0))
                     is_done = not is_uncopied or offset <= last_paired.get(partition, -1)
                     self._mark(pair, is_done=is_done)
@@ -142,22 +147,22 @@ class Fit(Comparison):
             if has_foreign or finding in (Finding.SPLIT_ORDER, Finding.SCATTERED):
                 continue
             if pair.old_partition < 0:
-                self._add(key, (self.surplus, self._add_surplus(pair)))
+                self._report(key, (self.surplus, self._add_surplus(pair)))
                 if not has_uncopied and not pair.is_tombstone:
-                    self._add(key, (self.undeleted, pair))
+                    self._report(key, (self.undeleted, pair))
             elif finding == Finding.DROPPED:
-                self._add(key, (self.dropped, pair))
+                self._report(key, (self.dropped, pair))
             elif not has_uncopied:
-                self._add(key, (self.lacking, pair))
+                self._report(key, (self.missing, pair))
                 self._mark(pair, is_done=False)
-        self._add(key, (self.early, early))
+        self._report(key, (self.already_copied, already_copied))
 
-    def cannot_tell_deleted(self) -> bool:
+    def may_have_deleted_missing(self) -> bool:
         """Returns whether a lacking record can also have been copied, and then deleted."""
         return self._is_from_other_program and self.new.has_emptied_partition()
 
     def _counts_as_copied(self, partition: int, offset: int) -> bool:
-        is_trusted = "retention" in self._options.allow and self.cannot_tell_deleted()
+        is_trusted = "retention" in self._options.allow and self.may_have_deleted_missing()
         return is_trusted or super()._counts_as_copied(partition, offset)
 
     def _is_foreign(self, pair: Pair) -> bool:
@@ -168,35 +173,35 @@ class Fit(Comparison):
         self.surplus_from[partition] = min(self.surplus_from[partition], pair.new_offset)
         return pair
 
-    def _add(self, key: bytes, *found: tuple[KeyList, Pair | None]) -> None:
+    def _report(self, key: bytes, *found: tuple[KeyList, Pair | None]) -> None:
         for keys, pair in found:
             if pair:
-                keys.add(key, self.place(pair))
+                keys.add(key, self.format_position(pair))
 
     def _mark(self, pair: Pair, *, is_done: bool) -> None:
         if self._marks:
             self._marks.extend([_MARK.pack(pair.old_partition, pair.old_offset, is_done)])
 
 
-def fit(
+def audit_progress(
     cluster: Cluster,
     options: Options,
     progress: Progress,
-    back: Progress | None,
-    marks: Sorter | None = None,
-) -> Fit:
+    reverse: Progress | None,
+    marks: ExternalSorter | None = None,
+) -> ProgressAudit:
     """Reads both topics as they are now."""
-    old, new = cluster.topic(options.old), cluster.topic(options.new)
-    if old.replaces_times or new.replaces_times:
+    old, new = cluster.fetch_topic(options.old), cluster.fetch_topic(options.new)
+    if old.uses_log_append_time or new.uses_log_append_time:
         options = replace(options, allow=[*options.allow, "times"])
-    found = Fit(Log(old, progress), Log(new, back), options, marks)
+    found = ProgressAudit(TopicEvidence(old, progress), TopicEvidence(new, reverse), options, marks)
     found.run(_read_latest(cluster, old), _read_latest(cluster, new))
     cluster.require_unchanged(old)
     cluster.require_unchanged(new)
     return found
 
 
-def _span(offsets: Iterator[int]) -> tuple[int, int]:
+def _offset_range(offsets: Iterator[int]) -> tuple[int, int]:
     start = next(offsets)
     return start, max(offsets, default=start) + 1
 
@@ -208,11 +213,11 @@ def _read_latest(cluster: Cluster, topic: Topic) -> Iterator[list[Record]]:
     a key would seem to be deleted.
     """
     starts, ends = topic.starts, topic.ends
-    for _ in range(_MOST_PASSES):
+    for _ in range(_MAX_READ_PASSES):
         count = 0
         for records in cluster.read(topic.name, starts, ends):
             count += len(records)
             yield records
         if not topic.is_compacted or count == sum(ends) - sum(starts):
             return
-        starts, ends = ends, cluster.ends(topic)
+        starts, ends = ends, cluster.fetch_ends(topic)

@@ -6,7 +6,7 @@ import zlib
 
 from copartition import Partitioner
 from copartition.copy._console import CopyError
-from copartition.copy._input import place
+from copartition.copy._hashed_input import partition_keys
 from copartition.copy._topic import Record, Topic
 
 # Every client can read gzip. For the other codecs, some need a further package.
@@ -14,7 +14,7 @@ COMPRESSION = "gzip"
 GZIP_LEVEL = 1
 
 _BATCH_OVERHEAD = 70
-_SMALLEST_LIMIT = 512
+_MIN_BATCH_LIMIT = 512
 # A window starts in the years 2000 to 2100.
 _WINDOW_TIMES = range(946_684_800_000, 4_102_444_800_000)
 # Kafka Streams appends this many bytes to a key, with times this far from the end.
@@ -26,12 +26,12 @@ _WINDOWS = [
 _SAMPLE_KEYS = 2000
 
 
-def batch_limit(topic: Topic) -> int:
+def max_batch_bytes(topic: Topic) -> int:
     """Returns the size of the largest batch that a topic accepts."""
     return int(min(topic.limit("max.message.bytes"), topic.limit("segment.bytes"), 1e9))
 
 
-class Target:
+class Destination:
     """Places a round's records, and raises `CopyError` if one would not arrive unchanged."""
 
     def __init__(
@@ -40,12 +40,12 @@ class Target:
         self._old, self._new, self._allow = old, new, allow
         self._partitioner = Partitioner(partitioner, new.partitions)
         self._java = Partitioner("java", new.partitions)
-        self._limit = batch_limit(new)
+        self._batch_limit = max_batch_bytes(new)
         stored = new.config.get("compression.type", "producer")
         self._is_gzip = compression == "gzip" and stored in ("producer", "gzip")
-        self._oversize = 0 if self._limit >= _SMALLEST_LIMIT else _SMALLEST_LIMIT
-        self.oldest, self._newest = math.inf, -math.inf
-        self._sample: dict[bytes, int] = {}
+        self._required_limit = 0 if self._batch_limit >= _MIN_BATCH_LIMIT else _MIN_BATCH_LIMIT
+        self.oldest_time, self._newest_time = math.inf, -math.inf
+        self._sampled_keys: dict[bytes, int] = {}
         self._check_settings()
 
     def place(self, records: list[Record]) -> list[int]:
@@ -58,9 +58,9 @@ class Target:
                 "until the copy is done"
             )
         self._add_times({record[3] for record in records} - {-1})
-        if len(self._sample) < _SAMPLE_KEYS:
-            self._sample |= {it[0]: it[4] for it in records if it[0] and len(it[0]) < 4096}
-        placed = place(self._partitioner, keys)
+        if len(self._sampled_keys) < _SAMPLE_KEYS:
+            self._sampled_keys |= {it[0]: it[4] for it in records if it[0] and len(it[0]) < 4096}
+        placed = partition_keys(self._partitioner, keys)
         return [
             self._place_unassigned(record) if partition is None else partition
             for partition, record in zip(placed, records, strict=True)
@@ -69,24 +69,29 @@ class Target:
     def check_size(self, content: bytes) -> None:
         """Notes a record that is too large. Marshalled, it is a few bytes larger than in Kafka."""
         size = len(content) + _BATCH_OVERHEAD
-        if size <= max(self._limit, self._oversize):
+        if size <= max(self._batch_limit, self._required_limit):
             return
         # The limit is for compressed bytes. The margin is for librdkafka's other build of zlib.
-        if not self._is_gzip or len(zlib.compress(content, GZIP_LEVEL)) * 1.25 + 200 > self._limit:
-            self._oversize = size
+        if (
+            not self._is_gzip
+            or len(zlib.compress(content, GZIP_LEVEL)) * 1.25 + 200 > self._batch_limit
+        ):
+            self._required_limit = size
 
     def check_records(self) -> None:
         """Raises if the sizes, timestamps or keys of the placed records forbid the copy."""
         new, now = self._new, time.time() * 1000
-        if self._oversize:
+        if self._required_limit:
             raise CopyError(
-                f"{new.name} accepts {self._limit:,} bytes, which is too little for the largest "
-                f"record. Set its max.message.bytes and segment.bytes to {self._oversize} or more"
+                f"{new.name} accepts {self._batch_limit:,} bytes, "
+                "which is too little for the largest "
+                f"record. Set its max.message.bytes and segment.bytes to {self._required_limit} "
+                "or more"
             )
-        age, lead = now - self.oldest, self._newest - now
+        age, lead = now - self.oldest_time, self._newest_time - now
         for side, distance in (("before", age), ("after", lead), ("difference", max(age, lead))):
             setting = f"message.timestamp.{side}.max.ms"
-            if distance > new.limit(setting) and not new.replaces_times:
+            if distance > new.limit(setting) and not new.uses_log_append_time:
                 raise CopyError(
                     f"{new.name} would reject a record whose time is {distance:,.0f} ms from now. "
                     f"Set its {setting}={2**63 - 1} until the copy is done"
@@ -109,11 +114,14 @@ class Target:
                 "With --allow times it gets the time 1 ms"
             )
         if times:
-            self.oldest, self._newest = min(self.oldest, *times), max(self._newest, *times)
+            self.oldest_time, self._newest_time = (
+                min(self.oldest_time, *times),
+                max(self._newest_time, *times),
+            )
 
     def _check_settings(self) -> None:
         old, new = self._old, self._new
-        if new.replaces_times and "times" not in self._allow:
+        if new.uses_log_append_time and "times" not in self._allow:
             raise CopyError(
                 f"{new.name} has message.timestamp.type=LogAppendTime, which replaces all times. "
                 "Set it to CreateTime until the copy is done, or use --allow times"
@@ -141,13 +149,15 @@ class Target:
         for length, places, advice in _WINDOWS:
             keys = [
                 key
-                for key in self._sample
+                for key in self._sampled_keys
                 if len(key) > length
                 and all(int.from_bytes(key[-at:][:8]) in _WINDOW_TIMES for at in places)
             ]
-            if 2 * len(keys) <= len(self._sample):
+            if 2 * len(keys) <= len(self._sampled_keys):
                 continue
-            if self._scatters(keys[0][:-length], length) and not self._were_hashed_whole(keys):
+            if self._scatters_windows(keys[0][:-length], length) and not self._were_hashed_whole(
+                keys
+            ):
                 raise CopyError(
                     f"the keys of {self._old.name} look windowed, and {self._partitioner.name} "
                     f"would scatter the windows of a key. {advice}. "
@@ -155,14 +165,14 @@ class Target:
                 )
             return
 
-    def _scatters(self, inner: bytes, length: int) -> bool:
+    def _scatters_windows(self, inner: bytes, length: int) -> bool:
         windows = [inner + bytes([byte]) * length for byte in range(64)]
         partitions = set(self._partitioner.partition_batch(windows))
         return len(partitions) > 1 or None in partitions
 
     def _were_hashed_whole(self, keys: list[bytes]) -> bool:
         """Returns whether hashing the whole keys explains their partitions in the old topic."""
-        count, found = self._old.partitions, [self._sample[key] for key in keys]
+        count, found = self._old.partitions, [self._sampled_keys[key] for key in keys]
         # A few keys, or a single partition, fit any partitioner by chance.
         return count ** len(keys) > 1e6 and any(
             Partitioner(name, count).partition_batch(keys) == found

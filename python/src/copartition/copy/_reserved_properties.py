@@ -41,7 +41,7 @@ _WITHOUT_EFFECT = {
 _ONLY_EXPLICIT = (MESSAGE_TIMEOUT, "fetch.min.bytes")
 
 
-def main_name(name: str) -> str:
+def canonical_name(name: str) -> str:
     """Returns one name for a property that has several, so that its last value wins."""
     # librdkafka accepts a topic's properties with this prefix too.
     plain = name.removeprefix("topic.")
@@ -49,21 +49,21 @@ def main_name(name: str) -> str:
 
 
 def is_ignored_in_file(name: str) -> bool:
-    return main_name(name) in _ONLY_EXPLICIT or _find_reason(_RESERVED, name) is not None
+    return canonical_name(name) in _ONLY_EXPLICIT or _find_reason(_RESERVED, name) is not None
 
 
-def why_ignored(name: str) -> str | None:
+def find_ignore_reason(name: str) -> str | None:
     """Returns why the copy ignores a property even after -X."""
     return _find_reason(_RESERVED | _WITHOUT_EFFECT, name)
 
 
-def default_times(timeout: int) -> dict[str, int]:
+def default_producer_timing(timeout: int) -> dict[str, int]:
     """Returns the defaults of the producer's times, for a --timeout in seconds."""
     # By default, a broker rejects a transaction of more than 15 minutes.
     return {"linger.ms": 100, "transaction.timeout.ms": min(max(timeout, 60), 900) * 1000}
 
 
-def why_timeout_is_unfit(settings: Mapping[str, str | int]) -> str | None:
+def find_message_timeout_problem(settings: Mapping[str, str | int]) -> str | None:
     """Returns why librdkafka would reject the message timeout in a transactional producer."""
     least, most = settings["linger.ms"], settings["transaction.timeout.ms"]
     with suppress(ValueError):

@@ -7,13 +7,13 @@ from confluent_kafka import KafkaError, KafkaException
 
 from copartition.copy._console import CopyError
 
-_RESOURCES = {
+_RESOURCE_BY_DENIAL_CODE = {
     KafkaError.TOPIC_AUTHORIZATION_FAILED: "topic",
     KafkaError.GROUP_AUTHORIZATION_FAILED: "group",
     KafkaError.TRANSACTIONAL_ID_AUTHORIZATION_FAILED: "transactional id",
 }
-TIMEOUTS = {KafkaError._TIMED_OUT, KafkaError._MSG_TIMED_OUT, KafkaError._TIMED_OUT_QUEUE}
-_UNAVAILABLE = TIMEOUTS | {
+TIMEOUT_CODES = {KafkaError._TIMED_OUT, KafkaError._MSG_TIMED_OUT, KafkaError._TIMED_OUT_QUEUE}
+_UNAVAILABLE_CODES = TIMEOUT_CODES | {
     KafkaError._ALL_BROKERS_DOWN,
     KafkaError._TRANSPORT,
     KafkaError.COORDINATOR_NOT_AVAILABLE,
@@ -21,7 +21,7 @@ _UNAVAILABLE = TIMEOUTS | {
     KafkaError.REQUEST_TIMED_OUT,
 }
 # The producer's view of the cluster is out of date, as after a topic was recreated.
-_OUTDATED = {
+_STALE_METADATA_CODES = {
     KafkaError._UNKNOWN_PARTITION,
     KafkaError._UNKNOWN_TOPIC,
     KafkaError.INVALID_PRODUCER_ID_MAPPING,
@@ -30,9 +30,9 @@ _OUTDATED = {
     KafkaError.UNKNOWN_PRODUCER_ID,
     KafkaError.UNKNOWN_TOPIC_OR_PART,
 }
-_ADVICE = {
-    **dict.fromkeys(_UNAVAILABLE, "Run this again when the brokers answer"),
-    **dict.fromkeys(_OUTDATED, "It is safe to run this again"),
+_HINTS = {
+    **dict.fromkeys(_UNAVAILABLE_CODES, "Run this again when the brokers answer"),
+    **dict.fromkeys(_STALE_METADATA_CODES, "It is safe to run this again"),
     KafkaError.MSG_SIZE_TOO_LARGE: "Raise max.message.bytes of the new topic",
     KafkaError.RECORD_LIST_TOO_LARGE: "Raise segment.bytes of the new topic",
     KafkaError.INVALID_TIMESTAMP: (
@@ -45,31 +45,31 @@ _ADVICE = {
 }
 
 
-def explain(error: KafkaError) -> str:
+def format_kafka_error(error: KafkaError) -> str:
     """Returns the error's text, with the way out if one is known."""
-    text, advice = error.str().rstrip("."), _ADVICE.get(error.code())
+    text, advice = error.str().rstrip("."), _HINTS.get(error.code())
     return f"{text}. {advice}" if advice else text
 
 
 def is_denial(error: KafkaError) -> bool:
-    return error.code() in _RESOURCES
+    return error.code() in _RESOURCE_BY_DENIAL_CODE
 
 
-def permission(operation: str, resource: str, name: str) -> str:
+def format_permission(operation: str, resource: str, name: str) -> str:
     return f"{operation} on the {resource} {name}"
 
 
-def denial(*permissions: str) -> str:
+def format_denial(*permissions: str) -> str:
     return f"this login needs {', '.join(permissions)}. Grant that, or use another login"
 
 
 @contextmanager
-def needing(operation: str, resource: str, name: str) -> Iterator[None]:
+def explain_denial(operation: str, resource: str, name: str) -> Iterator[None]:
     """Names the permission if it is denied. Kafka's own error has only the kind of resource."""
     try:
         yield
     except KafkaException as error:
-        if _RESOURCES.get(error.args[0].code()) != resource:
+        if _RESOURCE_BY_DENIAL_CODE.get(error.args[0].code()) != resource:
             raise
-        lacking = permission(operation, resource, name)
-        raise CopyError(f"permission denied: {denial(lacking)}") from error
+        missing = format_permission(operation, resource, name)
+        raise CopyError(f"permission denied: {format_denial(missing)}") from error

@@ -6,7 +6,7 @@ from copartition.copy._keys import KeyList
 from copartition.copy._topic import Topic
 
 
-def start_again(old: Topic, new: Topic) -> str:
+def restart_hint(old: Topic, new: Topic) -> str:
     """Returns how to start again without losing records that only the new topic has."""
     advice = f"Copy to an empty topic. If {new.name} has records of its own, copy them back first"
     if old.is_compacted:
@@ -30,6 +30,6 @@ def require_no_undeleted(keys: KeyList, old: Topic, new: Topic) -> None:
         )
 
 
-def such_as(keys: KeyList) -> str:
+def format_count_and_example(keys: KeyList) -> str:
     """Returns the number of keys and an example, such as `3, such as user-1`."""
     return f"{keys.count:,}, such as {keys.names[0]}"

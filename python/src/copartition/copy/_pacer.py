@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 
 CHUNK_BYTES = 32 << 10
 
-_TRANSACTION_BYTES = 16 << 20
+_MAX_TRANSACTION_BYTES = 16 << 20
 # Throughput can drop at any time, for example when records stop compressing. A queue of this size
 # still drains within the default timeout at 40 kB/s.
 _QUEUE_BYTES = 2 << 20
@@ -17,7 +17,7 @@ _QUEUE_BYTES = 2 << 20
 _QUEUE_BYTES_PER_PARTITION = 64 << 10
 
 
-class Feed:
+class TransactionPacer:
     """Divides chunks of records, each with the rank of its last one, into transactions.
 
     `flush` waits up to some seconds, and returns how many records the producer still has.
@@ -30,7 +30,7 @@ class Feed:
         partitions: int,
     ) -> None:
         self._chunks, self._flush = chunks, flush
-        self._next = next(chunks, None)
+        self._next_chunk = next(chunks, None)
         # The window is how many bytes may be queued.
         self._window: float = CHUNK_BYTES
         self._max_window = max(_QUEUE_BYTES, partitions * _QUEUE_BYTES_PER_PARTITION)
@@ -39,13 +39,17 @@ class Feed:
 
     @property
     def has_more(self) -> bool:
-        return self._next is not None
+        return self._next_chunk is not None
 
-    def transaction(self, most_records: int, seconds: float) -> Iterator[list[bytes]]:
+    def next_transaction(self, max_records: int, seconds: float) -> Iterator[list[bytes]]:
         """Yields at least one chunk, and none after `seconds`. The caller produces each of them."""
-        deadline, last = time.monotonic() + seconds, self.count + most_records
+        deadline, last = time.monotonic() + seconds, self.count + max_records
         size = queued = largest = 0
-        while self._next and self.count + len(self._next[0]) <= last and size < _TRANSACTION_BYTES:
+        while (
+            self._next_chunk
+            and self.count + len(self._next_chunk[0]) <= last
+            and size < _MAX_TRANSACTION_BYTES
+        ):
             while queued > self._window and time.monotonic() < deadline:
                 # flush() counts records, not bytes, so assume that each is as large as the largest.
                 queued = min(queued, self._flush(0.005) * largest)
@@ -56,8 +60,8 @@ class Feed:
             if size and time.monotonic() >= deadline:
                 self._window = max(min(self._window, (size - queued) / 2), CHUNK_BYTES)
                 return
-            contents, self.rank = self._next
-            self._next = next(self._chunks, None)
+            contents, self.rank = self._next_chunk
+            self._next_chunk = next(self._chunks, None)
             self.count += len(contents)
             lengths = list(map(len, contents))
             largest, added = max(largest if queued else 0, *lengths), sum(lengths)
