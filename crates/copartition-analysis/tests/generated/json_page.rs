@@ -29,11 +29,13 @@ fn section(shape: &Shape) -> String {
             field.doc.replace("\n\n", " ").replace('|', "\\|"),
         ]
     });
-    let table = table("| member | holds | meaning |", rows);
+    let table = table("| field | type | meaning |", rows);
     format!("\n### `{}`\n\n{}\n\n{table}", shape.name, shape.doc)
 }
 
 /// Describes a field's type in words, with a link if it is another shape.
+///
+/// `tests/surface/lists/json.txt` records these words, so changing one fails the `surface` suite.
 fn describe_type(field_type: &FieldType) -> String {
     match field_type {
         FieldType::String => "text".into(),

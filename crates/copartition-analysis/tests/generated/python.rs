@@ -15,10 +15,10 @@ const ADDED_FIELDS: &[(&str, &str)] = &[("SplitKeys", "undecided_keys")];
 const KEYWORDS: [&str; 5] = ["from", "in", "is", "not", "as"];
 
 const FILE_HEADER: &str =
-    "\"\"\"The answers of the analysis: a class for each JSON document and each of its parts.
+    "\"\"\"The results of topic analysis: a class for each JSON document and each nested object.
 
-A member is named as in JSON, with `_` behind a word of Python's own, as in `from_`. One that may be
-absent there, and null, is `None` here.
+Fields have their JSON names, with `_` appended to Python keywords, as in `from_`. A field that is
+absent or null in JSON is `None` here.
 
 >>> isinstance(copartition.probe_keys(12), copartition.results.ProbeKeys)
 True

@@ -4,8 +4,8 @@
 use super::deprecated;
 use super::shape::{FieldType, MAX_LINE_WIDTH, Shape, wrap_text};
 
-const FILE_HEADER: &str = "// The answers of the analysis: an interface for each JSON document and each of its parts, with
-// the members' names in camelCase.
+const FILE_HEADER: &str = "// The results of topic analysis: an interface for each JSON document and each nested object,
+// with field names in camelCase.
 //
 // Written by `cargo xtask generate`.
 ";
