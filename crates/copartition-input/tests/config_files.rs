@@ -72,6 +72,7 @@ fn a_syntax_error_has_the_line_number_but_not_the_possibly_secret_text() {
         ("a.json", "{\n\"a\": secret}", "a.json:2: file must be valid JSON: "),
         ("a.yml", "a: 1\nb: secret: c\n", "a.yml:2: file must be valid YAML: "),
         ("a.toml", "a = 1\nb = secret\n", "a.toml:2: file must be valid TOML: "),
+        // An INI error points to the header of the section (line 2) with the invalid line (3).
         ("a.ini", "[a]\n[b]\n= secret\n", "a.ini:2: file must be valid INI"),
         ("a.properties", "a=1\nsecret\n", "a.properties:2: line must be name=value"),
     ] {

@@ -21,6 +21,7 @@ pub(super) fn parse(text: &str) -> Option<Vec<FileSetting>> {
     let variables = dotenvy::from_read_iter(text.as_bytes()).take(MAX_SETTINGS + 1);
     let to_setting = |(name, value): (String, String)| {
         let value = SettingValue::Exact(value.replace(DOLLAR_PLACEHOLDER, "$").into());
+        // Documents are numbered from 1, and a `.env` file has only one.
         setting_from_line(vec![PathSegment::Document(1)], name, value)
     };
     variables.map(|variable| variable.ok().map(to_setting)).collect()

@@ -2,7 +2,8 @@
 //!
 //! A value may hold an entire file (as in a ConfigMap), JSON (as in `SPRING_APPLICATION_JSON`), or
 //! the options of a command or a JVM (as in `JAVA_OPTS=-Dpartitioner.class=...`). Text that is cut
-//! out of a value may be a password, so such names are not marked as safe to print.
+//! out of a value may be a password, so such names are left out of `public_segment_count`, the
+//! number of leading path segments that are safe to print.
 
 use copartition_analysis::{FileSetting, PathSegment, SettingValue};
 
@@ -45,7 +46,8 @@ enum ValueContent {
 
 /// Adds `outer` to `expanded`, or else recursively the settings that its value holds.
 ///
-/// `is_secret` is whether the outermost setting is an entry of a Kubernetes Secret.
+/// `is_secret` is whether the outermost setting is an entry of a Kubernetes Secret. `depth` is the
+/// number of values in which `outer` is embedded, so 0 for a setting of the file itself.
 fn add_expanded(
     expanded: &mut BoundedSettings,
     mut outer: FileSetting,
@@ -137,6 +139,7 @@ fn parse_content(setting: &FileSetting) -> ValueContent {
     {
         parse_command(text).map(|settings| (PathSegment::Options, settings))
     } else if text.contains('\n') {
+        // The setting is not named like a file, so only the content decides the syntax.
         parse_as(PathSegment::File, ConfigSyntax::detect("", text))
     } else {
         return ValueContent::Plain;

@@ -19,8 +19,10 @@ pub fn read_settings(path: &OsStr) -> Result<Vec<FileSetting>, Error> {
 
 /// Returns each setting in the content of the file `name`, with its path within the file.
 ///
-/// The file may hold properties, JSON, YAML, TOML, INI or environment variables. A value that
-/// contains further settings, such as a JVM's options, is replaced by those settings.
+/// The file may hold properties, JSON, YAML, TOML, INI or environment variables. After parsing, the
+/// base64 values of a Kubernetes Secret are decoded, and `valueFrom` references are resolved within
+/// the file. Finally, a value that contains further settings, such as a JVM's options, is replaced
+/// by those settings.
 ///
 /// ```
 /// let yaml = b"producer:\n  partitioner:\n    ignore.keys: true\n";
@@ -32,9 +34,10 @@ pub fn read_settings(path: &OsStr) -> Result<Vec<FileSetting>, Error> {
 ///
 /// # Errors
 ///
-/// Fails if the syntax is invalid, or if there are more than
-/// [`MAX_SETTINGS`](copartition_analysis::limits::MAX_SETTINGS) settings. A syntax error has the
-/// line's number but not its text, which may contain a password.
+/// Fails if the syntax is invalid, if there are more than
+/// [`MAX_SETTINGS`](copartition_analysis::limits::MAX_SETTINGS) settings, or if they are too large
+/// or too deeply nested. A syntax error has the line's number (in an INI file, that of the
+/// section's header) but not its text, which may contain a password.
 pub fn parse_settings(name: &str, bytes: &[u8]) -> Result<Vec<FileSetting>, Error> {
     let text = text_file::decode(bytes);
     let settings = ConfigSyntax::detect(name, &text).parse(name, &text)?;

@@ -11,7 +11,7 @@ use super::line_setting::setting_from_line;
 struct Section<'a> {
     /// The name in the section's header, or `None` for the lines before the first header.
     name: Option<&'a str>,
-    /// The line at which the section starts.
+    /// The line number of the section's header, or 1 if it has none.
     line: u64,
     /// The lines below the header.
     body: String,
@@ -57,6 +57,8 @@ pub(super) fn parse(file_name: &str, text: &str) -> Result<Vec<FileSetting>, Err
         }
 
         let parsed = Ini::new_from_defaults(dialect.clone()).read(section.body.clone());
+        // configparser's error is only a text, so it is dropped. The error therefore points to the
+        // section's header, and not to the invalid line.
         let parsed = parsed.map_err(|_| {
             let reason = "file must be valid INI, with name=value in each line of this section";
             Error::at_line(file_name, section.line, reason)

@@ -19,6 +19,7 @@ struct DataEntry<'a> {
 }
 
 /// Decodes base64 values, and adds a setting with the value of each variable that has `valueFrom`.
+/// A value that is encrypted, invalid or not in this file becomes `SettingValue::External`.
 pub(super) fn resolve_values(mut settings: Vec<FileSetting>) -> Result<Vec<FileSetting>, String> {
     let decoded_values: Vec<_> =
         settings.iter().map(|setting| decode_value(setting, &settings)).collect();

@@ -22,8 +22,8 @@ pub(super) fn too_deep_error() -> String {
     format!("settings must be nested at most {MAX_NESTING_DEPTH} levels deep, got more")
 }
 
-/// Rejects a text with too many tokens, before any parser sees it. Tokens are estimated by counting
-/// punctuation and whitespace.
+/// Rejects a text with too many tokens, before it is parsed as JSON, YAML, TOML, INI or a command.
+/// Tokens are estimated by counting punctuation and whitespace.
 ///
 /// The parsers need up to 200 bytes per token, and the YAML parser buffers all tokens between two
 /// brackets before it returns the first value.

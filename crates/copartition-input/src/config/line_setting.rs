@@ -5,8 +5,9 @@ use copartition_analysis::{FileSetting, PathSegment, SettingValue, may_be_base64
 /// Creates the setting for a line in the section or document at `path`.
 ///
 /// The line may really be a fragment of a private key or password that spans several lines. So a
-/// name without a value, or one that looks like base64 (`bWFkZXVwcHc=`), is not marked as public.
-/// The name in `client.id=` is.
+/// name without a value, or one that looks like base64 (`bWFkZXVwcHc=`), is left out of
+/// `public_segment_count`, the number of leading path segments that are safe to print. The name in
+/// `client.id=` is safe to print.
 pub(super) fn setting_from_line(
     mut path: Vec<PathSegment>,
     name: String,

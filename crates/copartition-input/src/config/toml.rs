@@ -5,7 +5,8 @@ use toml::de::{DeTable, DeValue};
 
 use super::tree::{Node, NodeId, ValueTree};
 
-/// Returns the settings in `text`. `file_name` is used in errors.
+/// Returns the settings in `text`. The result is never `None`, because a TOML document is always a
+/// table. `file_name` is used in errors.
 pub(super) fn parse(file_name: &str, text: &str) -> Result<Option<Vec<FileSetting>>, Error> {
     // The toml crate's full error message would quote the line, which may contain a password.
     let table = DeTable::parse(text).map_err(|error| {

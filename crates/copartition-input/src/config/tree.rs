@@ -111,8 +111,8 @@ impl<'a> Flattener<'a> {
     }
 
     /// Adds the settings of a list item. The item is identified by its index, unless it has a name
-    /// of its own: `NAME=VALUE` in Compose's `environment`, or `name` with `value` or `valueFrom`
-    /// in Kubernetes.
+    /// of its own: `NAME=VALUE` in a list called `environment` (Compose) or `env`, or a map of only
+    /// `name` (or `key`) and `value` (or `valueFrom`), as in Kubernetes.
     fn walk_list_item(&mut self, index: usize, id: NodeId, depth: usize) -> Result<(), String> {
         let is_variable_name = |name: &str| {
             !name.is_empty()
@@ -204,7 +204,8 @@ impl<'a> Flattener<'a> {
         }
 
         // YAML reads `password: {hunter2}` as a map with the name `hunter2` and no value. Such a
-        // name is really the password, so it must not be public.
+        // name is really the password, so the segments that are safe to print
+        // (`public_segment_count`) end with `password`.
         let is_password = |segment: &PathSegment| {
             let name = segment.name().unwrap_or_default().to_ascii_lowercase();
             value.is_none() && ["pass", "secret", "token"].iter().any(|word| name.contains(word))

@@ -12,7 +12,7 @@ use super::tree::{Node, NodeId, ValueTree};
 /// A list or a map whose end has not been parsed yet.
 #[derive(Default)]
 struct OpenCollection {
-    /// The parser's id for the collection's anchor (`&name`).
+    /// The parser's id for the collection's anchor (`&name`), or 0 if it has none.
     anchor: usize,
     children: Vec<NodeId>,
 }

@@ -23,7 +23,8 @@ fn prefixed_property<'a>(properties: &'a Properties, name: &str) -> Option<&'a s
 }
 
 /// Returns the name and the value of each authentication header. `url_credentials` is the
-/// `USER:PASSWORD` part of the registry's URL, which takes priority over the properties.
+/// `USER:PASSWORD` part of the registry's URL, which takes priority over the properties. Basic
+/// authentication takes priority over a bearer token.
 pub(super) fn authentication_headers(
     url_credentials: Option<&str>,
     properties: &Properties,

@@ -42,7 +42,8 @@ pub(super) fn field_default(field: &RecordField) -> Option<&Value> {
     field.custom_attributes.get(DEFAULT_ATTRIBUTE)
 }
 
-/// Fills in the defaults of missing fields, in every record within `value`.
+/// Fills in the defaults of missing fields, in every record within `value`. `names` has the
+/// definitions of named types, and `depth` is the nesting level of `value`, starting at 0.
 pub(super) fn add_defaults(
     value: &mut Value,
     schema: &Schema,

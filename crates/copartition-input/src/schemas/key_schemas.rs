@@ -118,6 +118,7 @@ impl KeySchemas {
             (SchemaStore::File(schema), SchemaSelector::Id(id)) => {
                 vec![SchemaVersion { id: *id, number: None, schema: KeySchema::clone(schema) }]
             }
+            // A file has no subjects. `encode_with_versions` reports the empty list as an error.
             (SchemaStore::File(_), SchemaSelector::Subject(_)) => Vec::new(),
             (SchemaStore::Registry(cache), selector) => cache.fetch_versions(selector)?,
         };
@@ -146,6 +147,7 @@ impl KeyDecoder for KeySchemas {
 impl RegistryCache {
     /// Fetches and caches the schemas that `selector` names.
     fn fetch_versions(&mut self, selector: &SchemaSelector) -> Result<Vec<SchemaVersion>, String> {
+        // The requests below report an unreachable registry themselves.
         self.is_connection_checked = true;
         let versions = match selector {
             SchemaSelector::Id(id) => {
@@ -300,6 +302,7 @@ mod tests {
         };
         let subjects = vec!["orders-key".into()];
         let schemas = KeySchemas::from_registry(&url, &Properties::default(), subjects, warn)?;
+        // A zero byte, the 4-byte schema id, and the enum index 1 (`US`) as a zig-zag varint.
         Ok(schemas.decode(&[0, 0, 0, 0, 5, 2]))
     }
 

@@ -61,6 +61,7 @@ impl ProtobufSchema {
         let (indexes, message) = self.find_message(message)?;
         let message = DynamicMessage::deserialize(message, value.to_value());
         let message = message.map_err(|error| error.to_string())?;
+        // Protobuf does not define the order of a map's entries. Only top-level maps are checked.
         if message.fields().any(|(_, value)| value.as_map().is_some_and(|map| map.len() > 1)) {
             return Err("a map with several entries has other bytes in each client".into());
         }
@@ -69,11 +70,13 @@ impl ProtobufSchema {
 
     /// Decodes a key, including its schema id prefix.
     ///
-    /// Clients write the message indexes in three ways, and the first that yields a message without
-    /// unknown fields is used.
+    /// Clients write the message indexes in three ways: not at all, as zig-zag varints, or as plain
+    /// varints (confluent-kafka's `use.deprecated.format`). The first interpretation that yields a
+    /// message without unknown fields is used.
     pub(super) fn decode(&self, key: &[u8]) -> Option<OrderedJson> {
         candidates(key).into_iter().find_map(|candidate| {
             let (indexes, payload) = match candidate {
+                // A key without indexes has the schema's first message.
                 Candidate::SchemaIdPrefix { payload, .. } => (vec![0], payload),
                 Candidate::SchemaIdPrefixProtobuf { message_indexes, payload, .. }
                 | Candidate::SchemaIdPrefixProtobufDeprecated {

@@ -138,6 +138,7 @@ impl RegistryClient {
         let path = format!("schemas/ids/{id}");
         let description = format!("schema id {id}");
         let Some(subject) = subject else {
+            // The empty subject has no context prefix, which selects the default context.
             return self.resolve_references(self.get(&path, &description)?, "");
         };
 

@@ -1,7 +1,8 @@
 //! Retries failed Schema Registry requests with exponential backoff.
 //!
-//! The rules, properties and defaults are those of Confluent's clients (`RetryExecutor` in Java,
-//! `_RestClient` in confluent-kafka 2.16).
+//! The backoff, the retried HTTP statuses, the properties and their defaults are those of
+//! Confluent's clients (`RetryExecutor` in Java, `_RestClient` in confluent-kafka 2.16). Fewer
+//! connection errors are retried than there: see `is_retriable`.
 
 use std::hash::{BuildHasher, RandomState};
 use std::io::ErrorKind;
@@ -62,8 +63,8 @@ impl RetryPolicy {
 
 /// Returns whether a failure is probably temporary, such as HTTP 503 or a reset connection.
 ///
-/// Unlike Confluent's clients, we do not retry if the registry is down or times out: a person is
-/// waiting, and keys can be shown as bytes instead.
+/// A request that cannot connect, or gets no response in time, is not retried. This is where
+/// Confluent's clients differ: here a person is waiting, and keys can be shown as bytes instead.
 fn is_retriable(result: &RequestResult) -> bool {
     match result {
         Ok(response) => matches!(response.status().as_u16(), 408 | 429 | 500 | 502..=504),

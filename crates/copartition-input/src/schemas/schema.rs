@@ -59,6 +59,7 @@ impl KeySchema {
         let fields = match self {
             Self::Avro(schema) => schema.fields(),
             Self::Protobuf(schema) => {
+                // No Protobuf field counts as required.
                 schema.field_names(message).into_iter().map(|name| (name, false)).collect()
             }
             Self::Json(schema) => {

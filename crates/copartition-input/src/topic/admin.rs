@@ -78,6 +78,7 @@ impl Consumer {
                 unsafe {
                     librdkafka::rd_kafka_DescribeConsumerGroups(
                         self.client.as_ptr(),
+                        // An array of group names, and its length.
                         [group.as_ptr()].as_mut_ptr(),
                         1,
                         options,
@@ -142,6 +143,7 @@ impl Consumer {
                         librdkafka::rd_kafka_ListConsumerGroupOffsets_new(name.as_ptr(), list.0);
                     librdkafka::rd_kafka_ListConsumerGroupOffsets(
                         self.client.as_ptr(),
+                        // An array of requests, and its length.
                         &mut request,
                         1,
                         options,

@@ -102,6 +102,7 @@ impl Client {
             librdkafka::rd_kafka_conf_set_error_cb(native_config.0, Some(on_error));
             // Without a log callback, librdkafka does not write its log to stderr.
             librdkafka::rd_kafka_conf_set_log_cb(native_config.0, None);
+            // 1 enables the queue that the background thread needs to refresh tokens.
             librdkafka::rd_kafka_conf_enable_sasl_queue(native_config.0, 1);
             if config.token_command.is_some() {
                 librdkafka::rd_kafka_conf_set_oauthbearer_token_refresh_cb(
@@ -195,6 +196,7 @@ impl Client {
         let error_code = unsafe {
             librdkafka::rd_kafka_metadata(
                 self.as_ptr(),
+                // This is librdkafka's `all_topics` flag.
                 topic.is_none().into(),
                 topic.map_or(ptr::null_mut(), NonNull::as_ptr),
                 &mut metadata,

@@ -167,7 +167,9 @@ impl TopicFollower {
         }
     }
 
-    /// Updates the metadata of the topics from which records were read since their last refresh.
+    /// Updates the metadata of the topics from which records were read since their last refresh. If
+    /// that shows the fetching client's cache to be outdated, the client is replaced and all topics
+    /// are restarted.
     ///
     /// With `all_topics`, it updates the metadata and the end offsets of every topic, and restarts
     /// failed partitions. The call blocks, so nothing is read meanwhile. Results and errors are
@@ -196,7 +198,8 @@ impl TopicFollower {
         Ok(())
     }
 
-    /// Describes all topics, or those with unchecked records, and passes each its description.
+    /// Describes all topics, or only those from which records were read since their last
+    /// description, and passes each topic its description.
     fn update_descriptions(&mut self, all_topics: bool) {
         let topics = self.topics.iter_mut().filter(|topic| all_topics || !topic.is_checked());
         let topics: Vec<&mut FollowedTopic> = topics.collect();
@@ -224,8 +227,8 @@ impl TopicFollower {
         }
     }
 
-    /// Requests the offsets of the queued topics, group by group, for up to half the timeout. The
-    /// topics that are not reached in that time come first in the next call.
+    /// Requests the offsets of the queued topics, one group of topics per request, for up to half
+    /// the timeout. The topics that are not reached in that time come first in the next call.
     fn update_offsets(&mut self) {
         let deadline = Instant::now() + self.timeout / 2;
         // These topics return to the queue only at the end, so that this call does not repeat them.
@@ -308,7 +311,8 @@ impl TopicFollower {
     }
 }
 
-/// Creates a client, and returns it with the properties that it has ignored.
+/// Creates a client, and returns it with the properties that it has ignored. The user's
+/// `properties` override `defaults`.
 fn connect(
     properties: &Properties,
     defaults: &[(&str, String)],

@@ -113,6 +113,7 @@ impl FollowedTopic {
                     partition.fetch_error = Some(error);
                     return ControlFlow::Continue(());
                 }
+                // Followed records are not grouped, so their label is `None`.
                 ConsumerEvent::Message(message) if message.offset < partition.warm_up_end => {
                     push_message(&message, None, warm_up_batch)
                 }

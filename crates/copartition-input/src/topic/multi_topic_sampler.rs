@@ -7,7 +7,10 @@
 //! 3. `ready`: it waits until there is capacity to read it.
 //! 4. `active`: a [`TopicSampler`] reads it. The iterator returns the finished sample.
 //!
-//! After an error in any step, the topic moves to `failed`, and the iterator returns the error.
+//! After an error in any step, the topic moves to `failed`, and the iterator returns the error. A
+//! *group* in this file is a set of topics that share one request, and not a consumer group. A
+//! partition's *readable range* runs from its first offset (or from `since`) to its end, which is
+//! before any open transaction unless uncommitted records are read.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;

@@ -187,7 +187,8 @@ pub(super) fn distribute_evenly(total: u64, available: &[u64]) -> Vec<u64> {
     let mut quotas = vec![0; available.len()];
     let mut order: Vec<usize> = (0..available.len()).collect();
     order.sort_by_key(|&index| available.get(index));
-    // Smaller partitions come first, so that what they cannot use goes to the larger ones.
+    // Smaller partitions come first, so that what they cannot use goes to the larger ones. The sort
+    // is stable, so among equal partitions the later ones get the remainder.
     let mut remaining = total;
     for (position, &index) in order.iter().enumerate() {
         let partitions_left = (order.len() - position) as u64;

@@ -57,6 +57,7 @@ pub struct TopicReader {
     partition_count: PartitionCount,
     consumer: Consumer,
     partitions: Vec<PartitionState>,
+    /// Assigns an id to each label, the text by which a record is grouped (`--by`).
     labels: LabelInterner,
     /// The header that records are grouped by.
     label_header: Option<CString>,
@@ -70,6 +71,7 @@ pub struct TopicReader {
     header_names: Vec<String>,
     /// How many records have contributed to `header_names`.
     records_scanned_for_headers: usize,
+    /// The values of the first records.
     first_values: FirstValues,
 }
 
@@ -478,7 +480,8 @@ fn intern_label(
     labels.intern(message.timestamp(), header.or(field.as_deref()))
 }
 
-/// Appends a librdkafka message to `batch` as one record. The value itself is not copied.
+/// Appends a librdkafka message to `batch` as one record. The value itself is not copied. `label`
+/// is the id of the text by which the record is grouped (`--by`), or `None` without grouping.
 pub(super) fn push_message(message: &Message<'_>, label: Option<u32>, batch: &mut Batch) {
     let metadata = RecordMetadata {
         offset: Some(message.offset),
@@ -499,8 +502,9 @@ pub(super) fn push_message(message: &Message<'_>, label: Option<u32>, batch: &mu
         metadata,
     );
 
-    // A dead letter has a header with the partition of the original record. If it kept that
-    // partition, its own key did not decide where it went.
+    // A dead letter (a failed record that was copied to another topic) has a header with the
+    // partition of the original record. If it kept that partition, its own key did not decide where
+    // it went.
     let source_partition = SOURCE_PARTITION_HEADERS.iter().find_map(|name| message.header(name));
     if source_partition == Some(&message.partition.to_be_bytes()) {
         batch.mark_on_source_partition();

@@ -39,6 +39,7 @@ pub(super) struct PendingTopic {
 pub struct TopicSample {
     name: String,
     partition_count: PartitionCount,
+    /// How many offsets the topic has, and how many of them were skipped or could not be read.
     extent: ReadExtent,
     is_compacted: Option<bool>,
     header_names: Vec<String>,
@@ -136,6 +137,7 @@ impl TopicSampler {
             .enumerate()
             .map(|(index, range)| high_watermarks.hidden_offsets(index, range.end));
         let offsets = saturating_sum(available.into_iter());
+        // These further offsets cannot be read while a transaction before them stays open.
         let behind_transaction = saturating_sum(hidden);
         let sample = TopicSample {
             name,
@@ -213,6 +215,7 @@ impl TopicSampler {
                         if records.len() < MAX_RECORDS_FOR_HEADER_NAMES {
                             message.add_header_names(header_names);
                         }
+                        // Sampled records are not grouped, so they have no label.
                         push_message(&message, None, records);
                     }
                     plan.count_record(message.offset, read_cost(&message));

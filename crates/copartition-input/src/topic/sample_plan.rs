@@ -173,7 +173,8 @@ impl SamplePlan {
             {
                 self.start_older_chunk(0);
             }
-            // The log ends with markers or aborted records, so the newest record is further back.
+            // The log ends with transaction markers or aborted records, so the newest record is
+            // further back.
             Stage::Newest { width, .. } if unread_rest.is_empty() => {
                 let has_record = false;
                 self.start_newest_chunk(width.saturating_mul(2), has_record);
@@ -223,6 +224,7 @@ impl SamplePlan {
     }
 
     /// Skips a gap and starts the next chunk of older records, after `chunks_started` earlier ones.
+    /// With 0, that is the chunk of the oldest records.
     fn start_older_chunk(&mut self, chunks_started: u64) {
         self.stage = Stage::Older { chunks_started: chunks_started + 1 };
         if self.budget.is_used_up() {

@@ -13,11 +13,13 @@ use crate::formats::field_mapping::FieldMapping;
 use crate::formats::input_format::InputFormat;
 use crate::formats::parser::RecordParser;
 
-/// One possible way to read an input: a record parser together with a field mapping.
+/// One possible way to read an input: a record parser, which splits the text into rows, together
+/// with a field mapping, which says where a row has its key, partition and so on.
 #[derive(Clone)]
 pub(in crate::formats) struct CandidateFormat {
     pub(in crate::formats) format: InputFormat,
-    /// The format's name in the detection note, such as `CSV, header in line 3`.
+    /// The format's name in the detection note (the line that tells the user how the input is
+    /// read), such as `CSV, header in line 3`.
     pub(super) description: String,
     /// Whether the flags or the file name already imply the description, so that the detection
     /// note need not repeat it.

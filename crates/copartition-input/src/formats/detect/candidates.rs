@@ -1,8 +1,10 @@
 //! Lists the candidate formats of an input, which is the first step of format detection.
 //!
-//! The kinds of input are tried in this order: JSON, a format that a flag specifies, the output of
-//! a known dump tool, a table with a header, and lines without a header. The first kind that
-//! matches supplies the candidates, and `selection` then chooses among them.
+//! The kinds of input are tried in this order: JSON (unless a flag specifies another format), a
+//! format that a flag specifies, the output of a known dump tool, a printed or delimited table with
+//! a header, and lines without a header. The first kind that matches supplies the candidates, and
+//! `selection` then chooses among them. A candidate is *declared* if flags, field names or a known
+//! dump tool specify it, and a *guess* otherwise. The *head* is the input's first bytes.
 
 use copartition_analysis::Error;
 

@@ -130,7 +130,8 @@ fn find_aligned_splits(head: &InputHead) -> Vec<ColumnSplit> {
 }
 
 /// Returns the splits to which a column number such as `--key-field 2` can refer, most likely
-/// first. Aligned splits are included only if every line is padded and no split is at tabs.
+/// first. Aligned splits are included only if every line is padded and no split is at tabs. Splits
+/// at multi-character separators are never included.
 pub(super) fn numbered_splits(splits: &[ColumnSplit]) -> impl Iterator<Item = &ColumnSplit> {
     let is_padded = |split: &ColumnSplit| {
         split.separator == " "
@@ -145,7 +146,8 @@ pub(super) fn numbered_splits(splits: &[ColumnSplit]) -> impl Iterator<Item = &C
     aligned.chain(splits.iter().filter(|split| split.dialect.is_some()))
 }
 
-/// Returns the first lines of the head that are not empty, comments or tool messages.
+/// Returns the first lines of the head that are not empty, comments or tool messages (log lines of
+/// the dump tool).
 fn record_lines(head: &InputHead) -> impl Iterator<Item = &[u8]> + Clone {
     let is_record =
         |line: &&[u8]| !line.is_empty() && !line.starts_with(b"#") && !is_tool_message(line);
@@ -217,8 +219,9 @@ impl ColumnSplit {
     /// Returns whether the lines look like records with offsets, rather than like composite keys.
     ///
     /// That takes a column of partitions, a column that increases within each partition, and one
-    /// more column that varies. Lines such as `0 17 a`, `0 18 b` and `1 5 c` qualify. Keys such as
-    /// `1:17` and `1:18` do not, because they lack the third column.
+    /// more column that varies. Lines such as `0 17 a`, `0 18 b` and `1 5 c` qualify. With commas
+    /// instead of whitespace, they would need `MIN_OFFSET_INCREASES` increases. Keys such as `1:17`
+    /// and `1:18` never qualify, because they lack the third column.
     pub(super) fn has_offset_column(&self, options: &ReadOptions) -> bool {
         let distinct_count = |index| self.column(index).collect::<HashSet<_>>().len();
         let min_increases = if self.separator.trim().is_empty() { 0 } else { MIN_OFFSET_INCREASES };
@@ -260,8 +263,10 @@ impl ColumnSplit {
 
     /// Returns the indexes of the columns that could hold partitions.
     ///
-    /// That is the column that `--partition-field` names, or else the one labelled `Partition:`,
-    /// or else every column that holds only integers below the partition count.
+    /// That is the column that `--partition-field` names, or else the one labelled `Partition:`, or
+    /// else every column that holds only integers below the partition count. If there is no such
+    /// column although the command needs partitions, the limit is `MAX_PLAUSIBLE_PARTITIONS`
+    /// instead.
     pub(super) fn partition_columns(&self, options: &ReadOptions) -> Vec<usize> {
         if let Some(name) = &options.partition_field {
             return self
@@ -339,6 +344,7 @@ fn split_table(head: &InputHead, separator: u8) -> Option<(Dialect, Vec<Cells>)>
         };
         let mut splitter = RowSplitter::new(dialect);
         let split_row = |line: &[u8]| {
+            // `true` says that the text ends here, so the row needs no line ending.
             splitter.split(line, true).ok()?;
             let cells =
                 (0..splitter.field_count()).map(|index| splitter.field(line, index).to_vec());

@@ -1,8 +1,9 @@
 //! Finds the separator and the header row of a delimited table (CSV, TSV and the like), and creates
 //! the table's candidate formats.
 //!
-//! The header need not be the first line, because exports often start with a title or comments.
-//! So the first rows are parsed with each separator, and the most convincing [`HeaderRow`] wins.
+//! The header need not be the first line, because exports often start with a title or comments. So
+//! the first rows are parsed with each separator, and the most convincing [`HeaderRow`] wins. A
+//! *slot* is the index at which a parsed row holds one kind of field, such as `KEY_SLOT`.
 
 use copartition_analysis::Error;
 
@@ -83,7 +84,8 @@ impl HeaderRow {
             };
             Self::list_possible_headers(head, dialect, skipped_lines, options)
         });
-        // Titles contain spaces too, so a space counts as a separator only in a perfect header.
+        // Titles contain spaces too, so a space counts as a separator only if `sep=` declares it,
+        // or in a first row that names the key and the partition and is as wide as the next rows.
         let rows = rows.filter(|row| {
             let is_perfect = row.has_key_and_partition()
                 && row.position.rows_above == 0
@@ -193,7 +195,8 @@ impl HeaderRow {
                 let is_record = continues_table || cells().any(ends_in_integer);
                 let names_explicit_key =
                     row.may_contain_explicit_key(options) && (row.has_key || widths.is_empty());
-                // librdkafka's log messages start like `%3|`, which looks like a name of column 3.
+                // librdkafka's log messages start like `%3|`. Names are compared without
+                // punctuation, so `--key-field 3` would match that first cell.
                 let is_log_message = matches!(rest, [b'%', b'0'..=b'7', b'|', ..]);
                 if !is_log_message && (names_explicit_key || !is_record) {
                     rows.push(row);
@@ -299,8 +302,8 @@ impl HeaderRow {
     ) -> Result<CandidateFormat, Error> {
         let names = self.names.as_slice();
         let tool = DumpTool::from_table_header(names);
-        // Some tools never quote. But if a spreadsheet has saved their file again, a JSON cell
-        // starts with `"{""`.
+        // Redpanda Console never quotes the cells of its CSV. But if a spreadsheet has saved the
+        // file again, a JSON cell starts with `"{""`.
         let has_spreadsheet_quotes = || memchr::memmem::find(head.text(), b"\"{\"\"").is_some();
         let has_quotes =
             tool.output_shape != dump_tools::OutputShape::UnquotedTable || has_spreadsheet_quotes();
@@ -362,6 +365,7 @@ pub(super) fn slot_columns(
     for (slot, name) in mapping.slot_names.iter().enumerate() {
         let Some(name) = name else { continue };
         if mapping.options.reads_all_fields() && slot >= FIXED_SLOT_COUNT {
+            // When all fields are read, the slots after the fixed ones are the columns, in order.
             pairs.push((slot, slot - FIXED_SLOT_COUNT));
             continue;
         }

@@ -100,6 +100,7 @@ pub(super) fn guess_candidates(
             let Some(mut guess) = split.guess_pair(head, options, pair, is_numbered) else {
                 continue;
             };
+            // The user was asked for lines of a key and its partition, so that order is no guess.
             if options.expects_key_partition_pairs
                 && guesses.is_empty()
                 && split.column_count == 2
@@ -165,11 +166,13 @@ impl ColumnSplit {
                 }
             }
         }
+        // The sort is stable, so the pairs otherwise stay in the order of their columns.
         pairs.sort_by_cached_key(|pair| self.is_increasing(pair.key, pair.partition));
         pairs
     }
 
-    /// Returns the only pair whose key is neither an offset nor part of a JSON value.
+    /// Returns the only pair whose key is neither an offset nor part of a JSON value. With only two
+    /// columns, the key may look like either.
     ///
     /// Lines such as `3,user-1,{"a":1}` have such a pair. Lines such as `3,user-1,paid` have two
     /// possible keys, and yield `None`. So does a pair whose partition has a label.
@@ -348,13 +351,15 @@ impl ColumnSplit {
                 .iter()
                 .all(|row| row.iter().skip(key + 1).any(|cell| cell.starts_with(b"{")));
             if has_json_value {
+                // The key ends before the brace that opens the value.
                 add(key, &["{%s"], is_likely);
             }
             // The key is followed by the trailing numbers, by a value and those, or by nothing.
             for column_count in [trailing_numbers, trailing_numbers + 1, 0] {
                 add(key, &vec!["%h"; column_count], is_likely && !has_json_value);
             }
-            // The numbers after the partition may belong to the key.
+            // The numbers after the partition may belong to the key, but that is too unlikely to
+            // suggest.
             add(partition + 1, &[], false);
         }
         formats
@@ -385,7 +390,7 @@ impl ColumnSplit {
             let after_key = last_placeholders(trailing_numbers.max(from_end + 1));
             formats.extend(self.composite_key_format(key, None, &after_key, is_likely));
 
-            // The key is everything before the partition.
+            // The key is everything before the partition, which is too unlikely to suggest.
             let after_key = last_placeholders(from_end + 1);
             formats.extend(self.composite_key_format(0, None, &after_key, false));
         }
@@ -393,7 +398,8 @@ impl ColumnSplit {
     }
 
     /// Builds the format whose key starts in column `key` and is followed by the placeholders in
-    /// `after_key`. Returns `None` if that leaves too many columns outside the key.
+    /// `after_key`. `partition` is the partition's column if it comes before the key, and `None` if
+    /// `after_key` has the `%p`. Returns `None` if that leaves too many columns outside the key.
     fn composite_key_format(
         &self,
         key: usize,
@@ -466,7 +472,8 @@ impl ColumnSplit {
     }
 
     /// Returns the field mapping for columns with these `names`, and a `(slot, column index)` pair
-    /// for each slot that the mapping fills.
+    /// for each slot that the mapping fills. A slot is the index at which a parsed row holds one
+    /// kind of field, such as `KEY_SLOT`.
     fn map_columns(
         &self,
         head: &InputHead,

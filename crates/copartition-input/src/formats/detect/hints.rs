@@ -1,7 +1,8 @@
 //! Builds the error for an input whose format could not be detected, with flags that would read it.
 //!
 //! Flags are suggested only after a trial: detection runs again with them, and must yield the same
-//! keys as the guess that they stand for.
+//! keys as the guess that they stand for. A *guess* is a candidate format that no flag, field name
+//! or known dump tool specifies.
 
 use std::collections::HashSet;
 
@@ -165,10 +166,12 @@ impl HintFinder<'_> {
         let mut builder = RecordBuilder::new(candidate.mapping.clone());
         let mut batch = Batch::new();
         let text = self.head.text().get(candidate.preamble_bytes..).unwrap_or_default();
+        // `false` lifts the batch's size limit, so that the entire head is checked.
         let mut sink = builder.sink(&mut batch, false);
         let result = (candidate.make_parser)().parse_chunk(
             text,
             self.head.is_entire_input,
+            // The line counter, which is not needed here.
             &mut 0,
             &mut sink,
         );

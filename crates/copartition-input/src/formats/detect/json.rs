@@ -141,6 +141,7 @@ pub(super) fn find_object_candidates(
 /// another object. `{"id":7} 3` does, and `{"id":7}, {"id":8}` does not.
 fn starts_with_json_key(head: &InputHead) -> bool {
     let mut scanner = JsonScanner::new(sample::record_lines(head).next().unwrap_or_default());
+    // The argument is the nesting depth.
     let is_complete = scanner.scan_value(0).is_ok();
     is_complete
         && scanner
@@ -286,6 +287,7 @@ fn list_wrapper_fields(text: &[u8]) -> Vec<String> {
             if matches!(scanner.peek()?, b'{' | b'[') && names.len() < MAX_WRAPPERS {
                 names.push(String::from_utf8_lossy(name).into());
             }
+            // Skip the field's value, which is at nesting depth 1.
             scanner.scan_value(1).map(drop)
         });
     }
@@ -295,7 +297,7 @@ fn list_wrapper_fields(text: &[u8]) -> Vec<String> {
 impl ObjectSample {
     /// Parses the first objects inside `wrapper`, or at the top level, and collects their fields.
     fn new(text: &[u8], is_entire_input: bool, wrapper: Option<String>) -> Self {
-        // A parser without field names puts each entire object into the key's slot.
+        // A parser without field names passes on each entire object as the record's key.
         let sample = RecordSample::parse(
             &mut JsonParser::new(Vec::new(), wrapper.clone()),
             text,
@@ -314,7 +316,8 @@ impl ObjectSample {
     }
 }
 
-/// Returns whether any of the field `names` is a conventional name for `slot`.
+/// Returns whether any of the field `names` is a conventional name for the kind of field that
+/// `slot` stands for, as `message_key` is for `KEY_SLOT`.
 fn has_conventional_field(names: &[String], slot: usize) -> bool {
     field_names::find_conventional(names, slot) != Ok(None)
 }

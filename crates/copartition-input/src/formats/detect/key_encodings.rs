@@ -74,7 +74,9 @@ pub(super) fn expand_key_encodings(
             continue;
         }
 
-        // Only the default variant of a declared candidate remains declared.
+        // Only the default variant of a declared candidate remains declared. Field names as generic
+        // as the REST proxy's (`key`, `value`, `topic` and so on) do not prove base64, so in that
+        // case even the default is a guess, unless the sample has no keys.
         let is_decoding_guessed =
             tool.has_generic_field_names && encoding == BASE64 && encodings.len() > 1;
         let is_default = variants.is_empty() && (!is_decoding_guessed || keys.is_empty());
@@ -100,6 +102,7 @@ pub(super) fn expand_key_encodings(
             }
         });
 
+        // A variant of a declared candidate has the same fields, so they are not in doubt.
         let is_only_column_pair =
             candidate.is_only_column_pair || candidate.basis == CandidateBasis::Declared;
         variants.push(with_keys(
@@ -128,6 +131,7 @@ fn list_key_encodings(candidate: &CandidateFormat, sample: &RecordSample) -> Vec
 
     let mut encodings = mapping.tool.key_encodings.to_vec();
     if mapping.tool.has_generic_field_names && is_base64_coincidental(mapping, sample) {
+        // The sort is stable, so this only moves plain text to the front.
         encodings.sort_by_key(|encoding| *encoding != TEXT);
     }
 

@@ -116,7 +116,8 @@ pub(super) struct RecordEvidence {
 /// Returns evidence that is strong enough to reject the input as a key list.
 ///
 /// Keys may contain tabs too, and a command that prints each key shows what it has read. Such a
-/// command needs conclusive evidence, and an input that is not interactive.
+/// command needs conclusive evidence, and an input that is not interactive (no program is waiting
+/// for each line's result).
 pub(super) fn disqualifying_record_evidence(
     head: &InputHead,
     options: &ReadOptions,

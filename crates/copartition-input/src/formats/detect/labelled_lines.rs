@@ -230,6 +230,7 @@ fn split_at_labels<'a>(
                     line.get(size.end()..matched.end())?,
                 );
                 let space = if size.as_str().starts_with(' ') { " " } else { "" };
+                // `%K` is the key's size, and `%S` the value's.
                 let size = if placeholder == "%k" { "%K" } else { "%S" };
                 format!("{}{space}({size} bytes){}", escape_literal(before), escape_literal(after))
             }

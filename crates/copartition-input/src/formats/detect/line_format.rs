@@ -35,7 +35,8 @@ pub(super) fn candidate_from_line_format(
     };
 
     let mut candidate = candidate_from_parser(head, options, (tool, description), parser)?;
-    // The key's size (`%K`) shows which keys are null. Without it, null tokens must do that.
+    // The key's size (`%K`) shows which keys are null. Without it, null tokens (texts such as
+    // `NULL`) must do that.
     if !has_key_size {
         candidate.mapping.use_default_null_tokens();
     }

@@ -21,7 +21,8 @@ struct SampledRecord {
 }
 
 /// Returns a second key encoding, with its fit, if a partitioner confirms that encoding for the
-/// keys that are unexplained in the encoding of `mapping`.
+/// keys that are unexplained in the encoding of `mapping`. A key is *explained* if the partitioner
+/// maps it to its recorded partition.
 ///
 /// For example, this returns base64 if half of the keys are written like `user-1` and the others
 /// like `dXNlci0y`. It returns `None` if one partitioner explains all keys as they are.
@@ -53,7 +54,8 @@ pub(super) fn find_second_encoding(
         return None;
     }
 
-    // Set aside the records that the selected encoding already explains.
+    // Set aside the records that the selected encoding already explains. The trial count is 1,
+    // because only this one encoding is tested here.
     let explicit_count = mapping.options.partition_count;
     let observations: Vec<_> =
         records.iter().map(|record| (record.key.as_slice(), record.partition)).collect();
@@ -87,7 +89,8 @@ impl SampledRecord {
     }
 }
 
-/// Decodes a key's text. Returns `None` if the key is invalid, lost or too long to be hashed.
+/// Decodes a key's text. Returns `None` if the key is invalid, lost (its original bytes cannot be
+/// recovered) or too long to be hashed.
 fn decode_key(encoding: KeyEncoding, text: &[u8]) -> Option<Vec<u8>> {
     let mut key = Vec::new();
     let is_recovered = encoding.decode_into(text, &mut key).ok()?;

@@ -7,7 +7,9 @@
 //! 3. If no candidate is selected, the input is either a list of keys (`key_list`) or an error, for
 //!    which `hints` finds flags that would read the input.
 //!
-//! The crate's documentation has a glossary.
+//! The crate's documentation has a glossary. `InputHead::may_block` is false for an *interactive*
+//! input, whose writer may be waiting for each line's result, so that detection must not wait for
+//! more lines.
 
 mod candidate_format;
 mod candidates;

@@ -29,6 +29,7 @@ pub(super) fn build_candidates(
     make_candidate: impl Fn(FieldChoice<'_>) -> Result<CandidateFormat, Error>,
 ) -> Candidates {
     let (mut formats, fallback) = match make_candidate(FieldChoice::default()) {
+        // Only a known dump tool has a name.
         Ok(declared) if !declared.mapping.tool.name.is_empty() => return declared.into(),
         Ok(declared) => (vec![declared], Fallback::UNCONFIRMED),
         // With more fields than are tried, the key might be in an untried one. Suggesting flags
@@ -51,6 +52,7 @@ pub(super) fn build_candidates(
     let declared_partition = declared_field(PARTITION_SLOT);
 
     let needs_partitions = options.purpose == ReadPurpose::KeysAndPartitions;
+    // `None` leaves the choice of a field to the user's flag.
     let keys = if options.key_field.is_some() {
         vec![None]
     } else {
@@ -121,8 +123,9 @@ fn make_guess(
     Some(CandidateFormat { basis, flags: is_suggested.then_some(flags), ..guess })
 }
 
-/// Returns the fields to try for a slot, each as a value for a [`FieldChoice`]: those with a
-/// conventional name, and then all others if `includes_others` is set.
+/// Returns the fields to try as the key (`KEY_SLOT`) or the partition (`PARTITION_SLOT`), each as a
+/// value for a [`FieldChoice`]: those with a conventional name, and then all others if
+/// `includes_others` is set.
 fn list_fields_to_try(names: &[String], slot: usize, includes_others: bool) -> Vec<Option<&str>> {
     let (mut fields, others): (Vec<_>, Vec<_>) =
         names.iter().partition(|name| is_conventional(name, slot));

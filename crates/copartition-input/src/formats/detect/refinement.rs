@@ -63,6 +63,7 @@ fn find_hashed_null_words(mapping: &FieldMapping, sample: &RecordSample) -> Vec<
     }
 
     let keys = sample.decoded_keys(mapping).unwrap_or_default();
+    // The trial count is 1, because only this one set of keys is tested.
     let fit = RuleFit::find(&observations(&keys), Some(count), 1);
     let rules = fit.map_or_else(|| java_rule().into_iter().collect(), |fit| fit.rules);
     let is_hashed = |(word, _): &&(Vec<u8>, u32)| {
@@ -77,8 +78,9 @@ fn find_hashed_null_words(mapping: &FieldMapping, sample: &RecordSample) -> Vec<
 /// Returns whether the sample has JSON keys that the dump tool may have decoded from another
 /// format.
 ///
-/// Such a tool prints an Avro key as `{"id":7}`, exactly like a key that was sent as JSON. Only a
-/// partitioner that explains the JSON text shows that the text is the real key.
+/// Such a tool (the console consumer, Kafbat UI, kafkactl or AKHQ, for example) prints an Avro key
+/// as `{"id":7}`, exactly like a key that was sent as JSON. Only a partitioner that explains the
+/// JSON text shows that the text is the real key.
 fn has_unconfirmed_json_keys(mapping: &FieldMapping, sample: &RecordSample) -> bool {
     if mapping.tool.key_handling != dump_tools::KeyHandling::MaybeDecoded
         || !mapping.may_guess_key_encoding()

@@ -87,7 +87,7 @@ pub(super) fn grow_head(
     Ok(())
 }
 
-/// Returns the non-empty lines of the head, without tool messages.
+/// Returns the non-empty lines of the head, without tool messages (log lines of the dump tool).
 ///
 /// If every line looks like a tool message, all are returned, since a program may log its records.
 pub(super) fn record_lines(head: &InputHead) -> impl Iterator<Item = &[u8]> + Clone {
@@ -101,6 +101,7 @@ impl RecordSample {
     /// ends with `text`.
     pub(super) fn parse(parser: &mut dyn RecordParser, text: &[u8], is_end: bool) -> Self {
         let mut sample = Self::default();
+        // `&mut 0` is the line counter, which is not needed here.
         sample.is_malformed = parser.parse_chunk(text, is_end, &mut 0, &mut sample).is_err();
         sample
     }
@@ -161,8 +162,9 @@ impl RecordSample {
         DateOrder::infer(times.iter().map(|text| &**text))
     }
 
-    /// Returns the decoded keys, without those that are lost or longer than [`MAX_KEY_BYTES`].
-    /// Returns `None` if any key is invalid in the key encoding of `mapping`.
+    /// Returns the decoded keys, without those that are lost (their original bytes cannot be
+    /// recovered) or longer than [`MAX_KEY_BYTES`]. Returns `None` if any key is invalid in the key
+    /// encoding of `mapping`.
     pub(super) fn decoded_keys(&self, mapping: &FieldMapping) -> Option<SampledKeys> {
         let mut keys = SampledKeys::new();
         for (text, partition) in self.key_texts(mapping) {
@@ -187,6 +189,7 @@ impl RecordSample {
             }
             let text = cell.text()?;
             let text = mapping.strip_padding(&text);
+            // `|| None` withholds the record's partition, so only the text decides what is null.
             let is_key = !mapping.is_null(text, || None) && !mapping.is_truncated(text);
             is_key.then(|| (text.to_vec(), record.partition))
         })

@@ -49,8 +49,8 @@ pub(super) fn select_candidate(head: &InputHead, candidates: Candidates) -> Sele
         formats.iter().flat_map(|candidate| sample_candidate(candidate, head)).peekable();
     let declared = variants.next_if(|first| first.candidate.basis == CandidateBasis::Declared);
 
-    // The declared candidate is tested only if it has competitors. Those are sampled only if the
-    // test leaves room for a better fit.
+    // The declared candidate is tested only if it has competitors, and as a single trial. The
+    // competitors are sampled only if the test leaves room for a better fit.
     let has_guesses = formats.len() > 1 || variants.peek().is_some();
     let declared_fit = match &declared {
         Some(declared) if has_guesses => declared.find_fit(1),
@@ -76,7 +76,8 @@ pub(super) fn select_candidate(head: &InputHead, candidates: Candidates) -> Sele
                 vec![declared, guess.clone()],
             );
         }
-        // Different lines need different guesses.
+        // Different lines need different guesses, because a rival that ends the keys elsewhere
+        // explains some of the remaining lines.
         (Some(ConfirmedGuess { guess, fit }), None)
             if !fit.explains_all() && guess.has_rival(&guesses, trial_count) =>
         {

@@ -36,8 +36,9 @@ pub(super) fn find_candidates(
             return Ok(Some(dump_log_candidate(head, options)?.into()));
         }
 
-        // Only the console consumer prints a message that starts with `Option --` before lines
-        // with a tab.
+        // The console consumer may start with a message such as `Option --property is deprecated`.
+        // After that, a line with a tab is one of its records, even without a label like
+        // `Partition:`.
         if console_consumer::is_record_line(line)
             || (has_option_message && !is_tool_message(line) && line.contains(&b'\t'))
         {
@@ -64,6 +65,7 @@ fn match_known_tool(
             continue;
         }
         let mut parsers = formats.iter().filter_map(|format| LineFormatParser::new(format).ok());
+        // The line number 0 does not matter, because the row is discarded.
         let Some(mut parser) = parsers.find(|parser| parser.split(line, 0).is_some()) else {
             continue;
         };
@@ -141,6 +143,7 @@ pub(super) fn candidates_without_values(
 fn guess_tab_separated(head: &InputHead, options: &ReadOptions) -> Vec<CandidateFormat> {
     let mut splits = columns::find_splits(head);
     splits.retain(columns::ColumnSplit::is_tab_separated);
+    // `false` says that no flag or file name declares a table.
     headerless::guess_candidates(head, options, &splits, false)
 }
 
