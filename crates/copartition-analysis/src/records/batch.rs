@@ -151,6 +151,7 @@ impl Batch {
         if self.validity.is_empty() {
             return Ok(keys);
         }
+        // The bitmap starts at bit 0.
         keys.with_validity(Validity::new(&self.validity, 0, self.len)?)
     }
 
@@ -168,7 +169,8 @@ impl Batch {
             return (null_keys as u64, empty_keys as u64);
         }
 
-        // Without null keys, the boundaries alone show which keys are empty.
+        // Without null keys, the boundaries alone show which keys are empty: two equal offsets, or
+        // two line feeds that are 1 byte apart.
         let empty_keys = if self.line_block.is_empty() {
             count_gaps_of_size(&self.key_offsets, 0)
         } else {
@@ -365,6 +367,7 @@ impl LineBlock {
         let bytes = self.buffer.get(..self.end).unwrap_or_default();
         self.separators.clear();
         let kernel = Kernel::available().next().unwrap_or(Kernel::PORTABLE);
+        // Positions count from 0, the start of the buffer.
         kernel.line_ends(bytes, 0, &mut self.separators);
 
         // The input's last line may be unterminated. The cast is safe: a block is far below 2 GiB.

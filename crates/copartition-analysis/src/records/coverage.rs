@@ -3,7 +3,7 @@
 //! A check judges only the records that it receives. [`Coverage`] lists the *gaps*: the reasons why
 //! it did not receive others. Every command applies the same rule. A fault that was found in the
 //! records that were read still counts. Any other result becomes "cannot tell", however few records
-//! are missing, because a single record can split a key.
+//! are missing, because a single record can split a key, that is, put it on a second partition.
 //!
 //! A time range or a sample that the user asked for is not a gap, because the result is then about
 //! those records.
@@ -27,7 +27,7 @@ pub struct Coverage {
     /// Whether a check that makes a claim about every key has seen only a sample of the keys.
     pub is_missing_keys: bool,
     /// Whether the keys of several inputs are compared with each other. This is not a gap, but it
-    /// makes lost keys more serious.
+    /// makes `lost_keys` more serious: see `can_prove_fault`.
     pub is_comparison: bool,
 }
 
@@ -103,8 +103,9 @@ impl Coverage {
 
     /// Returns whether a fault in the records that were read is a fault of the topic.
     ///
-    /// That holds unless the dump has lost every key, or has lost some while two inputs are
-    /// compared. A dump that alters keys may itself be the reason why the inputs differ.
+    /// That holds unless the dump has lost the original bytes of every key, or of some keys while
+    /// two inputs are compared. A dump that alters keys may itself be the reason why the inputs
+    /// differ.
     pub(crate) fn can_prove_fault(&self) -> bool {
         let Some(lost_keys) = self.lost_keys else { return true };
         let has_intact_keys = lost_keys.lost_records < lost_keys.keyed_records;

@@ -188,6 +188,7 @@ impl RecordSource for JsonEventSource<'_> {
             let weight = self
                 .encode_event(record.key.unwrap_or(b"{}"), batch.key_buffer())
                 .map_err(|error| Error::in_source(&self.location(record.line), error))?;
+            // The encoded event is the record's key, which is never null. It has no partition.
             batch.push(true, None, weight, record.line, RecordMetadata::default());
         }
         Ok(has_more)

@@ -92,6 +92,7 @@ impl RecordWriter<'_> {
     ) {
         let metadata = RecordMetadata {
             timestamp: metadata.timestamp.filter(|timestamp| *timestamp >= 0),
+            // `intern` needs a timestamp only for grouping by hour, so it gets `None`.
             label: label.and_then(|label| self.labels.intern(None, Some(label.as_bytes()))),
             ..metadata
         };

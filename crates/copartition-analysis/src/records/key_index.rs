@@ -9,7 +9,7 @@ use std::hint::black_box;
 
 use hashbrown::DefaultHashBuilder;
 
-/// The number of slots that the first entry allocates.
+/// The number of slots (positions in the hash table) that the first entry allocates.
 const MIN_SLOTS: usize = 8;
 
 /// An open-addressing hash index with linear probing. It stores no keys, and numbers its entries in
@@ -34,7 +34,10 @@ type Slot = (u32, u32);
 const FREE_SLOT: Slot = (0, 0);
 
 impl KeyIndex {
-    /// The largest number of entries that the index supports.
+    /// The largest key limit that a `KeyTable` may have. Only the table enforces it.
+    ///
+    /// The table adds one entry beyond its limit before it shrinks. Those 2^30 entries need 2^31
+    /// slots, which is the largest power of two that fits in 32 bits.
     pub(super) const MAX_ENTRIES: usize = (1 << 30) - 1;
 
     /// Returns the hash of a key in this index.

@@ -25,7 +25,8 @@ const NO_DIGEST_LIMIT: u64 = u64::MAX;
 /// A map from record keys to values, in bounded memory.
 ///
 /// If the keys are too many or too large, only those with the smallest digests are kept. The
-/// samples of two topics therefore have the same keys.
+/// samples of two topics are therefore comparable: a key in the table with the lower sampling rate
+/// is also in the other table, if it occurs in that topic.
 #[derive(Clone)]
 pub(crate) struct KeyTable<V> {
     /// The entries in insertion order. They are outside the index, because a plain hash table needs
@@ -160,6 +161,7 @@ impl<V: Default + HeapBytes> KeyTable<V> {
                 + allocation_size(value.heap_bytes())
         };
         while self.is_over_limit() {
+            // The first limit, 2^63, keeps half of all digests.
             let limit = if self.is_sampled() { self.digest_limit / 2 } else { 1 << 63 };
             self.digest_limit = limit;
             self.entries.retain(|(key, _)| digest(key.bytes()) < limit);

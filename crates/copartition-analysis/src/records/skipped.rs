@@ -41,9 +41,11 @@ pub enum SkippedKind {
     ByteOrderMark,
     /// The control record that marks the end of a transaction.
     TransactionMarker,
-    /// A record whose original key bytes cannot be recovered from the input.
+    /// A record whose original key bytes cannot be recovered from the input, because the dump tool
+    /// altered them, such as by replacing invalid UTF-8.
     LostKey,
-    /// An unterminated last line, whose key or partition may be truncated.
+    /// An unterminated last line, whose key or partition may be truncated. "Cut" means that the
+    /// input may have been cut off, as when the line `user-1,1` was meant to be `user-1,12`.
     CutLine,
     /// Any other line, such as an index entry that kafka-dump-log printed.
     Unknown,
@@ -52,6 +54,8 @@ pub enum SkippedKind {
     /// A printed table's marker for the rows that it omits.
     OmittedRows,
     /// A line with a fragment of a binary key whose bytes include a line ending or a separator.
+    /// "Cut" means that the key was split in two, and not that the input is truncated. For example,
+    /// the `long` 10 ends with the byte of a line feed, so a dump prints its record on two lines.
     CutKey,
 }
 

@@ -29,7 +29,7 @@ pub struct SourceInfo<'a> {
     pub warnings: Vec<String>,
     /// The lines or elements of the input that are neither records nor headers.
     pub skipped: Vec<SkippedLines>,
-    /// The records that were left out, because the input has lost their keys.
+    /// The records that were left out, because the dump tool altered their keys irreversibly.
     pub lost_keys: Option<LostKeys>,
     /// Whether the keys are the bytes that were sent.
     pub key_fidelity: KeyFidelity,

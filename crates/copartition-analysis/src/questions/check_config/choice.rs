@@ -2,6 +2,10 @@
 //!
 //! Each such setting is a [`PartitionerChoice`]. [`remove_overridden`] first keeps one choice per
 //! setting name, and [`find_winner`] then picks among the different settings.
+//!
+//! The **client table** is the core crate's `CLIENTS`. Each of its **rows** says which partitioner
+//! a client uses with one setting. An **argument** is a setting that the caller passes directly,
+//! and not in a file.
 
 use copartition::{Client, Partitioner, resolve};
 
@@ -81,6 +85,7 @@ pub(super) fn remove_overridden(choices: Vec<PartitionerChoice<'_>>) -> Vec<Part
 pub(super) fn find_winner<'a, 'b>(
     choices: &'b [PartitionerChoice<'a>],
 ) -> Option<&'b PartitionerChoice<'a>> {
+    // `max_by_key` returns the last of several equal maxima, which implements the third rule.
     choices
         .iter()
         .max_by_key(|choice| (!choice.is_java_setting, choice.decision.partitioner.is_none()))

@@ -6,6 +6,9 @@
 //!
 //! A setting that concerns partitioning gets a [`SettingFinding`], such as "used" or "ignored". A
 //! setting that selects a partitioner is also a [`PartitionerChoice`].
+//!
+//! An **argument** is a setting that the caller passes directly, and not in a file. A **drop-in**
+//! is code that installs one of copartition's own partitioners in a client.
 
 use copartition::version::is_within;
 use copartition::{CLIENTS, Client, Error, Partitioner, client_parts, client_rows, resolve};
@@ -188,8 +191,9 @@ impl<'a> ClientConfig<'a> {
             .collect()
     }
 
-    /// Returns whether it is known which back end a tool with several back ends uses. Either a
-    /// setting selects it, or the configuration starts from a row other than the client's default.
+    /// Returns whether it is known which back end (Kafka library) a tool uses, for a tool that has
+    /// several, as Fluentd has `kafka2` and `rdkafka2`. Either a setting selects the back end, or
+    /// the configuration starts from a row other than the client's default.
     pub(super) fn is_back_end_known(&self) -> bool {
         self.default_row.is_some_and(|row| !row.default) || self.has_partitioner_choice()
     }
@@ -242,7 +246,8 @@ impl<'a> ClientConfig<'a> {
         };
 
         if let Some(partitioner) = drop_ins::find_installed(self.client, setting) {
-            // A drop-in is a line of code, which has no name in any client's list of settings.
+            // A drop-in is a line of code, and not a setting that a client defines. So the client's
+            // name and the known name are both empty.
             return Some(new_choice("", "", Decision::from_name(partitioner.name())));
         }
         if self.find_caveat(setting).is_some() {
@@ -424,6 +429,7 @@ impl<'a> ClientConfig<'a> {
         let row = self.all_rows().find(|row| row.is_current() && setting.matches_row(row))?;
         let version = self.version_of(row.name)?;
         let since = row.since?;
+        // The version range starts at `since` and has no end.
         let is_too_old = !is_within(Some(version), Some(since), None);
         is_too_old.then_some((row.name, since))
     }
@@ -444,6 +450,9 @@ impl<'a> ClientConfig<'a> {
 
     /// Returns the first fact that matches the name and the value of `setting`.
     ///
+    /// `partitioner` is the selected partitioner, or `None` if it is unknown or not yet decided.
+    /// With `None`, the facts that depend on the selected partitioner do not match.
+    ///
     /// Only the facts with the longest matching name are considered, so `topic.partitioner` hides
     /// `partitioner`. The client's own facts come before those of its base client.
     fn find_fact(
@@ -463,6 +472,7 @@ impl<'a> ClientConfig<'a> {
 
         let max_name_length = candidates.iter().map(|fact| fact.setting.len()).max()?;
         candidates.retain(|fact| fact.setting.len() == max_name_length);
+        // The sort must be stable, because the order in `FACTS` decides among one client's facts.
         candidates.sort_by_key(|fact| fact.client != self.client);
         candidates.into_iter().find(|fact| {
             matches_value(setting, &fact.value) && self.fact_applies(fact, partitioner)

@@ -49,7 +49,8 @@ pub(super) fn java_version<'a>(client: &str, version: Option<&'a str>) -> Option
 }
 
 /// Returns whether `client` passes the Java setting `known_name` to its producer when the setting
-/// is written with `prefix`.
+/// is written with `prefix`. In `producer.partitioner.class`, the prefix is `producer.` and the
+/// known name is `partitioner.class`.
 pub(super) fn passes_to_producer(client: &str, prefix: &str, known_name: &str) -> bool {
     let mut accepted_prefixes = required_prefixes(client);
     if accepted_prefixes.is_empty() {

@@ -34,6 +34,8 @@ pub(super) fn compare_with_target(
         return Ok(Some(likeness));
     }
 
+    // `hook` is the client's extension point for custom code. `written` is a setting as users write
+    // it, and `drop_in` is a line of code that installs copartition's partitioner.
     likeness.remedy_since = matching_settings.since;
     likeness.hook = matching_settings.hook;
     let is_target_like_java =

@@ -2,6 +2,9 @@
 //!
 //! One setting can reach several producers, and have a different effect on each. The merged result
 //! has at most one finding per setting, and names a partitioner only if all producers agree.
+//!
+//! A setting is **doubtful** if it may configure something other than Kafka, as `cache.partitioner`
+//! may. `scopes/blocks.rs` decides that.
 
 use super::choice::Decision;
 use super::client_config::{ClientConfig, Evaluation};

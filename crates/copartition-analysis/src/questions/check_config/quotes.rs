@@ -36,13 +36,18 @@ impl QuoteHandling {
     /// `accepts_properties` is whether the client takes the properties of Java or of librdkafka.
     /// Neither Java's `Properties` class nor kcat's `-F` option treats quotes specially.
     pub(super) fn for_value(value: &SettingValue, client: &str, accepts_properties: bool) -> Self {
-        // The file's parser has already removed the quotes that belong to its syntax.
+        // An `Exact` value is what the program receives, so any quotes that are still in it are
+        // data. For example, the YAML `partitioner: '"murmur2"'` keeps its inner quotes.
         if matches!(value, SettingValue::Exact(_)) {
             return Self::Kept;
         }
+        // A client that takes no properties is configured in code or in a language of its own. The
+        // line is then read as such code, in which quotes only delimit a string, as in kafkajs'
+        // `createPartitioner="LegacyPartitioner"`.
         if !accepts_properties || CLIENTS_WITH_STRING_LITERALS.contains(&client) {
             return Self::Removed;
         }
+        // A properties file keeps quotes. For an INI file, it depends on the client's parser.
         let SettingValue::Ini(text) = value else { return Self::Kept };
 
         if INI_REMOVES_DOUBLE_QUOTES.contains(&client) {

@@ -2,6 +2,11 @@
 //!
 //! The report starts with a headline, the effect of each setting and the remedy. Its details then
 //! describe the selected partitioner, the evidence, and which other clients match.
+//!
+//! The **target** is the partitioner that the user wants to match, and the **remedy** is the change
+//! that makes the client match it. In the result, `like` is the comparison with the target,
+//! `scopes` lists the producers if there are several, and `not_known` has the names of the settings
+//! that are unrelated to partitioning.
 
 use copartition::version::is_within;
 use copartition::{Partitioner, drop_in, drop_in_snippets};
@@ -32,6 +37,7 @@ impl AnalysisResult for CheckedConfig {
             None => self.client.into(),
         };
         let title = format!("What the configuration of {subject} does");
+        // `false` means that a passed check is never shown as a notice.
         let severity = Severity::from_status(self.status(), false);
         let mut report = Report::new(title, self.headline(), severity).with_subject(&subject);
 
@@ -231,7 +237,8 @@ impl CheckedConfig {
         let target = self.like.as_ref().map(|likeness| likeness.partitioner);
         let mut partitioners = target.into_iter().chain(self.partitioner);
 
-        // The probe keys have no parts, so they cannot test a partitioner that hashes a key part.
+        // The keys that `probe-keys` prints cannot test a partitioner that hashes only a part of
+        // the key, because they have no such parts.
         match partitioners.find(|name| hashes_key_part(name)) {
             Some(name) => report.add_next_step(
                 "to prove what really runs, check the service's new records",

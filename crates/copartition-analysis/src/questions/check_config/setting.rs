@@ -3,7 +3,8 @@
 //! A name consists of **levels**, which are separated by dots. In `producer.partitioner.class`,
 //! `partitioner.class` is the **known name**, which the client itself defines, and `producer.` is
 //! the **prefix**. A setting comes either from a file or from an **argument**, which is a line that
-//! the caller passes directly. A **row** is an entry of the core crate's client table.
+//! the caller passes directly. A **row** is an entry of the core crate's client table. Its field
+//! `written` is the setting as users write it, such as `partitioner=murmur2_random`.
 
 use copartition::Client;
 
@@ -41,8 +42,8 @@ pub(super) enum Uncertainty {
 /// with the greater precedence takes effect. The fields are compared in order.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Precedence {
-    /// How deeply the setting's block is nested. The settings of one binding, for example,
-    /// override the defaults for all bindings.
+    /// How deeply the setting's block (its group of settings) is nested. For example, the settings
+    /// of one Spring Cloud Stream binding override the defaults for all bindings.
     pub(super) block_depth: usize,
     /// Whether the name has the word `override` before its last level, as in Kafka Connect's
     /// `producer.override.partitioner.class`.
@@ -228,7 +229,7 @@ impl<'a> Setting<'a> {
     ///
     /// If the name is spelled differently, as .NET's `Partitioner` is, the prefix is everything
     /// before the last level. `known_name` is empty for a setting without a name, such as a
-    /// drop-in.
+    /// drop-in: a line of code that installs copartition's partitioner.
     pub(super) fn prefix_or_parent(&self, known_name: &str) -> &str {
         if let Some(prefix) = self.prefix_before(known_name) {
             return prefix;
@@ -366,6 +367,7 @@ impl<'a> Setting<'a> {
         if !self.has_name_of(row) {
             return false;
         }
+        // A row without a value matches by its name alone. Other rows may list values as `a or b`.
         let Some((_, row_values)) = split_row_setting(row) else { return true };
         let Some(value) = self.comparable_value() else { return false };
         row_values.split(" or ").any(|row_value| self.matches_row_value(value, row, row_value))

@@ -1,7 +1,8 @@
-//! Guesses whether a setting that is in neither lookup table could select the partitioner.
+//! Guesses whether an unknown setting could select the partitioner. A setting is unknown if it is
+//! neither in the core crate's client table nor in `facts.rs`.
 //!
-//! `check-config` names no partitioner if such a setting is present, because the name could be
-//! wrong. All other unknown settings are treated as unrelated to partitioning.
+//! If such a setting is present, `check-config` reports the partitioner as unknown, because any
+//! result could be wrong. All other unknown settings are treated as unrelated to partitioning.
 
 use super::setting::Setting;
 use super::syntax::to_dotted_words;

@@ -6,6 +6,10 @@
 //!
 //! Internally a field is identified by its column index in [`FieldNames`], and a candidate by the
 //! list of its columns.
+//!
+//! An **event** is a set of named fields, such as a CSV row. The **entity** is the thing whose
+//! records must stay in order, such as a customer. A candidate **splits** an entity if it gives
+//! that entity's records several keys.
 
 use copartition::{PartitionCount, Resolved};
 
@@ -131,7 +135,7 @@ pub struct ChooseKeyAnalysis {
     field_names: FieldNames,
     /// The name of each column in the result, which may be redacted.
     display_names: Vec<String>,
-    /// What the values of each column look like in the sample.
+    /// What the values of each column look like in the sample, such as timestamps or amounts.
     value_shapes: Vec<ValueShapes>,
     /// The first events. They are buffered until the candidates are picked.
     sample: Vec<EventTable>,
@@ -262,10 +266,10 @@ impl ChooseKeyAnalysis {
     /// Returns the pairs of id-like fields that make a much better key than either field does. If
     /// a single field is already a good key, no pair is needed.
     ///
-    /// In `examples/data/flights.csv`, `origin` and `destination` are each only fair because of
-    /// busy airports, so their pair is suggested. A pair is rejected if it is a poor key, if it
-    /// splits entities, or if it gains less than [`MIN_PAIR_GAIN`], as a tenant does when it is
-    /// added to a user who belongs to just that tenant.
+    /// In `examples/data/flights.csv` with `--weight-field count`, `origin` and `destination` are
+    /// each only fair because of busy airports, so their pair is suggested. A pair is rejected if
+    /// it is a poor key, if it splits entities, or if it gains less than [`MIN_PAIR_GAIN`], as a
+    /// tenant does when it is added to a user who belongs to just that tenant.
     fn find_useful_pairs(
         &self,
         sample: &[EventTable],
@@ -287,6 +291,8 @@ impl ChooseKeyAnalysis {
         }
 
         let mut ranked_pairs = self.rank_candidates(sample, pairs, entity)?;
+        // `most_partitions` is the largest partition count at which a candidate's busiest key has
+        // no more records than an average partition.
         ranked_pairs.retain(|pair| {
             let best_single_field_partitions = fields
                 .iter()
@@ -342,7 +348,7 @@ impl ChooseKeyAnalysis {
 
         let split_fractions = counters.entity_tracker.split_fractions().unwrap_or_default();
         for (index, Candidate { columns, load }) in counters.candidates.iter().enumerate() {
-            // Only the single busiest key is needed.
+            // The `1` is the number of hot keys to list: only the busiest key is needed.
             let spread = load.to_result(1, key_display);
             let split_fraction = split_fractions.get(index).copied();
             choice.records = spread.totals.records;
@@ -372,6 +378,8 @@ impl ChooseKeyAnalysis {
         let fields = columns.iter().filter_map(|&column| {
             Some((self.field_names.all().get(column)?, self.value_shapes.get(column)?))
         });
+        // If the fields have different time patterns, the first variant of `MadeFrom` wins. So a
+        // pair that includes a timestamp counts as a time.
         let time_pattern = fields.clone().filter_map(|(_, shapes)| shapes.time_pattern()).min();
         let amount_likelihood = fields.map(|(name, shapes)| shapes.amount_likelihood(name)).max();
 

@@ -51,6 +51,7 @@ impl CandidateCounters {
         let mut candidates = Vec::new();
         for columns in candidate_columns {
             // Records without a key are counted on no partition, so that they do not affect skew.
+            // Nothing is then chosen at random, so the seed (`0`) has no effect.
             let load =
                 SpreadCounter::new(partitioner, partition_count, SimulatedAssigner::Apart, 0)?
                     .with_limits(max_keys, DEFAULT_KEY_MEMORY);
@@ -65,7 +66,8 @@ impl CandidateCounters {
         key_columns.chain(self.entity.map(|entity| entity.column)).collect()
     }
 
-    /// Counts `events` for every candidate. `source_name` is used in error messages.
+    /// Counts `events`, which are rows of named fields, for every candidate.
+    /// `source_name` is used in error messages.
     pub(super) fn add_events(
         &mut self,
         events: &EventTable,

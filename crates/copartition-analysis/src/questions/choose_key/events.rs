@@ -1,7 +1,8 @@
 //! Stores the events of `choose-key` as a table, with one row per event and one column per field.
 //!
-//! A source delivers each event encoded in the key of a record. [`EventTable`] decodes a batch of
-//! them, and [`FieldNames`] gives each field the same column index in all batches.
+//! An **event** is a set of named fields, such as a CSV row or a JSON object. A source delivers
+//! each event encoded in the key of a record. [`EventTable`] decodes a batch of them, and
+//! [`FieldNames`] gives each field the same column index in all batches.
 
 use hashbrown::HashMap;
 
@@ -74,6 +75,7 @@ struct EventRow {
 
 impl EventRow {
     /// Ends this event's record in `batch`, after its bytes were written to the batch's key buffer.
+    /// The record has no partition, and its key is null unless `has_value` is true.
     fn push_to(self, batch: &mut Batch, has_value: bool) {
         batch.push(has_value, None, self.weight, self.line, RecordMetadata::default());
     }

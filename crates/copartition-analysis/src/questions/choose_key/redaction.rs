@@ -2,8 +2,9 @@
 //!
 //! A field name comes from the input, and may itself be sensitive data. That happens when the first
 //! row of a table without a header is read as the header, and when a JSON object uses ids as its
-//! field names. So a name is shown only if the events give a reason to believe that it really is a
-//! name. Any other name is replaced by a placeholder such as `(field 3)`.
+//! field names. So a name is shown only if the events (the input's rows or objects) give a reason
+//! to believe that it really is a name. Any other name is replaced by a placeholder such as
+//! `(field 3)`.
 
 use hashbrown::{HashMap, HashSet};
 

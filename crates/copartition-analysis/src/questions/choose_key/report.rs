@@ -2,6 +2,11 @@
 //!
 //! The report names the best key, and then shows two tables: each key's verdict, and the
 //! measurements behind those verdicts.
+//!
+//! The **entity** is the thing whose records must stay in order, such as a customer. Of a key's
+//! measurements, `heaviest_share` is the fraction of the records that have its busiest value, and
+//! `most_partitions` is the largest partition count at which that value has no more records than an
+//! average partition. `made_from` says how the key's values depend on time.
 
 use super::redaction::is_placeholder;
 use super::result::{KeyChoice, KeyVerdict, PossibleKey};

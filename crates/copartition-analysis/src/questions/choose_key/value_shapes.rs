@@ -2,6 +2,8 @@
 //!
 //! `choose-key` needs this because the load alone is misleading. Timestamps and prices spread
 //! evenly over the partitions, but records with the same timestamp or price do not belong together.
+//!
+//! A value's **shape** is what its text looks like: a number, a timestamp, a ULID and so on.
 
 use serde::Serialize;
 
@@ -96,7 +98,8 @@ impl ValueShapes {
     fn add_value(&mut self, value: &[u8]) {
         self.total += 1;
 
-        // Ids often count up from 1000000000, which is also a Unix time in 2001.
+        // Ids often count up from 1000000000, which is also a Unix time in 2001. So a value that
+        // starts with `10` never counts as a timestamp.
         self.timestamps += u64::from(looks_like_timestamp(value) && !value.starts_with(b"10"));
         self.time_uuids += u64::from(is_time_uuid(value));
         self.ulids += u64::from(is_ulid(value));
@@ -105,6 +108,7 @@ impl ValueShapes {
         self.numbers += u64::from(number.is_some());
         self.non_integers += u64::from(number.is_some_and(|number| number.fract() != 0.0));
 
+        // `None` is less than any `Some`, so an integer after any other value is an increase.
         let integer = parse_unsigned(value);
         self.increases += u64::from(integer.is_some() && integer > self.previous_integer);
         self.previous_integer = integer;

@@ -12,6 +12,10 @@
 //!
 //! The **entity** is the thing whose records must stay in order. **Skew** is the record count of
 //! the fullest partition divided by the average.
+//!
+//! Of a candidate's measurements, `made_from` says how its values depend on time, `heaviest` is its
+//! busiest value, and `most_partitions` is the largest partition count at which that value has no
+//! more records than an average partition.
 
 use std::cmp::Reverse;
 
@@ -52,6 +56,7 @@ impl KeyChoice {
 /// The sort key of a candidate, where less is better. The fields are compared in order.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Rank {
+    /// The variants are ordered from good to poor.
     verdict: KeyVerdict,
     /// Within a verdict, the entity and then other ids come first, because users are most likely to
     /// consider them.

@@ -36,6 +36,7 @@ pub(crate) fn expected_moved_share(from: Partitioning, to: Partitioning) -> f64 
         (Keyed::Rule(old_rule), Keyed::Rule(new_rule)) => {
             moved_share_between_rules(from, old_rule, to, new_rule)
         }
+        // `Partition0` sends every key to partition 0.
         (Keyed::Partition0, Keyed::Partition0) => 0.0,
         // Only the keys that the rule puts on partition 0 stay.
         (Keyed::Partition0, Keyed::Rule(_)) => 1.0 - 1.0 / f64::from(to.partition_count.get()),
@@ -73,7 +74,9 @@ fn moved_share_between_rules(
         return 1.0 - non_negative_staying;
     }
 
-    // All reductions agree for two partitions, so this compares just the hash functions.
+    // Find out whether the rules differ only in their reduction. With a partition count of 2, every
+    // reduction yields the hash's lowest bit. So two rules agree for that count exactly if they
+    // apply the same hash function to the same bytes of the key.
     let has_same_hash =
         PartitionCount::new(2).is_some_and(|two| old_rule.agrees_with(new_rule, two));
     if has_same_hash
@@ -129,6 +132,7 @@ pub(super) fn find_counts_that_move_less(from: Partitioning, to: Partitioning) -
         }
     }
 
+    // The second sort is stable, so among equal shares the smaller partition count stays first.
     order::sort_ascending_by(&mut suggestions, |suggestion| suggestion.partitions.into());
     // A share is never negative, so the order of its bits is the order of its value.
     order::sort_ascending_by(&mut suggestions, |suggestion| suggestion.expected_share.to_bits());

@@ -115,6 +115,7 @@ impl MoveCounter {
         Self {
             from,
             to,
+            // The number of keys is limited only by their memory.
             keys: KeyTable::new(usize::MAX, key_memory),
             has_input: false,
             is_compacted: None,
@@ -202,6 +203,9 @@ impl MoveCounter {
     /// with the most records among those that the change affects.
     pub fn infer_current_partitioner(&mut self, keeps_partitioner: bool) {
         let inference = infer(&self.to_observed_topic());
+        // `OtherBytes` means that a rule fits if it hashes something other than the whole key. A
+        // component is the set of records that one rule explains. Kafka's internal topics hash
+        // only an inner key, such as the key without its window.
         if inference.verdict == Verdict::OtherBytes
             && let Some(main_component) = inference.components.first()
             && main_component.hashed_form.is_internal()
@@ -308,6 +312,9 @@ impl MoveCounter {
 
         let on_old_partition = records.count_at(from);
         let on_new_partition = records.count_at(to);
+        // If the old partitioner gives the key a partition, and records are on the old or the new
+        // one, it wrote those on the old one. Otherwise it may have written any record that is not
+        // on the new partition.
         if matches!(from, Placement::Partition(_)) && on_old_partition + on_new_partition > 0 {
             on_old_partition
         } else {
@@ -326,7 +333,9 @@ impl MoveCounter {
         let mut misplaced = 0;
         for (key, key_records) in self.keys.iter() {
             let Placement::Partition(old_partition) = self.place(self.from, key) else { continue };
-            // Some producers may already use a new rule, but none can use the new count yet.
+            // Some producers may already use a new rule, so the key's partition after the change is
+            // accepted too. It is computed with the new partition count. If only the count changes,
+            // no record can have been written with it yet.
             let new_partition = if self.from.has_same_rule(self.to) {
                 None
             } else {
@@ -380,6 +389,9 @@ impl MoveCounter {
 /// wrote the most records. Each rule is represented by its most common client. The partitioner of a
 /// tool that inference recognized comes last. The list is empty if the records identify none.
 fn find_writing_partitioners(inference: &Inference, hashed_form: HashedForm) -> Vec<Resolved> {
+    // These verdicts mean that one or several rules fit, that a rule fits with another partition
+    // count or other hashed bytes, or that different rules explain different records. Each
+    // component is the set of records that one rule explains.
     let has_identified_rule = matches!(
         inference.verdict,
         Verdict::One

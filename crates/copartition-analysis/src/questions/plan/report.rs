@@ -3,7 +3,8 @@
 //! The report starts with a headline and a few **facts** (labeled lines) that matter for the
 //! decision. Its details have the checklists, the flows between partitions, the busiest keys that
 //! move, and the totals. A record is **misplaced** if neither side of the change explains its
-//! partition.
+//! partition. The result counts such records in `elsewhere_records`. A **flow** is the keys and
+//! records that go from one old partition to one new partition.
 
 use super::checklist::Checklist;
 use super::partitioning::Partitioning;

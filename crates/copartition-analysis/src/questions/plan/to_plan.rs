@@ -114,6 +114,7 @@ impl MoveCounter {
                 confirmed.push((would_move, suggestion));
             }
         }
+        // The sort is stable, so counts that move equally many keys keep their expected order.
         confirmed.sort_by_key(|(would_move, _)| *would_move);
         confirmed.into_iter().map(|(_, suggestion)| suggestion).collect()
     }

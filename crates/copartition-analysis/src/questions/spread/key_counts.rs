@@ -246,6 +246,8 @@ impl KeyCounts {
     pub(super) fn add_counted(&mut self, counted: &CountedKey<'_>) {
         let &CountedKey { key, records, max_uncounted, partitions } = counted;
         let hash = self.hash(key);
+        // Add the records once, without a partition. Then add each partition with 0 records. The
+        // entry exists by then, so the last argument, `max_uncounted`, is ignored.
         self.add(key, hash, LookupHint::NONE, records, None, max_uncounted);
         for partition in partitions.iter() {
             self.add(key, hash, LookupHint::NONE, 0, Some(partition), 0);

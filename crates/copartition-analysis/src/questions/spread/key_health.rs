@@ -89,7 +89,7 @@ const MIN_DOMINANT_FRACTION: f64 = 0.9;
 const TOO_FEW_KEYS_HINT: &str =
     "use a key with more values, or a new topic with fewer partitions, or accept it";
 
-/// The measurements that the checks judge. Record counts are weighted.
+/// The measurements that the checks judge. An input row with weight 5 counts as five records.
 pub(super) struct KeyStatistics<'a> {
     pub(super) partition_count: u32,
     /// Where the producer's partitioner puts an empty key; `None` if the partitioner is unknown.
@@ -221,6 +221,7 @@ fn check_evenness(stats: &KeyStatistics<'_>) -> Outcome {
         return outcome;
     }
 
+    // `keys_above_even` counts the keys that each have more records than the average partition.
     if stats.partition_count > 1 && weight.keys_above_even > 0 {
         let percent = format_percent(weight.heaviest_share);
         return Outcome::poor(

@@ -21,7 +21,8 @@ use crate::digest::digest;
 use crate::key::{KeyDisplay, ShownKey};
 
 /// When sampling starts, the key limit is divided by this, so that the sample nearly fits in the
-/// CPU cache. A larger divisor makes the estimates noisier.
+/// CPU cache. The range of sampled digests is divided by it too. A larger divisor makes the
+/// estimates noisier.
 const SAMPLE_SIZE_DIVISOR: usize = 4;
 
 /// The key limit divided by this is the number of heavy hitters, which then fit in the CPU cache.
@@ -33,9 +34,9 @@ const HYPERLOGLOG_PRECISION: u8 = 16;
 
 /// The distinct keys of a topic with their record counts: exact if they fit, else summarized.
 pub(super) struct KeySketch {
-    /// The number of keys in `counts` above which the sample is halved.
+    /// The number of keys in `counts` above which the sample shrinks.
     max_keys: usize,
-    /// The memory use of `counts` above which the sample is halved.
+    /// The memory use of `counts` above which the sample shrinks.
     max_bytes: usize,
     /// Every key, or only the sampled keys once `estimators` is set.
     counts: KeyCounts,
@@ -106,6 +107,8 @@ impl KeySketch {
             }
         }
 
+        // The `0` is `max_uncounted`, the records that a new entry may have missed. It has missed
+        // none, because a key that leaves the sample never comes back.
         self.counts.add(key, hashes.table_hash, hint, records, partition, 0);
         if self.counts.len() > self.max_keys || self.counts.memory_bytes() > self.max_bytes {
             self.shrink_sample();
@@ -202,6 +205,7 @@ impl KeySketch {
                 key: ShownKey::new(Some(counted.key), key_display),
                 records: counted.records,
                 share: fraction(counted.records, total_records),
+                // The partitions on which the key has records.
                 lies_on: counted.partitions.iter().collect(),
                 records_at_most: counted.max_records(),
             })
@@ -216,8 +220,11 @@ impl KeySketch {
         }
     }
 
-    /// Halves the sample. The first call starts sampling, and keeps about half as many keys as the
-    /// reduced key limit allows.
+    /// Drops keys from the sample by lowering the digest limit.
+    ///
+    /// The first call starts sampling, and keeps about an eighth of the keys: it divides both the
+    /// key limit and the range of digests by `SAMPLE_SIZE_DIVISOR`, and then halves that range so
+    /// that the sample has room to grow. Each later call keeps about half of the sample.
     #[cold]
     fn shrink_sample(&mut self) {
         let estimators = self.estimators.get_or_insert_with(|| {

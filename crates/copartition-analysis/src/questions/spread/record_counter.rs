@@ -1,7 +1,11 @@
 //! Counts the records of each partition, without storing keys.
 //!
-//! [`RecordCounter`] is all of `spread --counts-only`, and the first step of a full `spread`. The
-//! [parent module](super) defines row, weight, explicit, unassigned and placed.
+//! [`RecordCounter`] is all of `spread --counts-only`, and the first step of a full `spread`.
+//!
+//! An input **row** stands for as many records as its **weight** says. A record's partition is
+//! **explicit** if the input has it, and is otherwise computed from the key. The record is
+//! **unassigned** if the partitioner leaves the choice to the client at send time. It is **placed**
+//! if it is counted on a partition, which a simulated assigner may choose for an unassigned record.
 
 use copartition::{HashedInput, PartitionCount, Partitioner, Placement, Resolved};
 
@@ -107,6 +111,7 @@ impl RecordCounter {
             }
 
             for record in batch.records() {
+                // No placement was computed in advance, and there are no further sums to update.
                 self.count_record(&record, None, |_, _, _| {})
                     .map_err(LineError::at_line(record.line))?;
             }
@@ -195,6 +200,7 @@ impl RecordCounter {
             Some(_) => {}
         }
 
+        // `is_simulated` is true if the simulated assigner chose the partition.
         let partition_records = &mut self.partition_records;
         let mut add_records = |partition: u32, records, is_simulated| {
             if let Some(count) = partition_records.get_mut(partition as usize) {
@@ -218,7 +224,8 @@ impl RecordCounter {
                 Ok(RecordPlacement { partition: None, is_placed })
             }
             Placement::Refused => {
-                // `Placement` has no reason. `partition` returns it as an error.
+                // `Placement::Refused` does not say why the client rejects the record, but the
+                // error of `Partitioner::partition` does.
                 let error = partitioner.partition(record.key, partition_count).err();
                 Err(error.map(|error| error.to_string()).unwrap_or_default())
             }

@@ -1,7 +1,10 @@
 //! The result and the report of `spread --counts-only`, and the definition of an even load.
 //!
 //! A full `spread` shares [`RecordTotals`], which writes the headline and the "Totals" section of
-//! both reports. The [parent module](super) defines explicit, unassigned and placed records.
+//! both reports.
+//!
+//! A record is **placed** if it is counted on a partition, and **explicit** if that partition came
+//! from the input. It is **unassigned** if the client would choose its partition at send time.
 
 use serde::Serialize;
 
@@ -96,7 +99,7 @@ pub struct PartitionRecords {
 const MAX_EVEN_RATIO: f64 = 1.2;
 
 /// The largest ratio of the fullest partition to the mean that is no reason to change anything.
-/// Raising it explains skew for fewer topics. `choose-key` has the same limit.
+/// Raising it explains skew for fewer topics. `choose-key` has the same limit in `MIN_FAIR_SKEW`.
 const MAX_ACCEPTABLE_SKEW: f64 = 1.5;
 
 /// The number of records that `spread` needs to judge skew or keys. With fewer, it says "cannot

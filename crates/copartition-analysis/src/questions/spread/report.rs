@@ -2,6 +2,10 @@
 //!
 //! The report starts with the cause of any skew, then charts the partitions and the hot keys. Its
 //! details have the statistics, the key health checklist and the totals.
+//!
+//! In the totals, `placed_records` are the records that are counted on a partition, and
+//! `explicit_records` are those whose partition came from the input instead of being computed.
+//! `self.keys` holds the statistics about keys, and `self.keys.keys` counts the distinct keys.
 
 use std::cmp::Reverse;
 use std::iter::once;
@@ -158,6 +162,9 @@ impl Spread {
             value: load.keys,
             note: format_percent(fraction(load.keys, total_keys)),
         });
+        // `hash_chance` is the test of whether the keys are spread as a good hash would spread
+        // them. With 95% probability, such a hash gives every partition `fewest` to `most` keys.
+        // That range means nothing if the key does not decide the partition (`NotByKey`).
         let expected_range = match &self.keys.hash_chance {
             Some(test) if test.verdict != ChanceVerdict::NotByKey => Some((test.fewest, test.most)),
             _ => None,
@@ -211,6 +218,7 @@ impl Spread {
 
 fn to_hot_key_bar(hot_key: &HotKey) -> Bar {
     let key = truncate_chars(MAX_KEY_LABEL_CHARS, hot_key.key.to_text());
+    // `lies_on` lists the partitions on which the key has records.
     let partitions = match hot_key.lies_on.as_slice() {
         [] => "no partition".into(),
         partitions => format_partitions(partitions),

@@ -1,7 +1,7 @@
 //! The result of `spread`, which serializes to its JSON output.
 //!
-//! `SpreadCounter::to_result` builds it, and `report` renders it. The [parent module](super)
-//! defines weights and placed records.
+//! `SpreadCounter::to_result` builds it, and `report` renders it. An input row's **weight** is the
+//! number of records that it stands for. A record is **placed** if it is counted on a partition.
 
 use serde::Serialize;
 

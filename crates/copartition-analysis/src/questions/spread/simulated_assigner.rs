@@ -180,6 +180,7 @@ impl Assigner {
         let record_bytes = u64::from(SimulatedAssigner::RECORD_OVERHEAD_BYTES) + key_bytes;
         let (records_per_run, random_runs) = match self {
             Self::Apart => return false,
+            // Each run is one record, and no run is random, so all full rounds are added at once.
             Self::RoundRobin(_) => (1, 0),
             Self::Sticky(sticky) => (sticky.records_per_batch, MAX_RANDOM_RUNS_PER_ROW),
             Self::BuiltIn(built_in) => {

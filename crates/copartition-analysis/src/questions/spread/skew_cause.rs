@@ -1,8 +1,13 @@
 //! Explains why some partitions have more records than others, at the top of `spread`'s report.
 //!
 //! Each `explain_*` function in [`EXPLAINERS`] tests for one cause. Several of them look at the
-//! fullest partition's **excess**: its records minus those of the average partition. The
-//! [parent module](super) defines explicit and placed records.
+//! fullest partition's **excess**: its records minus those of the average partition.
+//!
+//! In the totals, `placed_records` are the records that are counted on a partition. Among them,
+//! `explicit_records` have their partition from the input, and `assigned_records` from the
+//! simulation that `--unassigned` selects. A hot key's `lies_on` lists the partitions that have its
+//! records. `hash_chance` is the **uniformity test**: whether the distinct keys are spread over the
+//! partitions as a good hash would spread them.
 
 use copartition::{Client, HashedInput, Keyed, PartitionCount, Partitioner, client_parts};
 
@@ -52,6 +57,8 @@ pub(super) fn explain_skew(spread: &Spread) -> Vec<Fact> {
     if totals.placed_records > 0 && totals.partitions > 1 && !is_acceptable {
         facts = EXPLAINERS.iter().find_map(|explain| explain(spread)).unwrap_or_default();
     }
+    // Despite its name, `survivors` is the fraction of the offsets that are missing. It is set only
+    // if the topic looks compacted.
     if let Some(missing_fraction) = spread.keys.survivors {
         let note = format!(
             "this looks like a compacted topic: nearly every key is there once, and {} of the \
@@ -84,6 +91,7 @@ fn explain_unhashed_key(spread: &Spread) -> Option<Vec<Fact>> {
     }
 
     if matches!(partitioner.keyed(), Keyed::Partition0) {
+        // The first element is the client's name, without a version or a setting.
         let client = client_parts(name).0;
         let cause = format!("{name} sends every record to partition 0");
         let hint = format!("choose another of its settings: copartition clients {client}");
@@ -344,6 +352,8 @@ fn explain_many_or_busy_keys(spread: &Spread) -> Option<Vec<Fact>> {
         return Some(facts);
     }
 
+    // `by_keys` is the partition's number of distinct keys, and `by_weight` its records per key,
+    // each divided by the topic's average.
     let has_many_keys = factors.by_keys >= MIN_NOTABLE_RATIO;
     let mut excesses = Vec::new();
     if has_many_keys {

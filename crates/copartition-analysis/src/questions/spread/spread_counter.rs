@@ -1,7 +1,10 @@
 //! Counts a topic's records and keys, and assembles the [`Spread`] result from the counts.
 //!
 //! The first `impl` block of [`SpreadCounter`] runs for every record, and the second one computes
-//! the result. The [parent module](super) defines row, weight, explicit and placed.
+//! the result.
+//!
+//! An input **row** stands for as many records as its **weight** says. A record is **placed** if it
+//! is counted on a partition, and **explicit** if that partition came from the input.
 
 use copartition::{PartitionCount, Placement, Resolved};
 
@@ -306,16 +309,19 @@ impl SpreadCounter {
         });
 
         let (sample, scale) = (self.keys.sample(), self.keys.sample_scale());
+        // A partition is chosen independently once per distinct key, and once per null key record.
         let placements = distinct_keys as u64 + totals.null_key_records;
         let time_range = self.timestamps.range();
         KeyTotals {
             keys: distinct_keys.round() as u64,
             keys_exact: self.keys.is_exact(),
+            // The test of whether the keys are spread as a good hash would spread them.
             hash_chance: HashChance::from_sample(sample, hashed_form, totals.partitions, scale),
             key_weight,
             fullest: self.find_fullest_partition(partition_keys),
             keyless: self.keyless_load(totals.placed_records),
             pattern: LoadPattern::detect(&self.record_counter.partition_records, placements),
+            // Despite its name, this field is the fraction of the offsets that are missing.
             survivors: compacted_fraction,
             first_timestamp: time_range.map(|range| range.first),
             last_timestamp: time_range.map(|range| range.last),
@@ -416,6 +422,7 @@ impl SpreadCounter {
             .iter()
             .filter_map(|counted| Some((counted.key, counted.partitions.iter().next()?)));
         let partition_count = self.record_counter.partition_count;
+        // The topic's name is not known here, so only the keys can show an internal topic.
         let topic_name = "";
 
         match InternalKeyLayout::detect_from_keys(

@@ -1,4 +1,4 @@
-//! Words the "Statistics" section of `spread`'s report: one sentence for each statistic of a
+//! Writes the "Statistics" section of `spread`'s report: one sentence for each statistic of a
 //! [`Spread`], with its numbers and what they mean.
 
 use super::key_weight::KeyWeight;
@@ -37,6 +37,10 @@ pub(super) fn describe_statistics(spread: &Spread) -> Vec<(&'static str, String)
     facts
 }
 
+/// Describes the chi-square test (`hash_chance` in the result) of whether the distinct keys are
+/// spread over the partitions as a good hash would spread them.
+///
+/// With 95% probability, such a hash gives every partition `test.fewest` to `test.most` keys.
 fn describe_uniformity_test(test: &HashChance, partition_count: u32, total_keys: u64) -> String {
     let verdict = match test.verdict {
         ChanceVerdict::Even => "are spread as evenly as a hash does it",
@@ -67,6 +71,8 @@ fn describe_uniformity_test(test: &HashChance, partition_count: u32, total_keys:
         ),
         _ => String::new(),
     };
+    // `expected_used` is the average number of partitions to which a good hash gives any key. It is
+    // mentioned only if there are so few keys that some partitions should stay empty.
     let expects_empty_partitions = (test.expected_used.round() as u32) < partition_count;
     let used_partitions = if expects_empty_partitions {
         format!(" on {:.1} partitions", test.expected_used)
@@ -81,6 +87,10 @@ fn describe_uniformity_test(test: &HashChance, partition_count: u32, total_keys:
     )
 }
 
+/// Describes how much of the load comes from a few busy keys.
+///
+/// `keys_above_even` counts the keys that each have more records than the average partition. The
+/// busiest key is such a key whenever there are more than `most_even_partitions` partitions.
 fn describe_key_weight(weight: &KeyWeight) -> String {
     let concentration = format!(
         "the busiest key has {} of the records; the load is as concentrated as if there were {:.0} \
@@ -98,6 +108,9 @@ fn describe_key_weight(weight: &KeyWeight) -> String {
     )
 }
 
+/// Describes the partition with the most keyed records. It has `times_mean` times the average,
+/// which is the product of two ratios to the average: `by_keys` for its number of distinct keys,
+/// and `by_weight` for its records per key.
 fn describe_fullest_partition(fullest: &FullestPartition) -> String {
     format!(
         "partition {} has {:.2} times the mean of the keyed records: {:.2} times the keys, and \
@@ -106,6 +119,8 @@ fn describe_fullest_partition(fullest: &FullestPartition) -> String {
     )
 }
 
+/// Describes the records that are counted on a partition which their key did not decide, because
+/// the key is null or the partitioner ignored it.
 fn describe_keyless_load(keyless: &KeylessLoad) -> String {
     format!(
         "{} records ({}) not placed by their key, {} to {} per partition",
@@ -139,6 +154,7 @@ fn describe_busiest_rate(spread: &Spread) -> Option<String> {
     ))
 }
 
+/// Says that the numbers of keys are estimates, and how many records a hot key's count may miss.
 fn describe_estimation_error(hot_keys: &[HotKey]) -> String {
     let max_uncounted = hot_keys.iter().map(|key| key.records_at_most - key.records).max();
     format!(

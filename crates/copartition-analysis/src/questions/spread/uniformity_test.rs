@@ -1,6 +1,8 @@
 //! Tests whether a topic's keys are spread over its partitions as a good hash would spread them.
 //!
 //! This tells skew that is bad luck from skew that a poor hash or a second partitioner causes.
+//!
+//! A key is **split** if it has records on more than one partition. Such keys are not tested.
 
 use hashbrown::HashSet;
 use serde::Serialize;

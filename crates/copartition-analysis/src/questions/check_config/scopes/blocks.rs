@@ -1,9 +1,10 @@
 //! Decides which blocks of a program's settings are producers, and which settings reach each one.
 //!
 //! A **block** is a group of settings whose names start with the same levels, such as an INI
-//! section, a binding or a connector. `evidence.rs` puts a [`Marker`] on a block for each setting
-//! that hints at a Kafka client. An inner block usually inherits the settings of the blocks around
-//! it, and a block that others inherit from only holds their defaults.
+//! section, a Spring Cloud Stream binding or a Kafka Connect connector. `evidence.rs` puts a
+//! [`Marker`] on a block for each setting that hints at a Kafka client. An inner block usually
+//! inherits the settings of the blocks around it, and a block that others inherit from only holds
+//! their defaults.
 //!
 //! Caches, databases and sinks have partitioners too. A block whose only sign of Kafka is a
 //! partitioner is therefore **doubtful** if another block has a better sign. It is checked
@@ -19,7 +20,8 @@
 use super::evidence::{BlockMarker, Marker, SettingEvidence};
 use super::role::Role;
 
-/// The blocks of one program with one profile. The first block is the **root**: the program itself.
+/// The blocks of one program (such as a Compose service) with one profile (such as Spring Boot's
+/// `prod`). The first block is the **root**: the program itself.
 pub(super) struct Blocks<'a> {
     blocks: Vec<Block<'a>>,
 }
@@ -39,6 +41,7 @@ pub(super) struct Block<'a> {
 impl<'a> Blocks<'a> {
     /// Finds the blocks from the evidence of all settings of one program and profile.
     pub(super) fn find(settings: impl Iterator<Item = &'a SettingEvidence> + Clone) -> Self {
+        // The root has an empty name, an empty path and, so far, no markers.
         let mut found = Self { blocks: vec![Block::new("", &[], Vec::new())] };
         for marked in settings.clone().flat_map(|evidence| &evidence.markers) {
             if marked.marker != Marker::NamedProducer {

@@ -1,4 +1,5 @@
-//! Converts the settings of a file and the arguments into a uniform list of **entries**.
+//! Converts the settings of a file and the arguments (the settings that the caller passes directly)
+//! into a uniform list of **entries**.
 //!
 //! The path of a setting in a file has up to three sections. For example:
 //!
@@ -20,7 +21,8 @@ use super::super::setting::{NamesInFile, Setting};
 use super::name_level::NameLevel;
 use super::programs::{Program, SettingUsage, find_programs, to_safe_label};
 
-/// The compact names of the settings that restrict a Spring Boot document to a profile.
+/// The settings that restrict a Spring Boot document to a profile, such as
+/// `spring.config.activate.on-profile`, in lower case and without separators.
 const SPRING_PROFILE_CONDITIONS: [&str; 3] =
     ["springconfigactivateonprofile", "springconfigactivateoncloudplatform", "springprofiles"];
 
@@ -131,7 +133,8 @@ impl Entry {
             name = rest.into();
         }
 
-        // A line with a quoted name is source code, where quotes are not part of the value either.
+        // A line with a quoted name, such as `'partitioner': 'murmur2'`, is source code. The quotes
+        // around its value are only syntax, so it gets no `file_value` that could restore them.
         let last_name = path.last().and_then(PathSegment::name);
         let is_code = last_name.is_some_and(|name| name.starts_with(['"', '\'']));
         let public_path = path.get(..setting.public_segment_count).unwrap_or(path);

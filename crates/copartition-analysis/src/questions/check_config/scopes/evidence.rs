@@ -1,9 +1,10 @@
 //! Collects what one setting's name reveals about the structure of a configuration.
 //!
 //! A **block** is a group of settings whose names start with the same levels, such as an INI
-//! section, a binding or a connector. Files do not declare which blocks are Kafka clients, so that
-//! is inferred from the names in them. For example, `orders.acks` shows that the block `orders` is
-//! a producer, while `db.host` shows nothing. Each such clue is a [`Marker`] on a block.
+//! section, a Spring Cloud Stream binding or a Kafka Connect connector. Files do not declare which
+//! blocks are Kafka clients, so that is inferred from the names in them. For example, `orders.acks`
+//! shows that the block `orders` is a producer, while `db.host` shows nothing. Each such clue is a
+//! [`Marker`] on a block. The **levels** of a name are the texts between its dots.
 //!
 //! `blocks.rs` combines the markers of all settings.
 
@@ -119,6 +120,7 @@ impl SettingEvidence {
         } else {
             None
         };
+        // The partitioner's marker comes first, so that its block decides the precedence.
         let mut markers: Vec<_> = partitioner_marker
             .into_iter()
             .chain(find_name_markers(&levels, setting))

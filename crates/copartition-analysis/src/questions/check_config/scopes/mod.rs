@@ -5,8 +5,8 @@
 //! 1. A file describes one or more **programs**, such as the services of Docker Compose
 //!    (`programs.rs`).
 //! 2. A program starts with one of its **profiles**, as in Spring Boot, or with none (`entry.rs`).
-//! 3. It then has one or more **blocks** of settings, such as bindings or INI sections. Each block
-//!    configures a producer or something else (`evidence.rs` and `blocks.rs`).
+//! 3. It then has one or more **blocks** of settings, such as Spring Cloud Stream bindings or INI
+//!    sections. Each block configures a producer or something else (`evidence.rs` and `blocks.rs`).
 //!
 //! Each combination of a program, a profile and a producer's block is one [`Producer`].
 
@@ -165,6 +165,7 @@ impl<'a> ProducerFinder<'a> {
 
         let mut activated = entries.iter().flat_map(|analyzed| &analyzed.entry.activated_profiles);
         if activated.any(|name| profiles.contains(&Some(name))) {
+            // The first element is `None`, the start without a profile.
             profiles.remove(0);
         }
         profiles
@@ -177,6 +178,8 @@ impl<'a> ProducerFinder<'a> {
             entry.profile.is_none() || entry.profile.as_deref() == profile
         });
         // Later entries override earlier ones, so the entries with the highest priority go last.
+        // Within one priority, a profile's entries follow the general ones. The sort must be
+        // stable, so that the input order decides among the rest.
         entries.sort_by_key(|AnalyzedEntry { entry, .. }| {
             (entry.origin.priority(), entry.profile.is_some())
         });

@@ -28,7 +28,8 @@ pub(super) const PRODUCER_COLLECTIONS: [&str; 3] = ["bindings", "outgoing", "pro
 const OTHER_COLLECTIONS: [&str; 6] =
     ["binders", "connectors", "exporters", "outputs", "sinks", "transforms"];
 
-/// The head nouns of levels that configure a consumer or an admin client.
+/// The head nouns of levels that configure a consumer or an admin client. A level's head noun is
+/// its last meaningful word, such as `consumer` in `OrderConsumerConfig`.
 const READER_NOUNS: [&str; 5] = ["admin", "adminclient", "consumer", "consumers", "listener"];
 
 /// The levels under which frameworks and tools configure their inputs.
