@@ -1,5 +1,8 @@
 //! Finds the clients that use a rule, such as librdkafka for `crc32`, and ranks rules by how common
 //! they are. The records reveal only a rule, so reports use this to name the likely client.
+//!
+//! A rule's *usage* says how a client has it: as its default, as a setting, in a retired version,
+//! or as a hand-written port. Usages sort in that order, from the most to the least common.
 
 use std::sync::LazyLock;
 
@@ -58,6 +61,7 @@ pub(crate) fn serialize_rule_with_clients<S: Serializer>(
 pub fn clients_using(rule: &Rule) -> Vec<&'static Client> {
     static BY_RULE: LazyLock<HashMap<&str, Vec<&Client>>> = LazyLock::new(|| {
         let mut clients: Vec<&Client> = CLIENTS.iter().collect();
+        // The sort is stable, so clients with the same usage keep the order of the table.
         clients.sort_by_key(|client| client.usage);
         let mut by_rule: HashMap<_, Vec<_>> = HashMap::new();
         for client in clients {

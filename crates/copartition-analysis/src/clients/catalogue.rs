@@ -1,5 +1,8 @@
 //! The result of the `clients` command: which partitioner each client uses with each setting, and
 //! how that was verified.
+//!
+//! In the public names, `written` is a setting as users write it, `keyed` is the rule for non-empty
+//! keys, and `known` says how the behavior was verified.
 
 use copartition::{CLIENTS, Client, Known, PARTITIONERS, Partitioner, Usage};
 use serde::Serialize;
@@ -154,7 +157,7 @@ impl ClientSetting {
     fn to_fact(&self) -> (String, String) {
         let star = if self.default { "*" } else { " " };
         let mut behavior = describe_policy(&self.keyed);
-        // Some tools hash another input than the key.
+        // Some tools hash another input than the key, as Maxwell does with the database name.
         if let Some(partitioner) = self.row.partitioner()
             && partitioner.input_setting().is_some()
         {

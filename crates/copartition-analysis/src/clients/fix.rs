@@ -2,6 +2,9 @@
 //!
 //! The records reveal a producer's rule, but not its client. A [`Fix`] therefore lists a setting
 //! for each client that is likely to use the rule.
+//!
+//! In the public names, `like` is the target, and `written` is a setting as users write it. A *row*
+//! is one setting of one client in the core crate's table of clients.
 
 use copartition::{Client, Partitioner, Rule};
 use serde::Serialize;
@@ -192,6 +195,7 @@ pub(crate) fn likely_client_name(rule: &Rule) -> String {
 /// these groups that is not empty: current defaults, earlier defaults, current settings, earlier
 /// settings.
 fn likely_clients(rule: &Rule) -> Vec<&'static Client> {
+    // `false` sorts first, so the lowest rank is a current default.
     let rank = |row: &Client| (!row.default, !row.is_current());
     let mut rows = clients_using(rule);
     let best_rank = rows.iter().map(|row| rank(row)).min();

@@ -1,8 +1,9 @@
 //! The result of the `settings` command: the setting that makes a client place keys like a target
 //! partitioner, such as `partitioner=murmur2_random` for librdkafka to match Java.
-//!
 //! The core crate's [`MatchingSetting`] does the search. This module adds the JSON fields and the
-//! report. In the public names, `like` is the target.
+//! report. In the public names, `like` is the target, `written` is the setting as users write it,
+//! and `set` is the client's policy with that setting. A *policy* is what a partitioner does with
+//! null or empty keys.
 
 use copartition::{
     Client, Error, HashedInput, MatchingSetting, Partitioner, Snippet, drop_in, drop_in_snippets,
@@ -288,7 +289,7 @@ impl Settings {
         report.add_facts(self.assumptions());
         report.add_facts(partition_key_condition(row.partitioner, target));
 
-        // If the default matches only since some version, point to the answer for older versions.
+        // If the default matches only since some version, suggest the command for older versions.
         if row.default
             && self.since.is_some()
             && self.possible

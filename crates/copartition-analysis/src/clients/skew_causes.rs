@@ -2,6 +2,9 @@
 //!
 //! A client that hashes null or empty keys sends all of them to one partition. Which partition that
 //! is depends on the client's hash, so it narrows down the client.
+//!
+//! A *row* is one setting of one client in the core crate's table of clients. Its `written` is that
+//! setting as users write it.
 
 use copartition::{CLIENTS, Client, NullKey, PartitionCount, Placement, Rule, Usage, client_rows};
 

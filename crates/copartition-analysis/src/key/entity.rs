@@ -109,6 +109,7 @@ pub(crate) fn entity_digest(key: &[u8]) -> u64 {
     }
 
     let form = KeyForm::detect(key, PrefixDetection::Strict);
+    // Only `current` is read, so no earlier payload lengths are needed.
     let candidates = EntityCandidates::from_key(key, form, &[]);
     candidates.current.first().map_or_else(|| digest(key), |entity| entity.digest)
 }
@@ -119,7 +120,9 @@ pub(crate) struct EntityCandidates {
     /// The interpretations of the entire key, the most likely first.
     pub(crate) current: Vec<Entity>,
     /// What the key would have identified before a field was added to its schema. Each entity comes
-    /// with the position of the omitted field, from 1 to [`MAX_KEY_FIELDS`].
+    /// with the position of the omitted field, from 1 to [`MAX_KEY_FIELDS`]. Named fields are
+    /// numbered in the order of their names. For Avro and Protobuf, 1 means that the last field was
+    /// omitted, and 2 the first.
     pub(crate) before_added_field: Vec<(usize, Entity)>,
 }
 
@@ -137,6 +140,7 @@ impl EntityCandidates {
             KeyBody::Quoted | KeyBody::Json(_) | KeyBody::Envelope(_) => {
                 candidates.add_json(payload, form.body);
             }
+            // Kafka Connect's `Struct{id=1}` has no schema name.
             KeyBody::Struct(_) => candidates.add_fields(&parse_struct_fields(payload), None),
             KeyBody::UuidHex => {
                 let digits = std::str::from_utf8(payload).unwrap_or_default();

@@ -140,6 +140,7 @@ impl HashedForm {
     /// have this form's layout.
     pub(crate) fn inner_key(self, key: &[u8]) -> Option<&[u8]> {
         let inner_key = match self {
+            // The number says how many eight-byte timestamps follow the inner key.
             Self::TimeWindow => strip_window_times(key, 1)?,
             Self::SessionWindow => strip_window_times(key, 2)?,
             Self::WindowStore => strip_window_times(strip_sequence_number(key)?, 1)?,
@@ -149,6 +150,7 @@ impl HashedForm {
                 _ => return None,
             },
             Self::JoinBuffer => {
+                // The layout is a zero byte, a time, the inner key and a sequence number.
                 strip_sequence_number(strip_leading_time(key.strip_prefix(&[0])?)?)?
             }
             Self::ForeignKey => extract_foreign_key(key)?,

@@ -87,6 +87,7 @@ impl<'a> KeyInterpretation<'a> {
 /// ```
 pub fn interpret_key(key: &[u8]) -> KeyInterpretations<'_> {
     let mut interpretations = Vec::new();
+    // The entire key has no enclosing forms.
     let count = collect_interpretations(key, &[], &mut interpretations);
     KeyInterpretations { interpretations, count }
 }

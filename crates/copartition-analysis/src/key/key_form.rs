@@ -34,7 +34,7 @@ pub(crate) enum KeyBody {
     UuidHex,
     /// A JSON string.
     Quoted,
-    /// A JSON object or array, with its [`shape_digest`].
+    /// A JSON object or array, with its [`shape_digest`]: a digest of everything but its values.
     Json(u64),
     /// The schema and payload that Kafka Connect's `JsonConverter` writes, with a digest of
     /// everything except the payload's values.

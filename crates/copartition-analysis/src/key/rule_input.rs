@@ -22,7 +22,8 @@ pub(crate) enum RuleInput<'a> {
     /// The key may be the input, such as a bare database name. Only the record's actual partition
     /// can confirm that.
     Assumed(Cow<'a, [u8]>),
-    /// The tool hashes nothing for such a record, and sends it to any partition.
+    /// The tool hashes nothing for such a record, and sends it to any partition. TiCDC does that
+    /// with schema changes and progress markers.
     Unassigned,
     /// The key does not contain the input, so the partition cannot be computed.
     Missing,
@@ -79,6 +80,8 @@ impl<'a> RuleInput<'a> {
             return Self::Assumed(key.into());
         }
 
+        // The change data capture (CDC) tools Maxwell and TiCDC write keys that describe the
+        // changed row, such as `{"database":"shop","table":"users","pk.id":7}`.
         match CdcKey::parse(key) {
             Some(CdcKey::Row(row)) => match input_from_changed_row(&row, input, rule) {
                 Some(text) => Self::Known(Some(text.into_bytes().into())),

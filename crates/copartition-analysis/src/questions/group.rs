@@ -124,6 +124,7 @@ impl AnalysisResult for GroupPartition {
     fn to_report(&self, _name: &str, _max_rows: usize) -> Report {
         let Self { group, partition, partitions, .. } = self;
         let title = format!("Partition of __consumer_offsets that holds {group}");
+        // `false`: a pass is never shown as a notice.
         let severity = Severity::from_status(self.status(), false);
         let mut report = Report::new(title, format!("{partition} (of {partitions})"), severity);
 

@@ -22,7 +22,7 @@ const BYTES_PER_PREFIX_BYTE: usize = 8;
 
 /// The search gives up after this many attempts for each key that all partitions together would
 /// need, plus [`EXTRA_ATTEMPTS`]. Random keys reach all of n partitions after about n ln n
-/// attempts.
+/// attempts, and ln n is always well below this value.
 const MAX_ATTEMPTS_PER_KEY: usize = 32;
 /// Attempts that every search gets in addition, which matters for small partition counts.
 const EXTRA_ATTEMPTS: usize = 1_000;
@@ -203,6 +203,7 @@ impl AnalysisResult for KeysFor {
 
     fn to_report(&self, _name: &str, _max_rows: usize) -> Report {
         let Self { partitions, partitioner, keys, requested_keys, .. } = self;
+        // `false`: a pass is never shown as a notice.
         let severity = Severity::from_status(self.status(), false);
         let headline = match keys.len() {
             _ if self.ignores_keys() => format!("no keys: {partitioner} ignores keys"),
@@ -213,7 +214,8 @@ impl AnalysisResult for KeysFor {
         };
         let mut report = Report::new("Keys for partitions".into(), headline, severity);
 
-        // If the prefix contains the separator, a rule over a key part never sees the number.
+        // A rule over a key part hashes only one side of a separator. With the prefix `a:`, a rule
+        // that hashes the text before `:` never sees the number.
         let key_part =
             Partitioner::find(partitioner).and_then(|partitioner| partitioner.rule()?.key_part());
         if key_part.is_some() && keys.len() < *requested_keys {

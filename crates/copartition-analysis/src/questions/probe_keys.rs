@@ -37,8 +37,8 @@ const MIN_PROBE_KEYS: usize = 20;
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn make_probe_keys(partition_count: PartitionCount) -> ProbeKeys {
-    // Leave out the rules that combine the hashes of separated key parts: probe keys have no
-    // separator.
+    // Leave out the rules that hash several tab-separated values instead of one key, such as
+    // `crc32-xor`. A probe key is a single value.
     let rules: Vec<_> = RULES.iter().copied().filter(|rule| rule.separator().is_none()).collect();
     let keys = find_distinguishing_keys(&rules, partition_count, MIN_PROBE_KEYS);
     ProbeKeys { schema: SCHEMA_VERSION, partitions: partition_count.get(), partitioner: None, keys }

@@ -46,6 +46,8 @@ impl SuggestedCommand {
     /// Returns the complete command line. `input` has the CLI arguments with which the report's
     /// records were read, such as `-b localhost:9092 -t orders`.
     pub(crate) fn to_command_line(&self, input: &str) -> String {
+        // `-b` gives the brokers and `-t` the topic. `-F` (a configuration file), `-X` (one
+        // property) and `--token-command` configure the connection.
         let arguments = InputArguments::parse(input);
         let broker = arguments.quoted_value("-b").unwrap_or_else(|| "BROKER".into());
         let topic = arguments.quoted_value("-t").unwrap_or_else(|| "TOPIC".into());

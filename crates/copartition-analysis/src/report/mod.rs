@@ -55,7 +55,7 @@ use crate::status::Status;
 /// ```
 #[derive(Clone, Debug)]
 pub struct Report {
-    /// The name of the topic or file. It is empty if the headline includes the name.
+    /// The name of the topic or file. It is empty if there is none, or the headline includes it.
     subject: String,
     /// The title of the HTML page. A terminal does not print it.
     title: String,
@@ -132,7 +132,9 @@ impl Report {
     }
 
     /// Reports what was not read of the input, if anything. A failure that the records prove
-    /// despite the gap stays the headline. Otherwise the headline becomes "cannot tell".
+    /// despite the gap stays the headline. Otherwise the headline becomes "cannot tell". If the
+    /// dump has lost keys, whose original bytes cannot be recovered, the report's body is removed
+    /// too.
     pub fn with_coverage(mut self, coverage: &Coverage) -> Self {
         let Some(gap) = coverage.describe_gap() else { return self };
         if self.severity == Severity::Failure && coverage.can_prove_fault() {
@@ -153,7 +155,7 @@ impl Report {
         self
     }
 
-    /// Inserts a fact directly below the headline.
+    /// Inserts a fact, which is a line with a label and a text, directly below the headline.
     fn prepend_fact(&mut self, label: &str, text: String) {
         self.blocks.insert(0, ReportBlock::Facts(vec![(label.into(), text)]));
         self.details_start = self.details_start.map(|index| index + 1);
@@ -300,10 +302,10 @@ impl Severity {
     }
 }
 
-/// The maximum number of partitions that get a bar or a row. If a topic has more, only the most
-/// important ones are shown.
+/// The maximum number of partitions that get a row in a table, or a bar in an HTML chart. If a
+/// topic has more, the report says how many are omitted.
 pub(crate) const MAX_SHOWN_PARTITIONS: usize = 64;
-/// The maximum number of keys that an HTML page lists.
+/// The maximum number of keys in a report's table or chart, in a terminal and in HTML.
 pub(crate) const MAX_SHOWN_KEYS: usize = 25;
 
 /// Adds a bar chart of the records per partition. `records` is indexed by partition, and may omit

@@ -4,6 +4,10 @@
 //! *target* partitioner, which the producers of both topics must match, and words the steps.
 //! Changing a producer does not move old records, so most steps copy a topic into a new one. "The
 //! switch" in the messages is the moment when producers move to that new topic.
+//!
+//! A *remedy* is a set of client settings that switch one topic's producers to the other topic's
+//! rule. Its field `like` names the target. A *component* is a group of a topic's records that one
+//! rule explains with one partition count.
 
 use copartition::{Partitioner, Rule};
 
@@ -116,6 +120,8 @@ impl TopicPair<'_> {
             CoPartitioned::No => self
                 .sides
                 .iter()
+                // Too few keys can leave the key bytes in doubt, but that alone is no reason to
+                // dump the topic again.
                 .filter(|side| {
                     self.has_decoded_keys() || !side.health().has_finding(FindingKind::TooFewKeys)
                 })
@@ -164,6 +170,7 @@ impl TopicPair<'_> {
         let mut sides = self.sides.each_ref();
         sides.sort_by_key(|side| side.has_conflicting_producers());
         let rules: Vec<&Rule> = sides.into_iter().filter_map(rule_to_match).collect();
+        // All fixes have the same target. There is no fix if the topics have only one rule.
         let unified = Fix::unify_rules(&rules).first().map(|fix| fix.like.name());
         unified
             .or(rules.first().map(|rule| partitioner_name_for_rule(rule)))
@@ -184,6 +191,7 @@ impl TopicPair<'_> {
     ) -> Vec<String> {
         let (name, inference) = (side.name(), side.inference());
 
+        // In a mixture, several partitioners or partition counts wrote the topic.
         let is_harmless_mixture = inference.verdict == Verdict::Mixture
             && inference.split_key_count == 0
             && self.comparison.copartitioned == CoPartitioned::Yes;
@@ -194,6 +202,7 @@ impl TopicPair<'_> {
             )];
         }
 
+        // A stale component comes from a producer that still uses an old partition count.
         let stale_hint = inference
             .stale_component()
             .map(|stale| format!("in {name}, {}", stale_count_hint(stale)));
@@ -275,7 +284,8 @@ impl TopicPair<'_> {
         )
     }
 
-    /// Suggests a repair for a topic that no client's partitioner wrote from the whole keys.
+    /// Suggests a repair for a topic that a tool or custom code wrote, whose producers ignore the
+    /// key or hash other bytes, or that must match a rule over a key part.
     /// Returns `None` unless shared keys are split or the partitioner check failed.
     fn advise_on_custom_placement(&self, side: &ComparedSide<'_>) -> Option<String> {
         let has_partitioner_failed =
@@ -285,6 +295,7 @@ impl TopicPair<'_> {
         }
 
         let (name, target) = (side.name(), self.target_partitioner());
+        // A tool such as Maxwell hashes the database name or another value instead of the key.
         if let Some(tool) = &side.inference().tool {
             let setting = tool.setting_hint().map(|hint| format!(": {hint}")).unwrap_or_default();
             return Some(format!(
@@ -297,6 +308,8 @@ impl TopicPair<'_> {
         // If two ordinary clients wrote the topics, the remedies are all the advice that is needed.
         let needs_no_advice =
             self.key_part_rule().is_none() || side.identified().partitioner == Some(target);
+        // `One` and `Several` count the rules that fit, `OtherBytes` is a fit of other bytes than
+        // the whole key, and `ByHand` is a custom formula.
         Some(match side.inference().verdict {
             Verdict::RoundRobin | Verdict::KeysIgnored | Verdict::Constant => format!(
                 "the producers of {name} ignore the key: set a partitioner that uses it \

@@ -2,6 +2,9 @@
 //!
 //! Kafka's internal topics wrap each key, for example in a window. Such a topic is compared by its
 //! inner keys, because those are the keys that the other topic has.
+//!
+//! A *component* (`Part`) is a group of records that one rule explains with one partition count. A
+//! topic with several components, or with unexplained records too, is a *mixture*.
 
 use copartition::Rule;
 
@@ -88,10 +91,12 @@ impl<'a> ComparedSide<'a> {
         kinds.iter().any(|kind| self.health().has_finding(*kind))
     }
 
-    /// Returns every rule that explains the whole topic, the most common first.
+    /// Returns every rule that explains the whole topic: the candidates, the most common first, and
+    /// then the rules that are equivalent to them for these keys (`same_here`).
     ///
-    /// The list is empty for a mixture. It is also empty for a topic that a tool wrote, because a
-    /// rule that fits a tool's few keys does so by chance.
+    /// The list is empty for a mixture, and for a rule over a key part. It is also empty for a
+    /// topic that a tool such as Maxwell wrote, because a rule that fits a tool's few keys does so
+    /// by chance.
     pub(super) fn rules(&self) -> Vec<&'static Rule> {
         let inference = self.inference();
         match inference.components.as_slice() {

@@ -1,4 +1,9 @@
 //! Presents the result of `compare` as a report, as JSON lines and as CSV.
+//!
+//! Some public field names need a gloss. `one` and `other` are the names of the two topics, and
+//! `one_lies_on` and `other_lies_on` are a key's partitions in each. A check's `fine` says whether
+//! it passed (`None` if undecided), and `found` describes the outcome. A remedy's `like` is the
+//! target partitioner.
 
 use serde::Serialize;
 
@@ -32,6 +37,7 @@ impl AnalysisResult for Compared {
         let names: Vec<&str> = self.topics.iter().map(|topic| topic.name.as_str()).collect();
         let remarks: Vec<_> = self.topics.iter().flat_map(|topic| topic.remarks.clone()).collect();
         let has_passed = self.status() == Status::Passed;
+        // Remarks are findings about a single topic. They turn a pass into a notice.
         let severity = Severity::from_status(self.status(), !remarks.is_empty());
         let title = format!("Are {} co-partitioned?", names.join(", "));
         let mut report = Report::new(title, self.headline(), severity);
@@ -179,8 +185,8 @@ impl Compared {
 }
 
 impl Comparison {
-    /// Suggests commands that examine `topic` alone. `partitions_in_topic` selects that topic's
-    /// side of a key.
+    /// Suggests commands that examine `topic` alone. `partitions_in_topic` returns the partitions
+    /// that a key has in that topic.
     fn add_topic_steps(
         &self,
         report: &mut Report,

@@ -5,8 +5,8 @@
 use crate::forms::{DuplicateIds, find_duplicate_ids};
 use crate::observed::ObservedTopic;
 
-/// A pair of key forms must match at least one in this many keys of the smaller topic, because a
-/// few numbers are equal by chance. A higher value reports smaller overlaps.
+/// A pair of key forms must have at least one matching id per this many keys of the smaller topic,
+/// because a few numbers are equal by chance. A higher value reports smaller overlaps.
 const MAX_KEYS_PER_MATCH: f64 = 10.0;
 
 /// Keys of two topics that have equal values but different bytes, because of another serializer or
@@ -15,15 +15,17 @@ pub(super) struct SameValues(DuplicateIds);
 
 impl SameValues {
     /// Finds the two key forms, one in each topic, under which the most ids are equal.
-    ///
     /// Returns `[fault, possibly_intentional]`. The second is for spellings such as letter case,
-    /// which may be different ids. Two topics that hold the same 60 ids, one as text and one as
-    /// `long`, are reported. A topic of 100 `long` keys and a larger one with only the texts `1`
-    /// and `2` among its keys are not.
+    /// which may be different ids.
+    ///
+    /// Two topics that hold the same 60 ids, one as text and one as `long`, are reported. If one
+    /// topic has the `long` keys 1 to 100, and a larger one has only the texts `1` and `2` in
+    /// common with it, they are not.
     pub(super) fn find(topics: [&ObservedTopic; 2]) -> [Option<Self>; 2] {
         let [one_keys, other_keys] =
             topics.map(|topic| topic.key_count() as f64 / topic.sampling_rate());
         let smaller_key_count = one_keys.min(other_keys);
+        // Each entry has two groups of keys: the same ids in two forms.
         let (across_topics, within_a_topic): (Vec<_>, Vec<_>) = find_duplicate_ids(&topics)
             .into_iter()
             .partition(|ids| ids.groups[0].topic_index != ids.groups[1].topic_index);

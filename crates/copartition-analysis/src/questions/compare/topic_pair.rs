@@ -3,6 +3,10 @@
 //! Each check ([`Checked`]) passes, fails or is undecided. One failed check proves that the topics
 //! are not co-partitioned. The `advice` module reads the finished [`TopicPair`] to suggest a
 //! repair.
+//!
+//! A *shared key* is a non-empty key that both topics have. A *component* is a group of a topic's
+//! records that one rule explains with one partition count. In a finished check, `fine` says
+//! whether it passed, and `found` describes the outcome.
 
 use std::collections::BTreeSet;
 
@@ -98,7 +102,8 @@ impl<'a> TopicPair<'a> {
     }
 
     /// Counts one key of the first topic. Skips it if the other topic does not have it, or if it is
-    /// sent to every partition on purpose.
+    /// a TiCDC event that is sent to every partition on purpose. `occurrences` summarizes the key's
+    /// records in each topic.
     fn compare_key(
         &mut self,
         key: &[u8],
@@ -272,7 +277,8 @@ impl<'a> TopicPair<'a> {
         }
     }
 
-    /// Returns the name of a topic whose binary keys were decoded as UTF-8.
+    /// Returns the name of a topic whose binary keys were decoded as UTF-8, which replaced some of
+    /// their bytes with U+FFFD.
     pub(super) fn topic_with_damaged_keys(&self) -> Option<&str> {
         self.sides
             .iter()
@@ -346,8 +352,8 @@ impl<'a> TopicPair<'a> {
         CheckOutcome::decided(is_equal, description)
     }
 
-    /// Explains a failed partitioner check if one rule wrote both topics, but some records with
-    /// another partition count. "Different partitioners" would be misleading then.
+    /// Explains a failed partitioner check if one rule wrote both topics, but placed some records
+    /// with another partition count. "Different partitioners" would be misleading then.
     fn partition_count_cause(&self) -> Option<&'static str> {
         let cause = if self.sides.iter().any(|side| side.inference().stale_component().is_some()) {
             "a producer uses an old partition count"

@@ -1,4 +1,7 @@
 //! The `explain` question: shows what every client does with one key, side by side.
+//!
+//! Each of the result's `answers` is one partitioner. `same_here` lists the rules that are
+//! equivalent with this partition count, and `part_at` is a count at which they diverge.
 
 mod report;
 mod result;

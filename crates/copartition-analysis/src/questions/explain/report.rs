@@ -2,6 +2,10 @@
 //!
 //! The report groups the clients whose defaults do the same with the key. Two groups can reach the
 //! same partition by coincidence, so it also says how often their rules differ for other keys.
+//!
+//! A partitioner's `keyed` names its rule for non-empty keys. `same_here` lists the pairs of rules
+//! that are equivalent with this partition count, and `part_at` is a count at which a pair
+//! diverges.
 
 use copartition::{CLIENTS, PartitionCount, Partitioner, Usage, resolve};
 
@@ -224,6 +228,7 @@ impl Explanation {
         for group in &mut groups {
             order::sort_ascending_by(&mut group.clients, |name| rank(name) as u64);
         }
+        // The sorts are stable, so the second decides, and the first breaks its ties.
         order::sort_ascending_by(&mut groups, |group| group.rank() as u64);
         order::sort_descending_by(&mut groups, |group| group.partition.is_some().into());
         groups
@@ -261,7 +266,8 @@ impl Explanation {
             Some(_) => &answer.keyed,
         };
 
-        // A policy that names how the client chooses has that name after a colon.
+        // In a policy such as `ignored:sticky`, the word after the colon says how the client
+        // chooses a partition at send time.
         match (answer.partition, policy.split_once(':')) {
             (Some(0), _) if answer.partitioner.rule().is_none() => "always partition 0".into(),
             (Some(_), _) if policy == &answer.keyed => policy.clone(),
@@ -272,7 +278,8 @@ impl Explanation {
         }
     }
 
-    /// Adds a table of the popular clients' defaults, and lists the other clients below it.
+    /// Adds a table of the popular clients' defaults, and lists the other clients below it. For a
+    /// null key, all groups are in the table.
     fn add_defaults(&self, report: &mut Report, groups: &[ClientGroup]) {
         let has_key = self.query.key.bytes().is_some();
         let (in_table, below_table): (Vec<&ClientGroup>, Vec<&ClientGroup>) =
@@ -350,6 +357,7 @@ impl Explanation {
         group: &ClientGroup,
         is_continuation: bool,
     ) -> String {
+        // The table already lists a popular group, so its first name is enough.
         let names = if group.is_popular() {
             group.clients.first().copied().unwrap_or_default().into()
         } else {

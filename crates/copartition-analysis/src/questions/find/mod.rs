@@ -3,6 +3,9 @@
 //! The caller starts a [`Find`], and reads the partitions of each of its
 //! [`read_passes`](Find::read_passes) into it. A key with a schema has different bytes, and so
 //! perhaps a different partition, under each *version* of that schema. All versions are searched.
+//!
+//! In the result, `placed_on` is the key's expected partition, `lies_on` lists the partitions that
+//! have its records, and `elsewhere` explains the unexpected ones among those.
 
 mod report;
 mod result;
@@ -144,6 +147,7 @@ impl Find {
             move |partition| expected.contains(&partition) == accepts_expected
         };
 
+        // The first pass reads the expected partitions, and the second reads all others.
         let mut passes = Vec::new();
         if self.placed_on.is_some() {
             passes.push(make_filter(true));
@@ -229,7 +233,8 @@ impl Find {
         };
         self.lies_on = self.occurrences.iter().map(to_summary).collect();
 
-        // The newest version that has records decides which partition is the expected one.
+        // The newest version that has records decides which partition is the expected one. The set
+        // is ordered by version index, so that version is its last entry.
         if let Some((index, _)) = self.version_partitions.last()
             && let Some(newest) = self.versions.get(*index)
         {

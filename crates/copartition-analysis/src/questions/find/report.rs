@@ -1,4 +1,8 @@
 //! Presents the result of `find` as a report, as JSON lines and as CSV.
+//!
+//! In the result, `placed_on` is the key's expected partition, `lies_on` lists the partitions that
+//! have its records, and `elsewhere` explains the unexpected ones among those. `written` says when
+//! the misplaced records were written, relative to those on the expected partition.
 
 use serde::Serialize;
 
@@ -29,6 +33,7 @@ impl AnalysisResult for Find {
 
     fn to_report(&self, _name: &str, max_rows: usize) -> Report {
         let title = format!("Records of {} in {}", self.key.to_text(), self.topic);
+        // `false`: a pass is never shown as a notice.
         let mut report =
             Report::new(title, self.headline(), Severity::from_status(self.status(), false));
         KeyVersion::add_table(&self.versions, &mut report);

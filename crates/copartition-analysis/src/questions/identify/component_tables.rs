@@ -1,7 +1,10 @@
 //! The tables and lists of the `identify` report that need only the inference.
+//! They describe the *components* (`Part`): the groups of records that one rule explains each. The
+//! *residual* is the records that no component explains. `report` decides which tables appear, and
+//! in which order.
 //!
-//! They describe the components: the groups of records that one rule explains each. `report`
-//! decides which of them appear, and in which order.
+//! A component's *candidates* are the rules that fit it. A candidate's `same_here` lists the rules
+//! that are equivalent for these keys, and `part_at` is a partition count at which one diverges.
 
 use std::cmp::Reverse;
 
@@ -21,7 +24,8 @@ const MAX_SHOWN_LABELS: usize = 48;
 /// The report's name for the records that no rule explains.
 pub(super) const NO_RULE: &str = "no known partitioner";
 
-/// Names a rule, with the component's hashed form and partition count if those are unusual.
+/// Names a rule. Adds which bytes the component hashed unless that is the whole key, and its
+/// partition count unless that is the topic's.
 pub(super) fn describe_component_rule(
     rule: &Rule,
     component: &Part,

@@ -18,7 +18,8 @@ pub struct IdentifyOptions {
     pub key_memory: Option<usize>,
     /// Whether the report names every client of a rule, and every rule that fits.
     pub all: bool,
-    /// Whether the report shows the offsets that each partitioner wrote before its details.
+    /// Whether the offsets that each partitioner wrote are in the main report instead of its
+    /// details.
     pub by_offset: bool,
     /// Whether to show a digest instead of each label, since a header or a field may hold a key.
     pub redact_labels: bool,

@@ -1,7 +1,9 @@
 //! Presents the result of `identify` as a report, as JSON lines and as CSV.
+//! The report has a headline, what the verdict means, the advice, follow-up commands and details.
 //!
-//! The report has a headline, what the verdict means, the advice, follow-up commands and details. A
-//! *component* is a group of records that one rule explains.
+//! A *component* (`Part`) is a group of records that one rule explains, and its *candidates* are
+//! the rules that fit it. The *residual* is the records that no component explains. A *stale*
+//! component comes from a producer that still uses an old partition count.
 
 use copartition::{Partitioner, Rule, Usage};
 
@@ -226,6 +228,8 @@ impl Identified {
             return;
         }
 
+        // For a tool that hashes something other than the key, such as Maxwell, the headline
+        // already names the cause.
         let is_explained_by_tool = inference.may_hash_hidden_input()
             || inference.tool.as_ref().is_some_and(|tool| tool.partitioner.is_some());
         if is_explained_by_tool || self.advice.has_steps() {
@@ -247,6 +251,7 @@ impl Identified {
                 };
                 report.add_facts([("perhaps", possible_causes)]);
             }
+            // A custom formula fits, which no known client has.
             Verdict::ByHand => {
                 let effect = "a producer without this code puts the same key on another partition";
                 report.add_facts([("effect", effect.into())]);
@@ -405,6 +410,7 @@ impl Identified {
     fn residual_cells(&self, shows_times: bool) -> Vec<String> {
         let inference = &self.inference;
         let residual = inference.residual;
+        // Heartbeats are keys that are sent to every partition about equally.
         let name = if let Some(partition) = residual.only_partition {
             format!("always partition {partition}")
         } else if residual.are_heartbeats {
@@ -469,9 +475,11 @@ impl Identified {
     /// Suggests follow-up commands.
     fn add_next_steps(&self, report: &mut Report) {
         let inference = &self.inference;
+        // `two_encodings` lists the ids that are serialized in two forms.
         if !self.two_encodings.is_empty() {
             report.add_next_step("a key in both forms", "split-keys");
         }
+        // A dead-letter topic keeps the partitions of its sources, so its producers need no change.
         if self.keeps_source_partitions {
             return;
         }
@@ -488,7 +496,8 @@ impl Identified {
         let may_be_stale = inference.stale_component().is_some() || inference.is_growth_ambiguous;
         let has_one_partitioner =
             inference.components_by_partitioner().len() < 2 && inference.unexplained_share == 0.0;
-        // A history allows both counts, so it would let a producer with a stale count pass.
+        // Do not suggest `--history` if a producer may have a stale count: a history allows the old
+        // count too, so that producer would pass.
         if has_one_partitioner
             && !may_be_stale
             && counts.len() > 1
@@ -588,7 +597,8 @@ impl Identified {
     }
 }
 
-/// Returns whether one partitioner wrote the whole topic, and differs from Java's for these keys.
+/// Returns whether one partitioner wrote the whole topic, and differs from Java's for these keys. A
+/// candidate also matches Java if one of its equivalent rules (`same_here`) does.
 fn differs_from_java(inference: &Inference) -> bool {
     let java = Partitioner::named("java").ok().and_then(Partitioner::rule).map(Rule::name);
     let matches_java = |candidate: &CandidateRule| {

@@ -3,6 +3,11 @@
 //! `identify` uses the sentence as its headline. `verify` and `watch` use it to say which
 //! partitioner wrote their misplaced records. Functions whose names end in `_suffix` return text
 //! that is appended to a sentence, or an empty string if they have nothing to add.
+//!
+//! A *component* (`Part`) is a group of records that one rule explains with one partition count.
+//! The *residual*, which the sentences call "the rest", is the records that no component explains.
+//! The *p-value* is the probability that a rule fits so well by coincidence. `ByHand` is a custom
+//! formula that no known client has.
 
 use copartition::{PartitionCount, RULES, Usage};
 
@@ -234,8 +239,9 @@ impl Inference {
         format!("cannot tell yet: {clients} {verb} {keys}, but {chance}; {enough} keys are enough")
     }
 
-    /// Names the other clients whose rules fit as well as a rare rule does. Beside a client's
-    /// default rule, such clients are too unlikely to belong in the headline.
+    /// Names the clients of equivalent rules (`same_here`), if the rule that fits is not a client's
+    /// default. Beside a default rule, such clients are too unlikely to belong in the headline.
+    /// Hand-written ports are never named.
     fn equivalent_clients_suffix(&self) -> String {
         self.components
             .iter()
@@ -285,7 +291,8 @@ impl Inference {
 
     /// Describes a topic that several partitioners, or several partition counts, wrote.
     fn describe_mixture(&self) -> String {
-        // One partitioner plus a few heartbeat keys is ordinary, so do not word it as a mixture.
+        // One partitioner plus a few heartbeat keys, which are sent to every partition, is
+        // ordinary. So do not word it as a mixture.
         if let ([only], Residual { are_heartbeats: true, key_count: keys, .. }) =
             (self.components.as_slice(), self.residual)
             && only.partition_count == self.partition_count
@@ -310,6 +317,7 @@ impl Inference {
         });
         let shares = shares.collect::<Vec<_>>().join(", ")
             + if self.are_shares_sampled { " of a sample" } else { "" };
+        // The second value says whether there is a residual.
         let mut text = match (groups.as_slice(), self.unexplained_share > 0.0) {
             ([only], false) => {
                 format!(
@@ -337,6 +345,8 @@ impl Inference {
     /// Describes the partition counts of a mixture's components, unless all use the current count.
     fn partition_count_suffix(&self) -> String {
         let partition_count = self.partition_count.get();
+        // A stale component comes from a producer that used an old count long after others used a
+        // larger one.
         if let Some(stale) = self.stale_component() {
             let old = stale.partition_count.get();
             // Omit the share if the component also holds the records from before the topic grew,

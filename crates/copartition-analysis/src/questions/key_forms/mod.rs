@@ -1,8 +1,8 @@
 //! The `key` question: finds the key bytes of a value, or the possible values of key bytes.
-//!
 //! A *form* is one way to serialize a value, such as text or a `long`. Each form has its own bytes,
 //! and so its own partition. For bytes that are given as hex or base64, the result instead lists
-//! the *interpretations*: the values that those bytes could encode.
+//! the *interpretations*: the values that those bytes could encode. The public names call them
+//! `readings`. The `Placed*` types hold bytes with their computed partition.
 
 mod report;
 mod result;

@@ -1,6 +1,9 @@
 //! Presents the result of `key` as a report, as JSON lines and as CSV.
 //!
 //! A *form* is one way to serialize a value. A *reading* is a value that raw bytes could encode.
+//!
+//! A reading's `within` lists the forms that wrap it, and `written_by` names the serializer of a
+//! form or a reading.
 
 use super::{GivenKey, Keys, PlacedBytes};
 use crate::answer::{AnalysisResult, CsvTable, RowSink, StandaloneRow};
@@ -171,6 +174,7 @@ fn add_form_table(report: &mut Report, headings: [&str; 3], rows: Vec<FormRow<'_
         let cells = rows.iter().filter_map(|row| row.cells.get(column));
         cells.map(|cell| cell.chars().count()).max().unwrap_or(0)
     };
+    // Column 1 has the names of the forms, and column 2 the value or the bytes.
     let has_serializer_column = column_width(1) + column_width(2) <= MAX_TEXT_WIDTH;
 
     let [placement, form, content] = headings;

@@ -1,5 +1,9 @@
 //! Turns the diagnosis of a scanned topic into one sentence of evidence, and a list of which
 //! producers wrote when.
+//!
+//! A *component* is a group of records that one rule explains, and the *residual* is the records
+//! that no component explains. `two_encodings` lists the ids that are serialized in two forms, and
+//! `two_spellings` those that differ only in letter case or leading zeros.
 
 use super::TopicWriter;
 use crate::health::ScanFinding;
@@ -65,7 +69,7 @@ pub(super) fn describe_evidence(identified: &Identified, finding: ScanFinding) -
 }
 
 /// Lists the groups of producers for the timeline: one for each component, one for the residual,
-/// and one for each form of the first duplicate ids.
+/// and one for each of the two forms in the first entry of `two_encodings`.
 pub(super) fn list_producers(identified: &Identified) -> Vec<TopicWriter> {
     let inference = &identified.inference;
     let mut producers = Vec::new();
@@ -100,6 +104,7 @@ pub(super) fn list_producers(identified: &Identified) -> Vec<TopicWriter> {
     if let Some(duplicates) = identified.two_encodings.first() {
         for form in &duplicates.forms {
             let period = form.activity.map(|activity| activity.period);
+            // `written` describes the form, such as "as text". A form has no share of the records.
             producers.push(new_producer(format!("keys {}", form.written), None, period));
         }
     }

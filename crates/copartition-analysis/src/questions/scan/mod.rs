@@ -1,7 +1,7 @@
 //! The `scan` question: finds the topics of a cluster that have a problem.
-//!
-//! It has no rules of its own about keys. Each topic goes through `identify`, and keeps a few keys
-//! afterwards. At the end, `shared_keys` runs `compare` on the topics that share those keys.
+//! It has no checks of its own. Each topic goes through `identify`, and only a small sample of its
+//! keys is kept afterwards. At the end, `shared_keys` runs `compare` on the topics that share those
+//! keys.
 
 mod evidence;
 mod read_extent;

@@ -2,6 +2,10 @@
 //!
 //! The report lists faults, notices and unreadable topics. Timelines, hints about joins, and the
 //! undecided and healthy topics are details.
+//!
+//! In the public names, `missed_deletes` counts the tombstones that had no effect, `whole` says
+//! whether every record was read, `writers` are the groups of producers, and `next` is a suggested
+//! command.
 
 use super::result::{Scan, ScanHint, ScanTotals, ScannedTopic};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};

@@ -5,10 +5,12 @@
 //! 1. Topics that share keys form a *family*, such as all topics keyed by customer.
 //! 2. Within a family, topics that are co-partitioned form a *group*. A topic is compared with only
 //!    the first topic of each group.
-//! 3. Each group that differs from a larger group of its family gets a hint.
+//! 3. Each group that differs from a group of its family that is at least as large gets a hint.
 //!
 //! For example, two topics with the same 100 customer ids, one written by Java and one by
 //! librdkafka, get a hint. Two topics that share only the keys 1 to 5 do not.
+//!
+//! An *entity* is the thing that a key identifies, so `42` as text and as a `long` are one entity.
 
 use std::cmp::Reverse;
 
@@ -99,6 +101,7 @@ impl KeySample {
 
         for pair in shared {
             for (topic, sampled) in topics.iter_mut().zip(pair) {
+                // Each key counts as one record, without an offset or a time.
                 topic.observed.add_key(
                     Some(&sampled.key),
                     sampled.partition,
@@ -131,6 +134,7 @@ pub(super) fn find_join_hints(
     let mut hints = Vec::new();
     for family in split_into_families(&topics) {
         let mut groups = split_into_groups(&family, key_display);
+        // The sort is stable, so of two groups of equal size, the later one gets the hint.
         groups.sort_by_key(|group| Reverse(group.len()));
         for (index, group) in groups.iter().enumerate() {
             let mut larger = groups.iter().take(index.min(MAX_COMPARED_GROUPS));
@@ -203,8 +207,9 @@ fn make_hint(
     let (one, other) = (larger.first()?, group.first()?);
     let comparison = one.compare(other, key_display)?;
 
-    // Shared keys on different partitions are only a consequence, so any other failed check is
-    // preferred as the cause. `false` sorts first, and `min_by_key` returns the first minimum.
+    // `fine` says whether a check passed. Shared keys on different partitions are only a
+    // consequence, so any other failed check is preferred as the cause. `false` sorts first, and
+    // `min_by_key` returns the first minimum.
     let failed = comparison.checks.iter().filter(|check| check.fine == Some(false));
     let cause = failed.min_by_key(|check| check.check == Checked::SharedKeys)?;
     let names = |group: &Group<'_>| group.iter().map(|topic| topic.name.clone()).collect();

@@ -3,6 +3,10 @@
 //! This needs no partitioner. If the keys do not fit in memory, only a sample is kept, which cannot
 //! prove that no key is split. So every record is then also checked against a rule that fits the
 //! first keys: a rule gives each key one partition, so if no record deviates, no key is split.
+//!
+//! An *occurrence* summarizes a key's records on one partition. In the result, `lies_on` lists a
+//! key's partitions, and `undead` marks a key whose tombstone is newer than a value on another
+//! partition, and so did not delete it.
 
 mod report;
 mod result;
@@ -124,7 +128,8 @@ pub fn find_split_keys(observed: &ObservedTopic, key_display: &KeyDisplay) -> Sp
         .filter_map(|(key, occurrences)| describe_split_key(key, occurrences, key_display))
         .collect();
 
-    // Inferring the partitioners takes time, so do it only if there is something to explain.
+    // Inferring the partitioners takes time, so do it only if there is something to explain: a
+    // fault, or heartbeat keys, which are sent to every partition about equally.
     let mut health = Health::from_keys(observed, Some(key_display));
     let (mut advice, mut notices) = (Advice::default(), Vec::new());
     if health.has_fault() || health.has_finding(FindingKind::HeartbeatKeys) {
@@ -174,9 +179,9 @@ pub fn find_split_keys(observed: &ObservedTopic, key_display: &KeyDisplay) -> Sp
 }
 
 /// Counts the records, inside and outside the sample, that deviate from the dominant rule.
-///
-/// Returns `None` if a count of 0 would not prove that no key is split: no rule was tracked, the
-/// source itself skipped keys, or the empty key is split.
+/// Returns `None` unless the keys exceeded their memory limit. Also returns `None` if a count of 0
+/// would not prove that no key is split: no rule was tracked, the source itself skipped keys, or
+/// the empty key is split.
 fn count_misplaced_records(observed: &ObservedTopic) -> Option<u64> {
     if !observed.is_memory_full() || observed.is_source_sampled() || observed.is_empty_key_split() {
         return None;

@@ -1,4 +1,8 @@
 //! Presents the result of `split-keys` as a report, as JSON lines and as CSV.
+//!
+//! In the result, `lies_on` lists a key's records per partition (`KeyPlace`). `undead` marks a key
+//! with an ineffective tombstone: another partition still has an older value. `undecided_keys`
+//! counts the keys whose timestamps do not show whether the tombstone is newer.
 
 use super::{KeyPlace, SplitKey, SplitKeys, SplitTotals};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};

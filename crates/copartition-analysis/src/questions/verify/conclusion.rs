@@ -2,6 +2,10 @@
 //!
 //! Two analyses feed it. The *diagnosis* covers a sample of all records. The *misplaced inference*
 //! covers only the wrong records, and finds the partitioner that wrote them.
+//!
+//! A *component* (`Part`) is a group of records that one rule explains with one partition count. It
+//! is *stale* if its producer kept an old count long after others used a larger one. In the result,
+//! `elsewhere` is the misplaced inference.
 
 use super::{Verified, VerifyAnalysis, VerifyQuery};
 use crate::advice::{Advice, Diagnosis, format_history_argument};
@@ -33,11 +37,13 @@ impl VerifyAnalysis {
     /// Builds the result. `diagnosis` is `None` unless there are wrong records or a history.
     pub(super) fn conclude(mut self, diagnosis: Option<Diagnosis>) -> Verified {
         let diagnosis = diagnosis.as_ref();
+        // The digests carry no value, and all of them count.
         self.totals.keys = self.keys.estimate_count(|()| true);
         self.misplaced = self.misplaced.take().filter(|misplaced| misplaced.record_count() > 0);
 
         let mut health = match (diagnosis, &self.sample) {
             (Some(diagnosis), _) => diagnosis.health.clone(),
+            // Without a key display, the findings have no example keys.
             (None, Some(sample)) => Health::from_keys(sample, None),
             (None, None) => Health::default(),
         };
@@ -182,7 +188,8 @@ impl VerifyAnalysis {
             };
         };
 
-        // An inexact time fails too few records to infer from, so the whole topic stands in.
+        // If a time in the history is slightly off, too few records are wrong to infer their
+        // partitioner. So the inference of the whole topic is used instead.
         let is_time_inexact = self.has_inexact_change_time(&diagnosis.inference);
         let cause = if is_time_inexact { &diagnosis.inference } else { misplaced_inference };
 
@@ -293,6 +300,8 @@ fn find_sole_partitioner(
 ) -> Option<&'static str> {
     use Verdict::{Mixture, One, OtherBytes, Several};
 
+    // `One` and `Several` count the rules that fit all keys. With `OtherBytes`, one rule fits other
+    // bytes than the whole key.
     let has_one_partitioner = matches!(diagnosis.inference.verdict, One | Several | OtherBytes)
         && cause.verdict != Mixture;
     match diagnosis.advice.target_partitioner {

@@ -8,6 +8,9 @@
 //! - A dead letter may keep the partition that it had in its source topic, which counts as right.
 //!
 //! This file reads and counts the records. `conclusion` turns the counts into the result.
+//!
+//! In the result, `hashed` says which bytes of the keys are hashed, `forwarded_records` counts the
+//! dead letters on their source partition, and a mismatch's `wanted` lists its expected partitions.
 
 mod conclusion;
 mod report;

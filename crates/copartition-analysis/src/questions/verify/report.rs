@@ -1,6 +1,10 @@
 //! Presents the result of `verify` as a report, as JSON lines and as CSV.
 //!
 //! The headline starts with `PASS` or `FAIL`, which scripts read, or with "cannot tell".
+//!
+//! In the result, `elsewhere` identifies the partitioner of the wrong records, and `written_by`
+//! names another partitioner that wrote the whole topic. A mismatch's `wanted` lists its expected
+//! partitions. `forwarded_records` counts the dead letters on their source partition.
 
 use super::{Mismatch, Verified, VerifiedTotals};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
@@ -184,6 +188,8 @@ impl Verified {
         };
         let mut facts = vec![("expected".into(), expected)];
 
+        // If a single component (group of records) explains all wrong records, and no custom
+        // formula (`by_hand`) competes with it, its clients say enough.
         let found = match (identification.verdict, identification.parts.as_slice()) {
             (Verdict::One | Verdict::Several, [component]) if identification.by_hand.is_none() => {
                 component.describe_clients()

@@ -2,6 +2,9 @@
 //!
 //! The advice depends on the whole topic, not only on the misplaced records, so it is based on a
 //! diagnosis of the sample of all records that were read.
+//!
+//! A *component* (`Part`) is a group of records that one rule explains with one partition count.
+//! The *residual* is the records that no component explains.
 
 use copartition::Rule;
 
@@ -44,6 +47,7 @@ impl TopicWatcher {
         let changes_expected_rule = identify_advice.has_steps()
             && identify_advice.target_partitioner.and_then(partitioner_rule_name) != expected_rule;
         let (advice, note) = match diagnosis.explain_optional_change(expected) {
+            // `identify` advises another rule than the one that `watch` inferred earlier.
             Some(_) if can_use_identify && changes_expected_rule => {
                 let note = format!(
                     "restart watch after the steps: until then it expects {}",
@@ -51,11 +55,13 @@ impl TopicWatcher {
                 );
                 (identify_advice.clone(), Some(note))
             }
+            // `identify` changes no producer, so its notices explain the records.
             Some(reason) if can_use_identify && identify_advice.fixes.is_empty() => {
                 let notices = describe_notices(inference, health).into_iter().map(|(_, text)| text);
                 let note = notices.reduce(|one, other| format!("{one}; {other}")).unwrap_or(reason);
                 (identify_advice.clone(), Some(note))
             }
+            // Otherwise, advise making the producer match the expected partitioner.
             reason => (
                 diagnosis.advice_to_match(expected, misplaced_inference, observed),
                 reason.map(|reason| format!("in the records read so far, {reason}")),
@@ -63,6 +69,7 @@ impl TopicWatcher {
         };
 
         let producer_rule = component.and_then(Part::rule).map(Rule::name);
+        // A fix switches producers from its `rule` to the target partitioner `like`.
         let applies_to_producer = |fix: &&Fix| {
             Some(fix.rule.name()) == producer_rule
                 && fix.like.rule().map(Rule::name) == expected_rule

@@ -119,6 +119,7 @@ impl Suspect {
     }
 
     fn add_to(&self, observed: &mut ObservedTopic) {
+        // A suspect is one record.
         observed.add_key(self.key.as_deref(), self.partition, 1, self.metadata);
     }
 }
@@ -156,7 +157,8 @@ impl TopicWatcher {
         }
     }
 
-    /// Expects the partitioner that `identify` finds in the topic's records instead.
+    /// Makes the watcher expect the partitioner that `identify` finds in the topic's records,
+    /// instead of the one passed to `new`.
     ///
     /// No record counts as wrong before [`try_infer_partitioner`](Self::try_infer_partitioner) has
     /// found it. Records with a null or empty key never do, because clients with the same hash
@@ -254,7 +256,7 @@ impl TopicWatcher {
             self.running_totals.count_record(partition, record.key);
             if let Some(key) = record.key {
                 self.keys.update(key, |spread| match *spread {
-                    // A key that is sent to every partition on purpose does not count as split.
+                    // TiCDC sends some events to every partition on purpose. That is no split.
                     PartitionSpread::One(first) if first != partition && is_broadcast_key(key) => {}
                     _ => spread.add(partition),
                 });
@@ -265,6 +267,9 @@ impl TopicWatcher {
             let is_right = expected == Placement::Partition(partition);
             let is_input_uncertain = partitioner.hashed_input() != HashedInput::Key
                 && self.input_evidence.add(partitioner, record.key, is_right, 1);
+            // These records are never suspects: their key may not be what the client hashes, they
+            // are dead letters on their source partition, they are keyless with an inferred
+            // partitioner, or any partition is right for them.
             let is_exempt = is_input_uncertain
                 || batch.is_on_source_partition(row)
                 || (self.infers_partitioner && record.key.is_none_or(<[u8]>::is_empty))
@@ -293,7 +298,8 @@ impl TopicWatcher {
         if !self.sample.is_searching() {
             findings.extend(self.judge_suspects(now));
         } else if self.suspects.len() > MAX_INFERENCE_KEYS {
-            // The suspects wait for the topic's own partitioner, but not every topic has one.
+            // The suspects wait for the topic's own partitioner, but not every topic has one. Drop
+            // them to bound the memory.
             self.suspects = Vec::new();
         }
 
@@ -316,7 +322,8 @@ impl TopicWatcher {
         let mut suspects = std::mem::take(&mut self.suspects);
         suspects.retain(|suspect| !self.is_right(suspect) && !self.count_if_explained(suspect));
 
-        // Both inferences take time, so repeat them only if there are new suspects.
+        // Inferring the sources of dead letters and the producers takes time, so repeat each only
+        // if there are new suspects.
         if suspects.iter().any(|suspect| !suspect.was_analyzed) {
             self.sample.find_dead_letter_sources();
             suspects.retain(|suspect| !self.is_right(suspect));
@@ -435,9 +442,9 @@ impl TopicWatcher {
 
     /// Infers the producers of the unexplained records, remembers them, and returns a finding for
     /// each.
-    ///
     /// Forty misplaced keys that all fit crc32 are recognized as librdkafka. A single key is not:
-    /// it fits some rule by chance, so its p-value is above [`MAX_REPEATED_P_VALUE`].
+    /// it fits some rule by chance, so its p-value (the probability of a coincidence) is above
+    /// [`MAX_REPEATED_P_VALUE`]. Nothing is recognized if a custom formula fits the keys.
     fn recognize_producers(&mut self, suspects: &[Suspect], now: i64) -> Vec<WatchFinding> {
         let inference = infer(&self.unexplained);
         if inference.p_value > MAX_REPEATED_P_VALUE || inference.custom_formula.is_some() {
@@ -445,6 +452,7 @@ impl TopicWatcher {
         }
 
         let mut findings = Vec::new();
+        // Each component is a group of records that one rule explains.
         for component in &inference.components {
             let Some(producer) = MisplacingProducer::from_component(component) else { continue };
             let Some(first) = suspects.iter().find(|suspect| suspect.is_explained_by(&producer))

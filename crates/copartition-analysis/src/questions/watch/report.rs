@@ -13,8 +13,8 @@ use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, format
 use crate::status::Status;
 
 impl WatchFinding {
-    /// Reports a newly recognized producer of misplaced records. `component` belongs to
-    /// `inference`.
+    /// Reports a newly recognized producer of misplaced records. `component` is the group of
+    /// records in `inference` that its rule explains, and `first` is an example of them.
     pub(super) fn recognized_producer(
         component: &Part,
         expected: Resolved,
@@ -186,7 +186,8 @@ const MAX_SHOWN_TOPICS: usize = 15;
 
 /// Returns the state of all watched topics, those with the most wrong records first.
 pub fn watch_status_report(topics: &[WatchedTopic<'_>]) -> Report {
-    // `watch` asks of new records what `verify` asks of old ones, so it has the same statuses.
+    // `watch` asks of new records what `verify` asks of old ones, so it has the same statuses. A
+    // pass is never shown as a notice.
     let (headline, finding) = summarize_topics(topics);
     let severity =
         Severity::from_status(Status::from_findings(CheckCommand::Verify, finding), false);

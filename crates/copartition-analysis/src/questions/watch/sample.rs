@@ -16,17 +16,18 @@ use crate::records::Batch;
 /// The maximum number of keys kept for an inference. That is enough to recognize a client, even in
 /// a mixture.
 pub(super) const MAX_INFERENCE_KEYS: usize = 5_000;
-/// The largest p-value at which `watch` names a partitioner. It is stricter than for other
-/// questions, because the inference is repeated every second, and each attempt can be a
-/// coincidence.
+/// The largest p-value (probability of a coincidence) at which `watch` names a partitioner. It is
+/// stricter than for other questions, because the inference is repeated every second, and each
+/// attempt can be a coincidence.
 pub(super) const MAX_REPEATED_P_VALUE: f64 = 1e-4;
 
 /// The minimum size of the small sample. Fewer keys would not show two partitioners.
 const MIN_SAMPLE_KEYS: usize = 100;
 /// The small sample's memory limit, in bytes per key on average.
 const MAX_BYTES_PER_KEY: usize = 1024;
-/// A failed search is repeated when the record count has grown by one part in this many. A higher
-/// value repeats it sooner, and costs more CPU time for a topic without a known partitioner.
+/// A failed search is repeated when the record count has grown by more than its value divided by
+/// this. A higher divisor repeats it sooner, and costs more CPU time for a topic without a known
+/// partitioner.
 const RETRY_GROWTH_DIVISOR: u64 = 8;
 
 /// A sample of a topic's keys, each with all its records.
@@ -128,7 +129,8 @@ impl TopicSample {
 
         let diagnosis = Diagnosis::new(&self.observed);
         let Diagnosis { inference, health, advice } = &diagnosis;
-        // The advice names no partitioner for the coordinators' topics, or if several rules fit.
+        // The advice names no partitioner for `__consumer_offsets` and `__transaction_state`, or if
+        // several rules fit. Then use the first rule that fits the largest group of records.
         let first_fitting = || inference.components.first()?.rule().map(common_partitioner_name);
         let partitioner = if inference.p_value <= MAX_REPEATED_P_VALUE {
             advice.target_partitioner.or_else(first_fitting).and_then(|name| resolve(name).ok())

@@ -83,6 +83,7 @@ impl WhereOptions {
         result.versions = versions.iter().map(place_version).collect();
 
         if self.history.len() > 1 {
+            // A `KeyThen` is the key's partition under one count of the history.
             let place_in_period = |period: &PartitionCountPeriod| {
                 let partitioner = resolved.partitioner;
                 let placement = RuleInput::from_key(partitioner, result.key.bytes())
