@@ -7,7 +7,7 @@ use base64::prelude::{BASE64_STANDARD, Engine as _};
 use copartition::key::{Candidate, candidates};
 use prost_reflect::prost::Message;
 use prost_reflect::prost_types::FileDescriptorProto;
-use prost_reflect::{DynamicMessage, FileDescriptor, MessageDescriptor, SerializeOptions};
+use prost_reflect::{DynamicMessage, FileDescriptor, MessageDescriptor, SerializeOptions, Value};
 use protox::Compiler;
 use protox::file::{
     ChainFileResolver, File, FileResolver, GoogleFileResolver, IncludeFileResolver,
@@ -61,8 +61,7 @@ impl ProtobufSchema {
         let (indexes, message) = self.find_message(message)?;
         let message = DynamicMessage::deserialize(message, value.to_value());
         let message = message.map_err(|error| error.to_string())?;
-        // Protobuf does not define the order of a map's entries. Only top-level maps are checked.
-        if message.fields().any(|(_, value)| value.as_map().is_some_and(|map| map.len() > 1)) {
+        if message.fields().any(|(_, value)| has_unordered_map(value)) {
             return Err("a map with several entries has other bytes in each client".into());
         }
         Ok((indexes, message.encode_to_vec()))
@@ -131,6 +130,17 @@ impl ProtobufSchema {
     }
 }
 
+/// Returns whether a value contains a map with several entries, at any depth. Protobuf does not
+/// define the order of those entries.
+fn has_unordered_map(value: &Value) -> bool {
+    match value {
+        Value::Map(entries) => entries.len() > 1 || entries.values().any(has_unordered_map),
+        Value::Message(message) => message.fields().any(|(_, value)| has_unordered_map(value)),
+        Value::List(items) => items.iter().any(has_unordered_map),
+        _ => false,
+    }
+}
+
 /// Resolves imports from a list of `(file name, content)` pairs.
 struct InMemoryFiles(Vec<(String, String)>);
 
@@ -148,5 +158,38 @@ impl FileResolver for InMemoryFiles {
             }
             None => File::from_source(name, text),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::schemas::schema_source::SchemaLanguage;
+
+    const SCHEMA: &str = r#"
+        syntax = "proto3";
+        message Key { Inner single = 1; repeated Inner list = 2; map<string, Inner> named = 3; }
+        message Inner { map<string, int32> counts = 1; }
+    "#;
+
+    #[test]
+    fn a_nested_map_is_rejected_only_if_it_has_several_entries()
+    -> Result<(), Box<dyn std::error::Error>> {
+        let schema = ProtobufSchema::parse(&SchemaSource {
+            language: SchemaLanguage::Protobuf,
+            text: SCHEMA.into(),
+            references: Vec::new(),
+            import_directory: None,
+        })?;
+
+        for key in [r#"{"single":INNER}"#, r#"{"list":[INNER]}"#, r#"{"named":{"a":INNER}}"#] {
+            let one_entry = key.replace("INNER", r#"{"counts":{"a":1}}"#);
+            schema.encode(&serde_json::from_str(&one_entry)?, None)?;
+
+            let two_entries = key.replace("INNER", r#"{"counts":{"a":1,"b":2}}"#);
+            let result = schema.encode(&serde_json::from_str(&two_entries)?, None);
+            assert!(result.is_err_and(|message| message.contains("several entries")), "{key}");
+        }
+        Ok(())
     }
 }
