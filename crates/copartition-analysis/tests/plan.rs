@@ -410,6 +410,26 @@ fn a_plan_cannot_tell_which_keys_move_if_the_producer_ignores_keys() -> TestResu
 }
 
 #[test]
+fn a_plan_from_a_sample_also_cannot_tell_if_most_records_are_misplaced() -> TestResult {
+    let rows = (0..6_000).map(|row| format!("user-{row},{}\n", row % 6));
+    let rows = format!("key,partition\n{}", rows.collect::<String>());
+    let options = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: Some("partition".into()),
+        ..ReadOptions::default()
+    };
+    let change = [partitioning("java", 6)?, partitioning("java", 12)?];
+    let mut counter = MoveCounter::with_memory_limit(change, 200_000);
+    let input = Box::new(std::io::Cursor::new(rows));
+    counter.read_source(open(InputFormat::Csv, "rows.csv", input, &options)?.as_mut())?;
+    assert!(counter.is_sampled());
+
+    let sentence = make_plan(&counter).totals.sentence;
+    assert!(sentence.ends_with("cannot tell which keys move"), "{sentence}");
+    Ok(())
+}
+
+#[test]
 fn misplaced_records_are_counted() -> TestResult {
     // With 6 partitions, Java puts user-3 on partition 5 and user-1 on partition 2.
     let rows = "key,partition,count\nuser-3,5,2\nuser-3,0,9\nuser-1,2,1\nuser-1,,4\nNONE,1,7\n";

@@ -316,10 +316,10 @@ pub(super) fn format_headline(
 }
 
 impl PlanCounts {
-    /// Returns whether more than half of the records with a key are misplaced. The assumed
+    /// Returns whether more than half of the counted keys' records are misplaced. The assumed
     /// partitioner then did not write this topic, so the counts of moved keys are meaningless.
     fn is_mostly_misplaced(&self) -> bool {
-        self.elsewhere_records > self.records.saturating_sub(self.null_key_records) / 2
+        self.elsewhere_records > self.keyed_records / 2
     }
 
     /// Says how many records are not on the partition that `partitioner` gives them.
