@@ -1,4 +1,4 @@
-"""The parts of `python -m copartition.copy` that need no broker."""
+"""Tests the topic copier without a broker: comparison, progress, backlog, sorter and properties."""
 
 import marshal
 import random
@@ -21,15 +21,17 @@ from copartition.copy._login import Login
 from copartition.copy._options import parse_options
 from copartition.copy._progress import MAX_SKIPS, Progress, Stamp, decode, encode
 from copartition.copy._sorter import ExternalSorter
-from copartition.copy._topic import Record, Topic
+from copartition.copy._topic import KEY, OFFSET, PARTITION, Record, Topic
 
 COMPACT = {"cleanup.policy": "compact"}
 
 
-def topic(text: str, config: dict[str, str]) -> tuple[Topic, list[Record]]:
-    """`|` separates partitions. `a5` has the key a and the time 5, and `_5` has no key.
+def make_topic(text: str, config: dict[str, str]) -> tuple[Topic, list[Record]]:
+    """Builds a topic and its records from a short notation, such as `a1 b2x | . a3`.
 
-    After that, `x` makes a tombstone, `h` adds a header and `v` changes the value. `.` has expired.
+    `|` separates partitions, and each word takes one offset. `a5` has the key a and the timestamp
+    5, and `_5` has no key. A further `x` makes a tombstone, `h` adds a header, and `v` changes the
+    value. `.` is an offset at the start of the partition that retention has deleted.
     """
     partitions = [part.split() for part in text.split("|")]
     records: list[Record] = [
@@ -45,11 +47,12 @@ def topic(text: str, config: dict[str, str]) -> tuple[Topic, list[Record]]:
         for offset, word in enumerate(words)
         if word != "."
     ]
-    starts, ends = [it.count(".") for it in partitions], [len(it) for it in partitions]
+    starts, ends = [words.count(".") for words in partitions], [len(words) for words in partitions]
     return Topic("t", "id", config, starts, ends), records
 
 
-def findings(old: tuple[Topic, list[Record]], new: tuple[Topic, list[Record]], *flags: str) -> str:
+def compare(old: tuple[Topic, list[Record]], new: tuple[Topic, list[Record]], *flags: str) -> str:
+    """Compares two topics with the CLI `flags`, and returns the names of the findings."""
     comparison = Comparison(
         TopicEvidence(old[0], None),
         TopicEvidence(new[0], None),
@@ -60,7 +63,8 @@ def findings(old: tuple[Topic, list[Record]], new: tuple[Topic, list[Record]], *
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "whole", "compacted"),
+    # Each row has two topics (see `make_topic`), and the findings without and with compaction.
+    ("old", "new", "uncompacted", "compacted"),
     [
         ("a1 b2 a3 _4 _5", "b2 _5 | a1 _4 a3", "", ""),
         ("a1 a1 a2", "a1 a1 a2", "", ""),
@@ -97,96 +101,103 @@ def findings(old: tuple[Topic, list[Record]], new: tuple[Topic, list[Record]], *
         ("a1 | .", "a1 a2x", "EXTRA", "OUTLIVED"),
     ],
 )
-def test_the_check_finds_each_difference(old: str, new: str, whole: str, compacted: str) -> None:
-    assert findings(topic(old, {}), topic(new, {})) == whole
-    assert findings(topic(old, COMPACT), topic(new, COMPACT)) == compacted
+def test_the_check_finds_each_difference(
+    old: str, new: str, uncompacted: str, compacted: str
+) -> None:
+    assert compare(make_topic(old, {}), make_topic(new, {})) == uncompacted
+    assert compare(make_topic(old, COMPACT), make_topic(new, COMPACT)) == compacted
 
 
 def test_the_check_ignores_only_what_is_allowed_or_due_for_deletion() -> None:
-    old, new = topic("a1", {}), topic("a2h", {})
-    assert findings(old, new, "--allow=times") == "MISSING EXTRA"
-    assert findings(old, new, "--allow=times", "--allow=headers") == ""
-    for retention, found in ((1000, ""), (int(time.time()) * 2000, "DROPPED")):
+    old, new = make_topic("a1", {}), make_topic("a2h", {})
+    assert compare(old, new, "--allow=times") == "MISSING EXTRA"
+    assert compare(old, new, "--allow=times", "--allow=headers") == ""
+    for retention, expected in ((1000, ""), (int(time.time()) * 2000, "DROPPED")):
         config = {"retention.ms": str(retention)}
-        assert findings(topic("a1 b2", config), topic(". b2", config)) == found
+        assert compare(make_topic("a1 b2", config), make_topic(". b2", config)) == expected
 
 
 def test_without_times_repeated_values_pair_in_the_order_of_a_copy_or_of_a_mirror() -> None:
-    old = topic("a3 a4v | a1 a2v a5", {})
-    assert findings(old, topic("a9 a9v a9 a9v a9", {}), "--allow=times") == ""
-    assert findings(old, topic("a9 a9v | a9 a9v a9", {}), "--allow=times") == ""
-    assert findings(old, topic("a9 a9 a9v a9v a9", {}), "--allow=times") == "SPLIT_ORDER"
+    old = make_topic("a3 a4v | a1 a2v a5", {})
+    assert compare(old, make_topic("a9 a9v a9 a9v a9", {}), "--allow=times") == ""
+    assert compare(old, make_topic("a9 a9v | a9 a9v a9", {}), "--allow=times") == ""
+    assert compare(old, make_topic("a9 a9 a9v a9v a9", {}), "--allow=times") == "SPLIT_ORDER"
 
 
 def test_a_record_that_is_known_to_be_uncopied_is_never_taken_for_a_deleted_one() -> None:
-    (old, olds), (new, news) = topic(". b5", {}), topic("b5 a1", {})
+    (old, old_records), (new, new_records) = make_topic(". b5", {}), make_topic("b5 a1", {})
+    # With the offset 1, the reverse progress shows that another producer wrote `a1`.
     for offset, extra in ((2, 0), (1, 1)):
         reverse = Progress([offset], [offset], Stamp("", "", 1, 1), is_exact=True)
-        found = Comparison(
+        comparison = Comparison(
             TopicEvidence(old, None),
             TopicEvidence(new, reverse),
             parse_options(["b", "o", "n", "--allow=expired"]),
         )
-        found.run([olds], [news])
-        assert found.findings[Finding.EXTRA].count == extra
+        comparison.run([old_records], [new_records])
+        assert comparison.findings[Finding.EXTRA].count == extra
 
 
-def test_a_record_with_an_old_time_is_due_only_after_those_before_it() -> None:
+def test_a_record_with_an_old_timestamp_may_expire_only_if_no_younger_one_precedes_it() -> None:
     config, now = {"retention.ms": "60000"}, int(time.time() * 1000)
     young: Record = (b"young", b"", None, now, 0, 1)
-    new = topic(". b2", config)[0], [young]
-    for offset, found in ((0, ""), (2, "DROPPED")):
-        records = sorted([young, (b"old", b"", None, 1, 0, offset)], key=lambda it: it[5])
-        assert findings((Topic("t", "id", config, [0], [3]), records), new) == found
+    new = make_topic(". b2", config)[0], [young]
+    for offset, expected in ((0, ""), (2, "DROPPED")):
+        records = sorted(
+            [young, (b"old", b"", None, 1, 0, offset)], key=lambda record: record[OFFSET]
+        )
+        assert compare((Topic("t", "id", config, [0], [3]), records), new) == expected
 
 
 @pytest.mark.parametrize("seed", range(10))
-def test_progress_has_just_the_ranges_that_were_added_and_can_be_stored(seed: int) -> None:
-    draw, copied = random.Random(seed), set[int]()
+def test_progress_covers_exactly_the_added_ranges_and_survives_encoding(seed: int) -> None:
+    rng, copied = random.Random(seed), set[int]()
     progress = Progress([0], [0], Stamp("a", "b", 1, 1), deleted=seed)
     for _ in range(20):
-        start = draw.randrange(60)
-        end = start + draw.randrange(5)
+        start = rng.randrange(60)
+        end = start + rng.randrange(5)
         progress = progress.with_ranges([start], [end])
         copied.update(range(start, end))
         assert {offset for offset in range(70) if progress.covers(0, offset)} == copied
         assert decode(encode(progress)) == progress
 
 
-def test_the_most_skips_fit_into_the_metadata_that_a_broker_accepts() -> None:
-    skips = {0: [(2**62 + 2 * it, 2**62 + 2 * it + 1) for it in range(MAX_SKIPS + 1)]}
+def test_max_skips_fit_into_the_metadata_that_a_broker_accepts() -> None:
+    skips = {0: [(2**62 + 2 * index, 2**62 + 2 * index + 1) for index in range(MAX_SKIPS + 1)]}
     stamp = Stamp("a" * 22, "b" * 22, 9999, 9999, "p" * 80, "f" * 40)
     assert len(encode(Progress([1], [2**62], stamp, skips))[0][1]) <= 4096
 
 
 @pytest.mark.parametrize("seed", range(30))
 def test_a_copy_that_restarts_after_each_transaction_has_each_record_once(seed: int) -> None:
-    draw = random.Random(seed)
+    rng = random.Random(seed)
     keys = [None, b"", b"a", b"a.", b"k" * 80, b"k" * 99 + b"1", b"k" * 99 + b"2"]
     length = 20 if seed else 1100
     records: list[Record] = [
         (
-            draw.choice(keys),
-            b"%d %d" % (p, n) * draw.choice([1, 99]),
+            rng.choice(keys),
+            b"%d %d" % (partition, offset) * rng.choice([1, 99]),
             None,
-            n + draw.choice([0, 0, -1, 9, -9]),
-            p,
-            n,
+            offset + rng.choice([0, 0, -1, 9, -9]),
+            partition,
+            offset,
         )
-        for p in range(3)
-        for n in range(length)
+        for partition in range(3)
+        for offset in range(length)
     ]
     old = Topic("t", "id", {}, [0] * 3, [length] * 3)
     copied: list[Record] = []
     offsets, rank = old.starts, b""
+
+    # Each iteration is a run that stops after one transaction of a random size.
     while True:
         with closing(Backlog(offsets, old.ends, None, 1)) as backlog:
-            unread = [it for it in records if it[5] >= offsets[it[4]]]
+            unread = [record for record in records if record[OFFSET] >= offsets[record[PARTITION]]]
             backlog.add(unread, [0] * len(unread), lambda _: None)
             backlog.sort(rank)
             if not backlog.uncopied_count:
                 break
-            contents, rank = next(backlog.chunks(draw.randint(1, length), 10**6))
+            contents, rank = next(backlog.chunks(rng.randint(1, length), 10**6))
             offsets = backlog.resume_offsets(rank)
         for key, value, headers, timestamp, partition in map(marshal.loads, contents):
             copied.append((key, value, headers, timestamp, partition, len(copied)))
@@ -194,30 +205,40 @@ def test_a_copy_that_restarts_after_each_transaction_has_each_record_once(seed: 
     assert len(copied) == len(records) and max(offsets) > 0
     for key in keys:
         for partition in range(3):
-            sent = [it[:4] for it in records if it[0] == key and it[4] == partition]
-            assert [it[:4] for it in copied if it[0] == key and it[:4] in sent] == sent
-    assert findings((old, records), (replace(old, starts=[0], ends=[len(copied)]), copied)) == ""
+            # The first four fields are the key, the value, the headers and the timestamp.
+            sent = [
+                record[:4]
+                for record in records
+                if record[KEY] == key and record[PARTITION] == partition
+            ]
+            assert [
+                record[:4] for record in copied if record[KEY] == key and record[:4] in sent
+            ] == sent
+    assert compare((old, records), (replace(old, starts=[0], ends=[len(copied)]), copied)) == ""
 
 
 @pytest.mark.parametrize("length", [1, 8])
 def test_the_sorter_merges_in_several_passes(length: int) -> None:
-    draw = random.Random(length)
-    parts = [[draw.randbytes(length) for _ in range(draw.randrange(900))] for _ in range(40)]
+    rng = random.Random(length)
+    parts = [[rng.randbytes(length) for _ in range(rng.randrange(900))] for _ in range(40)]
     with closing(ExternalSorter(None, run_entries=700, fan_in=3)) as sorter:
         for part in parts:
             sorter.extend(part)
         batches = list(sorter.batches())
     assert list(chain(*batches)) == sorted(chain(*parts))
+    # A merge holds at most two blocks of 256 entries for each of its 3 runs.
     assert max(map(len, batches)) <= 2 * 3 * 256
 
 
-def test_stored_progress_is_read() -> None:
+def test_stored_progress_keeps_its_stamp_only_if_no_other_program_changed_it() -> None:
     stored = (
         '{"copartition": 1, "offset": 5, "end": 9, "stamp": {"old_id": "a", "new_id": "b", '
         '"old_partitions": 2, "new_partitions": 3, "partitioner": "java", "rank": "80", '
         '"has_aborted": false}}'
     )
-    own, none, stamp = (5, stored), (-1001, ""), Stamp("a", "b", 2, 3, "java", "80")
+    # -1001 is librdkafka's offset for a partition without a committed one.
+    own, none = (5, stored), (-1001, "")
+    stamp = Stamp("a", "b", 2, 3, "java", "80")
     assert decode([none]) is None
     assert decode([own, own, none]) == Progress([5, 5, 0], [9, 9, 0], stamp, is_exact=True)
     for other in (none, (5, ""), (6, stored), (5, "[]")):
@@ -249,7 +270,7 @@ def test_a_key_is_shown_without_control_characters() -> None:
     assert [format_key(key_id(key)) for key in keys] == shown
 
 
-def test_a_copy_places_by_what_the_tool_hashes() -> None:
+def test_keys_are_partitioned_by_the_field_that_maxwell_hashes() -> None:
     keys: list[bytes | None] = [b'{"database":"shop","table":"users","pk.id":7}', b"shop"]
     assert partition_keys(Partitioner("maxwell", 20), keys) == [2, 2]
     with pytest.raises(CannotTellError, match="producer_partition_by"):
@@ -267,7 +288,7 @@ def test_a_copy_places_by_what_the_tool_hashes() -> None:
     ],
 )
 def test_an_explicit_property_is_used(pairs: str, capsys: pytest.CaptureFixture[str]) -> None:
-    assert Login([], pairs.split()).properties == dict(it.split("=") for it in pairs.split())
+    assert Login([], pairs.split()).properties == dict(pair.split("=") for pair in pairs.split())
     assert not capsys.readouterr().err
 
 
@@ -294,7 +315,7 @@ def test_an_explicit_property_that_is_not_used_is_named_with_the_reason(
     assert f"-X {name}" in line and reason in line and "hunter2" not in line
 
 
-def test_the_waits_of_an_applications_file_are_named_and_x_replaces_them_under_any_name(
+def test_timeouts_from_a_file_are_ignored_with_a_note_and_explicit_aliases_override_them(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     file = tmp_path / "client.properties"
@@ -305,6 +326,7 @@ def test_the_waits_of_an_applications_file_are_named_and_x_replaces_them_under_a
 
 
 @pytest.mark.parametrize(
+    # Each row has two reads of one topic, and the timestamps of the records that are copied.
     ("first", "second", "times"),
     [
         ("a1 b2 c3", "b2", [2]),
@@ -320,7 +342,7 @@ def test_the_waits_of_an_applications_file_are_named_and_x_replaces_them_under_a
 def test_only_values_of_vanished_keys_are_dropped(
     first: str, second: str, times: list[int]
 ) -> None:
-    (old, records), (cleaned, remaining) = topic(first, COMPACT), topic(second, COMPACT)
+    (old, records), (cleaned, remaining) = make_topic(first, COMPACT), make_topic(second, COMPACT)
     with closing(Backlog(old.starts, old.ends, None, 1)) as backlog:
         backlog.add(records, [0] * len(records), lambda _: None)
         backlog.add_second_read([remaining], cleaned.starts)

@@ -1,4 +1,4 @@
-"""When a transaction of the copy ends, and with which status the program ends."""
+"""Tests when the topic copier ends a transaction, and with which status the program exits."""
 
 import os
 import subprocess
@@ -13,14 +13,15 @@ from copartition.copy import _pacer
 from copartition.copy._pacer import TransactionPacer
 
 
-class Quota:
-    """A producer on a simulated clock, whose first `burst` bytes pass at once."""
+class ThrottledProducer:
+    """A producer on a simulated clock that sends `burst` bytes at once, then `rate` per second."""
 
     def __init__(self, rate: int, burst: int) -> None:
         self.rate, self.credit, self.now = rate, float(burst), 0.0
         self.queue: list[bytes] = []
 
     def flush(self, seconds: float) -> int:
+        """Advances the clock, delivers what the quota allows, and returns the queue's length."""
         self.now += seconds
         self.credit += seconds * self.rate
         # Small records overtake large ones, as those for another broker can.
@@ -29,40 +30,46 @@ class Quota:
             self.credit -= len(self.queue.pop())
         return len(self.queue)
 
-    def copy(self, chunk: list[bytes], chunks: int, most: int = 10**5) -> list[tuple[float, int]]:
-        """Returns the seconds and the records of each transaction."""
-        pacer = TransactionPacer(((chunk, b"%d" % (n + 1)) for n in range(chunks)), self.flush, 6)
-        found, taken = [], 0
+    def copy(
+        self, chunk: list[bytes], chunks: int, max_records: int = 10**5
+    ) -> list[tuple[float, int]]:
+        """Sends `chunk` `chunks` times, and returns the seconds and records of each transaction."""
+        pacer = TransactionPacer(
+            ((chunk, b"%d" % (index + 1)) for index in range(chunks)), self.flush, 6
+        )
+        transactions, taken = [], 0
         with mock.patch.object(_pacer, "time", SimpleNamespace(monotonic=lambda: self.now)):
             while pacer.has_more:
                 began, before = self.now, taken
-                for contents in pacer.next_transaction(most, 10):
+                for contents in pacer.next_transaction(max_records, 10):
                     self.queue += contents
                     taken += 1
                 while self.flush(0.1):
                     pass
                 assert int(pacer.rank) == taken
-                found.append((self.now - began, (taken - before) * len(chunk)))
+                transactions.append((self.now - began, (taken - before) * len(chunk)))
         assert taken == chunks
-        return found
+        return transactions
 
 
 @pytest.mark.parametrize("rate", [5_000, 40_000, 500_000])
 @pytest.mark.parametrize("sizes", [[8000] * 4, [10, 10, 10, 32_000]])
 def test_a_transaction_ends_in_time_under_a_quota(rate: int, sizes: list[int]) -> None:
-    found = Quota(rate, 10 * rate).copy([bytes(it) for it in sizes], rate // 300)
-    assert all(10 <= seconds < 30 for seconds, _ in found[:-1]) and len(found) > 2
+    transactions = ThrottledProducer(rate, 10 * rate).copy(
+        [bytes(size) for size in sizes], rate // 300
+    )
+    assert all(10 <= seconds < 30 for seconds, _ in transactions[:-1]) and len(transactions) > 2
 
 
 def test_a_sudden_drop_to_40_kb_per_second_stays_within_the_default_timeout() -> None:
-    found = Quota(40_000, 12_000_000).copy([bytes(32_000)], 560)
-    assert found[0][0] < 70 and found[1][0] < 70 and found[2][0] < 30
+    transactions = ThrottledProducer(40_000, 12_000_000).copy([bytes(32_000)], 560)
+    assert transactions[0][0] < 70 and transactions[1][0] < 70 and transactions[2][0] < 30
 
 
 def test_without_a_quota_only_records_and_bytes_end_a_transaction() -> None:
-    fast, chunk = Quota(10**10, 0), [bytes(8192)] * 4
+    fast, chunk = ThrottledProducer(10**10, 0), [bytes(8192)] * 4
     assert [records for _, records in fast.copy(chunk, 600)] == [2048, 352]
-    assert [records for _, records in fast.copy(chunk, 5, most=11)] == [8, 8, 4]
+    assert [records for _, records in fast.copy(chunk, 5, max_records=11)] == [8, 8, 4]
 
 
 @pytest.mark.parametrize(
@@ -75,7 +82,7 @@ def test_without_a_quota_only_records_and_bytes_end_a_transaction() -> None:
         ("3.0.0rc1", "3.0.0-RC1", 0),
     ],
 )
-def test_a_client_that_is_too_old_is_named(
+def test_an_outdated_client_is_refused_with_the_required_version(
     package: str, library: str, status: int, capsys: pytest.CaptureFixture[str]
 ) -> None:
     client = SimpleNamespace(__spec__=True, __version__=package, libversion=lambda: (library, 0))
@@ -100,8 +107,8 @@ def test_an_unexpected_error_is_not_a_failed_check(
 
 @pytest.mark.skipif(sys.platform == "win32", reason="needs a pseudo-terminal")
 def test_a_closed_terminal_does_not_change_the_exit_status() -> None:
-    window, terminal = os.openpty()
-    os.close(window)
+    controller, terminal = os.openpty()
+    os.close(controller)
     command = [sys.executable, "-m", "copartition.copy", "b", "old", "new", "-P", "misspelled"]
     with open(terminal, "wb") as closed:
         assert subprocess.run(command, stderr=closed, timeout=120).returncode == 2

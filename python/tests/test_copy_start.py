@@ -1,4 +1,4 @@
-"""Where a run of the copy starts, for each state of the cluster. No broker is needed."""
+"""Tests where a run of the topic copier starts for each state of the cluster, without a broker."""
 
 from dataclasses import replace
 from typing import Any
@@ -19,20 +19,23 @@ OLD, NEW = Topic("old", "1", {}, [0], [15]), Topic("new", "2", {}, [0], [11])
 STAMP, BACK_STAMP = Stamp("1", "2", 1, 1, "sarama:hash"), Stamp("2", "1", 1, 1)
 PROGRESS = Progress([10], [10], STAMP, is_exact=True, lag=0)
 BACK = Progress([10], [10], BACK_STAMP, is_exact=True)
+# Only an interrupted run stores a rank. This one has a sort time far in the future.
 INTERRUPTED = replace(PROGRESS, stamp=replace(STAMP, rank="80" * 20))
+# The new topic has deleted its first 4 records, and its first remaining record has not expired.
 DELETED = {"new": replace(NEW, starts=[4]), "first_unexpired": [4]}
 
 
-def options(*allowed: str) -> Options:
+def make_options(*allowed: str) -> Options:
     return parse_options(["unused", "old", "new", *(f"--allow={name}" for name in allowed)])
 
 
 def decide(*allowed: str, **changes: Any) -> StartPoint:
+    """Decides the start for the default state with `changes`, and with these values of --allow."""
     state = replace(ClusterState(OLD, NEW, PROGRESS, BACK, now=0), **changes)
-    return decide_start(state, options(*allowed))
+    return decide_start(state, make_options(*allowed))
 
 
-def test_a_run_goes_on_with_the_stored_offsets_and_partitioner() -> None:
+def test_a_run_resumes_with_the_stored_offsets_and_partitioner() -> None:
     assert decide() == StartPoint(PROGRESS, replace(BACK, offsets=[11], ends=[11]), STAMP)
 
 
@@ -42,7 +45,7 @@ def test_an_empty_topic_gets_all_records_whatever_is_stored() -> None:
 
 
 @pytest.mark.parametrize(
-    ("changes", "words"),
+    ("changes", "message"),
     [
         ({"progress": None}, "could double them"),
         ({"old": replace(OLD, ends=[9])}, "of old ends at offset 9"),
@@ -53,8 +56,10 @@ def test_an_empty_topic_gets_all_records_whatever_is_stored() -> None:
         ),
     ],
 )
-def test_nothing_allows_a_start_that_cannot_be_right(changes: dict[str, Any], words: str) -> None:
-    with pytest.raises(CopyError, match=words):
+def test_an_unsafe_start_is_refused_whatever_is_allowed(
+    changes: dict[str, Any], message: str
+) -> None:
+    with pytest.raises(CopyError, match=message):
         decide("differences", "expired", "retention", **changes)
 
 
@@ -66,7 +71,7 @@ def test_nothing_allows_a_start_that_cannot_be_right(changes: dict[str, Any], wo
         (DELETED | {"progress": INTERRUPTED}, "retention", 10),
     ],
 )
-def test_a_refusal_names_the_option_that_goes_on(
+def test_a_refusal_names_the_allow_value_that_overrides_it(
     changes: dict[str, Any], allowed: str, offset: int
 ) -> None:
     with pytest.raises(CopyError, match=f"--allow {allowed}"):
@@ -74,12 +79,14 @@ def test_a_refusal_names_the_option_that_goes_on(
     assert decide(allowed, **changes).progress.offsets == [offset]
 
 
-def test_the_way_back_never_passes_a_record_of_another_producer() -> None:
+def test_the_reverse_progress_never_passes_a_record_of_another_producer() -> None:
     assert decide("differences", has_foreign=True).reverse == BACK
 
 
 @pytest.mark.parametrize("has_aborted", [False, True])
-def test_unexplained_offsets_of_a_compacted_topic_leave_a_doubt(has_aborted: bool) -> None:
+def test_unexplained_offsets_of_a_compacted_topic_make_the_reverse_progress_inexact(
+    has_aborted: bool,
+) -> None:
     start = decide(new=replace(NEW, config={"cleanup.policy": "compact"}), has_aborted=has_aborted)
     assert start.reverse and start.reverse.is_exact == start.stamp.has_aborted == has_aborted
 
@@ -89,16 +96,21 @@ def test_deleted_records_may_be_lost_unless_they_had_expired() -> None:
     assert not decide(**DELETED | {"first_unexpired": [5]}).may_have_lost
 
 
-@pytest.mark.parametrize(("offset", "words"), [(9, "would be doubled"), (10, ""), (11, "missing")])
-def test_offsets_from_another_program_must_fit_the_records(offset: int, words: str) -> None:
+@pytest.mark.parametrize(
+    ("offset", "message"), [(9, "would be doubled"), (10, ""), (11, "missing")]
+)
+def test_offsets_from_another_program_must_fit_the_records(offset: int, message: str) -> None:
     start = decide(progress=Progress([offset], [offset], None), reverse=None)
-    records: list[Record] = [(b"key-%d" % at, b"", None, at, 0, at) for at in range(15)]
-    found = ProgressAudit(
-        TopicEvidence(OLD, start.progress), TopicEvidence(NEW, None), options(), None
+    records: list[Record] = [(b"key-%d" % index, b"", None, index, 0, index) for index in range(15)]
+    audit = ProgressAudit(
+        TopicEvidence(OLD, start.progress), TopicEvidence(NEW, None), make_options(), None
     )
-    found.run(iter([records]), iter([records[:10]]))
-    if words:
-        with pytest.raises(CopyError, match=words):
-            correct_start(OLD, NEW, start, found, [])
+    audit.run(iter([records]), iter([records[:10]]))
+    if message:
+        with pytest.raises(CopyError, match=message):
+            correct_start(OLD, NEW, start, audit, [])
     else:
-        assert [it.offsets for it in correct_start(OLD, NEW, start, found, [])] == [[10], [11]]
+        assert [progress.offsets for progress in correct_start(OLD, NEW, start, audit, [])] == [
+            [10],
+            [11],
+        ]

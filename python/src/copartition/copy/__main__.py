@@ -1,4 +1,4 @@
-"""Runs `python -m copartition.copy`."""
+"""The topic copier's entry point: checks the Kafka client and maps errors to exit statuses."""
 
 import gc
 import re
@@ -10,6 +10,12 @@ from copartition import Error
 from copartition.copy._console import CannotTellError, CopyError, print_note, write_stderr
 from copartition.copy._options import Options, parse_options
 
+_EXIT_SUCCESS = 0
+_EXIT_CHECK_FAILED = 1
+_EXIT_ERROR = 2
+_EXIT_CANNOT_TELL = 3
+_EXIT_INTERRUPTED = 130
+
 
 def main(arguments: list[str]) -> int:
     """Copies or checks, and returns the exit status."""
@@ -19,38 +25,43 @@ def main(arguments: list[str]) -> int:
         return _run(options)
     except CannotTellError as error:
         print_note(f"cannot tell: {error}")
-        return 3
+        return _EXIT_CANNOT_TELL
     except (CopyError, Error, OSError) as error:
         print_note(str(error))
-        return 2
+        return _EXIT_ERROR
     except KeyboardInterrupt:
         print_note("interrupted. It is safe to run this again")
-        return 130
-    # Python would exit with 1, which means that the check failed. A Rust panic is no Exception.
+        return _EXIT_INTERRUPTED
+    # Python exits with 1 after an uncaught exception, which here means that the check failed. A
+    # Rust panic derives from BaseException, not from Exception.
     except BaseException:
         write_stderr(traceback.format_exc())
         print_note("stopped by the unexpected error above. Please report it")
-        return 2
+        return _EXIT_ERROR
 
 
 def _require_client(options: Options) -> None:
+    """Raises `CopyError` if confluent-kafka is missing, or too old for these options."""
     if find_spec("confluent_kafka") is None:
         raise CopyError("confluent-kafka is missing: pip install confluent-kafka")
     import confluent_kafka
 
-    def number(version: str) -> list[int]:
-        return [int(it) for it in re.findall(r"\d+", version)]
+    def parse_version(version: str) -> list[int]:
+        return [int(digits) for digits in re.findall(r"\d+", version)]
 
     # A build from source can have a newer librdkafka than the wheel of its version.
     package, library = str(confluent_kafka.__version__), confluent_kafka.libversion()[0]
-    # These added the keyword arguments of AdminClient, and metadata.recovery.strategy.
-    if number(package) < [2, 5] or number(library) < [2, 10]:
+    # confluent-kafka 2.5 added the keyword arguments of AdminClient, and librdkafka 2.10 added
+    # metadata.recovery.strategy.
+    if parse_version(package) < [2, 5] or parse_version(library) < [2, 10]:
         raise CopyError(
             f"confluent-kafka must be 2.10.0 or later, got {package} with librdkafka {library}: "
             "pip install --upgrade confluent-kafka"
         )
-    # Earlier versions renew a token only while the program polls.
-    if (options.token_command or options.new_token_command) and number(package) < [2, 13]:
+
+    # Before 2.13, confluent-kafka renews a token only while the program polls.
+    uses_token = options.token_command or options.new_token_command
+    if uses_token and parse_version(package) < [2, 13]:
         raise CopyError(
             f"for --token-command, confluent-kafka must be 2.13.0 or later, got {package}: "
             "pip install --upgrade confluent-kafka"
@@ -58,7 +69,8 @@ def _require_client(options: Options) -> None:
 
 
 def _run(options: Options) -> int:
-    # These come late, so that --help works without confluent-kafka.
+    """Runs the check or the copy, and returns the exit status."""
+    # These imports are deferred so that --help works without confluent-kafka.
     from confluent_kafka import KafkaException
 
     from copartition.copy._check import check
@@ -67,14 +79,15 @@ def _run(options: Options) -> int:
 
     try:
         if options.check:
-            return 0 if check(options) else 1
+            return _EXIT_SUCCESS if check(options) else _EXIT_CHECK_FAILED
         copy(options)
     except KafkaException as error:
         raise CopyError(format_kafka_error(error.args[0])) from error
-    return 0
+    return _EXIT_SUCCESS
 
 
 if __name__ == "__main__":
-    # Records form no cycles, and by default each batch of them starts several collections.
+    # Records contain no reference cycles, but with the default threshold each batch of records
+    # would trigger several garbage collections.
     gc.set_threshold(100_000)
     sys.exit(main(sys.argv[1:]))

@@ -14,28 +14,38 @@ import struct
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import chain, groupby
+from typing import NamedTuple
 
 from copartition.copy._cluster import Cluster
 from copartition.copy._comparison import Comparison, Finding
 from copartition.copy._evidence import TopicEvidence
 from copartition.copy._keys import NULL_KEY, KeyList
 from copartition.copy._options import Options
-from copartition.copy._pairs import Pair
+from copartition.copy._pairs import ABSENT, Pair
 from copartition.copy._progress import MAX_SKIPS, Progress, Ranges
 from copartition.copy._sorter import ExternalSorter
 from copartition.copy._topic import Record, Topic
 
-# `_read_latest` reads on until a pass has no gap in its offsets. Transaction markers are gaps too,
+# `_read_latest` repeats until a pass has no gap in its offsets. Transaction markers are gaps too,
 # so on a busy topic it might never end without this limit.
 _MAX_READ_PASSES = 8
-# This has a partition, an offset, and whether the record needs no copy.
+# A mark: an old record's partition and offset, and whether the record is done (needs no copy).
 _MARK = struct.Struct(">Iq?")
 
 
-class ProgressAudit(Comparison):
-    """A comparison in which uncopied records are no differences.
+class _Mark(NamedTuple):
+    """The fields of `_MARK`."""
 
-    With `marks`, it notes for each record of the old topic whether the new one lacks it.
+    partition: int
+    offset: int
+    is_done: bool
+
+
+class ProgressAudit(Comparison):
+    """A comparison of both topics that tests the progress, so uncopied records are no differences.
+
+    The results are in the key lists below, not in `findings`. If `marks` is given, it receives a
+    mark for each record of the old topic.
     """
 
     def __init__(
@@ -55,57 +65,70 @@ class ProgressAudit(Comparison):
         # These keys have records that only the new topic has, and that are not known to be foreign.
         # `surplus_from` has the offset of the first such record on each partition.
         self.surplus, self.surplus_from = KeyList(options.top), list(new.topic.ends)
-        # The last value in the new topic is gone from the old one, and nothing follows it there.
+        # These keys have a last value in the new topic that is gone from the old one, and no
+        # uncopied record that would replace it.
         self.undeleted = KeyList(options.top)
 
     def judge(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
+        """Adds a key to the lists that apply to it. An audit returns no findings."""
         if self.last_values_only and key != NULL_KEY:
-            self._fit_last_value(key, pairs)
+            self._audit_last_value(key, pairs)
         else:
-            self._fit_records(key, pairs)
+            self._audit_records(key, pairs)
         return {}
 
     def corrected_progress(self, progress: Progress) -> Progress | None:
         """Returns the progress that the marks show, or None if it has too many ranges to store.
 
-        Each partition continues at its first lacking record, and skips the done ones after it.
+        Each partition continues at its first missing record, and skips the done ones after it.
         """
-        marks = chain.from_iterable(self._marks.batches()) if self._marks else ()
+        packed = chain.from_iterable(self._marks.batches()) if self._marks else ()
+        all_marks = (_Mark(*_MARK.unpack(entry)) for entry in packed)
         offsets, skips = list(progress.offsets), {}
-        for partition, found in groupby(map(_MARK.unpack, marks), lambda it: it[0]):
+
+        for partition, marks in groupby(all_marks, lambda mark: mark.partition):
             # A record can have both marks. "Still to copy" sorts first, and wins.
-            records = (next(same) for _, same in groupby(found, lambda it: it[1]))
+            unique_marks = (next(same) for _, same in groupby(marks, lambda mark: mark.offset))
             ranges: Ranges = []
             first_missing = None
-            for is_done, run in groupby(records, lambda it: it[2]):
-                start, end = _offset_range(it[1] for it in run)
+            for is_done, run in groupby(unique_marks, lambda mark: mark.is_done):
+                start, end = _offset_range(mark.offset for mark in run)
                 if not is_done:
-                    first_missing = start if first_missing is None else first_missing
+                    if first_missing is None:
+                        first_missing = start
                 elif first_missing is None:
                     offsets[partition] = max(offsets[partition], end)
                 else:
                     ranges.append((start, end))
                 if len(ranges) > MAX_SKIPS:
                     return None
+
             if first_missing is not None:
                 offsets[partition] = first_missing
             if ranges:
                 skips[partition] = ranges
         return replace(progress, offsets=offsets, ends=offsets, skips=skips)
 
-    def _fit_records(self, key: bytes, pairs: Iterator[Pair]) -> None:
-        """Marks the records of a key, all of which must reach the new topic."""
+    def _audit_records(self, key: bytes, pairs: Iterator[Pair]) -> None:
+        """Audits a key of which every record must reach the new topic."""
+        # Each of these is an example record for the key list of the same name.
         missing = already_copied = dropped = surplus = None
+        # For each old partition, the offset of the key's first record that both topics have.
         first_paired: dict[int, int] = {}
+
         for pair in pairs:
-            partition, offset = pair.old_partition, pair.old_offset
-            if partition < 0:
+            if pair.old_partition == ABSENT:
                 if not self._is_foreign(pair) and self.judge_unpaired(pair):
-                    surplus = self._add_surplus(pair)
+                    self._lower_surplus_from(pair)
+                    surplus = pair
                 continue
-            is_done, is_uncopied = True, self.old.is_uncopied(partition, offset)
-            if pair.new_partition >= 0:
-                already_copied = pair if is_uncopied else already_copied
+
+            partition, offset = pair.old_partition, pair.old_offset
+            is_uncopied = self.old.is_uncopied(partition, offset)
+            is_done = True
+            if pair.new_partition != ABSENT:
+                if is_uncopied:
+                    already_copied = pair
                 if key != NULL_KEY:
                     first_paired[partition] = offset
             elif is_uncopied:
@@ -118,65 +141,80 @@ class ProgressAudit(Comparison):
                 elif finding:
                     dropped = pair
             self._mark(pair, is_done=is_done)
-        self._report(key, (self.missing, missing), (self.already_copied, already_copied))
-        self._report(key, (self.dropped, dropped), (self.surplus, surplus))
-        self._report(key, (self.changed, surplus and missing))
 
-    def _fit_last_value(self, key: bytes, pairs: Iterator[Pair]) -> None:
-        """Marks the records of a compacted key. A copied value makes earlier ones needless."""
-        already_copied, has_uncopied, has_foreign = None, False, False
+        self._report(self.missing, key, missing)
+        self._report(self.already_copied, key, already_copied)
+        self._report(self.dropped, key, dropped)
+        self._report(self.surplus, key, surplus)
+        if surplus:
+            self._report(self.changed, key, missing)
 
+    def _audit_last_value(self, key: bytes, pairs: Iterator[Pair]) -> None:
+        """Audits a key of which only the last value must reach the new topic.
+
+        A record needs no copy if a later one of its key and partition is in the new topic.
+        """
+        already_copied = None
+        has_uncopied = has_foreign = False
+
+        # The pairs can be iterated only once, so they are marked on their way to the comparison.
         def mark_pairs() -> Iterator[Pair]:
             nonlocal already_copied, has_uncopied, has_foreign
+            # For each old partition, the offset of the key's last record that both topics have.
             last_paired: dict[int, int] = {}
             for pair in pairs:
                 partition, offset = pair.old_partition, pair.old_offset
-                if partition < 0:
+                if pair.old_partition == ABSENT:
                     has_foreign |= self._is_foreign(pair)
                 else:
                     is_uncopied = self.old.is_uncopied(partition, offset)
                     has_uncopied |= is_uncopied
-                    if pair.new_partition >= 0:
-                        already_copied = pair if is_uncopied else already_copied
+                    if pair.new_partition != ABSENT:
+                        if is_uncopied:
+                            already_copied = pair
                         last_paired[partition] = max(offset, last_paired.get(partition, 0))
                     is_done = not is_uncopied or offset <= last_paired.get(partition, -1)
                     self._mark(pair, is_done=is_done)
                 yield pair
 
         for finding, pair in self._judge_last_value(key, mark_pairs()).items():
+            # Another producer's value, a wrong order or a wrong partition is not a wrong progress.
             if has_foreign or finding in (Finding.SPLIT_ORDER, Finding.SCATTERED):
                 continue
-            if pair.old_partition < 0:
-                self._report(key, (self.surplus, self._add_surplus(pair)))
+            if pair.old_partition == ABSENT:
+                self._lower_surplus_from(pair)
+                self._report(self.surplus, key, pair)
                 if not has_uncopied and not pair.is_tombstone:
-                    self._report(key, (self.undeleted, pair))
+                    self._report(self.undeleted, key, pair)
             elif finding == Finding.DROPPED:
-                self._report(key, (self.dropped, pair))
+                self._report(self.dropped, key, pair)
             elif not has_uncopied:
-                self._report(key, (self.missing, pair))
+                self._report(self.missing, key, pair)
                 self._mark(pair, is_done=False)
-        self._report(key, (self.already_copied, already_copied))
+        self._report(self.already_copied, key, already_copied)
 
     def may_have_deleted_missing(self) -> bool:
-        """Returns whether a lacking record can also have been copied, and then deleted."""
+        """Returns whether a missing record can also have been copied, and then deleted."""
         return self._is_from_other_program and self.new.has_emptied_partition()
 
     def _counts_as_copied(self, partition: int, offset: int) -> bool:
+        """With `--allow retention`, also trusts another program's unverifiable offsets."""
         is_trusted = "retention" in self._options.allow and self.may_have_deleted_missing()
         return is_trusted or super()._counts_as_copied(partition, offset)
 
     def _is_foreign(self, pair: Pair) -> bool:
+        """Returns whether the reverse progress shows that another producer wrote a new record."""
         return self.new.is_uncopied(pair.new_partition, pair.new_offset)
 
-    def _add_surplus(self, pair: Pair) -> Pair:
+    def _lower_surplus_from(self, pair: Pair) -> None:
+        """Updates `surplus_from` for a surplus record."""
         partition = pair.new_partition
         self.surplus_from[partition] = min(self.surplus_from[partition], pair.new_offset)
-        return pair
 
-    def _report(self, key: bytes, *found: tuple[KeyList, Pair | None]) -> None:
-        for keys, pair in found:
-            if pair:
-                keys.add(key, self.format_position(pair))
+    def _report(self, keys: KeyList, key: bytes, example: Pair | None) -> None:
+        """Adds a key to a list, if there is an example record for it."""
+        if example:
+            keys.add(key, self.format_position(example))
 
     def _mark(self, pair: Pair, *, is_done: bool) -> None:
         if self._marks:
@@ -190,27 +228,31 @@ def audit_progress(
     reverse: Progress | None,
     marks: ExternalSorter | None = None,
 ) -> ProgressAudit:
-    """Reads both topics as they are now."""
+    """Reads both topics as they are now, and returns the finished audit of `progress`.
+
+    `reverse` is the progress of a copy back to the old topic, which identifies foreign records.
+    """
     old, new = cluster.fetch_topic(options.old), cluster.fetch_topic(options.new)
     if old.uses_log_append_time or new.uses_log_append_time:
         options = replace(options, allow=[*options.allow, "times"])
-    found = ProgressAudit(TopicEvidence(old, progress), TopicEvidence(new, reverse), options, marks)
-    found.run(_read_latest(cluster, old), _read_latest(cluster, new))
+    audit = ProgressAudit(TopicEvidence(old, progress), TopicEvidence(new, reverse), options, marks)
+    audit.run(_read_latest(cluster, old), _read_latest(cluster, new))
     cluster.require_unchanged(old)
     cluster.require_unchanged(new)
-    return found
+    return audit
 
 
 def _offset_range(offsets: Iterator[int]) -> tuple[int, int]:
+    """Returns the first of some ascending offsets, and the offset after the last one."""
     start = next(offsets)
     return start, max(offsets, default=start) + 1
 
 
 def _read_latest(cluster: Cluster, topic: Topic) -> Iterator[list[Record]]:
-    """Yields a topic's records, and of a compacted one also those that came in the meantime.
+    """Yields a topic's records. For a compacted topic, it also yields those that arrive meanwhile.
 
-    The cleaner can remove a value before it is read, because of a newer one beyond the ends. Such
-    a key would seem to be deleted.
+    The log cleaner can remove a value before it is read, because of a newer one beyond the
+    snapshot's ends. Without that newer record, the key would seem to be deleted.
     """
     starts, ends = topic.starts, topic.ends
     for _ in range(_MAX_READ_PASSES):

@@ -1,4 +1,7 @@
-"""Checks a copy by reading both topics. It needs no progress, so any tool may have made it."""
+"""Implements `--check`: reads both topics, compares their records and prints the verdict.
+
+The check needs no stored progress, so it also works on a copy that another tool has made.
+"""
 
 from copartition.copy._cluster import Cluster
 from copartition.copy._comparison import Comparison, Finding
@@ -12,7 +15,7 @@ from copartition.copy._topic import Topic
 
 
 def check(options: Options) -> bool:
-    """Prints the verdict, and returns whether the copy is right."""
+    """Prints the verdict, and returns whether the copy is correct."""
     timeout, flag = options.timeout, "--new-token-command"
     with (
         Login(options.config, options.properties, options.token_command, timeout) as login,
@@ -25,57 +28,71 @@ def check(options: Options) -> bool:
 
 
 def _check(source: Cluster, target: Cluster, options: Options) -> bool:
-    found = _compare(source, target, options)
-    old, new = found.old.topic, found.new.topic
-    failed = {finding for finding, keys in found.findings.items() if keys.count}
+    """Runs the check. `source` is the old topic's cluster, and `target` is the new topic's."""
+    comparison = _compare(source, target, options)
+    old, new = comparison.old.topic, comparison.new.topic
+    failures = {finding for finding, keys in comparison.findings.items() if keys.count}
     if "split-order" in options.allow:
-        failed.discard(Finding.SPLIT_ORDER)
-    grown = [
+        failures.discard(Finding.SPLIT_ORDER)
+    grown_topics = [
         topic.name
         for cluster, topic in ((source, old), (target, new))
         if cluster.has_records(cluster.fetch_topic(topic.name), topic.ends)
     ]
 
-    if failed:
+    if failures:
         print(f"FAIL  {new.name} differs from {old.name}")
-    elif grown:
-        print(f"FAIL  {grown[0]} got new records during the check")
-    elif found.last_values_only:
+    elif grown_topics:
+        print(f"FAIL  {grown_topics[0]} got new records during the check")
+    elif comparison.last_values_only:
         print(f"PASS  {new.name} has the last value of each key of {old.name}")
     else:
         print(f"PASS  {new.name} has each record of {old.name} once, and each key in order")
-    print(
-        f"read {format_count(found.old.record_count, 'record')} of {old.name} and "
-        f"{found.new.record_count:,} of "
-        f"{new.name}, with {format_count(found.key_count, 'key')}"
-    )
-    for log in (found.old, found.new):
-        if log.excused_count:
-            records = format_count(log.excused_count, "record")
-            print(f"not compared: {records} of an age that {log.topic.name} has deleted")
-    for finding, keys in found.findings.items():
-        keys.show(finding.value)
-    found.still_split.show("keys that are split in the same way in both topics")
-    found.outlived.show(f"{Finding.OUTLIVED.value} (it was copied, and has expired)")
-    if failed and new.uses_log_append_time and "times" not in options.allow:
+    _print_details(comparison)
+
+    if failures and new.uses_log_append_time and "times" not in options.allow:
         print_note(
             f"{new.name} has message.timestamp.type=LogAppendTime, which replaces all times. "
             "To compare the records without them, use --allow times"
         )
-    if grown:
-        print_note(f"stop the producers of {grown[0]}, then copy and check again")
-    return not failed and not grown
+    if grown_topics:
+        print_note(f"stop the producers of {grown_topics[0]}, then copy and check again")
+    return not failures and not grown_topics
+
+
+def _print_details(comparison: Comparison) -> None:
+    """Prints how many records were read, and the keys of each finding."""
+    old, new = comparison.old, comparison.new
+    print(
+        f"read {format_count(old.record_count, 'record')} of {old.topic.name} and "
+        f"{new.record_count:,} of {new.topic.name}, "
+        f"with {format_count(comparison.key_count, 'key')}"
+    )
+    for evidence in (old, new):
+        if evidence.excused_count:
+            records = format_count(evidence.excused_count, "record")
+            print(f"not compared: {records} of an age that {evidence.topic.name} has deleted")
+
+    for finding, keys in comparison.findings.items():
+        keys.show(finding.value)
+    comparison.still_split.show("keys that are split in the same way in both topics")
+    comparison.outlived.show(f"{Finding.OUTLIVED.value} (it was copied, and has expired)")
 
 
 def _compare(source: Cluster, target: Cluster, options: Options) -> Comparison:
+    """Reads both topics in full, and returns the finished comparison."""
     old, new = source.fetch_topic(options.old), target.fetch_topic(options.new)
     if old == new:
         raise CopyError(f"OLD and NEW must differ, got {old.name} of the same cluster twice")
-    logs = [
-        TopicEvidence(one, _load_own_progress(source, one, other) if source is target else None)
-        for one, other in ((old, new), (new, old))
-    ]
-    comparison = Comparison(logs[0], logs[1], options)
+
+    # Only a copy within one cluster can have stored a progress.
+    is_one_cluster = source is target
+    progress = _load_own_progress(source, old, new) if is_one_cluster else None
+    old_evidence = TopicEvidence(old, progress)
+    reverse = _load_own_progress(source, new, old) if is_one_cluster else None
+    new_evidence = TopicEvidence(new, reverse)
+
+    comparison = Comparison(old_evidence, new_evidence, options)
     comparison.run(
         source.read(old.name, old.starts, old.ends), target.read(new.name, new.starts, new.ends)
     )
@@ -85,7 +102,10 @@ def _compare(source: Cluster, target: Cluster, options: Options) -> Comparison:
 
 
 def _load_own_progress(cluster: Cluster, old: Topic, new: Topic) -> Progress | None:
-    """Returns the copy's stored progress, which tells an uncopied record from a deleted one."""
+    """Returns the progress if this copier has stored one, and the user may read it.
+
+    The progress lets the check distinguish an uncopied record from a deleted one.
+    """
     try:
         progress = load_progress(cluster, old, new)
     except CopyError as error:

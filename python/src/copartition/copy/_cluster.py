@@ -1,4 +1,7 @@
-"""Reads from Kafka: topics, records and the offsets of groups. It joins no group."""
+"""The topic copier's read access to Kafka: topic metadata, records and committed offsets.
+
+Consumers are assigned their partitions directly, and join no group.
+"""
 
 import re
 import time
@@ -29,6 +32,10 @@ from copartition.copy._topic import Record, Topic
 T = TypeVar("T")
 
 _EARLIEST, _LATEST = OffsetSpec.earliest(), OffsetSpec.latest()  # type: ignore[no-untyped-call]
+
+# Longest wait for one attempt of an admin request, in seconds.
+_MAX_ATTEMPT_SECONDS = 10
+_MAX_MESSAGES_PER_BATCH = 1000
 _CERTIFICATE_ERROR = re.compile("certificate verify failed|alert (bad )?certificate")
 # Fetches are small because librdkafka decompresses a whole response at once.
 _FETCH_BYTES = 512 << 10
@@ -47,10 +54,12 @@ class Cluster:
 
     def __init__(self, bootstrap: str, login: Login, timeout: int) -> None:
         self.timeout = timeout
+        # The admin client's error callback appends to this list while the client is polled.
         self._errors: list[KafkaError] = []
         self.login, properties = login, login.properties
         self._config: dict[str, Any] = {
             "client.id": "copartition-copy",
+            # These are syslog levels: 7 prints debug messages, and 0 only emergencies.
             "log_level": 7 if "debug" in properties else 0,
             "reconnect.backoff.max.ms": max(1000, login.get_int("reconnect.backoff.ms", 0)),
             # After a rebootstrap, librdkafka can wait forever for a coordinator that it dropped.
@@ -62,53 +71,57 @@ class Cluster:
         try:
             self._admin = self._create_admin()
         except KafkaException as error:
-            why = login.explain_error(error.args[0].str())
-            raise CopyError(f"librdkafka rejects a property: {why}") from error
+            reason = login.explain_error(error.args[0].str())
+            raise CopyError(f"librdkafka rejects a property: {reason}") from error
 
     @property
     def config(self) -> dict[str, Any]:
-        """The settings for a new client."""
+        """The settings for a new client. Reading this property renews the token if that is due."""
         self.login.renew_token()
         return self._config
 
     def fetch_topic(self, name: str) -> Topic:
-        identity, partitions = self._describe(name)
+        """Returns a snapshot of a topic's id, settings and offsets."""
+        topic_id, partitions = self._describe(name)
         resource = ConfigResource("topic", name)
+
+        def fetch_config(wait: float) -> Any:
+            return self._admin.describe_configs([resource], request_timeout=wait)[resource].result()
+
         with explain_denial("DescribeConfigs", "topic", name):
-            entries = self._retry(
-                f"read the settings of {name}",
-                lambda wait: self._admin.describe_configs([resource], request_timeout=wait)[
-                    resource
-                ].result(),
-            )
+            entries = self._retry(f"read the settings of {name}", fetch_config)
         config = {key: entry.value for key, entry in entries.items() if entry.value is not None}
         starts = self._list_offsets(name, partitions, _EARLIEST)
         ends = self._list_offsets(name, partitions, _LATEST)
-        return Topic(name, identity, config, starts, ends)
+        return Topic(name, topic_id, config, starts, ends)
 
     def fetch_ends(self, topic: Topic) -> list[int]:
-        """Returns the high watermarks now."""
+        """Returns the current high watermark of each partition."""
         return self._list_offsets(topic.name, topic.partitions, _LATEST)
 
-    def offsets_for_time(self, topic: Topic, moment: float) -> list[int]:
-        """Returns each partition's first offset with a time from `moment` on, or else its end."""
-        if moment <= 0:
+    def offsets_for_time(self, topic: Topic, timestamp: float) -> list[int]:
+        """Returns each partition's first offset with a timestamp of at least `timestamp`.
+
+        A partition without such a record gets its end. All offsets are clamped to the snapshot.
+        """
+        if timestamp <= 0:
             return topic.starts
-        which = OffsetSpec.for_timestamp(int(moment))
-        found = self._list_offsets(topic.name, topic.partitions, which, may_be_absent=True)
+        offset_spec = OffsetSpec.for_timestamp(int(timestamp))
+        offsets = self._list_offsets(topic.name, topic.partitions, offset_spec, may_be_absent=True)
         return [
-            end if at < 0 else min(max(at, start), end)
-            for at, start, end in zip(found, topic.starts, topic.ends, strict=True)
+            end if offset < 0 else min(max(offset, start), end)
+            for offset, start, end in zip(offsets, topic.starts, topic.ends, strict=True)
         ]
 
     def require_unchanged(self, topic: Topic) -> None:
+        """Raises if a topic was recreated or has got more partitions since its snapshot."""
         if self._describe(topic.name) != (topic.id, topic.partitions):
             raise CopyError(
                 f"{topic.name} was recreated or got more partitions during this run. Run it again"
             )
 
     def require_login(self) -> None:
-        """Raises if the brokers now refuse the login, which a running client sees as a timeout."""
+        """Raises if authentication now fails, which a running client sees only as a timeout."""
         self._errors.clear()
         admin = self._create_admin()
         with suppress(KafkaException):
@@ -118,7 +131,7 @@ class Cluster:
             raise CopyError(f"the login no longer works: {refusal}")
 
     def find_login_error(self, errors: Iterable[KafkaError]) -> str | None:
-        """Returns the error about a password, token or certificate, which no retry would mend."""
+        """Returns the first error about a password, token or certificate, which no retry fixes."""
         for error in errors:
             # With TLS 1.3, a rejected certificate has the code of any broken connection.
             if _CERTIFICATE_ERROR.search(error.str()) or error.code() == KafkaError._AUTHENTICATION:
@@ -126,35 +139,43 @@ class Cluster:
         return None
 
     def fetch_allowed_operations(self, resource: str, name: str) -> set[str]:
-        """Returns the login's operations on a topic or group; none if the brokers do not tell."""
-        how = {"include_authorized_operations": True, "request_timeout": min(10, self.timeout)}
+        """Returns the operations that the user may do on a "topic" or a "group", such as `READ`.
+
+        The set is empty if the brokers do not report them.
+        """
+        request_options = {
+            "include_authorized_operations": True,
+            "request_timeout": min(_MAX_ATTEMPT_SECONDS, self.timeout),
+        }
         if resource == "topic":
-            asked = self._admin.describe_topics(TopicCollection([name]), **how)[name]
+            pending = self._admin.describe_topics(TopicCollection([name]), **request_options)[name]
         else:
-            asked = self._admin.describe_consumer_groups([name], **how)[name]
-        if asked.exception():
+            pending = self._admin.describe_consumer_groups([name], **request_options)[name]
+        if pending.exception():
             return set()
-        return {it.name for it in asked.result().authorized_operations or ()}
+        return {operation.name for operation in pending.result().authorized_operations or ()}
 
     def fetch_committed(self, group: str, topic: Topic) -> list[tuple[int, str]]:
-        """Returns a group's offset and its metadata for each partition; negative if it has none."""
-        partitions = [TopicPartition(topic.name, number) for number in range(topic.partitions)]
+        """Returns a group's offset and metadata per partition. A missing offset is negative."""
+        partitions = [
+            TopicPartition(topic.name, partition) for partition in range(topic.partitions)
+        ]
         # If the group is denied, the request only times out, and poll() has the real error. So the
         # first attempt waits just one second.
         first_waits = iter([1])
 
         def fetch(wait: float) -> list[tuple[int, str]]:
             try:
-                found = consumer.committed(partitions, next(first_waits, wait))
+                committed = consumer.committed(partitions, next(first_waits, wait))
             except KafkaException as error:
                 if (event := consumer.poll(0)) is not None:
                     raise KafkaException(event.error()) from error
                 raise
-            found.sort(key=lambda it: it.partition)
-            for partition in found:
+            committed.sort(key=lambda partition: partition.partition)
+            for partition in committed:
                 if partition.error:
                     raise KafkaException(partition.error)
-            return [(it.offset, it.metadata or "") for it in found]
+            return [(partition.offset, partition.metadata or "") for partition in committed]
 
         with (
             closing(self.create_consumer(group)) as consumer,
@@ -164,9 +185,13 @@ class Cluster:
             return self._retry(f"read the offsets of the group {group}", fetch)
 
     def create_consumer(self, group: str, *, uncommitted: bool = False) -> Consumer:
-        own = {
+        """Returns a consumer that commits nothing, and reports partition ends and deleted offsets.
+
+        With `uncommitted`, it also reads the records of open and aborted transactions.
+        """
+        required = {
             "group.id": group,
-            # librdkafka refuses a fetch that is smaller than this.
+            # librdkafka rejects a fetch.max.bytes that is smaller than message.max.bytes.
             "message.max.bytes": min(
                 _FETCH_BYTES, self.login.get_int("fetch.max.bytes", _FETCH_BYTES)
             ),
@@ -176,25 +201,32 @@ class Cluster:
             "auto.offset.reset": "error",
             "isolation.level": "read_uncommitted" if uncommitted else "read_committed",
         }
-        return Consumer(_FETCH_DEFAULTS | self.config | own)
+        return Consumer(_FETCH_DEFAULTS | self.config | required)
 
     def has_records(self, topic: Topic, starts: list[int], *, uncommitted: bool = False) -> bool:
+        """Returns whether a topic has a record between `starts` and the ends of its snapshot."""
         return any(self.read(topic.name, starts, topic.ends, uncommitted=uncommitted))
 
     def read(
         self, topic: str, starts: list[int], ends: list[int], *, uncommitted: bool = False
     ) -> Iterator[list[Record]]:
-        """Yields all records between the offsets, or raises. It waits for open transactions."""
-        unread = {number for number, end in enumerate(ends) if starts[number] < end}
+        """Yields all records from `starts` to `ends` in batches, or raises.
+
+        It waits for open transactions unless `uncommitted` is set, which also yields aborted
+        records. A batch can be empty.
+        """
+        unread = {partition for partition, end in enumerate(ends) if starts[partition] < end}
         if not unread:
             return
-        positions, before = list(starts), sum(starts)
+        positions, start_total = list(starts), sum(starts)
         with (
             closing(self.create_consumer(f"copy-{topic}", uncommitted=uncommitted)) as consumer,
-            ProgressMeter(f"reading {topic}", sum(ends) - before) as meter,
+            ProgressMeter(f"reading {topic}", sum(ends) - start_total) as meter,
             explain_denial("Read", "topic", topic),
         ):
-            consumer.assign([TopicPartition(topic, number, starts[number]) for number in unread])
+            consumer.assign(
+                [TopicPartition(topic, partition, starts[partition]) for partition in unread]
+            )
             while unread:
                 messages = self._fetch(consumer)
                 if not messages:
@@ -206,61 +238,68 @@ class Cluster:
                         "Run this again when that has ended"
                     )
                 yield _take_records(topic, messages, positions, ends)
-                if finished := {number for number in unread if positions[number] >= ends[number]}:
-                    consumer.pause([TopicPartition(topic, number) for number in finished])
+                finished = {
+                    partition for partition in unread if positions[partition] >= ends[partition]
+                }
+                if finished:
+                    consumer.pause([TopicPartition(topic, partition) for partition in finished])
                     unread -= finished
-                meter.show(sum(positions) - before)
+                meter.show(sum(positions) - start_total)
 
     def _fetch(self, consumer: Consumer) -> list[Any]:
         """Returns the next messages, or none if the consumer has not advanced for the timeout."""
-        # Without a wait this takes only what is queued, so large records cannot pile up.
-        if messages := consumer.consume(1000, 0):
+        # With a timeout of 0 this takes only what is queued, so large records cannot pile up.
+        if messages := consumer.consume(_MAX_MESSAGES_PER_BATCH, 0):
             return messages
         deadline, positions = time.monotonic() + self.timeout, None
         while time.monotonic() < deadline:
             if (message := consumer.poll(0.5)) is not None:
                 return [message]
             # Aborted transactions move the position without giving a record.
-            now = [it.offset for it in consumer.position(consumer.assignment())]
-            if now != positions:
-                deadline, positions = time.monotonic() + self.timeout, now
+            current = [partition.offset for partition in consumer.position(consumer.assignment())]
+            if current != positions:
+                deadline, positions = time.monotonic() + self.timeout, current
         return []
 
     def _describe(self, name: str) -> tuple[str, int]:
         """Returns a topic's id and its partition count."""
         # A broker learns of a new topic a moment after it was created.
-        known_by = time.monotonic() + min(3, self.timeout)
+        must_exist_by = time.monotonic() + min(3, self.timeout)
 
         def describe(wait: float) -> Any:
-            asked = self._admin.describe_topics(TopicCollection([name]), request_timeout=wait)
+            pending = self._admin.describe_topics(TopicCollection([name]), request_timeout=wait)
             # If the login is refused, the request only times out.
-            while futures.wait([asked[name]], 0.2).not_done:
+            while futures.wait([pending[name]], 0.2).not_done:
                 self._admin.poll(0)
                 if refusal := self.find_login_error(self._errors):
                     raise CopyError(f"cannot log in: {refusal}")
-            error = asked[name].exception()
+            error = pending[name].exception()
             is_missing = error and error.args[0].code() == KafkaError.UNKNOWN_TOPIC_OR_PART
-            if is_missing and time.monotonic() > known_by:
+            if is_missing and time.monotonic() > must_exist_by:
                 raise CopyError(f"the topic {name} does not exist: check its name, or create it")
-            return asked[name].result()
+            return pending[name].result()
 
-        # Describe would do here, but Read includes it and is needed next.
+        # The Describe permission suffices here, but Read includes it and is needed next.
         with explain_denial("Read", "topic", name):
-            found = self._retry(f"describe {name}", describe)
-        return str(found.topic_id), len(found.partitions)
+            description = self._retry(f"describe {name}", describe)
+        return str(description.topic_id), len(description.partitions)
 
     def _list_offsets(
-        self, name: str, count: int, which: Any, *, may_be_absent: bool = False
+        self, name: str, partition_count: int, offset_spec: Any, *, may_be_absent: bool = False
     ) -> list[int]:
-        partitions = [TopicPartition(name, number) for number in range(count)]
+        """Returns the offset that an `OffsetSpec` selects on each partition.
+
+        A negative offset is retried as an error, unless `may_be_absent` is set.
+        """
+        partitions = [TopicPartition(name, partition) for partition in range(partition_count)]
 
         def fetch(wait: float) -> list[int]:
-            asked = self._admin.list_offsets(
-                dict.fromkeys(partitions, which),
+            pending = self._admin.list_offsets(
+                dict.fromkeys(partitions, offset_spec),
                 isolation_level=IsolationLevel.READ_UNCOMMITTED,
                 request_timeout=wait,
             )
-            offsets = [asked[partition].result().offset for partition in partitions]
+            offsets = [pending[partition].result().offset for partition in partitions]
             if min(offsets) < 0 and not may_be_absent:
                 raise KafkaException(KafkaError(KafkaError.OFFSET_NOT_AVAILABLE))
             return offsets
@@ -269,21 +308,28 @@ class Cluster:
             return self._retry(f"read the offsets of {name}", fetch)
 
     def _retry(self, action: str, request: Callable[[float], T]) -> T:
-        """Repeats a request that fails, since librdkafka's admin client does not."""
+        """Repeats a failing request until the timeout, since librdkafka's admin client does not.
+
+        `request` gets the seconds that one attempt may wait. `action` completes the error message
+        "cannot ...". A denial or a failed authentication is not retried.
+        """
         deadline = time.monotonic() + self.timeout
         while True:
             self._errors.clear()
             try:
-                return request(min(10, self.timeout))
+                return request(min(_MAX_ATTEMPT_SECONDS, self.timeout))
             except KafkaException as error:
                 if is_denial(error.args[0]):
                     raise
                 self._admin.poll(0.2)
                 self._errors.insert(0, error.args[0])
-                if (refusal := self.find_login_error(self._errors)) or time.monotonic() > deadline:
-                    reasons = refusal or "; ".join(it.str() for it in self._errors[:2])
+                refusal = self.find_login_error(self._errors)
+                if refusal or time.monotonic() > deadline:
+                    reasons = refusal or "; ".join(
+                        recent_error.str() for recent_error in self._errors[:2]
+                    )
                     raise CopyError(f"cannot {action}: {reasons}") from error
-                # The client would keep asking a partition's old leader, or with its old epoch.
+                # The same client would keep asking a partition's old leader, or use its old epoch.
                 self._admin = self._create_admin()
 
     def _create_admin(self) -> AdminClient:
@@ -293,7 +339,10 @@ class Cluster:
 def _take_records(
     topic: str, messages: list[Any], positions: list[int], ends: list[int]
 ) -> list[Record]:
-    """Returns the records before `ends`, and moves `positions`."""
+    """Returns the records among `messages` that are before `ends`, and raises for errors.
+
+    It updates `positions`, which has the next offset to read on each partition.
+    """
     records = []
     for message in messages:
         partition, offset, error = message.partition(), message.offset(), message.error()

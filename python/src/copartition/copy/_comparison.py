@@ -1,8 +1,9 @@
-"""Compares the old topic with the new one, key by key.
+"""Compares the old topic with the new one key by key, and finds what is wrong with each key.
 
-`_pairs.py` matches equal records. A pair has a record's place in both topics, with the partition -1
-for a topic that lacks it. A key's pairs come from its last record in the new topic to its first,
-followed by those that only the old topic has.
+`_pairs.py` matches equal records. A pair has a record's position in both topics, with the partition
+`ABSENT` for a topic that lacks it. A key's pairs come from its last record in the new topic to its
+first, followed by those that only the old topic has. `_evidence.py` decides whether deletion
+excuses a record that only one topic has.
 
 Usually every record must be in both topics, in the same order. With compaction only each key's last
 value must match. A key is split if it is on several partitions of the old topic.
@@ -15,7 +16,7 @@ from enum import Enum
 from copartition.copy._evidence import TopicEvidence
 from copartition.copy._keys import NULL_KEY, KeyList
 from copartition.copy._options import Options
-from copartition.copy._pairs import Pair, PairingInput, pairs_by_key
+from copartition.copy._pairs import ABSENT, Pair, PairingInput, pairs_by_key
 from copartition.copy._topic import Record, compares_last_values
 
 
@@ -40,17 +41,22 @@ class Comparison:
         self.old, self.new, self._options = old, new, options
         self.last_values_only = compares_last_values(old.topic, new.topic, options.allow)
         self.findings = {finding: KeyList(options.top) for finding in Finding}
-        # These keys are reported, but do not fail the check.
+        # These keys are reported, but do not fail the check: keys that are split in the same way in
+        # both topics, and keys whose copied tombstone has since expired in the old topic.
         self.still_split, self.outlived = KeyList(options.top), KeyList(options.top)
         self.key_count = 0
 
     def run(self, old: Iterable[list[Record]], new: Iterable[list[Record]]) -> None:
-        sides = [
-            PairingInput(log.observe(batches), log.is_uncopied if log.progress else None)
-            for log, batches in ((self.old, old), (self.new, new))
-        ]
-        for key, pairs in pairs_by_key(sides[0], sides[1], self._options):
-            self.key_count += key != NULL_KEY
+        """Consumes the record batches of both topics, and fills `findings`."""
+        old_input, new_input = (
+            PairingInput(
+                evidence.observe(batches), evidence.is_uncopied if evidence.progress else None
+            )
+            for evidence, batches in ((self.old, old), (self.new, new))
+        )
+        for key, pairs in pairs_by_key(old_input, new_input, self._options):
+            if key != NULL_KEY:
+                self.key_count += 1
             for finding, pair in self.judge(key, pairs).items():
                 self.findings[finding].add(key, self.format_position(pair))
 
@@ -61,7 +67,8 @@ class Comparison:
         return self._judge_records(key, pairs)
 
     def format_position(self, pair: Pair) -> str:
-        if pair.new_partition < 0:
+        """Returns a record's position in the new topic, or in the old one if only that has it."""
+        if pair.new_partition == ABSENT:
             name, partition, offset = self.old.topic.name, pair.old_partition, pair.old_offset
         else:
             name, partition, offset = self.new.topic.name, pair.new_partition, pair.new_offset
@@ -73,125 +80,153 @@ class Comparison:
         Retention deletes a key's oldest records first. So it cannot explain a missing record if the
         new topic has an earlier one of that key and partition. `is_first` is then false.
         """
+        if pair.old_partition == ABSENT:
+            return self._judge_only_in_new(pair)
+        if not is_first:
+            return Finding.MISSING
+        return self._judge_only_in_old(pair)
+
+    def _judge_only_in_new(self, pair: Pair) -> Finding | None:
+        """Returns `EXTRA`, unless the old topic can have deleted the record after its copy."""
         old, new, allow = self.old, self.new, self._options.allow
-        if pair.old_partition < 0:
-            place = pair.new_partition, pair.new_offset
-            if pair.is_repeated or new.is_uncopied(*place):
-                return Finding.EXTRA
-            # If the copy has replaced a record's time, its age is not known.
-            has_any_age = "expired" in allow or (
-                "times" in allow and not old.topic.is_compacted and new.was_copied(*place)
-            )
-            return None if old.try_excuse(pair, ignore_age=has_any_age) else Finding.EXTRA
-        place = pair.old_partition, pair.old_offset
-        if not is_first or old.is_uncopied(*place):
+        position = pair.new_partition, pair.new_offset
+        if pair.is_repeated or new.is_uncopied(*position):
+            return Finding.EXTRA
+
+        # If the copy has replaced a record's timestamp, its age is not known.
+        ignore_age = "expired" in allow or (
+            "times" in allow and not old.topic.is_compacted and new.was_copied(*position)
+        )
+        return None if old.try_excuse(pair, ignore_age=ignore_age) else Finding.EXTRA
+
+    def _judge_only_in_old(self, pair: Pair) -> Finding | None:
+        """Returns `MISSING` or `DROPPED`, unless the new topic can rightly have deleted it."""
+        old, new = self.old, self.new
+        position = pair.old_partition, pair.old_offset
+        if old.is_uncopied(*position):
             return Finding.MISSING
-        if not new.try_excuse(pair, ignore_age=self._counts_as_copied(*place)):
+        if not new.try_excuse(pair, ignore_age=self._counts_as_copied(*position)):
             return Finding.MISSING
-        if old.must_keep(*place) and "retention" not in allow:
+
+        if old.must_keep(*position) and "retention" not in self._options.allow:
             # The new topic has deleted the record too early, so the excuse is taken back.
             new.excused_count -= 1
             return Finding.DROPPED
         return None
 
     def _counts_as_copied(self, partition: int, offset: int) -> bool:
+        """Returns whether an old record is taken to have reached the new topic at some time."""
         return self.old.was_copied(partition, offset)
 
     def _judge_records(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
-        """Requires each record once, in its old order, and the key on one partition."""
-        found: dict[Finding, Pair] = {}
-        # For each old partition, these have the offset and the earliest time of the later records.
-        offsets: dict[int, int] = {}
-        times: dict[int, int] = {}
+        """Requires each record of a key once, in its old order, and the key on one partition."""
+        findings: dict[Finding, Pair] = {}
+        # Pairs come backwards, so those seen so far are later in the new topic. For each old
+        # partition, these have the offset of the previous pair and the earliest timestamp so far.
+        later_offsets: dict[int, int] = {}
+        sort_times: dict[int, int] = {}
+        earliest_time = math.inf
         new_partitions: set[int] = set()
-        moved = late = expired = None
-        earliest = math.inf
+        # Each of these is an example: a record whose partition number has changed, a record that
+        # precedes an older one from another partition, and one that the old topic has deleted.
+        moved = out_of_order = expired = None
+
         for pair in pairs:
             partition = pair.old_partition
-            if partition < 0 or pair.new_partition < 0:
-                is_first = pair.old_offset < offsets.get(partition, math.inf)
+            if partition == ABSENT or pair.new_partition == ABSENT:
+                is_first = pair.old_offset < later_offsets.get(partition, math.inf)
                 if finding := self.judge_unpaired(pair, is_first=is_first):
-                    found[finding] = pair
-                elif partition < 0 and "times" not in self._options.allow:
+                    findings[finding] = pair
+                elif pair.old_partition == ABSENT and "times" not in self._options.allow:
                     expired = pair
-            elif key != NULL_KEY:
-                if pair.old_offset > offsets.get(partition, math.inf):
-                    found[Finding.REORDERED] = pair
-                offsets[partition] = pair.old_offset
-                times[partition] = min(pair.time, times.get(partition, pair.time))
-                if times[partition] > earliest:
-                    late = pair
-                earliest = min(earliest, pair.time)
-                new_partitions.add(pair.new_partition)
-                if pair.new_partition != partition:
-                    moved = pair
-                # An expired record cannot follow a newer one that is still there.
-                if (
-                    expired
-                    and expired.new_partition == pair.new_partition
-                    and expired.time < times[partition]
-                ):
-                    found[Finding.EXTRA] = expired
+                continue
+            # Records without a key have no order or partition to keep.
+            if key == NULL_KEY:
+                continue
+
+            if pair.old_offset > later_offsets.get(partition, math.inf):
+                findings[Finding.REORDERED] = pair
+            later_offsets[partition] = pair.old_offset
+
+            sort_times[partition] = min(pair.time, sort_times.get(partition, pair.time))
+            if sort_times[partition] > earliest_time:
+                out_of_order = pair
+            earliest_time = min(earliest_time, pair.time)
+
+            new_partitions.add(pair.new_partition)
+            if pair.new_partition != partition:
+                moved = pair
+
+            # An expired record cannot follow a newer one that is still there.
+            if (
+                expired
+                and expired.new_partition == pair.new_partition
+                and expired.time < sort_times[partition]
+            ):
+                findings[Finding.EXTRA] = expired
+
         # A key may stay split only if each of its records has kept its partition number.
         if len(new_partitions) > 1 and moved:
-            found.pop(Finding.REORDERED, None)
-            found[Finding.SCATTERED] = moved
+            findings.pop(Finding.REORDERED, None)
+            findings[Finding.SCATTERED] = moved
         elif len(new_partitions) > 1:
             self.still_split.add(key)
-        elif late and not found:
-            found[Finding.SPLIT_ORDER] = late
-        return found
+        elif out_of_order and not findings:
+            findings[Finding.SPLIT_ORDER] = out_of_order
+        return findings
 
     def _judge_last_value(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
         """Requires the same last value in both topics. A tombstone equals an absent key."""
-        # These have the key's last record on each partition. The newest of them is its last value.
-        olds: dict[int, Pair] = {}
-        news: dict[int, Pair] = {}
-        for pair in pairs:
-            if pair.new_partition >= 0:
-                news.setdefault(pair.new_partition, pair)
-            partition = pair.old_partition
-            if partition >= 0 and pair.old_offset >= olds.get(partition, pair).old_offset:
-                olds[partition] = pair
-        old, new = (
-            max(it.values(), key=lambda it: (it.time, it.old_partition), default=None)
-            for it in (olds, news)
-        )
+        old_lasts, new_lasts = _find_last_per_partition(pairs)
+        old, new = _find_newest(old_lasts), _find_newest(new_lasts)
+
         if old is None:
-            is_lost = new and not new.is_tombstone and self.judge_unpaired(new)
-            return {Finding.UNDELETED: new} if new and is_lost else {}
+            if new and not new.is_tombstone and self.judge_unpaired(new):
+                return {Finding.UNDELETED: new}
+            return {}
+
         if new is None:
-            if old.is_tombstone or self._is_outlived(key, old, None):
+            if old.is_tombstone or self._accept_outlived(key, old, tombstone=None):
                 return {}
             finding = self.judge_unpaired(old)
             return {finding: old} if finding else {}
+
         if not (old.is_tombstone and new.is_tombstone):
-            if new.old_partition < 0 and new.time > old.time and not new.is_repeated:
-                if new.is_tombstone:
-                    return {} if self._is_outlived(key, old, new) else {Finding.OUTLIVED: new}
-                # Retention can delete the newer one of a split key's values first.
-                if self.old.is_trimmed_outside(old.old_partition) and not self.judge_unpaired(new):
-                    return {}
-                return {Finding.STALE: new}
-            if new not in olds.values():
+            if new.old_partition == ABSENT and new.time > old.time and not new.is_repeated:
+                return self._judge_newer_value(key, old, new)
+            if new not in old_lasts.values():
                 return {Finding.STALE: old}
             if new.time < old.time:
-                # The newer value may be compacted away, but it must have been there.
-                place = old.old_partition, old.old_offset
-                is_merged = len(news) == 1 and not self.old.is_uncopied(*place)
+                # The key is split, and the new topic ends with the older partition's value. The
+                # newer value may be compacted away, but it must have been copied.
+                position = old.old_partition, old.old_offset
+                is_merged = len(new_lasts) == 1 and not self.old.is_uncopied(*position)
                 return {Finding.SPLIT_ORDER: new} if is_merged else {Finding.STALE: old}
-        if len(news) > 1:
-            for partition, last in news.items():
-                if not last.is_tombstone and olds.get(partition) != last:
+
+        # A key may stay split only if each partition ends as in the old topic, or with a tombstone.
+        if len(new_lasts) > 1:
+            for partition, last in new_lasts.items():
+                if not last.is_tombstone and old_lasts.get(partition) != last:
                     return {Finding.SCATTERED: last}
             self.still_split.add(key)
         return {}
 
-    def _is_outlived(self, key: bytes, value: Pair, tombstone: Pair | None) -> bool:
-        """Returns whether a split key's tombstone was copied, and has then expired in `old`.
+    def _judge_newer_value(self, key: bytes, old: Pair, new: Pair) -> dict[Finding, Pair]:
+        """Judges a key whose last record `new` is only in the new topic, and newer than `old`."""
+        if new.is_tombstone:
+            return {} if self._accept_outlived(key, old, tombstone=new) else {Finding.OUTLIVED: new}
+        # Retention can delete the newer one of a split key's values first.
+        if self.old.is_trimmed_outside(old.old_partition) and not self.judge_unpaired(new):
+            return {}
+        return {Finding.STALE: new}
 
-        Compaction leaves the key's value on its other partition. Only the progress can tell that
-        from a tombstone which another producer has sent to `new`, or from a value that was lost.
+    def _accept_outlived(self, key: bytes, value: Pair, tombstone: Pair | None) -> bool:
+        """Returns whether a split key's tombstone was copied and has then expired in the old topic.
+
+        If so, the key is added to `outlived`. Compaction leaves the key's `value` on its other
+        partition. Only the progress can distinguish that from a tombstone which another producer
+        has sent to the new topic, or from a value that was lost. `tombstone` is None if the new
+        topic no longer has it either.
         """
         old, new = self.old, self.new
         if tombstone:
@@ -206,5 +241,27 @@ class Comparison:
             and old.has_gaps_outside(value.old_partition)
         )
         if is_outlived:
-            self.outlived.add(key, self.format_position(value._replace(new_partition=-1)))
+            self.outlived.add(key, self.format_position(value._replace(new_partition=ABSENT)))
         return is_outlived
+
+
+def _find_last_per_partition(pairs: Iterator[Pair]) -> tuple[dict[int, Pair], dict[int, Pair]]:
+    """Returns a key's last record on each partition of the old topic, and of the new topic."""
+    old_lasts: dict[int, Pair] = {}
+    new_lasts: dict[int, Pair] = {}
+    for pair in pairs:
+        # Pairs come backwards in the new topic, so a partition's first pair is its last record.
+        if pair.new_partition != ABSENT:
+            new_lasts.setdefault(pair.new_partition, pair)
+        partition = pair.old_partition
+        if partition != ABSENT and pair.old_offset >= old_lasts.get(partition, pair).old_offset:
+            old_lasts[partition] = pair
+    return old_lasts, new_lasts
+
+
+def _find_newest(lasts: dict[int, Pair]) -> Pair | None:
+    """Returns a key's last value: the newest of its last records on each partition.
+
+    As in the order of a copy, the higher old partition wins if timestamps are equal.
+    """
+    return max(lasts.values(), key=lambda pair: (pair.time, pair.old_partition), default=None)

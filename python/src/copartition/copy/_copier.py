@@ -1,4 +1,9 @@
-"""Copies a topic in rounds. A round reads and checks all its records before it writes one."""
+"""Runs a copy: finds where to resume, then reads, sorts and writes the uncopied records.
+
+A run has one or two rounds. A round copies the records between two offsets of each partition, and
+reads and checks all of them before it writes any. If an earlier run was interrupted, its round is
+finished first. `__init__.py` defines the terms, and `_backlog.py` the order of the records.
+"""
 
 import math
 from contextlib import closing
@@ -6,7 +11,7 @@ from dataclasses import replace
 
 from copartition import Partitioner
 from copartition.copy._audit import audit_progress
-from copartition.copy._backlog import Backlog
+from copartition.copy._backlog import Backlog, Origin
 from copartition.copy._cluster import Cluster
 from copartition.copy._console import CopyError, ProgressMeter, format_count, print_note
 from copartition.copy._destination import COMPRESSION, Destination
@@ -20,19 +25,30 @@ from copartition.copy._placement import warn_if_default_mismatches
 from copartition.copy._progress import Progress
 from copartition.copy._resume import resume
 from copartition.copy._retention import RetentionCheck
-from copartition.copy._topic import Record, compares_last_values
+from copartition.copy._topic import OFFSET, PARTITION, Record, compares_last_values
 from copartition.copy._writer import Writer, create_producer, producer_config
+
+# A transaction takes new records for only one part in this many of its timeout. The rest is left
+# for draining the producer's queue and for a broker's restart.
+_TIMEOUT_PARTS = 9
 
 
 def copy(options: Options) -> None:
     """Copies the records that the old topic has now, and prints the result."""
-    # A misspelled name must fail before this run fences another one.
+    # Validate the partitioner's name now, so that a misspelling fails before this run fences
+    # another copier.
     Partitioner(options.partitioner or "java", 1)
     with Login(options.config, options.properties, options.token_command, options.timeout) as login:
         _Copier(Cluster(options.bootstrap, login, options.timeout), options).run()
 
 
 class _Copier:
+    """One run of the copier. Creating it fences other copiers and validates the stored progress.
+
+    With `--dry-run` there is no writer: nothing is fenced or written, but records are still read
+    and checked.
+    """
+
     def __init__(self, cluster: Cluster, options: Options) -> None:
         self._cluster, self._options = cluster, options
         self._old, self._new = cluster.fetch_topic(options.old), cluster.fetch_topic(options.new)
@@ -43,21 +59,27 @@ class _Copier:
         else:
             # librdkafka checks how properties fit together only when it creates a client.
             create_producer(producer_config(cluster, self._old, self._new))
+
         self._progress, self._reverse = resume(cluster, self._old, self._new, options)
         assert self._progress.stamp
         self._stamp = self._progress.stamp
+
         print_hashed_input(Partitioner(str(self._stamp.partitioner), 1))
         is_default = options.partitioner is None and self._stamp.partitioner == "java"
         if is_default and (options.dry_run or self._progress.offsets == self._old.starts):
             warn_if_default_mismatches(cluster, self._old, "java")
 
     def run(self) -> None:
+        """Copies up to the old topic's ends as of the start of the run, and prints the result."""
         old, new, progress = self._old, self._new, self._progress
-        # Ranks depend on a round's ends, so an interrupted round is finished with its own.
-        copied = self._copy_round(progress.offsets, progress.ends) if self._stamp.rank else 0
-        starts = (
-            self._progress.offsets if self._writer else progress.advanced_to(progress.ends).offsets
-        )
+        copied = 0
+        if self._stamp.rank:
+            # Ranks depend on a round's ends, so an interrupted round is finished with its own ends.
+            copied = self._copy_round(progress.offsets, progress.ends)
+
+        # A dry run has not advanced the progress, so it computes where the next round would start.
+        current = self._progress if self._writer else progress.advanced_to(progress.ends)
+        starts = current.offsets
         copied += self._copy_round(starts, list(map(max, starts, old.ends)))
         print(
             f"{'copied' if self._writer else 'would copy'} {format_count(copied, 'record')} "
@@ -77,60 +99,70 @@ class _Copier:
             require_permissions(self._cluster, old.name, new.name)
 
     def _copy_round(self, starts: list[int], ends: list[int]) -> int:
-        old, new, options = self._old, self._new, self._options
-        last_values_only = compares_last_values(old, new, options.allow)
+        """Copies the uncopied records from `starts` to `ends`, and returns their number."""
+        options = self._options
+        last_values_only = compares_last_values(self._old, self._new, options.allow)
         with closing(Backlog(starts, ends, options.temp_dir, options.top)) as backlog:
             self._read_backlog(backlog, starts, ends)
             backlog.sort(bytes.fromhex(self._stamp.rank), drop_late=last_values_only)
-            if (
-                backlog.late_keys.count
-                and not last_values_only
-                and "split-order" not in options.allow
-            ):
-                raise CopyError(
-                    f"{new.name} has newer records of some keys than those that are still to copy. "
-                    f"Keys: {format_count_and_example(backlog.late_keys)}. "
-                    "To write the older records after the newer "
-                    "ones, use --allow split-order. For the right order, stop the producers. "
-                    + restart_hint(old, new)
-                    + ". If that copy back is refused for the same reason, no copy can give the "
-                    "right order: use --allow split-order, and then send the latest value of each "
-                    "listed key again"
-                )
-            backlog.split_keys.show("split keys, put in the order of their times")
-            backlog.unordered_keys.show(
-                "split keys whose order is unknown, as their times do not tell"
-            )
-            backlog.late_keys.show(
-                f"keys that keep their newer value in {new.name}"
-                if last_values_only
-                else "keys that get older records after newer ones"
-            )
+
+            if not last_values_only and "split-order" not in options.allow:
+                self._require_no_late_records(backlog)
+            self._report_keys(backlog, last_values_only=last_values_only)
+
+            # The stored rank applies only to the round that was interrupted.
             self._stamp = replace(self._stamp, rank="")
             if self._writer:
                 self._write_backlog(self._writer, backlog, ends)
             return backlog.uncopied_count
 
+    def _require_no_late_records(self, backlog: Backlog) -> None:
+        """Raises if the round would write a record after a newer one of the same key."""
+        old, new = self._old, self._new
+        if backlog.late_keys.count:
+            raise CopyError(
+                f"{new.name} has newer records of some keys than those that are still to copy. "
+                f"Keys: {format_count_and_example(backlog.late_keys)}. To write the older records "
+                "after the newer ones, use --allow split-order. For the right order, stop the "
+                f"producers. {restart_hint(old, new)}. If that copy back is refused for the same "
+                "reason, no copy can give the right order: use --allow split-order, and then send "
+                "the latest value of each listed key again"
+            )
+
+    def _report_keys(self, backlog: Backlog, *, last_values_only: bool) -> None:
+        """Prints the split keys and the keys with late records that sorting has found."""
+        backlog.split_keys.show("split keys, put in the order of their times")
+        backlog.unordered_keys.show("split keys whose order is unknown, as their times do not tell")
+        if last_values_only:
+            backlog.late_keys.show(f"keys that keep their newer value in {self._new.name}")
+        else:
+            backlog.late_keys.show("keys that get older records after newer ones")
+
     def _read_backlog(self, backlog: Backlog, starts: list[int], ends: list[int]) -> None:
+        """Reads a round's records into the backlog, and raises if they cannot be copied safely."""
         cluster, old, new, options = self._cluster, self._old, self._new, self._options
         compression = cluster.config.get("compression.type", COMPRESSION)
         destination = Destination(
             old, new, str(self._stamp.partitioner), compression, options.allow
         )
         retention = None if "retention" in options.allow else RetentionCheck(cluster, old, new)
+
         count = 0
-        for found in cluster.read(old.name, starts, ends):
-            count += len(found)
-            records = self._without_skipped(found, backlog) if self._progress.skips else found
+        for records in cluster.read(old.name, starts, ends):
+            count += len(records)
+            if self._progress.skips:
+                records = self._remove_skipped(records, backlog)
             new_partitions = destination.place(records)
             backlog.add(records, new_partitions, destination.check_size)
             if retention:
                 retention.add(records, new_partitions)
+
         cluster.require_unchanged(old)
         destination.check_records()
         if retention:
             retention.check()
-        # An offset without a record may have been a tombstone.
+
+        # In a compacted topic, an offset without a record may have held a tombstone.
         if old.is_compacted and count < sum(ends) - sum(starts):
             self._drop_vanished_keys(backlog, starts, ends)
             self._require_no_lost_tombstone()
@@ -149,60 +181,70 @@ class _Copier:
         backlog.add_second_read(cluster.read(old.name, starts, ends), starts)
         cluster.require_unchanged(old)
 
-    def _without_skipped(self, records: list[Record], backlog: Backlog) -> list[Record]:
-        has = self._progress.covers
-        backlog.add_already_written([it for it in records if has(it[4], it[5])], origin=1)
-        return [it for it in records if not has(it[4], it[5])]
+    def _remove_skipped(self, records: list[Record], backlog: Backlog) -> list[Record]:
+        """Returns the records that need a copy, and registers the others as already written."""
+        covers = self._progress.covers
+        skipped = [record for record in records if covers(record[PARTITION], record[OFFSET])]
+        backlog.add_already_written(skipped, Origin.SKIPPED)
+        return [record for record in records if not covers(record[PARTITION], record[OFFSET])]
 
-    def _read_already_written(self, backlog: Backlog, starts: list[int], oldest: float) -> None:
-        """Gives the backlog the records that the new topic has, if some of its own are older."""
+    def _read_already_written(
+        self, backlog: Backlog, starts: list[int], oldest_time: float
+    ) -> None:
+        """Gives the backlog the new topic's records that can be newer than an uncopied record.
+
+        `oldest_time` is the lowest timestamp of the uncopied records.
+        """
         cluster, old, new, reverse = self._cluster, self._old, self._new, self._reverse
-        # Only the old topic tells from which partition a copied record came.
+
+        # Copied records are read from the old topic, since only it shows their original partition.
         if old.partitions > 1:
-            for records in cluster.read(
-                old.name, cluster.offsets_for_time(old, oldest + 1), starts
-            ):
-                backlog.add_already_written(records, origin=0)
-        for records in cluster.read(
-            new.name, list(map(max, reverse.offsets, new.starts)), new.ends
-        ):
-            backlog.add_already_written(
-                [it for it in records if not reverse.covers(it[4], it[5])], origin=2
-            )
+            newer_from = cluster.offsets_for_time(old, oldest_time + 1)
+            for records in cluster.read(old.name, newer_from, starts):
+                backlog.add_already_written(records, Origin.COPIED)
+
+        foreign_from = list(map(max, reverse.offsets, new.starts))
+        for records in cluster.read(new.name, foreign_from, new.ends):
+            foreign = [
+                record
+                for record in records
+                if not reverse.covers(record[PARTITION], record[OFFSET])
+            ]
+            backlog.add_already_written(foreign, Origin.FOREIGN)
 
     def _require_no_lost_tombstone(self) -> None:
+        """Raises if the new topic has a value of a key whose tombstone expired before its copy."""
         old, new, options = self._old, self._new, self._options
         if not any(new.ends) or "expired" in options.allow:
             return
         reverse = self._writer.reverse_progress(self._reverse) if self._writer else self._reverse
-        require_no_undeleted(
-            audit_progress(self._cluster, options, self._progress, reverse).undeleted, old, new
-        )
+        audit = audit_progress(self._cluster, options, self._progress, reverse)
+        require_no_undeleted(audit.undeleted, old, new)
 
     def _write_backlog(self, writer: Writer, backlog: Backlog, ends: list[int]) -> None:
+        """Writes the sorted backlog in transactions, each with the progress that it reaches."""
         stamp, max_records = self._stamp, self._options.transaction_records
         if self._progress.lag is not None:
             self._progress = replace(self._progress, lag=max(self._progress.lag, backlog.lag))
 
         def progress_at(offsets: list[int], rank: str) -> Progress:
-            return replace(self._progress, ends=ends, stamp=replace(stamp, rank=rank)).advanced_to(
-                offsets
-            )
+            in_round = replace(self._progress, ends=ends, stamp=replace(stamp, rank=rank))
+            return in_round.advanced_to(offsets)
 
-        pacer = TransactionPacer(
-            backlog.chunks(max_records, CHUNK_BYTES), writer.flush, self._new.partitions
-        )
-        with ProgressMeter(
-            f"writing {format_count(backlog.uncopied_count, 'record')}", backlog.uncopied_count
-        ) as meter:
+        chunks = backlog.chunks(max_records, CHUNK_BYTES)
+        pacer = TransactionPacer(chunks, writer.flush, self._new.partitions)
+        total = backlog.uncopied_count
+        with ProgressMeter(f"writing {format_count(total, 'record')}", total) as meter:
             while pacer.has_more:
                 writer.commit(
-                    # Most of the time is left for the queued records and for a broker's restart.
-                    pacer.next_transaction(max_records, writer.timeout / 9),
+                    pacer.next_transaction(max_records, writer.timeout / _TIMEOUT_PARTS),
+                    # The writer calls this after it has taken the chunks, when the rank is known.
                     lambda: progress_at(backlog.resume_offsets(pacer.rank), pacer.rank.hex()),
                     self._reverse,
                 )
                 meter.show(pacer.count)
-        # Even without new records this is written, since it restarts the offsets' expiry.
+
+        # Mark the round as finished. This is committed even if there were no records, because a
+        # commit restarts the expiry of the group's offsets.
         self._progress = progress_at(ends, "")
         writer.commit([], lambda: self._progress, self._reverse)

@@ -1,4 +1,8 @@
-"""Confirms, corrects or refuses a doubtful progress, after the topics' records were compared."""
+"""Confirms, corrects or refuses a doubtful progress, after `_audit.py` has compared both topics.
+
+A progress says which records of the old topic are copied. It is doubtful if it is not marked as
+exact, if the reverse progress is missing, or if the new topic may have deleted copied records.
+"""
 
 from copartition.copy._audit import ProgressAudit
 from copartition.copy._console import CopyError
@@ -9,70 +13,82 @@ from copartition.copy._topic import Topic
 
 
 def correct_start(
-    old: Topic, new: Topic, start: StartPoint, found: ProgressAudit, allow: list[str]
+    old: Topic, new: Topic, start: StartPoint, audit: ProgressAudit, allow: list[str]
 ) -> tuple[Progress, Progress]:
-    """Returns the progress of this copy, and that of a copy back to the old topic."""
+    """Returns the verified progress and reverse progress, or raises if going on is not safe."""
     progress, reverse = start.progress, start.reverse
-    # If the offsets are not known to be right, a lacking record may never have been copied.
-    for keys in [found.dropped, found.missing] if progress.is_exact else [found.dropped]:
+
+    # Unless the progress is exact, a missing record may never have been copied, and is no loss.
+    lost_key_lists = [audit.dropped, audit.missing] if progress.is_exact else [audit.dropped]
+    for keys in lost_key_lists:
         if start.may_have_lost and keys.count:
             raise lost_records_error(
                 old, new, f"lacks some of {old.name}. Keys: {format_count_and_example(keys)}"
             )
+
     if not progress.is_exact:
         if reverse and old.is_compacted and "expired" not in allow:
-            require_no_undeleted(found.undeleted, old, new)
-        progress = _correct_offsets(old, new, progress, found, allow)
+            require_no_undeleted(audit.undeleted, old, new)
+        progress = _correct_offsets(old, new, progress, audit, allow)
     if reverse:
         return progress, reverse
-    if found.surplus.count and "differences" not in allow:
+
+    # Without a reverse progress, nothing explains records that only the new topic has.
+    if audit.surplus.count and "differences" not in allow:
         raise CopyError(
             f"{new.name} has extra records that are not in {old.name}. Keys: "
-            f"{format_count_and_example(found.surplus)}. "
-            f"{_tombstone_hint(old)}If another producer wrote them, "
-            "use --allow differences. If they are doubled or aborted, copy to an empty topic"
+            f"{format_count_and_example(audit.surplus)}. {_tombstone_hint(old)}"
+            "If another producer wrote them, use --allow differences. "
+            "If they are doubled or aborted, copy to an empty topic"
         )
-    return progress, create_reverse_progress(old, new, found.surplus_from)
+    return progress, create_reverse_progress(old, new, audit.surplus_from)
 
 
 def _correct_offsets(
-    old: Topic, new: Topic, progress: Progress, found: ProgressAudit, allow: list[str]
+    old: Topic, new: Topic, progress: Progress, audit: ProgressAudit, allow: list[str]
 ) -> Progress:
-    """Offsets that are too high would lose records, and too low ones would double some."""
-    offsets = f"the offsets of the group {group_id(old.name, new.name)}"
-    if found.changed.count:
+    """Returns `progress` if it fits the records, or a corrected one with `--allow differences`.
+
+    Otherwise it raises: offsets that are too high would lose records, and offsets that are too low
+    would duplicate some.
+    """
+    subject = f"the offsets of the group {group_id(old.name, new.name)}"
+    if audit.changed.count:
         raise CopyError(
-            f"{offsets} do not fit. {new.name} has keys with changed records: "
-            f"{format_count_and_example(found.changed)}. If an earlier copy has replaced times, "
-            "add --allow times. "
-            "Otherwise set the offsets to the earliest, and use --allow differences"
+            f"{subject} do not fit. {new.name} has keys with changed records: "
+            f"{format_count_and_example(audit.changed)}. If an earlier copy has replaced times, "
+            "add --allow times. Otherwise set the offsets to the earliest, and use "
+            "--allow differences"
         )
+
     if "differences" in allow:
-        if corrected := found.corrected_progress(progress):
+        if corrected := audit.corrected_progress(progress):
             return corrected
-        raise CopyError(f"{offsets} do not fit, in too many places. {restart_hint(old, new)}")
-    if found.missing.count and found.may_have_deleted_missing():
+        raise CopyError(f"{subject} do not fit, in too many places. {restart_hint(old, new)}")
+
+    if audit.missing.count and audit.may_have_deleted_missing():
         raise CopyError(
-            f"cannot tell whether {offsets} are right. {new.name} "
+            f"cannot tell whether {subject} are right. {new.name} "
             "has keys with missing or changed records: "
-            f"{format_count_and_example(found.missing)}. It may have "
+            f"{format_count_and_example(audit.missing)}. It may have "
             "deleted them. If the offsets are right, --allow retention continues without these "
             "records. With --allow differences they are copied, so consumers can get them twice"
         )
-    for keys, kind, advice in (
-        (found.missing, "missing or changed records", _tombstone_hint(old)),
-        (found.already_copied, "extra records, which would be doubled", ""),
+    for keys, kind, hint in (
+        (audit.missing, "missing or changed records", _tombstone_hint(old)),
+        (audit.already_copied, "extra records, which would be doubled", ""),
     ):
         if keys.count:
             raise CopyError(
-                f"{offsets} do not fit. {new.name} has keys with {kind}: "
+                f"{subject} do not fit. {new.name} has keys with {kind}: "
                 f"{format_count_and_example(keys)}. "
-                f"{advice}With --allow differences, the copy takes just what {new.name} lacks"
+                f"{hint}With --allow differences, the copy takes just what {new.name} lacks"
             )
     return progress
 
 
 def _tombstone_hint(old: Topic) -> str:
+    """Returns a sentence about resending tombstones, or nothing if the topic is not compacted."""
     if not old.is_compacted:
         return ""
     return f"If such a key was deleted, send its tombstone to {old.name} again. "

@@ -1,19 +1,26 @@
-"""Places keys like a tool that does not hash the key itself, such as Maxwell."""
+"""Partitions keys also for producers that hash only a part of the key, such as Maxwell.
+
+For example, Maxwell by default hashes the database name, which is one field of its JSON key.
+"""
 
 from copartition import Error, Partitioner, _native
 from copartition.copy._console import NEEDS_ANALYSIS, CannotTellError, CopyError, print_note
 
-# A program can pass its key as these, and then the key's own bytes are hashed.
+# The values of `Partitioner.hashed_input` for which a producer can pass the record's key, so that
+# the key's own bytes are hashed.
 _WHOLE_KEY_INPUTS = ("key", "partition_key", "fields")
 
 
 def hashes_part_of_key(partitioner: Partitioner) -> bool:
-    """Returns whether the hashed bytes must be taken out of each key."""
+    """Returns whether the bytes that the partitioner hashes must be extracted from each key."""
     return partitioner.hashed_input not in _WHOLE_KEY_INPUTS
 
 
 def partition_keys(partitioner: Partitioner, keys: list[bytes | None]) -> list[int | None]:
-    """Returns the partition of each key, or None if the producers put it anywhere."""
+    """Returns the partition of each key, or None where the partitioner does not assign one.
+
+    Raises `CannotTellError` if the keys do not contain what the partitioner hashes.
+    """
     if not hashes_part_of_key(partitioner):
         return partitioner.partition_batch(keys)
     if not hasattr(_native, "place_records"):

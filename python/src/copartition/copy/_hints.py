@@ -1,4 +1,4 @@
-"""Advice that several error messages share."""
+"""Hints and refusals that several of the topic copier's modules share."""
 
 from copartition.copy._comparison import Finding
 from copartition.copy._console import CopyError
@@ -7,19 +7,22 @@ from copartition.copy._topic import Topic
 
 
 def restart_hint(old: Topic, new: Topic) -> str:
-    """Returns how to start again without losing records that only the new topic has."""
-    advice = f"Copy to an empty topic. If {new.name} has records of its own, copy them back first"
+    """Returns advice on how to start over without losing records that only the new topic has."""
+    hint = f"Copy to an empty topic. If {new.name} has records of its own, copy them back first"
     if old.is_compacted:
-        advice += (
+        hint += (
             f". Before that, stop the producers, run --check, and send a tombstone to {old.name} "
             f"for each of its '{Finding.OUTLIVED.value}'. Then copy at once, before more "
             "tombstones expire. Otherwise an older value comes back"
         )
-    return advice
+    return hint
 
 
 def require_no_undeleted(keys: KeyList, old: Topic, new: Topic) -> None:
-    """Raises if `keys` has any: these are deleted in the old topic, but not in the new one."""
+    """Lists `keys` and raises, unless it is empty.
+
+    `keys` are those that the old topic has deleted, but that still have a value in the new topic.
+    """
     if keys.count:
         keys.show(f"keys that {new.name} has, and {old.name} has deleted")
         raise CopyError(

@@ -1,4 +1,4 @@
-"""Adds advice to Kafka's errors. Only for a temporary error is the advice to run again."""
+"""Turns Kafka's errors into messages with a hint. Only temporary errors suggest running again."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -46,26 +46,33 @@ _HINTS = {
 
 
 def format_kafka_error(error: KafkaError) -> str:
-    """Returns the error's text, with the way out if one is known."""
-    text, advice = error.str().rstrip("."), _HINTS.get(error.code())
-    return f"{text}. {advice}" if advice else text
+    """Returns the error's text, followed by a hint if one is known for its code."""
+    text, hint = error.str().rstrip("."), _HINTS.get(error.code())
+    return f"{text}. {hint}" if hint else text
 
 
 def is_denial(error: KafkaError) -> bool:
+    """Returns whether the brokers denied access to a topic, a group or a transactional id."""
     return error.code() in _RESOURCE_BY_DENIAL_CODE
 
 
 def format_permission(operation: str, resource: str, name: str) -> str:
+    """Returns the name of a permission, such as `Read on the topic orders`."""
     return f"{operation} on the {resource} {name}"
 
 
 def format_denial(*permissions: str) -> str:
+    """Returns a message that asks the user to grant the permissions."""
     return f"this login needs {', '.join(permissions)}. Grant that, or use another login"
 
 
 @contextmanager
 def explain_denial(operation: str, resource: str, name: str) -> Iterator[None]:
-    """Names the permission if it is denied. Kafka's own error has only the kind of resource."""
+    """Turns a denial inside the block into a `CopyError` that names the required permission.
+
+    Kafka's own error has only the kind of resource. A denial for another kind passes through, so
+    blocks for different kinds can be nested.
+    """
     try:
         yield
     except KafkaException as error:

@@ -1,10 +1,14 @@
-"""The user's properties and token, as settings of confluent-kafka."""
+"""Turns the user's client properties and token command into settings for confluent-kafka.
+
+The native module translates Java's and kcat's properties and runs the token command. This module
+then removes what the topic copier must set itself (see `_reserved_properties.py`).
+"""
 
 import atexit
 import gc
 import time
 from collections.abc import Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from copartition import Error, _native
 from copartition.copy._console import CopyError, print_note
@@ -18,17 +22,29 @@ from copartition.copy._reserved_properties import (
     is_ignored_in_file,
 )
 
-# A setting has a name and a value, may be from a file, and may be essential.
-_Setting = tuple[str, str, bool, bool]
-
 _PLUGIN_PROPERTY = "plugin.library.paths"
 _INVALID_PROPERTY = "copartition.no.such.property"
 
 
-class Login:
-    """How to connect to one cluster. Errors omit values, which may be secret.
+class _Setting(NamedTuple):
+    """A client property under librdkafka's name."""
 
-    In a `with` block, an error is replaced by that of the token's program if that is its cause.
+    name: str
+    value: str
+    is_from_file: bool
+    # An essential setting decides where to connect, as whom, or what is read. It is kept even if
+    # librdkafka rejects its value, so that the run fails.
+    is_essential: bool
+
+
+class Login:
+    """The settings and credentials for one cluster. Errors omit values, which may be secret.
+
+    `files` are the arguments of -F, and `pairs` those of -X. `token_flag` is the flag that error
+    messages name for the token command.
+
+    If a `with` block fails after the token command has failed, the block raises the token command's
+    error instead, because that is the cause.
     """
 
     def __init__(
@@ -43,19 +59,25 @@ class Login:
         self._token_flag = token_flag
         self.properties: dict[str, Any] = {}
         if hasattr(_native, "Login"):
-            stripped = ["=".join(part.strip() for part in it.split("=", 1)) for it in pairs]
+            stripped = ["=".join(part.strip() for part in pair.split("=", 1)) for pair in pairs]
             try:
                 self._native_login = _native.Login(files, stripped, token_command, timeout)
             except Error as error:
                 raise self._make_error(str(error)) from None
-            names, settings = self._native_login.given_names, self._native_login.settings()
+            names = self._native_login.given_names
+            settings = [_Setting(*fields) for fields in self._native_login.settings()]
             if token_command is not None:
                 self.properties["oauth_cb"] = self._native_login.token
-                # A client that calls back while Python shuts down can hang, so none may be left.
+                # A client that calls back while Python shuts down can hang, so all clients must be
+                # garbage collected before that.
                 atexit.register(gc.collect)
         else:
             plain = read_plain_properties(files, pairs, token_command)
-            names, settings = [*plain], [(*it, False, True) for it in plain.items()]
+            names = list(plain)
+            settings = [
+                _Setting(name, value, is_from_file=False, is_essential=True)
+                for name, value in plain.items()
+            ]
         self.properties |= _select_properties(settings, names, pairs, timeout)
 
     def __enter__(self) -> "Login":
@@ -68,12 +90,15 @@ class Login:
                 raise self._make_error(failure) from None
 
     def get_int(self, name: str, default: int) -> int:
-        """Returns a numeric property of the user, or the default."""
+        """Returns the user's value of a property if it is a non-negative integer, or `default`."""
         text = self.properties.get(name, "")
         return int(text) if text.isdecimal() else default
 
     def renew_token(self) -> None:
-        """Runs the token's program if it is due. A new client would not wait long enough."""
+        """Runs the token command if the token is due for renewal.
+
+        Call this before creating a client, which would not wait long enough for the command.
+        """
         if self._native_login:
             self._native_login.renew_token()
 
@@ -88,7 +113,7 @@ class Login:
             self.renew_token()
 
     def explain_error(self, message: str) -> str:
-        """Returns a message of librdkafka with the way out, and without the token."""
+        """Returns an error message of librdkafka with a hint added and the token removed."""
         return self._native_login.explained(message) if self._native_login else message
 
     def _make_error(self, message: str) -> CopyError:
@@ -98,17 +123,34 @@ class Login:
 def _select_properties(
     settings: list[_Setting], names: list[str], pairs: Sequence[str], timeout: int
 ) -> dict[str, str]:
-    """Returns the settings that the copy uses, and prints which of the given names it ignores."""
-    explicit = {name.strip(): it.strip() for name, _, it in (it.partition("=") for it in pairs)}
-    own = dict.fromkeys(it for it in names if it not in explicit and is_ignored_in_file(it))
-    if own:
-        print_note(f"ignored properties, which the copy sets itself: {', '.join(own)}")
-    properties = _drop_unsupported([it for it in settings if _is_used(it[0], explicit)])
-    if unfit := find_message_timeout_problem({**default_producer_timing(timeout), **properties}):
+    """Returns the settings that the copier uses, and prints notes about those that it ignores.
+
+    `names` are the names of all properties as the user wrote them. `pairs` are the arguments of -X.
+    """
+    explicit = {}
+    for pair in pairs:
+        name, _, value = pair.partition("=")
+        explicit[name.strip()] = value.strip()
+
+    overridden = dict.fromkeys(
+        name for name in names if name not in explicit and is_ignored_in_file(name)
+    )
+    if overridden:
+        print_note(f"ignored properties, which the copy sets itself: {', '.join(overridden)}")
+
+    used = [setting for setting in settings if _is_used(setting.name, explicit)]
+    properties = _drop_unsupported(used)
+    timeout_problem = find_message_timeout_problem(
+        {**default_producer_timing(timeout), **properties}
+    )
+    if timeout_problem:
         del properties[MESSAGE_TIMEOUT]
+
     for name, value in explicit.items():
-        if why := unfit if canonical_name(name) == MESSAGE_TIMEOUT else find_ignore_reason(name):
-            print_note(f"ignored -X {name}: {why}")
+        is_timeout = canonical_name(name) == MESSAGE_TIMEOUT
+        reason = timeout_problem if is_timeout else find_ignore_reason(name)
+        if reason:
+            print_note(f"ignored -X {name}: {reason}")
         elif name == "reconnect.backoff.ms" and properties.get(name) != value:
             print_note(
                 f"lowered -X {name} to reconnect.backoff.max.ms, which you can raise with -X"
@@ -117,17 +159,19 @@ def _select_properties(
 
 
 def _is_used(name: str, explicit: dict[str, str]) -> bool:
+    """Returns whether the copier uses a property. `explicit` has the properties from -X."""
     if canonical_name(name) in map(canonical_name, explicit):
         return find_ignore_reason(name) is None
     return not is_ignored_in_file(name)
 
 
 def _drop_unsupported(settings: list[_Setting]) -> dict[str, str]:
-    """Drops the properties of a file that librdkafka rejects, such as those of Java's client."""
+    """Returns the settings without those from a file that librdkafka rejects, such as Java's."""
+    # A plugin can define properties of its own, so each property is tested with the plugins.
     plugins = {name: value for name, value, _, _ in settings if name == _PLUGIN_PROPERTY}
     usable, ignored = {}, []
-    for name, value, in_file, is_essential in settings:
-        rejection = _find_rejection(plugins | {name: value}) if in_file else ""
+    for name, value, is_from_file, is_essential in settings:
+        rejection = _find_rejection(plugins | {name: value}) if is_from_file else ""
         if "No such configuration property" in rejection:
             ignored.append(name)
         elif rejection and not is_essential and not plugins:
@@ -140,7 +184,7 @@ def _drop_unsupported(settings: list[_Setting]) -> dict[str, str]:
 
 
 def _find_rejection(settings: dict[str, Any]) -> str:
-    """Returns why confluent-kafka rejects some settings, or nothing."""
+    """Returns confluent-kafka's error for the settings, or an empty string if it accepts them."""
     from confluent_kafka import KafkaException, Producer
 
     try:

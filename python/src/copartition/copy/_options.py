@@ -1,9 +1,10 @@
-"""The command line."""
+"""Defines and parses the topic copier's command-line arguments."""
 
 import argparse
 import re
 from dataclasses import dataclass
 
+# The values of --allow, each with its line in --help.
 ALLOW_CHOICES = {
     "differences": "NEW has other records than those copied so far: copy what it lacks",
     "expired": "OLD may have deleted any records, even uncopied ones and tombstones",
@@ -18,7 +19,7 @@ ALLOW_CHOICES = {
 
 @dataclass(frozen=True)
 class Options:
-    """The arguments, as `--help` describes them."""
+    """The parsed arguments. `parse_options` has the help text of each."""
 
     bootstrap: str
     old: str
@@ -40,7 +41,7 @@ class Options:
 
 
 def parse_options(arguments: list[str]) -> Options:
-    """Returns the options, or exits with 2."""
+    """Returns the options, or prints the usage and exits with 2 if they are invalid."""
     parser = argparse.ArgumentParser(
         prog="python -m copartition.copy",
         description="Copies the committed records of a topic to a new one, each key to the\n"
@@ -110,6 +111,7 @@ def _parse_count(text: str) -> int:
 
 
 def _parse_topic_name(text: str) -> str:
+    """Returns `text` if it has the length and the characters of a Kafka topic name."""
     if not re.fullmatch(r"[A-Za-z0-9._-]{1,249}", text):
         raise argparse.ArgumentTypeError(
             f"must be 1 to 249 letters, digits, dots, underscores and hyphens, got {text!r}"

@@ -1,26 +1,29 @@
-"""Decides which records a transaction takes, so that it ends in time also under a quota.
+"""Decides how many records each transaction takes, so that it ends in time even under a quota.
 
-A queued record can only be sent or aborted. So a deadline is not enough: the producer's queue must
-also stay short enough to drain soon after it.
+A record in the producer's queue can only be sent or aborted. So a deadline for adding records is
+not enough: the queue must also stay short enough to drain soon after the deadline.
 """
 
 import time
 from collections.abc import Callable, Iterator
 
+# Records are handed to the producer in chunks of about this size.
 CHUNK_BYTES = 32 << 10
 
 _MAX_TRANSACTION_BYTES = 16 << 20
-# Throughput can drop at any time, for example when records stop compressing. A queue of this size
-# still drains within the default timeout at 40 kB/s.
+# Limit for the producer's queue. Throughput can drop at any time, for example when records stop
+# compressing. A queue of this size still drains within the default timeout at 40 kB/s.
 _QUEUE_BYTES = 2 << 20
-# With less, a topic of many partitions would get small batches, which are slow.
+# Raises the queue's limit for a topic with many partitions, which would otherwise get small, slow
+# batches.
 _QUEUE_BYTES_PER_PARTITION = 64 << 10
 
 
 class TransactionPacer:
-    """Divides chunks of records, each with the rank of its last one, into transactions.
+    """Divides chunks of records into transactions, and slows down if the producer's queue is long.
 
-    `flush` waits up to some seconds, and returns how many records the producer still has.
+    A chunk is a list of marshalled records with the rank of its last record (see `_backlog.py`).
+    `flush` waits up to the given seconds, and returns how many records the producer still holds.
     """
 
     def __init__(
@@ -31,7 +34,7 @@ class TransactionPacer:
     ) -> None:
         self._chunks, self._flush = chunks, flush
         self._next_chunk = next(chunks, None)
-        # The window is how many bytes may be queued.
+        # The window is the number of bytes that may be queued before the pacer waits.
         self._window: float = CHUNK_BYTES
         self._max_window = max(_QUEUE_BYTES, partitions * _QUEUE_BYTES_PER_PARTITION)
         # These are the number of records that were yielded, and the rank of the last one.
@@ -42,28 +45,44 @@ class TransactionPacer:
         return self._next_chunk is not None
 
     def next_transaction(self, max_records: int, seconds: float) -> Iterator[list[bytes]]:
-        """Yields at least one chunk, and none after `seconds`. The caller produces each of them."""
-        deadline, last = time.monotonic() + seconds, self.count + max_records
-        size = queued = largest = 0
-        while (
-            self._next_chunk
-            and self.count + len(self._next_chunk[0]) <= last
-            and size < _MAX_TRANSACTION_BYTES
-        ):
-            while queued > self._window and time.monotonic() < deadline:
+        """Yields the chunks of one transaction: at least one, and none after `seconds`.
+
+        The caller must produce each chunk before it takes the next. No chunk may have more than
+        `max_records` records.
+        """
+        deadline = time.monotonic() + seconds
+        max_count = self.count + max_records
+        total_bytes = queued_bytes = largest_record = 0
+
+        while self._next_chunk:
+            contents, rank = self._next_chunk
+            if self.count + len(contents) > max_count or total_bytes >= _MAX_TRANSACTION_BYTES:
+                return
+
+            while queued_bytes > self._window and time.monotonic() < deadline:
                 # flush() counts records, not bytes, so assume that each is as large as the largest.
-                queued = min(queued, self._flush(0.005) * largest)
+                queued_bytes = min(queued_bytes, self._flush(0.005) * largest_record)
                 # A quota allows a burst of ten seconds' bytes, so a measured speed would be too
                 # high. The window grows to half of the delivered bytes, which drain in a few
                 # seconds.
-                self._window = min(max(self._window, (size - queued) / 2), self._max_window)
-            if size and time.monotonic() >= deadline:
-                self._window = max(min(self._window, (size - queued) / 2), CHUNK_BYTES)
+                delivered_bytes = total_bytes - queued_bytes
+                self._window = min(max(self._window, delivered_bytes / 2), self._max_window)
+
+            if total_bytes and time.monotonic() >= deadline:
+                # Time is up. Shrink the window if this transaction has delivered little.
+                delivered_bytes = total_bytes - queued_bytes
+                self._window = max(min(self._window, delivered_bytes / 2), CHUNK_BYTES)
                 return
-            contents, self.rank = self._next_chunk
+
+            self.rank = rank
             self._next_chunk = next(self._chunks, None)
             self.count += len(contents)
+
             lengths = list(map(len, contents))
-            largest, added = max(largest if queued else 0, *lengths), sum(lengths)
-            size, queued = size + added, queued + added
+            if not queued_bytes:
+                largest_record = 0
+            largest_record = max(largest_record, *lengths)
+            chunk_bytes = sum(lengths)
+            total_bytes += chunk_bytes
+            queued_bytes += chunk_bytes
             yield contents

@@ -1,4 +1,4 @@
-"""Tells a dry run whether the login could write, without trying it."""
+"""Checks for `--dry-run` whether the user has the permissions for a copy, without writing."""
 
 from copartition.copy._cluster import Cluster
 from copartition.copy._console import CopyError, print_note
@@ -7,7 +7,7 @@ from copartition.copy._progress import group_id, transactional_id
 
 
 def require_permissions(cluster: Cluster, old: str, new: str) -> None:
-    """Raises for the permissions that the brokers report as missing, and prints unknown ones."""
+    """Raises if the brokers report a missing permission, and notes those that cannot be checked."""
     missing = []
     for operation, resource, name in (
         ("Read", "topic", old),
@@ -16,14 +16,13 @@ def require_permissions(cluster: Cluster, old: str, new: str) -> None:
         ("Read", "group", group_id(old, new)),
         ("Read", "group", group_id(new, old)),
     ):
-        needed, allowed = (
-            format_permission(operation, resource, name),
-            cluster.fetch_allowed_operations(resource, name),
-        )
+        needed = format_permission(operation, resource, name)
+        allowed = cluster.fetch_allowed_operations(resource, name)
         if not allowed:
             print_note(f"not checked: {needed}, because the brokers did not report it")
         elif not allowed & {operation.upper(), "ALL"}:
             missing.append(needed)
+
     needed = format_permission("Write", "transactional id", transactional_id(old, new))
     print_note(f"not checked: {needed}, because trying that permission would stop a running copy")
     if "transaction.timeout.ms" in cluster.config:

@@ -1,4 +1,8 @@
-"""Tests the copy's partitioner against the keys that the two topics have already."""
+"""Checks the copy's partitioner against the keys that the two topics already have.
+
+If the new topic has keys on other partitions than the partitioner gives them, the copy would split
+those keys, so the copier refuses. A mismatch with the old topic only causes a warning.
+"""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -12,28 +16,41 @@ from copartition.copy._hashed_input import hashes_part_of_key, partition_keys
 from copartition.copy._hints import restart_hint
 from copartition.copy._options import Options
 from copartition.copy._progress import Stamp
-from copartition.copy._topic import Record, Topic
+from copartition.copy._topic import KEY, PARTITION, Record, Topic
 
+# Sampling first reads this many offsets of each partition. Each further read covers
+# `_SAMPLE_GROWTH` times as many.
 _SAMPLE_RECORDS = 1000
+_SAMPLE_GROWTH = 8
+# Sampling reads no further back once it has this many distinct pairs of key and partition.
+_MIN_SAMPLE_KEYS = 100
+# Limits the memory of a sample. Each key counts with its length plus `_BYTES_PER_SAMPLED_KEY`.
 _MAX_SAMPLE_BYTES = 16 << 20
+_BYTES_PER_SAMPLED_KEY = 300
 
 _cached_partitioner = cache(Partitioner)
 
 
 def require_same_placement(
-    cluster: Cluster, old: Topic, new: Topic, stamps: tuple[Stamp | None, Stamp], options: Options
+    cluster: Cluster, old: Topic, new: Topic, last: Stamp | None, current: Stamp, options: Options
 ) -> None:
-    """Takes the stamps of the last run and of this one."""
-    last, now = stamps
-    name = str(now.partitioner)
+    """Raises if this run would put keys on other partitions than they have in the new topic.
+
+    `last` is the stamp of the previous run, and `current` is that of this run. With `--allow
+    placement`, a mismatch only prints a note.
+    """
+    name = str(current.partitioner)
     if last is None or last.partitioner is None:
         _require_fitting_sample(cluster, new, name, options)
         return
     if (last.partitioner, last.new_partitions) == (name, new.partitions):
-        # Earlier releases placed by the whole key here, and their copies must not go on otherwise.
+        # Earlier releases hashed the whole key for such partitioners. Continuing a copy of theirs
+        # would split keys, although the stamps are equal.
         if hashes_part_of_key(_cached_partitioner(name, new.partitions)):
             _require_fitting_sample(cluster, new, name, options)
         return
+
+    # The partitioner or the partition count has changed, which is harmless only if no key moves.
     batches = cluster.read(new.name, new.starts, new.ends)
     if not any(_find_misplaced_keys(records, name, new) for records in batches):
         return
@@ -51,46 +68,56 @@ def require_same_placement(
 
 
 def warn_if_default_mismatches(cluster: Cluster, old: Topic, name: str) -> None:
-    """Warns if the partitioner that nobody has named does not explain the old topic."""
-    # A busy newcomer can hide the topic's own partitioner in the newest records.
-    oldest = replace(
-        old, ends=list(map(min, old.ends, [it + _SAMPLE_RECORDS for it in old.starts]))
-    )
-    found = _sample_newest_keys(cluster, old) + (
-        _sample_newest_keys(cluster, oldest) if oldest != old else []
-    )
-    sample = [it for it in found if it[0]]
+    """Warns if the default partitioner `name` does not explain where the old topic's keys are."""
+    # A busy new producer can hide the topic's usual partitioner in the newest records, so the
+    # oldest records are sampled too.
+    oldest_ends = list(map(min, old.ends, [start + _SAMPLE_RECORDS for start in old.starts]))
+    oldest = replace(old, ends=oldest_ends)
+    records = _sample_newest_keys(cluster, old)
+    if oldest != old:
+        records += _sample_newest_keys(cluster, oldest)
+    sample = [record for record in records if record[KEY]]
     misplaced = _find_misplaced_keys(sample, name, old)
     if not misplaced:
         return
-    way_out = "copartition identify names the partitioner to give to -P"
+
+    hint = "copartition identify names the partitioner to give to -P"
+    # A build without the topic analysis lacks `place_records`, and cannot run `identify`.
     if hasattr(_native, "place_records"):
-        own = identify([it[0] for it in sample], [it[4] for it in sample], old.partitions)
-        if own.partitioner not in (name, None):
-            way_out = f"To keep its own partitioner, use -P {quote(str(own.partitioner))}"
+        identified = _identify_partitioner(sample, old)
+        if identified not in (name, None):
+            hint = f"To keep its own partitioner, use -P {quote(str(identified))}"
+    key_count = len({record[KEY] for record in sample})
     print_note(
         f"warning: without -P, keys are placed like {name}, but {len(misplaced):,} of "
-        f"{len({it[0] for it in sample}):,} sampled keys of {old.name} are not. That can scatter "
-        f"keys that are together on purpose. {way_out}"
+        f"{key_count:,} sampled keys of {old.name} are not. That can scatter "
+        f"keys that are together on purpose. {hint}"
     )
 
 
 def _require_fitting_sample(cluster: Cluster, new: Topic, name: str, options: Options) -> None:
+    """Raises if the new topic's newest keys are not where the partitioner `name` puts them."""
     sample = _sample_newest_keys(cluster, new)
     misplaced = _find_misplaced_keys(sample, name, new)
     if not misplaced:
         return
+
     problem = f"{new.name} has keys that are not where {name} puts them"
-    # A key that is split already, and has a record in the right place, comes to no harm.
-    in_place = {it[0] for it in sample if it[4] == _expected_partition(it[0], name, new)}
+    # The copy does no harm to a key that is already split and has a record in the right partition.
+    in_place = {
+        record[KEY]
+        for record in sample
+        if record[PARTITION] == _expected_partition(record[KEY], name, new)
+    }
     if "placement" in options.allow or (options.partitioner and misplaced <= in_place):
         print_note(problem)
         return
-    found = identify([it[0] for it in sample], [it[4] for it in sample], new.partitions)
-    if found.partitioner and not _find_misplaced_keys(sample, found.partitioner, new):
+
+    identified = _identify_partitioner(sample, new)
+    if identified and not _find_misplaced_keys(sample, identified, new):
         raise CopyError(
             f"{problem}, so the copy would split them. Name the partitioner of its producers: "
-            f"-P {quote(found.partitioner)} fits its newest records"
+            f"-P {quote(identified)} fits its newest records"
         )
     raise CopyError(
         f"{problem}, so the copy would split them. No partitioner fits them all: see copartition "
@@ -99,32 +126,52 @@ def _require_fitting_sample(cluster: Cluster, new: Topic, name: str, options: Op
     )
 
 
+def _identify_partitioner(sample: list[Record], topic: Topic) -> str | None:
+    """Returns the name of the partitioner that explains the sample, if there is one."""
+    keys = [record[KEY] for record in sample]
+    partitions = [record[PARTITION] for record in sample]
+    return identify(keys, partitions, topic.partitions).partitioner
+
+
 def _sample_newest_keys(cluster: Cluster, topic: Topic) -> list[Record]:
-    """Returns keys with their partitions. It reads further back until it has enough of them."""
-    found: dict[tuple[bytes, int], Record] = {}
+    """Returns one record, without value and headers, for each recent pair of key and partition.
+
+    It reads backwards from the topic's ends in growing steps, until it has enough keys.
+    """
+    sample: dict[tuple[bytes, int], Record] = {}
     ends, step, size = topic.ends, _SAMPLE_RECORDS, 0
-    while ends != topic.starts and len(found) < _SAMPLE_RECORDS // 10:
+    while ends != topic.starts and len(sample) < _MIN_SAMPLE_KEYS:
         starts = list(map(max, topic.starts, [end - step for end in ends]))
         for records in cluster.read(topic.name, starts, ends):
             for key, _, _, time, partition, offset in records:
-                if key is not None and (key, partition) not in found and size < _MAX_SAMPLE_BYTES:
-                    found[key, partition] = (key, None, None, time, partition, offset)
-                    size += len(key) + 300
-        # A few keys with many records tell all that there is to tell.
-        if found and step > _SAMPLE_RECORDS:
+                if key is not None and (key, partition) not in sample and size < _MAX_SAMPLE_BYTES:
+                    sample[key, partition] = (key, None, None, time, partition, offset)
+                    size += len(key) + _BYTES_PER_SAMPLED_KEY
+        # If even a larger read has found few keys, the topic probably has no more.
+        if sample and step > _SAMPLE_RECORDS:
             break
-        ends, step = starts, step * 8
-    return list(found.values())
+        ends, step = starts, step * _SAMPLE_GROWTH
+    return list(sample.values())
 
 
 def _find_misplaced_keys(records: Iterable[Record], name: str, topic: Topic) -> set[bytes | None]:
-    return {it[0] for it in records if _expected_partition(it[0], name, topic) not in (it[4], None)}
+    """Returns the keys that are on another partition than the partitioner `name` gives them."""
+    return {
+        key
+        for key, _, _, _, partition, _ in records
+        if _expected_partition(key, name, topic) not in (partition, None)
+    }
 
 
 def _expected_partition(key: bytes | None, name: str, topic: Topic) -> int | None:
-    """Returns where the copy puts a key, or None if the producers put it anywhere."""
-    by = _cached_partitioner(name, topic.partitions)
-    partition = partition_keys(by, [key])[0] if hashes_part_of_key(by) else by.partition(key)
+    """Returns the partition that the copier gives a key, or None if any partition is right."""
+    partitioner = _cached_partitioner(name, topic.partitions)
+    if hashes_part_of_key(partitioner):
+        partition = partition_keys(partitioner, [key])[0]
+    else:
+        partition = partitioner.partition(key)
+
+    # Like `Destination`, fall back to Java's partitioner for a key that is left unassigned.
     if partition is None and key:
         return _cached_partitioner("java", topic.partitions).partition(key)
     return None if key is None else partition

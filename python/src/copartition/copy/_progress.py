@@ -11,7 +11,8 @@ from dataclasses import asdict, dataclass, field, replace
 
 from copartition.copy._console import CopyError
 
-# A broker accepts 4,096 bytes of metadata by default.
+# The most skipped ranges per partition that fit into an offset's metadata, for which a broker
+# accepts 4,096 bytes by default.
 MAX_SKIPS = 64
 
 # Each range has its first offset and the one after its last. They ascend, and do not touch.
@@ -23,16 +24,19 @@ class Stamp:
     """Identifies the topics and the partitioner that the offsets are valid for.
 
     It is stored with each partition's offset, and shows if a topic was recreated or has grown.
+
+    The field names are part of the stored JSON, and must not change.
     """
 
     old_id: str
     new_id: str
     old_partitions: int
     new_partitions: int
-    # It is None until a copy has run in this direction.
+    # The partitioner's name, or None until a copy has run in this direction.
     partitioner: str | None = None
     # A round that is not finished has the rank of its last copied record here, in hexadecimal.
     rank: str = ""
+    # Whether the new topic may have aborted records, as an interrupted run leaves them.
     has_aborted: bool = False
 
 
@@ -56,7 +60,7 @@ class Progress:
     # This is the sum of the new topic's start offsets when a run last verified that nothing is
     # lost.
     deleted: int = 0
-    # It is certain that no run has copied in this direction.
+    # Whether it is certain that no run has copied in this direction.
     is_unused: bool = False
     # This is the most milliseconds by which a copied record is older than one before it on its
     # partition. None means unknown.
@@ -67,17 +71,19 @@ class Progress:
         if partition < len(self.offsets) and offset < self.offsets[partition]:
             return True
         ranges = self.skips.get(partition, [])
+        # Only the last range that starts at or before the offset can contain it.
         after = bisect_left(ranges, (offset + 1,))
         return after > 0 and offset < ranges[after - 1][1]
 
     def advanced_to(self, offsets: list[int]) -> "Progress":
-        """Returns the progress if the records before `offsets` are copied too."""
+        """Returns a progress in which all records before `offsets` are copied too."""
         return self.with_ranges([0] * len(offsets), offsets)
 
     def with_ranges(self, starts: list[int], ends: list[int]) -> "Progress":
-        """Returns the progress if the records between `starts` and `ends` are copied too."""
+        """Returns a progress in which the records from `starts` to `ends` are copied too."""
         offsets, skips = [], {}
         for partition, added in enumerate(zip(starts, ends, strict=True)):
+            # Merge all ranges. The first one starts at 0, and its end becomes the new offset.
             ranges = [(0, max(self.offsets[partition], 0))]
             for start, end in sorted([*self.skips.get(partition, []), added]):
                 if start <= ranges[-1][1]:
@@ -91,15 +97,17 @@ class Progress:
 
 
 def group_id(old: str, new: str) -> str:
+    """Returns the consumer group whose offsets store the progress from `old` to `new`."""
     return f"copy-{old}-to-{new}"
 
 
 def transactional_id(old: str, new: str) -> str:
+    """Returns the producer's transactional id, which is the same for both directions."""
     return "copy-" + "+".join(sorted([old, new]))
 
 
 def encode(progress: Progress) -> list[tuple[int, str]]:
-    """Returns the offset and the metadata of each partition."""
+    """Returns the offset and the JSON metadata to commit for each partition."""
     shared = {
         # A program that knows only version 1 would ignore the skips, and double their records.
         "copartition": 2 if progress.skips else 1,
@@ -111,45 +119,56 @@ def encode(progress: Progress) -> list[tuple[int, str]]:
     }
     encoded = []
     for partition, (offset, end) in enumerate(zip(progress.offsets, progress.ends, strict=True)):
-        own = {"offset": offset, "end": end, "skips": progress.skips.get(partition, [])}
-        encoded.append((offset, json.dumps(shared | own)))
+        per_partition = {"offset": offset, "end": end, "skips": progress.skips.get(partition, [])}
+        encoded.append((offset, json.dumps(shared | per_partition)))
     return encoded
 
 
 def decode(committed: list[tuple[int, str]]) -> Progress | None:
-    """Returns the progress, or None if the group has no offsets."""
+    """Returns the progress in a group's offsets and metadata, or None if it has no offsets."""
     offsets = [offset for offset, _ in committed]
     if max(offsets) < 0:
         return None
-    parts = [_decode_partition(*it) for it in committed]
+
+    partitions = [_decode_partition(offset, metadata) for offset, metadata in committed]
+    unstamped = Progress(offsets, offsets, stamp=None)
+    first = partitions[0]
+    if not first or not first.stamp:
+        return unstamped
+
     # The stamp counts only if all partitions that it covers have it, and those that were added
     # since have no offset. Otherwise another program has changed the group.
-    if (first := parts[0]) and first.stamp:
-        count = first.stamp.old_partitions
-        own = [it for it in parts[:count] if it and it.stamp == first.stamp]
-        if len(own) == count and all(it < 0 for it in offsets[count:]):
-            added = [0] * (len(offsets) - count)
-            ends = [it.ends[0] for it in own]
-            skips = {number: it.skips[0] for number, it in enumerate(own) if it.skips[0]}
-            return replace(first, offsets=offsets[:count] + added, ends=ends + added, skips=skips)
-    return Progress(offsets, offsets, None)
+    count = first.stamp.old_partitions
+    stamped = [
+        decoded for decoded in partitions[:count] if decoded and decoded.stamp == first.stamp
+    ]
+    if len(stamped) != count or any(offset >= 0 for offset in offsets[count:]):
+        return unstamped
+
+    added = [0] * (len(offsets) - count)
+    ends = [decoded.ends[0] for decoded in stamped]
+    skips = {number: decoded.skips[0] for number, decoded in enumerate(stamped) if decoded.skips[0]}
+    return replace(first, offsets=offsets[:count] + added, ends=ends + added, skips=skips)
 
 
 def _decode_partition(offset: int, text: str) -> Progress | None:
-    """Returns the progress of one partition, or None if another program has set its offset."""
+    """Returns one partition's progress, as if it were partition 0 of a topic with no others.
+
+    Returns None if another program has set the offset.
+    """
     try:
-        found = json.loads(text)
-        if found["copartition"] not in (1, 2):
+        stored = json.loads(text)
+        if stored["copartition"] not in (1, 2):
             raise CopyError("a newer version of copartition began this copy: continue with it")
-        if found["offset"] != offset:
+        if stored["offset"] != offset:
             return None
-        stamp = Stamp(**found["stamp"])
-        skips = {0: [(start, end) for start, end in found.get("skips", [])]}
-        is_unused = found.get("is_unused", stamp.partitioner is None)
+        stamp = Stamp(**stored["stamp"])
+        skips = {0: [(start, end) for start, end in stored.get("skips", [])]}
+        is_unused = stored.get("is_unused", stamp.partitioner is None)
         # Versions without `is_exact` could move the offsets of the unused direction past uncopied
         # records, so such offsets must be verified.
-        is_exact, deleted = found.get("is_exact", not is_unused), found.get("deleted", 0)
-        ends, lag = [found["end"]], found.get("lag")
+        is_exact, deleted = stored.get("is_exact", not is_unused), stored.get("deleted", 0)
+        ends, lag = [stored["end"]], stored.get("lag")
         return Progress([offset], ends, stamp, skips, is_exact, deleted, is_unused, lag)
     except (ValueError, KeyError, TypeError):
         return None

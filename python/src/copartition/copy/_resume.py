@@ -1,6 +1,7 @@
-"""Reads from the cluster what a run must know before it goes on with an earlier copy.
+"""Finds where a run of the topic copier resumes, from the stored progress and both topics.
 
-The decisions are in `_start.py` and `_correction.py`, which need no broker.
+This module reads from the cluster. The decisions are in `_start.py` and `_correction.py`, which
+need no broker.
 """
 
 import time
@@ -19,37 +20,52 @@ from copartition.copy._topic import Topic
 
 
 def resume(cluster: Cluster, old: Topic, new: Topic, options: Options) -> tuple[Progress, Progress]:
-    """Returns where it is safe to go on: for this copy, and for a copy back to the old topic."""
+    """Returns the verified progress and reverse progress, or raises if going on is not safe.
+
+    The reverse progress is that of a copy from the new topic back to the old one.
+    """
     state = _read_state(cluster, old, new)
     start = decide_start(state, options)
     progress, reverse = start.progress, start.reverse
     if not start.is_first_run:
-        require_same_placement(cluster, old, new, (progress.stamp, start.stamp), options)
-    # A comparison reads both topics whole, so it runs only if the stored progress leaves a doubt.
+        require_same_placement(cluster, old, new, progress.stamp, start.stamp, options)
+    # An audit reads both topics in full, so it runs only if the stored progress leaves a doubt.
     if reverse is None or not progress.is_exact or start.may_have_lost:
         with closing(ExternalSorter(options.temp_dir)) as marks:
             may_correct = not progress.is_exact and "differences" in options.allow
-            found = audit_progress(
+            audit = audit_progress(
                 cluster, options, progress, reverse, marks if may_correct else None
             )
-            progress, reverse = correct_start(old, new, start, found, options.allow)
-    checked = replace(progress, is_exact=True, deleted=sum(new.starts), is_unused=False)
-    return replace(checked, stamp=start.stamp), reverse
+            progress, reverse = correct_start(old, new, start, audit, options.allow)
+
+    verified = replace(
+        progress, stamp=start.stamp, is_exact=True, deleted=sum(new.starts), is_unused=False
+    )
+    return verified, reverse
 
 
 def load_progress(cluster: Cluster, old: Topic, new: Topic) -> Progress | None:
-    """Returns the progress in the copy's group, unless it is of earlier topics with these names."""
+    """Returns the progress stored in the copy's group.
+
+    Returns None if the group has no offsets, or if either topic was recreated since.
+    """
     progress = decode(cluster.fetch_committed(group_id(old.name, new.name), old))
     stamp = progress.stamp if progress else None
-    return None if stamp and (stamp.old_id, stamp.new_id) != (old.id, new.id) else progress
+    if stamp and (stamp.old_id, stamp.new_id) != (old.id, new.id):
+        return None
+    return progress
 
 
 def _read_state(cluster: Cluster, old: Topic, new: Topic) -> ClusterState:
+    """Reads what `decide_start` must know about both topics and their stored progress."""
     progress, reverse = load_progress(cluster, old, new), load_progress(cluster, new, old)
     # Offsets that another program has set say nothing about what this copy wrote.
-    reverse = reverse if reverse and reverse.stamp else None
+    if reverse and not reverse.stamp:
+        reverse = None
     now = time.time() * 1000
-    # A topic without records is not unused if it has deleted those that were copied to it.
+
+    # A topic without records still counts as used if it has deleted records that were copied to it.
+    # Without a stamp, only deleted offsets show that. With one, any used offset does.
     was_used = progress is not None and any(new.ends if progress.stamp else new.starts)
     if not was_used and not cluster.has_records(new, new.starts):
         has_aborted = cluster.has_records(new, new.starts, uncommitted=True)

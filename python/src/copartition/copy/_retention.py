@@ -1,4 +1,4 @@
-"""Refuses a copy whose records the new topic would delete while the old one keeps them."""
+"""Refuses a copy if the new topic's retention would delete records that the old topic keeps."""
 
 import math
 import time
@@ -8,11 +8,13 @@ from copartition.copy._cluster import Cluster
 from copartition.copy._console import CopyError
 from copartition.copy._topic import Record, Topic
 
+# Estimated bytes that Kafka stores per record besides its key, value and headers.
 _RECORD_OVERHEAD = 12
+_MILLISECONDS_PER_HOUR = 3_600_000
 
 
 class _RetentionSnapshot(NamedTuple):
-    """What retention.ms has done to both topics at some time."""
+    """What retention.ms deletes and keeps in both topics at one point in time."""
 
     # The new topic deletes records before this time, unless a younger one precedes them.
     expired_before: float
@@ -27,47 +29,57 @@ class RetentionCheck:
 
     Kafka deletes a partition from its start, so a record with an old timestamp stays as long as a
     younger one precedes it. The copy sorts by time, which takes that protection away.
+
+    For example, with a retention of one day, a week-old record that follows today's record is kept
+    in the old topic, but would be the first record of an empty new partition, and be deleted.
     """
 
     def __init__(self, cluster: Cluster, old: Topic, new: Topic) -> None:
         self._old, self._new, self._now = old, new, time.time() * 1000
+        # The lowest timestamp among the records that would be deleted too early.
         self._oldest_lost_time = math.inf
+        # The uncompressed bytes that the copy adds to each new partition.
         self._sizes = [0] * new.partitions
         self._snapshots = []
-        span = new.retention("ms")
-        if span < self._now and not new.uses_log_append_time:
+        retention_ms = new.retention("ms")
+        # Nothing expires if the retention is unlimited, or if the broker assigns new timestamps.
+        if retention_ms < self._now and not new.uses_log_append_time:
             # The later moment covers records that would be deleted soon after the copy.
-            for moment in (self._now, self._now + span / 2):
-                young = cluster.offsets_for_time(new, moment - span)
-                is_protected = [at < end for at, end in zip(young, new.ends, strict=True)]
+            for moment in (self._now, self._now + retention_ms / 2):
+                first_unexpired = cluster.offsets_for_time(new, moment - retention_ms)
+                is_protected = [
+                    offset < end for offset, end in zip(first_unexpired, new.ends, strict=True)
+                ]
                 kept_from = cluster.offsets_for_time(old, old.safely_retained_since(moment))
-                self._snapshots.append(_RetentionSnapshot(moment - span, is_protected, kept_from))
+                self._snapshots.append(
+                    _RetentionSnapshot(moment - retention_ms, is_protected, kept_from)
+                )
 
     def add(self, records: list[Record], new_partitions: list[int]) -> None:
         """Notes the ages and the sizes of records. `new_partitions` has their new partitions."""
         for expired_before, is_protected, kept_from in self._snapshots:
-            lost_times = [
-                timestamp
-                for (_, _, _, timestamp, partition, offset), new_partition in zip(
-                    records, new_partitions, strict=True
-                )
-                if 0 <= timestamp < expired_before
-                and offset >= kept_from[partition]
-                and not is_protected[new_partition]
-            ]
-            self._oldest_lost_time = min([self._oldest_lost_time, *lost_times])
+            for record, new_partition in zip(records, new_partitions, strict=True):
+                _, _, _, timestamp, partition, offset = record
+                if (
+                    0 <= timestamp < expired_before
+                    and offset >= kept_from[partition]
+                    and not is_protected[new_partition]
+                ):
+                    self._oldest_lost_time = min(self._oldest_lost_time, timestamp)
         if self._new.retention("bytes") < math.inf:
             for (key, value, headers, *_), new_partition in zip(
                 records, new_partitions, strict=True
             ):
                 parts = [key, value, *(part for header in headers or () for part in header)]
-                self._sizes[new_partition] += sum(len(it) for it in parts if it) + _RECORD_OVERHEAD
+                self._sizes[new_partition] += (
+                    sum(len(part) for part in parts if part) + _RECORD_OVERHEAD
+                )
 
     def check(self) -> None:
         """Raises if the new topic could delete some of the added records too early."""
         new = self._new
         if self._oldest_lost_time < math.inf:
-            hours = (self._now - self._oldest_lost_time) / 3_600_000
+            hours = (self._now - self._oldest_lost_time) / _MILLISECONDS_PER_HOUR
             self._refuse("retention.ms", f"Their times are up to {hours:,.1f} hours old")
         if max(self._sizes) > new.retention("bytes"):
             size = max(self._sizes)

@@ -1,4 +1,4 @@
-"""Sorts more records than fit in memory."""
+"""Temporary files and an external merge sort, for more records than fit in memory."""
 
 import heapq
 import marshal
@@ -10,11 +10,14 @@ from contextlib import suppress
 
 from copartition.copy._console import CopyError
 
+# Number of sorted entries that are written and read together.
 _BLOCK_ENTRIES = 256
+# Each block in a spool file is preceded by its length in this many bytes.
+_LENGTH_BYTES = 4
 
 
 class SpoolFile:
-    """A temporary file of blocks. The system removes it even if the process is killed."""
+    """An append-only temporary file of byte blocks. It is removed even after a kill."""
 
     def __init__(self, temp_dir: str | None) -> None:
         self._temp_dir = temp_dir or tempfile.gettempdir()
@@ -31,21 +34,23 @@ class SpoolFile:
             if not self._is_at_end:
                 self._file.seek(0, os.SEEK_END)
                 self._is_at_end = True
-            self._file.write(len(block).to_bytes(4) + block)
+            self._file.write(len(block).to_bytes(_LENGTH_BYTES) + block)
         except OSError as error:
             raise self._make_error(error) from error
-        position, self.end = self.end, self.end + 4 + len(block)
+        position, self.end = self.end, self.end + _LENGTH_BYTES + len(block)
         return position
 
     def read(self, position: int) -> bytes:
+        """Returns the block at a position that `append` has returned."""
         self._is_at_end = False
         self._file.seek(position)
-        return self._file.read(int.from_bytes(self._file.read(4)))
+        return self._file.read(int.from_bytes(self._file.read(_LENGTH_BYTES)))
 
     def blocks(self, position: int, end: int) -> Iterator[bytes]:
+        """Yields the blocks from `position` up to the position `end`."""
         while position < end:
             block = self.read(position)
-            position += 4 + len(block)
+            position += _LENGTH_BYTES + len(block)
             yield block
 
     def close(self) -> None:
@@ -63,14 +68,15 @@ class SpoolFile:
 class ExternalSorter:
     """An external merge sort of byte strings. They must be short, since the limits count entries.
 
-    Each `run_entries` entries are sorted and written to disk as a run. At most `fan_in` runs are
-    merged at once.
+    Whenever `run_entries` entries are in memory, they are sorted and written to disk as a run. At
+    most `fan_in` runs are merged at once.
     """
 
     def __init__(self, temp_dir: str | None, run_entries: int = 100_000, fan_in: int = 256) -> None:
         self._spool = SpoolFile(temp_dir)
         self._run_entries, self._fan_in = run_entries, fan_in
         self._entries: list[bytes] = []
+        # The start and end position of each run in the spool file.
         self._runs: list[tuple[int, int]] = []
         self.count = 0
 
@@ -81,7 +87,7 @@ class ExternalSorter:
             self._spill()
 
     def batches(self) -> Iterator[list[bytes]]:
-        """Returns all entries in ascending order."""
+        """Returns an iterator over all entries in ascending order, in batches."""
         self._spill()
         while len(self._runs) > self._fan_in:
             first, self._runs = self._runs[: self._fan_in], self._runs[self._fan_in :]
@@ -92,6 +98,7 @@ class ExternalSorter:
         self._spool.close()
 
     def _spill(self) -> None:
+        """Sorts the entries that are in memory, and moves them to disk as a run."""
         self._entries.sort()
         self._write_run([self._entries])
         self._entries = []
@@ -99,15 +106,17 @@ class ExternalSorter:
     def _write_run(self, batches: Iterable[list[bytes]]) -> None:
         start = self._spool.end
         for batch in batches:
-            for at in range(0, len(batch), _BLOCK_ENTRIES):
-                self._spool.append(marshal.dumps(batch[at : at + _BLOCK_ENTRIES], 2))
+            for index in range(0, len(batch), _BLOCK_ENTRIES):
+                self._spool.append(marshal.dumps(batch[index : index + _BLOCK_ENTRIES], 2))
         self._runs.append((start, self._spool.end))
 
     def _merge(self, runs: list[tuple[int, int]]) -> Iterator[list[bytes]]:
+        """Yields the entries of several runs in ascending order, in batches."""
         # list.sort merges whole blocks in C, whereas heapq.merge runs Python for each entry.
         heap = [(b"", number, self._spool.blocks(*run)) for number, run in enumerate(runs)]
         loaded: list[bytes] = []
         while heap:
+            # Load as many blocks as there are runs, each from the run that is furthest behind.
             for _ in range(len(heap)):
                 _, number, blocks = heapq.heappop(heap)
                 if block := next(blocks, None):

@@ -1,8 +1,11 @@
-"""Decides where a run starts, and refuses if going on could lose or double records.
+"""Decides where a run starts, and refuses if the copy could lose or duplicate records.
 
-A copy stores two progresses. `progress` says which records of the old topic are in the new one.
-`reverse` says the same of the other direction: it covers all that this copy wrote, so that a later
-copy from the new topic to the old one takes only the records that other producers have added.
+A copy stores its progress for both directions. `progress` says which records of the old topic are
+in the new one. `reverse` says which records of the new topic are in the old one. It covers all that
+this copy wrote, so that a later copy back takes only the "foreign" records, which other producers
+have added.
+
+Nothing here needs a broker: `_resume.py` reads the `ClusterState`.
 """
 
 from dataclasses import dataclass, field, replace
@@ -38,9 +41,9 @@ class ClusterState:
 
 @dataclass(frozen=True)
 class StartPoint:
-    """Where a run starts, unless a comparison of the records corrects it."""
+    """Where a run starts, unless an audit of the records corrects it (see `_correction.py`)."""
 
-    # It still has the stamp of the last run, and `stamp` is that of this run.
+    # `progress` still has the stamp of the last run, and `stamp` is that of this run.
     progress: Progress
     reverse: Progress | None
     stamp: Stamp
@@ -50,12 +53,13 @@ class StartPoint:
 
 
 def decide_start(state: ClusterState, options: Options) -> StartPoint:
-    """Raises `CopyError`, with the way out, if the stored progress does not fit the topics."""
+    """Returns where the run starts. Raises if the stored progress does not fit the topics."""
     old, new, progress, reverse = state.old, state.new, state.progress, state.reverse
     last = progress.stamp if progress else None
-    asked = options.partitioner or (last and last.partitioner) or "java"
-    name = Partitioner(asked, new.partitions).name
+    requested = options.partitioner or (last and last.partitioner) or "java"
+    name = Partitioner(requested, new.partitions).name
     stamp = Stamp(old.id, new.id, old.partitions, new.partitions, name)
+
     if state.is_empty:
         return _start_from_the_beginning(state, replace(stamp, has_aborted=state.has_aborted))
     if progress is None:
@@ -70,7 +74,8 @@ def decide_start(state: ClusterState, options: Options) -> StartPoint:
     progress = _skip_expired_offsets(state, progress, options.allow)
     if last:
         stamp = replace(stamp, rank=last.rank, has_aborted=last.has_aborted)
-    # Only an unfinished run stores a rank: the place of its last record in the sorted backlog.
+
+    # Only an unfinished run stores a rank: the position of its last record in the sorted backlog.
     was_interrupted = bool(stamp.rank)
     if reverse:
         _require_not_truncated(state, reverse, new)
@@ -82,7 +87,8 @@ def decide_start(state: ClusterState, options: Options) -> StartPoint:
             stamp = replace(stamp, has_aborted=True)
 
     may_have_lost = "retention" not in options.allow and _may_have_lost(state, progress)
-    # A comparison misses such a loss: what an interrupted run wrote is known only after sorting.
+    # An audit would miss a loss among the records of an interrupted run, because they are known
+    # only after sorting. So refuse, unless all of them are old enough to have expired.
     if (
         may_have_lost
         and was_interrupted
@@ -93,9 +99,9 @@ def decide_start(state: ClusterState, options: Options) -> StartPoint:
 
 
 def create_reverse_progress(old: Topic, new: Topic, offsets: list[int]) -> Progress:
-    """Returns where a copy from the new topic back to the old one would start.
+    """Returns the progress of a copy back to the old topic that would start at `offsets`.
 
-    Unless that is the end of each partition, that copy must first check it against the records.
+    It is exact only if `offsets` are the new topic's ends. Otherwise that copy must audit it first.
     """
     stamp = Stamp(new.id, old.id, new.partitions, old.partitions)
     offsets = list(map(min, offsets, new.ends))
@@ -113,14 +119,16 @@ def expiry_limit(state: ClusterState) -> float:
     return state.old.safely_retained_since(state.now) - (lag or 0)
 
 
-def lost_records_error(old: Topic, new: Topic, what: str) -> CopyError:
+def lost_records_error(old: Topic, new: Topic, detail: str) -> CopyError:
+    """Returns the error for a new topic that has deleted records. `detail` says which ones."""
     return CopyError(
-        f"{new.name} has deleted records, and {what}. If that was intended, use "
+        f"{new.name} has deleted records, and {detail}. If that was intended, use "
         f"--allow retention. Otherwise: {restart_hint(old, new)}"
     )
 
 
 def _start_from_the_beginning(state: ClusterState, stamp: Stamp) -> StartPoint:
+    """Returns the start of a copy into an empty topic, which ignores any stored progress."""
     old, new = state.old, state.new
     if state.progress:
         print_note(f"{new.name} is empty, so the copy starts from the beginning")
@@ -132,7 +140,10 @@ def _start_from_the_beginning(state: ClusterState, stamp: Stamp) -> StartPoint:
 
 
 def _require_not_truncated(state: ClusterState, progress: Progress, topic: Topic) -> None:
-    """A truncated log gives its offsets to new records, which would then count as copied."""
+    """Raises if a partition of `topic` ends before an offset that `progress` has reached.
+
+    A truncated log gives those offsets to new records, which would then count as copied.
+    """
     old, new = state.old.name, state.new.name
     for partition, (reached, end) in enumerate(zip(progress.ends, topic.ends, strict=True)):
         if reached > end:
@@ -149,12 +160,12 @@ def _skip_expired_offsets(state: ClusterState, progress: Progress, allow: list[s
     old = state.old
     for partition, (offset, start) in enumerate(zip(progress.offsets, old.starts, strict=True)):
         if max(offset, 0) < start and "expired" not in allow:
-            advice = "They are lost. To continue without them, use --allow expired"
+            hint = "They are lost. To continue without them, use --allow expired"
             raise CopyError(
                 f"{old.name} has deleted records that may not be copied: partition {partition} "
                 f"starts at offset {start}, and the copy is at {max(offset, 0)}. "
                 # A compacted copy would keep the values that these records have replaced.
-                + (restart_hint(old, state.new) if old.is_compacted else advice)
+                + (restart_hint(old, state.new) if old.is_compacted else hint)
             )
     return progress.advanced_to(old.starts)
 
@@ -164,7 +175,7 @@ def _advance_reverse_progress(
 ) -> Progress:
     """Moves `reverse` past transaction markers and aborted records, never past a foreign record."""
     new = state.new
-    # For the way back, the new topic is the old one, and it may have grown since the last run.
+    # In the reverse direction the new topic is the source, and it may have gained partitions.
     reverse = replace(
         reverse, stamp=reverse.stamp and replace(reverse.stamp, old_partitions=new.partitions)
     )
@@ -183,6 +194,7 @@ def _advance_reverse_progress(
 def _require_foreign_records_allowed(
     state: ClusterState, reverse: Progress, allow: list[str]
 ) -> None:
+    """Raises unless the copy may continue although the new topic has foreign records."""
     old, new = state.old.name, state.new.name
     if "differences" not in allow:
         if reverse.stamp and reverse.stamp.rank:
@@ -204,6 +216,7 @@ def _require_foreign_records_allowed(
 
 
 def _may_have_lost(state: ClusterState, progress: Progress) -> bool:
+    """Returns whether the new topic may have deleted copied records that had not expired."""
     new = state.new
     if sum(new.starts) <= progress.deleted:
         return False
@@ -215,5 +228,5 @@ def _may_have_lost(state: ClusterState, progress: Progress) -> bool:
         return True
     # The copy writes in the order of time. So if a partition still starts with an expired record,
     # all that it has deleted had expired too.
-    pairs = zip(new.starts, state.first_unexpired, strict=True)
-    return any(start > 0 and start >= unexpired for start, unexpired in pairs)
+    bounds = zip(new.starts, state.first_unexpired, strict=True)
+    return any(start > 0 and start >= unexpired for start, unexpired in bounds)

@@ -1,10 +1,20 @@
-"""A topic at one moment, and its records."""
+"""A snapshot of a topic's settings and offsets, and the copier's representation of a record."""
 
 import math
 from dataclasses import dataclass
+from typing import Final
 
-# A record is its key, value, headers, time, partition and offset.
+# A record is a plain tuple of its key, value, headers, timestamp, partition and offset.
 Record = tuple[bytes | None, bytes | None, list[tuple[str, bytes | None]] | None, int, int, int]
+
+# Indexes into a `Record`.
+KEY: Final = 0
+TIME: Final = 3
+PARTITION: Final = 4
+OFFSET: Final = 5
+
+# A record counts as safely retained until it has reached this fraction of retention.ms.
+_SAFE_RETENTION_FRACTION = 0.99
 
 
 @dataclass(frozen=True)
@@ -27,27 +37,34 @@ class Topic:
 
     @property
     def uses_log_append_time(self) -> bool:
+        """Whether the broker replaces each record's timestamp by the time of its arrival."""
         return self.config.get("message.timestamp.type") == "LogAppendTime"
 
     def limit(self, name: str) -> float:
-        """Returns a numeric setting; infinity if it sets no limit."""
+        """Returns a numeric setting, or infinity if the setting is absent or negative."""
         value = int(self.config.get(name, -1))
         return math.inf if value < 0 else value
 
     def retention(self, unit: str) -> float:
-        """Returns how much a partition keeps, in `ms` or `bytes`."""
+        """Returns retention.ms or retention.bytes, for the unit `ms` or `bytes`.
+
+        The result is infinite if the setting has no limit, or if cleanup.policy lacks `delete`.
+        """
         deletes = "delete" in self.config.get("cleanup.policy", "delete")
         return self.limit(f"retention.{unit}") if deletes else math.inf
 
     def safely_retained_since(self, now: float) -> float:
-        """Returns the time from which records are surely kept, also a moment after `now`.
+        """Returns the oldest timestamp that retention.ms still keeps shortly after `now`.
 
-        Times are never quite in order. Without the margin, some record at the limit of the
-        retention would always seem to be deleted too early.
+        Timestamps are never quite in order. Without a safety margin, some record at the limit of
+        the retention would always seem to be deleted too early.
         """
-        return now - self.retention("ms") * 0.99
+        return now - self.retention("ms") * _SAFE_RETENTION_FRACTION
 
 
 def compares_last_values(old: Topic, new: Topic, allow: list[str]) -> bool:
-    """Returns whether only the last value of each key matters."""
+    """Returns whether only the last value of each key must reach the new topic.
+
+    That is so if the old topic is compacted, or if the new one is and `--allow retention` is set.
+    """
     return old.is_compacted or (new.is_compacted and "retention" in allow)

@@ -1,4 +1,8 @@
-"""Writes records and progress in one transaction. No other module writes to Kafka."""
+"""Writes records and the copy's progress in one transaction. No other module writes to Kafka.
+
+The progress is committed as the offsets of a consumer group (see `_progress.py`), so after any
+failure the stored progress matches the committed records.
+"""
 
 import marshal
 import signal
@@ -20,19 +24,21 @@ from copartition.copy._progress import Progress, encode, group_id, transactional
 from copartition.copy._reserved_properties import default_producer_timing
 from copartition.copy._topic import Topic
 
-# Windows has no SIGHUP.
-_DEFERRED_SIGNALS = [it for it in signal.Signals if it.name in ("SIGINT", "SIGTERM", "SIGHUP")]
+# Signals that are held back during a transaction. They are found by name, as Windows has no SIGHUP.
+_DEFERRED_SIGNALS = [
+    member for member in signal.Signals if member.name in ("SIGINT", "SIGTERM", "SIGHUP")
+]
 
 
 def producer_config(cluster: Cluster, old: Topic, new: Topic) -> dict[str, Any]:
     """Returns the settings of the producer that copies from `old` to `new`."""
-    own = {
+    required = {
         # Both directions have one id, so that they cannot run at the same time.
         "transactional.id": transactional_id(old.name, new.name),
         "message.max.bytes": 1_000_000_000,
         # Half the limit leaves room for a broker that compresses a batch again.
         "batch.size": min(max_batch_bytes(new) // 2 + 1, 256 << 10),
-        # The size of a transaction limits the queue.
+        # librdkafka's queue is unlimited, because the size of a transaction already limits it.
         "queue.buffering.max.messages": 2**31 - 1,
         "queue.buffering.max.kbytes": 2**31 - 1,
         "compression.level": GZIP_LEVEL,
@@ -42,11 +48,14 @@ def producer_config(cluster: Cluster, old: Topic, new: Topic) -> dict[str, Any]:
         "retry.backoff.ms": 20,
         **default_producer_timing(cluster.timeout),
     }
-    return defaults | cluster.config | own
+    return defaults | cluster.config | required
 
 
 def create_producer(config: dict[str, Any]) -> Producer:
-    """Raises if librdkafka rejects the settings. Only `init_transactions` fences another copy."""
+    """Returns a producer, or raises `CopyError` if librdkafka rejects the settings.
+
+    This does not yet fence another copier. Only `init_transactions` does.
+    """
     try:
         return Producer(config)
     except KafkaException as error:
@@ -77,12 +86,16 @@ class Writer:
         self.flush = self._producer.flush
         # `timeout` is how many seconds a transaction may take.
         self.timeout = min(cluster.timeout, int(config["transaction.timeout.ms"]) / 1000)
+
         self._has_tried_groups = False
+        # Maps each topic to the name and metadata of the group that stores the progress from it.
         self._groups = {}
         for source, target in ((old.name, new.name), (new.name, old.name)):
             with closing(cluster.create_consumer(group_id(source, target))) as consumer:
                 self._groups[source] = group_id(source, target), consumer.consumer_group_metadata()
-        # The transaction of a killed run has ended now, so the topic's ends stand still.
+
+        # Fencing has ended the transaction of any killed run, so the topic's ends are stable now.
+        # `new` keeps the ends from before this writer's first record, and `_ends` moves on.
         self.new = cluster.fetch_topic(new.name)
         self._ends = self.new.ends
         # A commit marker takes one offset on each partition that the last transaction wrote to.
@@ -91,10 +104,11 @@ class Writer:
     def commit(
         self, chunks: Iterable[list[bytes]], progress: Callable[[], Progress], reverse: Progress
     ) -> None:
-        """Writes marshalled records and the progress after them, or neither.
+        """Writes marshalled records and the progress after them in one transaction.
 
-        After a signal it takes no further chunk. `reverse` is the progress of the other direction
-        from before this writer's first record.
+        `progress` is called after the last chunk was taken. After a signal, no further chunk is
+        taken. `reverse` is the progress of the other direction from before this writer's first
+        record.
         """
         new, produce = self.new.name, self._producer.produce
         counts = [0] * self.new.partitions
@@ -106,6 +120,7 @@ class Writer:
                 for contents in chunks:
                     for key, value, headers, time, partition in map(marshal.loads, contents):
                         # librdkafka would replace the time 0 by the current time.
+                        # The two None arguments are the delivery callback and its alias.
                         produce(new, value, key, partition, None, None, time or 1, headers)
                         counts[partition] += 1
                     if signals:
@@ -116,10 +131,11 @@ class Writer:
             self._send_offsets(new, encode(self.reverse_progress(reverse)))
 
     def reverse_progress(self, before: Progress) -> Progress:
-        """Returns the progress of the other direction, with the records of this writer."""
+        """Returns the reverse progress `before`, extended by the records of this writer."""
         return before.with_ranges(self.new.ends, self._ends)
 
     def _fence_others(self) -> None:
+        """Initializes transactions, which fences any other producer with the same id."""
         try:
             with explain_denial("Write", "transactional id", self._transactional_id):
                 self._producer.init_transactions(self._cluster.timeout)
@@ -156,25 +172,35 @@ class Writer:
                     raise
 
     def _update_ends(self, counts: list[int]) -> None:
-        """Notes the new topic's end offsets, and raises if another producer has written to it.
+        """Records the new topic's end offsets, and raises if another producer has written to it.
 
-        Its records would otherwise count as the copy's own, and a copy back would skip them.
+        `counts` has this transaction's number of records per partition. Another producer's records
+        would otherwise count as the copier's own, and a copy back would skip them.
         """
         cluster, new = self._cluster, self.new
         cluster.require_unchanged(new)
         ends = cluster.fetch_ends(new)
-        if ends != [sum(it) for it in zip(self._ends, self._markers, counts, strict=True)]:
+        expected_ends = [
+            end + markers + count
+            for end, markers, count in zip(self._ends, self._markers, counts, strict=True)
+        ]
+        if ends != expected_ends:
             # A broker may write a marker twice, so only the records can tell.
-            found = sum(map(len, cluster.read(new.name, self._ends, ends, uncommitted=True)))
-            if found != sum(counts):
+            record_count = sum(map(len, cluster.read(new.name, self._ends, ends, uncommitted=True)))
+            if record_count != sum(counts):
                 raise CopyError(f"another producer or copy writes to {new.name}. Stop it first")
         self._ends, self._markers = ends, [min(count, 1) for count in counts]
 
     def _send_offsets(self, topic: str, committed: list[tuple[int, str]]) -> None:
-        offsets = [TopicPartition(topic, number, *it) for number, it in enumerate(committed)]
+        """Adds an encoded progress of the copy from `topic` to the transaction."""
+        offsets = [
+            TopicPartition(topic, partition, offset, metadata)
+            for partition, (offset, metadata) in enumerate(committed)
+        ]
         self._add_to_transaction(topic, offsets)
 
     def _add_to_transaction(self, topic: str, offsets: list[TopicPartition]) -> None:
+        """Adds offsets of `topic` to the transaction, or raises after the timeout."""
         (name, metadata), timeout = self._groups[topic], self._cluster.timeout
         sent: Future[None] = Future()
 
@@ -185,7 +211,8 @@ class Writer:
             except Exception as error:
                 sent.set_exception(error)
 
-        # librdkafka ignores the timeout while it waits for the group's coordinator.
+        # librdkafka ignores the timeout while it waits for the group's coordinator, so the call
+        # runs in a thread that can be abandoned.
         Thread(target=send, daemon=True).start()
         try:
             with explain_denial("Read", "group", name), explain_denial("Read", "topic", topic):
@@ -195,6 +222,7 @@ class Writer:
 
     @contextmanager
     def _transaction(self) -> Iterator[None]:
+        """Runs the block in a transaction. After a failure, it aborts and explains the cause."""
         began = monotonic()
         try:
             with explain_denial("Write", "transactional id", self._transactional_id):
@@ -206,10 +234,11 @@ class Writer:
             code = error.args[0].code() if isinstance(error, KafkaException) else None
             try:
                 self._producer.abort_transaction(min(10, self._cluster.timeout))
-            except KafkaException as second:
-                # The next run or the broker's timeout aborts it then.
-                if second.args[0].code() == KafkaError._FENCED:
+            except KafkaException as abort_error:
+                # If aborting fails too, the next run or the broker's timeout aborts it.
+                if abort_error.args[0].code() == KafkaError._FENCED:
                     code = KafkaError._FENCED
+
             # A broker also fences the producer of a transaction that has timed out.
             if code == KafkaError._FENCED and seconds < self.timeout:
                 raise CopyError(
