@@ -3,6 +3,10 @@
 //! [`Advisor::advise`] picks a [`Remedy`] from the topic's faults. For most remedies it then builds
 //! a [`TopicMigration`], a copy to a new topic, with one step for each group of producers that
 //! differs from the target partitioner.
+//!
+//! A *component* (`Part`) is the set of records that one rule explains with one partition count.
+//! The *residual* is the records that no component explains. A `Fix` is the client settings that
+//! make the producers with `Fix::rule` match the target partitioner, `Fix::like`.
 
 use copartition::{Rule, resolve};
 
@@ -353,6 +357,7 @@ impl Advisor<'_> {
     /// Counts the keys that are on one partition now, and whose next record these fixes would send
     /// to another.
     fn count_moved_keys(&self, fixes: &[Fix]) -> usize {
+        // `fix.rule` is the producers' current rule, and `fix.like` is the target partitioner.
         let is_moved = |fix: &Fix, key: &[u8], partition: u32| {
             let mut components = self.producers.components_with_rule(fix.rule);
             components.any(|component| component.explains(key, partition))

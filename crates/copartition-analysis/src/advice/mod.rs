@@ -61,6 +61,7 @@ impl Diagnosis {
     /// Runs the inference, the health checks and the advice on a topic.
     pub(crate) fn new(observed: &ObservedTopic) -> Self {
         let inference = infer(observed);
+        // Without a key display, the findings have no example keys.
         let key_display = None;
         let health = Health::from_keys(observed, key_display).with_causes(observed, &inference);
         let advice = Advice::new(observed, &inference, &health);

@@ -9,6 +9,9 @@
 //! - Tombstones are captured before any slow step. Kafka fixes a tombstone's expiry when compaction
 //!   first sees it (KIP-534), so a higher `delete.retention.ms` protects only later tombstones.
 //! - The copy is checked before anything else is written to the new topic.
+//!
+//! A *tombstone* is a record without a value, which deletes its key in a compacted topic. The
+//! printed steps call it a "delete".
 
 use crate::report::{Instruction, SuggestedCommand, shell_quote};
 

@@ -1,5 +1,8 @@
 //! The text of the repair steps that change producers, such as "Make the librdkafka producers match
 //! java". The `advisor` module decides which of them a topic needs.
+//!
+//! A `Fix` is the client settings that make the producers with `Fix::rule` match the target
+//! partitioner, `Fix::like`.
 
 use std::collections::BTreeSet;
 
@@ -141,7 +144,8 @@ pub(super) fn use_one_key_form(hints: BTreeSet<&str>) -> Instruction {
     Instruction::new(format!("Write each id in one form, the chosen one: {hints}."))
 }
 
-/// Returns what to do about the producer of a component with a stale partition count.
+/// Returns what to do about a producer that keeps using an old partition count. `stale` is the
+/// component of the inference, that is, the set of records, that was placed with that count.
 pub(crate) fn stale_count_hint(stale: &Part) -> String {
     format!(
         "find the producer that computes partitions with {}. {STALE_COUNT_REMEDY}",

@@ -146,6 +146,8 @@ fn describe_tombstones(health: &Health) -> Facts {
         facts.push(("deletes", text));
     }
 
+    // `two_encodings` has the ids that occur under two keys. `undead_ids` counts those that are
+    // deleted under one key, but still have a value under the other.
     let duplicates = health.key_forms.two_encodings.iter();
     if let Some(worst) = duplicates.max_by_key(|group| group.undead_ids)
         && worst.undead_ids > 0

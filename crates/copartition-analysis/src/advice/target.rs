@@ -1,5 +1,8 @@
 //! Chooses the partitioner and the key form that all producers of a topic should use after a
 //! repair.
+//!
+//! A *component* is the set of records that one rule explains with one partition count. A *key
+//! form* is one way to serialize an id, such as text or a `long`.
 
 use copartition::Rule;
 
@@ -74,6 +77,7 @@ fn choose_among_rules(inference: &Inference, health: &Health) -> Option<&'static
         let is_favored_java = common_partitioner_name(rule) == defaults::PARTITIONER
             && inference.rule_share(rule) >= MIN_JAVA_FRACTION * active_fraction;
         // Compaction removes early records, which makes any busy producer look like a newcomer.
+        // A component has a `since` only if it began clearly later than the topic.
         let is_newcomer = health.is_compacted != Some(true)
             && inference.components_with_rule(rule).all(|component| component.since.is_some());
         (has_no_client, !is_favored_java, is_newcomer)
@@ -83,6 +87,7 @@ fn choose_among_rules(inference: &Inference, health: &Health) -> Option<&'static
 /// Returns the description of the form that all keys should have, such as "as text". Of the forms
 /// that are still written, it is the one with the most records.
 pub(super) fn choose_key_form(health: &Health) -> Option<&str> {
+    // `two_encodings` has the pairs of forms that share ids, and `written` describes a form.
     let forms = health.key_forms.two_encodings.iter().flat_map(|group| &group.forms);
     let active_forms = keep_active(forms.collect(), |form| form.activity, health);
     Some(&active_forms.into_iter().max_by_key(|form| form.records)?.written)

@@ -1,7 +1,11 @@
 //! Runs the checks of this stage on one topic, and words their findings for reports.
 //!
 //! [`KeyFormFindings`] collects duplicate ids, damaged keys, and inner keys that are split across
-//! partitions. [`TwoEncodings`] and [`KeysOfForm`] are the serialized form of duplicate ids.
+//! partitions. [`TwoEncodings`] and [`KeysOfForm`] represent duplicate ids in JSON.
+//!
+//! *Duplicate ids* occur under two different keys, such as the text `42` and the `long` 42. An
+//! *inner key* is the part of a key that an internal Kafka topic hashes, such as the key without
+//! its window.
 
 use serde::Serialize;
 
@@ -204,6 +208,7 @@ impl KeyFormFindings {
 
     /// Returns the text to append to a report's headline: one clause per fault, each after `; `.
     pub(crate) fn headline_suffix(&self) -> String {
+        // The note is empty, because the headline does not name the two forms.
         self.describe_faults("").iter().flat_map(|clause| ["; ", clause]).collect()
     }
 

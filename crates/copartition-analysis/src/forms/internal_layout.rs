@@ -92,7 +92,9 @@ impl InternalKeyLayout {
         let form = forms
             .into_iter()
             .find(|form| sample.has_varied_inner_keys(*form) && sample.has_real_windows(*form))?;
-        // Kafka Streams itself hashes entire windowed keys if it groups by them.
+        // Kafka Streams itself hashes entire windowed keys if it groups by them, so that is normal
+        // in a topic such as `app-counts-repartition`. The keys of a window store are the
+        // exception.
         let is_streams_topic =
             topic_name.contains("-repartition") || topic_name.contains("-changelog");
         if is_streams_topic && form != HashedForm::WindowStore {
@@ -180,8 +182,8 @@ pub(crate) struct HashedFormVotes {
 }
 
 impl HashedFormVotes {
-    /// The number of records that decide the vote. Later records are not examined, so they are
-    /// free.
+    /// The number of records that decide the vote. Later records are not examined, so they cost no
+    /// hashing.
     pub(crate) const MAX_VOTES: usize = 4096;
 
     /// Returns whether enough records have voted, so that further records change nothing.

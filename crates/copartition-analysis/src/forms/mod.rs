@@ -1,8 +1,8 @@
 //! Finds how a topic's keys are serialized, by looking at all of them together.
 //!
 //! The `key` module classifies one key at a time, which is often ambiguous: four bytes can be an
-//! `int` or text. The other keys of the topic resolve that. This stage runs before the inference,
-//! and needs no partitioner from the user.
+//! `int` or text. The other keys of the topic resolve that. This stage needs neither the inference
+//! nor a partitioner from the user.
 //!
 //! | question | module |
 //! |---|---|
@@ -13,6 +13,7 @@
 //! | Did the keys gain a prefix at some time? | `added_prefix` |
 //!
 //! `findings` runs these checks for one topic, and turns them into result fields and report text.
+//! The exception is `added_prefix`, which the `health` module calls itself.
 
 mod added_prefix;
 mod damaged_keys;

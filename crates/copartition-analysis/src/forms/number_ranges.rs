@@ -96,8 +96,8 @@ pub(super) fn are_numbers(keys: [(&[u8], &NumberRanges); 2]) -> bool {
         && keys.iter().all(|(key, ranges)| ranges.contains(key))
 }
 
-/// Returns a key's index in the histogram of each byte order. All keys of one byte are in one
-/// range.
+/// Returns a key's index in the big-endian histogram, and then in the little-endian one. All keys
+/// of one byte are in one range.
 fn range_indexes(key: &[u8]) -> [usize; 2] {
     match key {
         [first, .., last] => [first, last].map(|byte| usize::from(byte >> 4)),

@@ -146,6 +146,8 @@ impl Health {
                 self.add_finding(FindingKind::SeveralFit);
             }
             None => {
+                // Without a component, no known rule explains any records, so no producers can be
+                // compared.
                 if !inference.components.is_empty() {
                     self.find_producer_conflicts(observed, inference);
                 }
@@ -205,6 +207,8 @@ impl Health {
     /// Counts the tombstones that missed their values, on another partition or under another key
     /// form.
     pub(crate) fn total_ineffective_tombstones(&self) -> usize {
+        // `undead_ids` counts the ids that are deleted under one key, but not under the other. The
+        // pairs of forms are not added up, because an id with three forms is in three pairs.
         let under_other_form =
             self.key_forms.two_encodings.iter().map(|duplicates| duplicates.undead_ids);
         self.ineffective_tombstones + under_other_form.max().unwrap_or(0)
@@ -221,7 +225,9 @@ impl Health {
         Status::from_findings(command, self.findings.iter().map(|finding| finding.kind))
     }
 
-    /// Turns the results of the key form analysis into findings.
+    /// Turns the results of the key form analysis into findings. `two_encodings` are ids under two
+    /// keys. `two_spellings` and `ambiguous_schemas` look like that too, but may be different ids.
+    /// Both give `SimilarKeys`, so the spellings win if there are both.
     fn find_key_form_problems(&mut self) {
         let KeyFormFindings { split_inner_keys, damaged_keys, .. } = self.key_forms;
         if damaged_keys > 0 {
@@ -263,6 +269,7 @@ impl Health {
     /// notice, unless a tombstone may have missed one of their values.
     fn find_split_keys(&mut self, observed: &ObservedTopic) {
         if KeyOccurrence::spans_partitions(observed.occurrences(b"")) {
+            // This affects one key, the empty one.
             self.insert_finding(TopicFinding::new(FindingKind::SplitEmptyKey, 1));
         }
 
@@ -434,7 +441,7 @@ pub(crate) fn is_split_key(key: &[u8], occurrences: &[KeyOccurrence]) -> bool {
 }
 
 /// Returns whether a key belongs to an event that TiCDC, TiDB's change data capture tool, sends to
-/// every partition on purpose.
+/// every partition on purpose. In its open protocol, that is any event other than a row change.
 pub(crate) fn is_broadcast_key(key: &[u8]) -> bool {
     matches!(CdcKey::parse(key), Some(CdcKey::Broadcast))
 }

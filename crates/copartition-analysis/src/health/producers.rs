@@ -1,9 +1,10 @@
 //! Decides whether a topic's producers conflict: by two partitioners, by records that no rule
 //! explains, or by two partition counts.
 //!
-//! The inference divides the records into mixture components ([`Part`]), each explained by one rule
-//! and one partition count, and an unexplained residual. Having several is a fault only if they
-//! write the same keys. Producers whose keys never meet, such as unique ids, get a notice.
+//! The inference divides the records into *components* (whose public name is [`Part`]), each
+//! explained by one rule and one partition count, and an unexplained *residual*. Having several is
+//! a fault only if they write the same keys. Producers whose keys never meet, such as unique ids,
+//! get a notice.
 
 use hashbrown::HashSet;
 
@@ -146,6 +147,7 @@ impl Health {
         } else if is_harmful {
             TopicFinding::new(FindingKind::MisplacedRecords, split_count)
         } else {
+            // No key is split, so the number of affected keys is 0.
             TopicFinding::new(FindingKind::PinnedKeys, 0)
         };
         // The residual has no particular rival: it conflicts with all other records.
@@ -237,6 +239,8 @@ impl Health {
                 .components
                 .iter()
                 .all(|component| component.hashed_form == HashedForm::WholeKey);
+        // Outside a mixture, all records have the old count, and a repeated key would have set
+        // `is_harmful`. So the keys count as unique there too.
         if is_stale && are_keys_unique {
             FindingKind::StaleWithUniqueKeys
         } else if is_stale {

@@ -3,6 +3,10 @@
 //! Several rules often fit the same observations. Rules that give the same partition for every key
 //! like the topic's are *equivalent*, and form one candidate, because more records would not tell
 //! them apart. If several candidates remain, more keys would decide between them.
+//!
+//! A *component* is the set of records that one rule explains with one partition count. A
+//! *hypothesis* is a rule, the bytes of the key that it hashes, and a partition count. An
+//! *observation* is one distinct key on one partition.
 
 use copartition::{PartitionCount, Rule};
 
@@ -15,7 +19,8 @@ use super::observation::Observation;
 pub(super) struct ComponentFit {
     /// The hypothesis that represents the component.
     pub(super) hypothesis: Hypothesis,
-    /// All rules that explain the component's observations, the most common first.
+    /// All rules that explain the component's observations, the most common first. Each candidate
+    /// lists its equivalent rules in `same_here`.
     pub(super) candidates: Vec<CandidateRule>,
 }
 
@@ -103,6 +108,9 @@ fn group_equivalent_rules(
 
 /// Returns the rule of `fit` as an equivalent of `rule`, if the two agree with this partition count
 /// either for every possible key, or at least for all `similar_keys`.
+///
+/// Only in the first case does the result have a `part_at`: a partition count at which the two
+/// rules differ.
 fn check_equivalence(
     rule: &Rule,
     fit: &Hypothesis,

@@ -2,6 +2,8 @@
 //!
 //! Some clients changed their default partitioner between versions. A topic with both of those
 //! rules may then have a single application whose instances run different versions.
+//!
+//! A *component* (`Part`) is the set of records that one rule explains with one partition count.
 
 use std::sync::LazyLock;
 
@@ -91,5 +93,6 @@ impl Upgrade {
 /// Returns whether `old` can be the older component: it neither began nor ended later than `new`.
 fn may_precede(old: &Part, new: &Part) -> bool {
     let end = |component: &Part| component.until.unwrap_or(i64::MAX);
+    // `since` is `None` for a component that was written from the start, and `None` is the minimum.
     old.since <= new.since && end(old) <= end(new)
 }

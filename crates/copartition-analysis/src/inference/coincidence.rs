@@ -4,6 +4,10 @@
 //! keys such as `user-1000` to `user-1299`: a client's hash and the producer's real formula depend
 //! on the same few digits, so they agree far more often than chance. Such a correlated rule leaves
 //! many records unexplained, and other simple hashes do about as well.
+//!
+//! A *component* is the set of records that one rule explains with one partition count. Here, each
+//! is represented by its `Hypothesis`: the rule, the hashed bytes and the count. An *observation*
+//! is one distinct key on one partition.
 
 use copartition::PartitionCount;
 
@@ -36,7 +40,8 @@ pub(super) fn is_coincidental_mixture(
     partition_count: PartitionCount,
     unexplained_share: f64,
 ) -> bool {
-    // Split keys prove a second producer. Beside it, a rule over a key part may have any share.
+    // Split keys prove a second producer. Beside that producer, a rule that hashes a part of the
+    // key, such as the tenant in `tenant:order`, may explain any fraction of the records.
     if components.iter().any(Hypothesis::hashes_key_part) && has_split_key(observations) {
         return false;
     }

@@ -1,7 +1,8 @@
 //! Finds when a topic's partition count changed, as a pair of offsets on each partition.
 //!
-//! A change shows as two components with the same rule and different partition counts. Only records
-//! that fit exactly one of the two counts can locate it. `growth` later discards doubtful changes.
+//! A *component* is the set of records that one rule explains with one partition count. A change
+//! shows as two components with the same rule and different counts. Only records that fit exactly
+//! one of the two counts can locate it. `growth` later discards doubtful changes.
 
 use std::collections::BTreeMap;
 
@@ -50,6 +51,9 @@ pub struct CountBound {
 
 /// Returns the changes between the partition counts that the first component's rule was used with,
 /// in ascending order and up to `topic_count`.
+///
+/// `memberships` says which components explain each observation (a key on a partition). It must
+/// have been built from the same `components` and `observations`, in the same order.
 pub(super) fn find_count_changes(
     components: &[Hypothesis],
     memberships: &Memberships,

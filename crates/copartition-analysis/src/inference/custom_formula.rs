@@ -7,8 +7,11 @@
 //! - a textbook hash of the whole key, from `custom_hash`;
 //! - a client's default rule applied to a part of the key, from `key_part`.
 //!
-//! A formula must explain every observation, so one misplaced key rejects it. The exception is
-//! [`ByHand::find_rival_hash`].
+//! A formula must explain every observation (a key on a partition), so one misplaced key rejects
+//! it. The exception is [`ByHand::find_rival_hash`].
+//!
+//! The public name of a custom formula is `ByHand`. Its field `of` names what the formula takes
+//! from the key, where `part` means a part of the key.
 
 use std::collections::HashSet;
 
@@ -78,7 +81,8 @@ impl ByHand {
     /// rule with some other text around the key.
     ///
     /// With 4, 8 or 16 partitions, different text around a key may leave its CRC-32 on the same
-    /// partition. This is detected by trying each possible byte as a prefix and as a suffix.
+    /// partition. This is detected by trying each possible byte before the hashed bytes, and after
+    /// the whole key.
     pub(super) fn find_affixed_key(
         hypothesis: &Hypothesis,
         observations: &[&Observation<'_>],
@@ -107,7 +111,7 @@ impl ByHand {
     }
 
     /// Finds a custom hash that explains at least as many observations as `client`, which is the
-    /// only component of a mixture.
+    /// only hypothesis that the search for a mixture found.
     pub(super) fn find_rival_hash(
         client: &Hypothesis,
         observations: &[&Observation<'_>],

@@ -2,6 +2,9 @@
 //!
 //! Users know their client, not its hash. So a rule is named after its most common client, as in
 //! `java (murmur2)`.
+//!
+//! A *component* (`Part`) is the set of records that one rule explains with one partition count.
+//! `ByHand` is the public name of a custom formula, such as `id % 6`.
 
 use copartition::{Partitioner, Rule, Usage};
 
@@ -48,8 +51,9 @@ impl Part {
 impl ByHand {
     /// Describes a rule that hashes a key part as a formula, or returns `None` for any other rule.
     ///
-    /// Such a rule is also a component of the result, but programs read it from `by_hand` too.
+    /// The JSON result lists such a rule under `parts`, but programs read it from `by_hand` too.
     pub(crate) fn from_key_part_rule(rule: &'static Rule) -> Option<Self> {
+        // The name of such a rule is like `murmur2+before=:`.
         let (base_rule, _) = rule.name().split_once('+')?;
         let part = CustomKeyPart::Named(rule.key_part()?);
         Some(Self {
@@ -81,6 +85,7 @@ impl Tool {
             return format!("placed like {name}, which hashes {input}, not the record's key");
         }
 
+        // TiCDC can write Canal's format, so the values do not tell the two tools apart.
         let alternative = if client == "canal" { " (or of ticdc, with canal-json)" } else { "" };
         let resemblance = format!(
             "the records look like those of {client}{alternative}, which can hash {input} instead \
@@ -95,6 +100,10 @@ impl Tool {
 }
 
 /// Names a rule after its most common client, such as `java (murmur2)`.
+///
+/// If the rule is not that client's default, the name of the partitioner replaces the client's. A
+/// rule over a key part gets its partitioner's name, such as `java+before=:`. Any other rule
+/// without a client, or with only a port, is called "hand-made".
 pub(crate) fn describe_rule(rule: &'static Rule) -> String {
     match clients_using(rule).first() {
         Some(client) if client.usage == Usage::Default => {

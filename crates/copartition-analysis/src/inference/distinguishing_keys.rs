@@ -1,7 +1,8 @@
 //! Finds keys and partition counts that tell rules apart.
 //!
 //! If several rules explain a topic, the user can send a *distinguishing key* with the producer.
-//! The partition that the key lands on shows which rule the producer has.
+//! The partition that the key lands on shows which rule the producer has. The public name of such a
+//! key is `DecidingKey`.
 
 use std::collections::BTreeMap;
 
@@ -44,8 +45,9 @@ fn serialize_by_rule_name<S: Serializer>(
 /// Finds a few keys, but at least `min_keys`, that together tell apart all rules that differ with
 /// this partition count.
 ///
-/// The search is greedy. It tries `probe-0`, `probe-1` and so on, and keeps each key that separates
-/// two rules which no earlier key separated.
+/// The search is greedy. It tries `probe-0`, `probe-1` and so on, each followed by a variant that
+/// is not ASCII. It keeps the first `min_keys` keys, and each key that separates two rules which no
+/// earlier key separated.
 pub(crate) fn find_distinguishing_keys(
     rules: &[&'static Rule],
     partition_count: PartitionCount,
@@ -83,8 +85,8 @@ pub(crate) fn find_distinguishing_keys(
 
 /// Returns a larger partition count at which two rules differ that agree at `partition_count`.
 ///
-/// It tries 1.5 times the count first, and then the next larger counts. If the rules agree at all
-/// of them, it returns `partition_count`.
+/// It tries 1.5 times the count first, and then counts upwards from `partition_count`. If the rules
+/// agree at all of them, it returns `partition_count`.
 pub(super) fn find_diverging_count(
     rule: &Rule,
     other: &Rule,

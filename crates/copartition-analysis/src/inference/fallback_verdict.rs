@@ -2,6 +2,9 @@
 //!
 //! The producer then either ignores the keys (it uses one partition, round robin, or random
 //! partitions), or it has a formula that we do not know.
+//!
+//! An *observation* is one distinct key on one partition. A *split key* is on several partitions,
+//! and so has several observations.
 
 use hashbrown::HashMap;
 

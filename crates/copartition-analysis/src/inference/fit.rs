@@ -3,6 +3,9 @@
 //! A partition acts as a checksum of its key. So if a rule fits, the keys and partitions of a dump
 //! were parsed correctly. The input readers use this to choose among candidate formats. Unlike the
 //! full inference, this test needs no record counts or times, and not even the partition count.
+//!
+//! An *observation* is one distinct key on one partition. A *hypothesis* is a rule, the bytes of
+//! the key that it hashes, and a partition count.
 
 use std::cmp::Reverse;
 use std::collections::HashSet;
@@ -132,7 +135,8 @@ impl FitTest<'_> {
         let p_value = if hypothesis.has_weak_hash() {
             partial_fit_p_value(&hypothesis, explained, self.sample, tested)
         } else {
-            // A good hash matches one key in n, even if the sample has only one partition.
+            // With n partitions, a good hash matches one key in n, even if the sample has only one
+            // partition.
             let match_probability = hypothesis.random_match_probability();
             binomial_p_value(&hypothesis, explained, self.sample, match_probability, tested)
         };
@@ -161,8 +165,8 @@ impl FitTest<'_> {
             .iter()
             .map(|second| (second, count_explained_with(second)))
             .min_by_key(|(_, explained)| Reverse(*explained))?;
-        // A second rule always explains some of the residual by chance, so it must explain all of
-        // it.
+        // By chance, a second rule always explains some of the observations that the first does
+        // not. So it must explain all of them.
         if explained < self.sample.len() || second.rule.name() == first.rule.name() {
             return None;
         }
@@ -194,6 +198,7 @@ impl FitTest<'_> {
         hypothesis.has_weak_hash() && 2 * key_patterns.len() <= self.sample.len()
     }
 
+    /// Returns the fit of `first` alone if `second` is `None`, and otherwise of both together.
     fn build_fit(
         &self,
         first: &Hypothesis,
@@ -208,7 +213,7 @@ impl FitTest<'_> {
 /// Returns the largest p-value at which a hypothesis that explains only some keys is accepted.
 ///
 /// A [`RuleFit`] does not claim that producers disagree, so a client's default needs less evidence
-/// here than as a component of a mixture.
+/// here than in the full inference, where it would be one of several producers.
 fn max_partial_fit_p_value(hypothesis: &Hypothesis) -> f64 {
     if hypothesis.is_common() { MAX_RARE_P_VALUE } else { hypothesis.max_component_p_value() }
 }

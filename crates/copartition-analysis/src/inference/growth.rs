@@ -6,6 +6,8 @@
 //!   records.
 //!
 //! All three give the same partitions, so only timestamps and offsets can tell them apart.
+//!
+//! A *component* (`Part`) is the set of records that one rule explains with one partition count.
 
 use super::component::Part;
 use super::result::Inference;
@@ -72,7 +74,7 @@ impl Inference {
         }
     }
 
-    /// Returns whether the records leave open that the topic ever had this component's count.
+    /// Returns whether the topic may never have had the partition count of the component `old`.
     fn has_doubtful_count(&self, old: &Part, observed: &ObservedTopic) -> bool {
         // Compaction removes the first records of a busy producer, which then seems to begin late.
         let is_compacted = observed.metadata().is_compacted == Some(true);

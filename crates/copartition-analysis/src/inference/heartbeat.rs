@@ -29,12 +29,13 @@ pub(crate) fn count_heartbeat_keys(observed: &ObservedTopic) -> Option<usize> {
     is_plausible_heartbeat_count(heartbeats, observed).then_some(heartbeats)
 }
 
-/// Returns whether the `residual` observations have a few keys, all of which are heartbeats.
+/// Returns whether `residual` has a few keys, all of which are heartbeats. `residual` is the
+/// observations (keys on partitions) that no inferred rule explains, sorted by key.
 pub(super) fn are_heartbeats(residual: &[&Observation<'_>], observed: &ObservedTopic) -> bool {
     let is_heartbeat_group = |group: &[&Observation<'_>]| {
         match group.first().map(|observation| observed.occurrences(observation.key)) {
-            // The key is an outlier that the sample lacks. Its records on the partition that the
-            // main rule gives it were not kept, so one partition is missing.
+            // The key is not in the sample of a large topic, so only its misplaced records were
+            // kept. The one partition that the main rule gives it is therefore missing.
             None | Some([]) => {
                 let records = group.iter().map(|observation| observation.records).collect();
                 is_spread_evenly(records, observed.partition_count().get() - 1, observed)
@@ -59,7 +60,8 @@ fn is_heartbeat(occurrences: &[KeyOccurrence], observed: &ObservedTopic) -> bool
 }
 
 /// Returns whether a key is on `expected_partitions` partitions, with at most 1.5 times as many
-/// records on one as on another.
+/// records on one as on another. The fullest partition is exempt from that limit, and so is a topic
+/// that was read only partly. The key also needs `MIN_HEARTBEAT_RECORDS`.
 ///
 /// At least three partitions are required, because two partitioners can put any key on two.
 fn is_spread_evenly(

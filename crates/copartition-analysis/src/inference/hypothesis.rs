@@ -1,6 +1,10 @@
 //! A hypothesis about how a producer partitions its keys, and how much evidence it needs.
 //!
 //! `search_space` lists the hypotheses that are tested, and `significance` computes their p-values.
+//!
+//! An *observation* is one distinct key on one partition. A hypothesis *explains* it by giving the
+//! key that partition. In a *mixture*, several hypotheses each explain a set of the records, which
+//! is called a *component*.
 
 use std::collections::HashSet;
 
@@ -21,6 +25,7 @@ const PARTLY_WEAK_HASH_FAMILIES: [&str; 2] = ["crc32", "fnv1a"];
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Hypothesis {
     pub(super) rule: &'static Rule,
+    /// Which bytes the rule is given, such as the whole key or the key without its window.
     pub(super) form: HashedForm,
     /// The count that the producer used, which may be smaller than the topic's.
     pub(super) partition_count: PartitionCount,

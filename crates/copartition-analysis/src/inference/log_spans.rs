@@ -1,5 +1,10 @@
 //! Finds the range of offsets and timestamps that a component's records cover on each partition, so
 //! that a user can look those records up.
+//!
+//! A *component* is the set of records that one rule explains with one partition count. A topic
+//! that Java and librdkafka both write has two. In the public API and in JSON, a component is
+//! called a *part* (`Part`). The doc comments of `LogSpan` use that word, because the JSON
+//! reference is generated from them.
 
 use std::collections::BTreeMap;
 
@@ -48,14 +53,16 @@ impl LogPosition {
     }
 }
 
-/// Returns the span of the observations' records on each partition, in the order of the partitions.
-/// Records with neither an offset nor a timestamp are skipped.
+/// Returns the first and the last record of the `observations` on each partition, in the order of
+/// the partitions. An observation is the records of one key on one partition. Records with neither
+/// an offset nor a timestamp are skipped.
 pub(super) fn find_log_spans(observations: &[&Observation<'_>]) -> Vec<LogSpan> {
     let mut spans: BTreeMap<u32, LogSpan> = BTreeMap::new();
     for observation in observations {
         let partition = observation.partition;
         for occurrence in &observation.occurrences {
             let (first, last) = (occurrence.first(), occurrence.last());
+            // The sort key is the offset and the timestamp.
             if first.sort_key() == (None, None) {
                 continue;
             }

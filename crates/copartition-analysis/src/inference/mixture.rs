@@ -6,6 +6,11 @@
 //! partitions, it finds nothing.
 //!
 //! `mixture_weights` then estimates each component's share of the records.
+//!
+//! An *observation* is one distinct key on one partition. A *hypothesis* is a rule, the bytes of
+//! the key that it hashes, and a partition count. A *component* is the observations that one
+//! hypothesis explains, and the *residual* is those that no component explains. A rule is *common*
+//! if it is a current client's default (see `Hypothesis::is_common`), and otherwise *rare*.
 
 use copartition::PartitionCount;
 
@@ -96,6 +101,7 @@ impl MixtureSearch<'_> {
         }
     }
 
+    /// Moves the observations that `fit` explains from the residual into a new component.
     fn add_component(&mut self, fit: SignificantFit) {
         let SignificantFit { hypothesis, p_value, mut ties } = fit;
         self.p_value = if self.components.is_empty() { p_value } else { self.p_value.max(p_value) };
@@ -110,8 +116,9 @@ impl MixtureSearch<'_> {
     /// Returns a component for the time when the topic had a single partition.
     ///
     /// Every rule fits one partition, so the ranking cannot find this component. It is accepted if
-    /// the entire residual is on partition 0, is too large to be there by chance, and was written
-    /// before any other partition had records. It gets the first component's rule.
+    /// another component was already found, and the entire residual is on partition 0, is too large
+    /// to be there by chance, and was written before any other partition had records. It gets the
+    /// first component's rule.
     fn find_single_partition_component(&self) -> Option<ComponentFit> {
         let first = self.components.first()?.hypothesis;
         let p_value = f64::from(first.partition_count.get()).powf(-(self.residual.len() as f64));
@@ -330,6 +337,7 @@ fn is_significantly_better(
     disputed
         .retain(|observation| rare.partition(observation.key) != common.partition(observation.key));
     let explained = rare.count_explained(&disputed);
+    // Only one hypothesis is tested here, hence the 1.
     explained == disputed.len()
         || partial_fit_p_value(rare, explained, &disputed, 1) <= MAX_RARE_P_VALUE
 }

@@ -1,9 +1,13 @@
 //! Finds a component of a mixture whose producer hashes only a part of each key, such as the tenant
 //! in `tenant:order`.
 //!
-//! Keys with the same part form a *group*, and share a partition. A group is only one independent
-//! trial, so a topic with a few tenants gives little evidence for the hash. But large groups that
-//! each stay on one partition are strong evidence for the key part itself.
+//! Keys with the same key part form a *group*, and share a partition. A group is only one
+//! independent trial, so a topic with a few tenants gives little evidence for the hash. But large
+//! groups that each stay on one partition are strong evidence for the key part itself.
+//!
+//! A *mixture* is a topic with several *components*: sets of records that one rule explains with
+//! one partition count. The *residual* is the records that no component explains. An *observation*
+//! is one distinct key on one partition.
 
 use std::cmp::Reverse;
 

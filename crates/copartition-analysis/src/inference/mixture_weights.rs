@@ -4,6 +4,10 @@
 //! another component by chance. If the largest component got all of those, its share would be too
 //! high. EM divides them in proportion to the components' sizes. If 600 records fit only Java, 200
 //! fit only librdkafka and 100 fit both, the estimates are 675 and 225.
+//!
+//! A *component* is the set of records that one rule explains with one partition count. The
+//! *residual* is the records that no component explains. An *observation* is one distinct key on
+//! one partition. A *label* is the value by which the user groups records, such as a header.
 
 use std::collections::BTreeMap;
 
@@ -156,7 +160,8 @@ impl Memberships {
     }
 
     /// Runs one EM iteration: divides each mask's records among their possible sources in
-    /// proportion to the current `weights`, and returns each source's total as its new weight.
+    /// proportion to the current `weights`, and returns each source's total as its new weight. The
+    /// sources are the components, in their order, and then the residual.
     fn reassign_records(
         &self,
         records_by_mask: &RecordsByMask,

@@ -13,6 +13,9 @@
 //!   has one component. A second partitioner or an earlier partition count adds another, which
 //!   makes the topic a **mixture**. The **residual** is the records that no component explains.
 //!
+//! The public API and JSON call a component a *part*. A *key part*, such as the tenant in
+//! `tenant:order`, is unrelated.
+//!
 //! Start reading at [`infer`] in `pipeline`, and then at `model_selection`, which tries the
 //! simplest explanation first:
 //!

@@ -8,6 +8,10 @@
 //! 6. Nothing does, and `fallback_verdict` describes the topic.
 //!
 //! Each step writes its verdict, p-value and components into the [`Inference`].
+//!
+//! An *observation* is one distinct key on one partition. A *hypothesis* is a rule, the bytes of
+//! the key that it hashes, and a partition count. A *component* (`Part`) is the set of records that
+//! one hypothesis explains. `ByHand` is the public name of a custom formula.
 
 use std::cmp::Reverse;
 
@@ -90,8 +94,8 @@ impl ModelSelector<'_> {
         };
 
         fits.retain(|fit| fit.explains_all(observations));
-        // A rule that gives most keys the same hash fits too easily, so it is a candidate only if
-        // its fit is significant.
+        // A rule with at most half as many distinct hashes as there are keys fits too easily, so it
+        // is a candidate only if its fit is significant.
         fits.retain(|fit| {
             fit.count_distinct_hashes(observations) * 2 > self.inference.key_count
                 || p_value(fit) <= fit.max_p_value()
@@ -112,8 +116,8 @@ impl ModelSelector<'_> {
         let partition_count = inference.partition_count;
         let is_significant = inference.p_value <= hypothesis.max_p_value();
 
-        // A windowed rule would always have a rival: inner keys of one length are also "the key's
-        // first bytes".
+        // A Kafka Streams rule, which cuts the window off each key, would always have a rival: if
+        // the inner keys have one length, the formula "the key's first N bytes" fits too.
         if is_significant && window_form(hypothesis.rule).is_none() {
             inference.custom_formula = ByHand::find_equivalent(self.observations, partition_count);
         }
@@ -130,6 +134,7 @@ impl ModelSelector<'_> {
         };
         if is_ambiguous {
             let rules: Vec<_> = component.rules().collect();
+            // The 0 asks for no more keys than it takes to tell the rules apart.
             inference.distinguishing_keys = find_distinguishing_keys(&rules, partition_count, 0);
         }
     }
@@ -287,6 +292,8 @@ impl ModelSelector<'_> {
         let mut components: Vec<Part> = Vec::new();
         for (index, ComponentFit { hypothesis, candidates }) in fits.into_iter().enumerate() {
             let estimate = estimates.get(index).cloned().unwrap_or_default();
+            // These include the observations that no component explains, so the spans cover those
+            // too.
             let exclusive: Vec<_> = memberships.exclusive_to(&[index], observations).collect();
             // The share is computed from the rounded count, so that the two numbers agree.
             let records = estimate.records.round();
@@ -296,6 +303,7 @@ impl ModelSelector<'_> {
                 partition_count: hypothesis.partition_count,
                 records: records as u64,
                 share: records / total_records,
+                // `add_timeline` sets these three fields later, if the topic is a mixture.
                 since: None,
                 until: None,
                 activity: None,
@@ -304,7 +312,8 @@ impl ModelSelector<'_> {
             });
         }
 
-        // The residual gets what the rounded counts leave over, so that all shares add up to 1.
+        // The last estimate is that of the unexplained records. They get what the rounded counts
+        // leave over, so that all shares add up to 1.
         let estimated_residual = estimates.last().map_or(0.0, |residual| residual.records);
         let explained: f64 = components.iter().map(|component| component.records as f64).sum();
         let remainder = total_records - explained;
@@ -314,6 +323,7 @@ impl ModelSelector<'_> {
             estimated_residual
         };
 
+        // The sort is stable, so components of equal size stay in the order of `fits`.
         components.sort_by_key(|component| Reverse(component.records));
         self.inference.components = components;
         self.inference.unexplained_share = residual_records / total_records;

@@ -4,6 +4,9 @@
 //! large topic is read, [`ObservedTopic`] also keeps the *outliers*: the records that the dominant
 //! rule does not explain. They get an inference of their own, which this module merges into the
 //! inference from the sample.
+//!
+//! A *component* (`Part`) is the set of records that one rule explains with one partition count. A
+//! topic with several components, or with unexplained records beside one, is a *mixture*.
 
 use copartition::Rule;
 
@@ -55,6 +58,8 @@ impl Inference {
             main.share = 1.0 - outlier_fraction;
         }
 
+        // If the outliers are too few to name a rule, or a custom formula fits them, they stay
+        // unexplained.
         let is_conclusive = outlier_inference.verdict != Verdict::TooFew
             && outlier_inference.custom_formula.is_none();
         if is_conclusive {

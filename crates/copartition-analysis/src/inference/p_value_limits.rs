@@ -15,8 +15,8 @@ pub const MAX_P_VALUE: f64 = 0.01;
 /// in 2,000 fits a rare rule. At this limit, such a fit needs six keys.
 pub(super) const MAX_RARE_P_VALUE: f64 = 1e-4;
 
-/// The largest p-value at which a hypothesis is accepted as a component of a mixture, or a
-/// producer is said to ignore its keys.
+/// The largest p-value at which a hypothesis is accepted for only some of a topic's records (a
+/// *component* of a *mixture*), or a producer is said to ignore its keys.
 ///
 /// A mixture means that producers disagree, which needs stronger evidence than one partitioner that
 /// explains every key.

@@ -1,5 +1,9 @@
 //! The entry points of the inference. [`infer`] runs its steps in order, and the other functions
 //! set up the sample of keys that it needs for a large topic.
+//!
+//! An *observation* is one distinct key on one partition. A *component* is the set of records that
+//! one rule explains with one partition count. The *residual* is the records that no component
+//! explains.
 
 use copartition::{PartitionCount, Rule};
 
@@ -35,7 +39,8 @@ pub(crate) fn infer(observed: &ObservedTopic) -> Inference {
         outlier_observations = Some(Observation::from_topic(outliers));
     }
 
-    // This list contains the smaller components and the residual.
+    // This list contains the observations of the smaller components and of the residual. Without
+    // outliers, it is the list of all observations.
     let minority_observations = outlier_observations.as_ref().unwrap_or(&all_observations);
     if inference.verdict == Verdict::Mixture {
         inference.add_timeline(&all_observations, minority_observations, observed);
@@ -94,7 +99,8 @@ fn find_dominant_rule(observed: &ObservedTopic) -> Option<(&'static Rule, Hashed
     }
 }
 
-/// Returns an inference that has the topic's counts, but no explanation yet.
+/// Returns an inference that has the topic's counts, but no explanation yet. Its verdict `NoKeys`
+/// and its p-value of 1 remain for a topic without observations.
 fn new_inference(observed: &ObservedTopic, observations: &[&Observation<'_>]) -> Inference {
     Inference {
         partition_count: observed.partition_count(),

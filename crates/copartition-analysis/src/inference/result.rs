@@ -1,6 +1,9 @@
 //! [`Inference`], the result of this stage, with its simple queries.
 //!
 //! The queries about time are in `timeline`, and those about partition counts are in `growth`.
+//!
+//! A *component* (`Part`) is the set of records that one rule explains with one partition count. A
+//! topic with several components, or with unexplained records beside one, is a *mixture*.
 
 use std::collections::BTreeMap;
 
@@ -108,6 +111,7 @@ impl Inference {
     pub(crate) fn equivalent_defaults(&self) -> Option<(&'static Rule, &'static Rule, u32)> {
         let [component] = self.components.as_slice() else { return None };
         let [candidate] = component.candidates.as_slice() else { return None };
+        // `same_here` lists the equivalent rules, and `part_at` is the count at which one differs.
         let equivalent = candidate.same_here.iter().find(|equivalent| equivalent.is_default())?;
         Some((candidate.rule, equivalent.rule, equivalent.part_at?.get()))
     }
@@ -141,8 +145,9 @@ impl Inference {
     /// Returns the distinct rules whose hashed form is the whole key, the largest component's
     /// first.
     ///
-    /// Other forms are left out, because no partitioner setting changes which bytes a rule is
-    /// given.
+    /// This includes a rule such as `murmur2+before=:`, which is given the whole key and cuts it
+    /// itself. Other forms are left out, because no partitioner setting changes which bytes a rule
+    /// is given.
     pub(crate) fn whole_key_rules(&self) -> Vec<&'static Rule> {
         self.components_by_partitioner()
             .into_iter()

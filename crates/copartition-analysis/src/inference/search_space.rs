@@ -2,6 +2,9 @@
 //!
 //! Each tested hypothesis is another opportunity for a coincidence, and so raises the p-value of
 //! the winner. Implausible combinations of rule and hashed form are therefore left out.
+//!
+//! A *hypothesis* is a rule, the bytes of the key that it hashes, and a partition count. The choice
+//! of bytes is its *hashed form*. An *observation* is one distinct key on one partition.
 
 use std::cmp::Reverse;
 
@@ -108,7 +111,8 @@ pub(super) fn smaller_counts(
 ///
 /// Callers check this before they accept a rule over a key part. Cutting off a fixed prefix flips
 /// fixed bits of a CRC-32. For the keys that it misplaces, using half the partition count has the
-/// same effect. Only those misplaced keys remain beside a correct producer, and in `verify`.
+/// same effect. So the two are easily confused if only the misplaced keys are examined. That
+/// happens in `verify`, and after a correct producer's keys have been removed from a mixture.
 pub(super) fn is_explained_by_smaller_count(
     observations: &[&Observation<'_>],
     partition_count: PartitionCount,

@@ -6,6 +6,9 @@
 //! by the number tested (the Bonferroni correction).
 //!
 //! Callers compare the result with a limit from `p_value_limits`.
+//!
+//! A *hypothesis* is a rule, the bytes of the key that it hashes, and a partition count. An
+//! *observation* is one distinct key on one partition.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -162,6 +165,7 @@ pub(super) fn test_key_groups(
     // The main partitions that the hypothesis could predict, because they are below its count.
     let mut reachable_partitions = 0.0;
     for group in members.chunk_by(|left, right| left.part_hash == right.part_hash) {
+        // Within a group, two members are equal exactly if they are on the same partition.
         let by_partition = || group.chunk_by(PartialEq::eq);
         let max_keys = by_partition().map(<[_]>::len).max().unwrap_or(0);
         let main_partitions = by_partition().filter(|keys| keys.len() * 2 > max_keys);

@@ -4,6 +4,10 @@
 //! explains half of the observations is not significant. So this module tests pairs of hypotheses,
 //! which together must explain every observation. The evidence is stronger still if one explains
 //! the old records and the other the new records.
+//!
+//! A *hypothesis* is a rule, the bytes of the key that it hashes, and a partition count. An
+//! *observation* is one distinct key on one partition. A *component* is the observations that one
+//! hypothesis explains.
 
 use copartition::PartitionCount;
 
@@ -17,7 +21,8 @@ use super::search_space::{common_hypotheses, smaller_counts};
 /// The most partition counts below the topic's that are tried.
 const MAX_SMALLER_COUNTS: usize = 64;
 
-/// Two hypotheses. The first has the topic's current partition count.
+/// Two hypotheses. The first has the topic's current partition count. In a handover, the first is
+/// the new producer's and the second is the old producer's.
 type HypothesisPair = [Hypothesis; 2];
 
 /// Finds two common clients, or one client with two partition counts, that together explain every

@@ -2,6 +2,10 @@
 //!
 //! A component is dated only by the observations that no other component explains. A single record
 //! that matches by chance would otherwise make a stopped producer look active.
+//!
+//! A *component* (`Part`) is the set of records that one rule explains with one partition count.
+//! The *residual* is the records that no component explains. An *observation* is one distinct key
+//! on one partition.
 
 use super::component::Part;
 use super::observation::{Observation, combined_activity};
@@ -33,8 +37,8 @@ impl Inference {
             .collect();
         let residual = Residual::from_observations(&unexplained, observed);
 
-        // An unknown producer's key lands on a component's partition once in n times. Twice that,
-        // plus one, is a generous estimate of such random matches.
+        // An unknown producer's key lands on a component's partition once in n times, with n
+        // partitions. Twice that, plus one, is a generous estimate of such random matches.
         let max_random_matches = if unexplained.is_empty() || residual.are_heartbeats {
             0
         } else {
@@ -42,6 +46,7 @@ impl Inference {
         };
         // A record that was sent to an explicit partition says nothing about the rule that it fits.
         let has_explicit_partition = |observation: &Observation<'_>| {
+            // The binary search relies on the observations being sorted by key.
             let is_heartbeat = residual.are_heartbeats
                 && unexplained.binary_search_by_key(&observation.key, |other| other.key).is_ok();
             is_heartbeat || ends_with_resent_tombstone(observation, observed)
@@ -49,6 +54,7 @@ impl Inference {
 
         let mut activities = Vec::new();
         for (index, component) in self.components.iter().enumerate() {
+            // The largest component is the first.
             let observations = if index == 0 { main_observations } else { minority_observations };
             let exclusive = observations.iter().filter(|observation| {
                 component.explains(observation.key, observation.partition)
@@ -128,9 +134,10 @@ fn is_thinned_by_compaction(component: &Part, observed: &ObservedTopic) -> bool 
 ///
 /// Up to `max_random_matches` of the observations may be another producer's, and would hide that
 /// the component has stopped. So that many of the newest observations are left out, if they are far
-/// sparser than the others. For example, 300 keys that end on day 5 and two keys on day 9 end on
-/// day
-/// 5. A steady stream of keys until day 9 ends on day 9.
+/// sparser than the others.
+///
+/// For example, with 300 keys until day 5 and two keys on day 9, the activity ends on day 5. With a
+/// steady stream of keys until day 9, it ends on day 9.
 fn estimate_activity(
     mut observations: Vec<&Observation<'_>>,
     max_random_matches: usize,

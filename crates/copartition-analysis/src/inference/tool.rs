@@ -50,6 +50,8 @@ struct ValueSignature {
 /// the formats of Canal and Debezium.
 const VALUE_SIGNATURES: [ValueSignature; 5] = [
     ValueSignature {
+        // TiCDC adds `_tidb` to Canal's format, and names itself in Debezium's. `commitTs` with
+        // `buildTs` is a format of its own.
         partitioner: "ticdc",
         matches: |value| {
             let connector = connect_payload(value).pointer("/source/connector");
@@ -59,6 +61,8 @@ const VALUE_SIGNATURES: [ValueSignature; 5] = [
         },
     },
     ValueSignature {
+        // For example, `{"database":"shop","table":"users","data":[{"id":"7"}]}`. Canal's `data` is
+        // an array, so this test must come before Maxwell's, which accepts any `data`.
         partitioner: "canal",
         matches: |value| {
             has_fields(value, &["/database", "/table"])
@@ -66,14 +70,17 @@ const VALUE_SIGNATURES: [ValueSignature; 5] = [
         },
     },
     ValueSignature {
+        // For example, `{"database":"shop","table":"users","type":"insert","data":{"id":7}}`.
         partitioner: "maxwell",
         matches: |value| has_fields(value, &["/database", "/table", "/type", "/data"]),
     },
     ValueSignature {
+        // For example, `{"op":"c","source":{"connector":"mysql"}}`.
         partitioner: "debezium:partition_routing",
         matches: |value| has_fields(connect_payload(value), &["/source/connector", "/op"]),
     },
     ValueSignature {
+        // For example, `{"agent":{"type":"filebeat"}}`.
         partitioner: "beats:fields",
         matches: |value| {
             let agent = value.pointer("/agent/type").and_then(Value::as_str);
@@ -107,11 +114,13 @@ impl Tool {
 
         let usual_name = recognize_by_keys(observations)
             .or_else(|| recognize_by_values(&observed.metadata().first_values))?;
+        // A partitioner's name starts with its client's, as in `beats:fields`.
         let client = usual_name.split(':').next()?;
         let fitting = find_fitting_partitioner(client, observations, partition_count);
         let assumed_partitioner = fitting.or(Partitioner::find(usual_name))?;
-        // Such a tool hashes the key unless it is configured otherwise, and some rule fits the
-        // keys.
+        // A tool whose input can be the key, such as Debezium, hashes the key unless it is
+        // configured otherwise. With `TooFew`, some rule does fit the keys, so there is nothing to
+        // explain.
         if verdict == Verdict::TooFew && assumed_partitioner.hashed_input().can_be_the_key() {
             return None;
         }
@@ -153,7 +162,8 @@ fn find_majority(votes: &[Option<&'static str>]) -> Option<&'static str> {
     votes.iter().flatten().copied().find(|name| count_votes(name) * 2 > votes.len())
 }
 
-/// Finds the client's partitioner that explains every observation from what the key contains.
+/// Finds the client's partitioner that explains every observation (a key on a partition) from what
+/// the key contains.
 ///
 /// For the client's default, one distinct input, such as a single database, is enough. Any other
 /// setting must be significant, because one of many settings would fit a single input by chance.

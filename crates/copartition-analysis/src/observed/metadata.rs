@@ -58,8 +58,10 @@ impl TopicMetadata {
         }
     }
 
-    /// Counts the dead letters and the foreign records of a batch. Batches before the first dead
-    /// letter are skipped, so that ordinary topics do not pay for hashing.
+    /// Counts the records of a batch that are on their source partition (dead letters), and the
+    /// keyed records that are neither there nor where Java's client puts them (foreign records).
+    /// Batches before the first dead letter are skipped, so that ordinary topics do not pay for
+    /// hashing.
     pub(super) fn count_dead_letters(&mut self, batch: &Batch, partition_count: PartitionCount) {
         let DeadLetterCounts { on_source_partition, foreign_records } = &mut self.dead_letters;
         if *on_source_partition == 0 && !batch.has_any_on_source_partition() {

@@ -10,6 +10,8 @@
 //! | [`Period`] | the first and the last timestamp of some records |
 //! | [`Activity`] | a period, and the longest pause within it |
 //! | `TopicMetadata` | what is known besides the keys, such as the topic's name |
+//!
+//! A *label* is the value by which the user groups records, such as a header or the hour.
 
 mod activity;
 mod metadata;

@@ -2,6 +2,9 @@
 //!
 //! It keeps the number of records, the first and the last record's offset and timestamp, and what
 //! later stages need to know about tombstones and pauses. The records themselves are not kept.
+//!
+//! A *label* is the value by which the user groups records, such as a header or the hour. A
+//! *tombstone* is a record without a value, which deletes its key in a compacted topic.
 
 use std::cmp::Ordering;
 use std::num::NonZeroI64;
@@ -101,9 +104,11 @@ impl KeyOccurrence {
         }
     }
 
-    /// Adds the records of another occurrence of the same key and partition.
+    /// Adds the records of another occurrence of the same key and partition. Apart from their
+    /// number, only the first and the last record are taken into account.
     pub(crate) fn merge(&mut self, other: &Self) {
         self.add(other.records, other.first());
+        // This adds no records, and only extends the range of offsets and timestamps.
         self.add(0, other.last());
     }
 

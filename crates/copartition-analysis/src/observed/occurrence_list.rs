@@ -14,7 +14,8 @@ const MAX_LINEAR_SEARCH: usize = 64;
 /// What identifies an occurrence within a list.
 type PartitionAndLabel = (u32, Option<u32>);
 
-/// The occurrences of one key, in the order of their first records.
+/// The occurrences of one key, in the order in which they were created. Each summarizes the key's
+/// records on one partition with one label (the value by which the user groups records).
 #[derive(Clone, Default)]
 pub(super) struct OccurrenceList {
     storage: Storage,

@@ -2,6 +2,9 @@
 //!
 //! The first `impl` block creates a summary and adds records, and the second reads it.
 //! [`ObservedTopic::add_key`] runs for every record, so it must stay cheap.
+//!
+//! The records of one key on one partition are summarized in a `KeyOccurrence`. A key has one for
+//! each partition and *label*, the value by which the user groups records, such as a header.
 
 use copartition::{PartitionCount, Rule};
 

@@ -2,6 +2,9 @@
 //!
 //! Nearly every topic has a single form, and then no key is decoded. With several forms, a bounded
 //! sample of each form's keys goes into an [`EntityIndex`], and every key is looked up there.
+//!
+//! An *entity* is the thing that a key identifies, such as customer 42. A *group* (`FormGroup`) is
+//! the keys of one topic that are serialized in the same way.
 
 use std::cmp::Reverse;
 
@@ -65,7 +68,7 @@ pub(super) fn find_form_duplicates(
 }
 
 /// Returns one group per topic and form, the smallest first, or `None` if there is only one form.
-/// Only the [`MAX_GROUPS`] largest groups are kept.
+/// Only the [`MAX_GROUPS`] largest groups are kept. `EntityIndex::look_up` relies on this order.
 fn build_groups(classifiers: &[FormClassifier<'_>]) -> Option<Vec<FormGroup>> {
     let mut key_counts: HashMap<(usize, KeyForm), usize> = HashMap::new();
     for (topic_index, classifier) in classifiers.iter().enumerate() {

@@ -179,6 +179,7 @@ impl<'a> SpellingSearch<'a> {
         // A match needs both keys to be in their topics' samples.
         let sampling_rate =
             self.source.observed.sampling_rate() * self.target.observed.sampling_rate();
+        // `false` is `has_added_field`: two spellings never differ by a field.
         matches.into_duplicate_ids(groups.each_ref(), false, interval as f64 / sampling_rate)
     }
 
@@ -256,6 +257,8 @@ impl<'a> SpellingSearch<'a> {
             let source_key = ObservedKey { bytes: key, occurrences };
             let target_key =
                 ObservedKey { bytes: &counterpart, occurrences: counterpart_occurrences };
+            // `true` is `is_distinctive`: a match of spellings is not suspected of being the ids of
+            // two types, such as customer 1 and order 1.
             matches.add(key_index, [source_key, target_key], true);
             clear_matches += usize::from(!key.starts_with(&[0]));
             if !is_mutual {

@@ -3,6 +3,9 @@
 //! Each key is decoded into the entities that it may name. The text `42` and the `long` 42 both
 //! give the entity 42, so looking up one key finds the other. A key also gives the entities that it
 //! would have named without one of its fields, which finds a schema that gained a field.
+//!
+//! An *entity* is the thing that a key identifies, such as customer 42. A *group* (`FormGroup`) is
+//! the keys of one topic that are serialized in the same way.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -98,6 +101,7 @@ impl<'a> EntityIndex<'a> {
             group.add_records(key);
 
             if visited.is_multiple_of(sampling_interval(group, group_count)) {
+                // No payload lengths are passed, because only lookups try to remove an added field.
                 let candidates = EntityCandidates::from_key(key.bytes, group.form, &[]);
                 entities.extend(candidates.current.into_iter().map(|entity| (entity, keys.len())));
                 keys.push(GroupedKey { group_index, key });

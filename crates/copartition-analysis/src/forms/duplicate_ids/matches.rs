@@ -1,5 +1,8 @@
 //! Counts the pairs of keys in two groups that name the same entity, and decides whether those
 //! matches are reported as [`DuplicateIds`].
+//!
+//! An *entity* is the thing that a key identifies, such as customer 42. A *group* (`FormGroup`) is
+//! the keys of one topic that are serialized in the same way.
 
 use hashbrown::HashSet;
 
@@ -38,6 +41,7 @@ pub(super) struct MatchCounter {
 
 impl MatchCounter {
     /// Counts two keys that name the same entity. `key_index` identifies the first of them.
+    /// `is_distinctive` says that the id is too long to be shared by two types by chance.
     pub(super) fn add(
         &mut self,
         key_index: usize,
@@ -62,6 +66,9 @@ impl MatchCounter {
     /// Returns the duplicate ids, or `None` if there are no matches or they are probably chance.
     ///
     /// `scale` is the number of entities that each match stands for, which is above 1 in a sample.
+    /// `has_added_field` says that the second group's keys have one more field than the first
+    /// group's.
+    ///
     /// Ids 1 to 80 side by side in two schemas are returned, but marked as possibly two types. The
     /// same UUIDs in two schemas are certain duplicates.
     pub(super) fn into_duplicate_ids(

@@ -1,5 +1,8 @@
 //! The result of the search for duplicate ids: two groups of keys, and the entities that they
 //! share.
+//!
+//! An *entity* is the thing that a key identifies, such as customer 42. A *group* (`FormGroup`) is
+//! the keys of one topic that are serialized in the same way.
 
 use super::group::FormGroup;
 use crate::key::key_form::{KeyBody, KeyForm};

@@ -1,4 +1,7 @@
 //! Describes duplicate ids for results and reports: how each group is written, and how to fix it.
+//!
+//! *Duplicate ids* occur in two groups of keys, such as the text `42` and the `long` 42. A
+//! *spelling* is a variant within one form, such as text with a trailing space.
 
 use super::group::FormGroup;
 use super::result::DuplicateIds;
@@ -31,6 +34,7 @@ impl DuplicateIds {
 impl FormGroup {
     /// Returns the `encoding` that a result reports for `key`, which is one of this group's keys.
     pub(crate) fn encoding_name(&self, key: &[u8]) -> &'static str {
+        // This relies on the upper-case UUID being the first entry of `SPELLINGS`.
         let [upper_case_uuid, ..] = &SPELLINGS;
         match (self.form.name(), self.spelling) {
             ("text" | "uuid-bytes" | "int" | "long", Some(spelling)) => spelling.name,
