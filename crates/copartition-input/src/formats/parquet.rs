@@ -74,10 +74,11 @@ impl ParquetSource {
             options,
         )?;
 
+        let paths: Vec<_> = schema.columns().iter().map(|column| column.path().string()).collect();
         let mut columns = Vec::new();
         for (slot, field) in mapping.slot_names.iter().enumerate() {
             let Some(field) = field else { continue };
-            let column = open_column(&reader, slot, field, options);
+            let column = open_column(&reader, &paths, slot, field, options);
             columns.push((slot, column.map_err(|message| Error::in_source(name, message))?));
         }
 
@@ -217,17 +218,18 @@ impl RecordSource for ParquetSource {
     }
 }
 
-/// Finds the column at the path `field`, and checks that it can fill `slot`.
+/// Finds the column at the path `field`, and checks that it can fill `slot`. `paths` has the path
+/// of each of the file's columns, in order.
 fn open_column(
     reader: &SerializedFileReader<File>,
+    paths: &[String],
     slot: usize,
     field: &str,
     options: &ReadOptions,
 ) -> Result<ParquetColumn, String> {
     let columns = reader.metadata().file_metadata().schema_descr().columns();
-    let found = columns.iter().enumerate().find(|(_, column)| column.path().string() == field);
-    let Some((index, descriptor)) = found else {
-        let paths: Vec<_> = columns.iter().map(|column| column.path().string()).collect();
+    let found = columns.iter().zip(paths).enumerate().find(|(_, (_, path))| *path == field);
+    let Some((index, (descriptor, _))) = found else {
         return Err(format!("file must have a column {field}, got {}", paths.join(", ")));
     };
     if descriptor.max_rep_level() > 0 {
