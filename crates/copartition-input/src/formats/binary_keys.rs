@@ -92,6 +92,7 @@ impl BinaryKeyProfile {
             return false;
         }
         let Some(last_separator) = memmem::rfind(value, &self.separator) else { return false };
+        // The key is cut if a second separator stands where a key of full width would end.
         let missing_bytes = self.width.checked_sub(key.len() + self.separator.len());
         let after_full_key = missing_bytes.and_then(|length| value.get(length..));
         if after_full_key.is_some_and(|rest| rest.starts_with(&self.separator)) {

@@ -36,6 +36,8 @@ impl BinaryLineParser {
         let lines = head.split_inclusive(|byte| *byte == b'\n').take(MAX_SAMPLED_LINES);
         for line in lines.filter_map(|line| line.strip_suffix(b"\n")) {
             has_crlf &= line.ends_with(b"\r");
+            // The line number, 0, is irrelevant here and in `split` below: these rows reach no
+            // sink.
             match line_parser.split(strip_carriage_return(line), 0) {
                 Some(row) => {
                     records.push((field_text(&row, KEY_SLOT), field_text(&row, VALUE_SLOT)))
@@ -70,6 +72,8 @@ impl BinaryLineParser {
         let is_continued =
             || next_line.is_some_and(|next| !is_tool_message(next) && self.split(next).is_none());
         if self.line_parser.ends_with_key() {
+            // A final carriage return may be the key's last byte, and the next line may hold its
+            // rest.
             return line.ends_with(b"\r") && !self.has_crlf || is_continued();
         }
         let (key, value) = (field_text(row, KEY_SLOT), field_text(row, VALUE_SLOT));
@@ -107,7 +111,8 @@ impl RecordParser for BinaryLineParser {
     }
 }
 
-/// Returns a field of a line; empty if the line format has no such field.
+/// Returns the field in a slot (a cell's index in a row); empty if the line format has no such
+/// field.
 fn field_text<'a>(row: &Row<'a>, slot: usize) -> &'a [u8] {
     match row.get(slot) {
         Cell::Text(text) => text,

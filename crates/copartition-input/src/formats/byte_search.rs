@@ -8,7 +8,7 @@ const ONES: u64 = u64::from_le_bytes([1; 8]);
 const HIGH_BITS: u64 = ONES << 7;
 
 /// Returns the index of the first byte at or after `position` that is in `wanted` or is less than
-/// `below`. Returns `text.len()` if there is no such byte.
+/// `below`. Returns `text.len()` if there is no such byte. A `below` of 0 matches no byte.
 #[inline(always)]
 pub(super) fn find_byte<const N: usize>(
     text: &[u8],

@@ -1,5 +1,8 @@
 //! Drives a record parser over a stream, chunk by chunk, and on several threads if the chunks are
 //! independent.
+//!
+//! Each worker gets a *fork* of the parser and of the record builder: a copy that can start at a
+//! later line. `fork` returns `None` while lines depend on the lines before them.
 
 use std::io::{ErrorKind, Read};
 use std::mem;
@@ -112,6 +115,7 @@ impl ChunkedSource {
     /// Parses on the calling thread until `batch` has records or the input is done.
     fn read_sequentially(&mut self, batch: &mut Batch) -> Result<(), Error> {
         loop {
+            // With `true`, the sink stops the parser when the batch is full.
             let (text, mut sink) = (self.unread.text(), self.builder.sink(batch, true));
             let parsed =
                 self.parser.parse_chunk(text, self.is_end, &mut self.line_count, &mut sink);
@@ -197,6 +201,8 @@ impl ChunkedSource {
         let has_new_topic = self.builder.merge(&mut job.builder);
         let has_changed =
             has_new_topic || job.parser.state_version() != self.parser.state_version();
+        // The later jobs are valid only if this chunk was parsed to its end, left nothing open
+        // (such as a JSON array), and changed nothing that they depend on.
         if job.text.text().is_empty() && job.parser.fork().is_some() && !has_changed {
             self.spare_jobs.push(job);
             return Ok(true);
@@ -265,6 +271,8 @@ impl Job {
     /// Parses the chunk into the job's batch. An incomplete last record stays in `text`.
     fn parse(&mut self) {
         self.batch.clear();
+        // Both flags are `false`: the sink has no limit, since a job parses its entire chunk, and
+        // the chunk is never treated as the end of the input.
         let mut sink = self.builder.sink(&mut self.batch, false);
         match self.parser.parse_chunk(self.text.text(), false, &mut self.line_count, &mut sink) {
             Ok(parsed) => self.text.start += parsed,

@@ -138,6 +138,7 @@ impl ColumnAlignment {
             return split(b" ", self.column_count);
         }
 
+        // Allowing one cell too many reveals a row that has more cells than the table has columns.
         let split_at_double_spaces = || split(b"  ", self.column_count + 1);
         let cells = if row.is_ascii() {
             self.split_by_position(row).or_else(split_at_double_spaces)

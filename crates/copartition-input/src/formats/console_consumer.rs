@@ -21,10 +21,10 @@ use super::text_bytes::strip_carriage_return;
 /// Parses the output of kafka-console-consumer with `print.key=true`, and optionally with
 /// `print.timestamp`, `print.partition`, `print.offset` and `print.headers`.
 ///
-/// The tool escapes nothing, and prints a null key as the text `null`. With one of the first three
-/// optional settings, a line without any of these columns continues the value before it. A key with
-/// a tab or a line feed is cut there, which only a binary key can show. (Tested with the output of
-/// 2.8.2, 4.1.0 and 4.4.0.)
+/// The tool escapes nothing, and prints a null key as the text `null`. If records have labelled
+/// columns, a line without them continues the value before it. A key with a tab or a line feed is
+/// cut there, which is only noticed if the keys are binary. (Tested with the output of 2.8.2, 4.1.0
+/// and 4.4.0.)
 #[derive(Clone)]
 pub(super) struct ConsoleConsumerParser {
     columns: Columns,
@@ -82,7 +82,8 @@ struct PendingRecord {
     is_null: bool,
     /// Whether the value is indented JSON that has not ended yet.
     is_in_json: bool,
-    /// Whether the key looks like headers, with the real key after it.
+    /// Whether the key looks like headers, with the real key after it, as in
+    /// `trace:7\tuser-1\tvalue`.
     may_have_headers: bool,
     timestamp: Option<i64>,
     partition: Option<Vec<u8>>,
@@ -437,6 +438,8 @@ impl ConsoleConsumerParser {
             return Ok(());
         };
         let mut row = Row::new(pending.line, 0);
+        // The shape is a fingerprint of the record's structure. If it differs from the first
+        // record's, the record builder checks the key against its partition.
         row.shape = pending.may_have_headers.into();
         row.set(KEY_SLOT, Cell::Text(&pending.key));
         for (slot, text) in [

@@ -2,6 +2,9 @@
 //!
 //! [`RowSplitter`] splits the text into fields. [`DelimitedParser`] decides whether a row is a
 //! record or something else, such as a repeated header, a comment or a row of totals.
+//!
+//! A *slot* is the index that a field has in a parsed `Row` because of its meaning, such as
+//! `KEY_SLOT`. The slots from `FIXED_SLOT_COUNT` on hold the fields of a key that has several.
 
 use copartition_analysis::Error;
 use copartition_analysis::records::SkippedKind;
@@ -153,6 +156,7 @@ impl DelimitedParser {
     ) -> Option<SkippedKind> {
         let Self { columns, splitter, .. } = self;
         let mut fields = splitter.fields(row);
+        // A quoted empty field, or spaces in a table with one column, may be a real key.
         let is_blank = if splitter.has_quotes() {
             self.partition_column.is_some() && fields.all(<[u8]>::is_empty)
         } else if columns.count == 1 {
@@ -234,7 +238,8 @@ impl DelimitedParser {
             && splitter.field(row, 1).trim_ascii_start().starts_with(b"\"")
     }
 
-    /// Computes the shape of a row in a table without a header.
+    /// Computes the shape of a row in a table without a header: a fingerprint of its structure,
+    /// which the record builder compares with the first row's.
     ///
     /// Only two things can show that such rows have other columns than before: extra fields in a
     /// TSV row, and which of the fields up to the key are numbers. Each takes one bit.
@@ -358,6 +363,7 @@ impl RecordParser for DelimitedParser {
     fn is_file_start(&self, line: &[u8]) -> bool {
         // Some .NET programs write keys that start with a byte order mark.
         self.columns.header.is_empty()
+            // So the mark is kept only before a record that starts with its key, below a header.
             || self.key_column() != Some(0)
             || line.is_empty()
             || self.is_header(line)
@@ -365,6 +371,8 @@ impl RecordParser for DelimitedParser {
 
     fn fork(&self) -> Option<Box<dyn RecordParser>> {
         let Self { is_below_header, header_changes, .. } = *self;
+        // The rows directly below a header may still describe its columns, which a worker thread
+        // starting elsewhere could not know.
         if is_below_header {
             return None;
         }

@@ -27,6 +27,8 @@ use super::row::{
 /// truncated dump. (Tested with the output of 2.3.1, 2.8.2, 4.1.0 and 4.4.0.)
 #[derive(Default)]
 pub(super) struct DumpLogParser {
+    /// The value of `--key-format`. With any but UTF-8, the tool is taken to have printed decoded
+    /// keys, whose text has another length than `keySize`.
     key_format: KeyFormat,
     topic: Option<Vec<u8>>,
     /// The segment that is being dumped.
@@ -294,6 +296,7 @@ impl DumpLogParser {
         let numbers = [
             (PARTITION_SLOT, partition.map(i64::from)),
             (OFFSET_SLOT, pending.offset),
+            // The label is what `--by` groups records by, which in this format is the producer id.
             (LABEL_SLOT, pending.producer_id),
         ];
         let numbers = numbers
@@ -412,6 +415,7 @@ impl PendingRecord {
             }
         };
 
+        // Both `keySize` and `valueSize` must have been printed.
         if size_count != 2 || record.offset.is_none() {
             return Err(invalid());
         }

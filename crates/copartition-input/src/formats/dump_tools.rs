@@ -2,6 +2,9 @@
 //!
 //! Detection recognizes a tool by its field names or its line format. Conventional field names are
 //! found without an entry here (see `field_names`), so an entry lists only what is unusual.
+//!
+//! A *slot* is the index that a field has in a parsed row because of its meaning, such as
+//! `KEY_SLOT` (see `row`).
 
 use copartition::key::KeyFormat;
 
@@ -61,7 +64,8 @@ pub(super) enum OutputShape {
 pub(super) enum KeyHandling {
     /// The tool writes keys without any of the changes below.
     AsText,
-    /// Keys are always JSON strings, unless the tool decoded them.
+    /// Keys are always JSON strings, unless the tool decoded them. Only `kcat -J` has this
+    /// handling, so other code also uses it to recognize that tool.
     AlwaysStrings,
     /// The tool parses keys that are valid JSON, and prints the parsed value.
     ParsedAsJson,
@@ -70,7 +74,8 @@ pub(super) enum KeyHandling {
     MaybeDecoded,
     /// The tool replaces commas with semicolons.
     CommasReplaced,
-    /// The tool may truncate long keys, and end them with an ellipsis.
+    /// The tool may truncate long keys, and end them with an ellipsis. Only printed tables have
+    /// this handling.
     MaybeTruncated,
 }
 

@@ -2,6 +2,9 @@
 //!
 //! An explicit option such as `--key-field` comes first, then the dump tool's own field names, then
 //! the conventional names in `field_names`.
+//!
+//! A *slot* is the index that a field has in a parsed row because of its meaning, such as
+//! `KEY_SLOT` (see `row`). A key is *lost* if the dump does not have its original bytes.
 
 use copartition::key::KeyFormat;
 
@@ -112,6 +115,7 @@ impl FieldMapping {
         let key = resolver.resolve_key()?;
 
         // What is known about a tool's keys does not apply if the key is read from another field.
+        // Printed tables are the exception, since they may truncate any column.
         let is_printed = tool.key_handling == KeyHandling::MaybeTruncated;
         let tool = if key.is_tool_key || is_printed { tool } else { &dump_tools::UNKNOWN };
 
@@ -355,6 +359,7 @@ impl FieldResolver<'_> {
                 key_fields.extend(self.names.iter().take(column_count).cloned());
                 (KeySource::AllColumns, None)
             }
+            // JSON of no known dump tool is taken as the application's own objects.
             Some(KeyField::AllFields) if self.tool.name.is_empty() => {
                 (KeySource::AllObjectFields, None)
             }
@@ -387,6 +392,7 @@ impl FieldResolver<'_> {
             WEIGHT_SLOT => None,
             HEADERS_SLOT if is_json_object && (is_wanted || groups_by_header) => {
                 // The first records of a tool may have no headers, so its name for them is assumed.
+                // Kafbat UI and kafkactl capitalize their field names.
                 let is_capitalized = key_tool.field_name(KEY_SLOT) == Some("Key");
                 let assumed = if is_capitalized { "Headers" } else { "headers" };
                 let found = self.default_field(slot).unwrap_or_default();
@@ -419,6 +425,8 @@ impl FieldResolver<'_> {
                     || self.default_field(PARTITION_SLOT).is_ok_and(|field| field.is_some())
             }
             VALUE_SLOT => matches!(key.source, KeySource::AllMessageFields),
+            // These slots hold the key's schema id, size, raw bytes and encoding, and the headers.
+            // They are read if the explicit key is the dump tool's own key field.
             _ => slot >= KEY_SCHEMA_SLOT && key.is_tool_key,
         }
     }

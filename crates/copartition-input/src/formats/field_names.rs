@@ -1,4 +1,6 @@
 //! Finds the fields of an input by their names. Letter case, spaces and punctuation are ignored.
+//!
+//! A *slot* stands for a field's meaning, such as `KEY_SLOT` or `PARTITION_SLOT` (see `row`).
 
 use super::row::{
     HEADERS_SLOT, KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, TIMESTAMP_SLOT, TOPIC_SLOT, VALUE_SLOT,
@@ -27,8 +29,8 @@ const PREFIXES: [&str; 8] = ["", "kafka", "message", "record", "msg", "row", "me
 /// compared many times.
 const MAX_NORMALIZED_NAME_BYTES: usize = 1000;
 
-/// How well a field's name fits a slot. A smaller rank is better, and the criteria are listed by
-/// their weight.
+/// How well a field's name fits a slot. A smaller rank is better. The derived order compares the
+/// fields from top to bottom, so the first matters most.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct NameRank {
     has_prefix: bool,
@@ -101,6 +103,7 @@ pub(super) fn find_schema_id_field(names: &[String], key: &str, is_json: bool) -
     }
     let parent = key.rfind('.').and_then(|dot| key.get(..=dot)).unwrap_or_default();
     let conventional =
+        // kafkactl, which writes `Key`, has the id in camel case.
         format!("{parent}{}", if key == "Key" { "keySchemaId" } else { "key_schema_id" });
     let found = names.iter().find(|name| normalize(name) == normalize(&conventional)).cloned();
     found.or(is_json.then_some(conventional))

@@ -3,6 +3,8 @@
 //! A record is doubtful if it may be truncated, or has another shape than the first records. Its
 //! partition serves as a checksum of its key: if a partitioning rule explains the first records and
 //! also the doubtful one, then that record was read completely and from the right fields.
+//!
+//! A record's *shape* is the parser's fingerprint of its structure (`Row::shape`).
 
 use copartition::{PartitionCount, RULES, Rule};
 
@@ -71,7 +73,9 @@ impl FirstRecords {
         }
     }
 
-    /// Counts a row without a usable key, in an input that has partitions.
+    /// Counts a row without a usable key, in an input that has partitions. Unlike `add(None)`, this
+    /// does not count towards `MAX_ROWS` before the first key, so that keys are still collected
+    /// after a long run of null keys.
     pub(super) fn add_null(&mut self) {
         if self.keys.is_empty() && self.leading_nulls < MAX_LEADING_NULLS {
             self.leading_nulls += 1;
@@ -89,7 +93,8 @@ impl FirstRecords {
     }
 
     /// Returns whether none of the rules that explain the first records maps `key` to `partition`.
-    /// Without a partition count or an earlier key, nothing is contradicted.
+    /// If no rule explains them, every key is contradicted. Without a partition count or an earlier
+    /// key, none is.
     #[cold]
     pub(super) fn contradicts(&mut self, key: &[u8], partition: u32) -> bool {
         let Some(partition_count) = self.partition_count else { return false };

@@ -48,8 +48,9 @@ pub(super) struct InputHead {
 }
 
 impl InputHead {
-    /// Reads the head of `input`. With `is_exact`, only the file name can indicate compression, and
-    /// no byte is changed.
+    /// Reads the head of `input`. With `is_interactive`, reading stops at the first line feed,
+    /// since the writer may be waiting for a result. With `is_exact`, only the file name can
+    /// indicate compression, and no byte is changed.
     pub(super) fn new(
         name: &str,
         input: Box<dyn Read>,
@@ -234,7 +235,8 @@ fn detect_utf16(text: &[u8]) -> Option<UnitDecoder> {
     })
 }
 
-/// Converts UTF-16 to UTF-8. Half of a surrogate pair becomes U+FFFD, which marks a key as lost.
+/// Converts UTF-16 to UTF-8. Half of a surrogate pair becomes U+FFFD, which later shows that a
+/// key's original bytes are lost.
 struct Utf16Decoder {
     input: BufReader<Box<dyn Read>>,
     decode_unit: UnitDecoder,

@@ -4,6 +4,10 @@
 //! The helpers are in the `json_*` modules. `json_scanner` tokenizes, `json_paths` picks the wanted
 //! fields, `json_field_order` is the fast path for that, `json_document` tracks the brackets around
 //! the records, and `json_shapes` notices when the field names change.
+//!
+//! A *span* is the piece of text that one call of the parser consumes (see `parser`). A *slot* is
+//! the index that a field has in a parsed row, such as `KEY_SLOT` (see `row`). An object's *shape*
+//! says whether it is a log line or a record, and how such records encode their keys.
 
 use std::sync::Arc;
 
@@ -110,6 +114,7 @@ impl JsonParser {
             }
             [b' ' | b'\t' | b'\r' | b'\n', ..] => return Ok(Ok(SpanKind::Structure)),
             [b'#' | b'/', ..] => SkippedKind::Comment,
+            // kcat and librdkafka start their messages with a percent sign.
             [b'%', ..] => SkippedKind::Message,
             [next @ (b',' | b'"' | b'{' | b'}' | b']'), ..]
             | [next @ b'[', b'{' | b'"' | b'[', ..] => {
@@ -165,6 +170,7 @@ impl JsonParser {
                 row.set(*slot, cell.as_cell());
             }
         }
+        // The first name is that of `KEY_SLOT`. Without one, the entire object goes there.
         if names.first().is_none_or(Option::is_none) {
             row.set(KEY_SLOT, Cell::NestedJson(scanner.text_since(0)));
         }

@@ -173,6 +173,8 @@ impl DocumentState {
         let name = scanner.scan_field_name()?.text().unwrap_or_default();
         let (content, stem, depth) =
             (self.content(), without_digits(&name), self.open_levels.len());
+        // If the key's path has no dot, an object beside the wrapper is metadata, in which fields
+        // named like a key and a partition are allowed.
         let is_key_nested = matches!(&self.fields, [Some(key), ..] if key.contains('.'));
         // What the value holds if it is an array, and if it is an object.
         let nested_content = match content {

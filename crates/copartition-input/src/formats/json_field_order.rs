@@ -10,7 +10,8 @@ use super::row::Row;
 /// The fields of an earlier object, in their order.
 #[derive(Clone, Default)]
 pub(super) struct FieldOrder {
-    /// The text before each value, such as `,"key":`, and the slot that gets the value.
+    /// The text before each value, such as `,"key":`, and the slot (the index in a `Row`) that gets
+    /// the value; `None` if the field is not wanted.
     fields: Vec<(ValuePrefix, Option<usize>)>,
     /// The hash of the names, as [`JsonScanner::names_hash`] has it.
     names_hash: u64,
@@ -46,6 +47,7 @@ impl FieldOrder {
                 return false;
             }
             scanner.position += prefix.length;
+            // The 1 is the nesting depth: the value is inside one object.
             let Ok(cell) = scanner.scan_value(1) else { return false };
             if let Some(slot) = slot {
                 row.set(*slot, cell);

@@ -1,4 +1,6 @@
 //! Extracts fields from a JSON object by their dotted paths, such as `key.payload`.
+//!
+//! Each wanted field fills a *slot*: the index of a cell in a `Row`, such as `KEY_SLOT`.
 
 use super::json_scanner::{JsonScanner, ScanError};
 use super::row::{Cell, OwnedCell, Row};
@@ -101,6 +103,7 @@ impl FieldPaths {
 
         let cell = scanner.scan_value(1)?;
         let text = cell.text().unwrap_or_default();
+        // This row only collects cells, so its line number, 0, is never used.
         let (mut embedded, mut embedded_row) =
             (JsonScanner::new(&text), Row::new(0, row.key_fields.len()));
         if matches!(embedded.peek(), Ok(b'{'))

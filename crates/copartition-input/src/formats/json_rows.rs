@@ -15,13 +15,15 @@ pub(super) struct ArrayRows {
     pub(super) column_names: Vec<String>,
     /// Whether the first row has the column names.
     pub(super) has_header: bool,
-    /// Each slot that is read, with the index of its column.
+    /// Each slot (a cell's index in a `Row`) that is read, with the index of its column, in
+    /// ascending order of slots.
     pub(super) slot_columns: Vec<(usize, usize)>,
 }
 
 /// Returns whether the array at the start of a text is a row, and not an array of rows or objects.
 pub(super) fn is_row(text: &[u8]) -> Result<bool, ScanError> {
     let mut scanner = JsonScanner::new(text);
+    // Skip the opening bracket.
     scanner.position = 1;
     Ok(!matches!(scanner.peek()?, b'[' | b'{' | b']'))
 }

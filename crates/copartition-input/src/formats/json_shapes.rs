@@ -2,6 +2,10 @@
 //!
 //! Several tools omit the key's field if the key is null, so a key under another name would go
 //! unnoticed. Each new set of field names is examined once, and recognized by its hash afterwards.
+//!
+//! A *slot* is the index that a field has in a parsed row because of its meaning, such as
+//! `KEY_SLOT` (see `row`). An object's *shape* is what its set of field names means: see
+//! `ObjectShape`.
 
 use copartition_analysis::Error;
 
@@ -52,6 +56,7 @@ pub(super) const MAX_FIELD_NAMES: usize = 1000;
 impl ShapeCache {
     pub(super) fn new(initial_fields: Vec<Option<String>>, options: &ReadOptions) -> Self {
         let is_explicit = |slot: &usize| match *slot {
+            // The slots from `FIXED_SLOT_COUNT` on hold the fields of a key that has several.
             KEY_SLOT | FIXED_SLOT_COUNT.. => options.key_field.is_some(),
             slot => options.explicit_field(slot).is_some(),
         };

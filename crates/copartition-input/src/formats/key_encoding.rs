@@ -1,4 +1,6 @@
 //! Key encodings: how the text in a dump stands for a key's bytes.
+//!
+//! `KeyFormat::encode` converts such text to the key's bytes, so for base64 and hex it decodes.
 
 use copartition::key::KeyFormat;
 

@@ -1,4 +1,6 @@
 //! The notations in which programs print a key's bytes, such as `b'us'` or `0x7573`.
+//!
+//! `KeyFormat::Hex.encode` converts hexadecimal text to the key's bytes, so here it decodes.
 
 use copartition::key::KeyFormat;
 

@@ -1,6 +1,9 @@
 //! Builds the key of a row, and finds out whether the dump still has the key's original bytes.
 //!
 //! If it does not, the key is *lost*, and one of the `*_REASON` constants tells the user why.
+//!
+//! A *slot*, such as `KEY_SLOT`, is the index of a cell in a row (see `row`). `KeyFormat::encode`
+//! converts text to the key's bytes, so for base64 it decodes.
 
 use copartition::key::KeyFormat;
 
@@ -185,9 +188,12 @@ fn cell_to_text<'a>(
         (Cell::EscapedText(..), _) => None,
         // If the tool has the original key's size, that is later compared with the compact JSON.
         (Cell::NestedJson(_), _) => row.get(KEY_SIZE_SLOT).is_absent().then_some(PARSED_REASON),
+        // `kcat -J` prints a key as a bare number or boolean only if it has decoded the key.
         (_, KeyHandling::AlwaysStrings) if mapping.options.key_field.is_none() => {
             Some(DECODED_REASON)
         }
+        // Redpanda Console, kaf and the REST proxy print the parsed value. Only a short integer is
+        // sure to have the text that was sent.
         (_, KeyHandling::ParsedAsJson) => {
             (!fits_format || buffer.len() > MAX_EXACT_DIGITS).then_some(PARSED_REASON)
         }
@@ -206,6 +212,7 @@ fn check_key_text(mapping: &FieldMapping, row: &Row<'_>, text: &[u8]) -> KeyOutc
         Cell::Absent | Cell::Null | Cell::Number(b"0") | Cell::Text(b"" | b"0") => false,
         _ => !mapping.has_lossless_encoding() && mapping.options.key_format != KeyFormat::Json,
     };
+    // Redpanda Console names the decoder that it used. Any but these two changes the bytes.
     let is_as_sent =
         matches!(row.get(KEY_ENCODING_SLOT), Cell::Absent | Cell::Text(b"text" | b"json"));
     if has_schema || !is_as_sent {
@@ -221,6 +228,7 @@ fn check_key_text(mapping: &FieldMapping, row: &Row<'_>, text: &[u8]) -> KeyOutc
     }
 
     match text {
+        // The tool may have decoded a binary key with its schema, and printed `{"id":7}`.
         [b'"' | b'{', ..] if mapping.may_have_decoded_json => {
             KeyOutcome::Lost(MAYBE_DECODED_REASON)
         }
@@ -279,7 +287,8 @@ fn write_joined_key<'a>(
     Ok(KeyOutcome::Exact)
 }
 
-/// Appends all fields with their names, as an event (see [`KeySource`]). The weight is left out.
+/// Appends all fields with their names, as an *event*: the list from which `choose-key` picks a key
+/// (see [`KeySource`]). The weight is left out.
 fn write_event(mapping: &FieldMapping, row: &Row<'_>, key: &mut Vec<u8>) -> Result<(), Error> {
     let weight = mapping.field_name(super::row::WEIGHT_SLOT);
     let mut visit = |name: &str, value: Option<&[u8]>| {

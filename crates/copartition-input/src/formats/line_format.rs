@@ -1,4 +1,7 @@
 //! Parses lines that follow a line format in the syntax of `kcat -f`, such as `%p\t%k`.
+//!
+//! A *slot* is the index that a field has in a parsed `Row` because of its meaning: `%k` fills
+//! `KEY_SLOT`, for example.
 
 use memchr::memmem;
 
@@ -37,7 +40,8 @@ pub(super) struct LineFormatParser {
     /// The `=` or `:` that ends the label after the key, as in `%k partition=%p`. An extra labelled
     /// field that ended up in the key would contain it too.
     label_sign: Option<u8>,
-    /// Text that every record's line contains. Lines without it continue a value.
+    /// Text that every record's line contains, such as `rowtime: ` for ksqlDB's PRINT. Lines
+    /// without it continue a value.
     marker: Option<&'static str>,
     /// Whether the input is a program's log, in which only lines with a key label must be records.
     is_log: bool,
@@ -138,7 +142,8 @@ impl LineFormatParser {
         key.map_or(&[], |(_, after)| after)
     }
 
-    /// Returns the fields of a line; `None` if it has another format.
+    /// Returns the fields of a line; `None` if it has another format. `line_number` is only stored
+    /// in the row, so callers that just test a line pass 0.
     pub(super) fn split<'a>(&self, line: &'a [u8], line_number: u64) -> Option<Row<'a>> {
         let Some(mut row) = self.split_exactly(line, line_number) else {
             return self.split_with_other_quotes(line, line_number);
@@ -261,8 +266,9 @@ impl LineFormatParser {
         Ok(SpanKind::Skipped(kind))
     }
 
-    /// Computes a row's shape from its key. Bit 0 is set if the key seems to include another
-    /// column, as `7\tuser-1` does under `%p\t%k`. Bit 1 is set if a logger has quoted the key.
+    /// Computes a row's shape from its key. The shape is a fingerprint that the record builder
+    /// compares with the first row's. Bit 0 is set if the key seems to include another column, as
+    /// `7\tuser-1` does under `%p\t%k`. Bit 1 is set if a logger has quoted the key.
     #[inline]
     fn key_shape(&self, key: &[u8]) -> u8 {
         // Another column next to the key would become a part of it, or take its place.
@@ -271,6 +277,7 @@ impl LineFormatParser {
             && self.label_sign.is_none_or(|sign| key.contains(&sign));
         // A logger may put only some keys in quotes.
         let is_quoted = self.is_log && matches!(key, [b'"', .., b'"']);
+        // kafka-console-consumer with `print.offset=true` has `Offset:7` where the key would be.
         u8::from(includes_column || key.starts_with(b"Offset:")) | u8::from(is_quoted) << 1
     }
 }

@@ -18,10 +18,13 @@ pub(super) fn is_log_line(line: &[u8]) -> bool {
         [b'\t', frame @ ..] => {
             frame.starts_with(b"at ") && frame.contains(&b'(') && !frame.contains(&b'\t')
         }
+        // librdkafka writes `%3|...`, with the syslog level, and kcat writes `% ERROR: ...`.
         [b'%', b'0'..=b'7', b'|', ..] | [b'%', b' ', b'A'..=b'Z', ..] => !line.contains(&b'\t'),
+        // A bracket, or the start of a date or a time: `2026-`, `02:10` or `26/11`.
         [b'[', ..] | [b'0'..=b'9', b'0'..=b'9', b'0'..=b'9' | b':' | b'/', ..] => {
             has_log_level(line)
         }
+        // The first letters of `org.apache.kafka.`, `java.` and `Caused by: `.
         [b'o' | b'j' | b'C', ..] => is_exception(line),
         _ => false,
     }

@@ -25,7 +25,8 @@ use super::row::{Cell, FIXED_SLOT_COUNT, KEY_SLOT, Row, count_key_fields};
 pub(super) struct ParquetSource {
     name: String,
     reader: SerializedFileReader<File>,
-    /// Each slot that is read, with its column.
+    /// Each slot (a cell's index in a `Row`) that is read, with its column, in ascending order of
+    /// slots.
     columns: Vec<(usize, ParquetColumn)>,
     builder: RecordBuilder,
     /// Describes the fields that were detected rather than named by an option.
@@ -65,6 +66,7 @@ impl ParquetSource {
         let reader = reader.map_err(|error| malformed_file_error(name, &error))?;
 
         let schema = reader.metadata().file_metadata().schema_descr_ptr();
+        // A column with a repetition level above 0 is inside a list.
         let scalar_columns = schema.columns().iter().filter(|column| column.max_rep_level() == 0);
         let scalar_paths: Vec<_> = scalar_columns.map(|column| column.path().string()).collect();
         let mapping = FieldMapping::from_field_names(
@@ -141,6 +143,7 @@ impl ParquetSource {
 
     /// Moves buffered rows into `batch`, until it is full or none is left.
     fn fill_batch(&mut self, batch: &mut Batch) -> Result<(), Error> {
+        // With `true`, the sink reports when the batch is full.
         let mut sink = self.builder.sink(batch, true);
         let key_field_count = count_key_fields(&self.columns);
         while self.returned_rows < self.buffered_rows && !sink.is_full() {
@@ -242,6 +245,7 @@ fn open_column(
         ));
     }
 
+    // The slots from `FIXED_SLOT_COUNT` on hold the fields of a key that has several.
     let is_key = slot == KEY_SLOT || slot >= FIXED_SLOT_COUNT;
     let has_integer_format = matches!(options.key_format, KeyFormat::Int | KeyFormat::Long);
     let wants_numbers = is_key && (has_integer_format || options.reads_all_fields());

@@ -23,6 +23,7 @@ impl CheckedPageReader {
     /// Returns `None` for a page that must not be decoded.
     fn check(&self, page: &Page) -> Option<()> {
         let (bytes, count) = (&**page.buffer(), page.num_values() as usize);
+        // `DELTA_BYTE_ARRAY` has two lists: the lengths of the shared prefixes and of the suffixes.
         let lists_of_lengths = match page.encoding() {
             _ if page.is_dictionary_page() => return (count <= bytes.len() + 1).then_some(()),
             Encoding::DELTA_LENGTH_BYTE_ARRAY => 1,
@@ -36,6 +37,7 @@ impl CheckedPageReader {
                 def_levels_byte_len.checked_add(*rep_levels_byte_len)? as usize
             }
             _ if self.max_definition_level == 0 => 0,
+            // RLE levels start with their length in four bytes. The other encoding is bit-packed.
             Page::DataPage { def_level_encoding: Encoding::RLE, .. } => {
                 u32::from_le_bytes(*bytes.first_chunk()?).checked_add(4)? as usize
             }

@@ -20,7 +20,8 @@ use super::text_bytes::strip_carriage_return;
 #[derive(Clone)]
 pub(super) struct PrintedTableParser {
     frame: TableFrame,
-    /// Each slot that is read, with the index of its column.
+    /// Each slot (a cell's index in a `Row`) that is read, with the index of its column, in
+    /// ascending order of slots.
     slot_columns: Vec<(usize, usize)>,
     /// Whether the header of a later table was read, and rows of types may follow before its
     /// border.
@@ -225,6 +226,7 @@ impl PrintedTableParser {
         let is_header = is_row
             && !self.frame.bars.is_empty()
             && trimmed().eq(self.frame.column_names.iter().map(String::as_bytes));
+        // DuckDB and Polars, which draw boxes, print the column types below the names.
         self.is_in_header |= is_header && self.frame.bars == BOX_DRAWING_BARS;
         let is_footer = fields.len() == 1 && trimmed().all(is_row_count);
         if is_footer || is_header || is_row && self.is_in_header {
@@ -274,6 +276,7 @@ impl PrintedTableParser {
             fields.iter().rposition(|field| !field.is_empty() || !self.frame.bars.is_empty());
         let (slot, _) =
             self.slot_columns.iter().find(|(_, column)| Some(*column) >= last_filled)?;
+        // `FIXED_SLOT_COUNT` stands for any field of a key that has several.
         Some((*slot).min(FIXED_SLOT_COUNT) as u8)
     }
 }

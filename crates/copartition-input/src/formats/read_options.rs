@@ -1,4 +1,8 @@
 //! What the user has specified about an input, mostly through the CLI's flags.
+//!
+//! A key is *lost* if the dump does not have its original bytes, for example because the dump tool
+//! replaced those that are not UTF-8 with U+FFFD. A *slot* is the index that a field has in a
+//! parsed row because of its meaning, such as `PARTITION_SLOT` (see `row`).
 
 use copartition::PartitionCount;
 use copartition::key::KeyFormat;
@@ -15,8 +19,8 @@ use super::timestamp::DateOrder;
 /// named by their dotted path. The other formats have fixed fields.
 #[derive(Clone, Debug, Default)]
 pub struct ReadOptions {
-    /// The field or fields with the key. If this is set, no other field is looked for, except a
-    /// partition that the purpose needs.
+    /// The field or fields with the key. If this is set, the offset, timestamp and value are not
+    /// looked for by their conventional names, and the partition only if `purpose` needs it.
     pub key_field: Option<KeyField>,
     /// The field with the record's partition, if the input has one.
     pub partition_field: Option<String>,
@@ -37,7 +41,7 @@ pub struct ReadOptions {
     /// Whether the user has chosen the key format, even if it is the default.
     pub is_key_format_explicit: bool,
     /// Whether keys are exactly the bytes of the input, even if these look like a Windows line
-    /// ending or a lost key.
+    /// ending, or like text in which the dump tool has replaced or decoded the original bytes.
     pub exact_bytes: bool,
     /// The format of each line, as for `kcat -f`.
     pub line_format: Option<String>,
@@ -47,7 +51,9 @@ pub struct ReadOptions {
     pub partition_count: Option<PartitionCount>,
     /// What the records are read for.
     pub purpose: ReadPurpose,
-    /// Whether the entire input is available, so that reading its first lines cannot block.
+    /// Whether the input is a regular file rather than a pipe or a terminal. This only matters with
+    /// `ReadPurpose::EachKey`: detection may then read ahead, since no writer is waiting for a
+    /// result.
     pub is_file: bool,
     /// Whether the user was asked for lines of a key and its partition, so that this format is not
     /// a guess.
@@ -55,6 +61,8 @@ pub struct ReadOptions {
 }
 
 /// What records are read for. This decides how ambiguous lines and lost keys are handled.
+///
+/// A key is *lost* if the dump does not have its original bytes, so that it cannot be hashed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ReadPurpose {
     /// The keys are needed. Records whose key is lost are skipped.
@@ -62,7 +70,8 @@ pub enum ReadPurpose {
     Keys,
     /// The keys and their partitions are needed, so a line cannot be just a key.
     KeysAndPartitions,
-    /// The load of each partition is needed. Records whose key is lost are counted too.
+    /// The load of each partition is needed. Records whose key is lost are counted too, if the
+    /// input has their partitions.
     PartitionLoad,
     /// A result is printed for each key as soon as it arrives. A lost key is an error.
     EachKey,
@@ -112,6 +121,7 @@ impl ReadOptions {
 
     /// Returns all fields that options name, except those of the key.
     pub(super) fn explicit_fields(&self) -> impl Iterator<Item = &String> {
+        // The five slots that `explicit_field` knows are numbered consecutively.
         (PARTITION_SLOT..=VALUE_SLOT).filter_map(|slot| self.explicit_field(slot))
     }
 
@@ -120,6 +130,7 @@ impl ReadOptions {
         self.is_key_format_explicit || self.key_format != KeyFormat::default()
     }
 
+    /// Returns whether every field is read as a candidate for the key, as `choose-key` does.
     pub(super) fn reads_all_fields(&self) -> bool {
         matches!(self.key_field, Some(KeyField::AllFields))
     }

@@ -2,6 +2,10 @@
 //!
 //! [`RecordBuilder`] validates the fields of each row, builds its key with `key_writer`, and
 //! appends the record to a batch. It also counts everything suspicious in [`RecordCounts`].
+//!
+//! A *row* holds the raw fields of one record, each in a *cell*. A *slot*, such as `KEY_SLOT`, is
+//! the index of a cell (see `row`). A key is *lost* if the dump does not have its original bytes. A
+//! *fork* is a builder for a worker thread, whose counts are merged back after each chunk.
 
 use std::mem;
 use std::sync::Arc;
@@ -36,7 +40,8 @@ use super::{field_names, json_string, row, timestamp};
 /// Converts rows to records, and remembers what was suspicious about them.
 pub(super) struct RecordBuilder {
     mapping: Arc<FieldMapping>,
-    /// Numbers the labels by which `--by` groups records.
+    /// Numbers the labels by which `--by` groups records. A label is a text such as a header's
+    /// value or an hour.
     labels: LabelInterner,
     headers: SeenHeaders,
     /// The values of the first records, which the analysis may inspect.
@@ -45,6 +50,7 @@ pub(super) struct RecordBuilder {
     topic: Option<String>,
     counts: RecordCounts,
     skip_tracker: SkipTracker,
+    /// The first keys with their partitions, against which doubtful records are checked.
     first_records: FirstRecords,
     /// The slots of the key and of explicitly named fields that no row has filled so far.
     unseen_slots: Vec<usize>,
@@ -63,6 +69,7 @@ pub(super) struct BatchSink<'a> {
 impl RecordBuilder {
     pub(super) fn new(mapping: FieldMapping) -> Self {
         let is_explicit = |slot: &usize| match *slot {
+            // The slots from `FIXED_SLOT_COUNT` on hold the fields of a key that has several.
             KEY_SLOT | FIXED_SLOT_COUNT.. => true,
             LABEL_SLOT => matches!(mapping.options.group_by, Some(LabelSource::Field(_))),
             slot => mapping.options.explicit_field(slot).is_some(),
@@ -74,6 +81,7 @@ impl RecordBuilder {
         Self::with_state(Arc::new(mapping), None, unseen_slots)
     }
 
+    /// Creates a builder whose counts are all zero.
     fn with_state(
         mapping: Arc<FieldMapping>,
         topic: Option<String>,
@@ -81,6 +89,8 @@ impl RecordBuilder {
     ) -> Self {
         let partition_count = mapping.options.partition_count;
         Self {
+            // This skips the check that the input has what `--by` names, which was made when the
+            // `FieldMapping` was built.
             labels: LabelInterner::new_unchecked(mapping.options.group_by.clone()),
             mapping,
             headers: SeenHeaders::default(),
@@ -94,8 +104,8 @@ impl RecordBuilder {
         }
     }
 
-    /// RecordCounts the lines of the preamble, the text above the part that `parser` reads, as
-    /// skipped.
+    /// Counts the lines of the preamble as skipped, apart from headers. The preamble is the text
+    /// above the part that `parser` reads. Fails if its lines look like records.
     pub(super) fn skip_preamble(
         &mut self,
         text: &[u8],
@@ -123,8 +133,10 @@ impl RecordBuilder {
 
     /// Returns a builder for a worker thread, or `None` if the input must be read on one thread.
     ///
-    /// That is the case with labels, which are numbered in order of appearance, and with events,
-    /// which can be much larger than their text. It is also the case until the topic is known.
+    /// One thread is needed with `--by`, whose labels are numbered in order of appearance. It is
+    /// needed if all fields are read as key candidates (`choose-key`), since the list of fields
+    /// that is built for a record can be much larger than its text. If the input has a topic field,
+    /// there is also no fork until a record has named the topic.
     pub(super) fn fork(&self) -> Option<Self> {
         let is_sequential =
             self.labels.label_source().is_some() || self.mapping.options.reads_all_fields();
@@ -144,6 +156,10 @@ impl RecordBuilder {
 
     /// Moves the counts of a fork into this builder, and returns whether the fork was the first to
     /// see a topic.
+    ///
+    /// A fork starts with this builder's topic, and rejects any other. So the two differ only if no
+    /// topic was known at the fork, and its chunk named one: in a later table header's new column,
+    /// in a later JSON record's new field, or in the JSON document around the records.
     pub(super) fn merge(&mut self, fork: &mut Self) -> bool {
         self.counts.merge(mem::take(&mut fork.counts));
         self.skip_tracker.merge(&mut fork.skip_tracker);
@@ -236,6 +252,9 @@ impl RecordBuilder {
         self.counts.keys += u64::from(has_key);
         let mut skipped = self.count_key_outcome(outcome)?;
 
+        // Only the first records and doubtful ones take the slow path. `row.shape` is the parser's
+        // fingerprint of the record's structure, and `unterminated_slot` marks a field that the end
+        // of the input may have truncated.
         if self.first_records.wants_more()
             || self.first_records.has_different_shape(row.shape)
             || row.unterminated_slot.is_some()
@@ -251,6 +270,7 @@ impl RecordBuilder {
         }
 
         batch.push(has_key, partition, weight, row.line, metadata);
+        // A dead letter may keep the partition of its source topic, whatever its key is.
         if let (Cell::NestedJson(json), Some(partition)) = (row.get(HEADERS_SLOT), partition)
             && record_headers::has_same_source_partition(
                 json,
@@ -310,7 +330,7 @@ impl RecordBuilder {
         Ok(RecordMetadata { offset, timestamp, value_bytes, tombstone, label })
     }
 
-    /// RecordCounts a suspicious key, and returns the reason if its record must be skipped.
+    /// Counts a suspicious key, and returns the reason if its record must be skipped.
     #[inline(always)]
     fn count_key_outcome(&mut self, outcome: KeyOutcome) -> Result<Option<SkippedKind>, Error> {
         match outcome {
@@ -328,8 +348,11 @@ impl RecordBuilder {
         Ok(None)
     }
 
-    /// Returns whether a missing partition is the fault of one record, rather than of the options.
-    /// In the output of kafka-dump-log, the partition is not a part of the record.
+    /// Returns whether a row without a partition is an error here, which blames that one record.
+    ///
+    /// That holds if the subcommand needs partitions and the input has a field for them. Without
+    /// such a field, the options are at fault, and the caller reports that. kafka-dump-log is
+    /// exempt, since its partition comes from a segment's directory name and not from the record.
     #[inline]
     fn needs_partitions(&self) -> bool {
         let FieldMapping { options, tool, .. } = &*self.mapping;
@@ -341,9 +364,16 @@ impl RecordBuilder {
     /// Checks a doubtful record against the first records, or adds it to them. Returns the reason
     /// if the record must be skipped.
     ///
-    /// A record that may be truncated, or may have its key in another field, must not influence a
-    /// verdict unless its partition confirms the key. If partitions are being analyzed, a truncated
-    /// record is skipped and one of another shape is an error. Otherwise both are only counted.
+    /// A record is doubtful if its key or partition may be truncated, or if its shape (the parser's
+    /// fingerprint of its structure) differs from the first record's, so that its key may be in
+    /// another field. It is accepted unless the first records *contradict* it, which means that no
+    /// partitioning rule that explains them maps its key to its partition. Nothing is contradicted
+    /// without a partition count or an earlier key.
+    ///
+    /// With `ReadPurpose::KeysAndPartitions`, a contradicted record is skipped if it may be
+    /// truncated, and is an error otherwise. With other purposes it is kept, and counted for a
+    /// warning. `key_and_partition` is `None` if the key is null, empty or lost, or there is no
+    /// partition.
     #[cold]
     fn compare_with_first(
         &mut self,
@@ -356,6 +386,7 @@ impl RecordBuilder {
             let has_other_shape = is_guessed && first_records.has_different_shape(row.shape);
             let may_be_truncated = match row.unterminated_slot.map(usize::from) {
                 Some(PARTITION_SLOT) => first_records.may_be_truncated_partition(partition),
+                // The key, or one field of a key that has several.
                 slot => matches!(slot, Some(KEY_SLOT | FIXED_SLOT_COUNT..)),
             };
             if (has_other_shape || may_be_truncated) && first_records.contradicts(key, partition) {
@@ -372,7 +403,10 @@ impl RecordBuilder {
 
         match key_and_partition {
             _ if !first_records.wants_more() => {}
+            // Usable keys may still come, so the rows before the first one do not use up the number
+            // of first records.
             None if self.mapping.has_slot(PARTITION_SLOT) => first_records.add_null(),
+            // In an input without partitions this adds `None`, which only counts the row.
             _ => first_records
                 .add(key_and_partition.map(|(key, partition)| (key, partition, row.shape))),
         }
@@ -394,7 +428,7 @@ impl RecordBuilder {
         error.with_unredacted_text(unredacted)
     }
 
-    /// RecordCounts a lost key. It is an error if every key needs a result.
+    /// Counts a lost key. It is an error if every key needs a result.
     #[cold]
     fn count_lost_key(&mut self, reason: &'static str) -> Result<(), Error> {
         if self.mapping.options.purpose == ReadPurpose::EachKey {
@@ -441,6 +475,7 @@ impl RecordBuilder {
 
     #[cold]
     fn invalid_integer_error(&self, row: &Row<'_>, slot: usize) -> Error {
+        // By default, pandas writes one object per column: `{"key":{"0":"a"},"partition":{"0":1}}`.
         if let (Cell::NestedJson(_), Cell::NestedJson(_)) =
             (row.get(KEY_SLOT), row.get(PARTITION_SLOT))
         {
@@ -463,8 +498,8 @@ impl RecordBuilder {
         Error::invalid_value(format_args!("{meaning} in field {field} must {requirement}"), got)
     }
 
-    /// RecordCounts an offset or a timestamp that cannot be parsed, and returns no value for it. If
-    /// an option named the field, `error` is returned instead.
+    /// Counts an offset or a timestamp that cannot be parsed, and returns no value for it. If an
+    /// option named the field, `error` is returned instead.
     #[cold]
     fn tolerate_unreadable<T>(
         &mut self,
@@ -489,7 +524,8 @@ impl RecordBuilder {
         let parsed = match cell {
             Cell::Absent | Cell::Null => return Ok(None),
             Cell::Timestamp(time) => return Ok(Some(time).filter(|time| *time >= 0)),
-            // kcat's integers are always milliseconds.
+            // `AlwaysStrings` identifies `kcat -J`, the only tool with that key handling. Its `ts`
+            // is always in milliseconds, so the unit is not guessed from the number's size.
             Cell::Number(number)
                 if self.mapping.tool.key_handling == KeyHandling::AlwaysStrings
                     && number.iter().all(u8::is_ascii_digit) =>
@@ -542,7 +578,8 @@ impl RecordBuilder {
             _ if !self.mapping.has_slot(VALUE_SLOT) => return (None, None),
             Cell::Absent | Cell::Null => return (Some(0), Some(true)),
             Cell::Text(value) if Some(value) == null_token() => return (Some(0), Some(true)),
-            // A tool that writes keys in base64 does that to values too.
+            // A tool that writes keys in base64 by default, such as Spark or AWS Lambda, does that
+            // to values too. Four characters stand for three bytes.
             Cell::Text(value)
                 if *key_encoding == KeyEncoding::Format(KeyFormat::Base64)
                     && tool.key_encodings.first() == Some(key_encoding) =>
@@ -565,6 +602,7 @@ impl RecordBuilder {
                 let is_base64 = self.mapping.tool.has_base64_headers;
                 self.headers.find_last_in_json(headers, name, is_base64).map(Into::into)
             }
+            // These get the labels `null`, `an array` and `an object`.
             (Some(LabelSource::Field(_)), Cell::Null | Cell::NestedJson(_), _) => {
                 Some(cell.to_string().into_bytes().into())
             }

@@ -23,7 +23,8 @@ pub(super) struct RecordCounts {
     pub(super) unreadable_fields: u64,
     /// The line and the redacted error of the first such field.
     pub(super) first_unreadable: Option<String>,
-    /// The records that were accepted although their key may be wrong.
+    /// The records that were accepted although their key may be truncated or from another field
+    /// (see `first_records`).
     pub(super) doubtful_records: u64,
     pub(super) first_doubtful_line: Option<u64>,
 }

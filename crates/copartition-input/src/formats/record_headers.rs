@@ -1,4 +1,7 @@
 //! Reads the headers of Kafka records, for `--by header:NAME` and to recognize dead letters.
+//!
+//! A dead letter is a record that was copied to another topic after it failed. Spring for Apache
+//! Kafka stores its original partition in a header, and may write it to the same partition number.
 
 use std::ffi::CStr;
 use std::sync::LazyLock;
@@ -20,8 +23,9 @@ pub(super) struct SeenHeaders {
 
 /// How many other names the warning lists. More would not fit into a line.
 const MAX_LISTED_NAMES: usize = 10;
-/// How many bytes of a record's headers are parsed. Kafka rejects larger records by default, and a
-/// parsed JSON tree takes many times the bytes of its text.
+/// How many bytes of a record's headers are parsed. Longer JSON is truncated and so fails to parse,
+/// and the record is treated as if it had no headers. Kafka rejects such large records by default,
+/// and a parsed JSON tree takes many times the bytes of its text.
 const MAX_JSON_BYTES: usize = 4 << 20;
 
 impl SeenHeaders {
@@ -37,8 +41,16 @@ impl SeenHeaders {
         }
     }
 
-    /// Returns the value of the last header called `wanted`. Tools write headers in three ways:
-    /// `{"a":"1"}`, `["a","1"]`, or `[{"key":"a","value":"1"}]`.
+    /// Returns the value of the last header called `wanted`; `None` if there is none, or `json` is
+    /// malformed. `is_base64` is whether the dump tool writes header values in base64.
+    ///
+    /// The header `a` with the value `1` is found in each of these forms:
+    /// - `["a","1"]`: names and values alternate (`kcat -J`).
+    /// - `{"a":"1"}`: one object for all headers (Kafbat UI).
+    /// - `[{"a":[49]}]`: one object per header, with an array of bytes (AWS Lambda).
+    /// - `[{"key":"a","value":"1"}]` (rpk, and Spark with the value in base64).
+    /// - `[{"key":"a","value":{"payload":"1"}}]` (Redpanda Console).
+    /// - `[{"Key":"YQ==","Value":"MQ=="}]`, with `is_base64` (kaf).
     pub(super) fn find_last_in_json(
         &mut self,
         json: &[u8],
@@ -61,14 +73,19 @@ impl SeenHeaders {
         };
         while let Some(header) = headers.next() {
             let Value::Object(fields) = header else {
+                // This element is a name, which is never in base64, and the next one is its value.
                 visit(&to_bytes(header, false), headers.next()?);
                 continue;
             };
             let value = fields.get("value").or(fields.get("Value"));
             match (fields.get("key"), fields.get("Key"), value) {
+                // The object is one header only if it has nothing but `key` and an optional value.
+                // With further fields, as in `{"key":"x","trace":"7"}`, `key` is a header's name.
                 (Some(name), _, value) if fields.len() == 1 + usize::from(value.is_some()) => {
                     visit(&to_bytes(name, false), value.unwrap_or(&Value::Null));
                 }
+                // kaf prints a Go struct whose `Key` and `Value` are both bytes, which Go writes in
+                // base64. The tools that write `key` have the name as text.
                 (_, Some(name), Some(value)) => visit(&to_bytes(name, is_base64), value),
                 _ => fields.iter().for_each(|(name, value)| visit(name.as_bytes(), value)),
             }
@@ -93,7 +110,8 @@ impl SeenHeaders {
 
 /// Returns whether a dead letter's headers say that it had this partition in its source topic too.
 pub(super) fn has_same_source_partition(json: &[u8], partition: u32, is_base64: bool) -> bool {
-    // Searching for the end of the header names avoids parsing the headers of most records.
+    // Searching for the end of the header names avoids parsing the headers of most records. It
+    // misses names in base64, so dead letters are not recognized in kaf's `{"Key":...}` form.
     static COMMON_SUFFIX: LazyLock<Finder<'_>> =
         LazyLock::new(|| Finder::new("original-partition"));
     // The header is a big-endian integer, which the dump tool may have converted to text lossily.
@@ -108,9 +126,13 @@ pub(super) fn has_same_source_partition(json: &[u8], partition: u32, is_base64: 
 }
 
 /// Converts a header's name or value from JSON to bytes. A null value becomes the text `null`.
+///
+/// With `is_base64`, a string is decoded if it is valid base64. An array of integers is a list of
+/// bytes, and an object stands for its field `payload`. Any other value becomes its JSON text.
 fn to_bytes(value: &Value, is_base64: bool) -> Vec<u8> {
     let mut decoded = Vec::new();
     match value {
+        // `KeyFormat::encode` converts text to the bytes that it stands for, so it decodes base64.
         Value::String(text)
             if is_base64 && KeyFormat::Base64.encode(text.as_bytes(), &mut decoded).is_ok() =>
         {

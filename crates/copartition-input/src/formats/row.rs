@@ -8,6 +8,9 @@ use std::fmt;
 
 use super::json_string;
 
+// The order matters: `ReadOptions::explicit_fields` iterates from `PARTITION_SLOT` to `VALUE_SLOT`,
+// `FieldResolver::is_wanted` compares with `KEY_SCHEMA_SLOT`, and the JSON parser expects the key
+// first.
 pub(super) const KEY_SLOT: usize = 0;
 pub(super) const PARTITION_SLOT: usize = 1;
 /// How many records the row stands for.
@@ -28,7 +31,8 @@ pub(super) const RAW_KEY_SLOT: usize = 10;
 pub(super) const KEY_ENCODING_SLOT: usize = 11;
 /// The record's headers, as JSON.
 pub(super) const HEADERS_SLOT: usize = 12;
-/// The number of slots above. The slots from here on hold the key fields, if a key has several.
+/// The number of slots above. The slots from here on hold the key fields, if a key has several, so
+/// the pattern `KEY_SLOT | FIXED_SLOT_COUNT..` matches every slot that is a part of the key.
 pub(super) const FIXED_SLOT_COUNT: usize = 13;
 
 /// The cells of one record. They borrow from the input's text.
@@ -43,6 +47,7 @@ pub(super) struct Row<'a> {
     /// in different fields or encodings, as far as the parser can see that.
     pub(super) shape: u8,
     /// The slot whose field is ended by the end of the input, and so may be truncated.
+    /// `FIXED_SLOT_COUNT` stands for any of the key fields.
     pub(super) unterminated_slot: Option<u8>,
 }
 
@@ -85,7 +90,8 @@ pub(super) fn count_key_fields<T>(slot_columns: &[(usize, T)]) -> usize {
 }
 
 impl<'a> Row<'a> {
-    /// Creates a row whose cells are all absent.
+    /// Creates a row whose cells are all absent. `key_field_count` is 0 unless the key is built
+    /// from several fields of the row.
     #[inline]
     pub(super) fn new(line: u64, key_field_count: usize) -> Self {
         let key_fields =

@@ -174,6 +174,8 @@ impl SkipTracker {
 
         let is_records = run.table_rows >= MIN_TABLE_ROWS
             || run.has_key_label && run.has_partition_label
+            // The last three signs are a line of kafka-console-consumer with a partition, a batch
+            // of kafka-dump-log, and any other labelled line of kafka-console-consumer.
             || labels.has_partition && start.contains(&b'\t')
             || text.starts_with(b"baseOffset: ")
             || console_consumer::is_record_line(text);
@@ -229,6 +231,7 @@ impl TableRow {
                 b' ' | b':' if rest.is_empty() => {
                     partition_column.is_some() && !first.ends_with(b":")
                 }
+                // Longer lines must start with a partition and an offset, as in `3 17 user-1`.
                 b' ' => partition_column == Some(0) && parse_digits(second).is_some(),
                 b':' => false,
                 _ => partition_column.is_some(),

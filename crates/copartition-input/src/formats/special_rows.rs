@@ -1,4 +1,7 @@
 //! Recognizes the rows of a delimited table that are not records, such as totals and later headers.
+//!
+//! A *slot* is the index that a field has in a parsed row because of its meaning, such as
+//! `KEY_SLOT` (see `row`).
 
 use copartition_analysis::Error;
 

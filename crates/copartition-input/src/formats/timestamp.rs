@@ -52,9 +52,9 @@ impl DateOrder {
     }
 }
 
-/// Parses a time to milliseconds since 1970. Returns `None` for an empty text and for a negative
-/// number, which in Kafka means that there is no timestamp. The error is the requirement that the
-/// text violates.
+/// Parses a time to milliseconds since 1970. Returns `Ok(None)` for an empty text and for a
+/// negative integer, which in Kafka means that there is no timestamp. The error is the requirement
+/// that the text violates.
 #[inline]
 pub(super) fn parse_timestamp(
     text: &[u8],
@@ -90,6 +90,7 @@ pub(super) fn parse_timestamp(
 /// the unit, since Kafka has no records from before 2001.
 fn parse_epoch_number(text: &[u8]) -> Option<i64> {
     if let Some(number) = parse_digits(text).and_then(|number| i64::try_from(number).ok()) {
+        // The logarithm is the number of digits minus one. Any other size is taken as milliseconds.
         return Some(match number.checked_ilog10() {
             Some(9) => number * 1000,       // seconds
             Some(15) => number / 1000,      // microseconds

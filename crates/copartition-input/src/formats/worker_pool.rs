@@ -41,6 +41,8 @@ impl<J: Send + 'static> WorkerPool<J> {
             thread::Builder::new().spawn(move || while queue.run_next_job(work, true) {}).ok()
         });
         let threads = started.count();
+        // Two jobs per worker and a few more keep the queue filled while the caller consumes
+        // results.
         let max_jobs = 2 * threads + 3;
         (threads > 0).then(|| Self { queue, results: VecDeque::new(), max_jobs, work })
     }
