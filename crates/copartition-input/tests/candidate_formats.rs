@@ -374,6 +374,8 @@ fn a_pipe_that_delivers_single_bytes_gives_the_same_result() {
         ("", "$P:$K", true),
         ("", r#"{"key":"$H","partition":$P}"#, true),
         ("+---------+\n| user_id |\n+---------+\n", "| $W |", true),
+        // A single word looks like a key, and a pipe that is read key by key commits to a key list
+        // at once. The table below must then be an error, or its rows would pass as keys.
         ("orders\nkey,partition\n", "$K,$P", false),
     ] {
         let text = render(header, pattern, &orders());
@@ -486,8 +488,11 @@ fn null_keys_are_no_evidence_that_keys_are_base64() {
         r#"{{"topic":"t","partition":0,"offset":0,"key":null,"value":"{}"}}"#,
         "A".repeat(4000)
     ) + "\n";
+    // 200 records of 4 kB exceed the 64 KiB input head, but detection reads on to the real keys.
     let result = read(&render(&null_record.repeat(200), pattern, &records)).unwrap();
     assert_eq!(result.records()[200..], records);
+    // 1100 exceed the 1000 null keys (`MAX_NULL_KEYS`) that detection samples. It sees no real key,
+    // so it cannot choose an encoding, and the 20 keys must be reported as lost.
     let beyond_any_sample = read(&render(&null_record.repeat(1100), pattern, &records)).unwrap();
     assert!(
         beyond_any_sample

@@ -51,8 +51,9 @@ impl TopicMigration {
     pub(crate) fn steps(&self) -> Vec<Instruction> {
         let mut steps = Vec::new();
         let may_be_compacted = self.is_compacted != Some(false);
-        // A copy that can start at once captures the tombstones before they expire. If it is
-        // delayed, they must be saved to a file first.
+        // Existing tombstones must be secured before they expire, in one of two ways. To *capture*
+        // them is to start the first copy at once, so that it includes them. If custom code or a
+        // decision delays the copy, the user must *save* them to a file and repeat them later.
         let is_copy_delayed = self.custom_copy.is_some() || !self.decisions.is_empty();
         let must_save_tombstones = may_be_compacted && is_copy_delayed;
         let must_capture_tombstones = may_be_compacted && !is_copy_delayed;

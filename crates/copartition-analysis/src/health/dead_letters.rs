@@ -29,6 +29,8 @@ impl DeadLetterTopic {
     pub(super) fn find(observed: &ObservedTopic, inference: &Inference) -> Option<Self> {
         let total_records = observed.record_count();
         let evidence = observed.metadata().dead_letter_evidence()?;
+        // `Several` means that each of several rules explains every key alone, so, as with `One`,
+        // there is nothing to excuse. `Mixture` means that no single rule explains all records.
         if matches!(inference.verdict, Verdict::One | Verdict::Several | Verdict::NoKeys) {
             return None;
         }
@@ -85,7 +87,7 @@ pub(crate) struct DeadLetterSources(Vec<Part>);
 
 impl DeadLetterSources {
     /// Returns the sources of a topic that is named like a dead-letter topic, and whose keys fit
-    /// several rules or another partition count.
+    /// a mixture of rules (each explains some keys) or another partition count.
     ///
     /// Returns `None` if one partitioner explains the keys with the topic's own count. That is no
     /// sign of forwarding: it may just as well be a producer with the wrong partitioner.

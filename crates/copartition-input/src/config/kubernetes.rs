@@ -86,6 +86,7 @@ fn decode_value(setting: &FileSetting, settings: &[FileSetting]) -> Option<Setti
 
     let base64 = text.replace(char::is_whitespace, "");
     let mut bytes = Vec::new();
+    // `KeyFormat::encode` converts text to key bytes, so for base64 it decodes.
     Some(match KeyFormat::Base64.encode(base64.as_bytes(), &mut bytes) {
         Ok(()) => SettingValue::Exact(text_file::decode(&bytes).into()),
         Err(_) => SettingValue::External,

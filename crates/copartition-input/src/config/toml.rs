@@ -42,6 +42,7 @@ fn add_value(tree: &mut ValueTree, value: &DeValue<'_>) -> Result<NodeId, String
             // The toml crate sorts a table by name. This restores the order of the file.
             fields.sort_by_key(|(name, _)| name.span().start);
             let mut children = Vec::new();
+            // A `Node::Map`'s children alternate: name, value, name, value.
             for (name, value) in fields {
                 children.push(tree.push(Node::Scalar(name.get_ref().to_string()))?);
                 children.push(add_value(tree, value.get_ref())?);

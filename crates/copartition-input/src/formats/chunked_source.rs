@@ -44,7 +44,8 @@ pub(super) struct ChunkedSource {
     builder: RecordBuilder,
     /// How many more bytes to parse before worker threads start; `None` if no start is planned.
     bytes_until_parallel: Option<usize>,
-    /// How many extra bytes were parsed on the calling thread after the workers last had to stop.
+    /// How many bytes the calling thread parses, beyond the text that stopped workers left unread,
+    /// before workers start again. It doubles each time that the workers have to stop.
     sequential_bytes: usize,
     workers: Option<WorkerPool<Job>>,
     /// Finished jobs, whose buffers are reused.
@@ -242,6 +243,8 @@ impl RecordSource for ChunkedSource {
             return Ok(false);
         }
 
+        // The builder keeps the input's first records to compare later ones with. It cannot be
+        // forked (copied for a worker thread) until it has enough of them.
         if self.bytes_until_parallel == Some(0) && !self.builder.is_collecting_first_records() {
             self.bytes_until_parallel = None;
             let forks = self.parser.fork().zip(self.builder.fork());

@@ -27,23 +27,28 @@ use super::timestamp::DateOrder;
 pub(super) struct FieldMapping {
     pub(super) options: ReadOptions,
     pub(super) tool: &'static DumpTool,
-    /// The name of the input field that fills each slot; `None` for a slot that is not read.
+    /// The name of the input field that fills each slot; `None` for a slot that is not read. The
+    /// index is the slot: first the `FIXED_SLOT_COUNT` fixed slots, then the key fields, if any.
     pub(super) slot_names: Vec<Option<String>>,
     pub(super) key_source: KeySource,
     pub(super) key_encoding: KeyEncoding,
     /// Whether the spaces around a key are padding, and no part of it.
     pub(super) has_padded_keys: bool,
-    /// The texts that stand for a null key.
+    /// The texts that always stand for a null key: that of `--null-token`, the dump tool's own, or
+    /// the defaults (the empty text, `NULL`, `null` and `\N`).
     pub(super) null_tokens: Vec<Vec<u8>>,
-    /// Whether words such as `None` stand for a null key too.
+    /// Whether *null words* stand for a null key too. These are programming languages' words, such
+    /// as `None` or `nil`, which a faulty producer may also have sent as real keys.
     pub(super) has_null_words: bool,
-    /// Null words that turned out to be real keys, each with the partition that it was hashed to.
+    /// The exceptions to `has_null_words`: words whose sampled records are all on the partition
+    /// that the text hashes to, each with that partition. There, the word is read as a real key.
     pub(super) hashed_null_words: Vec<(Vec<u8>, u32)>,
     /// The flags that would make a guessed key position explicit, for error messages.
     pub(super) confirming_flags: Option<String>,
     /// Whether keys that look like JSON count as lost, because the tool may have decoded them.
     pub(super) may_have_decoded_json: bool,
-    /// Whether the input is a table, whose keys a spreadsheet may have changed.
+    /// Whether the input is a table, whose keys a spreadsheet may have changed. It starts as true
+    /// for `RowKind::Table`; detection resets it for headerless rows in a dialect without quotes.
     pub(super) is_table: bool,
     /// Whether the topic's field was guessed from its position and its content alone.
     pub(super) is_topic_guessed: bool,
@@ -76,6 +81,7 @@ pub(super) enum KeySource {
 /// What one record is in the input.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum RowKind {
+    /// A row of text cells, in a delimited table (CSV, TSV) or a printed one (psql, Spark).
     Table,
     JsonObject,
     JsonArray,
@@ -116,6 +122,8 @@ impl FieldMapping {
 
         // What is known about a tool's keys does not apply if the key is read from another field.
         // Printed tables are the exception, since they may truncate any column.
+        // `is_printed` means such a table, as psql prints it. It is unrelated to
+        // `KeyFidelity::Printed`, which applies to the text of almost any dump.
         let is_printed = tool.key_handling == KeyHandling::MaybeTruncated;
         let tool = if key.is_tool_key || is_printed { tool } else { &dump_tools::UNKNOWN };
 
@@ -127,6 +135,10 @@ impl FieldMapping {
 
         let mut mapping = Self::new(options, tool, slot_names, key.source);
         mapping.is_table = row_kind == RowKind::Table;
+        // A table's cells are all text, so null must be recognized by its spelling. A known tool
+        // has its own `null_token`, if any; the name is empty for unknown tools and printed tables.
+        // A column that `--key-field` names is taken literally, so `NULL` is a key there, except in
+        // a printed table, where that is how a null is displayed.
         if mapping.is_table && tool.name.is_empty() && (options.key_field.is_none() || is_printed) {
             mapping.use_default_null_tokens();
         }
@@ -259,8 +271,9 @@ impl FieldMapping {
         matches!(self.key_source, KeySource::KeySlot) && !self.options.has_key_format()
     }
 
-    /// Returns whether the keys are known to be the bytes that were sent. Any tool but `kcat -J`
-    /// may have decoded them.
+    /// Returns whether the keys are known to be the bytes that were sent. They are if an option
+    /// says how to read them, if they are in hex or base64, or if the tool is `kcat -J` (the only
+    /// one with `KeyHandling::AlwaysStrings`). Any other tool may have decoded them.
     pub(super) fn key_fidelity(&self) -> KeyFidelity {
         let is_explicit = self.options.has_key_format() || self.options.exact_bytes;
         match self.key_encoding {
@@ -301,6 +314,7 @@ impl FieldMapping {
     /// `key in Key`.
     pub(super) fn describe_detected_fields(&self) -> Vec<String> {
         let is_detected = |slot: &usize| match *slot {
+            // No option names the topic's field, so it is listed only if the key was detected too.
             KEY_SLOT | TOPIC_SLOT => self.options.key_field.is_none(),
             slot => self.options.explicit_field(slot).is_none(),
         };
@@ -425,8 +439,9 @@ impl FieldResolver<'_> {
                     || self.default_field(PARTITION_SLOT).is_ok_and(|field| field.is_some())
             }
             VALUE_SLOT => matches!(key.source, KeySource::AllMessageFields),
-            // These slots hold the key's schema id, size, raw bytes and encoding, and the headers.
-            // They are read if the explicit key is the dump tool's own key field.
+            // The slots from `KEY_SCHEMA_SLOT` on are the last fixed ones (see `row`). They hold
+            // the key's schema id, size, raw bytes and encoding, and the headers, and are read if
+            // the explicit key is the dump tool's own key field.
             _ => slot >= KEY_SCHEMA_SLOT && key.is_tool_key,
         }
     }

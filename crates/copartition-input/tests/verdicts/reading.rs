@@ -90,6 +90,7 @@ fn analyze(file: &DumpFile, input: impl Read + 'static, flags: &str) -> Result<V
         .map(|record| {
             let key =
                 record.key.filter(|key| !is_ambiguous_null_token(key, record.partition, file));
+            // `u32::MAX` stands for a missing partition: it equals no partition of the file.
             Record { key: key.map(Into::into), partition: record.partition.unwrap_or(u32::MAX) }
         })
         .collect();

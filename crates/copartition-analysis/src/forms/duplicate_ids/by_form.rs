@@ -54,6 +54,8 @@ pub(super) fn find_form_duplicates(
             .product();
         let scale = sampling_interval(indexed, groups.len()) as f64 / sampling_rate;
 
+        // `has_added_field` means that the keys of `other` match only after one of their fields is
+        // dropped, as if a schema change had added it. Such matches need more evidence.
         if let Some(mut duplicates) =
             matches.into_duplicate_ids([indexed, other], pair.has_added_field(), scale)
         {
@@ -68,7 +70,10 @@ pub(super) fn find_form_duplicates(
 }
 
 /// Returns one group per topic and form, the smallest first, or `None` if there is only one form.
-/// Only the [`MAX_GROUPS`] largest groups are kept. `EntityIndex::look_up` relies on this order.
+/// Only the [`MAX_GROUPS`] largest groups are kept.
+///
+/// `EntityIndex::look_up` relies on this order. It can find a match from both keys, and counts it
+/// only when the indexed key has the lower group index: the smaller, more densely sampled group.
 fn build_groups(classifiers: &[FormClassifier<'_>]) -> Option<Vec<FormGroup>> {
     let mut key_counts: HashMap<(usize, KeyForm), usize> = HashMap::new();
     for (topic_index, classifier) in classifiers.iter().enumerate() {

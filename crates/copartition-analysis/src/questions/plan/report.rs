@@ -361,6 +361,8 @@ impl PolicyMet {
     fn describe(&self) -> String {
         match self.partition {
             Some(partition) => format!("partition {partition}"),
+            // This keeps the text after the last colon, or the whole name if it has none. Only
+            // `hashed_as:HASH` has a colon, so here `round_robin` simply becomes `round robin`.
             None => self.policy.rsplit(':').next().unwrap_or_default().replace('_', " "),
         }
     }

@@ -89,6 +89,8 @@ impl ScanAnalysis {
 
         let (name, extent) = (source.name(), source.extent());
         let coverage_gap = extent.coverage().describe_gap();
+        // The result's field `newest_read` says that each partition's newest records were read. Any
+        // gap in the coverage clears it, not only a sample that is too small to reach them.
         let newest_read = coverage_gap.is_none();
         if !extent.is_complete() || !newest_read {
             analysis.set_partial(extent.coverage());

@@ -9,6 +9,18 @@
 //!
 //! This file reads and counts the records. `conclusion` turns the counts into the result.
 //!
+//! The work has four phases:
+//!
+//! 1. Records are buffered until there are `HashedFormVotes::MAX_VOTES` of them, their keys fill
+//!    `MAX_SAMPLE_BYTES`, or `finish` is called. Then they are classified.
+//! 2. Later records are classified at once. Null keys, and keys that fit both whole and in an
+//!    internal form, do not vote. So the vote can outlast the buffer and still change
+//!    `totals.hashed`. Records that are already counted are not classified again.
+//! 3. `finish` moves *uncertain* records from wrong to unassigned. Their keys were only assumed to
+//!    be what the partitioner hashes (such as Maxwell's database name), and too few fit.
+//! 4. In a topic that is named like a dead-letter topic, `finish` moves the records that a source
+//!    topic's partitioner explains from wrong to right.
+//!
 //! In the result, `hashed` says which bytes of the keys are hashed, `forwarded_records` counts the
 //! dead letters on their source partition, and a mismatch's `wanted` lists its expected partitions.
 
@@ -128,12 +140,15 @@ pub struct VerifyAnalysis {
     misplaced: Option<ObservedTopic>,
     /// A sample of all keys, to diagnose the whole topic. While every record is right and there is
     /// no history, it gets only each key's first record.
+    ///
+    /// It is `None` only for an empty `history`, which has no current partition count.
     sample: Option<ObservedTopic>,
     /// Decides which bytes of the keys are hashed.
     form_votes: HashedFormVotes,
     /// For a partitioner that hashes something other than the key: whether the keys contain that.
     input_evidence: HashedInputEvidence,
-    /// The first records, buffered until the hashed form is decided; `None` after that.
+    /// The first records, which wait for the vote on the hashed form. It is `None` once the buffer
+    /// has filled up and was classified, even if the vote is still open.
     buffer: Option<RecordBuffer>,
     /// Whether the topic's metadata, such as its name, suggests a dead-letter topic.
     may_have_dead_letters: bool,
@@ -370,6 +385,9 @@ impl VerifyAnalysis {
 
     /// Recounts wrong records as unassigned if their keys turned out not to contain what the
     /// partitioner hashes.
+    ///
+    /// This corrects the totals and `mismatches`. The records stay in `misplaced`, unless no wrong
+    /// record is left.
     fn discount_uncertain_records(&mut self) {
         let (partitioner, uncertain) =
             (self.resolved.partitioner, self.input_evidence.uncertain_records());
@@ -420,6 +438,9 @@ impl VerifyAnalysis {
         }
 
         *misplaced = still_wrong;
+        // This assumes that every record of `misplaced` still counts as wrong. That does not hold
+        // for those that `discount_uncertain_records` has subtracted: they can be subtracted again
+        // here, and the count can underflow.
         self.totals.wrong_records -= explained_records;
         self.totals.right_records += explained_records;
         self.totals.forwarded_records += explained_records;
@@ -464,6 +485,7 @@ impl Analysis for VerifyAnalysis {
         }
 
         // Asking a broker for the cleanup policy takes time, and only the repair steps need it.
+        // Buffered records are not classified yet, so any of them may still turn out to be wrong.
         let may_need_repair = self.totals.wrong_records > 0 || self.buffer.is_some();
         if may_need_repair && let Some(sample) = &mut self.sample {
             sample.read_cleanup_policy(source);
@@ -480,7 +502,9 @@ impl Analysis for VerifyAnalysis {
         let diagnosis =
             if needs_diagnosis { self.sample.as_ref().map(Diagnosis::new) } else { None };
 
-        // If any header named a source partition, the headers have already decided.
+        // So far, `forwarded_records` counts only records whose dead-letter header names the
+        // partition that they are on. If there are any, the headers are trusted, and the source
+        // topics' partitioners are not inferred from the keys.
         if self.may_have_dead_letters
             && self.totals.forwarded_records == 0
             && let Some(diagnosis) = &diagnosis
