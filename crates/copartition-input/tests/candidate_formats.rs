@@ -491,7 +491,7 @@ fn null_keys_are_no_evidence_that_keys_are_base64() {
     // 200 records of 4 kB exceed the 64 KiB input head, but detection reads on to the real keys.
     let result = read(&render(&null_record.repeat(200), pattern, &records)).unwrap();
     assert_eq!(result.records()[200..], records);
-    // 1100 exceed the 1000 null keys (`MAX_NULL_KEYS`) that detection samples. It sees no real key,
+    // 1100 exceed the 4 MiB (`TARGET_BYTES`) that detection reads at most. It sees no real key,
     // so it cannot choose an encoding, and the 20 keys must be reported as lost.
     let beyond_any_sample = read(&render(&null_record.repeat(1100), pattern, &records)).unwrap();
     assert!(

@@ -141,7 +141,7 @@ pub struct VerifyAnalysis {
     /// A sample of all keys, to diagnose the whole topic. While every record is right and there is
     /// no history, it gets only each key's first record.
     ///
-    /// It is `None` only for an empty `history`, which has no current partition count.
+    /// It is never `None` in practice: that takes an empty `history`, which `start` never builds.
     sample: Option<ObservedTopic>,
     /// Decides which bytes of the keys are hashed.
     form_votes: HashedFormVotes,
