@@ -403,3 +403,36 @@ fn a_component_has_a_start_time_only_after_an_absence_of_ten_gaps() -> TestResul
     }
     Ok(())
 }
+
+/// Maxwell hashes the database's name, which only the last two keys contain. `verify` cannot check
+/// the other 600 records, although CRC-32 explains them as dead letters of a smaller topic.
+#[test]
+fn verify_counts_an_uncheckable_dead_letter_only_once() -> TestResult {
+    let (crc32, source_count) = (find_rule("crc32")?, to_partition_count(4)?);
+    let mut csv = String::from("key,partition\n");
+    for index in 0..600 {
+        let key = format!("user{}", index * 7919);
+        csv += &format!("{key},{}\n", crc32.partition(key.as_bytes(), source_count));
+    }
+    for partition in [0, 1] {
+        csv += r#""{""database"":""shop"",""table"":""t"",""pk.id"":1}""#;
+        csv += &format!(",{partition}\n");
+    }
+
+    let options = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: Some("partition".into()),
+        ..ReadOptions::default()
+    };
+    let input = Box::new(std::io::Cursor::new(csv));
+    let mut source = open(InputFormat::Csv, "orders-dlq.csv", input, &options)?;
+    let partitioner = Some(copartition::resolve("maxwell")?);
+    let mut verify =
+        VerifyOptions { partitioner, ..Default::default() }.start(to_partition_count(6)?)?;
+    verify.read_source(source.as_mut())?;
+
+    let totals = verify.finish()?.totals;
+    assert_eq!(totals.right_records + totals.wrong_records + totals.unassigned_records, 602);
+    assert!(totals.wrong_records + totals.forwarded_records <= 2);
+    Ok(())
+}

@@ -412,10 +412,22 @@ impl VerifyAnalysis {
         let Some(sources) = DeadLetterSources::find(sample, inference) else { return };
         let is_explained = |key: &[u8], partition: u32| sources.explains(sample, key, partition);
 
+        // `misplaced` still has the records that `discount_uncertain_records` has subtracted from
+        // the wrong ones. They must not be subtracted again.
+        let partitioner = self.resolved.partitioner;
+        let has_discounted_records = self.input_evidence.uncertain_records() > 0;
+        let is_discounted = |key: &[u8]| {
+            has_discounted_records
+                && matches!(RuleInput::from_key(partitioner, Some(key)), RuleInput::Assumed(_))
+        };
+
         let mut still_wrong =
             ObservedTopic::new(misplaced.partition_count(), ObservedTopic::MAX_INFERENCE_KEYS);
         let mut explained_records = 0;
         for (key, occurrences) in misplaced.unsorted_keys() {
+            if is_discounted(key) {
+                continue;
+            }
             for occurrence in occurrences {
                 if is_explained(key, occurrence.partition) {
                     explained_records += occurrence.records;
@@ -438,9 +450,6 @@ impl VerifyAnalysis {
         }
 
         *misplaced = still_wrong;
-        // This assumes that every record of `misplaced` still counts as wrong. That does not hold
-        // for those that `discount_uncertain_records` has subtracted: they can be subtracted again
-        // here, and the count can underflow.
         self.totals.wrong_records -= explained_records;
         self.totals.right_records += explained_records;
         self.totals.forwarded_records += explained_records;
