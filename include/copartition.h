@@ -413,8 +413,8 @@ size_t cop_partitioner_why(const char *name, char *out, size_t size);
 /**
  * Writes a warning if the partitioner that `name` resolves to may be the wrong one.
  *
- * There are two such cases. Either the named version of the client has not been tested, and the
- * warning lists the tested versions, or the name covers only one of the tool's back ends.
+ * For example, the named version has not been tested, is too old or is ambiguous, or the name
+ * covers only one of the tool's back ends.
  *
  * Writes to `out` and allocates memory like cop_partitioner_why. Returns the length of the
  * complete warning without the NUL, or 0 if there is no warning or the name is unknown.

@@ -1,9 +1,9 @@
-// The answers of the analysis: an interface for each JSON document and each of its parts, with
-// the members' names in camelCase.
+// The results of topic analysis: an interface for each JSON document and each nested object,
+// with field names in camelCase.
 //
 // Written by `cargo xtask generate`.
 
-/** The result of the test. */
+/** The outcome of testing whether keys are spread as a good hash would spread them. */
 export type ChanceVerdict =
   | 'even'
   | 'uneven'
@@ -19,82 +19,97 @@ export type ChanceVerdict =
  * only keys that decided the partition.
  */
 export interface HashChance {
-  /** The result. */
+  /** The outcome of the test. */
   readonly verdict: ChanceVerdict;
-  /** The tested keys: those on a single partition. A sample if there are many. */
+  /**
+   * The number of keys tested. Only keys on a single partition are tested, and only a sample if
+   * there are very many.
+   */
   readonly keys: number;
-  /** Pearson's chi-square; null if no test was made. */
+  /** Pearson's chi-square statistic; null if no test was made. */
   readonly chiSquare: number | null;
-  /** The degrees of freedom: the partitions minus one. */
+  /** The degrees of freedom: the partition count minus one. */
   readonly degreesOfFreedom: number;
   /**
-   * The chance that a hash spreads this many keys at least as unevenly, from 0 to 1; null if no
-   * test was made.
+   * The p-value: the probability that a good hash spreads this many keys at least as unevenly; null
+   * if no test was made.
    */
   readonly p: number | null;
-  /** The fewest keys per partition that are expected (95 %). */
+  /** The lower end of the range that holds every partition's key count with 95% probability. */
   readonly fewest: number;
-  /** The most keys per partition that are expected (95 %). */
+  /** The upper end of the range that holds every partition's key count with 95% probability. */
   readonly most: number;
-  /** The partitions that have a key. */
+  /** The number of partitions that have a tested key. */
   readonly used: number;
-  /** How many partitions get a key on average when a hash spreads this many keys; two decimals. */
+  /**
+   * How many partitions get a key on average when a good hash spreads this many keys, rounded to
+   * two decimals.
+   */
   readonly expectedUsed: number;
 }
 
-/** How concentrated the load is on a few keys. Their partitions do not matter. */
+/** How concentrated the load is on a few keys, regardless of which partitions they are on. */
 export interface KeyWeight {
   /**
-   * The load is as concentrated as if there were this many equally busy keys. Computed as the
-   * square of the number of keyed records, divided by the sum of the squares of each key's records.
+   * The number of equally busy keys that would concentrate the load as much. It is the squared
+   * number of keyed records, divided by the sum of each key's squared record count.
    */
   readonly effectiveKeys: number;
   /** The busiest key's share of all records, from 0 to 1. */
   readonly heaviestShare: number;
   /**
-   * The keys that each have more records than an average partition: no partition count can fix
-   * that.
+   * The number of keys that each have more records than the average partition. Adding partitions
+   * cannot fix that.
    */
   readonly keysAboveEven: number;
-  /** With more partitions than this, the busiest key has more records than an average partition. */
+  /**
+   * The largest partition count at which the busiest key has no more records than the average
+   * partition.
+   */
   readonly mostEvenPartitions: number;
 }
 
-/** The partition with the most keyed records, and the two factors of their number. */
+/**
+ * The partition with the most keyed records. Its excess is split into two factors: having more
+ * keys, and having busier keys.
+ */
 export interface FullestPartition {
-  /** The partition. */
+  /** The partition number. */
   readonly partition: number;
-  /** Its keyed records divided by their mean: by_keys times by_weight. */
+  /** The partition's keyed records divided by the mean per partition: by_keys times by_weight. */
   readonly timesMean: number;
-  /** Its keys divided by their mean. */
+  /** The partition's distinct keys divided by the mean per partition. */
   readonly byKeys: number;
-  /** Its records per key divided by those of all partitions: more than 1 if its keys are busier. */
+  /** The partition's records per key divided by the topic's; above 1 if its keys are busier. */
   readonly byWeight: number;
 }
 
-/** The records on the partitions that were not placed by their key. */
+/**
+ * The placed records whose partition was not decided by a key: the key is null, or the partitioner
+ * ignored it.
+ */
 export interface KeylessLoad {
-  /** How many. */
+  /** The number of such records. */
   readonly records: number;
   /** Their share of the placed records, from 0 to 1. */
   readonly share: number;
-  /** The fewest of a partition. */
+  /** The smallest number of such records on any partition. */
   readonly min: number;
-  /** The most of a partition. */
+  /** The largest number of such records on any partition. */
   readonly max: number;
 }
 
-/** A pattern in which partitions have records. */
+/** A regular pattern in which partitions have records. */
 export interface LoadPattern {
-  /** one_partition or every_nth. */
+  /** The kind of pattern: one_partition or every_nth. */
   readonly name: string;
-  /** The first partition with records. */
+  /** The first partition that has records. */
   readonly first: number;
-  /** From one partition with records to the next, 2 or more; null where only one has any. */
+  /** The distance between partitions that have records, 2 or more; null for one_partition. */
   readonly step: number | null;
 }
 
-/** What is checked. */
+/** A property of a topic's keys that `spread` checks. */
 export type KeyAspect =
   | 'cardinality'
   | 'evenness'
@@ -104,98 +119,99 @@ export type KeyAspect =
   | 'null_like'
   | 'encoding'
 
-/** The result for an aspect. */
+/** The outcome of checking one aspect of the keys. */
 export type KeyState =
   | 'fine'
   | 'poor'
   | 'cannot_tell'
 
-/** A finding about one aspect of the keys. Its sentences contain no keys. */
+/** The result of checking one aspect of a topic's keys. Its text never contains a key. */
 export interface KeyHealth {
   /** What was checked. */
   readonly aspect: KeyAspect;
-  /** The result. */
+  /** Whether the check passed. */
   readonly state: KeyState;
-  /** What was found, in words. */
+  /** A description of what was found. */
   readonly verdict: string;
-  /** What to do about it, in words; null if there is nothing to do. */
+  /** A suggested fix; null if there is nothing to do. */
   readonly advice: string | null;
 }
 
-/** What one partition has. */
+/** The load of one partition. */
 export interface PartitionLoad {
-  /** The partition. */
+  /** The partition number. */
   readonly partition: number;
-  /** Its records. */
+  /** The number of records on the partition. */
   readonly records: number;
-  /** Its share of the placed records, from 0 to 1. */
+  /** The partition's share of the placed records, from 0 to 1. */
   readonly share: number;
-  /** Its distinct keys; an estimate unless keys_exact. */
+  /** The number of distinct keys on the partition; an estimate unless keys_exact is true. */
   readonly keys: number;
-  /** The bytes of its keys and values; null if the input does not have the size of every value. */
+  /** The total size of the keys and values; null unless the input has the size of every value. */
   readonly bytes: number | null;
   /**
-   * Its records that were not placed by their key: they have none, or the partitioner ignored it.
+   * The number of records that were not placed by their key, because the key is null or the
+   * partitioner ignored it.
    */
   readonly keyless: number;
   /**
-   * Its records per second, between the first and the last timestamp of all partitions; null if
-   * these are null. The log may no longer have all records of that time.
+   * The partition's records per second between the topic's first_timestamp and last_timestamp; null
+   * if those are null. It is too low if records of that period have been deleted.
    */
   readonly recordsPerSecond: number | null;
-  /** Its bytes per second; null if the bytes or the timestamps are null. */
+  /** The partition's bytes per second; null if the bytes or the timestamps are null. */
   readonly bytesPerSecond: number | null;
 }
 
 /** One of the keys with the most records. */
 export interface HotKey {
-  /** The least number of its records. */
+  /** The key's record count; a lower bound unless keys_exact is true. */
   readonly records: number;
-  /** Its share of all records, from 0 to 1. */
+  /** The key's share of all records, from 0 to 1. */
   readonly share: number;
   /**
-   * The partitions with its records, ascending. More than one only if the input has partitions;
-   * none if the partitioner does not assign the key one.
+   * The partitions that have the key's records, in ascending order. There can be several only if
+   * the input has partitions. The list is empty if the partitioner leaves the key unassigned.
    */
   readonly liesOn: number[];
-  /** The greatest number of its records; more than records only if keys are not exact. */
+  /** An upper bound on the key's record count; equal to records if keys_exact is true. */
   readonly recordsAtMost: number;
   /**
-   * The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys are
+   * The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
    * redacted.
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only where
-   * keys are redacted.
+   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
+   * are redacted.
    */
   readonly keyDigest?: string | null;
   /**
-   * The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are redacted.
+   * The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are redacted.
    */
   readonly keyHex?: string | null;
 }
 
 /**
- * How records spread over partitions, and why. `spread` prints this document.
+ * The result of `spread`: how records are spread over the partitions, and what causes skew.
  *
  * All counts of records are weighted: a row of weight 5 is five records.
  */
 export interface Spread {
-  /** The version of this shape. */
+  /** The version of the JSON format. */
   readonly schema: number;
   /** The topic's partition count. */
   readonly partitions: number;
   /** The partitioner that placed the records for which the input has no partition. */
   readonly partitioner: string;
-  /** The client that its name was resolved to; null where a rule was named. */
+  /** The client that the partitioner's name resolved to; null if a rule was named. */
   readonly resolvedTo: string | null;
   /**
-   * Why the result may be wrong for the client's name: its version was not checked, or it leaves
-   * the tool's back end open. It is null if there is no such doubt.
+   * A warning that the result may not hold for the named client, because its version was not
+   * checked or its name does not say which back end it uses; null otherwise.
    */
   readonly versionNote: string | null;
-  /** Input rows, unweighted. */
+  /** The number of input rows, ignoring their weights. */
   readonly rows: number;
   /** All records: placed_records + unassigned_records. */
   readonly records: number;
@@ -206,17 +222,17 @@ export interface Spread {
    * partition.
    */
   readonly unassignedRecords: number;
-  /** Those of placed_records for which the input has the partition. */
+  /** Placed records whose partition came from the input. */
   readonly explicitRecords: number;
-  /** Those of placed_records that the simulated assigner placed. */
+  /** Placed records whose partition the simulated assigner chose. */
   readonly assignedRecords: number;
-  /** Records without a key, on any partition or none. */
+  /** Records with a null key, whether placed or not. */
   readonly nullKeyRecords: number;
-  /** Records with an empty key, on any partition or none. */
+  /** Records with an empty key, whether placed or not. */
   readonly emptyKeyRecords: number;
-  /** The fewest records of a partition. */
+  /** The smallest record count of any partition. */
   readonly min: number;
-  /** The most records of a partition. */
+  /** The largest record count of any partition. */
   readonly max: number;
   /** placed_records divided by the partition count. */
   readonly mean: number;
@@ -229,41 +245,46 @@ export interface Spread {
   readonly assigner: string;
   /** The seed of the assigner's random choices. */
   readonly seed: number;
-  /** Distinct keys, including an empty one; an estimate unless keys_exact. */
+  /**
+   * The number of distinct keys, including the empty key; an estimate unless keys_exact is true.
+   */
   readonly keys: number;
   /** Whether every distinct key was counted; false if there were too many for the memory limit. */
   readonly keysExact: boolean;
   /**
-   * Whether chance explains that some partitions have more keys than others; null with one
-   * partition, and when no partition was chosen by a key.
+   * Whether chance explains that some partitions have more keys than others; null if there is only
+   * one partition, or if no key is on a partition.
    */
   readonly hashChance: HashChance | null;
-  /** How concentrated the load is on a few keys; null without a key. */
+  /** How concentrated the load is on a few keys; null if no record has a key. */
   readonly keyWeight: KeyWeight | null;
-  /** Why the fullest partition is so full; null when no record with a key was placed. */
+  /**
+   * Whether the fullest partition has more keys or busier keys; null when no record with a key was
+   * placed.
+   */
   readonly fullest: FullestPartition | null;
-  /** Records on the partitions that were not placed by their key; null if there are none. */
+  /** The placed records whose partition was not decided by a key; null if there are none. */
   readonly keyless: KeylessLoad | null;
   /** A pattern in which partitions have records; null if there is none. */
   readonly pattern: LoadPattern | null;
   /**
-   * The share of missing offsets, from 0 to 1, if nearly every key has only one record: then the
-   * topic is probably compacted, and the numbers are not those of the records that were sent. Else
-   * null.
+   * The share of offsets that are missing, from 0 to 1, if the topic looks compacted because nearly
+   * every key has only one record; null otherwise. The counts then describe the remaining records,
+   * not the records that were sent.
    */
   readonly survivors: number | null;
   /**
-   * The first timestamp of the placed records, in milliseconds since 1970; null if a record has
-   * none, and if they are all the same.
+   * The earliest timestamp of the placed records, in milliseconds since 1970; null if a record has
+   * no timestamp, or if all timestamps are equal.
    */
   readonly firstTimestamp: number | null;
-  /** The last timestamp; null if the first one is. */
+  /** The latest timestamp of the placed records; null if first_timestamp is null. */
   readonly lastTimestamp: number | null;
-  /** The findings about the keys, one per aspect. */
+  /** The results of the key checks, one per aspect. */
   readonly keyHealth: KeyHealth[];
-  /** Every partition, from 0. */
+  /** One entry per partition, in ascending order. */
   readonly perPartition: PartitionLoad[];
-  /** The keys with the most records, most first. */
+  /** The keys with the most records, in descending order of records. */
   readonly hotKeys: HotKey[];
   /** @deprecated Use `hashChance`. */
   readonly hashLuck: HashChance | null;
@@ -275,7 +296,7 @@ export interface Spread {
   readonly unkeyedRecords: number;
 }
 
-/** The kind of answer. */
+/** What kind of explanation was found for the partitions of a topic's keys. */
 export type Verdict =
   | 'no_keys'
   | 'too_few'
@@ -300,17 +321,17 @@ export interface RuleClient {
   readonly versions: string;
   /** How the client uses it: default, setting, retired or port. */
   readonly usage: string;
-  /** The partitioner that it is. */
+  /** The name of the partitioner that the client then has. */
   readonly partitioner: string;
 }
 
-/** A rule that gives the same partitions as another one for keys like these. */
+/** A rule that gives the same partitions as a candidate rule for keys like the topic's. */
 export interface SameRule {
-  /** The rule. */
+  /** The equivalent rule. */
   readonly rule: string;
   /**
-   * If the two are the same for every key with this partition count: another count with which they
-   * differ. Null if they differ for other keys.
+   * A partition count at which the two rules differ, if they agree for every possible key with the
+   * current count; null if other keys would tell them apart.
    */
   readonly partAt: number | null;
 }
@@ -320,74 +341,78 @@ export interface CandidateRule {
   /** The rule; the most common one where several give the same partitions for such keys. */
   readonly rule: string;
   /**
-   * The commonest way in which it is used: default, setting, retired or port; null where no client
-   * is known.
+   * The most common way in which the rule is used: default, setting, retired or port; null if no
+   * client is known.
    */
   readonly usage: string | null;
   /** The clients that use it, the most common first. */
   readonly clients: RuleClient[];
-  /** Other rules that are the same for keys like these. */
+  /** Other rules that give the same partitions for keys like these. */
   readonly sameHere: SameRule[];
 }
 
-/** Where a record is in the log, and when it was sent. */
+/** A record's offset and timestamp. */
 export interface LogPosition {
   /** The offset; null if the input has none. */
   readonly offset: number | null;
-  /** The producer's time in milliseconds since 1970; null if the input has none. */
+  /** The record's timestamp in milliseconds since 1970; null if the input has none. */
   readonly timestamp: number | null;
 }
 
-/** Where a part's records are on one partition. */
+/** The first and the last of a part's records on one partition. */
 export interface LogSpan {
   /** The partition. */
   readonly partition: number;
-  /** The first of these records. */
+  /** The part's first record on this partition. */
   readonly first: LogPosition;
-  /** The last of these records. */
+  /** The part's last record on this partition. */
   readonly last: LogPosition;
 }
 
-/** A part of the records, and what explains it. */
+/**
+ * The records of a topic that one rule explains with one partition count. A topic has several parts
+ * if several partitioners wrote it, or if its partition count changed.
+ */
 export interface Part {
-  /** The partition count under which it fits. */
+  /** The partition count with which the rule fits. */
   readonly partitions: number;
-  /** Which bytes were hashed: the key itself, or a form of it. */
+  /** Which bytes were hashed: the whole key, or a form of it. */
   readonly hashed: string;
   /**
-   * The records that it explains. For a mixture this is an estimate: some records fit several
-   * parts.
+   * The number of records in this part. In a mixture this is an estimate, because some records fit
+   * several parts.
    */
   readonly records: number;
-  /** Their share of the keyed records, from 0 to 1. */
+  /** This part's fraction of the keyed records, from 0 to 1. */
   readonly share: number;
   /**
-   * The time of the first of them in milliseconds since 1970, if it began after the others; null if
-   * it wrote from the start, or if the input has no times.
+   * The time of this part's first record in milliseconds since 1970, if it began after the other
+   * parts; null if it was written from the start, or if the input has no timestamps.
    */
   readonly since: number | null;
   /**
-   * The time of the last of them in milliseconds since 1970, if the others wrote clearly later;
-   * otherwise null. Its producer may still come back.
+   * The time of this part's last record in milliseconds since 1970, if other parts were written
+   * clearly later; otherwise null. Its producer may still come back.
    */
   readonly until: number | null;
   /**
-   * The rules that explain it, the most common first; more than one if these keys cannot decide.
+   * The rules that explain this part, the most common first; more than one if these keys cannot
+   * decide between them.
    */
   readonly candidates: CandidateRule[];
-  /** The number of these records with each label. */
+  /** The number of this part's records with each label. */
   readonly labels: Record<string, number>;
   /**
-   * Where in the log the records are that only this part explains, by partition; empty without
-   * offsets.
+   * The offset range, per partition, of the records that no other part explains; empty if the input
+   * has neither offsets nor timestamps.
    */
   readonly spans: LogSpan[];
 }
 
-/** A formula that no client uses and that gives the right partitions. */
+/** A custom formula that gives the observed partitions, and that no known client uses. */
 export interface ByHand {
   /**
-   * What the formula uses of the key: number, last_number, first_number, digits, byte_sum,
+   * What the formula takes from the key: number, last_number, first_number, digits, byte_sum,
    * byte_xor, first_byte, last_byte, length, hash or part.
    */
   readonly of: string;
@@ -396,13 +421,13 @@ export interface ByHand {
   /** The client's rule that the formula uses; null if it uses none. */
   readonly rule: string | null;
   /**
-   * The formula's name, such as `java+before=:`, if it is the topic's only partitioner; otherwise
-   * null.
+   * The formula's partitioner name, such as `java+before=:`, if it is the topic's only partitioner;
+   * otherwise null.
    */
   readonly partitioner: string | null;
 }
 
-/** A client that changed its default from one rule of the topic to another. */
+/** A client that changed its default from one of the topic's rules to another. */
 export interface Upgrade {
   /** The client's name. */
   readonly client: string;
@@ -446,11 +471,11 @@ export interface Fix {
 }
 
 /**
- * Between which records of a partition the count changed.
+ * The two records of one partition between which the partition count changed.
  *
- * Offsets decide, since producers set the timestamps. A producer uses the old count until it reads
- * the topic's metadata again. So the last record with the old count can come after the first with
- * the new one.
+ * Records are ordered by offset, because producers set the timestamps. A producer uses the old
+ * count until it refreshes its metadata, so the last record with the old count can come after the
+ * first record with the new count.
  */
 export interface CountBound {
   /** The partition. */
@@ -462,50 +487,51 @@ export interface CountBound {
 }
 
 /**
- * A change to a greater partition count: partitions were added, or the records were copied from a
+ * An increase of the partition count: partitions were added, or the records were copied from a
  * topic with fewer partitions.
  */
 export interface CountChange {
-  /** The count before. */
+  /** The partition count before the change. */
   readonly from: number;
-  /** The count after. */
+  /** The partition count after the change. */
   readonly to: number;
-  /** Between which records the change is on each partition; empty without offsets. */
+  /**
+   * The records just before and after the change on each partition; empty if the input has no
+   * offsets.
+   */
   readonly bounds: CountBound[];
 }
 
 /**
- * A key that candidates put on different partitions. Send it with the producer: its partition shows
- * which candidate is right.
+ * A key that the candidate rules send to different partitions. Send it with the producer, and its
+ * partition shows which candidate is right.
  */
 export interface DecidingKey {
-  /** The key, which is text. */
+  /** The key, as text. */
   readonly key: string;
-  /** Where each rule puts it: rule -> partition. */
+  /** The key's partition under each rule, by the rule's name. */
   readonly partitions: Record<string, number>;
 }
 
-/**
- * A key in a document: its bytes, and its text where they are UTF-8; or a digest instead of both.
- */
+/** A key: its bytes, and its text if they are UTF-8. A redacted key has only a digest. */
 export interface ShownKey {
   /**
-   * The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys are
+   * The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
    * redacted.
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only where
-   * keys are redacted.
+   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
+   * are redacted.
    */
   readonly keyDigest?: string | null;
   /**
-   * The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are redacted.
+   * The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are redacted.
    */
   readonly keyHex?: string | null;
 }
 
-/** The keys of a topic that are written in one way. */
+/** The keys of a topic that are serialized in the same way. */
 export interface KeysOfForm {
   /**
    * The encoding: text, int, long, uuid-bytes, uuid-upper, uuid-hex, json (a string in quotes),
@@ -515,38 +541,41 @@ export interface KeysOfForm {
    */
   readonly encoding: string;
   /**
-   * The id of their schema in its registry; null if they have none, or if it is a UUID, as in AWS
-   * Glue.
+   * The id of the keys' schema in its registry; null if they have none, or if the id is a UUID, as
+   * in AWS Glue.
    */
   readonly schemaId: number | null;
-  /** What tells them from the other form, in words. */
+  /** A description of what distinguishes these keys from the other form. */
   readonly written: string;
-  /** The time of their first record in milliseconds since 1970; null if the input has no times. */
+  /**
+   * The time of the first record in milliseconds since 1970; null if the input has no timestamps.
+   */
   readonly firstTimestamp: number | null;
-  /** The same for their last record. */
+  /**
+   * The time of the last record in milliseconds since 1970; null if the input has no timestamps.
+   */
   readonly lastTimestamp: number | null;
-  /** One of the keys, for the same id in both forms; null in an answer that lists no keys. */
+  /**
+   * One of the keys. The examples of both forms have the same id. Null in a result that lists no
+   * keys.
+   */
   readonly example: ShownKey | null;
 }
 
-/**
- * Ids that are in a topic as two different keys, because their serializer or their schema differs.
- */
+/** Ids that occur in a topic as two different keys, because their serializer or schema differs. */
 export interface TwoEncodings {
-  /**
-   * The encoding of one key: that of the newer form, or that of the older one if the newer is text.
-   */
+  /** The encoding of the newer form, or that of the older form if the newer form is text. */
   readonly encoding: string;
-  /** How many such ids there are. */
+  /** The number of ids that occur in both forms. */
   readonly ids: number;
-  /** How many of them have records on more than one partition. */
+  /** How many of these ids have records on more than one partition. */
   readonly splitIds: number;
   /**
-   * How many of them are deleted under one key, and still have a value that is not newer under the
-   * other.
+   * How many of these ids have a tombstone under one key, while the other key still has a value
+   * that is not newer than the tombstone.
    */
   readonly undeadIds: number;
-  /** Whether these numbers are estimated from a sample of the keys. */
+  /** Whether the counts are estimated from a sample of the keys. */
   readonly estimated: boolean;
   /** The two forms, the older one first. */
   readonly forms: KeysOfForm[];
@@ -599,15 +628,17 @@ export type ScanState =
 
 /** Something that is wrong with a topic, or deserves attention. */
 export interface TopicFinding {
-  /** What it is. */
+  /** What was found. */
   readonly kind: FindingKind;
-  /** Whether it is a fault. */
+  /** Whether the finding is a fault, a notice or neither. */
   readonly state: ScanState;
-  /** How many of the keys that were read it has split, or will move. */
+  /**
+   * How many of the keys that were read are affected, for example by being split or about to move.
+   */
   readonly keys: number;
   /**
-   * When it began, in milliseconds since 1970; null if the first records already show it, or if
-   * that is not known.
+   * When the finding began, in milliseconds since 1970; null if the first records already show it,
+   * or if that is not known.
    */
   readonly since: number | null;
   /**
@@ -616,86 +647,85 @@ export interface TopicFinding {
    */
   readonly until: number | null;
   /**
-   * Whether its cause still goes on. It is false only after a silence far longer than the cause's
+   * Whether the cause is still active. It is false only after a silence far longer than the cause's
    * longest pause, and null if the records cannot tell.
    */
   readonly ongoing: boolean | null;
   /** When its cause was last seen, in milliseconds since 1970; null if that is not known. */
   readonly lastSeen: number | null;
   /**
-   * An upper bound for the cause's longest pause before that, in milliseconds; null if it is not
-   * known.
+   * An upper bound for the cause's longest pause so far, in milliseconds; null if it is not known.
    */
   readonly longestPause: number | null;
 }
 
-/** A tool whose records look like the topic's, and which can hash something else than the key. */
+/** A tool whose records look like the topic's, and which can hash something other than the key. */
 export interface Tool {
   /** The client's name. */
   readonly client: string;
   /**
-   * What it hashes, such as database: with the partitioner that fits, or else with its usual
-   * setting.
+   * What the tool hashes, such as database: with the partitioner that fits, or else with the tool's
+   * usual setting.
    */
   readonly hashedInput: string;
-  /** The tool's setting that chooses this. */
+  /** The tool's setting that chooses what is hashed. */
   readonly inputSetting: string | null;
   /**
-   * The tool's partitioner that puts every key where it is; null if none does, or if the keys do
-   * not contain what is hashed.
+   * The tool's partitioner that explains every key; null if none does, or if the keys do not
+   * contain what is hashed.
    */
   readonly partitioner: string | null;
 }
 
 /** Which partitioners wrote a topic, since when, and what to set so that all agree. */
 export interface Identified {
-  /** The version of this shape. */
+  /** The version of the JSON format. */
   readonly schema: number;
   /**
-   * The partitioner to match: every function accepts this name. If producers disagree, it is the
-   * one that the fixes set. Null if none is known.
+   * The partitioner that new producers should match, as a name that every function accepts. If the
+   * producers disagree, it is the one that the fixes set. Null if none is known.
    */
   readonly partitioner: string | null;
-  /** All records. */
+  /** The number of records read. */
   readonly records: number;
-  /** The records without a key. */
+  /** The number of records with a null key. */
   readonly nullKeyRecords: number;
   /**
-   * The records with an empty key. They are left out: clients that agree on all other keys can
-   * differ for it.
+   * The number of records with an empty key. They are not used, because clients that agree on all
+   * other keys can differ on the empty key.
    */
   readonly emptyKeyRecords: number;
   /** Whether only a sample of the keys was used, because there were too many. */
   readonly sampled: boolean;
-  /** The answer. */
+  /** The kind of explanation that was found. */
   readonly verdict: Verdict;
-  /** The answer in one sentence. */
+  /** The verdict in one sentence. */
   readonly sentence: string;
   /** The topic's partition count. */
   readonly partitions: number;
   /**
-   * The number of distinct keys. Empty keys are left out: clients that agree on all other keys can
-   * differ for them.
+   * The number of distinct keys. The empty key is excluded, because clients that agree on all other
+   * keys can differ on it.
    */
   readonly keys: number;
   /** How many of these keys are on more than one partition. */
   readonly splitKeys: number;
   /**
-   * The chance of coincidence, from 0 to 1: how often keys fit a known partitioner that did not
-   * place them. 0 if the answer names none.
+   * The p-value, from 0 to 1: the probability that keys fit a known partitioner this well by
+   * coincidence. It is 0 if the result names no partitioner.
    */
   readonly chance: number;
   /** The share of the keyed records that no part explains, from 0 to 1. */
   readonly unexplainedShare: number;
   /**
-   * What explains the records: one part, or the parts of a mixture, the biggest first. Empty if no
-   * known partitioner does.
+   * The groups of records that one rule explains each, the largest first. A mixture has several.
+   * Empty if no known partitioner fits.
    */
   readonly parts: Part[];
   /**
-   * A formula that no client uses and that gives the right partitions; null if none is found. If
-   * there are parts too, the formula explains as many keys as they do: these keys cannot decide,
-   * unless the formula has a `partitioner`.
+   * A custom formula that no client uses and that gives the right partitions; null if none was
+   * found. If `parts` is not empty, the formula explains as many keys as they do, and these keys
+   * cannot decide between them unless the formula has a `partitioner`.
    */
   readonly byHand: ByHand | null;
   /**
@@ -704,8 +734,8 @@ export interface Identified {
    */
   readonly upgrade: Upgrade | null;
   /**
-   * What to set so that all producers agree; empty if they do, or if their keys repeat and never
-   * meet.
+   * The settings that make all producers agree. Empty if they already agree, or if their keys
+   * repeat but no key is shared between them.
    */
   readonly fixes: Fix[];
   /** The changes of the topic's partition count, the earliest first. */
@@ -713,20 +743,20 @@ export interface Identified {
   /** Keys that would decide between the candidates; empty unless several fit. */
   readonly decidingKeys: DecidingKey[];
   /**
-   * How many keys that are on one partition the fixes would move. A copy of the topic moves their
-   * old records with them.
+   * The number of keys that are not split now and that the fixes would move. Copying the topic
+   * moves their old records with them.
    */
   readonly keysMovedByFixes: number;
-  /** The ids that are written in two ways: each is two keys. */
+  /** The ids that are serialized in two ways, so that Kafka treats each as two keys. */
   readonly twoEncodings: TwoEncodings[];
   /**
-   * The ids that differ only in letter case or in leading zeros. That may be meant, so it is no
-   * fault.
+   * The ids that differ only in letter case or in leading zeros. That may be intentional, so it is
+   * not a fault.
    */
   readonly twoSpellings: TwoEncodings[];
   /**
-   * In a topic with windowed keys, or another of Kafka's own: the keys inside whose records are on
-   * more than one partition.
+   * For an internal topic, such as one with windowed keys: the number of inner keys whose records
+   * are on more than one partition.
    */
   readonly splitInnerKeys: number;
   /**
@@ -751,40 +781,37 @@ export interface KeyPlace {
   readonly partition: number;
   /** The key's records there. */
   readonly records: number;
-  /** The offset of the last of them; null where the input does not say it. */
+  /** The offset of the last of them; null if the input does not provide it. */
   readonly lastOffset: number | null;
   /**
-   * The time of the last of them in milliseconds since 1970; null where the input does not say it.
+   * The time of the last of them in milliseconds since 1970; null if the input does not provide it.
    */
   readonly lastTimestamp: number | null;
-  /**
-   * Whether the last of them has no value, and deletes the key; null where the input does not say
-   * it.
-   */
+  /** Whether the last of them is a tombstone; null if the input does not provide it. */
   readonly lastIsTombstone: boolean | null;
 }
 
 /** A key on more than one partition. */
 export interface SplitKey {
   /**
-   * Whether its newest record is a delete, and another partition still has a value. It is false if
+   * Whether its newest record is a tombstone, while another partition still has a value. False if
    * the timestamps do not show which is newer.
    */
   readonly undead: boolean;
   /** Its records on each partition, in the order of the partitions. */
   readonly liesOn: KeyPlace[];
   /**
-   * The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys are
+   * The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
    * redacted.
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only where
-   * keys are redacted.
+   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
+   * are redacted.
    */
   readonly keyDigest?: string | null;
   /**
-   * The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are redacted.
+   * The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are redacted.
    */
   readonly keyHex?: string | null;
 }
@@ -794,42 +821,45 @@ export interface SplitKey {
  * records, and compaction keeps a value on each.
  */
 export interface SplitKeys {
-  /** The version of this shape. */
+  /** The version of the JSON format. */
   readonly schema: number;
   /** The topic's partition count. */
   readonly partitions: number;
-  /** All records. */
+  /** The number of records read. */
   readonly records: number;
-  /** The records without a key. */
+  /** The number of records with a null key. */
   readonly nullKeyRecords: number;
   /** Whether only a sample of the keys was checked, because there were too many. */
   readonly sampled: boolean;
   /**
-   * With a sample: how many of all records are not where the rule of the others puts them. If this
-   * is 0, no key is split. Null if it is not known.
+   * If keys were sampled: the number of all records that deviate from the rule that fits the
+   * others. If it is 0, no key is split. Null if it is not known.
    */
   readonly misplacedRecords: number | null;
-  /** The distinct keys that were checked, including an empty one. */
+  /** The number of distinct keys checked, including the empty key. */
   readonly keys: number;
-  /** The keys on more than one partition. */
+  /** The number of keys on more than one partition. */
   readonly splitKeys: number;
-  /** The split keys that were deleted on one partition but still have an older value on another. */
+  /**
+   * The number of split keys that have a tombstone on one partition, but still an older value on
+   * another.
+   */
   readonly undeadKeys: number;
   /**
-   * The split keys that may be undead: they have a delete on one partition and a value on another,
-   * but the timestamps that would show which is newer are missing or equal.
+   * The number of split keys that have a tombstone on one partition and a value on another, with
+   * timestamps that are missing or equal. The tombstone may have had no effect.
    */
   readonly undecidedKeys: number;
-  /** The ids that are written in two ways: each is two keys. */
+  /** The ids that are serialized in two ways, so that Kafka treats each as two keys. */
   readonly twoEncodings: TwoEncodings[];
   /**
-   * The ids that differ only in letter case or in leading zeros. That may be meant, so it is no
-   * fault.
+   * The ids that differ only in letter case or in leading zeros. That may be intentional, so it is
+   * not a fault.
    */
   readonly twoSpellings: TwoEncodings[];
   /**
-   * In a topic with windowed keys, or another of Kafka's own: the keys inside whose records are on
-   * more than one partition.
+   * For an internal topic, such as one with windowed keys: the number of inner keys whose records
+   * are on more than one partition.
    */
   readonly splitInnerKeys: number;
   /**
@@ -845,16 +875,16 @@ export interface SplitKeys {
 
 /** A record on a wrong partition. */
 export interface Mismatch {
-  /** The input that has it. */
+  /** The name of the file or topic that has the record. */
   readonly source: string;
   /**
    * The line in the file, from 1; in a topic the offset; for records from a program their index,
    * from 0.
    */
   readonly line: number;
-  /** The record's offset; null where the input does not say it. */
+  /** The record's offset; null if the input does not provide it. */
   readonly offset: number | null;
-  /** The record's time in milliseconds since 1970; null where the input does not say it. */
+  /** The record's time in milliseconds since 1970; null if the input does not provide it. */
   readonly timestamp: number | null;
   /** The partition that the record is on. */
   readonly partition: number;
@@ -864,52 +894,52 @@ export interface Mismatch {
    */
   readonly wanted: number[];
   /**
-   * The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys are
+   * The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
    * redacted.
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only where
-   * keys are redacted.
+   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
+   * are redacted.
    */
   readonly keyDigest?: string | null;
   /**
-   * The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are redacted.
+   * The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are redacted.
    */
   readonly keyHex?: string | null;
 }
 
-/** Which partitioners explain where keys are. */
+/** The partitioners that explain the partitions of a topic's keys. */
 export interface Identification {
-  /** The answer. */
+  /** The kind of explanation that was found. */
   readonly verdict: Verdict;
-  /** The answer in one sentence. */
+  /** The verdict in one sentence. */
   readonly sentence: string;
   /** The topic's partition count. */
   readonly partitions: number;
   /**
-   * The number of distinct keys. Empty keys are left out: clients that agree on all other keys can
-   * differ for them.
+   * The number of distinct keys. The empty key is excluded, because clients that agree on all other
+   * keys can differ on it.
    */
   readonly keys: number;
   /** How many of these keys are on more than one partition. */
   readonly splitKeys: number;
   /**
-   * The chance of coincidence, from 0 to 1: how often keys fit a known partitioner that did not
-   * place them. 0 if the answer names none.
+   * The p-value, from 0 to 1: the probability that keys fit a known partitioner this well by
+   * coincidence. It is 0 if the result names no partitioner.
    */
   readonly chance: number;
   /** The share of the keyed records that no part explains, from 0 to 1. */
   readonly unexplainedShare: number;
   /**
-   * What explains the records: one part, or the parts of a mixture, the biggest first. Empty if no
-   * known partitioner does.
+   * The groups of records that one rule explains each, the largest first. A mixture has several.
+   * Empty if no known partitioner fits.
    */
   readonly parts: Part[];
   /**
-   * A formula that no client uses and that gives the right partitions; null if none is found. If
-   * there are parts too, the formula explains as many keys as they do: these keys cannot decide,
-   * unless the formula has a `partitioner`.
+   * A custom formula that no client uses and that gives the right partitions; null if none was
+   * found. If `parts` is not empty, the formula explains as many keys as they do, and these keys
+   * cannot decide between them unless the formula has a `partitioner`.
    */
   readonly byHand: ByHand | null;
   /**
@@ -918,8 +948,8 @@ export interface Identification {
    */
   readonly upgrade: Upgrade | null;
   /**
-   * What to set so that all producers agree; empty if they do, or if their keys repeat and never
-   * meet.
+   * The settings that make all producers agree. Empty if they already agree, or if their keys
+   * repeat but no key is shared between them.
    */
   readonly fixes: Fix[];
   /** The changes of the topic's partition count, the earliest first. */
@@ -935,34 +965,34 @@ export interface Identification {
 
 /** Whether records are where a partitioner puts them. */
 export interface Verified {
-  /** The version of this shape. */
+  /** The version of the JSON format. */
   readonly schema: number;
   /** The partitioner that records were checked against. */
   readonly partitioner: string;
   /** The client that its name was resolved to; null where a rule was named. */
   readonly resolvedTo: string | null;
   /**
-   * Why the result may be wrong for the client's name: its version was not checked, or it leaves
-   * the tool's back end open. It is null if there is no such doubt.
+   * A warning if the result may be wrong for the named client: its version was not checked, or the
+   * name does not determine the tool's back end. Otherwise null.
    */
   readonly versionNote: string | null;
   /** The topic's partition counts, the oldest first. */
   readonly partitions: number[];
-  /** The records that were checked. */
+  /** The number of records checked. */
   readonly records: number;
-  /** The records that are on the right partition. */
+  /** The number of records on the right partition. */
   readonly rightRecords: number;
-  /** The records that are on a wrong one. */
+  /** The number of records on a wrong partition. */
   readonly wrongRecords: number;
   /**
    * The unassigned records, for which every partition is right, and those whose key does not
    * contain what the partitioner hashes.
    */
   readonly unassignedRecords: number;
-  /** The distinct keys that were checked; above a million an estimate. */
+  /** The number of distinct keys checked; an estimate above a million. */
   readonly keys: number;
   /**
-   * Whether the number of wrong records is within the limit; null if too few keys were checked, if
+   * Whether the number of wrong records is within the limit. Null if too few keys were checked, if
    * records could not be read, if a dump shows decoded keys, or if a history without times allows a
    * stale partition count.
    */
@@ -973,11 +1003,11 @@ export interface Verified {
   readonly hashed: string;
   /** The right records of a dead-letter topic that keep the partition of their source. */
   readonly forwardedRecords: number;
-  /** The records without a key. Most partitioners leave them unassigned. */
+  /** The number of records with a null key. Most partitioners leave them unassigned. */
   readonly nullKeyRecords: number;
   /** The first records that are on a wrong partition. */
   readonly mismatches: Mismatch[];
-  /** Which partitioner put these records there; null if no record is wrong. */
+  /** The partitioners that explain the wrong records; null if no record is wrong. */
   readonly elsewhere: Identification | null;
   /**
    * The settings with which their producers match the partitioner; empty if no record is wrong, or
@@ -994,8 +1024,8 @@ export interface Verified {
    */
   readonly twoEncodings: TwoEncodings[];
   /**
-   * The ids that differ only in letter case or in leading zeros. That may be meant, so it is no
-   * fault.
+   * The ids that differ only in letter case or in leading zeros. That may be intentional, so it is
+   * not a fault.
    */
   readonly twoSpellings: TwoEncodings[];
   /** @deprecated Use `resolvedTo`. */
@@ -1006,7 +1036,7 @@ export interface Verified {
 
 /** A key that was made for a partition. */
 export interface KeyFor {
-  /** The key, which is text. */
+  /** The key as text. */
   readonly key: string;
   /** Its bytes in lower-case hexadecimal. */
   readonly keyHex: string;
@@ -1014,17 +1044,17 @@ export interface KeyFor {
   readonly partition: number;
 }
 
-/** Keys for the wanted partitions. */
+/** Keys that a partitioner puts on the requested partitions. */
 export interface KeysFor {
-  /** The version of this shape. */
+  /** The version of the JSON format. */
   readonly schema: number;
   /** The topic's partition count. */
   readonly partitions: number;
   /** The partitioner that the keys were made for. */
   readonly partitioner: string;
   /**
-   * Why the result may be wrong for the client's name: its version was not checked, or it leaves
-   * the tool's back end open. It is null if there is no such doubt.
+   * A warning if the result may be wrong for the named client: its version was not checked, or the
+   * name does not determine the tool's back end. Otherwise null.
    */
   readonly versionNote: string | null;
   /** The keys, in the order of the wanted partitions; fewer than wanted if no more were found. */
@@ -1033,7 +1063,7 @@ export interface KeysFor {
 
 /** Test keys: a service sends them, and their partitions show which partitioner it uses. */
 export interface ProbeKeys {
-  /** The version of this shape. */
+  /** The version of the JSON format. */
   readonly schema: number;
   /** The topic's partition count. */
   readonly partitions: number;
@@ -1043,39 +1073,39 @@ export interface ProbeKeys {
   readonly keys: DecidingKey[];
 }
 
-/** What was seen of one topic. */
+/** A summary of one compared topic. */
 export interface ComparedTopic {
-  /** What the topic is called here. */
+  /** The topic's name in this result. */
   readonly name: string;
-  /** The input as it was given. */
+  /** The file or topic as the user specified it. */
   readonly input: string;
   /** The topic's partition count. */
   readonly partitions: number;
-  /** All records. */
+  /** The number of records read. */
   readonly records: number;
-  /** The records without a key. */
+  /** The number of records with a null key. */
   readonly nullKeyRecords: number;
-  /** The distinct keys that were kept, including an empty one. */
+  /** The number of distinct keys kept, including the empty key. */
   readonly keys: number;
   /** Whether only a sample of the keys is compared, because there were too many. */
   readonly sampled: boolean;
-  /** Who placed the keys, as `identify` answers it. */
+  /** The verdict of `identify` for this topic. */
   readonly verdict: Verdict;
-  /** The rules that explain their partitions. */
+  /** The rules that explain the partitions of its keys. */
   readonly rules: string[];
-  /** What is wrong with the topic itself or deserves attention, as `identify` answers it. */
+  /** The faults and notices that `identify` reports for this topic alone. */
   readonly findings: TopicFinding[];
   /** @deprecated Use `nullKeyRecords`. */
   readonly missingKeyRecords: number;
 }
 
-/** The answer of a comparison. */
+/** The verdict of a comparison. */
 export type CoPartitioned =
   | 'yes'
   | 'no'
   | 'not_tested'
 
-/** What is checked. */
+/** The conditions that co-partitioned topics must meet. */
 export type Checked =
   | 'count'
   | 'partitioner'
@@ -1088,9 +1118,9 @@ export type Checked =
 export interface ComparisonCheck {
   /** What was checked. */
   readonly check: Checked;
-  /** Whether the condition is met; null if that is not known. */
+  /** Whether the check passed; null if the records cannot decide. */
   readonly fine: boolean | null;
-  /** What was found, in words. */
+  /** A description of what the check found. */
   readonly found: string;
 }
 
@@ -1101,17 +1131,17 @@ export interface DifferentKey {
   /** Its partitions in the other topic, ascending. */
   readonly otherLiesOn: number[];
   /**
-   * The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys are
+   * The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
    * redacted.
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only where
-   * keys are redacted.
+   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
+   * are redacted.
    */
   readonly keyDigest?: string | null;
   /**
-   * The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are redacted.
+   * The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are redacted.
    */
   readonly keyHex?: string | null;
 }
@@ -1120,14 +1150,14 @@ export interface DifferentKey {
 export interface Remedy {
   /** The topic's name. */
   readonly topic: string;
-  /** The rule that placed its keys. */
+  /** The rule that its producers use now. */
   readonly rule: string;
   /** The partitioner to match. */
   readonly like: string;
   /**
-   * The settings that do so, for the clients that place keys by this rule by default, or else for
-   * those that did so by default or have a setting for it; the most common client first. Empty
-   * where none does.
+   * The settings that switch from `rule` to `like`, the most common client first. They cover the
+   * clients that use `rule` by default, or else those that once did or that offer it as a setting.
+   * Empty if no setting can do this.
    */
   readonly settings: RemedySetting[];
 }
@@ -1138,17 +1168,17 @@ export interface Comparison {
   readonly one: string;
   /** The other topic's name. */
   readonly other: string;
-  /** The answer. */
+  /** Whether the two topics are co-partitioned. */
   readonly copartitioned: CoPartitioned;
-  /** The answer in one sentence. */
+  /** The verdict in one sentence. */
   readonly sentence: string;
-  /** What was checked. */
+  /** The individual checks and their outcomes. */
   readonly checks: ComparisonCheck[];
-  /** The keys that are in both topics, without an empty key. */
+  /** The number of non-empty keys that are in both topics. */
   readonly sharedKeys: number;
-  /** The shared keys that are on the same single partition in both topics. */
+  /** The number of shared keys that are on the same single partition in both topics. */
   readonly samePartitionKeys: number;
-  /** The shared keys that are on more than one partition of a topic. */
+  /** The number of shared keys that are on more than one partition of a topic. */
   readonly splitKeys: number;
   /**
    * The first keys that are not on the same single partition in both topics, in ascending order of
@@ -1168,7 +1198,7 @@ export interface Comparison {
  * Joins, merges and mirrors need this.
  */
 export interface Compared {
-  /** The version of this shape. */
+  /** The version of the JSON format. */
   readonly schema: number;
   /** The topics, in the given order. */
   readonly topics: ComparedTopic[];
@@ -1176,149 +1206,154 @@ export interface Compared {
   readonly comparisons: Comparison[];
 }
 
-/** A partitioner with a partition count. */
+/** The partition count and the partitioner on one side of a change. */
 export interface PlanSide {
   /** The partition count. */
   readonly partitions: number;
-  /** The partitioner. */
+  /** The partitioner's name. */
   readonly partitioner: string;
-  /** The client that its name was resolved to; null where a rule was named. */
+  /** The client that the requested name was resolved to; null if the name was that of a rule. */
   readonly resolvedTo: string | null;
   /**
-   * Why the result may be wrong for the client's name: its version was not checked, or it leaves
-   * the tool's back end open. It is null if there is no such doubt.
+   * A warning that the result may be wrong, because the client's version was not checked or its
+   * name does not say which back end the tool uses. Null if there is no such warning.
    */
   readonly versionNote: string | null;
   /** @deprecated Use `resolvedTo`. */
   readonly takenFor: string | null;
 }
 
-/** What a partitioner does with a kind of key. */
+/** A partitioner's policy for null keys or for empty keys, and the outcome of that policy. */
 export interface PolicyMet {
   /** The policy, such as hashed or sticky. */
   readonly policy: string;
-  /** The result: partition, unassigned or refused. */
+  /** The outcome: partition, unassigned or refused. */
   readonly placement: string;
   /** The partition; null if none is assigned. */
   readonly partition: number | null;
 }
 
-/** What happens to a kind of key before and after the change. */
+/** Where records with a null key, or with an empty key, go before and after the change. */
 export interface Policies {
-  /** Before the change. */
+  /** The policy and its outcome before the change. */
   readonly from: PolicyMet;
-  /** After the change. */
+  /** The policy and its outcome after the change. */
   readonly to: PolicyMet;
 }
 
-/** A partition count, and the share of all keys that moves to reach it. */
+/** An alternative partition count, and the share of keys that a change to it would move. */
 export interface CountShare {
   /** The partition count. */
   readonly partitions: number;
-  /** The share of all possible keys that moves, from 0 to 1. */
+  /** The share of all possible keys that would move, from 0 to 1. */
   readonly expectedShare: number;
 }
 
-/** What to do for one kind of topic. */
+/** The steps for making the change to one kind of topic. */
 export interface Checklist {
-  /** The kind of topic. */
+  /** The kind of topic that the steps apply to. */
   readonly topic: string;
-  /** The steps, in their order. */
+  /** The steps, in order. */
   readonly steps: string[];
 }
 
-/** How much goes from one partition to another, or stays. */
+/** The keys and records that go from one partition to another, or stay on the same partition. */
 export interface Flow {
-  /** The partition before. */
+  /** The partition before the change. */
   readonly from: number;
-  /** The partition after. */
+  /** The partition after the change. */
   readonly to: number;
-  /** The distinct keys. */
+  /** The number of distinct keys. */
   readonly keys: number;
-  /** The records of those keys. */
+  /** The number of records with those keys. */
   readonly records: number;
 }
 
-/** A key that moves. */
+/** A key whose partition changes. */
 export interface MovedKey {
   /** The partition before the change; null if none is assigned. */
   readonly from: number | null;
   /** The partition after the change; null if none is assigned. */
   readonly to: number | null;
-  /** The key's records. */
+  /** The number of records with this key. */
   readonly records: number;
   /**
-   * The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys are
+   * The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
    * redacted.
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only where
-   * keys are redacted.
+   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
+   * are redacted.
    */
   readonly keyDigest?: string | null;
   /**
-   * The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are redacted.
+   * The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are redacted.
    */
   readonly keyHex?: string | null;
 }
 
-/** What moves when a partition count or a partitioner changes. */
+/** The result of `plan`: the keys that move when a partition count or a partitioner changes. */
 export interface Plan {
-  /** The version of this shape. */
+  /** The version of the JSON format. */
   readonly schema: number;
-  /** The count and the partitioner before the change. */
+  /** The partition count and the partitioner before the change. */
   readonly from: PlanSide;
-  /** The count and the partitioner after it. */
+  /** The partition count and the partitioner after the change. */
   readonly to: PlanSide;
-  /** What moves, in one sentence. */
+  /** A one-sentence summary of what moves. */
   readonly sentence: string;
   /**
-   * The share of all possible keys that moves, from 0 to 1. It is computed from the formulas, not
-   * from the input; the empty key does not count.
+   * The share of all possible non-empty keys that moves, from 0 to 1. It is computed from the
+   * partitioners' formulas, not from the input.
    */
   readonly expectedShare: number;
   /**
-   * The count before, if the count after is a multiple of it and the rule stays the same: then a
-   * key stays or moves by a multiple of this. Else null.
+   * The old partition count, if the new count is a multiple of it and the rule does not change. A
+   * key then stays, or moves by a multiple of this number. Otherwise null.
    */
   readonly multipleOf: number | null;
-  /** What happens to an empty key. */
+  /** Where a record with an empty key goes, before and after the change. */
   readonly emptyKey: Policies;
-  /** What happens to a record without a key. */
+  /** Where a record with a null key goes, before and after the change. */
   readonly nullKey: Policies;
   /**
-   * Partition counts near the new one with which fewer keys move, the smallest share first. None is
-   * below the old count.
+   * Partition counts near the new count that would move fewer keys, with the smallest share first.
+   * All of them are greater than the old count.
    */
   readonly countsThatMoveLess: CountShare[];
-  /** What to do, for each kind of topic; empty where no key moves. */
+  /**
+   * The steps for making the change, for each kind of topic. Empty if no key is expected to move.
+   */
   readonly checklists: Checklist[];
   /**
-   * The records that are neither where the partitioner before the change puts them, nor where a new
-   * one does: another partitioner or another partition count wrote them.
+   * The number of records that are neither where the old partitioner puts them, nor where a new
+   * partitioner does. They were written with another partitioner or partition count.
    */
   readonly elsewhereRecords?: number;
-  /** How much goes from each partition to each, or stays. Absent without keys to count. */
+  /**
+   * The keys and records for each pair of an old and a new partition, including those that stay.
+   * Absent if no input was read.
+   */
   readonly flows?: Flow[] | null;
   /**
-   * The distinct keys, including an empty one. Absent without keys to count, like the numbers
-   * below.
+   * The number of distinct keys, including the empty key. Like the other counts, it is absent if no
+   * input was read.
    */
   readonly keys?: number;
-  /** Every key that moves, in ascending order of their bytes. Absent without keys to count. */
+  /** Every key that moves, in ascending order of its bytes. Absent if no input was read. */
   readonly moved?: MovedKey[] | null;
-  /** The keys that move. */
+  /** The number of keys that move. */
   readonly movedKeys?: number;
-  /** The records that move. Those that another partitioner wrote stay. */
+  /** The number of records whose key moves, excluding those that another partitioner wrote. */
   readonly movedRecords?: number;
-  /** The records without a key. */
+  /** The number of records with a null key. */
   readonly nullKeyRecords?: number;
-  /** All records that were counted. */
+  /** The total number of records. */
   readonly records?: number;
   /**
-   * Whether only a sample of the keys was counted, because there were too many: then the numbers of
-   * keys, of moved records and of records elsewhere are those of the sample.
+   * Whether there were too many keys, so that only a sample was counted. If so, keys, moved_keys,
+   * moved_records and elsewhere_records describe the sample.
    */
   readonly sampled?: boolean;
   /** @deprecated Use `checklists`. */
@@ -1329,89 +1364,92 @@ export interface Plan {
   readonly missingKeyRecords?: number;
 }
 
-/** How good a key is. */
+/** The rating of a candidate key. */
 export type KeyVerdict =
   | 'good'
   | 'fair'
   | 'poor'
 
-/** How the values of a field change with time. */
+/** How the values of a field depend on time. */
 export type MadeFrom =
   | 'time'
   | 'time_uuid'
   | 'ulid'
   | 'sequence'
 
-/** One or several fields as the key of every record. `key` is the busiest key. */
+/** A candidate key, made of one or more fields. `key` is its most frequent value. */
 export interface PossibleKey {
-  /** The fields; the key is their text with a colon between. */
+  /** The names of the fields. The key is their values, joined with colons. */
   readonly fields: string[];
-  /** How good it is. */
+  /** The rating of the candidate. */
   readonly verdict: KeyVerdict;
-  /** Why, in one sentence. */
+  /** The reason for the verdict, in one sentence. */
   readonly sentence: string;
-  /** Its share of all records, from 0 to 1. */
+  /** The most frequent key's share of all records, from 0 to 1. */
   readonly heaviestShare: number;
-  /** Distinct keys; an estimate unless keys_exact. */
+  /** The number of distinct keys. It is an estimate unless keys_exact is true. */
   readonly distinctKeys: number;
   /** Whether every distinct key was counted. */
   readonly keysExact: boolean;
-  /** The records with a key divided by the distinct keys; null when no record has one. */
+  /** The average number of records per distinct key; null if no record has a key. */
   readonly recordsPerKey: number | null;
   /**
-   * The records of the fullest partition divided by their mean: 1 is even. Null when no record has
-   * a key.
+   * The record count of the fullest partition divided by the average, so 1 means an even load. Null
+   * if no record has a key.
    */
   readonly skew: number | null;
-  /** With more partitions than this, the busiest key has more records than an average partition. */
+  /**
+   * The largest partition count at which the most frequent key has no more records than an average
+   * partition.
+   */
   readonly mostPartitions: number;
-  /** Records in which one of the fields is missing or empty. */
+  /** The number of records in which one of the fields is missing or empty. */
   readonly nullKeyRecords: number;
-  /** How its values change with time; null if they do not. */
+  /** How the values depend on time; null if they do not. */
   readonly madeFrom: MadeFrom | null;
   /**
-   * The share of the entities with several records that have several keys, from 0 to 1; null
-   * without an entity that has several records.
+   * Of the entities that have several records, the share (from 0 to 1) that would get several keys.
+   * Null if no entity has several records.
    */
   readonly splitEntities: number | null;
   /**
-   * The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys are
+   * The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
    * redacted.
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only where
-   * keys are redacted.
+   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
+   * are redacted.
    */
   readonly keyDigest?: string | null;
   /**
-   * The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are redacted.
+   * The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are redacted.
    */
   readonly keyHex?: string | null;
 }
 
 /**
- * Which field, or which fields together, make a good key: the document of `choose-key`.
+ * The result of `choose-key`: a comparison of fields, or combinations of fields, as the key.
  *
- * All counts of records are weighted: a row of weight 5 is five records.
+ * All record counts are weighted: a row with weight 5 counts as five records.
  */
 export interface KeyChoice {
-  /** The version of this shape. */
+  /** The version of the JSON format. */
   readonly schema: number;
   /** The topic's partition count. */
   readonly partitions: number;
-  /** All records. */
+  /** The total number of records. */
   readonly records: number;
   /**
-   * The field that identifies what must stay in order, such as a customer; null where none was
-   * given or found.
+   * The field that identifies what must stay in order, such as a customer. Null if none was
+   * specified or detected.
    */
   readonly entity: string | null;
-  /** Whether the entity was guessed: most other fields stay the same for one value of it. */
+  /** Whether the entity was guessed, as the field that determines the most other fields. */
   readonly entityAssumed: boolean;
-  /** The possible keys, the best first. */
+  /** The candidate keys, best first. */
   readonly keys: PossibleKey[];
-  /** How many fields are left out because others make better keys. */
+  /** The number of fields that are omitted because other fields make better keys. */
   readonly leftOut: number;
 }
 
@@ -1423,57 +1461,60 @@ export type Effect =
   | 'deprecated'
   | 'unknown'
 
-/** What is known of one given setting. */
+/** The effect of one setting. */
 export interface SettingFinding {
-  /** The setting's name as it was given; never its value, which might be a password. */
+  /**
+   * The setting's name as it appears in the input. The value is never included, because it may be a
+   * password.
+   */
   readonly setting: string;
-  /** What the client does with it. */
+  /** What the client does with the setting. */
   readonly effect: Effect;
-  /** More details in one line; may be empty. */
+  /** A one-line explanation, which may be empty. */
   readonly text: string;
-  /** How this is known: the client that was run, or the source that was read. */
+  /** The evidence: the client version that was run, or the source code that was read. */
   readonly source: string;
 }
 
-/** What else to know about a client. */
+/** A note about a client that does not belong to a single setting. */
 export interface ClientNote {
-  /** The note. */
+  /** The text of the note. */
   readonly text: string;
-  /** The source: what was run or read. */
+  /** The evidence: the client version that was run, or the source code that was read. */
   readonly source: string;
 }
 
-/** How a configuration compares with another partitioner. */
+/** A comparison of the selected partitioner with the target partitioner. */
 export interface ClientLikeness {
-  /** The other partitioner. */
+  /** The target partitioner. */
   readonly partitioner: string;
-  /** Whether every key of one byte or more goes to the same partition. */
+  /** Whether both partitioners send every non-empty key to the same partition. */
   readonly sameKeys: boolean;
-  /** Whether the same happens to an empty key. */
+  /** Whether both partitioners treat an empty key in the same way. */
   readonly sameEmptyKey: boolean;
   /**
-   * Whether the same happens without a key. Two clients that choose the partition when they send
-   * count as the same.
+   * Whether both partitioners treat a null key in the same way. Two clients that each choose the
+   * partition at send time count as equal.
    */
   readonly sameNullKey: boolean;
   /**
-   * The setting that makes the client match the other one, or the line that installs copartition's
-   * partitioner; null where it already matches, and where neither does this.
+   * The setting that makes the client match the target, or the line of code that installs
+   * copartition's partitioner. Null if the client already matches, or if neither exists.
    */
   readonly remedy: string | null;
   /**
-   * The first version of the client that has this setting; an older one must be updated first. Null
-   * if all known versions have it.
+   * The first client version that supports the remedy; an older client must be updated first. Null
+   * if all known versions support it.
    */
   readonly remedySince: string | null;
   /**
-   * What else must be true for the client to match, now or with the remedy, as the words after
-   * "only if"; null if the settings are enough.
+   * A further condition for the client to match, now or with the remedy, phrased to follow "only
+   * if". Null if the settings are sufficient.
    */
   readonly condition: string | null;
   /**
-   * Where the client accepts code that makes it match, in the client's own words; null where it
-   * already matches, and where code cannot do this.
+   * The client's extension point for custom code that would make it match. Null if the client
+   * already matches, or if custom code cannot make it match.
    */
   readonly hook: string | null;
   /** @deprecated Use `sameNullKey`. */
@@ -1482,68 +1523,68 @@ export interface ClientLikeness {
 
 /** One of several producers in a configuration. */
 export interface ProducerScope {
-  /** Its service, profile and block of settings, in words. */
+  /** A description of the producer: its service, profile and block of settings. */
   readonly name: string;
-  /** Its partitioner; null where the user's code or an unknown value decides. */
+  /** The producer's partitioner; null if custom code or an unknown value decides. */
   readonly partitioner: string | null;
-  /** How it compares with the other partitioner; null where its own one is not known. */
+  /** The comparison with the target partitioner; null if the producer's partitioner is unknown. */
   readonly like: ClientLikeness | null;
-  /** The names of its settings that affect partitions, or whose names suggest it. */
+  /** The names of the producer's settings that affect partitioning, or appear to. */
   readonly settings: string[];
 }
 
-/** What a client's configuration does to the partitions of its records. */
+/** The partitioner that a client's configuration selects, and the effect of each setting. */
 export interface CheckedConfig {
-  /** The version of this shape. */
+  /** The version of the JSON format. */
   readonly schema: number;
   /** The client's name. */
   readonly client: string;
-  /** The client version in the question; null is the current one. */
+  /** The client version that was requested; null means the current version. */
   readonly version: string | null;
   /**
-   * Why the result may be wrong for the client's name: its version was not checked, or it leaves
-   * the tool's back end open. It is null if there is no such doubt.
+   * A warning that the result may be wrong, because the client's version was not checked or its
+   * name does not say which back end the tool uses. Null if there is no such warning.
    */
   readonly versionNote: string | null;
-  /** The same for a version in the name of the other partitioner. */
+  /** A warning like version_note, about the name of the target partitioner. */
   readonly likeVersionNote: string | null;
   /**
-   * The client, its versions and the setting that decides, in words; null where the user's code
-   * decides, or an unknown value.
+   * A description of the client, its versions and the setting that selects the partitioner. Null if
+   * custom code or an unknown value decides.
    */
   readonly resolvedTo: string | null;
   /**
-   * The partitioner that decides; null for "cannot tell": the user's code or an unknown value
-   * decides, or the producers differ. The same is true of the next three members.
+   * The selected partitioner. Null if custom code or an unknown value decides, or if the producers
+   * differ. In that case keyed, empty_key and null_key are null too.
    */
   readonly partitioner: string | null;
-  /** What happens to a key, such as murmur2. */
+  /** How a non-empty key is partitioned, such as murmur2. */
   readonly keyed: string | null;
-  /** What happens to an empty key, such as hashed. */
+  /** How an empty key is partitioned, such as hashed. */
   readonly emptyKey: string | null;
-  /** Where a record without a key goes; with sticky the client picks. */
+  /** How a null key is partitioned. With sticky, the client chooses the partition. */
   readonly nullKey: string | null;
-  /** The settings that affect partitions, or whose names suggest it, in the given order. */
+  /** The settings that affect partitioning, or appear to, in input order. */
   readonly settings: SettingFinding[];
   /** The names of all other settings. */
   readonly notKnown: string[];
   /** Notes about the client with this configuration. */
   readonly notes: ClientNote[];
-  /** How it compares with another partitioner; null where it is not known who decides. */
+  /** The comparison with the target partitioner; null if the selected partitioner is unknown. */
   readonly like: ClientLikeness | null;
-  /** The other clients whose default puts every key on the same partition. */
+  /** The other clients whose default partitioner sends every key to the same partition. */
   readonly sameKeysByDefault: string[];
-  /** The other clients whose default puts keys on other partitions. */
+  /** The other clients whose default partitioner sends keys to different partitions. */
   readonly otherKeysByDefault: string[];
-  /** How to check it on the running service, in words. */
+  /** Instructions for confirming the result on the running service. */
   readonly confirm: string;
-  /** Whether it is not known where keys go. The command then exits with 3. */
+  /** Whether the selected partitioner is unknown. The CLI then exits with status 3. */
   readonly cannotTell: boolean;
-  /** Each producer, if the settings describe more than one. */
+  /** The individual producers, if the settings describe more than one. */
   readonly scopes: ProducerScope[];
   /**
-   * The services and containers that are not counted as producers: servers, consumers, unrelated
-   * ones.
+   * The services and containers that are not counted as producers: servers, consumers, and services
+   * that are unrelated to Kafka.
    */
   readonly otherServices: string[];
   /** @deprecated Use `nullKey`. */
@@ -1558,9 +1599,9 @@ export interface PartitionerAnswer {
   readonly partitioner: string;
   /** `client`, or `rule` for a rule under its own name. */
   readonly kind: string;
-  /** Whether a current client does this when nothing is set. */
+  /** Whether this partitioner is the default of a current client. */
   readonly default: boolean;
-  /** What it does with a key. */
+  /** What the partitioner does with a non-empty key, usually the name of a rule. */
   readonly keyed: string;
   /**
    * The key's 32-bit hash; null without a key, where the rule has no such hash, and where keys are
@@ -1574,27 +1615,29 @@ export interface PartitionerAnswer {
   readonly placement: string;
   /** The partition; null unless `placement` is `partition`. */
   readonly partition: number | null;
-  /** What it does with an empty key. */
+  /** What the partitioner does with an empty key. */
   readonly emptyKey: string;
-  /** What it does without a key. */
+  /** What the partitioner does with a null key. */
   readonly nullKey: string;
-  /** What it hashes: key, or another input such as database. */
+  /** What the partitioner hashes: key, or another input such as database. */
   readonly hashedInput: string;
-  /** Whether the partition holds only if the given key is that other input. */
+  /**
+   * Whether the partition is valid only if the key is that other input, such as a database name.
+   */
   readonly isAssumed: boolean;
 }
 
-/** Two rules that cannot be told apart with this partition count. */
+/** Two rules that give every key the same partition with this partition count. */
 export interface SameHere {
-  /** The names of both. */
+  /** The names of both rules. */
   readonly rules: string[];
-  /** A larger partition count with which they differ: half as many again. */
+  /** A partition count with which the rules differ: 1.5 times this count, rounded down. */
   readonly partAt: number;
 }
 
 /** What partitioners do with one key. */
 export interface Explanation {
-  /** The version of this shape. */
+  /** The version of the JSON format. */
   readonly schema: number;
   /** The partition count. */
   readonly partitions: number;
@@ -1609,17 +1652,17 @@ export interface Explanation {
    */
   readonly sameHere: SameHere[];
   /**
-   * The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys are
+   * The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
    * redacted.
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only where
-   * keys are redacted.
+   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
+   * are redacted.
    */
   readonly keyDigest?: string | null;
   /**
-   * The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are redacted.
+   * The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are redacted.
    */
   readonly keyHex?: string | null;
 }

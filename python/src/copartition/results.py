@@ -1,7 +1,7 @@
-"""The answers of the analysis: a class for each JSON document and each of its parts.
+"""The results of topic analysis: a class for each JSON document and each nested object.
 
-A member is named as in JSON, with `_` behind a word of Python's own, as in `from_`. One that may be
-absent there, and null, is `None` here.
+Fields have their JSON names, with `_` appended to Python keywords, as in `from_`. A field that is
+absent or null in JSON is `None` here.
 
 >>> isinstance(copartition.probe_keys(12), copartition.results.ProbeKeys)
 True
@@ -104,7 +104,7 @@ ChanceVerdict: TypeAlias = Literal[
     "too_few_keys",
     "not_by_key",
 ]
-"""The result of the test."""
+"""The outcome of testing whether keys are spread as a good hash would spread them."""
 
 
 class HashChance(Result):
@@ -117,62 +117,65 @@ class HashChance(Result):
 
     @property
     def verdict(self) -> ChanceVerdict:
-        """The result."""
+        """The outcome of the test."""
         return self._given["verdict"]
 
     @property
     def keys(self) -> int:
-        """The tested keys: those on a single partition. A sample if there are many."""
+        """The number of keys tested. Only keys on a single partition are tested, and only a sample
+        if there are very many.
+        """
         return self._given["keys"]
 
     @property
     def chi_square(self) -> float | None:
-        """Pearson's chi-square; null if no test was made."""
+        """Pearson's chi-square statistic; null if no test was made."""
         return self._given["chi_square"]
 
     @property
     def degrees_of_freedom(self) -> int:
-        """The degrees of freedom: the partitions minus one."""
+        """The degrees of freedom: the partition count minus one."""
         return self._given["degrees_of_freedom"]
 
     @property
     def p(self) -> float | None:
-        """The chance that a hash spreads this many keys at least as unevenly, from 0 to 1; null if
-        no test was made.
+        """The p-value: the probability that a good hash spreads this many keys at least as
+        unevenly; null if no test was made.
         """
         return self._given["p"]
 
     @property
     def fewest(self) -> float:
-        """The fewest keys per partition that are expected (95 %)."""
+        """The lower end of the range that holds every partition's key count with 95% probability.
+        """
         return self._given["fewest"]
 
     @property
     def most(self) -> float:
-        """The most keys per partition that are expected (95 %)."""
+        """The upper end of the range that holds every partition's key count with 95% probability.
+        """
         return self._given["most"]
 
     @property
     def used(self) -> int:
-        """The partitions that have a key."""
+        """The number of partitions that have a tested key."""
         return self._given["used"]
 
     @property
     def expected_used(self) -> float:
-        """How many partitions get a key on average when a hash spreads this many keys; two
-        decimals.
+        """How many partitions get a key on average when a good hash spreads this many keys, rounded
+        to two decimals.
         """
         return self._given["expected_used"]
 
 
 class KeyWeight(Result):
-    """How concentrated the load is on a few keys. Their partitions do not matter."""
+    """How concentrated the load is on a few keys, regardless of which partitions they are on."""
 
     @property
     def effective_keys(self) -> float:
-        """The load is as concentrated as if there were this many equally busy keys. Computed as the
-        square of the number of keyed records, divided by the sum of the squares of each key's
-        records.
+        """The number of equally busy keys that would concentrate the load as much. It is the
+        squared number of keyed records, divided by the sum of each key's squared record count.
         """
         return self._given["effective_keys"]
 
@@ -183,51 +186,55 @@ class KeyWeight(Result):
 
     @property
     def keys_above_even(self) -> int:
-        """The keys that each have more records than an average partition: no partition count can
-        fix that.
+        """The number of keys that each have more records than the average partition. Adding
+        partitions cannot fix that.
         """
         return self._given["keys_above_even"]
 
     @property
     def most_even_partitions(self) -> int:
-        """With more partitions than this, the busiest key has more records than an average
+        """The largest partition count at which the busiest key has no more records than the average
         partition.
         """
         return self._given["most_even_partitions"]
 
 
 class FullestPartition(Result):
-    """The partition with the most keyed records, and the two factors of their number."""
+    """The partition with the most keyed records. Its excess is split into two factors: having more
+    keys, and having busier keys.
+    """
 
     @property
     def partition(self) -> int:
-        """The partition."""
+        """The partition number."""
         return self._given["partition"]
 
     @property
     def times_mean(self) -> float:
-        """Its keyed records divided by their mean: by_keys times by_weight."""
+        """The partition's keyed records divided by the mean per partition: by_keys times by_weight.
+        """
         return self._given["times_mean"]
 
     @property
     def by_keys(self) -> float:
-        """Its keys divided by their mean."""
+        """The partition's distinct keys divided by the mean per partition."""
         return self._given["by_keys"]
 
     @property
     def by_weight(self) -> float:
-        """Its records per key divided by those of all partitions: more than 1 if its keys are
-        busier.
+        """The partition's records per key divided by the topic's; above 1 if its keys are busier.
         """
         return self._given["by_weight"]
 
 
 class KeylessLoad(Result):
-    """The records on the partitions that were not placed by their key."""
+    """The placed records whose partition was not decided by a key: the key is null, or the
+    partitioner ignored it.
+    """
 
     @property
     def records(self) -> int:
-        """How many."""
+        """The number of such records."""
         return self._given["records"]
 
     @property
@@ -237,31 +244,31 @@ class KeylessLoad(Result):
 
     @property
     def min(self) -> int:
-        """The fewest of a partition."""
+        """The smallest number of such records on any partition."""
         return self._given["min"]
 
     @property
     def max(self) -> int:
-        """The most of a partition."""
+        """The largest number of such records on any partition."""
         return self._given["max"]
 
 
 class LoadPattern(Result):
-    """A pattern in which partitions have records."""
+    """A regular pattern in which partitions have records."""
 
     @property
     def name(self) -> str:
-        """one_partition or every_nth."""
+        """The kind of pattern: one_partition or every_nth."""
         return self._given["name"]
 
     @property
     def first(self) -> int:
-        """The first partition with records."""
+        """The first partition that has records."""
         return self._given["first"]
 
     @property
     def step(self) -> int | None:
-        """From one partition with records to the next, 2 or more; null where only one has any."""
+        """The distance between partitions that have records, 2 or more; null for one_partition."""
         return self._given["step"]
 
 
@@ -274,7 +281,7 @@ KeyAspect: TypeAlias = Literal[
     "null_like",
     "encoding",
 ]
-"""What is checked."""
+"""A property of a topic's keys that `spread` checks."""
 
 
 KeyState: TypeAlias = Literal[
@@ -282,11 +289,11 @@ KeyState: TypeAlias = Literal[
     "poor",
     "cannot_tell",
 ]
-"""The result for an aspect."""
+"""The outcome of checking one aspect of the keys."""
 
 
 class KeyHealth(Result):
-    """A finding about one aspect of the keys. Its sentences contain no keys."""
+    """The result of checking one aspect of a topic's keys. Its text never contains a key."""
 
     @property
     def aspect(self) -> KeyAspect:
@@ -295,67 +302,67 @@ class KeyHealth(Result):
 
     @property
     def state(self) -> KeyState:
-        """The result."""
+        """Whether the check passed."""
         return self._given["state"]
 
     @property
     def verdict(self) -> str:
-        """What was found, in words."""
+        """A description of what was found."""
         return self._given["verdict"]
 
     @property
     def advice(self) -> str | None:
-        """What to do about it, in words; null if there is nothing to do."""
+        """A suggested fix; null if there is nothing to do."""
         return self._given["advice"]
 
 
 class PartitionLoad(Result):
-    """What one partition has."""
+    """The load of one partition."""
 
     @property
     def partition(self) -> int:
-        """The partition."""
+        """The partition number."""
         return self._given["partition"]
 
     @property
     def records(self) -> int:
-        """Its records."""
+        """The number of records on the partition."""
         return self._given["records"]
 
     @property
     def share(self) -> float:
-        """Its share of the placed records, from 0 to 1."""
+        """The partition's share of the placed records, from 0 to 1."""
         return self._given["share"]
 
     @property
     def keys(self) -> int:
-        """Its distinct keys; an estimate unless keys_exact."""
+        """The number of distinct keys on the partition; an estimate unless keys_exact is true."""
         return self._given["keys"]
 
     @property
     def bytes(self) -> int | None:
-        """The bytes of its keys and values; null if the input does not have the size of every
-        value.
+        """The total size of the keys and values; null unless the input has the size of every value.
         """
         return self._given["bytes"]
 
     @property
     def keyless(self) -> int:
-        """Its records that were not placed by their key: they have none, or the partitioner ignored
-        it.
+        """The number of records that were not placed by their key, because the key is null or the
+        partitioner ignored it.
         """
         return self._given["keyless"]
 
     @property
     def records_per_second(self) -> float | None:
-        """Its records per second, between the first and the last timestamp of all partitions; null
-        if these are null. The log may no longer have all records of that time.
+        """The partition's records per second between the topic's first_timestamp and
+        last_timestamp; null if those are null. It is too low if records of that period have been
+        deleted.
         """
         return self._given["records_per_second"]
 
     @property
     def bytes_per_second(self) -> float | None:
-        """Its bytes per second; null if the bytes or the timestamps are null."""
+        """The partition's bytes per second; null if the bytes or the timestamps are null."""
         return self._given["bytes_per_second"]
 
 
@@ -364,43 +371,44 @@ class HotKey(Result):
 
     @property
     def records(self) -> int:
-        """The least number of its records."""
+        """The key's record count; a lower bound unless keys_exact is true."""
         return self._given["records"]
 
     @property
     def share(self) -> float:
-        """Its share of all records, from 0 to 1."""
+        """The key's share of all records, from 0 to 1."""
         return self._given["share"]
 
     @property
     def lies_on(self) -> list[int]:
-        """The partitions with its records, ascending. More than one only if the input has
-        partitions; none if the partitioner does not assign the key one.
+        """The partitions that have the key's records, in ascending order. There can be several only
+        if the input has partitions. The list is empty if the partitioner leaves the key
+        unassigned.
         """
         return self._given["lies_on"]
 
     @property
     def records_at_most(self) -> int:
-        """The greatest number of its records; more than records only if keys are not exact."""
+        """An upper bound on the key's record count; equal to records if keys_exact is true."""
         return self._given["records_at_most"]
 
     @property
     def key(self) -> str | None:
-        """The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys
-        are redacted.
+        """The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
+        redacted.
         """
         return self._given.get("key")
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only
-        where keys are redacted.
+        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
+        if keys are redacted.
         """
         return self._given.get("key_digest")
 
     @property
     def key_hex(self) -> str | None:
-        """The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are
+        """The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are
         redacted.
         """
         return self._given.get("key_hex")
@@ -412,14 +420,14 @@ class HotKey(Result):
 
 
 class Spread(Answer):
-    """How records spread over partitions, and why. `spread` prints this document.
+    """The result of `spread`: how records are spread over the partitions, and what causes skew.
 
     All counts of records are weighted: a row of weight 5 is five records.
     """
 
     @property
     def schema(self) -> int:
-        """The version of this shape."""
+        """The version of the JSON format."""
         return self._given["schema"]
 
     @property
@@ -434,19 +442,19 @@ class Spread(Answer):
 
     @property
     def resolved_to(self) -> str | None:
-        """The client that its name was resolved to; null where a rule was named."""
+        """The client that the partitioner's name resolved to; null if a rule was named."""
         return self._given["resolved_to"]
 
     @property
     def version_note(self) -> str | None:
-        """Why the result may be wrong for the client's name: its version was not checked, or it
-        leaves the tool's back end open. It is null if there is no such doubt.
+        """A warning that the result may not hold for the named client, because its version was not
+        checked or its name does not say which back end it uses; null otherwise.
         """
         return self._given["version_note"]
 
     @property
     def rows(self) -> int:
-        """Input rows, unweighted."""
+        """The number of input rows, ignoring their weights."""
         return self._given["rows"]
 
     @property
@@ -468,32 +476,32 @@ class Spread(Answer):
 
     @property
     def explicit_records(self) -> int:
-        """Those of placed_records for which the input has the partition."""
+        """Placed records whose partition came from the input."""
         return self._given["explicit_records"]
 
     @property
     def assigned_records(self) -> int:
-        """Those of placed_records that the simulated assigner placed."""
+        """Placed records whose partition the simulated assigner chose."""
         return self._given["assigned_records"]
 
     @property
     def null_key_records(self) -> int:
-        """Records without a key, on any partition or none."""
+        """Records with a null key, whether placed or not."""
         return self._given["null_key_records"]
 
     @property
     def empty_key_records(self) -> int:
-        """Records with an empty key, on any partition or none."""
+        """Records with an empty key, whether placed or not."""
         return self._given["empty_key_records"]
 
     @property
     def min(self) -> int:
-        """The fewest records of a partition."""
+        """The smallest record count of any partition."""
         return self._given["min"]
 
     @property
     def max(self) -> int:
-        """The most records of a partition."""
+        """The largest record count of any partition."""
         return self._given["max"]
 
     @property
@@ -520,7 +528,9 @@ class Spread(Answer):
 
     @property
     def keys(self) -> int:
-        """Distinct keys, including an empty one; an estimate unless keys_exact."""
+        """The number of distinct keys, including the empty key; an estimate unless keys_exact is
+        true.
+        """
         return self._given["keys"]
 
     @property
@@ -532,24 +542,26 @@ class Spread(Answer):
 
     @property
     def hash_chance(self) -> HashChance | None:
-        """Whether chance explains that some partitions have more keys than others; null with one
-        partition, and when no partition was chosen by a key.
+        """Whether chance explains that some partitions have more keys than others; null if there is
+        only one partition, or if no key is on a partition.
         """
         return self._made(HashChance, "hash_chance")
 
     @property
     def key_weight(self) -> KeyWeight | None:
-        """How concentrated the load is on a few keys; null without a key."""
+        """How concentrated the load is on a few keys; null if no record has a key."""
         return self._made(KeyWeight, "key_weight")
 
     @property
     def fullest(self) -> FullestPartition | None:
-        """Why the fullest partition is so full; null when no record with a key was placed."""
+        """Whether the fullest partition has more keys or busier keys; null when no record with a
+        key was placed.
+        """
         return self._made(FullestPartition, "fullest")
 
     @property
     def keyless(self) -> KeylessLoad | None:
-        """Records on the partitions that were not placed by their key; null if there are none."""
+        """The placed records whose partition was not decided by a key; null if there are none."""
         return self._made(KeylessLoad, "keyless")
 
     @property
@@ -559,37 +571,37 @@ class Spread(Answer):
 
     @property
     def survivors(self) -> float | None:
-        """The share of missing offsets, from 0 to 1, if nearly every key has only one record: then
-        the topic is probably compacted, and the numbers are not those of the records that were
-        sent. Else null.
+        """The share of offsets that are missing, from 0 to 1, if the topic looks compacted because
+        nearly every key has only one record; null otherwise. The counts then describe the
+        remaining records, not the records that were sent.
         """
         return self._given["survivors"]
 
     @property
     def first_timestamp(self) -> int | None:
-        """The first timestamp of the placed records, in milliseconds since 1970; null if a record
-        has none, and if they are all the same.
+        """The earliest timestamp of the placed records, in milliseconds since 1970; null if a
+        record has no timestamp, or if all timestamps are equal.
         """
         return self._given["first_timestamp"]
 
     @property
     def last_timestamp(self) -> int | None:
-        """The last timestamp; null if the first one is."""
+        """The latest timestamp of the placed records; null if first_timestamp is null."""
         return self._given["last_timestamp"]
 
     @property
     def key_health(self) -> list[KeyHealth]:
-        """The findings about the keys, one per aspect."""
+        """The results of the key checks, one per aspect."""
         return self._made(KeyHealth, "key_health")
 
     @property
     def per_partition(self) -> list[PartitionLoad]:
-        """Every partition, from 0."""
+        """One entry per partition, in ascending order."""
         return self._made(PartitionLoad, "per_partition")
 
     @property
     def hot_keys(self) -> list[HotKey]:
-        """The keys with the most records, most first."""
+        """The keys with the most records, in descending order of records."""
         return self._made(HotKey, "hot_keys")
 
     @property
@@ -627,7 +639,7 @@ Verdict: TypeAlias = Literal[
     "keys_ignored",
     "none",
 ]
-"""The kind of answer."""
+"""What kind of explanation was found for the partitions of a topic's keys."""
 
 
 class RuleClient(Result):
@@ -655,22 +667,22 @@ class RuleClient(Result):
 
     @property
     def partitioner(self) -> str:
-        """The partitioner that it is."""
+        """The name of the partitioner that the client then has."""
         return self._given["partitioner"]
 
 
 class SameRule(Result):
-    """A rule that gives the same partitions as another one for keys like these."""
+    """A rule that gives the same partitions as a candidate rule for keys like the topic's."""
 
     @property
     def rule(self) -> str:
-        """The rule."""
+        """The equivalent rule."""
         return self._given["rule"]
 
     @property
     def part_at(self) -> int | None:
-        """If the two are the same for every key with this partition count: another count with which
-        they differ. Null if they differ for other keys.
+        """A partition count at which the two rules differ, if they agree for every possible key
+        with the current count; null if other keys would tell them apart.
         """
         return self._given["part_at"]
 
@@ -685,8 +697,8 @@ class CandidateRule(Result):
 
     @property
     def usage(self) -> str | None:
-        """The commonest way in which it is used: default, setting, retired or port; null where no
-        client is known.
+        """The most common way in which the rule is used: default, setting, retired or port; null if
+        no client is known.
         """
         return self._given["usage"]
 
@@ -697,12 +709,12 @@ class CandidateRule(Result):
 
     @property
     def same_here(self) -> list[SameRule]:
-        """Other rules that are the same for keys like these."""
+        """Other rules that give the same partitions for keys like these."""
         return self._made(SameRule, "same_here")
 
 
 class LogPosition(Result):
-    """Where a record is in the log, and when it was sent."""
+    """A record's offset and timestamp."""
 
     @property
     def offset(self) -> int | None:
@@ -711,12 +723,12 @@ class LogPosition(Result):
 
     @property
     def timestamp(self) -> int | None:
-        """The producer's time in milliseconds since 1970; null if the input has none."""
+        """The record's timestamp in milliseconds since 1970; null if the input has none."""
         return self._given["timestamp"]
 
 
 class LogSpan(Result):
-    """Where a part's records are on one partition."""
+    """The first and the last of a part's records on one partition."""
 
     @property
     def partition(self) -> int:
@@ -725,80 +737,82 @@ class LogSpan(Result):
 
     @property
     def first(self) -> LogPosition:
-        """The first of these records."""
+        """The part's first record on this partition."""
         return self._made(LogPosition, "first")
 
     @property
     def last(self) -> LogPosition:
-        """The last of these records."""
+        """The part's last record on this partition."""
         return self._made(LogPosition, "last")
 
 
 class Part(Result):
-    """A part of the records, and what explains it."""
+    """The records of a topic that one rule explains with one partition count. A topic has several
+    parts if several partitioners wrote it, or if its partition count changed.
+    """
 
     @property
     def partitions(self) -> int:
-        """The partition count under which it fits."""
+        """The partition count with which the rule fits."""
         return self._given["partitions"]
 
     @property
     def hashed(self) -> str:
-        """Which bytes were hashed: the key itself, or a form of it."""
+        """Which bytes were hashed: the whole key, or a form of it."""
         return self._given["hashed"]
 
     @property
     def records(self) -> int:
-        """The records that it explains. For a mixture this is an estimate: some records fit several
-        parts.
+        """The number of records in this part. In a mixture this is an estimate, because some
+        records fit several parts.
         """
         return self._given["records"]
 
     @property
     def share(self) -> float:
-        """Their share of the keyed records, from 0 to 1."""
+        """This part's fraction of the keyed records, from 0 to 1."""
         return self._given["share"]
 
     @property
     def since(self) -> int | None:
-        """The time of the first of them in milliseconds since 1970, if it began after the others;
-        null if it wrote from the start, or if the input has no times.
+        """The time of this part's first record in milliseconds since 1970, if it began after the
+        other parts; null if it was written from the start, or if the input has no timestamps.
         """
         return self._given["since"]
 
     @property
     def until(self) -> int | None:
-        """The time of the last of them in milliseconds since 1970, if the others wrote clearly
-        later; otherwise null. Its producer may still come back.
+        """The time of this part's last record in milliseconds since 1970, if other parts were
+        written clearly later; otherwise null. Its producer may still come back.
         """
         return self._given["until"]
 
     @property
     def candidates(self) -> list[CandidateRule]:
-        """The rules that explain it, the most common first; more than one if these keys cannot
-        decide.
+        """The rules that explain this part, the most common first; more than one if these keys
+        cannot decide between them.
         """
         return self._made(CandidateRule, "candidates")
 
     @property
     def labels(self) -> dict[str, int]:
-        """The number of these records with each label."""
+        """The number of this part's records with each label."""
         return self._given["labels"]
 
     @property
     def spans(self) -> list[LogSpan]:
-        """Where in the log the records are that only this part explains, by partition; empty
-        without offsets.
+        """The offset range, per partition, of the records that no other part explains; empty if the
+        input has neither offsets nor timestamps.
         """
         return self._made(LogSpan, "spans")
 
 
 class ByHand(Result):
-    """A formula that no client uses and that gives the right partitions."""
+    """A custom formula that gives the observed partitions, and that no known client uses."""
 
     @property
     def of(self) -> str:
-        """What the formula uses of the key: number, last_number, first_number, digits, byte_sum,
+        """What the formula takes from the key: number, last_number, first_number, digits, byte_sum,
         byte_xor, first_byte, last_byte, length, hash or part.
         """
         return self._given["of"]
@@ -815,14 +829,14 @@ class ByHand(Result):
 
     @property
     def partitioner(self) -> str | None:
-        """The formula's name, such as `java+before=:`, if it is the topic's only partitioner;
-        otherwise null.
+        """The formula's partitioner name, such as `java+before=:`, if it is the topic's only
+        partitioner; otherwise null.
         """
         return self._given["partitioner"]
 
 
 class Upgrade(Result):
-    """A client that changed its default from one rule of the topic to another."""
+    """A client that changed its default from one of the topic's rules to another."""
 
     @property
     def client(self) -> str:
@@ -896,11 +910,11 @@ class Fix(Result):
 
 
 class CountBound(Result):
-    """Between which records of a partition the count changed.
+    """The two records of one partition between which the partition count changed.
 
-    Offsets decide, since producers set the timestamps. A producer uses the old count until it
-    reads the topic's metadata again. So the last record with the old count can come after the
-    first with the new one.
+    Records are ordered by offset, because producers set the timestamps. A producer uses the old
+    count until it refreshes its metadata, so the last record with the old count can come after
+    the first record with the new count.
     """
 
     @property
@@ -920,64 +934,64 @@ class CountBound(Result):
 
 
 class CountChange(Result):
-    """A change to a greater partition count: partitions were added, or the records were copied from
-    a topic with fewer partitions.
+    """An increase of the partition count: partitions were added, or the records were copied from a
+    topic with fewer partitions.
     """
 
     @property
     def from_(self) -> int:
-        """The count before."""
+        """The partition count before the change."""
         return self._given["from"]
 
     @property
     def to(self) -> int:
-        """The count after."""
+        """The partition count after the change."""
         return self._given["to"]
 
     @property
     def bounds(self) -> list[CountBound]:
-        """Between which records the change is on each partition; empty without offsets."""
+        """The records just before and after the change on each partition; empty if the input has no
+        offsets.
+        """
         return self._made(CountBound, "bounds")
 
 
 class DecidingKey(Result):
-    """A key that candidates put on different partitions. Send it with the producer: its partition
-    shows which candidate is right.
+    """A key that the candidate rules send to different partitions. Send it with the producer, and
+    its partition shows which candidate is right.
     """
 
     @property
     def key(self) -> str:
-        """The key, which is text."""
+        """The key, as text."""
         return self._given["key"]
 
     @property
     def partitions(self) -> dict[str, int]:
-        """Where each rule puts it: rule -> partition."""
+        """The key's partition under each rule, by the rule's name."""
         return self._given["partitions"]
 
 
 class ShownKey(Result):
-    """A key in a document: its bytes, and its text where they are UTF-8; or a digest instead of
-    both.
-    """
+    """A key: its bytes, and its text if they are UTF-8. A redacted key has only a digest."""
 
     @property
     def key(self) -> str | None:
-        """The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys
-        are redacted.
+        """The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
+        redacted.
         """
         return self._given.get("key")
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only
-        where keys are redacted.
+        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
+        if keys are redacted.
         """
         return self._given.get("key_digest")
 
     @property
     def key_hex(self) -> str | None:
-        """The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are
+        """The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are
         redacted.
         """
         return self._given.get("key_hex")
@@ -989,7 +1003,7 @@ class ShownKey(Result):
 
 
 class KeysOfForm(Result):
-    """The keys of a topic that are written in one way."""
+    """The keys of a topic that are serialized in the same way."""
 
     @property
     def encoding(self) -> str:
@@ -1002,66 +1016,67 @@ class KeysOfForm(Result):
 
     @property
     def schema_id(self) -> int | None:
-        """The id of their schema in its registry; null if they have none, or if it is a UUID, as in
-        AWS Glue.
+        """The id of the keys' schema in its registry; null if they have none, or if the id is a
+        UUID, as in AWS Glue.
         """
         return self._given["schema_id"]
 
     @property
     def written(self) -> str:
-        """What tells them from the other form, in words."""
+        """A description of what distinguishes these keys from the other form."""
         return self._given["written"]
 
     @property
     def first_timestamp(self) -> int | None:
-        """The time of their first record in milliseconds since 1970; null if the input has no
-        times.
+        """The time of the first record in milliseconds since 1970; null if the input has no
+        timestamps.
         """
         return self._given["first_timestamp"]
 
     @property
     def last_timestamp(self) -> int | None:
-        """The same for their last record."""
+        """The time of the last record in milliseconds since 1970; null if the input has no
+        timestamps.
+        """
         return self._given["last_timestamp"]
 
     @property
     def example(self) -> ShownKey | None:
-        """One of the keys, for the same id in both forms; null in an answer that lists no keys."""
+        """One of the keys. The examples of both forms have the same id. Null in a result that lists
+        no keys.
+        """
         return self._made(ShownKey, "example")
 
 
 class TwoEncodings(Result):
-    """Ids that are in a topic as two different keys, because their serializer or their schema
-    differs.
+    """Ids that occur in a topic as two different keys, because their serializer or schema differs.
     """
 
     @property
     def encoding(self) -> str:
-        """The encoding of one key: that of the newer form, or that of the older one if the newer is
-        text.
-        """
+        """The encoding of the newer form, or that of the older form if the newer form is text."""
         return self._given["encoding"]
 
     @property
     def ids(self) -> int:
-        """How many such ids there are."""
+        """The number of ids that occur in both forms."""
         return self._given["ids"]
 
     @property
     def split_ids(self) -> int:
-        """How many of them have records on more than one partition."""
+        """How many of these ids have records on more than one partition."""
         return self._given["split_ids"]
 
     @property
     def undead_ids(self) -> int:
-        """How many of them are deleted under one key, and still have a value that is not newer
-        under the other.
+        """How many of these ids have a tombstone under one key, while the other key still has a
+        value that is not newer than the tombstone.
         """
         return self._given["undead_ids"]
 
     @property
     def estimated(self) -> bool:
-        """Whether these numbers are estimated from a sample of the keys."""
+        """Whether the counts are estimated from a sample of the keys."""
         return self._given["estimated"]
 
     @property
@@ -1124,23 +1139,25 @@ class TopicFinding(Result):
 
     @property
     def kind(self) -> FindingKind:
-        """What it is."""
+        """What was found."""
         return self._given["kind"]
 
     @property
     def state(self) -> ScanState:
-        """Whether it is a fault."""
+        """Whether the finding is a fault, a notice or neither."""
         return self._given["state"]
 
     @property
     def keys(self) -> int:
-        """How many of the keys that were read it has split, or will move."""
+        """How many of the keys that were read are affected, for example by being split or about to
+        move.
+        """
         return self._given["keys"]
 
     @property
     def since(self) -> int | None:
-        """When it began, in milliseconds since 1970; null if the first records already show it, or
-        if that is not known.
+        """When the finding began, in milliseconds since 1970; null if the first records already
+        show it, or if that is not known.
         """
         return self._given["since"]
 
@@ -1153,7 +1170,7 @@ class TopicFinding(Result):
 
     @property
     def ongoing(self) -> bool | None:
-        """Whether its cause still goes on. It is false only after a silence far longer than the
+        """Whether the cause is still active. It is false only after a silence far longer than the
         cause's longest pause, and null if the records cannot tell.
         """
         return self._given["ongoing"]
@@ -1165,14 +1182,14 @@ class TopicFinding(Result):
 
     @property
     def longest_pause(self) -> int | None:
-        """An upper bound for the cause's longest pause before that, in milliseconds; null if it is
-        not known.
+        """An upper bound for the cause's longest pause so far, in milliseconds; null if it is not
+        known.
         """
         return self._given["longest_pause"]
 
 
 class Tool(Result):
-    """A tool whose records look like the topic's, and which can hash something else than the key.
+    """A tool whose records look like the topic's, and which can hash something other than the key.
     """
 
     @property
@@ -1182,20 +1199,20 @@ class Tool(Result):
 
     @property
     def hashed_input(self) -> str:
-        """What it hashes, such as database: with the partitioner that fits, or else with its usual
-        setting.
+        """What the tool hashes, such as database: with the partitioner that fits, or else with the
+        tool's usual setting.
         """
         return self._given["hashed_input"]
 
     @property
     def input_setting(self) -> str | None:
-        """The tool's setting that chooses this."""
+        """The tool's setting that chooses what is hashed."""
         return self._given["input_setting"]
 
     @property
     def partitioner(self) -> str | None:
-        """The tool's partitioner that puts every key where it is; null if none does, or if the keys
-        do not contain what is hashed.
+        """The tool's partitioner that explains every key; null if none does, or if the keys do not
+        contain what is hashed.
         """
         return self._given["partitioner"]
 
@@ -1205,30 +1222,30 @@ class Identified(Answer):
 
     @property
     def schema(self) -> int:
-        """The version of this shape."""
+        """The version of the JSON format."""
         return self._given["schema"]
 
     @property
     def partitioner(self) -> str | None:
-        """The partitioner to match: every function accepts this name. If producers disagree, it is
-        the one that the fixes set. Null if none is known.
+        """The partitioner that new producers should match, as a name that every function accepts.
+        If the producers disagree, it is the one that the fixes set. Null if none is known.
         """
         return self._given["partitioner"]
 
     @property
     def records(self) -> int:
-        """All records."""
+        """The number of records read."""
         return self._given["records"]
 
     @property
     def null_key_records(self) -> int:
-        """The records without a key."""
+        """The number of records with a null key."""
         return self._given["null_key_records"]
 
     @property
     def empty_key_records(self) -> int:
-        """The records with an empty key. They are left out: clients that agree on all other keys
-        can differ for it.
+        """The number of records with an empty key. They are not used, because clients that agree on
+        all other keys can differ on the empty key.
         """
         return self._given["empty_key_records"]
 
@@ -1239,12 +1256,12 @@ class Identified(Answer):
 
     @property
     def verdict(self) -> Verdict:
-        """The answer."""
+        """The kind of explanation that was found."""
         return self._given["verdict"]
 
     @property
     def sentence(self) -> str:
-        """The answer in one sentence."""
+        """The verdict in one sentence."""
         return self._given["sentence"]
 
     @property
@@ -1254,8 +1271,8 @@ class Identified(Answer):
 
     @property
     def keys(self) -> int:
-        """The number of distinct keys. Empty keys are left out: clients that agree on all other
-        keys can differ for them.
+        """The number of distinct keys. The empty key is excluded, because clients that agree on all
+        other keys can differ on it.
         """
         return self._given["keys"]
 
@@ -1266,8 +1283,8 @@ class Identified(Answer):
 
     @property
     def chance(self) -> float:
-        """The chance of coincidence, from 0 to 1: how often keys fit a known partitioner that did
-        not place them. 0 if the answer names none.
+        """The p-value, from 0 to 1: the probability that keys fit a known partitioner this well by
+        coincidence. It is 0 if the result names no partitioner.
         """
         return self._given["chance"]
 
@@ -1278,16 +1295,16 @@ class Identified(Answer):
 
     @property
     def parts(self) -> list[Part]:
-        """What explains the records: one part, or the parts of a mixture, the biggest first. Empty
-        if no known partitioner does.
+        """The groups of records that one rule explains each, the largest first. A mixture has
+        several. Empty if no known partitioner fits.
         """
         return self._made(Part, "parts")
 
     @property
     def by_hand(self) -> ByHand | None:
-        """A formula that no client uses and that gives the right partitions; null if none is found.
-        If there are parts too, the formula explains as many keys as they do: these keys cannot
-        decide, unless the formula has a `partitioner`.
+        """A custom formula that no client uses and that gives the right partitions; null if none
+        was found. If `parts` is not empty, the formula explains as many keys as they do, and
+        these keys cannot decide between them unless the formula has a `partitioner`.
         """
         return self._made(ByHand, "by_hand")
 
@@ -1300,8 +1317,8 @@ class Identified(Answer):
 
     @property
     def fixes(self) -> list[Fix]:
-        """What to set so that all producers agree; empty if they do, or if their keys repeat and
-        never meet.
+        """The settings that make all producers agree. Empty if they already agree, or if their keys
+        repeat but no key is shared between them.
         """
         return self._made(Fix, "fixes")
 
@@ -1317,27 +1334,27 @@ class Identified(Answer):
 
     @property
     def keys_moved_by_fixes(self) -> int:
-        """How many keys that are on one partition the fixes would move. A copy of the topic moves
-        their old records with them.
+        """The number of keys that are not split now and that the fixes would move. Copying the
+        topic moves their old records with them.
         """
         return self._given["keys_moved_by_fixes"]
 
     @property
     def two_encodings(self) -> list[TwoEncodings]:
-        """The ids that are written in two ways: each is two keys."""
+        """The ids that are serialized in two ways, so that Kafka treats each as two keys."""
         return self._made(TwoEncodings, "two_encodings")
 
     @property
     def two_spellings(self) -> list[TwoEncodings]:
-        """The ids that differ only in letter case or in leading zeros. That may be meant, so it is
-        no fault.
+        """The ids that differ only in letter case or in leading zeros. That may be intentional, so
+        it is not a fault.
         """
         return self._made(TwoEncodings, "two_spellings")
 
     @property
     def split_inner_keys(self) -> int:
-        """In a topic with windowed keys, or another of Kafka's own: the keys inside whose records
-        are on more than one partition.
+        """For an internal topic, such as one with windowed keys: the number of inner keys whose
+        records are on more than one partition.
         """
         return self._given["split_inner_keys"]
 
@@ -1381,21 +1398,19 @@ class KeyPlace(Result):
 
     @property
     def last_offset(self) -> int | None:
-        """The offset of the last of them; null where the input does not say it."""
+        """The offset of the last of them; null if the input does not provide it."""
         return self._given["last_offset"]
 
     @property
     def last_timestamp(self) -> int | None:
-        """The time of the last of them in milliseconds since 1970; null where the input does not
-        say it.
+        """The time of the last of them in milliseconds since 1970; null if the input does not
+        provide it.
         """
         return self._given["last_timestamp"]
 
     @property
     def last_is_tombstone(self) -> bool | None:
-        """Whether the last of them has no value, and deletes the key; null where the input does not
-        say it.
-        """
+        """Whether the last of them is a tombstone; null if the input does not provide it."""
         return self._given["last_is_tombstone"]
 
 
@@ -1404,8 +1419,8 @@ class SplitKey(Result):
 
     @property
     def undead(self) -> bool:
-        """Whether its newest record is a delete, and another partition still has a value. It is
-        false if the timestamps do not show which is newer.
+        """Whether its newest record is a tombstone, while another partition still has a value.
+        False if the timestamps do not show which is newer.
         """
         return self._given["undead"]
 
@@ -1416,21 +1431,21 @@ class SplitKey(Result):
 
     @property
     def key(self) -> str | None:
-        """The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys
-        are redacted.
+        """The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
+        redacted.
         """
         return self._given.get("key")
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only
-        where keys are redacted.
+        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
+        if keys are redacted.
         """
         return self._given.get("key_digest")
 
     @property
     def key_hex(self) -> str | None:
-        """The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are
+        """The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are
         redacted.
         """
         return self._given.get("key_hex")
@@ -1448,7 +1463,7 @@ class SplitKeys(Answer):
 
     @property
     def schema(self) -> int:
-        """The version of this shape."""
+        """The version of the JSON format."""
         return self._given["schema"]
 
     @property
@@ -1458,12 +1473,12 @@ class SplitKeys(Answer):
 
     @property
     def records(self) -> int:
-        """All records."""
+        """The number of records read."""
         return self._given["records"]
 
     @property
     def null_key_records(self) -> int:
-        """The records without a key."""
+        """The number of records with a null key."""
         return self._given["null_key_records"]
 
     @property
@@ -1473,51 +1488,51 @@ class SplitKeys(Answer):
 
     @property
     def misplaced_records(self) -> int | None:
-        """With a sample: how many of all records are not where the rule of the others puts them. If
-        this is 0, no key is split. Null if it is not known.
+        """If keys were sampled: the number of all records that deviate from the rule that fits the
+        others. If it is 0, no key is split. Null if it is not known.
         """
         return self._given["misplaced_records"]
 
     @property
     def keys(self) -> int:
-        """The distinct keys that were checked, including an empty one."""
+        """The number of distinct keys checked, including the empty key."""
         return self._given["keys"]
 
     @property
     def split_keys(self) -> int:
-        """The keys on more than one partition."""
+        """The number of keys on more than one partition."""
         return self._given["split_keys"]
 
     @property
     def undead_keys(self) -> int:
-        """The split keys that were deleted on one partition but still have an older value on
-        another.
+        """The number of split keys that have a tombstone on one partition, but still an older value
+        on another.
         """
         return self._given["undead_keys"]
 
     @property
     def undecided_keys(self) -> int | None:
-        """The split keys that may be undead: they have a delete on one partition and a value on
-        another, but the timestamps that would show which is newer are missing or equal.
+        """The number of split keys that have a tombstone on one partition and a value on another,
+        with timestamps that are missing or equal. The tombstone may have had no effect.
         """
         return self._given.get("undecided_keys")
 
     @property
     def two_encodings(self) -> list[TwoEncodings]:
-        """The ids that are written in two ways: each is two keys."""
+        """The ids that are serialized in two ways, so that Kafka treats each as two keys."""
         return self._made(TwoEncodings, "two_encodings")
 
     @property
     def two_spellings(self) -> list[TwoEncodings]:
-        """The ids that differ only in letter case or in leading zeros. That may be meant, so it is
-        no fault.
+        """The ids that differ only in letter case or in leading zeros. That may be intentional, so
+        it is not a fault.
         """
         return self._made(TwoEncodings, "two_spellings")
 
     @property
     def split_inner_keys(self) -> int:
-        """In a topic with windowed keys, or another of Kafka's own: the keys inside whose records
-        are on more than one partition.
+        """For an internal topic, such as one with windowed keys: the number of inner keys whose
+        records are on more than one partition.
         """
         return self._given["split_inner_keys"]
 
@@ -1544,7 +1559,7 @@ class Mismatch(Result):
 
     @property
     def source(self) -> str:
-        """The input that has it."""
+        """The name of the file or topic that has the record."""
         return self._given["source"]
 
     @property
@@ -1556,12 +1571,12 @@ class Mismatch(Result):
 
     @property
     def offset(self) -> int | None:
-        """The record's offset; null where the input does not say it."""
+        """The record's offset; null if the input does not provide it."""
         return self._given["offset"]
 
     @property
     def timestamp(self) -> int | None:
-        """The record's time in milliseconds since 1970; null where the input does not say it."""
+        """The record's time in milliseconds since 1970; null if the input does not provide it."""
         return self._given["timestamp"]
 
     @property
@@ -1578,21 +1593,21 @@ class Mismatch(Result):
 
     @property
     def key(self) -> str | None:
-        """The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys
-        are redacted.
+        """The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
+        redacted.
         """
         return self._given.get("key")
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only
-        where keys are redacted.
+        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
+        if keys are redacted.
         """
         return self._given.get("key_digest")
 
     @property
     def key_hex(self) -> str | None:
-        """The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are
+        """The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are
         redacted.
         """
         return self._given.get("key_hex")
@@ -1604,16 +1619,16 @@ class Mismatch(Result):
 
 
 class Identification(Result):
-    """Which partitioners explain where keys are."""
+    """The partitioners that explain the partitions of a topic's keys."""
 
     @property
     def verdict(self) -> Verdict:
-        """The answer."""
+        """The kind of explanation that was found."""
         return self._given["verdict"]
 
     @property
     def sentence(self) -> str:
-        """The answer in one sentence."""
+        """The verdict in one sentence."""
         return self._given["sentence"]
 
     @property
@@ -1623,8 +1638,8 @@ class Identification(Result):
 
     @property
     def keys(self) -> int:
-        """The number of distinct keys. Empty keys are left out: clients that agree on all other
-        keys can differ for them.
+        """The number of distinct keys. The empty key is excluded, because clients that agree on all
+        other keys can differ on it.
         """
         return self._given["keys"]
 
@@ -1635,8 +1650,8 @@ class Identification(Result):
 
     @property
     def chance(self) -> float:
-        """The chance of coincidence, from 0 to 1: how often keys fit a known partitioner that did
-        not place them. 0 if the answer names none.
+        """The p-value, from 0 to 1: the probability that keys fit a known partitioner this well by
+        coincidence. It is 0 if the result names no partitioner.
         """
         return self._given["chance"]
 
@@ -1647,16 +1662,16 @@ class Identification(Result):
 
     @property
     def parts(self) -> list[Part]:
-        """What explains the records: one part, or the parts of a mixture, the biggest first. Empty
-        if no known partitioner does.
+        """The groups of records that one rule explains each, the largest first. A mixture has
+        several. Empty if no known partitioner fits.
         """
         return self._made(Part, "parts")
 
     @property
     def by_hand(self) -> ByHand | None:
-        """A formula that no client uses and that gives the right partitions; null if none is found.
-        If there are parts too, the formula explains as many keys as they do: these keys cannot
-        decide, unless the formula has a `partitioner`.
+        """A custom formula that no client uses and that gives the right partitions; null if none
+        was found. If `parts` is not empty, the formula explains as many keys as they do, and
+        these keys cannot decide between them unless the formula has a `partitioner`.
         """
         return self._made(ByHand, "by_hand")
 
@@ -1669,8 +1684,8 @@ class Identification(Result):
 
     @property
     def fixes(self) -> list[Fix]:
-        """What to set so that all producers agree; empty if they do, or if their keys repeat and
-        never meet.
+        """The settings that make all producers agree. Empty if they already agree, or if their keys
+        repeat but no key is shared between them.
         """
         return self._made(Fix, "fixes")
 
@@ -1697,7 +1712,7 @@ class Verified(Answer):
 
     @property
     def schema(self) -> int:
-        """The version of this shape."""
+        """The version of the JSON format."""
         return self._given["schema"]
 
     @property
@@ -1712,8 +1727,8 @@ class Verified(Answer):
 
     @property
     def version_note(self) -> str | None:
-        """Why the result may be wrong for the client's name: its version was not checked, or it
-        leaves the tool's back end open. It is null if there is no such doubt.
+        """A warning if the result may be wrong for the named client: its version was not checked,
+        or the name does not determine the tool's back end. Otherwise null.
         """
         return self._given["version_note"]
 
@@ -1724,17 +1739,17 @@ class Verified(Answer):
 
     @property
     def records(self) -> int:
-        """The records that were checked."""
+        """The number of records checked."""
         return self._given["records"]
 
     @property
     def right_records(self) -> int:
-        """The records that are on the right partition."""
+        """The number of records on the right partition."""
         return self._given["right_records"]
 
     @property
     def wrong_records(self) -> int:
-        """The records that are on a wrong one."""
+        """The number of records on a wrong partition."""
         return self._given["wrong_records"]
 
     @property
@@ -1746,12 +1761,12 @@ class Verified(Answer):
 
     @property
     def keys(self) -> int:
-        """The distinct keys that were checked; above a million an estimate."""
+        """The number of distinct keys checked; an estimate above a million."""
         return self._given["keys"]
 
     @property
     def passed(self) -> bool | None:
-        """Whether the number of wrong records is within the limit; null if too few keys were
+        """Whether the number of wrong records is within the limit. Null if too few keys were
         checked, if records could not be read, if a dump shows decoded keys, or if a history
         without times allows a stale partition count.
         """
@@ -1771,7 +1786,7 @@ class Verified(Answer):
 
     @property
     def null_key_records(self) -> int:
-        """The records without a key. Most partitioners leave them unassigned."""
+        """The number of records with a null key. Most partitioners leave them unassigned."""
         return self._given["null_key_records"]
 
     @property
@@ -1781,7 +1796,7 @@ class Verified(Answer):
 
     @property
     def elsewhere(self) -> Identification | None:
-        """Which partitioner put these records there; null if no record is wrong."""
+        """The partitioners that explain the wrong records; null if no record is wrong."""
         return self._made(Identification, "elsewhere")
 
     @property
@@ -1807,8 +1822,8 @@ class Verified(Answer):
 
     @property
     def two_spellings(self) -> list[TwoEncodings]:
-        """The ids that differ only in letter case or in leading zeros. That may be meant, so it is
-        no fault.
+        """The ids that differ only in letter case or in leading zeros. That may be intentional, so
+        it is not a fault.
         """
         return self._made(TwoEncodings, "two_spellings")
 
@@ -1828,7 +1843,7 @@ class KeyFor(Result):
 
     @property
     def key(self) -> str:
-        """The key, which is text."""
+        """The key as text."""
         return self._given["key"]
 
     @property
@@ -1848,11 +1863,11 @@ class KeyFor(Result):
 
 
 class KeysFor(Answer):
-    """Keys for the wanted partitions."""
+    """Keys that a partitioner puts on the requested partitions."""
 
     @property
     def schema(self) -> int:
-        """The version of this shape."""
+        """The version of the JSON format."""
         return self._given["schema"]
 
     @property
@@ -1867,8 +1882,8 @@ class KeysFor(Answer):
 
     @property
     def version_note(self) -> str | None:
-        """Why the result may be wrong for the client's name: its version was not checked, or it
-        leaves the tool's back end open. It is null if there is no such doubt.
+        """A warning if the result may be wrong for the named client: its version was not checked,
+        or the name does not determine the tool's back end. Otherwise null.
         """
         return self._given["version_note"]
 
@@ -1884,7 +1899,7 @@ class ProbeKeys(Answer):
 
     @property
     def schema(self) -> int:
-        """The version of this shape."""
+        """The version of the JSON format."""
         return self._given["schema"]
 
     @property
@@ -1904,16 +1919,16 @@ class ProbeKeys(Answer):
 
 
 class ComparedTopic(Result):
-    """What was seen of one topic."""
+    """A summary of one compared topic."""
 
     @property
     def name(self) -> str:
-        """What the topic is called here."""
+        """The topic's name in this result."""
         return self._given["name"]
 
     @property
     def input(self) -> str:
-        """The input as it was given."""
+        """The file or topic as the user specified it."""
         return self._given["input"]
 
     @property
@@ -1923,17 +1938,17 @@ class ComparedTopic(Result):
 
     @property
     def records(self) -> int:
-        """All records."""
+        """The number of records read."""
         return self._given["records"]
 
     @property
     def null_key_records(self) -> int:
-        """The records without a key."""
+        """The number of records with a null key."""
         return self._given["null_key_records"]
 
     @property
     def keys(self) -> int:
-        """The distinct keys that were kept, including an empty one."""
+        """The number of distinct keys kept, including the empty key."""
         return self._given["keys"]
 
     @property
@@ -1943,17 +1958,17 @@ class ComparedTopic(Result):
 
     @property
     def verdict(self) -> Verdict:
-        """Who placed the keys, as `identify` answers it."""
+        """The verdict of `identify` for this topic."""
         return self._given["verdict"]
 
     @property
     def rules(self) -> list[str]:
-        """The rules that explain their partitions."""
+        """The rules that explain the partitions of its keys."""
         return self._given["rules"]
 
     @property
     def findings(self) -> list[TopicFinding]:
-        """What is wrong with the topic itself or deserves attention, as `identify` answers it."""
+        """The faults and notices that `identify` reports for this topic alone."""
         return self._made(TopicFinding, "findings")
 
     @property
@@ -1967,7 +1982,7 @@ CoPartitioned: TypeAlias = Literal[
     "no",
     "not_tested",
 ]
-"""The answer of a comparison."""
+"""The verdict of a comparison."""
 
 
 Checked: TypeAlias = Literal[
@@ -1978,7 +1993,7 @@ Checked: TypeAlias = Literal[
     "split_keys",
     "empty_key",
 ]
-"""What is checked."""
+"""The conditions that co-partitioned topics must meet."""
 
 
 class ComparisonCheck(Result):
@@ -1991,12 +2006,12 @@ class ComparisonCheck(Result):
 
     @property
     def fine(self) -> bool | None:
-        """Whether the condition is met; null if that is not known."""
+        """Whether the check passed; null if the records cannot decide."""
         return self._given["fine"]
 
     @property
     def found(self) -> str:
-        """What was found, in words."""
+        """A description of what the check found."""
         return self._given["found"]
 
 
@@ -2015,21 +2030,21 @@ class DifferentKey(Result):
 
     @property
     def key(self) -> str | None:
-        """The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys
-        are redacted.
+        """The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
+        redacted.
         """
         return self._given.get("key")
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only
-        where keys are redacted.
+        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
+        if keys are redacted.
         """
         return self._given.get("key_digest")
 
     @property
     def key_hex(self) -> str | None:
-        """The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are
+        """The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are
         redacted.
         """
         return self._given.get("key_hex")
@@ -2050,7 +2065,7 @@ class Remedy(Result):
 
     @property
     def rule(self) -> str:
-        """The rule that placed its keys."""
+        """The rule that its producers use now."""
         return self._given["rule"]
 
     @property
@@ -2060,9 +2075,9 @@ class Remedy(Result):
 
     @property
     def settings(self) -> list[RemedySetting]:
-        """The settings that do so, for the clients that place keys by this rule by default, or else
-        for those that did so by default or have a setting for it; the most common client first.
-        Empty where none does.
+        """The settings that switch from `rule` to `like`, the most common client first. They cover
+        the clients that use `rule` by default, or else those that once did or that offer it as a
+        setting. Empty if no setting can do this.
         """
         return self._made(RemedySetting, "settings")
 
@@ -2082,32 +2097,32 @@ class Comparison(Result):
 
     @property
     def copartitioned(self) -> CoPartitioned:
-        """The answer."""
+        """Whether the two topics are co-partitioned."""
         return self._given["copartitioned"]
 
     @property
     def sentence(self) -> str:
-        """The answer in one sentence."""
+        """The verdict in one sentence."""
         return self._given["sentence"]
 
     @property
     def checks(self) -> list[ComparisonCheck]:
-        """What was checked."""
+        """The individual checks and their outcomes."""
         return self._made(ComparisonCheck, "checks")
 
     @property
     def shared_keys(self) -> int:
-        """The keys that are in both topics, without an empty key."""
+        """The number of non-empty keys that are in both topics."""
         return self._given["shared_keys"]
 
     @property
     def same_partition_keys(self) -> int:
-        """The shared keys that are on the same single partition in both topics."""
+        """The number of shared keys that are on the same single partition in both topics."""
         return self._given["same_partition_keys"]
 
     @property
     def split_keys(self) -> int:
-        """The shared keys that are on more than one partition of a topic."""
+        """The number of shared keys that are on more than one partition of a topic."""
         return self._given["split_keys"]
 
     @property
@@ -2140,7 +2155,7 @@ class Compared(Answer):
 
     @property
     def schema(self) -> int:
-        """The version of this shape."""
+        """The version of the JSON format."""
         return self._given["schema"]
 
     @property
@@ -2155,7 +2170,7 @@ class Compared(Answer):
 
 
 class PlanSide(Result):
-    """A partitioner with a partition count."""
+    """The partition count and the partitioner on one side of a change."""
 
     @property
     def partitions(self) -> int:
@@ -2164,18 +2179,19 @@ class PlanSide(Result):
 
     @property
     def partitioner(self) -> str:
-        """The partitioner."""
+        """The partitioner's name."""
         return self._given["partitioner"]
 
     @property
     def resolved_to(self) -> str | None:
-        """The client that its name was resolved to; null where a rule was named."""
+        """The client that the requested name was resolved to; null if the name was that of a rule.
+        """
         return self._given["resolved_to"]
 
     @property
     def version_note(self) -> str | None:
-        """Why the result may be wrong for the client's name: its version was not checked, or it
-        leaves the tool's back end open. It is null if there is no such doubt.
+        """A warning that the result may be wrong, because the client's version was not checked or
+        its name does not say which back end the tool uses. Null if there is no such warning.
         """
         return self._given["version_note"]
 
@@ -2186,7 +2202,7 @@ class PlanSide(Result):
 
 
 class PolicyMet(Result):
-    """What a partitioner does with a kind of key."""
+    """A partitioner's policy for null keys or for empty keys, and the outcome of that policy."""
 
     @property
     def policy(self) -> str:
@@ -2195,7 +2211,7 @@ class PolicyMet(Result):
 
     @property
     def placement(self) -> str:
-        """The result: partition, unassigned or refused."""
+        """The outcome: partition, unassigned or refused."""
         return self._given["placement"]
 
     @property
@@ -2205,21 +2221,21 @@ class PolicyMet(Result):
 
 
 class Policies(Result):
-    """What happens to a kind of key before and after the change."""
+    """Where records with a null key, or with an empty key, go before and after the change."""
 
     @property
     def from_(self) -> PolicyMet:
-        """Before the change."""
+        """The policy and its outcome before the change."""
         return self._made(PolicyMet, "from")
 
     @property
     def to(self) -> PolicyMet:
-        """After the change."""
+        """The policy and its outcome after the change."""
         return self._made(PolicyMet, "to")
 
 
 class CountShare(Result):
-    """A partition count, and the share of all keys that moves to reach it."""
+    """An alternative partition count, and the share of keys that a change to it would move."""
 
     @property
     def partitions(self) -> int:
@@ -2228,50 +2244,50 @@ class CountShare(Result):
 
     @property
     def expected_share(self) -> float:
-        """The share of all possible keys that moves, from 0 to 1."""
+        """The share of all possible keys that would move, from 0 to 1."""
         return self._given["expected_share"]
 
 
 class Checklist(Result):
-    """What to do for one kind of topic."""
+    """The steps for making the change to one kind of topic."""
 
     @property
     def topic(self) -> str:
-        """The kind of topic."""
+        """The kind of topic that the steps apply to."""
         return self._given["topic"]
 
     @property
     def steps(self) -> list[str]:
-        """The steps, in their order."""
+        """The steps, in order."""
         return self._given["steps"]
 
 
 class Flow(Result):
-    """How much goes from one partition to another, or stays."""
+    """The keys and records that go from one partition to another, or stay on the same partition."""
 
     @property
     def from_(self) -> int:
-        """The partition before."""
+        """The partition before the change."""
         return self._given["from"]
 
     @property
     def to(self) -> int:
-        """The partition after."""
+        """The partition after the change."""
         return self._given["to"]
 
     @property
     def keys(self) -> int:
-        """The distinct keys."""
+        """The number of distinct keys."""
         return self._given["keys"]
 
     @property
     def records(self) -> int:
-        """The records of those keys."""
+        """The number of records with those keys."""
         return self._given["records"]
 
 
 class MovedKey(Result):
-    """A key that moves."""
+    """A key whose partition changes."""
 
     @property
     def from_(self) -> int | None:
@@ -2285,26 +2301,26 @@ class MovedKey(Result):
 
     @property
     def records(self) -> int:
-        """The key's records."""
+        """The number of records with this key."""
         return self._given["records"]
 
     @property
     def key(self) -> str | None:
-        """The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys
-        are redacted.
+        """The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
+        redacted.
         """
         return self._given.get("key")
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only
-        where keys are redacted.
+        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
+        if keys are redacted.
         """
         return self._given.get("key_digest")
 
     @property
     def key_hex(self) -> str | None:
-        """The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are
+        """The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are
         redacted.
         """
         return self._given.get("key_hex")
@@ -2316,112 +2332,116 @@ class MovedKey(Result):
 
 
 class Plan(Answer):
-    """What moves when a partition count or a partitioner changes."""
+    """The result of `plan`: the keys that move when a partition count or a partitioner changes."""
 
     @property
     def schema(self) -> int:
-        """The version of this shape."""
+        """The version of the JSON format."""
         return self._given["schema"]
 
     @property
     def from_(self) -> PlanSide:
-        """The count and the partitioner before the change."""
+        """The partition count and the partitioner before the change."""
         return self._made(PlanSide, "from")
 
     @property
     def to(self) -> PlanSide:
-        """The count and the partitioner after it."""
+        """The partition count and the partitioner after the change."""
         return self._made(PlanSide, "to")
 
     @property
     def sentence(self) -> str:
-        """What moves, in one sentence."""
+        """A one-sentence summary of what moves."""
         return self._given["sentence"]
 
     @property
     def expected_share(self) -> float:
-        """The share of all possible keys that moves, from 0 to 1. It is computed from the formulas,
-        not from the input; the empty key does not count.
+        """The share of all possible non-empty keys that moves, from 0 to 1. It is computed from the
+        partitioners' formulas, not from the input.
         """
         return self._given["expected_share"]
 
     @property
     def multiple_of(self) -> int | None:
-        """The count before, if the count after is a multiple of it and the rule stays the same:
-        then a key stays or moves by a multiple of this. Else null.
+        """The old partition count, if the new count is a multiple of it and the rule does not
+        change. A key then stays, or moves by a multiple of this number. Otherwise null.
         """
         return self._given["multiple_of"]
 
     @property
     def empty_key(self) -> Policies:
-        """What happens to an empty key."""
+        """Where a record with an empty key goes, before and after the change."""
         return self._made(Policies, "empty_key")
 
     @property
     def null_key(self) -> Policies:
-        """What happens to a record without a key."""
+        """Where a record with a null key goes, before and after the change."""
         return self._made(Policies, "null_key")
 
     @property
     def counts_that_move_less(self) -> list[CountShare]:
-        """Partition counts near the new one with which fewer keys move, the smallest share first.
-        None is below the old count.
+        """Partition counts near the new count that would move fewer keys, with the smallest share
+        first. All of them are greater than the old count.
         """
         return self._made(CountShare, "counts_that_move_less")
 
     @property
     def checklists(self) -> list[Checklist]:
-        """What to do, for each kind of topic; empty where no key moves."""
+        """The steps for making the change, for each kind of topic. Empty if no key is expected to
+        move.
+        """
         return self._made(Checklist, "checklists")
 
     @property
     def elsewhere_records(self) -> int | None:
-        """The records that are neither where the partitioner before the change puts them, nor where
-        a new one does: another partitioner or another partition count wrote them.
+        """The number of records that are neither where the old partitioner puts them, nor where a
+        new partitioner does. They were written with another partitioner or partition count.
         """
         return self._given.get("elsewhere_records")
 
     @property
     def flows(self) -> list[Flow] | None:
-        """How much goes from each partition to each, or stays. Absent without keys to count."""
+        """The keys and records for each pair of an old and a new partition, including those that
+        stay. Absent if no input was read.
+        """
         return self._made(Flow, "flows")
 
     @property
     def keys(self) -> int | None:
-        """The distinct keys, including an empty one. Absent without keys to count, like the numbers
-        below.
+        """The number of distinct keys, including the empty key. Like the other counts, it is absent
+        if no input was read.
         """
         return self._given.get("keys")
 
     @property
     def moved(self) -> list[MovedKey] | None:
-        """Every key that moves, in ascending order of their bytes. Absent without keys to count."""
+        """Every key that moves, in ascending order of its bytes. Absent if no input was read."""
         return self._made(MovedKey, "moved")
 
     @property
     def moved_keys(self) -> int | None:
-        """The keys that move."""
+        """The number of keys that move."""
         return self._given.get("moved_keys")
 
     @property
     def moved_records(self) -> int | None:
-        """The records that move. Those that another partitioner wrote stay."""
+        """The number of records whose key moves, excluding those that another partitioner wrote."""
         return self._given.get("moved_records")
 
     @property
     def null_key_records(self) -> int | None:
-        """The records without a key."""
+        """The number of records with a null key."""
         return self._given.get("null_key_records")
 
     @property
     def records(self) -> int | None:
-        """All records that were counted."""
+        """The total number of records."""
         return self._given.get("records")
 
     @property
     def sampled(self) -> bool | None:
-        """Whether only a sample of the keys was counted, because there were too many: then the
-        numbers of keys, of moved records and of records elsewhere are those of the sample.
+        """Whether there were too many keys, so that only a sample was counted. If so, keys,
+        moved_keys, moved_records and elsewhere_records describe the sample.
         """
         return self._given.get("sampled")
 
@@ -2446,7 +2466,7 @@ KeyVerdict: TypeAlias = Literal[
     "fair",
     "poor",
 ]
-"""How good a key is."""
+"""The rating of a candidate key."""
 
 
 MadeFrom: TypeAlias = Literal[
@@ -2455,35 +2475,35 @@ MadeFrom: TypeAlias = Literal[
     "ulid",
     "sequence",
 ]
-"""How the values of a field change with time."""
+"""How the values of a field depend on time."""
 
 
 class PossibleKey(Result):
-    """One or several fields as the key of every record. `key` is the busiest key."""
+    """A candidate key, made of one or more fields. `key` is its most frequent value."""
 
     @property
     def fields(self) -> list[str]:
-        """The fields; the key is their text with a colon between."""
+        """The names of the fields. The key is their values, joined with colons."""
         return self._given["fields"]
 
     @property
     def verdict(self) -> KeyVerdict:
-        """How good it is."""
+        """The rating of the candidate."""
         return self._given["verdict"]
 
     @property
     def sentence(self) -> str:
-        """Why, in one sentence."""
+        """The reason for the verdict, in one sentence."""
         return self._given["sentence"]
 
     @property
     def heaviest_share(self) -> float:
-        """Its share of all records, from 0 to 1."""
+        """The most frequent key's share of all records, from 0 to 1."""
         return self._given["heaviest_share"]
 
     @property
     def distinct_keys(self) -> int:
-        """Distinct keys; an estimate unless keys_exact."""
+        """The number of distinct keys. It is an estimate unless keys_exact is true."""
         return self._given["distinct_keys"]
 
     @property
@@ -2493,57 +2513,57 @@ class PossibleKey(Result):
 
     @property
     def records_per_key(self) -> float | None:
-        """The records with a key divided by the distinct keys; null when no record has one."""
+        """The average number of records per distinct key; null if no record has a key."""
         return self._given["records_per_key"]
 
     @property
     def skew(self) -> float | None:
-        """The records of the fullest partition divided by their mean: 1 is even. Null when no
-        record has a key.
+        """The record count of the fullest partition divided by the average, so 1 means an even
+        load. Null if no record has a key.
         """
         return self._given["skew"]
 
     @property
     def most_partitions(self) -> int:
-        """With more partitions than this, the busiest key has more records than an average
-        partition.
+        """The largest partition count at which the most frequent key has no more records than an
+        average partition.
         """
         return self._given["most_partitions"]
 
     @property
     def null_key_records(self) -> int:
-        """Records in which one of the fields is missing or empty."""
+        """The number of records in which one of the fields is missing or empty."""
         return self._given["null_key_records"]
 
     @property
     def made_from(self) -> MadeFrom | None:
-        """How its values change with time; null if they do not."""
+        """How the values depend on time; null if they do not."""
         return self._given["made_from"]
 
     @property
     def split_entities(self) -> float | None:
-        """The share of the entities with several records that have several keys, from 0 to 1; null
-        without an entity that has several records.
+        """Of the entities that have several records, the share (from 0 to 1) that would get several
+        keys. Null if no entity has several records.
         """
         return self._given["split_entities"]
 
     @property
     def key(self) -> str | None:
-        """The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys
-        are redacted.
+        """The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
+        redacted.
         """
         return self._given.get("key")
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only
-        where keys are redacted.
+        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
+        if keys are redacted.
         """
         return self._given.get("key_digest")
 
     @property
     def key_hex(self) -> str | None:
-        """The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are
+        """The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are
         redacted.
         """
         return self._given.get("key_hex")
@@ -2555,14 +2575,14 @@ class PossibleKey(Result):
 
 
 class KeyChoice(Answer):
-    """Which field, or which fields together, make a good key: the document of `choose-key`.
+    """The result of `choose-key`: a comparison of fields, or combinations of fields, as the key.
 
-    All counts of records are weighted: a row of weight 5 is five records.
+    All record counts are weighted: a row with weight 5 counts as five records.
     """
 
     @property
     def schema(self) -> int:
-        """The version of this shape."""
+        """The version of the JSON format."""
         return self._given["schema"]
 
     @property
@@ -2572,29 +2592,29 @@ class KeyChoice(Answer):
 
     @property
     def records(self) -> int:
-        """All records."""
+        """The total number of records."""
         return self._given["records"]
 
     @property
     def entity(self) -> str | None:
-        """The field that identifies what must stay in order, such as a customer; null where none
-        was given or found.
+        """The field that identifies what must stay in order, such as a customer. Null if none was
+        specified or detected.
         """
         return self._given["entity"]
 
     @property
     def entity_assumed(self) -> bool:
-        """Whether the entity was guessed: most other fields stay the same for one value of it."""
+        """Whether the entity was guessed, as the field that determines the most other fields."""
         return self._given["entity_assumed"]
 
     @property
     def keys(self) -> list[PossibleKey]:
-        """The possible keys, the best first."""
+        """The candidate keys, best first."""
         return self._made(PossibleKey, "keys")
 
     @property
     def left_out(self) -> int:
-        """How many fields are left out because others make better keys."""
+        """The number of fields that are omitted because other fields make better keys."""
         return self._given["left_out"]
 
 
@@ -2609,93 +2629,95 @@ Effect: TypeAlias = Literal[
 
 
 class SettingFinding(Result):
-    """What is known of one given setting."""
+    """The effect of one setting."""
 
     @property
     def setting(self) -> str:
-        """The setting's name as it was given; never its value, which might be a password."""
+        """The setting's name as it appears in the input. The value is never included, because it
+        may be a password.
+        """
         return self._given["setting"]
 
     @property
     def effect(self) -> Effect:
-        """What the client does with it."""
+        """What the client does with the setting."""
         return self._given["effect"]
 
     @property
     def text(self) -> str:
-        """More details in one line; may be empty."""
+        """A one-line explanation, which may be empty."""
         return self._given["text"]
 
     @property
     def source(self) -> str:
-        """How this is known: the client that was run, or the source that was read."""
+        """The evidence: the client version that was run, or the source code that was read."""
         return self._given["source"]
 
 
 class ClientNote(Result):
-    """What else to know about a client."""
+    """A note about a client that does not belong to a single setting."""
 
     @property
     def text(self) -> str:
-        """The note."""
+        """The text of the note."""
         return self._given["text"]
 
     @property
     def source(self) -> str:
-        """The source: what was run or read."""
+        """The evidence: the client version that was run, or the source code that was read."""
         return self._given["source"]
 
 
 class ClientLikeness(Result):
-    """How a configuration compares with another partitioner."""
+    """A comparison of the selected partitioner with the target partitioner."""
 
     @property
     def partitioner(self) -> str:
-        """The other partitioner."""
+        """The target partitioner."""
         return self._given["partitioner"]
 
     @property
     def same_keys(self) -> bool:
-        """Whether every key of one byte or more goes to the same partition."""
+        """Whether both partitioners send every non-empty key to the same partition."""
         return self._given["same_keys"]
 
     @property
     def same_empty_key(self) -> bool:
-        """Whether the same happens to an empty key."""
+        """Whether both partitioners treat an empty key in the same way."""
         return self._given["same_empty_key"]
 
     @property
     def same_null_key(self) -> bool:
-        """Whether the same happens without a key. Two clients that choose the partition when they
-        send count as the same.
+        """Whether both partitioners treat a null key in the same way. Two clients that each choose
+        the partition at send time count as equal.
         """
         return self._given["same_null_key"]
 
     @property
     def remedy(self) -> str | None:
-        """The setting that makes the client match the other one, or the line that installs
-        copartition's partitioner; null where it already matches, and where neither does this.
+        """The setting that makes the client match the target, or the line of code that installs
+        copartition's partitioner. Null if the client already matches, or if neither exists.
         """
         return self._given["remedy"]
 
     @property
     def remedy_since(self) -> str | None:
-        """The first version of the client that has this setting; an older one must be updated
-        first. Null if all known versions have it.
+        """The first client version that supports the remedy; an older client must be updated first.
+        Null if all known versions support it.
         """
         return self._given["remedy_since"]
 
     @property
     def condition(self) -> str | None:
-        """What else must be true for the client to match, now or with the remedy, as the words
-        after "only if"; null if the settings are enough.
+        """A further condition for the client to match, now or with the remedy, phrased to follow
+        "only if". Null if the settings are sufficient.
         """
         return self._given["condition"]
 
     @property
     def hook(self) -> str | None:
-        """Where the client accepts code that makes it match, in the client's own words; null where
-        it already matches, and where code cannot do this.
+        """The client's extension point for custom code that would make it match. Null if the client
+        already matches, or if custom code cannot make it match.
         """
         return self._given["hook"]
 
@@ -2710,31 +2732,33 @@ class ProducerScope(Result):
 
     @property
     def name(self) -> str:
-        """Its service, profile and block of settings, in words."""
+        """A description of the producer: its service, profile and block of settings."""
         return self._given["name"]
 
     @property
     def partitioner(self) -> str | None:
-        """Its partitioner; null where the user's code or an unknown value decides."""
+        """The producer's partitioner; null if custom code or an unknown value decides."""
         return self._given["partitioner"]
 
     @property
     def like(self) -> ClientLikeness | None:
-        """How it compares with the other partitioner; null where its own one is not known."""
+        """The comparison with the target partitioner; null if the producer's partitioner is
+        unknown.
+        """
         return self._made(ClientLikeness, "like")
 
     @property
     def settings(self) -> list[str]:
-        """The names of its settings that affect partitions, or whose names suggest it."""
+        """The names of the producer's settings that affect partitioning, or appear to."""
         return self._given["settings"]
 
 
 class CheckedConfig(Answer):
-    """What a client's configuration does to the partitions of its records."""
+    """The partitioner that a client's configuration selects, and the effect of each setting."""
 
     @property
     def schema(self) -> int:
-        """The version of this shape."""
+        """The version of the JSON format."""
         return self._given["schema"]
 
     @property
@@ -2744,53 +2768,53 @@ class CheckedConfig(Answer):
 
     @property
     def version(self) -> str | None:
-        """The client version in the question; null is the current one."""
+        """The client version that was requested; null means the current version."""
         return self._given["version"]
 
     @property
     def version_note(self) -> str | None:
-        """Why the result may be wrong for the client's name: its version was not checked, or it
-        leaves the tool's back end open. It is null if there is no such doubt.
+        """A warning that the result may be wrong, because the client's version was not checked or
+        its name does not say which back end the tool uses. Null if there is no such warning.
         """
         return self._given["version_note"]
 
     @property
     def like_version_note(self) -> str | None:
-        """The same for a version in the name of the other partitioner."""
+        """A warning like version_note, about the name of the target partitioner."""
         return self._given["like_version_note"]
 
     @property
     def resolved_to(self) -> str | None:
-        """The client, its versions and the setting that decides, in words; null where the user's
-        code decides, or an unknown value.
+        """A description of the client, its versions and the setting that selects the partitioner.
+        Null if custom code or an unknown value decides.
         """
         return self._given["resolved_to"]
 
     @property
     def partitioner(self) -> str | None:
-        """The partitioner that decides; null for "cannot tell": the user's code or an unknown value
-        decides, or the producers differ. The same is true of the next three members.
+        """The selected partitioner. Null if custom code or an unknown value decides, or if the
+        producers differ. In that case keyed, empty_key and null_key are null too.
         """
         return self._given["partitioner"]
 
     @property
     def keyed(self) -> str | None:
-        """What happens to a key, such as murmur2."""
+        """How a non-empty key is partitioned, such as murmur2."""
         return self._given["keyed"]
 
     @property
     def empty_key(self) -> str | None:
-        """What happens to an empty key, such as hashed."""
+        """How an empty key is partitioned, such as hashed."""
         return self._given["empty_key"]
 
     @property
     def null_key(self) -> str | None:
-        """Where a record without a key goes; with sticky the client picks."""
+        """How a null key is partitioned. With sticky, the client chooses the partition."""
         return self._given["null_key"]
 
     @property
     def settings(self) -> list[SettingFinding]:
-        """The settings that affect partitions, or whose names suggest it, in the given order."""
+        """The settings that affect partitioning, or appear to, in input order."""
         return self._made(SettingFinding, "settings")
 
     @property
@@ -2805,38 +2829,39 @@ class CheckedConfig(Answer):
 
     @property
     def like(self) -> ClientLikeness | None:
-        """How it compares with another partitioner; null where it is not known who decides."""
+        """The comparison with the target partitioner; null if the selected partitioner is unknown.
+        """
         return self._made(ClientLikeness, "like")
 
     @property
     def same_keys_by_default(self) -> list[str]:
-        """The other clients whose default puts every key on the same partition."""
+        """The other clients whose default partitioner sends every key to the same partition."""
         return self._given["same_keys_by_default"]
 
     @property
     def other_keys_by_default(self) -> list[str]:
-        """The other clients whose default puts keys on other partitions."""
+        """The other clients whose default partitioner sends keys to different partitions."""
         return self._given["other_keys_by_default"]
 
     @property
     def confirm(self) -> str:
-        """How to check it on the running service, in words."""
+        """Instructions for confirming the result on the running service."""
         return self._given["confirm"]
 
     @property
     def cannot_tell(self) -> bool:
-        """Whether it is not known where keys go. The command then exits with 3."""
+        """Whether the selected partitioner is unknown. The CLI then exits with status 3."""
         return self._given["cannot_tell"]
 
     @property
     def scopes(self) -> list[ProducerScope]:
-        """Each producer, if the settings describe more than one."""
+        """The individual producers, if the settings describe more than one."""
         return self._made(ProducerScope, "scopes")
 
     @property
     def other_services(self) -> list[str]:
-        """The services and containers that are not counted as producers: servers, consumers,
-        unrelated ones.
+        """The services and containers that are not counted as producers: servers, consumers, and
+        services that are unrelated to Kafka.
         """
         return self._given["other_services"]
 
@@ -2866,12 +2891,12 @@ class PartitionerAnswer(Result):
 
     @property
     def default(self) -> bool:
-        """Whether a current client does this when nothing is set."""
+        """Whether this partitioner is the default of a current client."""
         return self._given["default"]
 
     @property
     def keyed(self) -> str:
-        """What it does with a key."""
+        """What the partitioner does with a non-empty key, usually the name of a rule."""
         return self._given["keyed"]
 
     @property
@@ -2895,36 +2920,38 @@ class PartitionerAnswer(Result):
 
     @property
     def empty_key(self) -> str:
-        """What it does with an empty key."""
+        """What the partitioner does with an empty key."""
         return self._given["empty_key"]
 
     @property
     def null_key(self) -> str:
-        """What it does without a key."""
+        """What the partitioner does with a null key."""
         return self._given["null_key"]
 
     @property
     def hashed_input(self) -> str:
-        """What it hashes: key, or another input such as database."""
+        """What the partitioner hashes: key, or another input such as database."""
         return self._given["hashed_input"]
 
     @property
     def is_assumed(self) -> bool:
-        """Whether the partition holds only if the given key is that other input."""
+        """Whether the partition is valid only if the key is that other input, such as a database
+        name.
+        """
         return self._given["is_assumed"]
 
 
 class SameHere(Result):
-    """Two rules that cannot be told apart with this partition count."""
+    """Two rules that give every key the same partition with this partition count."""
 
     @property
     def rules(self) -> list[str]:
-        """The names of both."""
+        """The names of both rules."""
         return self._given["rules"]
 
     @property
     def part_at(self) -> int:
-        """A larger partition count with which they differ: half as many again."""
+        """A partition count with which the rules differ: 1.5 times this count, rounded down."""
         return self._given["part_at"]
 
 
@@ -2933,7 +2960,7 @@ class Explanation(Answer):
 
     @property
     def schema(self) -> int:
-        """The version of this shape."""
+        """The version of the JSON format."""
         return self._given["schema"]
 
     @property
@@ -2957,21 +2984,21 @@ class Explanation(Answer):
 
     @property
     def key(self) -> str | None:
-        """The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys
-        are redacted.
+        """The key's text; null for a null key, or if its bytes are not UTF-8. Absent if keys are
+        redacted.
         """
         return self._given.get("key")
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only
-        where keys are redacted.
+        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
+        if keys are redacted.
         """
         return self._given.get("key_digest")
 
     @property
     def key_hex(self) -> str | None:
-        """The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are
+        """The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are
         redacted.
         """
         return self._given.get("key_hex")
