@@ -4,7 +4,8 @@
 use super::deprecated;
 use super::shape::{FieldType, MAX_LINE_WIDTH, Shape, wrap_text};
 
-const FILE_HEADER: &str = "// The results of topic analysis: an interface for each JSON document and each nested object,
+const FILE_HEADER: &str =
+    "// The results of topic analysis: an interface for each JSON document and each nested object,
 // with field names in camelCase.
 //
 // Written by `cargo xtask generate`.
