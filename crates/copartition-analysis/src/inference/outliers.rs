@@ -19,7 +19,7 @@ use crate::observed::ObservedTopic;
 /// contains enough misplaced records, and gives a better estimate of their share.
 const MAX_OUTLIER_FRACTION: f64 = 0.01;
 
-/// The largest unexplained share that is taken for a floating-point rounding error.
+/// The largest unexplained share that counts as a floating-point rounding error.
 const MAX_ROUNDING_ERROR: f64 = 1e-12;
 
 /// Returns the outliers' fraction of the keyed records, if they should be merged into `inference`.

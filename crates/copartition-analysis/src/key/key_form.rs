@@ -115,7 +115,7 @@ impl KeyBody {
 }
 
 impl KeyForm {
-    /// Classifies a key. `prefix_detection` says how readily its start is taken for a schema id.
+    /// Classifies a key. `prefix_detection` says how readily its start is read as a schema id.
     ///
     /// `user-42` is [`KeyBody::Text`], and `00 00 00 2a` is [`KeyBody::Int`]. A binary number whose
     /// bytes are all printable is classified as text, because one key cannot show the difference.

@@ -48,7 +48,7 @@ const PREFIX_FORMATS: [PrefixFormat; 4] = [
 /// detection take more 16-byte keys with a real schema id for UUIDs.
 const MIN_LARGE_ID: u128 = 1 << 24;
 
-/// How readily the start of a key is taken for a schema id prefix. Many binary keys only look as if
+/// How readily the start of a key is read as a schema id prefix. Many binary keys only look as if
 /// they had one: so does every `long` from 0 to 2^56.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PrefixDetection {

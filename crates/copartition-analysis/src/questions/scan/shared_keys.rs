@@ -57,7 +57,7 @@ struct SampledKey {
 impl KeySample {
     /// Keeps as many keys as fit in `memory` bytes.
     pub(super) fn new(name: &str, observed: &ObservedTopic, memory: usize) -> Self {
-        // Skip binary numbers whose bytes happen to be digits: they would be taken for ids in text.
+        // Skip binary numbers whose bytes happen to be digits: they would be read as ids in text.
         let number_ranges = NumberRanges::from_keys(observed.unsorted_keys().map(|(key, _)| key));
         let keys = observed.unsorted_keys().filter(|(key, _)| {
             !key.is_empty() && !number_ranges.is_binary_number_resembling_digits(key)
