@@ -87,7 +87,7 @@ impl Suite {
     }
 
     /// Returns the tools without which the whole suite is skipped. The prerequisites that the
-    /// README lists are taken for granted.
+    /// README lists are assumed to be installed.
     fn required_tools(self) -> &'static [tools::Finder] {
         match self {
             Self::Web => &[tools::find_chromium, wasm::find_toolchain],

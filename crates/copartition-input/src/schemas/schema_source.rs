@@ -46,7 +46,7 @@ impl SchemaSource {
 }
 
 impl SchemaLanguage {
-    /// Detects a schema's language from its text. Anything that is not JSON is taken for Protobuf.
+    /// Detects a schema's language from its text. Anything that is not JSON is read as Protobuf.
     ///
     /// `{"type":"string"}` is valid in both Avro and JSON Schema, and counts as Avro. It takes a
     /// keyword such as `title`, or a type such as `object`, to count as JSON Schema.

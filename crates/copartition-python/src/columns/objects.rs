@@ -120,7 +120,7 @@ impl<'py> ObjectBlock<'py> {
 /// # Errors
 ///
 /// `KeyTypeError` if the argument is not iterable. A `str` or `bytes` is rejected too, because each
-/// of its characters would be taken for an element.
+/// of its characters would be read as an element.
 pub(crate) fn iterate_argument<'py>(
     name: &str,
     iterable: &Bound<'py, PyAny>,

@@ -52,7 +52,7 @@ const MAX_SEARCHED_BYTES: usize = 2000;
 /// Fewer increases may be a coincidence. Columns that whitespace separates need no minimum.
 const MIN_OFFSET_INCREASES: usize = 8;
 
-/// Integers from this value upwards are not taken for partitions, unless the user has specified a
+/// Integers from this value upwards are not read as partitions, unless the user has specified a
 /// partition count that allows them.
 const MAX_PLAUSIBLE_PARTITIONS: u64 = 1 << 12;
 
@@ -310,7 +310,7 @@ impl ColumnSplit {
     }
 }
 
-/// Returns the exclusive upper bound for an integer to be taken for a partition.
+/// Returns the exclusive upper bound for an integer to be read as a partition.
 pub(super) fn partition_limit(options: &ReadOptions) -> u64 {
     options.partition_count.map_or(MAX_PLAUSIBLE_PARTITIONS, |count| count.get().into())
 }

@@ -26,7 +26,7 @@ use crate::formats::row::{Cell, KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT};
 /// Maximum number of fields of the first object that are tried as the wrapper.
 const MAX_WRAPPERS: usize = 20;
 
-/// Maximum length of an array that is read as a row. A longer array is taken for a list.
+/// Maximum length of an array that is read as a row. A longer array is read as a list.
 const MAX_COLUMNS: usize = 100;
 
 /// If the first top-level object is incomplete, a wrapper whose objects have a key but no partition

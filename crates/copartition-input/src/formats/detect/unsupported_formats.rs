@@ -1,6 +1,6 @@
 //! Recognizes inputs that cannot be read at all, such as an Avro file or an HTML page.
 //!
-//! Their lines would otherwise be taken for keys. The errors name the format, and say how to
+//! Their lines would otherwise be read as keys. The errors name the format, and say how to
 //! convert it.
 
 use copartition_analysis::Error;
