@@ -270,7 +270,7 @@ test('the error for an invalid value has its index', () => {
     [
       () => identify(['a', 'b'], [1, 6], 6),
       'input',
-      'keys[1]: partition must be a whole number below 6, the partition count, got 6',
+      'keys[1]: partition must be a whole number below 6 (the partition count), got 6',
     ],
     ...[NaN, 1.7, -1, 2 ** 32 + 1].map((wrong) => [
       () => identify(['a'], [wrong], 6),
@@ -314,7 +314,7 @@ test('the error for an invalid value has its index', () => {
     [() => verify(['a'], [1], 6, 'java', { only: [null] }), 'key_type', /^only\[0\] must be/],
     [() => verify(['a'], [1], 6, 'jaba'), 'unknown_partitioner', /^unknown partitioner/],
     [() => verify(['a'], [1], 6, 5), 'unknown_partitioner', /must be a string, got number$/],
-    [() => compare([topic]), 'input', 'topics must be at least 2, got 1'],
+    [() => compare([topic]), 'input', 'at least 2 topics are needed to compare, got 1'],
     [() => compare([topic, 5]), 'key_type', 'topics[1] must be an object, got number'],
     [() => compare([{ ...topic, name: 5 }, topic]), 'key_type', /^topics\[0\]\.name must be/],
     [() => compare([topic, { ...topic, keys: [5] }]), 'key_type', /^orders\.keys\[0\] must be/],

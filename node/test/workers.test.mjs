@@ -58,7 +58,7 @@ test('four workers and this thread ask about many records at once', async () => 
   const answers = workers.map((worker) => once(worker, 'message'))
   const wanted = ask(copartition)
   assert.deepEqual((await Promise.all(answers)).flat(), Array(4).fill(wanted))
-  assert.match(wanted[3], /^placed like librdkafka \(crc32\), all 5000 keys/)
+  assert.match(wanted[3], /^matches librdkafka \(crc32\) for all 5000 keys/)
 })
 
 test('hooks in eight workers agree, and each keeps its own round robin', async () => {

@@ -133,7 +133,7 @@ def test_a_delete_is_undecided_until_timestamps_order_it(
         [key, key], [2, 0], 6, tombstones=[False, True], timestamps=timestamps
     )
     assert (found.undead_keys, found.undecided_keys) == (undead, undecided)
-    assert ("timestamps would decide" in str(found)) == bool(undecided)
+    assert ("timestamps do not show whether a tombstone missed" in str(found)) == bool(undecided)
 
 
 @pytest.mark.parametrize("missing", [None, -1])
@@ -316,7 +316,7 @@ LISTS: dict[str, Any] = {"keys": ["a", "b"], "observed": [1, 2], "partitions": 6
             {"observed": [1, 6]},
             copartition.Error,
             "input",
-            "keys[1]: partition must be a whole number below 6, the partition count, got 6",
+            "keys[1]: partition must be a whole number below 6 (the partition count), got 6",
         ),
         (
             {"observed": [1, None]},
@@ -409,8 +409,8 @@ def test_events_are_dictionaries_or_columns_of_any_values() -> None:
     ("events", "asked", "text"),
     [
         ("a", {}, 'events[0]: event must be an object of fields, got "a"'),
-        ([{"a": 1}], {"keys": ["b"]}, "events: there must be a field b, got a"),
-        ([{"a": 1}], {"entity": "b"}, "events: there must be a field b, got a"),
+        ([{"a": 1}], {"keys": ["b"]}, "events: there is no field b; the fields are a"),
+        ([{"a": 1}], {"entity": "b"}, "events: there is no field b; the fields are a"),
         ([{"a": "x"}], {"weight": "a"}, "events[0]: weight in field a must be a whole number, got x"),
     ],
 )
@@ -460,7 +460,7 @@ def test_invalid_arguments_are_errors(asked: dict[str, Any], text: str) -> None:
 def test_errors_have_the_topics_name() -> None:
     with pytest.raises(copartition.Error) as why:
         copartition.compare(topic("orders"), copartition.Topic("payments", ["a"], [9], 6))
-    assert str(why.value) == "payments.keys[0]: partition must be a whole number below 6, the partition count, got 9"
+    assert str(why.value) == "payments.keys[0]: partition must be a whole number below 6 (the partition count), got 9"
 
 
 def test_a_notebook_shows_a_report_that_needs_no_network() -> None:

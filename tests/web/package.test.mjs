@@ -41,7 +41,7 @@ const areRight = (printed) =>
   assert.deepEqual(JSON.parse(printed), {
     right: cases.length,
     batch: 5,
-    sentence: 'placed like librdkafka (crc32), all 40 keys',
+    sentence: 'matches librdkafka (crc32) for all 40 keys',
     since: [true, false],
   })
 

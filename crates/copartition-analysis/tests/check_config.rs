@@ -178,7 +178,7 @@ fn a_setting_added_in_a_later_version_is_reported_with_that_version() -> TestRes
 
     let checked = check_config("sarama@1.40.0", &["Producer.Partitioner=NewMurmur2Partitioner"])?;
     let finding = checked.settings.first().map(|finding| finding.text.as_str());
-    assert_eq!(finding, Some("sarama has this since 1.50.0: update it first"));
+    assert_eq!(finding, Some("this needs sarama 1.50.0 or later: update the client first"));
     Ok(())
 }
 
@@ -216,7 +216,7 @@ fn a_drop_in_that_ignores_keys_is_not_advised_once_it_is_installed() -> TestResu
         let options =
             CheckConfigOptions { settings, target_partitioner: Some("java:round_robin".into()) };
         let report = options.run("kafka-python")?.to_report("", 10).to_html_fragment();
-        assert_eq!(report.contains("this does it"), is_advised, "{report}");
+        assert_eq!(report.contains("you can use its partitioner"), is_advised, "{report}");
     }
     Ok(())
 }

@@ -101,10 +101,10 @@ fn topics_with_all_shared_keys_on_the_same_partitions_are_copartitioned() -> Tes
     let not_checked = comparison.not_checked.join("\n");
     for expected in [
         "timestamps",
-        "records without a key, which no join finds: 0 in one, 0 in other",
+        "records without a key, which joins miss: 0 in one, 0 in other",
         "tombstones",
         "order",
-        "keys that only one of them has: 20 in one, 20 in other",
+        "keys that are in only one topic: 20 in one, 20 in other",
     ] {
         assert!(not_checked.contains(expected), "{expected}: {not_checked}");
     }
@@ -283,7 +283,9 @@ fn the_same_ids_in_different_key_forms_are_reported() -> TestResult {
 
         let description = check_description(&comparison, Checked::KeyBytes);
         assert!(
-            description.starts_with(&format!("{expected_forms}; 60 keys are the same value, and"))
+            description.starts_with(&format!(
+                "{expected_forms}; 60 keys have the same value in both, and"
+            ))
         );
         // The last number counts the ids that share a partition by coincidence.
         assert!(
@@ -317,7 +319,8 @@ fn a_few_ids_in_different_key_forms_are_not_reported() -> TestResult {
     let texts = user_keys(0..200).chain([b"1".to_vec(), b"2".to_vec()]);
     let comparison =
         compare_pair(&build_topic("murmur2", 12, numbers)?, &build_topic("murmur2", 12, texts)?);
-    let expected = "no key is in both: they look like `0x0000000000000000` in one and `1` in other";
+    let expected =
+        "no key is in both topics. Keys look like `0x0000000000000000` in one and `1` in other";
     assert_eq!(check_description(&comparison, Checked::KeyBytes), expected);
     assert_eq!(comparison.copartitioned, CoPartitioned::NotTested);
     Ok(())
@@ -342,8 +345,8 @@ fn split_keys_disprove_copartitioning() -> TestResult {
     assert_eq!((comparison.split_keys, comparison.same_partition_keys), (5, 35));
     assert!(failed_checks(&comparison).contains(&Checked::SplitKeys));
 
-    let advice = "copy other into a new topic with a producer that matches java. At the switch, make all \
-                  producers of other match java, also idle jobs";
+    let advice = "copy other into a new topic with a producer that matches java. At the cutover, \
+        make all producers of other match java, including idle jobs";
     assert_eq!(comparison.advice, [advice]);
     let page = run_compare(&one, &other).to_report("", 10).to_html_page();
     assert!(page.contains("copartition split-keys other") && page.contains("identify other"));
@@ -447,7 +450,7 @@ fn a_topic_partitioned_for_a_smaller_count_is_reported() -> TestResult {
     assert_eq!(comparison.copartitioned, CoPartitioned::No);
     assert!(failed_checks(&comparison).contains(&Checked::Partitioner));
     let description = check_description(&comparison, Checked::Partitioner);
-    assert!(description.contains("as for 12 partitions in other"), "{description}");
+    assert!(description.contains("with 12 partitions in other"), "{description}");
     assert!(comparison.remedies.is_empty(), "no setting helps");
 
     // Two topics that were mirrored in this way are co-partitioned.

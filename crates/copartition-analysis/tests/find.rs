@@ -193,9 +193,9 @@ partition  offset  time                      value
         5       -  1970-01-01 00:00:00.010Z  -
         5       -  1970-01-01 00:00:00.020Z  -
 
-1 more record is left out here.
+1 more record is not shown.
 
-next  one key proves little: who wrote this topic
+next  find out which partitioners wrote the whole topic
       copartition identify -t orders
 
 "#]]

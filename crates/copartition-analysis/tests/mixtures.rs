@@ -251,7 +251,11 @@ fn the_coordinator_formula_is_identified_in_the_offsets_and_transaction_topics()
         let rules: Vec<_> =
             component.candidates.iter().map(|candidate| candidate.rule.name()).collect();
         assert_eq!(rules, ["java-string-java-abs"]);
-        assert!(identification.sentence.starts_with("placed by the coordinators' formula, all "));
+        assert!(
+            identification
+                .sentence
+                .starts_with("matches the formula of Kafka's coordinators for all ")
+        );
     }
     Ok(())
 }
@@ -270,26 +274,26 @@ fn the_summary_names_the_rule_and_its_caveats_or_says_what_is_missing() -> TestR
             Ok(identify(&observed).sentence)
         };
 
-    assert_eq!(sentence(12, 40, 12)?, "placed like java (murmur2), all 40 keys");
+    assert_eq!(sentence(12, 40, 12)?, "matches java (murmur2) for all 40 keys");
     assert_eq!(
         sentence(16, 200, 16)?,
-        "placed like java (murmur2), all 200 keys; platformatic (murmur2-unsigned) is the same with \
-         16 partitions, and differs with 24"
+        "matches java (murmur2) for all 200 keys; platformatic (murmur2-unsigned) gives the same \
+         result with 16 partitions, but not with 24"
     );
     assert_eq!(
         sentence(24, 200, 12)?,
-        "placed like java (murmur2) with 12 partitions, all 200 keys, not with 24"
+        "matches java (murmur2) for all 200 keys, but with 12 partitions instead of 24"
     );
     assert_eq!(
         sentence(12, 2, 12)?,
-        "cannot tell yet: java (murmur2), platformatic (murmur2-unsigned), beats (fnv1a-mask) and 1 \
-         more fit the 2 keys, but the chance of coincidence is 1 in 6; 4 keys are enough"
+        "cannot tell yet: the 2 keys match java (murmur2), platformatic (murmur2-unsigned), beats \
+         (fnv1a-mask) or 1 more, but the chance of coincidence is 1 in 6; 4 keys would be enough"
     );
     assert_eq!(
         sentence(1, 200, 1)?,
         "cannot tell: with one partition, every partitioner puts every key there"
     );
-    assert_eq!(sentence(12, 0, 12)?, "cannot tell: no record has a key of one byte or more");
+    assert_eq!(sentence(12, 0, 12)?, "cannot tell: there are no records");
     Ok(())
 }
 

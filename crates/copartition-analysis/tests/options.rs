@@ -83,7 +83,7 @@ fn compare_needs_two_topics() -> TestResult {
         .run(&[options.new_topic("orders".into(), PARTITION_COUNT)])
         .err()
         .ok_or("no error")?;
-    assert_eq!(error.to_string(), "topics must be at least 2, got 1");
+    assert_eq!(error.to_string(), "at least 2 topics are needed to compare, got 1");
     Ok(())
 }
 

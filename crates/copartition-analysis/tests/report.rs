@@ -247,9 +247,9 @@ fn the_split_keys_page_shows_a_keys_last_record_on_each_partition() -> TestResul
     assert_shows(&page, "1 of 1 key is on more than one partition");
     assert_shows(&page, "user-1");
     assert_shows(&page, "40");
-    assert_shows(&page, "2026-11-30 02:10:08.540Z, not deleted here");
-    assert_shows(&page, "2026-11-30 02:10:08.571Z, deleted here");
-    assert_shows(&page, "1 delete missed its value");
+    assert_shows(&page, "2026-11-30 02:10:08.540Z, still has a value");
+    assert_shows(&page, "2026-11-30 02:10:08.571Z, tombstone");
+    assert_shows(&page, "1 deleted key still has a value");
     Ok(())
 }
 
@@ -294,7 +294,7 @@ fn the_compare_page_shows_every_check_the_differing_keys_and_the_remedy() -> Tes
     assert_shows(
         &page,
         &format!(
-            "{} more keys are left out here.",
+            "{} more keys are not shown.",
             differing.shared_keys - differing.same_partition_keys - 25
         ),
     );
@@ -467,15 +467,15 @@ fn a_page_with_many_partitions_and_keys_is_truncated() -> TestResult {
         ),
         (
             find_split_keys(&observed, &key_display).to_report("orders", usize::MAX),
-            "1977 more keys are left out here.",
+            "1977 more keys are not shown.",
         ),
         (
             compare(&topics, &key_display, 10).to_report("", usize::MAX),
-            "1977 more keys are left out here.",
+            "1977 more keys are not shown.",
         ),
         (
             count_moves(&keys, 1000, 1500)?.to_plan(&key_display).to_report("orders", usize::MAX),
-            "more flows are left out here.",
+            "more flows are not shown.",
         ),
     ];
 

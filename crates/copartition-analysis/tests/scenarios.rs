@@ -114,7 +114,9 @@ fn explicit_partitions_match_no_known_rule() -> TestResult {
     let page = Identified::new(&build_topic(2, &EXPLICITLY_PARTITIONED)?)
         .to_report("orders", 10)
         .to_html_page();
-    for possible_cause in ["explicit partitions", "of the producer&#39;s own", "other key bytes"] {
+    for possible_cause in
+        ["explicit partitions", "a custom partitioner", "a different key serializer"]
+    {
         assert!(page.contains(possible_cause), "{page}");
     }
 

@@ -215,7 +215,7 @@ fn a_partition_outside_the_count_is_an_error_with_its_line() {
     );
     assert_eq!(
         outside.err().map(|error| error.to_string()),
-        Some("in:3: partition must be a whole number below 6, the partition count, got 6".into())
+        Some("in:3: partition must be a whole number below 6 (the partition count), got 6".into())
     );
 }
 
@@ -239,7 +239,11 @@ fn more_partitions_than_can_be_counted_are_an_error() -> TestResult {
         SpreadCounter::new(java, PartitionCount::try_from(i32::MAX)?, SimulatedAssigner::Apart, 0);
     assert_eq!(
         too_many.err().map(|error| error.to_string()),
-        Some("a spread must be over at most 1048576 partitions, got 2147483647".into())
+        Some(
+            "the partition count must be at most 1048576 to count records per partition, got \
+             2147483647"
+                .into()
+        )
     );
     Ok(())
 }

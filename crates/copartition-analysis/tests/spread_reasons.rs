@@ -168,6 +168,15 @@ fn records_only_on_even_partitions_are_a_pattern() -> TestResult {
     Ok(())
 }
 
+#[test]
+fn records_only_on_every_third_partition_are_a_pattern() -> TestResult {
+    let records = [1, 4, 7, 10].map(|partition| (format!("key-{partition}"), partition, 0));
+    let text = render_report(&spread_from_records(12, records)?);
+    let cause = "\ncause  only one partition in 3 has records, starting at partition 1\n";
+    assert!(text.contains(cause), "{text}");
+    Ok(())
+}
+
 /// A field report claimed that such keys are spread unevenly, but they are not.
 #[test]
 fn random_uuids_under_javas_string_hash_are_even() -> TestResult {
@@ -222,7 +231,7 @@ fn key_counts_that_are_too_uneven_or_too_even_for_a_hash_are_reported() -> TestR
     let rows = (0..2000).map(|key| (format!("key-{key}"), key % 3, u64::from(key)));
     let spread = spread_from_records(6, rows)?;
     let text = render_report(&spread);
-    assert!(text.contains("\nwhy    no coincidence: two partitioners"), "{text}");
+    assert!(text.contains("\nwhy    more than random variation: two partitioners"), "{text}");
     assert_eq!(
         spread.keys.hash_chance.map(|uniformity| uniformity.verdict),
         Some(ChanceVerdict::Uneven)
@@ -441,13 +450,14 @@ fn each_cause_of_skew_is_reported_with_its_fix() -> TestResult {
         (
             spread_with_heavy_key("NO KEY", null_key_partition)?,
             "cause  900 records without a key, all on this partition; the records with a key are \
-             even\nwhy    probably a producer that hashes null keys, such as librdkafka with \
-             partitioner=murmur2; by default also quixstreams\nfix    partitioner=murmur2_random (librdkafka)\n",
+             spread evenly\nwhy    probably a producer that hashes null keys, such as librdkafka \
+             with partitioner=murmur2; these clients do it by default: quixstreams\nfix    \
+             partitioner=murmur2_random (librdkafka)\n",
         ),
         // No client hashes null keys to this partition.
         (
             spread_with_heavy_key("NO KEY", null_key_partition + 1)?,
-            "even\nfix    find the producer that sends no key",
+            "evenly\nfix    find the producer that sends no key",
         ),
         (
             spread_with_heavy_key("hot", 5)?,
@@ -455,16 +465,18 @@ fn each_cause_of_skew_is_reported_with_its_fix() -> TestResult {
         ),
         (
             spread_with_heavy_key("", 9)?,
-            "cause  42.9% of the records have an empty key\nwhy    an empty key is a key. These put it on this partition: java,",
+            "cause  42.9% of the records have an empty key\nwhy    an empty key is hashed like any \
+             other key. These clients put it on this partition: java,",
         ),
         (spread_with_heavy_key("", 5)?, "\nfix    look for an unset variable"),
         (
             spread_with_heavy_key("null", 5)?,
-            "42.9% of the records: null\nfix    send a null key in",
+            "42.9% of the records: null\nfix    send a null key instead",
         ),
         (
             spread_from_keys(12, (0..120).map(|i| format!("key-{}", i % 24)))?,
-            "\nwhy    coincidence: with 24 keys, 0 to 7 per partition are normal\nfix    use a key with more",
+            "\nwhy    random variation: with 24 keys, 0 to 7 per partition are normal\nfix    use \
+             a key with more",
         ),
         (
             spread_from_keys(6, ["a", "b", "c"].map(String::from))?,
@@ -478,7 +490,7 @@ fn each_cause_of_skew_is_reported_with_its_fix() -> TestResult {
     }
 
     let even = render_report(&spread_from_keys(3, (0..9000).map(|i| format!("key-{i}")))?);
-    assert!(even.starts_with("orders: even: each of 3 partitions has 3"), "{even}");
+    assert!(even.starts_with("orders: the load is even: each of 3 partitions has 3"), "{even}");
     assert!(!even.contains("cause"), "{even}");
     Ok(())
 }

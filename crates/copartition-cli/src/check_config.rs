@@ -136,7 +136,7 @@ const EXAMPLES: &str = r"Examples:
 
     'partitioner': 'murmur2_random'
 
-  next  old records do not move: what that means for a topic
+  next  see which keys this change moves (old records stay where they are)
         copartition plan -n PARTITIONS -P librdkafka:consistent --to-partitioner java
-        to prove what really runs, send these keys with the service, then run copartition identify
+        to confirm this, send these probe keys with the running service, then run copartition identify
         copartition probe-keys -n PARTITIONS";

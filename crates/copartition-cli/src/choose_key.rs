@@ -90,14 +90,14 @@ const EXAMPLES: &str = r"Examples:
   origin              fair: the fullest partition has 2.1 times the average
   destination         fair: the fullest partition has 2.1 times the average
 
-  entity  not known. Name the field whose records must stay in order: --entity FIELD
+  entity  unknown. Use --entity FIELD to name the field whose records must stay in order
 
-  key                 values  heaviest  skew  max partitions  missing  over time
-  origin,destination    5366      0.2%   1.2             508     0.0%  -
-  origin                 303      5.9%   2.1              16     0.0%  -
-  destination            304      5.9%   2.1              16     0.0%  -
+  key                 distinct  busiest  skew  max partitions  missing  trend
+  origin,destination      5366     0.2%   1.2             508     0.0%  -
+  origin                   303     5.9%   2.1              16     0.0%  -
+  destination              304     5.9%   2.1              16     0.0%  -
 
-  next  the load of each partition with this key
+  next  see the load of each partition with this key
         copartition spread --key-field origin --key-field destination examples/data/flights.csv -n 12 --weight-field count
   $ copartition choose-key examples/data/flights.csv --key origin --key destination --format csv
   fields,verdict,distinct_keys,heaviest_share,skew,most_partitions,fields_hex

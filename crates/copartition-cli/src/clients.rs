@@ -30,8 +30,8 @@ const EXAMPLES: &str = r"Examples:
     kafka-go:reference_hash      Balancer: &kafka.ReferenceHash{} (fnv1a-mask)
   $ copartition clients --details | grep -A 5 '^Partitioner librdkafka:consistent$'
   Partitioner librdkafka:consistent
-  keys        crc32
-  empty key   hashed
-  null key    hashed like an empty key
-  other name  consistent
-  client      librdkafka, partitioner=consistent";
+  keys       crc32
+  empty key  hashed
+  null key   hashed like an empty key
+  alias      consistent
+  client     librdkafka, partitioner=consistent";

@@ -71,11 +71,11 @@ const EXAMPLES: &str = r#"Examples:
          payments.ndjson
   fix    first copy payments.ndjson into a new topic with a producer that matches java: old records
          stay where they are
-  how    follow the steps in docs/tasks/new-topic.md, which change the producers only while they are
-         stopped. If the topic is compacted, start now: its deletes expire
-  then   at the switch, set this in the producers of payments.ndjson, to match java:
+  how    follow the steps in docs/tasks/new-topic.md, and change the producers only while they are
+         stopped. If the topic is compacted, start now, because its tombstones expire
+  then   at the cutover, set this in the producers of payments.ndjson to match java:
          partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
-         (it works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
+         (this works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
          setting too: it inherits nothing from the producer)
          'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
          "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
@@ -85,7 +85,7 @@ const EXAMPLES: &str = r#"Examples:
               2               10  user-10
              10                4  user-11
 
-  34 more keys are left out here.
+  34 more keys are not shown.
 
-  next  what this changes for payments.ndjson, and all steps in their order
+  next  see which keys of payments.ndjson move, and the migration steps
         copartition plan examples/data/payments.ndjson -n 12 --to-partitioner java --details"#;

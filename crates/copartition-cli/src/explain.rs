@@ -61,21 +61,23 @@ pub(crate) fn run(args: &ExplainArgs, output: &mut Output) -> CliResult {
 
 const EXAMPLES: &str = r"Examples:
   $ copartition explain user-3 -n 6
-  user-3: on 4 different partitions of 6, depending on the client
+  user-3: clients disagree, and put it on 4 of the 6 partitions
 
-  partition  clients, by default                                rule
+  partition  clients (default settings)                         rule
           5  java, kafka-python, aiokafka, kafkajs and 22 more  murmur2
           0  librdkafka, confluent-kafka, kcat and 21 more      crc32
           2  sarama, telegraf, cockroachdb, goka and 2 more     fnv1a-abs
           -  kafka-go                                           none: round robin
 
-  on 0 too    flink-cdc (differs from librdkafka for 83% of all keys), beats (83%)
-  on 5 too    materialize (differs from java for 83% of all keys), platformatic (50%), kaffe (83%)
-  on 1        kafka-rust
-  unassigned  mirrormaker, brod
-  not by key  maxwell (on 1 if this is the database's name), spring-cloud-stream (on 1 if this is the
-              partition key), event-hubs (on 1 if this is the partition key), canal (hashes the
-              database's name and chosen columns), ticdc (hashes the names of database and table)
+  also partition 0  flink-cdc (differs from librdkafka for 83% of all keys), beats (83%)
+  also partition 5  materialize (differs from java for 83% of all keys), platformatic (50%), kaffe
+                    (83%)
+  partition 1       kafka-rust
+  unassigned        mirrormaker, brod
+  other hash input  maxwell (partition 1 if this is the database's name), spring-cloud-stream
+                    (partition 1 if this is the partition key), event-hubs (partition 1 if this is the
+                    partition key), canal (hashes the database's name and chosen columns), ticdc
+                    (hashes the database and table names)
 
-  next  every setting and version, and what empty and null keys do
+  next  see every setting and version, and how empty and null keys are handled
         copartition explain --all user-3 -n 6";

@@ -65,7 +65,7 @@ pub(crate) fn run_probe_keys(args: &ProbeKeysArgs, output: &mut Output) -> CliRe
 
 const EXAMPLES: &str = r"Examples:
   $ copartition keys-for -n 3 --prefix user-
-  keys, and where java puts them with 3 partitions
+  keys for the requested partitions (java, 3 partitions)
 
   partition  key
           0  user-8

@@ -40,21 +40,22 @@ pub(crate) fn run(args: &SettingsArgs, output: &mut Output) -> CliResult {
 
 const EXAMPLES: &str = r#"Examples:
   $ copartition settings librdkafka --like java
-  this makes librdkafka (0.11.5 and later) match java
+  use this setting to make librdkafka (0.11.5 and later) match java
 
     partitioner=murmur2_random
 
   only if  each topic configuration for rd_kafka_topic_new or Topic::create has this setting too: it
            inherits nothing from the producer
 
-  next  old records do not move: what that means for a topic
+  next  see which keys this change moves (old records stay where they are)
         copartition plan -n PARTITIONS --partitioner librdkafka --to-partitioner java
   $ copartition settings kafka-python --like sarama:hash
   no setting makes kafka-python match sarama:hash
 
-  needs code  a callable (2.x) or a Partitioner (3.x), in partitioner=
+  To choose the partition in code, use a callable (2.x) or a Partitioner (3.x) in the partitioner=
+  argument.
 
-  With copartition installed, this does it:
+  With copartition installed, you can use its partitioner:
 
     import copartition
 

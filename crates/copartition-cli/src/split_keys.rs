@@ -52,21 +52,21 @@ const EXAMPLES: &str = r#"Examples:
           3        2            9  2026-12-19 17:49:00.975Z
           4        1            4  2026-12-19 17:48:53.508Z
 
-  27 more keys are left out here.
+  27 more keys are not shown.
 
-  harm       a key on two partitions loses its order, a join finds only some of its records, and
-             compaction keeps a value on each partition
-  last seen  a second partitioner at 2026-12-19 17:49:03.860Z, 1560 ms before the newest record; its
-             longest pause so far was up to 12 s
+  impact     the records of a split key are read out of order, joins miss some of them, and compaction
+             keeps a value on each partition
+  last seen  a second partitioner at 2026-12-19 17:49:03.860Z, 1560 ms before the newest record; the
+             longest gap between such records was at most 12 s
 
   What to do
-  1. If the topic is compacted: Raise delete.retention.ms to outlast the move. That protects only new
-     deletes.
+  1. If the topic is compacted: Raise delete.retention.ms above the time that the migration will take.
+     This protects only new tombstones.
        kafka-configs.sh --bootstrap-server BROKER --topic TOPIC --alter --add-config delete.retention.ms=MILLISECONDS
-  2. Create the topic NEW with all settings of the old one, above all cleanup.policy.
+  2. Create the topic NEW with the same settings as the old topic, especially cleanup.policy.
        kafka-topics.sh --bootstrap-server BROKER --create --topic NEW --partitions 12 --replication-factor REPLICAS --config NAME=VALUE
-  3. Copy the records now, while the clients run. Compaction can remove a delete as soon as it is
-     older than the previous delete.retention.ms (1 day by default).
+  3. Copy the records now, while the clients keep running. Compaction can remove a tombstone as soon
+     as it is older than the previous delete.retention.ms (1 day by default).
        python -m copartition.copy BROKER TOPIC NEW -P java
   4. Stop all producers.
   5. Stop the consumers once they have read everything.
@@ -75,16 +75,16 @@ const EXAMPLES: &str = r#"Examples:
        python -m copartition.copy BROKER TOPIC NEW -P java
   7. Check the copy. It must print PASS.
        python -m copartition.copy BROKER TOPIC NEW --check
-  8. Move each consumer group to the end of NEW, except those of Kafka Streams.
+  8. Move each consumer group to the end of NEW, except the groups of Kafka Streams applications.
        kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW --reset-offsets --to-latest --execute
-  9. If the topic is compacted: Delete in NEW the keys that are gone from their source, such as a
-     database. Use a producer that matches java. It can be any key, not only the misplaced ones that
-     this lists:
+  9. If the topic is compacted: In NEW, delete each key that no longer exists in the source system,
+     such as a database. Use a producer that matches java. Check all keys, not only the misplaced ones
+     that this command lists:
        copartition verify -P java --format csv examples/data/purchases.ndjson -n 12
-  10. Make the librdkafka producers match java, also idle jobs and other clients that hash with crc32.
-      Set:
+  10. Make the librdkafka producers match java, including idle jobs and other clients that hash with
+      crc32. Set:
        partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
-       (it works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
+       (this works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
        setting too: it inherits nothing from the producer)
        'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
        "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
@@ -93,13 +93,14 @@ const EXAMPLES: &str = r#"Examples:
   12. Check NEW after every producer and periodic job has written to it.
        copartition verify -P java -b BROKER -t NEW
 
-  note  prepare the producers' changes before you stop them. docs/tasks/new-topic.md covers Kafka
-        Streams, consumer lag, authentication and going back
-  or    keep the topic, unless it is compacted, joined or read by Kafka Streams: do only steps 4, 5
-        and 10, then start the clients, and check with --since TIME. Until Kafka deletes the old
-        records, a consumer that reads them again gets keys out of order
+  note         prepare the changes before you stop the producers. docs/tasks/new-topic.md covers Kafka
+               Streams, consumer lag, authentication and rollback
+  alternative  you can keep the topic, unless it is compacted, joined or read by Kafka Streams. Do
+               only steps 4, 5 and 10, then start the clients, and check with --since TIME. Until
+               Kafka deletes the old records, a consumer that replays them gets a key's records out of
+               order
 
-  next  who wrote them, and when
+  next  find out which partitioners wrote them, and when
         copartition identify examples/data/purchases.ndjson -n 12
-        if the topic is joined with another one
+        if you join this topic with another one, compare them
         copartition compare OTHER examples/data/purchases.ndjson -n 12"#;

@@ -85,7 +85,7 @@ const EXAMPLES: &str = r"Examples:
 
   cause  one key has 40.0% of the records: hot
   fix    add a second field to this key (then only records with the same value in both stay in order),
-         or send it to a topic of its own. More partitions do not help
+         or send it to its own topic. More partitions do not help
 
   partition  records  share
           0      757  50.5%  ████████████████████████████████████████████████████████████

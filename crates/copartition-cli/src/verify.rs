@@ -130,18 +130,18 @@ const EXAMPLES: &str = r#"Examples:
   found     librdkafka (crc32)
   example   user-3 is on 0, belongs on 11 (examples/data/payments.ndjson:1, 2026-11-30 02:46:06.463Z)
   note      one partitioner wrote the whole topic: librdkafka:consistent_random. Follow the steps only
-            if the topic must match java, such as for a join
+            if the topic must match java, for example for a join
 
-  harm  a join or a lookup that expects this partitioner misses the wrong records
+  impact  joins and lookups that expect this partitioner miss the misplaced records
 
   What to do
-  1. If the topic is compacted: Raise delete.retention.ms to outlast the move. That protects only new
-     deletes.
+  1. If the topic is compacted: Raise delete.retention.ms above the time that the migration will take.
+     This protects only new tombstones.
        kafka-configs.sh --bootstrap-server BROKER --topic TOPIC --alter --add-config delete.retention.ms=MILLISECONDS
-  2. Create the topic NEW with all settings of the old one, above all cleanup.policy.
+  2. Create the topic NEW with the same settings as the old topic, especially cleanup.policy.
        kafka-topics.sh --bootstrap-server BROKER --create --topic NEW --partitions 12 --replication-factor REPLICAS --config NAME=VALUE
-  3. Copy the records now, while the clients run. Compaction can remove a delete as soon as it is
-     older than the previous delete.retention.ms (1 day by default).
+  3. Copy the records now, while the clients keep running. Compaction can remove a tombstone as soon
+     as it is older than the previous delete.retention.ms (1 day by default).
        python -m copartition.copy BROKER TOPIC NEW -P java
   4. Stop all producers.
   5. Stop the consumers once they have read everything.
@@ -150,16 +150,16 @@ const EXAMPLES: &str = r#"Examples:
        python -m copartition.copy BROKER TOPIC NEW -P java
   7. Check the copy. It must print PASS.
        python -m copartition.copy BROKER TOPIC NEW --check
-  8. Move each consumer group to the end of NEW, except those of Kafka Streams.
+  8. Move each consumer group to the end of NEW, except the groups of Kafka Streams applications.
        kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW --reset-offsets --to-latest --execute
-  9. If the topic is compacted: Delete in NEW the keys that are gone from their source, such as a
-     database. Use a producer that matches java. It can be any key, not only the misplaced ones that
-     this lists:
+  9. If the topic is compacted: In NEW, delete each key that no longer exists in the source system,
+     such as a database. Use a producer that matches java. Check all keys, not only the misplaced ones
+     that this command lists:
        copartition verify -P java --format csv examples/data/payments.ndjson -n 12
-  10. Make the librdkafka producers match java, also idle jobs and other clients that hash with crc32.
-      That also moves 36 keys that only they wrote. Set:
+  10. Make the librdkafka producers match java, including idle jobs and other clients that hash with
+      crc32. This also moves 36 keys that only these producers wrote. Set:
        partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
-       (it works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
+       (this works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
        setting too: it inherits nothing from the producer)
        'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
        "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
@@ -168,11 +168,12 @@ const EXAMPLES: &str = r#"Examples:
   12. Check NEW after every producer and periodic job has written to it.
        copartition verify -P java -b BROKER -t NEW
 
-  note  prepare the producers' changes before you stop them. docs/tasks/new-topic.md covers Kafka
-        Streams, consumer lag, authentication and going back
-  or    keep the topic, unless it is compacted, joined or read by Kafka Streams: do only steps 4, 5
-        and 10, then start the clients, and check with --since TIME. Until Kafka deletes the old
-        records, a consumer that reads them again gets keys out of order
+  note         prepare the changes before you stop the producers. docs/tasks/new-topic.md covers Kafka
+               Streams, consumer lag, authentication and rollback
+  alternative  you can keep the topic, unless it is compacted, joined or read by Kafka Streams. Do
+               only steps 4, 5 and 10, then start the clients, and check with --since TIME. Until
+               Kafka deletes the old records, a consumer that replays them gets a key's records out of
+               order
 
-  next  to check it by its own partitioner
+  next  check the topic against the partitioner that wrote it
         copartition verify -P librdkafka:consistent_random examples/data/payments.ndjson -n 12"#;

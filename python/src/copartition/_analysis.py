@@ -132,7 +132,7 @@ def identify(
     >>> found.verdict, found.parts[0].candidates[0].rule
     ('one', 'crc32')
     >>> print(found)
-    placed like librdkafka (crc32), all 40 keys
+    matches librdkafka (crc32) for all 40 keys
     """
     given = columns(
         keys, observed, key_format, weights, offsets, timestamps, tombstones, labels=labels

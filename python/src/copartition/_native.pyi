@@ -812,7 +812,7 @@ def settings(client: str, like: str) -> Settings:
     >>> java.possible, java.written
     (False, None)
     >>> java.hook
-    'a class that implements org.apache.kafka.clients.producer.Partitioner, in partitioner.class'
+    'an implementation of org.apache.kafka.clients.producer.Partitioner, named in partitioner.class'
     >>> copartition.settings('kafka-python', like='sarama').drop_in
     'partitioner=copartition.kafka_python.partitioner("sarama:hash")'
     """

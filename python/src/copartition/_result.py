@@ -66,7 +66,7 @@ class Answer(Result):
         """The report as text, as the command prints it.
 
         >>> print(copartition.split_keys(['a', 'b'], [0, 1], 6).report)
-        the topic: each of 2 keys is on one partition
+        the topic: each key is on one partition (2 keys checked)
         <BLANKLINE>
         """
         return self._texts[1]

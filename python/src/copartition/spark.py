@@ -122,7 +122,7 @@ def identify(
     >>> rows = [(f'user-{n}', copartition.partition(f'user-{n}', 12)) for n in range(40)]
     >>> records = session.createDataFrame(rows, 'key string, partition int')
     >>> print(copartition.spark.identify(records, 12))
-    placed like java (murmur2), all 40 keys
+    matches java (murmur2) for all 40 keys
     """
     counts = _counts(frame, key, partition, label=label, offset=offset, timestamp=timestamp)
     return copartition.identify(partitions=partitions, key_format=key_format, **counts)

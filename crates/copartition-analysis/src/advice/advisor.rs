@@ -26,8 +26,8 @@ use crate::observed::{KeyOccurrence, ObservedTopic};
 use crate::report::{Instruction, SuggestedCommand, shell_quote};
 
 /// The note below the steps for a topic whose producers ignore the keys, which may be intentional.
-const IGNORED_KEYS_NOTE: &str = "if no consumer needs the records of a key together, you can leave \
-    the topic as it is. Otherwise, docs/tasks/new-topic.md explains the steps";
+const IGNORED_KEYS_NOTE: &str = "if no consumer needs all records of a key on one partition, you \
+    can leave the topic as it is. Otherwise, docs/tasks/new-topic.md explains the steps";
 
 /// Everything that the advice about one topic is based on.
 pub(super) struct Advisor<'a> {
@@ -104,16 +104,16 @@ impl Advisor<'_> {
                          topic, and no setting makes another producer match it.",
                     ),
                     Instruction::new(
-                        "If it is a topic of Kafka Streams, reset the application, which then \
-                         writes it again. Do not copy it with a plain producer, which would hash \
-                         the whole keys.",
+                        "If this is a Kafka Streams topic, reset the application so that it \
+                         rebuilds the topic. Do not copy it with a plain producer, which would \
+                         hash the whole keys.",
                     ),
                 ]);
             }
             Remedy::DeadLetters => {
                 return Repair::without_migration(in_place_steps(&[Instruction::new(
-                    "Change the producer of the records that are not on their source's partition, \
-                     so that it keeps that partition.",
+                    "Find the producer whose records are not on their source partition, and make \
+                     it keep that partition.",
                 )]));
             }
         };
@@ -178,19 +178,19 @@ impl Advisor<'_> {
         let mut migration = self.migrate_and_match_producers(Remedy::KeyForms, fixes);
         let common_form = target::choose_key_form(self.health).unwrap_or_default();
         migration.decisions.push(Instruction::new(format!(
-            "Choose one form for all keys. Most current records have their keys {common_form}."
+            "Choose one format for all keys. Most current records have their keys {common_form}."
         )));
         let hints = self.health.key_forms.two_encodings.iter().map(|forms| forms.hint).collect();
         migration.producer_changes.push(producer_changes::use_one_key_form(hints));
 
         let copy = Instruction::new(format!(
-            "Copy the records with a program of your own that converts each key to that form, also \
-             in deletes. It must use {}, keep the order of the timestamps, and save the offsets \
-             where it ends.",
+            "Copy the records with your own program that converts every key to that format, \
+             including the keys of tombstones. It must use {}, keep the records in timestamp \
+             order, and save the offsets where it stops.",
             migration.partitioner.unwrap_or("PARTITIONER")
         ));
         let final_check = self.key_only_check();
-        let check = Instruction::new("Check that each id has one form and one partition in NEW.")
+        let check = Instruction::new("Check that each id has one format and one partition in NEW.")
             .with_command(SuggestedCommand::OnNewTopic(final_check.clone()));
         TopicMigration {
             custom_copy: Some(CustomCopy { copy, check }),
@@ -241,9 +241,9 @@ impl Advisor<'_> {
         {
             let choice = match self.target_or_default() {
                 Some(target) => {
-                    format!("use its rule instead of {} in all steps.", shell_quote(target))
+                    format!("use its partitioner instead of {} in all steps.", shell_quote(target))
                 }
-                None => format!("use its rule instead of any other. {CHOOSE_PARTITIONER}"),
+                None => format!("choose its partitioner for all producers. {CHOOSE_PARTITIONER}"),
             };
             let possibility = describe_possible_key_part(rule);
             return Some(Instruction::new(format!(
@@ -253,12 +253,12 @@ impl Advisor<'_> {
 
         let text = match self.target_or_default() {
             None => format!(
-                "{CHOOSE_PARTITIONER} If one keeps related keys together on purpose, such as a \
-                 tenant's, use its rule instead."
+                "{CHOOSE_PARTITIONER} If a producer deliberately keeps related keys together, such \
+                 as those of one tenant, choose its partitioner."
             ),
             Some(target) if clues.iter().any(ProducerClue::may_be_intentional) => format!(
-                "Find out whether a producer keeps related keys together on purpose, such as a \
-                 tenant's. If one does, use its rule instead of {} in all steps.",
+                "Find out whether a producer deliberately keeps related keys together, such as \
+                 those of one tenant. If one does, use its partitioner instead of {} in all steps.",
                 shell_quote(target)
             ),
             Some(_) => return None,

@@ -116,14 +116,14 @@ impl Diagnosis {
         {
             return Some(format!(
                 "keep {own}, which puts related keys on one partition: {name} would scatter them. \
-                 If you want that, plan --to-partitioner has the steps"
+                 To change it anyway, see plan --to-partitioner"
             ));
         }
 
         let is_faultless = !health.has_fault();
         let reason = match own {
             _ if is_each_key_on_one_partition && is_faultless => {
-                "each key stays on one partition, which may be meant".into()
+                "each key stays on one partition, which may be intended".into()
             }
             None if inference.verdict == Verdict::OtherCount && is_faultless => {
                 let note = "all keys fit a smaller partition count, and none is split. If the \
@@ -131,7 +131,7 @@ impl Diagnosis {
                 return Some(note.into());
             }
             None if health.has_finding(FindingKind::HeartbeatKeys) && is_faultless => {
-                "a key on every partition may be a heartbeat".into()
+                "a key that is on every partition may be a heartbeat".into()
             }
             None => return None,
             Some(own)
@@ -143,7 +143,8 @@ impl Diagnosis {
             Some(own) => format!("the topic's own partitioner is {own}"),
         };
         Some(format!(
-            "{reason}. Follow the steps only if the topic must match {name}, such as for a join"
+            "{reason}. Follow the steps only if the topic must match {name}, for example for a \
+             join"
         ))
     }
 }

@@ -103,9 +103,9 @@ impl TopicMigration {
         }
 
         let first = if must_capture_tombstones {
-            format!("Copy the records now, while the clients run. {DELETE_DEADLINE}")
+            format!("Copy the records now, while the clients keep running. {DELETE_DEADLINE}")
         } else {
-            "Copy the records, while the clients run.".into()
+            "Copy the records while the clients keep running.".into()
         };
         let command = SuggestedCommand::TopicCopier(format!("-P {}", self.partitioner_name()));
         [
@@ -118,7 +118,8 @@ impl TopicMigration {
 
     fn raise_delete_retention(&self) -> Instruction {
         self.if_compacted(
-            "Raise delete.retention.ms to outlast the move. That protects only new deletes.",
+            "Raise delete.retention.ms above the time that the migration will take. This protects \
+             only new tombstones.",
         )
         .with_command(SuggestedCommand::KafkaTool(
             "kafka-configs.sh --bootstrap-server BROKER --topic TOPIC --alter --add-config \
@@ -128,13 +129,14 @@ impl TopicMigration {
     }
 
     fn save_deletes(&self) -> Instruction {
-        self.if_compacted(&format!("Save the deletes now. {DELETE_DEADLINE}"))
+        self.if_compacted(&format!("Save the tombstones now. {DELETE_DEADLINE}"))
             .with_command(SuggestedCommand::SaveDeletes)
     }
 
     fn create_topic(&self) -> Instruction {
         Instruction::new(
-            "Create the topic NEW with all settings of the old one, above all cleanup.policy.",
+            "Create the topic NEW with the same settings as the old topic, especially \
+             cleanup.policy.",
         )
         .with_command(SuggestedCommand::KafkaTool(format!(
             "kafka-topics.sh --bootstrap-server BROKER --create --topic NEW --partitions {} \
@@ -145,9 +147,9 @@ impl TopicMigration {
 
     fn repeat_saved_deletes(&self) -> Instruction {
         self.if_compacted(&format!(
-            "Delete in NEW the keys whose delete in deletes.ndjson is newer than their value. Use \
-             a producer that matches {}, and the key form of NEW. The file has raw key bytes: read \
-             it as Latin-1.",
+            "In NEW, delete each key whose tombstone in deletes.ndjson is newer than its value. \
+             Use a producer that matches {}, and the key format of NEW. The file has raw key \
+             bytes: read it as Latin-1.",
             self.partitioner_name()
         ))
     }
@@ -157,12 +159,12 @@ impl TopicMigration {
     /// step.
     fn compare_with_source(&self) -> Instruction {
         let mut step = self.if_compacted(&format!(
-            "Delete in NEW the keys that are gone from their source, such as a database. Use a \
-             producer that matches {}.",
+            "In NEW, delete each key that no longer exists in the source system, such as a \
+             database. Use a producer that matches {}.",
             self.partitioner_name()
         ));
         if let Some(command) = &self.suspect_keys {
-            step.text += " It can be any key, not only the misplaced ones that this lists:";
+            step.text += " Check all keys, not only the misplaced ones that this command lists:";
             step.command = Some(command.clone());
         }
         step
@@ -193,7 +195,7 @@ pub(crate) fn in_place_steps(changes: &[Instruction]) -> Vec<Instruction> {
 }
 
 /// The warning about how long the user has to capture the tombstones that already exist.
-const DELETE_DEADLINE: &str = "Compaction can remove a delete as soon as it is older than the \
+const DELETE_DEADLINE: &str = "Compaction can remove a tombstone as soon as it is older than the \
     previous delete.retention.ms (1 day by default).";
 
 fn stop_producers() -> Instruction {
@@ -209,10 +211,13 @@ fn drain_consumers() -> Instruction {
 }
 
 fn reset_offsets() -> Instruction {
-    Instruction::new("Move each consumer group to the end of NEW, except those of Kafka Streams.")
-        .with_command(SuggestedCommand::KafkaTool(
-            "kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW \
+    Instruction::new(
+        "Move each consumer group to the end of NEW, except the groups of Kafka Streams \
+         applications.",
+    )
+    .with_command(SuggestedCommand::KafkaTool(
+        "kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW \
              --reset-offsets --to-latest --execute"
-                .into(),
-        ))
+            .into(),
+    ))
 }

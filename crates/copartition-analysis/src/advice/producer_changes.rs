@@ -48,8 +48,8 @@ pub(super) enum OldCountCause {
     StaleProducer,
 }
 
-const STALE_COUNT_REMEDY: &str = "Remove that number from its code or its settings, or restart it \
-    if it never reads the topic's metadata again";
+const STALE_COUNT_REMEDY: &str = "Remove that number from its code or its configuration, or \
+    restart it if it never reads the topic's metadata again";
 
 /// Returns the step that makes the producers with a known partitioner match the target.
 /// `moved_key_count` is the number of keys, not split so far, that this change moves.
@@ -57,13 +57,13 @@ pub(super) fn match_partitioner(fix: &Fix, moved_key_count: usize) -> Instructio
     let client = fix.client_name();
     let target = shell_quote(fix.like.name());
     let mut text = format!(
-        "Make the {client} producers match {target}, also idle jobs and other clients that hash \
-         with {}.",
+        "Make the {client} producers match {target}, including idle jobs and other clients that \
+         hash with {}.",
         fix.rule.name()
     );
     if moved_key_count > 0 {
         text += &format!(
-            " That also moves {} that only they wrote.",
+            " This also moves {} that only these producers wrote.",
             format_key_count(moved_key_count)
         );
     }
@@ -87,13 +87,16 @@ pub(super) fn match_unknown_producers(clue: &ProducerClue, target: Option<&str>)
     let text = match clue {
         ProducerClue::ProbableClient(fix) => {
             return with_settings(
-                format!("{task} Their few records fit {}.", fix.client_name()),
+                format!(
+                    "{task} They probably use {}, but there are too few records to be sure.",
+                    fix.client_name()
+                ),
                 fix,
             );
         }
         ProducerClue::OnePartition(partition) => {
             let default_field_hint =
-                if *partition == 0 { " or leaves its field at zero" } else { "" };
+                if *partition == 0 { " or leaves the partition field at zero" } else { "" };
             return Instruction::new(format!(
                 "{task} These records are all on partition {partition}: look for a call that sets \
                  the partition{default_field_hint}."
@@ -103,10 +106,12 @@ pub(super) fn match_unknown_producers(clue: &ProducerClue, target: Option<&str>)
             format!("{task} Look for a random, sticky or round-robin partitioner.")
         }
         ProducerClue::KeyPart(_) | ProducerClue::EmptyKeys => task,
-        ProducerClue::Tool(setting) => format!("{task} The records look like a tool's: {setting}."),
+        ProducerClue::Tool(setting) => {
+            format!("{task} A tool seems to have written the records: {setting}.")
+        }
         ProducerClue::Nothing => format!(
             "{task} Look for an explicit partition, Flink's fixed partitions, another partition \
-             count, or a partitioner of their own."
+             count, or a custom partitioner."
         ),
     };
 
@@ -124,15 +129,13 @@ pub(super) fn stop_using_old_counts(
 ) -> Instruction {
     let counts = old_counts.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or ");
     // A few records fit several counts, so the producer may use a count that is not listed.
-    let counts = format!("{counts} partitions, or with any count other than {current_count}");
+    let counts = format!("{counts} partitions, or any count other than {current_count}");
     Instruction::new(if cause == OldCountCause::StaleProducer {
-        format!(
-            "Correct each producer that computes with {counts}. Look in its code and its settings."
-        )
+        format!("Fix each producer that assumes {counts}. Check its code and its configuration.")
     } else {
         format!(
-            "Make sure that no producer computes with {counts}. A number in the code outlasts a \
-             restart."
+            "Make sure that no producer assumes {counts}. A restart does not fix a hard-coded \
+             count."
         )
     })
 }
@@ -141,14 +144,14 @@ pub(super) fn stop_using_old_counts(
 /// group of forms.
 pub(super) fn use_one_key_form(hints: BTreeSet<&str>) -> Instruction {
     let hints = Vec::from_iter(hints).join("; ");
-    Instruction::new(format!("Write each id in one form, the chosen one: {hints}."))
+    Instruction::new(format!("Write every id in the chosen format: {hints}."))
 }
 
 /// Returns what to do about a producer that keeps using an old partition count. `stale` is the
 /// component of the inference, that is, the set of records, that was placed with that count.
 pub(crate) fn stale_count_hint(stale: &Part) -> String {
     format!(
-        "find the producer that computes partitions with {}. {STALE_COUNT_REMEDY}",
+        "find the producer that assumes {} partitions. {STALE_COUNT_REMEDY}",
         stale.partition_count.get()
     )
 }
@@ -164,9 +167,11 @@ fn with_settings(text: String, fix: &Fix) -> Instruction {
     }
     let client = fix.client_name();
     let target = shell_quote(fix.like.name());
-    Instruction::new(format!("{text} This prints how; put your client's name for {client}:"))
-        .with_command(SuggestedCommand::WithoutInput(format!(
-            "settings {} --like {target}",
-            shell_quote(&client)
-        )))
+    Instruction::new(format!(
+        "{text} This command shows how (replace {client} with your client's name):"
+    ))
+    .with_command(SuggestedCommand::WithoutInput(format!(
+        "settings {} --like {target}",
+        shell_quote(&client)
+    )))
 }

@@ -34,27 +34,27 @@ const fn remedy_and_harm(kind: FindingKind) -> Option<(Remedy, &'static str)> {
     Some(match kind {
         TwoPartitioners | MisplacedRecords | StalePartitionCount | SplitKeys => (
             Remedy::Placement,
-            "a key on two partitions loses its order, a join finds only some of its records, and \
+            "the records of a split key are read out of order, joins miss some of them, and \
              compaction keeps a value on each partition",
         ),
         Grown => (
             Remedy::Placement,
-            "a key that moved has its old records on another partition than its new ones. A join \
-             misses the old records, and compaction keeps the old value, also after a delete",
+            "the old and new records of a moved key are on different partitions. Joins miss the \
+             old records, and compaction keeps the old value, even after a tombstone",
         ),
         WrongPartition => (
             Remedy::Placement,
-            "a join or a lookup that expects this partitioner misses the wrong records",
+            "joins and lookups that expect this partitioner miss the misplaced records",
         ),
         TwoKeyForms => (
             Remedy::KeyForms,
-            "Kafka treats the two forms of an id as different keys, also in joins, compaction and \
-             deletes",
+            "Kafka treats the two formats of an id as different keys, which affects joins, \
+             compaction and tombstones",
         ),
         SplitWindows => (
             Remedy::CopiedWindows,
-            "Kafka Streams expects all records of an inner key on one partition, and misses the \
-             others",
+            "Kafka Streams expects all records of an inner key on one partition, and misses those \
+             on other partitions",
         ),
         _ => return None,
     })

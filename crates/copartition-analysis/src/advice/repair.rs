@@ -7,11 +7,11 @@ use crate::report::{Instruction, SuggestedCommand, shell_quote};
 
 /// The step for a topic whose records do not show a target partitioner.
 pub(super) const CHOOSE_PARTITIONER: &str =
-    "Choose one PARTITIONER for all producers, from `copartition clients`.";
+    "Choose one PARTITIONER for all producers (`copartition clients` lists them).";
 
 /// The note below the steps of a migration.
-const MIGRATION_NOTE: &str = "prepare the producers' changes before you stop them. \
-    docs/tasks/new-topic.md covers Kafka Streams, consumer lag, authentication and going back";
+const MIGRATION_NOTE: &str = "prepare the changes before you stop the producers. \
+    docs/tasks/new-topic.md covers Kafka Streams, consumer lag, authentication and rollback";
 
 /// The steps that repair a topic.
 #[derive(Clone, Debug, Default)]
@@ -60,7 +60,7 @@ impl Repair {
     pub(super) fn without_migration(mut steps: Vec<Instruction>) -> Self {
         steps.push(
             Instruction::new(
-                "Check the topic again. While it has the old records, add --since TIME:",
+                "Check the topic again. While it still has the old records, add --since TIME:",
             )
             .with_command(SuggestedCommand::OnInput("identify".into())),
         );

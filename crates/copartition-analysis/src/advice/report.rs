@@ -60,12 +60,13 @@ impl Advice {
 
         let compacted = if health.is_compacted.is_none() { "compacted, " } else { "" };
         let text = format!(
-            "keep the topic, unless it is {compacted}joined or read by Kafka Streams: do only \
-             steps {} and {last}, then start the clients, and check with --since TIME. Until Kafka \
-             deletes the old records, a consumer that reads them again gets keys out of order",
+            "you can keep the topic, unless it is {compacted}joined or read by Kafka Streams. Do \
+             only steps {} and {last}, then start the clients, and check with --since TIME. Until \
+             Kafka deletes the old records, a consumer that replays them gets a key's records out \
+             of order",
             numbers.join(", ")
         );
-        Some(("or", text))
+        Some(("alternative", text))
     }
 }
 
@@ -77,8 +78,8 @@ fn reread_keys_step(doubt: KeyBytesDoubt, command: &str) -> Instruction {
             .with_command(SuggestedCommand::WithoutInput(format!("{command} -b BROKER -t TOPIC")));
     };
     Instruction::new(format!(
-        "Read the keys with --key-format {format}, since the dump probably shows them decoded. If \
-         they were sent as the text that it shows, use --key-format utf8."
+        "Read the keys with --key-format {format}, because the dump probably shows them decoded. \
+         If they were really sent as this text, use --key-format utf8."
     ))
     .with_command(SuggestedCommand::OnInput(format!("{command} --key-format {format}")))
 }
@@ -103,7 +104,7 @@ fn describe_faults(health: &Health) -> Facts {
     }
     let mut facts = Facts::new();
     for harm in kinds.into_iter().filter_map(describe_harm) {
-        let fact = ("harm", harm.into());
+        let fact = ("impact", harm.into());
         if !facts.contains(&fact) {
             facts.push(fact);
         }
@@ -122,9 +123,12 @@ fn describe_faults(health: &Health) -> Facts {
 /// partition or under another key form.
 fn describe_tombstones(health: &Health) -> Facts {
     let describe_missed = |count: String, scope: &str| {
-        let outcome =
-            if count == "1" { "delete missed its value" } else { "deletes missed their values" };
-        ("deletes", format!("{count} {outcome}, because a tombstone deletes only {scope}"))
+        let outcome = if count == "1" {
+            "deleted key still has a value"
+        } else {
+            "deleted keys still have a value"
+        };
+        ("tombstones", format!("{count} {outcome}, because a tombstone deletes only {scope}"))
     };
 
     let mut facts = Facts::new();
@@ -132,7 +136,7 @@ fn describe_tombstones(health: &Health) -> Facts {
         let mut scope = String::from("on its own partition");
         if health.oldest_ineffective_tombstone.is_some() && health.is_compacted != Some(false) {
             let time = format_time(health.oldest_ineffective_tombstone);
-            scope += &format!(". The oldest was written at {time}");
+            scope += &format!(". The oldest such tombstone was written at {time}");
         }
         facts.push(describe_missed(health.ineffective_tombstones.to_string(), &scope));
     }
@@ -140,10 +144,10 @@ fn describe_tombstones(health: &Health) -> Facts {
     if health.unordered_tombstones > 0 {
         let keys = format_key_count(health.unordered_tombstones);
         let text = format!(
-            "the times do not show whether the delete or the value of {keys} is newer: ask their \
-             source"
+            "for {keys}, the timestamps do not show whether the tombstone or the value is newer: \
+             check the source system"
         );
-        facts.push(("deletes", text));
+        facts.push(("tombstones", text));
     }
 
     // `two_encodings` has the ids that occur under two keys. `undead_ids` counts those that are
@@ -165,9 +169,9 @@ fn describe_tombstones(health: &Health) -> Facts {
 fn describe_last_seen(fault: &TopicFinding, health: &Health) -> Option<String> {
     let cause = match fault.kind {
         FindingKind::TwoPartitioners => "a second partitioner",
-        FindingKind::TwoKeyForms => "a second key form",
+        FindingKind::TwoKeyForms => "a second key format",
         FindingKind::StalePartitionCount | FindingKind::Grown => "a smaller partition count",
-        FindingKind::SplitKeys => "a key on an earlier partition",
+        FindingKind::SplitKeys => "a key on its previous partition",
         _ => "a misplaced record",
     };
     let silence = health.observation_window?.period.last.saturating_sub(fault.last_seen?);
@@ -184,15 +188,18 @@ fn describe_last_seen(fault: &TopicFinding, health: &Health) -> Option<String> {
         && pause > 0
         && fault.kind != FindingKind::Grown
     {
-        text += &format!("; its longest pause so far was up to {}", format_duration(pause));
+        text += &format!(
+            "; the longest gap between such records was at most {}",
+            format_duration(pause)
+        );
     }
     Some(text)
 }
 
 /// The advice for an input whose keys may differ from those that the producers sent.
-pub(crate) const EXACT_KEYS_HINT: &str = "Get the exact keys before you change anything, since a \
-    tool may have decoded them or dropped zeros. Read the topic itself, or a dump by kcat -C -J \
-    -e, and follow that report instead.";
+pub(crate) const EXACT_KEYS_HINT: &str = "Get the exact keys before you change anything, because \
+    the export may have decoded them or dropped leading zeros. Read the topic directly, or dump it \
+    with kcat -C -J -e, and follow that report instead.";
 
 /// Explains what a topic's notices mean, and when they call for a change.
 pub(crate) fn describe_notices(inference: &Inference, health: &Health) -> Facts {
@@ -202,33 +209,33 @@ pub(crate) fn describe_notices(inference: &Inference, health: &Health) -> Facts 
         let (label, text) = match finding.kind {
             HeartbeatKeys => (
                 "why",
-                "probably a producer sends such a key to every partition on purpose, as a \
-                 heartbeat or a control record. That needs no fix, unless its records need an \
-                 order or a join",
+                "a producer probably sends such a key to every partition on purpose, as a \
+                 heartbeat or a control record. No fix is needed, unless these records must be \
+                 ordered or joined",
             ),
             KeysStopped => (
                 "check",
-                "records without a key have no order per entity, and no join finds them. If that \
-                 is not meant, look for a release at that time",
+                "records without a key are not ordered per entity, and joins miss them. If this is \
+                 not intended, look for a deployment at that time",
             ),
             KeysGainedPrefix => (
                 "check",
-                "to Kafka, an id with a prefix is another key, mostly on another partition. If its \
-                 old records matter, copy them to a new topic with a program that adds the prefix, \
-                 by the steps of docs/tasks/new-topic.md",
+                "to Kafka, an id with a prefix is a different key, usually on a different \
+                 partition. If the old records matter, copy them to a new topic with a program \
+                 that adds the prefix, following docs/tasks/new-topic.md",
             ),
             // The notices below are about changing producers, which the steps for a fault already
             // cover.
             _ if health.has_fault() => continue,
             PinnedKeys if health.may_residual_split_keys => (
                 "check",
-                "too few keys repeat to tell whether other producers write the keys of these \
-                 records too. If they do, the keys will be split. More records can show it",
+                "too few keys repeat to tell whether other producers also write these keys. If \
+                 they do, the keys will be split. Read more records to find out",
             ),
             SeparatePartitioners | StaleWithUniqueKeys if !health.may_keys_repeat() => (
                 "note",
-                "no key has two records, so none is split. If no key ever comes again, the fix \
-                 below is needed only for a join with another topic",
+                "no key has two records, so none is split. If keys never repeat, the fix below is \
+                 needed only for a join with another topic",
             ),
             SeparatePartitioners | PinnedKeys => (
                 "note",

@@ -50,10 +50,10 @@ impl PartitionCountPeriod {
             // The time at which this count started is the end of the previous period.
             if let Some(start) = start {
                 let Some(previous) = periods.last_mut() else {
-                    return Err(invalid_history(text, "the first count without a time"));
+                    return Err(invalid_history(text, "no time on the first count"));
                 };
                 if last_change.is_some_and(|last_change| start <= last_change) {
-                    return Err(invalid_history(text, "times that ascend"));
+                    return Err(invalid_history(text, "times in ascending order"));
                 }
                 previous.until = Some(start);
                 last_change = Some(start);

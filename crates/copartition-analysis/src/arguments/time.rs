@@ -54,7 +54,8 @@ pub fn parse_timestamp_or_age(text: &str) -> Result<i64, Error> {
 pub fn check_period(start: Option<i64>, end: Option<i64>) -> Result<(), Error> {
     match start.zip(end) {
         Some((start, end)) if start >= end => Err(Error::new(format_args!(
-            "the period must end after its start, got {} to {}; give the earlier time as the start",
+            "the end time must be after the start time, got {} to {}; give the earlier time as the \
+             start",
             format_timestamp(start),
             format_timestamp(end)
         ))),

@@ -222,7 +222,7 @@ impl PartitionerNames {
         facts.push(("keys", describe_policy(&self.keyed)));
         facts.push(("empty key", describe_policy(&self.empty_key)));
         facts.push(("null key", describe_policy(&self.null_key)));
-        facts.extend(self.aliases.iter().map(|alias| ("other name", (*alias).into())));
+        facts.extend(self.aliases.iter().map(|alias| ("alias", (*alias).into())));
         facts.extend(self.clients.iter().map(|client| ("client", client.clone())));
 
         report.add_heading(format!("Partitioner {}", self.partitioner));
@@ -238,8 +238,7 @@ impl AnalysisResult for Clients {
             .chunk_by(|setting, next| setting.client == next.client)
             .filter(|settings| settings.iter().any(ClientSetting::is_current))
             .collect();
-        let headline =
-            format!("{} clients; a star marks what each does by default", current_clients.len());
+        let headline = format!("{} clients; * marks each client's default", current_clients.len());
         let title = "Clients, and what each of their settings does".into();
         let mut report = Report::new(title, headline, Severity::Ok);
 
@@ -253,7 +252,7 @@ impl AnalysisResult for Clients {
             report.add_block(ReportBlock::Facts(facts));
         }
         report.add_next_step(
-            "the setting that makes a client match another, such as",
+            "find the setting that makes one client match another, for example",
             "settings librdkafka --like java",
         );
 
@@ -262,7 +261,7 @@ impl AnalysisResult for Clients {
             partitioner.add_to_report(&mut report);
         }
         let evidence = self.clients.iter().map(ClientSetting::describe_evidence);
-        report.add_list("How it is known what each setting does", evidence.collect());
+        report.add_list("How each setting was checked", evidence.collect());
         report
     }
 

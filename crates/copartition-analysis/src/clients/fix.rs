@@ -141,7 +141,7 @@ impl RemedySetting {
 
     /// Describes what else must be true for the setting to work, if anything.
     pub(crate) fn describe_condition(&self) -> Option<String> {
-        self.condition.map(|condition| format!("it works only if {condition}"))
+        self.condition.map(|condition| format!("this works only if {condition}"))
     }
 
     /// Formats the first [`MAX_LISTED_SETTINGS`] settings with their clients and conditions. If
@@ -170,11 +170,11 @@ impl RemedySetting {
         let target = shell_quote(target);
         let introduction = if settings.is_empty() {
             format!(
-                "no setting makes {producers} match {target}; for what it takes: copartition \
-                 settings {client} --like {target}"
+                "no setting makes {producers} match {target}; for the alternatives, run: \
+                 copartition settings {client} --like {target}"
             )
         } else {
-            format!("set this in {producers}, to match {target}:")
+            format!("set this in {producers} to match {target}:")
         };
 
         let mut facts = vec![("fix".into(), introduction)];

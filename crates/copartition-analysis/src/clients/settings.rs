@@ -248,10 +248,12 @@ impl Settings {
         let (name, target) = (self.client_name(), self.like);
         let headline = format!("no setting makes {name} match {target}");
         let mut report = Report::new(title, headline, Severity::Failure);
-        report.add_facts(self.hook.map(|hook| ("needs code", hook.into())));
+        if let Some(hook) = self.hook {
+            report.add_paragraph(format!("To choose the partition in code, use {hook}."));
+        }
         if let Some(note) = Partitioner::find(target).and_then(hashed_input_note) {
             let hint =
-                "Your code can get the partition for it from copartition's function partition";
+                "Your code can compute that partition with copartition's partition() function";
             report.add_facts([("note", format!("{note}. {hint}"))]);
         }
         add_snippets(&mut report, &self.snippets);
@@ -267,7 +269,7 @@ impl Settings {
             && can_match_this_client(target_row.name)
         {
             let other = target_row.name;
-            let description = format!("the other way round: {other} can match {name}");
+            let description = format!("or change the other client: {other} can match {name}");
             report.add_next_step(description, format!("settings {other} --like {name}"));
         }
         report
@@ -284,7 +286,7 @@ impl Settings {
             report.add_block(ReportBlock::Code(format_for_pasting(written)));
             add_declarations(&mut report, written);
         } else if !self.is_set_already {
-            report.add_facts([("the default is", written.into())]);
+            report.add_facts([("default", written.into())]);
         }
         report.add_facts(self.assumptions());
         report.add_facts(partition_key_condition(row.partitioner, target));
@@ -301,7 +303,10 @@ impl Settings {
         if !is_in_use {
             let command =
                 format!("plan -n PARTITIONS --partitioner {name} --to-partitioner {target}");
-            report.add_next_step("old records do not move: what that means for a topic", command);
+            report.add_next_step(
+                "see which keys this change moves (old records stay where they are)",
+                command,
+            );
         }
 
         // A policy that consumers can tell from the target's is always shown. The others are
@@ -320,7 +325,7 @@ impl Settings {
         report.start_details();
         report.add_facts(other_policies);
         let partitioner = self.partitioner.map(|partitioner| ("partitioner", partitioner.into()));
-        let hook = self.hook.map(|hook| ("in code", hook.into()));
+        let hook = self.hook.map(|hook| ("custom partitioner", hook.into()));
         report.add_facts(partitioner.into_iter().chain(hook));
         add_snippets(&mut report, &self.snippets);
         report.add_facts(self.snippet_condition().map(|condition| ("only if", condition.into())));
@@ -336,7 +341,7 @@ impl Settings {
         {
             let headline = format!(
                 "no setting makes {name} match {target}; update {client} to {since} or later, then \
-                 use this"
+                 use this setting"
             );
             return (headline, Severity::Failure);
         }
@@ -347,7 +352,7 @@ impl Settings {
         } else if is_in_use {
             format!("{name}{versions} matches {target} by default: no setting is needed")
         } else {
-            format!("this makes {name}{versions} match {target}")
+            format!("use this setting to make {name}{versions} match {target}")
         };
         (headline, Severity::Ok)
     }
@@ -361,7 +366,7 @@ impl AnalysisResult for Settings {
     }
 
     fn to_report(&self, _: &str, _: usize) -> Report {
-        let title = format!("What makes {} match {}", self.client_name(), self.like);
+        let title = format!("How to make {} match {}", self.client_name(), self.like);
         match self.written.zip(self.client_row) {
             Some((written, row)) => self.report_with_setting(title, written, row),
             None => self.report_without_setting(title),

@@ -10,7 +10,7 @@ use copartition::{CLIENTS, Client, NullKey, PartitionCount, Placement, Rule, Usa
 
 /// What to do about empty keys, which most clients hash to one partition.
 pub(crate) const EMPTY_KEYS_HINT: &str = "look for an unset variable or field in the producer, and \
-    send a null key in its place: clients differ on an empty key";
+    send a null key instead: clients handle an empty key differently";
 
 /// Two report facts, each a label and a text: the cause of the skew, and its fix.
 type SkewExplanation = [(&'static str, String); 2];
@@ -64,7 +64,7 @@ pub(crate) fn explain_null_key_skew(
         configurations.join(", or ")
     );
     if !defaults.is_empty() {
-        cause += &format!("; by default also {}", format_client_names(&defaults));
+        cause += &format!("; these clients do it by default: {}", format_client_names(&defaults));
     }
     Some(explanation(cause, hints.join(", or ")))
 }
@@ -109,7 +109,7 @@ fn sarama_suspect(
         && CLIENTS.iter().any(|row| row.name == "sarama" && row.default && is_candidate(row));
     is_suspect.then(|| NullKeySuspect {
         configuration: "Sarama with Key: ByteEncoder(nil)".into(),
-        hint: "no Key at all (Sarama)".into(),
+        hint: "leave Key unset (Sarama)".into(),
     })
 }
 
@@ -134,10 +134,10 @@ pub(crate) fn explain_empty_key_skew(
     }
 
     let cause = if suspects.is_empty() {
-        "an empty key is a key: most clients hash it".into()
+        "most clients hash an empty key like any other key".into()
     } else {
         format!(
-            "an empty key is a key. These put it on this partition: {}",
+            "an empty key is hashed like any other key. These clients put it on this partition: {}",
             suspects.join("; also ")
         )
     };
@@ -182,9 +182,9 @@ fn format_client_names(rows: &[&Client]) -> String {
 /// Explains why records with different keys are all on `partition`. For partition 0, the topic may
 /// also have had only one partition at the time.
 pub(crate) fn explain_constant_partition(partition: u32) -> SkewExplanation {
-    const HINT: &str = "send records without a partition, and give the key to the partitioner \
-        (kafka-node reads only the key of the payload, not that of a message); most keys then go \
-        to another partition than before";
+    const HINT: &str = "do not set the partition in the producer, and pass the key to the \
+        partitioner (kafka-node reads only the payload's key, not a message's key). Most keys will \
+        then move to a different partition";
     let cause = format!(
         "the producer always chooses partition {partition}, or its partitioner never gets the key"
     );

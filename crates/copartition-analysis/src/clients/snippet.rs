@@ -9,11 +9,12 @@ use crate::report::{Report, ReportBlock};
 pub(crate) fn add_snippets(report: &mut Report, snippets: &[Snippet]) {
     for snippet in snippets {
         report.add_paragraph(match snippet.module_system {
-            None => "With copartition installed, this does it:",
+            None => "With copartition installed, you can use its partitioner:",
             Some(ModuleSystem::EsModule) => {
-                "With copartition installed, this does it in an ES module or in TypeScript:"
+                "With copartition installed, you can use its partitioner. In an ES module or in \
+                 TypeScript:"
             }
-            Some(ModuleSystem::CommonJs) => "Or in CommonJS:",
+            Some(ModuleSystem::CommonJs) => "In CommonJS:",
         });
         let code = format!("{}\n\n{}", snippet.imports, snippet.code);
         report.add_block(ReportBlock::Code(code.trim_start().into()));
@@ -24,7 +25,7 @@ pub(crate) fn add_snippets(report: &mut Report, snippets: &[Snippet]) {
 /// Adds the imports and functions that a client's own setting refers to, if there are any.
 pub(crate) fn add_declarations(report: &mut Report, setting: &str) {
     if let Some(declarations) = setting_declarations(setting) {
-        report.add_paragraph("It needs this after the file's other imports:");
+        report.add_paragraph("Also add this after the file's other imports:");
         report.add_block(ReportBlock::Code(declarations.into()));
     }
 }

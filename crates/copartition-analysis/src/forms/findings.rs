@@ -253,9 +253,9 @@ impl KeyFormFindings {
         let reported_pairs = self.two_encodings.iter().take(MAX_REPORTED_PAIRS);
         let mut fault_facts: Vec<_> = reported_pairs.flat_map(TwoEncodings::to_facts).collect();
         if self.damaged_keys > 0 {
-            let harm = "joins miss these keys, and different ids can become one key, of which \
-                        compaction keeps one value";
-            fault_facts.push(("harm", harm.into()));
+            let harm = "joins miss these keys, and different ids can collapse into one key, so \
+                that compaction keeps only one of their values";
+            fault_facts.push(("impact", harm.into()));
             fault_facts.push(("fix", DAMAGED_KEYS_HINT.into()));
         }
         fault_facts.into_iter().chain(self.notice_facts())
@@ -265,8 +265,8 @@ impl KeyFormFindings {
     pub(crate) fn notice_facts(&self) -> impl Iterator<Item = (&'static str, String)> {
         let schema_notice = self.ambiguous_schemas.iter().take(1).map(|pair| {
             format!(
-                "{}, side by side. That is fine for two types of keys. If they are two versions of \
-                 one schema, each id is two keys",
+                "{}, at the same time. That is fine for two types of keys. If they are two \
+                 versions of one schema, each id has two different keys",
                 pair.summarize()
             )
         });

@@ -56,21 +56,21 @@ impl DeadLetterTopic {
     pub(crate) fn describe(self) -> String {
         let Self { foreign_records, total_records, .. } = self;
         if foreign_records == 0 {
-            return "a dead-letter topic: its records keep the partitions of their sources".into();
+            return "this is a dead-letter topic: each record keeps its source partition".into();
         }
         format!(
-            "a dead-letter topic, but {foreign_records} of {total_records} records are neither on \
-             their source's partition nor on Java's"
+            "this is a dead-letter topic, but {foreign_records} of {total_records} records are \
+             neither on their source partition nor where Java puts them"
         )
     }
 
     /// Returns the label and text that tell the user how the topic was checked.
     pub(crate) fn to_fact(self) -> (&'static str, String) {
         let text = if self.has_source_headers {
-            "the partition of each record against its header"
+            "each record's partition, against the source partition in its header"
         } else {
-            "by the topic's name, since no header names the source's partition: known partitioners \
-             explain all records, and no key is split"
+            "only the topic's name suggests dead letters, because no header has the source \
+             partition. Known partitioners explain all records, and no key is split"
         };
         ("checked", text.into())
     }

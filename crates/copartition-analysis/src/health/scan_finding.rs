@@ -125,7 +125,7 @@ impl ScanFinding {
     pub const fn label(self) -> &'static str {
         match self {
             Self::TwoPartitioners => "two partitioners",
-            Self::TwoKeyForms => "two key forms",
+            Self::TwoKeyForms => "two key formats",
             Self::DamagedKeys => "damaged keys",
             Self::MisplacedRecords => "misplaced records",
             Self::SplitKeys => "split keys",

@@ -28,7 +28,7 @@ use crate::clients::ranked_rules;
 
 /// The text that introduces a `split-keys` command, which needs no partitioner name.
 pub(crate) const UNNAMED_FORMULA_HINT: &str =
-    "-P has no name for this formula. To check that each key stays on one partition";
+    "check that each key stays on one partition (-P does not support this formula)";
 
 /// A custom formula that gives the observed partitions, and that no known client uses.
 #[derive(Clone, Debug, Serialize)]

@@ -26,7 +26,7 @@ impl Part {
     pub(crate) fn describe_clients_and_form(&self) -> String {
         match self.hashed_form {
             HashedForm::WholeKey => self.describe_clients(),
-            form => format!("{} by {}", self.describe_clients(), form.description()),
+            form => format!("{} applied to {}", self.describe_clients(), form.description()),
         }
     }
 
@@ -41,7 +41,7 @@ impl Part {
 
         match names.split_last() {
             Some((last, others)) if !others.is_empty() => {
-                format!("{} and {last}", others.join(", "))
+                format!("{} or {last}", others.join(", "))
             }
             _ => names.concat(),
         }
@@ -73,7 +73,7 @@ impl Tool {
 
     /// Names the setting that chooses what the tool hashes, which is all that its user can change.
     pub(crate) fn setting_hint(&self) -> Option<String> {
-        Some(format!("if it is {}, {} chooses what it hashes", self.client, self.input_setting?))
+        Some(format!("if it is {}, {} selects what it hashes", self.client, self.input_setting?))
     }
 
     /// Returns the headline for a topic that this tool may have written. `key_headline` is the
@@ -82,7 +82,7 @@ impl Tool {
         let client = self.client;
         let input = self.describe_hashed_input();
         if let Some(name) = self.partitioner {
-            return format!("placed like {name}, which hashes {input}, not the record's key");
+            return format!("matches {name}, which hashes {input}, not the record's key");
         }
 
         // TiCDC can write Canal's format, so the values do not tell the two tools apart.
@@ -92,7 +92,7 @@ impl Tool {
              of the key"
         );
         if inference.may_hash_hidden_input() {
-            format!("cannot tell by the keys: {resemblance}")
+            format!("cannot tell from the keys: {resemblance}")
         } else {
             format!("{key_headline}; {resemblance}")
         }
@@ -113,7 +113,7 @@ pub(crate) fn describe_rule(rule: &'static Rule) -> String {
             format!("{} ({})", client.partitioner, rule.name())
         }
         None if rule.key_part().is_some() => shell_quote(partitioner_name_for_rule(rule)),
-        _ => format!("a hand-made {}", rule.name()),
+        _ => format!("a custom {}", rule.name()),
     }
 }
 

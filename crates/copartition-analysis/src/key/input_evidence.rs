@@ -84,7 +84,8 @@ impl HashedInputEvidence {
             return None;
         }
         Some(format!(
-            "{error}. These keys do not fit: if they are what is hashed, use the partitioner {}",
+            "{error}. These keys have a different format. If they are the hashed input, use the \
+             partitioner {}",
             partitioner.rule()?.name()
         ))
     }

@@ -36,13 +36,13 @@ impl KeyInterpretations<'_> {
     ///
     /// ```
     /// let result = copartition_analysis::interpret_key(b"user-3");
-    /// assert_eq!(result.summary(), "these bytes have one known reading");
+    /// assert_eq!(result.summary(), "these bytes have one known interpretation");
     /// ```
     pub fn summary(&self) -> String {
         match self.count {
-            0 => "these bytes have no known reading".into(),
-            1 => "these bytes have one known reading".into(),
-            count => format!("ambiguous: these bytes have {count} known readings"),
+            0 => "no known serializer writes these bytes".into(),
+            1 => "these bytes have one known interpretation".into(),
+            count => format!("ambiguous: these bytes have {count} known interpretations"),
         }
     }
 }

@@ -14,7 +14,7 @@ pub(crate) const NULL_LIKE_TEXTS: [&str; 5] = ["null", "NULL", "None", "nil", "u
 /// use copartition_analysis::key_notes;
 ///
 /// assert_eq!(key_notes(b"None"), [
-///     "the key is the text None, not a null key: to send no key, give the client its own null"
+///     "the key is the text None, not a null key: to send no key, pass your language's null value"
 /// ]);
 /// assert!(key_notes(b"user-3").is_empty());
 /// ```
@@ -22,12 +22,12 @@ pub fn key_notes(key: &[u8]) -> Vec<String> {
     let mut notes = Vec::new();
     if let Some(text) = NULL_LIKE_TEXTS.iter().find(|text| text.as_bytes() == key) {
         notes.push(format!(
-            "the key is the text {text}, not a null key: to send no key, give the client its own \
-             null"
+            "the key is the text {text}, not a null key: to send no key, pass your language's null \
+             value"
         ));
     }
     if matches!(key, [b'"', .., b'"'] | [b'\'', .., b'\'']) {
-        notes.push("the quotes are part of the key: without them it is another key".into());
+        notes.push("the quotes are part of the key: without them it is a different key".into());
     }
     if key.contains(&0) {
         notes.push("probably binary: a number, a schema id or a windowed key".into());

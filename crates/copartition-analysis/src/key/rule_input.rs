@@ -154,9 +154,9 @@ pub fn hashed_input_note(partitioner: &Partitioner) -> Option<String> {
     }
 
     let hint = if input.can_be_the_key() {
-        "give that as the key"
+        "pass that value as the key"
     } else {
-        "give that as the key, or the record's key if it contains that"
+        "pass that value as the key, or the record's key if it contains the value"
     };
     let description = describe_hashed_input(partitioner);
     Some(format!("{name} hashes {description}, not the record's key: {hint}"))
@@ -179,18 +179,18 @@ pub(crate) fn missing_input_error(partitioner: &Partitioner) -> Error {
     let has_separator = partitioner.rule().and_then(Rule::separator).is_some();
     let hint = match partitioner.hashed_input() {
         _ if partitioner.rule().is_none() => "The partition cannot be computed here",
-        HashedInput::DatabaseAndTable => "Give both as the key, such as shop.orders",
+        HashedInput::DatabaseAndTable => "Pass both as the key, such as shop.orders",
         HashedInput::DatabaseAndColumns => {
-            r"Give them as the key with tabs between them, such as $'shop\t42'"
+            r"Pass them as the key, separated by tabs, such as $'shop\t42'"
         }
         HashedInput::TableAndColumns => {
-            r"Give them as the key with tabs between them, such as $'shop\torders\tid\t42'"
+            r"Pass them as the key, separated by tabs, such as $'shop\torders\tid\t42'"
         }
-        HashedInput::Columns if has_separator => "Give them as the key, with tabs between them",
+        HashedInput::Columns if has_separator => "Pass them as the key, separated by tabs",
         HashedInput::Columns | HashedInput::Fields | HashedInput::PrimaryKey => {
-            "Give the values as the key, with nothing between them"
+            "Pass the values as the key, without a separator"
         }
-        _ => "Give that as the key",
+        _ => "Pass that value as the key",
     };
 
     let name = partitioner.name();
@@ -206,7 +206,7 @@ pub(crate) const fn input_description(input: HashedInput) -> &'static str {
         HashedInput::PartitionKey => "the partition key",
         HashedInput::Database => "the database's name",
         HashedInput::Table => "the table's name",
-        HashedInput::DatabaseAndTable => "the names of database and table",
+        HashedInput::DatabaseAndTable => "the database and table names",
         HashedInput::PrimaryKey => "the primary key's values",
         HashedInput::Columns => "chosen columns",
         HashedInput::DatabaseAndColumns => "the database's name and chosen columns",

@@ -43,7 +43,7 @@ pub struct KeyVersion {
 impl SchemaKey {
     /// Returns the newest of `versions`, which are ordered oldest first. Fails if there is none.
     pub(crate) fn newest(versions: &[Self]) -> Result<&Self, Error> {
-        versions.last().ok_or_else(|| Error::new("a schema must have a version, got none"))
+        versions.last().ok_or_else(|| Error::new("the schema has no version"))
     }
 
     /// Computes the key's partition, and returns the key as it appears in a result.

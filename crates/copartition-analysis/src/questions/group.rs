@@ -133,15 +133,18 @@ impl AnalysisResult for GroupPartition {
             coordinator;
         let leader = match leads {
             Some(true) if *partitions_led == *partitions_now as usize => {
-                format!("the same broker, which leads all {partitions_now}: this proves nothing")
+                format!(
+                    "the same broker, which leads all {partitions_now}, so this does not confirm \
+                     the partition"
+                )
             }
             Some(true) => {
-                format!("the same broker, as it must be; it leads {partitions_led} partitions")
+                format!("the same broker, as expected; it leads {partitions_led} partitions")
             }
             Some(false) => "another broker: the leader has just moved, or this cluster is not \
                             Apache Kafka and uses another formula"
                 .into(),
-            None => "none now: ask again later".into(),
+            None => "none at the moment: try again later".into(),
         };
         report.add_facts([
             ("coordinator", format!("broker {broker} at {address}")),

@@ -210,7 +210,9 @@ impl AnalysisResult for KeysFor {
             found if found < *requested_keys => {
                 format!("only {found} of {requested_keys} keys were found")
             }
-            _ => format!("keys, and where {partitioner} puts them with {partitions} partitions"),
+            _ => format!(
+                "keys for the requested partitions ({partitioner}, {partitions} partitions)"
+            ),
         };
         let mut report = Report::new("Keys for partitions".into(), headline, severity);
 
@@ -219,8 +221,8 @@ impl AnalysisResult for KeysFor {
         let key_part =
             Partitioner::find(partitioner).and_then(|partitioner| partitioner.rule()?.key_part());
         if key_part.is_some() && keys.len() < *requested_keys {
-            let hint =
-                "all keys have the same part. Choose a prefix (--prefix) without the separator";
+            let hint = "the hashed part is the same in all generated keys. Choose a prefix \
+                (--prefix) without the separator";
             report.add_facts([("why", hint.into())]);
         }
 

@@ -52,15 +52,15 @@ struct ProbeKeyLine<'a> {
 
 impl AnalysisResult for ProbeKeys {
     fn to_report(&self, _name: &str, _max_rows: usize) -> Report {
-        let title = format!("Keys that show the partitioner, with {} partitions", self.partitions);
+        let title = format!("Probe keys for {} partitions", self.partitions);
         let headline =
-            format!("{} keys that show which partitioner a service uses", self.keys.len());
+            format!("{} probe keys that show which partitioner a service uses", self.keys.len());
         let mut report = Report::new(title, headline, Severity::Ok);
         report.add_block(ReportBlock::Code(
             self.keys.iter().map(|key| key.key.clone() + "\n").collect(),
         ));
         report.add_next_step(
-            "when the service has sent them: which partitioner it has",
+            "after the service has sent them, identify its partitioner",
             "identify -b BROKERS -t TOPIC",
         );
 

@@ -22,8 +22,8 @@ impl LostKeys {
     /// Returns the error message for one lost key, for a command that cannot leave records out.
     pub fn single_key_message(reason: &str) -> String {
         format!(
-            "key must be the bytes that were sent, but the dump has lost those of some keys \
-             ({reason}). {EXACT_DUMP_HINT}"
+            "the exact key bytes are needed, but the dump has lost them for some keys ({reason}). \
+             {EXACT_DUMP_HINT}"
         )
     }
 

@@ -66,7 +66,8 @@ impl SkippedLines {
     pub fn data_loss_warning(&self) -> Option<String> {
         let explanation = match self.kind {
             SkippedKind::CutLine => {
-                "has no line end and may be cut, so it was not read. If it is whole, add a line end"
+                "does not end with a newline and may be truncated, so it was not read. If it is \
+                 complete, add a newline"
             }
             SkippedKind::PossibleRecord => {
                 "may be a record, a title or a total, so it was not read. If it is a record, move \
@@ -76,7 +77,7 @@ impl SkippedLines {
                 "shows that the printed table leaves out rows. Export it as CSV to read them all"
             }
             SkippedKind::CutKey => {
-                "was not read, because a line-based dump cuts binary keys. For an exact dump: \
+                "was not read, because a line-based dump truncates binary keys. For an exact dump: \
                  kcat -C -J -e -b BROKERS -t TOPIC"
             }
             _ => return None,
@@ -94,20 +95,24 @@ impl fmt::Display for SkippedLines {
             SkippedKind::Message => "messages and log lines",
             SkippedKind::Continuation => "lines that seem to continue a value",
             SkippedKind::Total => "rows of totals",
-            SkippedKind::Element => "JSON elements that are no records",
+            SkippedKind::Element => "JSON elements that are not records",
             SkippedKind::ByteOrderMark => "byte order marks inside the file",
             SkippedKind::TransactionMarker => "transaction markers",
             SkippedKind::LostKey => "records whose key is lost",
-            SkippedKind::CutLine => "a last line that may be cut",
-            SkippedKind::CutKey => "lines with a part of a binary key",
+            SkippedKind::CutLine => "a last line that may be truncated",
+            SkippedKind::CutKey => "lines with part of a binary key",
             SkippedKind::Unknown => "other lines without records",
             SkippedKind::PossibleRecord => "titles or totals that may be records",
             SkippedKind::OmittedRows => "marks where the printed table leaves out rows",
         };
         match self.count {
-            1 => write!(f, "skipped {description}: 1, in line {}", self.first_line),
+            1 => write!(f, "skipped {description} (line {})", self.first_line),
             count => {
-                write!(f, "skipped {description}: {count}, the first in line {}", self.first_line)
+                write!(
+                    f,
+                    "skipped {description} ({count} in total, the first in line {})",
+                    self.first_line
+                )
             }
         }
     }

@@ -93,7 +93,7 @@ fn describe_bar_chart(chart: &BarChart, omitted: &[&Bar]) -> Vec<String> {
     if let Some((low, high)) = chart.expected_range {
         let unit = [chart.value_heading, chart.label_heading].join(" per ");
         sentences
-            .push(format!("The band is what is expected (95 %): {low:.0} to {high:.0} {unit}."));
+            .push(format!("The band is the expected range (95 %): {low:.0} to {high:.0} {unit}."));
     }
     if let Some((largest, smallest)) = omitted.first().zip(omitted.last()) {
         sentences.push(format!(

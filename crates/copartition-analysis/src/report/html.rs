@@ -72,7 +72,7 @@ fn render_body(report: &Report) -> String {
         }
     }
     if !report.command.is_empty() {
-        body += "<h2>To make this report again</h2>\n";
+        body += "<h2>To reproduce this report</h2>\n";
         body += &render_code(&report.command);
     }
     body += "<footer>";

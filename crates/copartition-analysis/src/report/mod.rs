@@ -138,7 +138,7 @@ impl Report {
     pub fn with_coverage(mut self, coverage: &Coverage) -> Self {
         let Some(gap) = coverage.describe_gap() else { return self };
         if self.severity == Severity::Failure && coverage.can_prove_fault() {
-            self.prepend_fact("but", gap);
+            self.prepend_fact("warning", gap);
             return self;
         }
 
@@ -151,7 +151,10 @@ impl Report {
             self.details_start = None;
             return self.without_next_steps();
         }
-        self.prepend_fact("read", old_headline.trim_start_matches("cannot tell: ").into());
+        self.prepend_fact(
+            "partial result",
+            old_headline.trim_start_matches("cannot tell: ").into(),
+        );
         self
     }
 
@@ -258,16 +261,16 @@ impl Report {
         self.blocks.push(ReportBlock::Table(Table { columns, rows }));
     }
 
-    /// Adds a line such as "3 more keys are left out here" if `total` exceeds `shown`. `plural`
+    /// Adds a line such as "3 more keys are not shown" if `total` exceeds `shown`. `plural`
     /// names the items.
     pub(crate) fn add_omitted_count(&mut self, total: usize, shown: usize, plural: &str) {
         match total.saturating_sub(shown) {
             0 => {}
             1 => {
                 let singular = plural.strip_suffix('s').unwrap_or(plural);
-                self.add_paragraph(format!("1 more {singular} is left out here."));
+                self.add_paragraph(format!("1 more {singular} is not shown."));
             }
-            omitted => self.add_paragraph(format!("{omitted} more {plural} are left out here.")),
+            omitted => self.add_paragraph(format!("{omitted} more {plural} are not shown.")),
         }
     }
 

@@ -237,7 +237,7 @@ impl TextWriter {
     fn write_stacked_bar_chart(&mut self, chart: &StackedBarChart) {
         let mut columns = vec![TableColumn::number("records")];
         columns.extend(chart.series.iter().map(TableColumn::number));
-        columns.push(TableColumn::text("of"));
+        columns.push(TableColumn::text("label"));
         let rows = chart.rows.iter().map(|(label, values)| {
             let total: u64 = values.iter().sum();
             let percent = |value: &u64| format_percent(*value as f64 / total.max(1) as f64);

@@ -20,12 +20,12 @@ fn the_partitioner_of_nearly_all_records_is_kept_unless_a_join_needs_another() -
     let topic = mixture(940, 60)?;
     let identified = topic.identify()?;
     assert_eq!(identified.partitioner, Some("librdkafka:consistent_random"));
-    assert!(html_text(&identified.report()).contains("joined with a topic that Java wrote"));
+    assert!(html_text(&identified.report()).contains("with one that Java clients write"));
     assert!(html_text(&topic.verify()?.report()).contains("own partitioner is librdkafka"));
 
     let advice = mixture(0, 100)?.compare(&topic)?.advice;
     assert!(
-        advice.iter().all(|sentence| sentence.contains("matches java. At the switch"))
+        advice.iter().all(|sentence| sentence.contains("matches java. At the cutover"))
             && !advice.is_empty(),
         "{advice:?}"
     );
@@ -73,7 +73,7 @@ fn the_headline_says_when_its_counts_come_from_a_sample() -> TestResult {
     let topic = mixture(2_000, 2_000)?;
     let options = SplitKeysOptions { max_keys: Some(500), ..SplitKeysOptions::default() };
     let report = topic.analyze(options.start(topic.partition_count)?)?.report();
-    assert!(report.headline().contains("keys of a sample are on"), "{}", report.headline());
+    assert!(report.headline().contains("keys in a sample are on"), "{}", report.headline());
     assert!(!topic.split_keys()?.report().headline().contains("sample"));
     Ok(())
 }
@@ -83,7 +83,7 @@ fn identify_names_the_clients_that_put_empty_keys_on_one_partition() -> TestResu
     for non_empty_keys in [0, 40] {
         let topic = mixture(0, non_empty_keys)?.send("murmur2", vec![Vec::new(); 200])?;
         let page = html_text(&topic.identify()?.report());
-        assert!(page.contains("These put it on this partition: java, "), "{page}");
+        assert!(page.contains("These clients put it on this partition: java, "), "{page}");
     }
     Ok(())
 }

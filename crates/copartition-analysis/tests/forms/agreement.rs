@@ -55,7 +55,7 @@ fn compare_distinguishes_a_stale_count_from_growth() -> TestResult {
         assert_eq!(compared.topics.last().ok_or("no topic")?.findings, other.identify()?.findings);
 
         let page = html_text(&compared.report());
-        assert_eq!(page.contains("find the producer that computes partitions with 12"), is_stale);
+        assert_eq!(page.contains("find the producer that assumes 12 partitions"), is_stale);
         assert_eq!(page.contains("partitions were added"), !is_stale, "{page}");
         assert!(!page.contains("make all producers"), "{page}");
     }
@@ -65,7 +65,7 @@ fn compare_distinguishes_a_stale_count_from_growth() -> TestResult {
 #[test]
 fn compare_also_changes_the_producers_that_are_silent() -> TestResult {
     for (old, new, advice) in [
-        ("crc32", "murmur2", "make all producers of payments match java, also idle jobs"),
+        ("crc32", "murmur2", "make all producers of payments match java, including idle jobs"),
         ("murmur2", "crc32", "make all producers of payments match java"),
     ] {
         let other = daily_topic(
@@ -94,7 +94,7 @@ fn compare_names_a_tool_that_does_not_hash_the_key() -> TestResult {
 
     let page = html_text(&compared.report());
     assert!(
-        page.contains("if it is maxwell, producer_partition_by chooses what it hashes"),
+        page.contains("if it is maxwell, producer_partition_by selects what it hashes"),
         "{page}"
     );
     assert!(!page.contains("ignore the key"), "{page}");

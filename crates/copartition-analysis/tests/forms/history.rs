@@ -88,7 +88,7 @@ fn the_only_active_producer_is_kept_however_little_it_wrote() -> TestResult {
         let changed: Vec<_> =
             identified.identification.fixes.iter().map(|fix| fix.rule.name()).collect();
         assert_eq!(changed, [old]);
-        assert!(html_text(&identified.report()).contains("also idle jobs"));
+        assert!(html_text(&identified.report()).contains("including idle jobs"));
 
         let has_warning =
             html_text(&topic.verify()?.report()).contains("own partitioner is librdkafka");
@@ -198,7 +198,7 @@ fn scan_names_the_clients_that_put_empty_keys_on_one_partition() -> TestResult {
     let scanned = scan(&[topic.send("murmur2", vec![Vec::new(); 200])?]);
     let topic = scanned.topics.first().ok_or("no topic")?;
     assert_eq!(topic.finding, ScanFinding::Skew);
-    assert!(topic.evidence.contains("These put it on this partition: java, "));
+    assert!(topic.evidence.contains("These clients put it on this partition: java, "));
     Ok(())
 }
 

@@ -36,7 +36,9 @@ fn letter_case_and_leading_zeros_are_notices_in_every_question() -> TestResult {
 
         let compared = java_topic(usual())?.compare(&both)?;
         assert_eq!(compared.copartitioned, CoPartitioned::Yes);
-        assert!(compared.not_checked.iter().any(|note| note.contains("9 keys are the same value")));
+        assert!(
+            compared.not_checked.iter().any(|note| note.contains("9 keys have the same value"))
+        );
     }
     Ok(())
 }
@@ -102,7 +104,7 @@ fn guids_that_are_valid_in_both_byte_orders_count_once_and_in_the_right_form() -
 
     let both = java_topic(uuids.iter().cloned().chain(guids))?;
     assert!(
-        both.compare(&both)?.checks.iter().any(|check| check.found.contains("; 1000 keys are"))
+        both.compare(&both)?.checks.iter().any(|check| check.found.contains("; 1000 keys have"))
     );
 
     let found = both.split_keys()?.totals.two_encodings;

@@ -87,7 +87,7 @@ fn keys_that_a_stopped_producer_left_behind_need_a_copy() -> TestResult {
     }
 
     let text = identify_text(&topic)?;
-    assert_contains(&text, &format!("moves {moved_keys} keys that only they wrote"));
+    assert_contains(&text, &format!("moves {moved_keys} keys that only these producers wrote"));
     assert_contains(&text, "python -m copartition.copy kafka:9092 orders NEW -P java");
     Ok(())
 }
@@ -113,7 +113,7 @@ fn a_key_sent_to_every_partition_is_reported_as_a_heartbeat() -> TestResult {
     }
     assert_eq!(
         commands::identify(&topic)?.text_at("/sentence")?,
-        "1 key is sent to every partition about equally; all other keys are placed like java (murmur2)"
+        "1 key is sent to every partition about equally; all other keys match java (murmur2)"
     );
 
     for text in [identify_text(&topic)?, commands::split_keys_text(&topic)?] {
@@ -155,7 +155,7 @@ fn split_keys_are_counted_without_a_known_partitioner() -> TestResult {
 
     let text = identify_text(&topic)?;
     assert_contains(&text, "2 of 20 keys are on more than one partition");
-    assert_contains(&text, "if two partitioners wrote this topic, it takes about");
+    assert_contains(&text, "if two partitioners wrote this topic, about");
     Ok(())
 }
 
@@ -166,7 +166,7 @@ fn a_few_unexplained_keys_that_fit_a_common_client_name_it_tentatively() -> Test
     keep_first_records(&mut topic, 1, 16);
     assert_contains(
         &identify_text(&topic)?,
-        "fits java (murmur2), but has too few keys to be sure",
+        "matches java (murmur2), but has too few keys to be sure",
     );
     Ok(())
 }
@@ -185,7 +185,7 @@ fn unique_ids_get_no_warning_about_moved_keys() -> TestResult {
 fn producers_that_differ_in_rule_and_key_form_get_a_step_for_each() -> TestResult {
     let text = identify_text(&History::new([JAVA, LIBRDKAFKA.form(Json).weight(40)]).to_topic()?)?;
     assert_contains(&text, ". Make the librdkafka producers match java");
-    assert_contains(&text, ". Write each id in one form");
+    assert_contains(&text, ". Write every id in the chosen format");
     Ok(())
 }
 

@@ -207,7 +207,8 @@ impl Trial<'_> {
         );
         self.record_invariant(
             "next: the topic's own partitioner passes",
-            description.contains("by its own") || description.contains("check new"),
+            description.contains("the partitioner that wrote it")
+                || description.contains("check new"),
             passes,
         );
         self.record_invariant(
@@ -217,10 +218,10 @@ impl Trial<'_> {
         );
         self.record_invariant(
             "next: a command for split keys finds them",
-            description.contains("which keys are") || description.contains("both forms"),
+            description.contains("list the keys") || description.contains("both formats"),
             output.exit_code == 1,
         );
-        if description.contains("allow them") {
+        if description.contains("allow the earlier counts") {
             let has_fewer_wrong_records =
                 output.integer_at("/wrong_records")? < self.verify.integer_at("/wrong_records")?;
             self.record_always(

@@ -40,7 +40,7 @@ fn a_nightly_job_has_ended_only_after_a_long_silence_and_always_gets_a_step() ->
         assert_eq!(identified.text_at("/findings/0/ongoing")?, ongoing, "{days:?}");
         assert_eq!(day_at(&identified, "/findings/0/last_seen")?, i64::from(days.end) - 1);
         assert_contains(&identified.report, ". Make the librdkafka producers match java");
-        assert_eq!(identified.report.contains("was up to 24 hours"), days.len() > 1);
+        assert_eq!(identified.report.contains("was at most 24 hours"), days.len() > 1);
     }
     Ok(())
 }
@@ -69,7 +69,7 @@ fn steps_preserve_ineffective_tombstones_first_even_if_keys_are_sampled() -> Tes
             let preserves_tombstones_first =
                 matches!(verbs.as_slice(), ["Raise", "Create", "Copy", ..] | ["Raise", "Save", ..]);
             let deletes_before_restart =
-                matches!(verbs.as_slice(), [.., "Delete", "Make" | "Change", "Start", "Check"]);
+                matches!(verbs.as_slice(), [.., "In", "Make" | "Change", "Start", "Check"]);
             assert!(preserves_tombstones_first && deletes_before_restart, "{}", output.report);
         }
     }
@@ -170,7 +170,7 @@ fn verify_with_earlier_counts_passes_but_still_reports_the_split_keys() -> TestR
     assert_eq!(verified.exit_code, 0);
     assert_contains(
         &verified.report,
-        &format!("but  {} keys are split", crate::harm::count_split_keys(&topic)),
+        &format!("warning  {} keys are split", crate::harm::count_split_keys(&topic)),
     );
     Ok(())
 }
@@ -191,7 +191,7 @@ fn tombstones_resent_to_old_partitions_do_not_change_the_diagnosis() -> TestResu
     for history in [handover, grown] {
         let mut topic = History { has_tombstones: true, ..history }.to_topic()?;
         let before = commands::identify(&topic)?;
-        assert_contains(&before.report, "missed their values");
+        assert_contains(&before.report, "deleted keys still have a value");
 
         // Send a tombstone to each partition on which a deleted entity still has a record.
         let newest: BTreeMap<_, _> =

@@ -119,7 +119,7 @@ fn a_producer_with_another_rule_and_a_stale_count_gets_a_step_for_each() -> Test
     assert_eq!(identify(&history)?.array_field("/fixes", "rule")?, ["crc32"]);
     assert_contains(
         &commands::identify_text(&history.to_topic()?)?,
-        ". Correct each producer that computes with 8",
+        ". Fix each producer that assumes 8",
     );
     Ok(())
 }
@@ -180,7 +180,7 @@ fn verify_says_that_its_shares_are_of_the_wrong_records() -> TestResult {
     let three_producers = History::new([JAVA, LIBRDKAFKA, SARAMA]);
     let sentence =
         commands::verify(&three_producers.to_topic()?)?.text_at("/elsewhere/sentence")?;
-    assert!(sentence.starts_with("the wrong records are placed like "), "{sentence}");
+    assert!(sentence.starts_with("the misplaced records match "), "{sentence}");
     Ok(())
 }
 

@@ -220,7 +220,7 @@ fn verify_with_a_slightly_wrong_growth_time_suggests_a_history_that_passes() -> 
     let text = report_text(
         &verify_with_history(&topic, "8,12@2026-01-11T03:00:00Z")?.to_report("orders", 10),
     );
-    assert!(text.starts_with("FAIL") && !text.contains("Find the producers"), "{text}");
+    assert!(text.starts_with("FAIL") && !text.contains("the unexplained records"), "{text}");
     assert_eq!(verify_with_history(&topic, suggested_history(&text)?)?.totals.passed, Some(true));
     Ok(())
 }

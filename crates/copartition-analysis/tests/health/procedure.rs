@@ -61,8 +61,8 @@ fn changing_a_running_producer_reorders_keys() -> TestResult {
 fn a_slow_step_before_the_tombstones_are_saved_revives_deleted_keys() -> TestResult {
     for (deleter, slow_step, saving_step) in [
         (LIBRDKAFKA, "Stop all producers", "Copy the records now"),
-        (Producer::new(Custom), "Find out", "Save the deletes"),
-        (JAVA.form(Json), "Choose one form", "Save the deletes"),
+        (Producer::new(Custom), "Find out", "Save the tombstones"),
+        (JAVA.form(Json), "Choose one format", "Save the tombstones"),
     ] {
         let history = ineffective_tombstones(deleter);
         let report = commands::identify(&history.to_topic()?)?.report;
@@ -79,7 +79,7 @@ fn a_slow_step_before_the_tombstones_are_saved_revives_deleted_keys() -> TestRes
 fn the_check_of_the_copy_fails_after_deletes_in_the_new_topic() -> TestResult {
     let history = ineffective_tombstones(LIBRDKAFKA);
     let report = commands::identify(&history.to_topic()?)?.report;
-    let error = follow_reordered(&history, &report, "Delete in NEW", "Check the copy")
+    let error = follow_reordered(&history, &report, "In NEW, delete", "Check the copy")
         .err()
         .ok_or("the check of the copy passed")?;
     assert_contains(&error.to_string(), "--check fails");
@@ -89,7 +89,7 @@ fn the_check_of_the_copy_fails_after_deletes_in_the_new_topic() -> TestResult {
 #[test]
 fn the_report_says_when_the_tombstones_may_expire() -> TestResult {
     let report = commands::identify_text(&ineffective_tombstones(LIBRDKAFKA).to_topic()?)?;
-    assert_contains(&report, "The oldest was written at 2026-01-26");
+    assert_contains(&report, "The oldest such tombstone was written at 2026-01-26");
     assert_contains(&report, "older than the previous delete.retention.ms");
     Ok(())
 }
@@ -102,7 +102,9 @@ fn a_topic_that_is_not_compacted_gets_no_steps_for_deletes() -> TestResult {
 
     for Step { text, .. } in parse_steps(&report) {
         let text = text.to_lowercase();
-        assert!(!text.contains("compact") && !text.contains("delete"), "{text}");
+        for word in ["compact", "delete", "tombstone"] {
+            assert!(!text.contains(word), "{text}");
+        }
     }
     Ok(())
 }

@@ -27,7 +27,8 @@ const DEFAULT_RULE: &str = "murmur2";
 /// of one day.
 const SLOW_STEP_DAYS: u32 = 2;
 /// The first words of the steps that take no time.
-const QUICK_STEPS: [&str; 4] = ["Raise", "Save the deletes now", "Create", "Copy the records now"];
+const QUICK_STEPS: [&str; 4] =
+    ["Raise", "Save the tombstones now", "Create", "Copy the records now"];
 /// The topic copier's command line, up to its options.
 const COPY_COMMAND: &str = "python -m copartition.copy kafka:9092 orders NEW ";
 
@@ -140,10 +141,10 @@ impl User {
         commands::run(&format!("copartition verify -P {name} -b kafka:9092 -t NEW"), &self.topic)
     }
 
-    /// Follows the report's alternative that keeps the topic, such as "do only steps 3 and 4, then
+    /// Follows the report's alternative that keeps the topic, such as "Do only steps 3 and 4, then
     /// start the clients". Returns whether the report has such an alternative.
     pub(crate) fn follow_without_move(&mut self, report: &str) -> TestResult<bool> {
-        let Some(numbers) = text_between(report, "do only steps ", ", then start the clients")
+        let Some(numbers) = text_between(report, "Do only steps ", ", then start the clients")
         else {
             return Ok(false);
         };
@@ -190,7 +191,7 @@ impl User {
 
     /// Applies the effect of one step, which is recognized by its text or its command.
     fn take_step(&mut self, text: &str, command: &str) -> TestResult {
-        if text.starts_with("Check that each id has one form") {
+        if text.starts_with("Check that each id has one format") {
             return self.check_converted_copy(command);
         }
 
@@ -206,9 +207,9 @@ impl User {
         } else if command.ends_with("> deletes.ndjson") {
             self.saved_tombstones = self.topic.records.clone();
             self.saved_tombstones.retain(|record| record.is_tombstone);
-        } else if text.contains("use its rule instead") {
+        } else if text.contains("its partitioner") {
             self.substitute_rule = self.history.tenant_rule();
-        } else if text.starts_with("Choose one form") {
+        } else if text.starts_with("Choose one format") {
             self.chosen_form = Some(self.topic.records.last().ok_or("no record")?.form);
         } else if command.contains(&create_topic) {
             self.has_deleted_in_copy = false;
@@ -220,7 +221,7 @@ impl User {
         } else if let Some(options) = command.strip_prefix(COPY_COMMAND) {
             self.copy_rule = self.rule_to_use(options.trim_start_matches("-P "))?;
             self.copy()?;
-        } else if text.contains("converts each key to that form") {
+        } else if text.contains("converts every key to that format") {
             self.chosen_form.ok_or("no step has chosen a form")?;
             self.copy_rule =
                 self.rule_to_use(text_between(text, "It must use ", ", keep").ok_or(text)?)?;
@@ -233,9 +234,9 @@ impl User {
             self.consumer.read_everything();
         } else if command.contains("--topic NEW --reset-offsets --to-latest") {
             self.are_offsets_reset = true;
-        } else if text.contains("whose delete in deletes.ndjson is newer") {
+        } else if text.contains("whose tombstone in deletes.ndjson is newer") {
             self.apply_saved_tombstones();
-        } else if text.contains("gone from their source") {
+        } else if text.contains("no longer exists in the source system") {
             self.delete_keys_missing_from_source();
         } else {
             self.change_producers(text)?;
@@ -268,14 +269,14 @@ impl User {
     fn change_producers(&mut self, text: &str) -> TestResult {
         if let Some(client) = text_between(text, "Make the ", " producers match ") {
             let target_rule =
-                self.rule_to_use(text_between(text, " match ", ", also").ok_or(text)?)?;
+                self.rule_to_use(text_between(text, " match ", ", including").ok_or(text)?)?;
             let old_placement = Placement::Rule(resolve_rule(client)?);
             for producer in &mut self.history.producers {
                 if producer.placement == old_placement {
                     producer.placement = Placement::Rule(target_rule);
                 }
             }
-        } else if let Some(current_count) = text_between(text, "with any count other than ", ". ") {
+        } else if let Some(current_count) = text_between(text, "any count other than ", ". ") {
             for producer in &mut self.history.producers {
                 producer.stale_count.take_if(|count| count.to_string() != current_count);
             }
@@ -288,7 +289,7 @@ impl User {
         } else if let Some(target) = text_between(&format!("{text} "), " to match ", ". ") {
             // The appended space lets ". " also match a period at the end of the text.
             self.repair_producers_of_misplaced_records(self.rule_to_use(target)?)?;
-        } else if text.starts_with("Write each id in one form") {
+        } else if text.starts_with("Write every id in the chosen format") {
             let form = self.chosen_form.ok_or("no step has chosen a form")?;
             for producer in &mut self.history.producers {
                 producer.form = form;

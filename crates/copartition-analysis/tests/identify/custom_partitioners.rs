@@ -71,7 +71,7 @@ const CASES: &[Case] = &[
         partition_count: 3,
         partition: round_robin,
         verdict: Verdict::Several,
-        phrase: "or by code of your own, all 300 keys; the number",
+        phrase: "or a custom partitioner for all 300 keys; the number",
     },
     Case {
         make_key: id,
@@ -135,7 +135,7 @@ const CASES: &[Case] = &[
         partition_count: 6,
         partition: round_robin,
         verdict: Verdict::RoundRobin,
-        phrase: "one partition after the other",
+        phrase: "each partition in turn",
     },
     // A windowed rule could also put these keys on one partition: it removes eight or sixteen bytes
     // as timestamps, which leaves nothing to hash.
@@ -207,7 +207,7 @@ fn two_partitioners_are_found_with_the_number_of_keys_that_the_result_asks_for()
         let too_few = identify_halves(few_keys)?;
         assert_eq!(too_few.verdict, Verdict::None, "{}", too_few.sentence);
 
-        let estimate = format!("it takes about {enough_keys} keys to name them");
+        let estimate = format!("about {enough_keys} keys are needed to identify them");
         assert!(too_few.sentence.contains(&estimate), "{}", too_few.sentence);
 
         let found = identify_halves(enough_keys)?;

@@ -89,8 +89,8 @@ def warn_if_default_mismatches(cluster: Cluster, old: Topic, name: str) -> None:
             hint = f"To keep its own partitioner, use -P {quote(str(identified))}"
     key_count = len({record[KEY] for record in sample})
     print_note(
-        f"warning: without -P, keys are placed like {name}, but {len(misplaced):,} of "
-        f"{key_count:,} sampled keys of {old.name} are not. That can scatter "
+        f"warning: without -P, the copy uses the partitioner {name}, but {len(misplaced):,} of "
+        f"{key_count:,} sampled keys of {old.name} do not match it. That can scatter "
         f"keys that are together on purpose. {hint}"
     )
 

@@ -102,7 +102,7 @@ def test_a_key_that_is_not_there_is_not_found(new_topic):
     topic = new_topic(6)
     topic.send([b"user-1"])
     found, said = find(topic, exits=3)
-    assert found["records"] == [] and "--all-partitions looks at the 5 others" in said
+    assert found["records"] == [] and "--all-partitions to search the other 5" in said
     found, said = find(topic, "--all-partitions", exits=3)
     assert found["records"] == [] and said.endswith("not found on any partition\n")
 
@@ -191,7 +191,7 @@ def test_a_groups_coordinator_leads_its_partition(new_topic, name):
     # Of one broker, which leads all: nothing is proven, and the command says so.
     assert found["coordinator"]["leads"] and found["coordinator"]["partitions_led"] == 50
     text = run("group", name, "-b", topic.bootstrap_servers).stdout
-    assert text.endswith("the same broker, which leads all 50: this proves nothing\n")
+    assert text.endswith("which leads all 50, so this does not confirm the partition\n")
 
 
 def test_asking_for_a_group_does_not_make_the_topic_of_offsets():

@@ -82,7 +82,7 @@ def grown_from(before):
 @pytest.mark.parametrize(
     ("incident", "command", "exits", "told"),
     [
-        (healthy, "identify", 0, r"placed like java \(murmur2\), all 2000 keys"),
+        (healthy, "identify", 0, r"matches java \(murmur2\) for all 2000 keys"),
         (null_keys_of_librdkafka, "spread", 0, r"cause 3000 records without a key, all on this"),
         (
             null_keys_of_librdkafka,

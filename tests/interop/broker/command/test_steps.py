@@ -89,7 +89,7 @@ class Service:
             self.consume()
         elif "--topic NEW --reset-offsets --to-latest" in step:
             self.offsets = self.lab.ends(self.new)
-        elif step.startswith("Delete in NEW the keys that are gone from their source"):
+        elif step.startswith("In NEW, delete each key that no longer exists in the source"):
             Shop(self.lab.bootstrap).send(self.new, CUSTOMERS[-1:], value=None)
         elif step.startswith("Make the librdkafka producers match java"):
             [self.partitioner] = re.findall(r"'partitioner': '(\w+)'", step)

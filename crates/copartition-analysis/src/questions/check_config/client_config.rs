@@ -274,11 +274,12 @@ impl<'a> ClientConfig<'a> {
     /// example, its value is a placeholder, or its prefix keeps it from reaching the producer.
     fn find_caveat(&self, setting: &Setting<'_>) -> Option<Assessment> {
         if setting.uncertainty == Some(Uncertainty::UnparsedSettings) {
-            let text = "it holds settings that could not be read: check them with -F";
+            let text = "it contains settings that could not be read: check them with -F";
             return Some(Assessment::new(Effect::Unknown, text));
         }
         if setting.uncertainty == Some(Uncertainty::Quotes) && self.has_partitioner_name(setting) {
-            let text = "the reader of this file may keep the quotes: give the value as an argument";
+            let text = "the program that reads this file may keep the quotes: pass the value as an \
+                argument";
             return Some(Assessment::new(Effect::Unknown, text));
         }
         if self.is_nestjs && setting.is_named("options.createPartitioner") {
@@ -291,7 +292,7 @@ impl<'a> ClientConfig<'a> {
             return Some(Assessment::new(Effect::Unknown, &text));
         }
         if self.is_partitioner_placeholder(setting) && !self.has_later_value(setting) {
-            let text = "its value is filled in later: give the real one as an argument";
+            let text = "its value is a placeholder: pass the real value as an argument";
             return Some(Assessment::new(Effect::Unknown, text));
         }
         None
@@ -333,7 +334,7 @@ impl<'a> ClientConfig<'a> {
                 return None;
             }
             let text = "these variables are in another file, and may choose the partitioner: check \
-                        that file, and give its choice as an argument";
+                that file, and pass its partitioner setting as an argument";
             return Some(Assessment::new(Effect::Unknown, text));
         }
         if self.configures_copartition(setting) {
@@ -344,7 +345,7 @@ impl<'a> ClientConfig<'a> {
             return Some(caveat);
         }
         if self.is_partitioner_placeholder(setting) {
-            return Some(Assessment::new(Effect::Used, "another setting gives its value"));
+            return Some(Assessment::new(Effect::Used, "another setting supplies its value"));
         }
 
         if let Some(fact) = self.find_fact(setting, partitioner) {
@@ -363,7 +364,7 @@ impl<'a> ClientConfig<'a> {
     /// Assesses a setting that matches neither a fact nor a row for this version.
     fn assess_unlisted(&self, setting: &Setting<'_>) -> Option<Assessment> {
         if let Some((client, since)) = self.find_required_version(setting) {
-            let text = format!("{client} has this since {since}: update it first");
+            let text = format!("this needs {client} {since} or later: update the client first");
             return Some(Assessment::new(Effect::Unknown, &text));
         }
         if self.has_partitioner_name(setting) {
@@ -382,11 +383,11 @@ impl<'a> ClientConfig<'a> {
 
         let mut arguments = self.settings.iter().filter(|setting| setting.is_argument());
         if arguments.any(|argument| self.find_choice(argument).is_some()) {
-            return Assessment::new(Effect::Used, "an argument says what the client gets");
+            return Assessment::new(Effect::Used, "an argument overrides it");
         }
 
-        let hint = "it counts only if your program passes this variable on: give the setting that \
-                    the client gets as an argument";
+        let hint = "it applies only if your program passes this variable to the client: pass the \
+            resulting setting as an argument";
         let accepts_example = self.find_choice(&Setting::parse(EXAMPLE, self.client)).is_some();
         if accepts_example {
             Assessment::new(Effect::Unknown, &format!("{hint}, such as {EXAMPLE}"))

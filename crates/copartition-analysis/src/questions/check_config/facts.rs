@@ -114,7 +114,7 @@ pub(super) static FACTS: &[Fact] = &[
     Fact::new("java", "partitioner.class", Refused)
         .value(ValuePattern::Quoted)
         .text(
-            "the quotes are a part of the value, so the class is not found; the producer does not \
+            "the quotes are part of the value, so the class is not found; the producer does not \
              start",
         )
         .source("kafka-clients 4.4.0, run"),
@@ -170,8 +170,9 @@ pub(super) static FACTS: &[Fact] = &[
         .value(ValuePattern::OneOf(&[ROUND_ROBIN]))
         .between("2.4.0", "3.9.2")
         .text(
-            "keys are ignored, and each record that opens a batch takes two turns: with little \
-             traffic and an even partition count half of the partitions stay empty (KAFKA-9965)",
+            "keys are ignored, and each record that starts a batch advances the counter twice: \
+             with little traffic and an even partition count, half of the partitions stay empty \
+             (KAFKA-9965)",
         )
         .source("kafka-clients 2.4.1, 3.9.1, run"),
     Fact::new("java", "partitioner.class", Used)
@@ -237,19 +238,19 @@ pub(super) static FACTS: &[Fact] = &[
     Fact::new("java", "partitioner.rack.aware", Refused)
         .value(ValuePattern::OneOf(&["true"]))
         .when(When::NotSet("client.rack"))
-        .text("must come with client.rack; the producer does not start")
+        .text("requires client.rack; the producer does not start")
         .source("kafka-clients 4.4.0, run"),
     Fact::new("java", "partitioner.rack.aware", Used)
         .text("affects only records without a key")
         .source("kafka-clients 4.4.0, run"),
     Fact::new("java", "partitioner", Ignored)
         .text(
-            "a setting of other clients, Java's is partitioner.class: the producer only logs a \
+            "a setting of other clients (Java's is partitioner.class): the producer only logs a \
              warning",
         )
         .source("kafka-clients 3.2.3 to 4.4.0, run"),
     Fact::new("java", "sticky.partitioning.linger.ms", Ignored)
-        .text("a setting of librdkafka: the producer only logs a warning")
+        .text("a librdkafka setting: the producer only logs a warning")
         .source("kafka-clients 4.4.0, ProducerConfig"),
     Fact::new("java", "batch.size", Used)
         .text("how many bytes of records without a key go to one partition; keys are not affected")
@@ -270,11 +271,11 @@ pub(super) static FACTS: &[Fact] = &[
         .value(ValuePattern::OneOf(&[PARTITION_ROUTING]))
         .when(When::NotSet("partition.hash.function"))
         .selects("debezium:partition_routing")
-        .text("PartitionRouting names the partition of each record")
+        .text("PartitionRouting sets the partition of each record")
         .source("debezium-core 2.7.4, 3.4.3, run"),
     Fact::new("debezium", "type", Used)
         .value(ValuePattern::OneOf(&[PARTITION_ROUTING]))
-        .text("PartitionRouting names the partition of each record")
+        .text("PartitionRouting sets the partition of each record")
         .source("debezium-core 2.7.4, 3.4.3, run"),
     Fact::new("debezium", "partition.payload.fields", Used)
         .text("PartitionRouting hashes these fields, not the record's key")
@@ -305,12 +306,10 @@ pub(super) static FACTS: &[Fact] = &[
         .text("the default: the producer chooses")
         .source("smallrye-reactive-messaging d22275a66, KafkaSink"),
     Fact::note("spark")
-        .text("a column with the name partition overrides the partitioner")
+        .text("a column named partition overrides the partitioner")
         .source("apache/spark 009887c, KafkaWriteTask"),
     Fact::note("kafka-connect")
-        .text(
-            "a connector or a transform that names a record's partition overrides the partitioner",
-        )
+        .text("a connector or a transform that sets a record's partition overrides the partitioner")
         .source("apache/kafka 1eb7644349c, AbstractWorkerSourceTask"),
     Fact::new("maxwell", "kafka_partition_hash", Used)
         .when(When::Set("producer_partition_by"))
@@ -465,7 +464,7 @@ pub(super) static FACTS: &[Fact] = &[
         .source("librdkafka 2.15.0, rdkafka_msg.c"),
     Fact::new("librdkafka", "partitioner", Refused)
         .value(ValuePattern::Quoted)
-        .text("the quotes are a part of the value: remove them, or the client does not start")
+        .text("the quotes are part of the value: remove them, or the client does not start")
         .source("kcat 1.7.1, run"),
     Fact::new("librdkafka", "partitioner", Refused)
         .value(ValuePattern::NoneOf(LIBRDKAFKA_PARTITIONERS))
@@ -501,16 +500,16 @@ pub(super) static FACTS: &[Fact] = &[
         )
         .source("librdkafka 2.16.0, run"),
     Fact::new("librdkafka", "partitioner.class", Refused)
-        .text("a setting of Java, which librdkafka does not have: the client does not start")
+        .text("a Java setting, which librdkafka does not have: the client does not start")
         .source("confluent-kafka 2.16.1, run"),
     Fact::new("librdkafka", "partitioner.ignore.keys", Refused)
-        .text("a setting of Java, which librdkafka does not have: the client does not start")
+        .text("a Java setting, which librdkafka does not have: the client does not start")
         .source("confluent-kafka 2.16.1, run"),
     Fact::new("librdkafka", "partitioner.adaptive.partitioning.enable", Refused)
-        .text("a setting of Java, which librdkafka does not have: the client does not start")
+        .text("a Java setting, which librdkafka does not have: the client does not start")
         .source("confluent-kafka 2.16.1, run"),
     Fact::new("librdkafka", "partitioner.availability.timeout.ms", Refused)
-        .text("a setting of Java, which librdkafka does not have: the client does not start")
+        .text("a Java setting, which librdkafka does not have: the client does not start")
         .source("confluent-kafka 2.16.1, run"),
     // Go.
     Fact::new("sarama", "Partition", Ignored)
@@ -688,15 +687,15 @@ pub(super) static FACTS: &[Fact] = &[
         .since("2.0.0")
         .when(When::NotSet("createPartitioner"))
         .text(
-            "the default changed in 2.0.0: keys go to other partitions than with 1.x. For a topic \
-             that 1.x wrote, set LegacyPartitioner",
+            "the default changed in 2.0.0: keys go to different partitions than with 1.x. For a \
+             topic that 1.x wrote, set LegacyPartitioner",
         )
         .source("kafkajs 1.16.0, 2.2.4, run"),
     Fact::note("platformatic")
         .when(When::PartitionerIs(&["platformatic"]))
         .text(
-            "murmur2 with another sign rule than Java: compatibilityPartitioner (1.32.0 and \
-             later) matches Java",
+            "murmur2, but the hash's sign bit is handled differently from Java: \
+             compatibilityPartitioner (1.32.0 and later) matches Java",
         )
         .source("@platformatic/kafka 1.35.0, 2.12.1, run"),
     // Python, Lua and Ruby.
@@ -710,7 +709,7 @@ pub(super) static FACTS: &[Fact] = &[
         .text("removed in 2.0.0; the default is murmur2 as in Java")
         .source("kafka-python 1.4.7, 2.3.3, kafka/partitioner"),
     Fact::new("kafka-python", "partitioner.class", Refused)
-        .text("a setting of Java: the producer raises an error for a setting that it does not have")
+        .text("a Java setting: the producer raises an error for a setting that it does not have")
         .source("kafka-python 2.3.3, 3.0.12, kafka/producer/kafka.py"),
     Fact::note("pykafka")
         .when(When::PartitionerIs(&["pykafka:random"]))
@@ -745,8 +744,8 @@ pub(super) static FACTS: &[Fact] = &[
         .source("ag2ai/faststream 0.7.4, faststream/kafka/publisher/producer.py"),
     Fact::note("rdkafka-ruby")
         .text(
-            "partition_key: hashes only as many bytes as the text has characters: text beyond \
-             ASCII goes to another partition than with key:",
+            "partition_key: hashes only as many bytes as the text has characters: non-ASCII text \
+             goes to a different partition than with key:",
         )
         .source("karafka/rdkafka-ruby 0.29.0, lib/rdkafka/bindings.rb"),
 ];

@@ -13,7 +13,7 @@ use super::scopes::{Producer, ScopedSetting, Scopes};
 
 /// The explanation for a partitioner setting that may belong to a cache or a database.
 const DOUBTFUL_SETTING_HINT: &str =
-    "it may be for something else than Kafka: give the producer's partitioner as an argument";
+    "it may not be a Kafka setting: pass the producer's partitioner as an argument";
 
 /// The combined effect of the settings of all producers.
 pub(super) struct MergedEvaluation {
@@ -132,7 +132,8 @@ fn check_producer(
             }
             decision = Decision::default();
             finding.effect = Effect::Unknown;
-            finding.text = format!("{DOUBTFUL_SETTING_HINT}. If it is Kafka's: {}", finding.text);
+            finding.text =
+                format!("{DOUBTFUL_SETTING_HINT}. If it is a Kafka setting: {}", finding.text);
             finding.source = "";
         } else if has_only_doubtful_settings && finding.text.is_empty() {
             finding.text = DOUBTFUL_SETTING_HINT.into();

@@ -116,8 +116,7 @@ impl CheckedConfig {
         } else if self.has_differing_producers() {
             format!("cannot tell where keys go: the {} producers differ", self.scopes.len())
         } else if self.has_unknown_setting() {
-            "cannot tell where keys go: a setting that may choose the partitioner is not understood"
-                .into()
+            "cannot tell where keys go: an unrecognized setting may choose the partitioner".into()
         } else {
             "cannot tell where keys go: your own code or an unknown value decides".into()
         }
@@ -202,10 +201,10 @@ impl CheckedConfig {
             self.add_plan_step(report, target);
         } else if let Some(hook) = likeness.hook {
             report.add_paragraph(format!(
-                "No setting makes it match {target}; it takes code: {hook}."
+                "No setting makes it match {target}. To choose the partition in code, use {hook}."
             ));
         } else {
-            report.add_paragraph(format!("Nothing makes it match {target}."));
+            report.add_paragraph(format!("This client cannot be made to match {target}."));
         }
     }
 
@@ -228,7 +227,10 @@ impl CheckedConfig {
         {
             let [selected, target] = [selected.name(), target].map(shell_quote);
             let command = format!("plan -n PARTITIONS -P {selected} --to-partitioner {target}");
-            report.add_next_step("old records do not move: what that means for a topic", command);
+            report.add_next_step(
+                "see which keys this change moves (old records stay where they are)",
+                command,
+            );
         }
     }
 
@@ -241,12 +243,12 @@ impl CheckedConfig {
         // the key, because they have no such parts.
         match partitioners.find(|name| hashes_key_part(name)) {
             Some(name) => report.add_next_step(
-                "to prove what really runs, check the service's new records",
+                "confirm this on the records that the running service writes",
                 format!("verify -P {} -b BROKERS -t TOPIC --since 1h", shell_quote(name)),
             ),
             None => report.add_next_step(
-                "to prove what really runs, send these keys with the service, then run copartition \
-                 identify",
+                "to confirm this, send these probe keys with the running service, then run \
+                 copartition identify",
                 "probe-keys -n PARTITIONS",
             ),
         }
@@ -279,7 +281,7 @@ impl CheckedConfig {
             .collect();
 
         if !sources.is_empty() {
-            report.add_heading("How this is known");
+            report.add_heading("Sources");
             report.add_block(ReportBlock::Facts(sources));
         }
     }
@@ -333,9 +335,11 @@ fn describe_likeness(likeness: &ClientLikeness, selected: &str) -> String {
     }
     match (uses_keys(selected), uses_keys(target)) {
         (true, true) => format!("keys go to other partitions than with {target}"),
-        (false, true) => format!("keys do not decide the partition; with {target} they do"),
-        (true, false) => format!("keys decide the partition; with {target} they do not"),
-        (false, false) => format!("keys do not decide the partition, here or with {target}"),
+        (false, true) => format!("keys do not decide the partition, but with {target} they do"),
+        (true, false) => format!("keys decide the partition, but with {target} they do not"),
+        (false, false) => {
+            format!("keys do not decide the partition, with this configuration or with {target}")
+        }
     }
 }
 

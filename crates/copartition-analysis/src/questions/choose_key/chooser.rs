@@ -106,7 +106,7 @@ impl ChooseKeyOptions {
         };
         if partition_count.get() > Self::MAX_PARTITIONS {
             return Err(Error::new(format_args!(
-                "a key must be chosen for at most {} partitions, got {}",
+                "the partition count must be at most {} to choose a key, got {}",
                 Self::MAX_PARTITIONS,
                 partition_count.get()
             )));
@@ -230,10 +230,10 @@ impl ChooseKeyAnalysis {
     fn find_column(&self, name: &str) -> Result<usize, Error> {
         self.field_names.find_column(name).ok_or_else(|| {
             let all_names = self.field_names.all().join(", ");
-            Error::in_source(
-                &self.source_name,
-                Error::invalid_value(format_args!("there must be a field {name}"), all_names),
-            )
+            let problem = format!("there is no field {name}");
+            let error = Error::new(&problem)
+                .with_unredacted_text(format!("{problem}; the fields are {all_names}"));
+            Error::in_source(&self.source_name, error)
         })
     }
 

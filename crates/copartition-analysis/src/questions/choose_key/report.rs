@@ -94,9 +94,14 @@ impl KeyChoice {
             KeyVerdict::Good => (Severity::Ok, format!("{key} is a good key for {partitions}")),
             KeyVerdict::Fair => {
                 let reason = &best.sentence;
-                (Severity::Notice, format!("{key} is the best key here for {partitions}: {reason}"))
+                (
+                    Severity::Notice,
+                    format!("{key} is the best candidate for {partitions} ({reason})"),
+                )
             }
-            KeyVerdict::Poor => (Severity::Notice, format!("no good key here for {partitions}")),
+            KeyVerdict::Poor => {
+                (Severity::Notice, format!("no candidate is a good key for {partitions}"))
+            }
         }
     }
 
@@ -115,9 +120,9 @@ impl KeyChoice {
     /// Adds a table with the measurements of each key.
     fn add_measurement_table(&self, report: &mut Report, max_rows: usize) {
         let mut columns = vec![TableColumn::text("key")];
-        let number_headings = ["values", "heaviest", "skew", "max partitions", "missing"];
+        let number_headings = ["distinct", "busiest", "skew", "max partitions", "missing"];
         columns.extend(number_headings.map(TableColumn::number));
-        columns.push(TableColumn::text("over time"));
+        columns.push(TableColumn::text("trend"));
         if let Some(entity) = &self.entity {
             columns.push(TableColumn::number(format!("splits {entity}")));
         }
@@ -146,18 +151,24 @@ impl KeyChoice {
     /// Explains the columns of the measurement table.
     fn add_column_legend(&self, report: &mut Report) {
         let skew = format!(
-            "the fullest of {} partitions, divided by the average; placed like Java",
+            "records on the fullest of {} partitions, divided by the average (with Java's \
+             partitioner)",
             self.partitions
         );
         report.add_heading("Columns");
         report.add_facts([
-            ("values", "distinct keys; ~ marks an estimate".into()),
-            ("heaviest", "the busiest key's share of the records".into()),
+            ("distinct", "number of distinct keys; ~ marks an estimate".into()),
+            ("busiest", "the busiest key's share of the records".into()),
             ("skew", skew),
-            ("max partitions", "with more, the busiest key has more than an even share".into()),
+            (
+                "max partitions",
+                "above this count, the busiest key alone has more records than the average \
+                 partition"
+                    .into(),
+            ),
             ("missing", "records without the field, or with an empty one".into()),
-            ("over time", "how the values change with time, if they do".into()),
-            ("splits", "the share of the entity's values that get several keys".into()),
+            ("trend", "how the values change with time, if they do".into()),
+            ("splits", "the share of entities whose records get more than one key".into()),
         ]);
     }
 
@@ -166,11 +177,12 @@ impl KeyChoice {
         let note = match &self.entity {
             Some(_) if !self.entity_assumed => return,
             Some(entity) => format!(
-                "{entity} is assumed to be what must stay in order. If it is something else: \
-                 --entity FIELD"
+                "assuming that records with the same {entity} must stay in order (change this with \
+                 --entity FIELD)"
             ),
             None => {
-                "not known. Name the field whose records must stay in order: --entity FIELD".into()
+                "unknown. Use --entity FIELD to name the field whose records must stay in order"
+                    .into()
             }
         };
         report.add_facts([("entity", note)]);
@@ -185,10 +197,10 @@ impl KeyChoice {
                 let name = if is_placeholder(field) { "NAME" } else { field };
                 command += &format!(" {}", shell_quote_option("--key-field", name));
             }
-            report.add_next_step("the load of each partition with this key", command);
+            report.add_next_step("see the load of each partition with this key", command);
         } else if best.has_repeating_values() && best.most_partitions < u64::from(self.partitions) {
-            let hint = "send the busiest value to a topic of its own; or add a field to the key \
-                        (--key ONE,OTHER), if only records with the same two values need an order";
+            let hint = "send the busiest value to its own topic. Or add a second field to the key \
+                (--key ONE,OTHER), if order matters only among records that share both values";
             report.add_facts([("fix", hint.into())]);
         }
     }
@@ -201,7 +213,10 @@ impl KeyChoice {
             .find(|key| WEIGHT_FIELD_NAMES.iter().any(|name| key.fields == [*name]));
         if let Some(field) = weight_key.map(PossibleKey::joined_fields) {
             report.add_next_step(
-                format!("if {field} is the number of records that a row stands for"),
+                format!(
+                    "if {field} is the number of records that each row represents, use it as the \
+                     weight"
+                ),
                 format!("choose-key {}", shell_quote_option("--weight-field", &field)),
             );
         }

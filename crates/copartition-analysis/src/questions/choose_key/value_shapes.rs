@@ -48,7 +48,7 @@ impl MadeFrom {
             Self::Time => "time",
             Self::TimeUuid => "time-based UUID",
             Self::Ulid => "ULID",
-            Self::Sequence => "counts up",
+            Self::Sequence => "increasing",
         }
     }
 }

@@ -150,19 +150,19 @@ impl PossibleKey {
         let missing_fraction = self.missing_fraction(choice.records);
 
         if self.distinct_keys == 0 {
-            return Some("no record has it".into());
+            return Some("no record has this field".into());
         }
         if self.distinct_keys == 1 && partitions > 1 {
-            return Some("always the same: one partition gets everything".into());
+            return Some("constant: one partition gets all records".into());
         }
         if self.made_from == Some(MadeFrom::Time) {
-            return Some("a time: records that belong together go to many partitions".into());
+            return Some("a timestamp: records that belong together go to many partitions".into());
         }
         if self.is_nearly_unique() && !self.may_be_table_key() {
-            return Some("different in nearly every record: no records stay in order".into());
+            return Some("unique in nearly every record, so no order is preserved".into());
         }
         if self.amount_likelihood == AmountLikelihood::Certain {
-            return Some("an amount: records with the same one do not belong together".into());
+            return Some("an amount: records with the same amount are unrelated".into());
         }
         if missing_fraction >= MIN_POOR_MISSING_FRACTION {
             return Some(format!("missing in {} of the records", format_percent(missing_fraction)));
@@ -190,7 +190,7 @@ impl PossibleKey {
 
         if self.is_nearly_unique() {
             return Some(
-                "the current key, different in nearly every record: right only for a table, such \
+                "the current key is unique in nearly every record, which suits only a table, such \
                  as customers"
                     .into(),
             );
@@ -200,11 +200,13 @@ impl PossibleKey {
             return Some(format!("records with the same {entity} lose their order"));
         }
         if self.amount_likelihood == AmountLikelihood::Possible {
-            return Some("numbers: a key only if they are ids, not amounts".into());
+            return Some("numeric: suitable only if the values are ids, not amounts".into());
         }
         if missing_fraction > 0.0 {
             let percent = format_percent(missing_fraction);
-            return Some(format!("missing in {percent} of the records, which then have no order"));
+            return Some(format!(
+                "missing in {percent} of the records, which are then not ordered"
+            ));
         }
         if self.has_skew_of_at_least(MIN_FAIR_SKEW) {
             return Some(self.describe_skew(choice.partitions.into()));

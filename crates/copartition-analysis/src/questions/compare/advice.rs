@@ -26,9 +26,9 @@ use crate::questions::identify::partition_count_hint;
 use crate::report::{format_time, shell_quote};
 
 /// The advice for topics whose values are on the same partitions, with different key bytes.
-const KEEP_PARTITIONS: &str = "keep the partitions as they are. A join that compares key bytes finds no \
-     match, so let it decode the keys of both topics first. A reader that already does this needs no \
-     change. If a dump shows decoded keys, dump the topic again with kcat -J";
+const KEEP_PARTITIONS: &str = "keep the partitions as they are. A join that compares key bytes \
+    finds no match, so make it decode the keys of both topics first. A consumer that already does \
+    this needs no change. If a dump shows decoded keys, dump the topic again with kcat -J";
 
 impl TopicPair<'_> {
     /// Returns the client settings that help if a different rule wrote each topic.
@@ -112,7 +112,7 @@ impl TopicPair<'_> {
             CoPartitioned::Yes => Vec::new(),
             CoPartitioned::NotTested => vec![match self.topic_without_keys() {
                 Some(name) => {
-                    format!("give the records of {name} a key: a join finds none without one")
+                    format!("give the records of {name} a key: joins miss records without a key")
                 }
                 None => "read more records, or send the same keys to both".into(),
             }],
@@ -197,8 +197,8 @@ impl TopicPair<'_> {
             && self.comparison.copartitioned == CoPartitioned::Yes;
         if is_harmless_mixture {
             return vec![format!(
-                "no key of {name} is split, and a setting would move some: change its producers only \
-                 together with those of the other topic"
+                "no key of {name} is split, and a setting would move some: change its producers \
+                 only together with the other topic's producers"
             )];
         }
 
@@ -213,11 +213,11 @@ impl TopicPair<'_> {
 
         if has_several_partitioners {
             let mut advice = vec![self.advise_on_conflict(side, other_side)];
-            advice.extend(stale_hint.map(|hint| format!("at the switch, {hint}")));
+            advice.extend(stale_hint.map(|hint| format!("at the cutover, {hint}")));
             advice
         } else if let Some(hint) = stale_hint {
             let copy = copy_step(name, self.target_partitioner());
-            vec![format!("{copy}. At the switch, {hint}")]
+            vec![format!("{copy}. At the cutover, {hint}")]
         } else if side.has_grown() {
             vec![self.advise_on_growth(side)]
         } else {
@@ -261,8 +261,8 @@ impl TopicPair<'_> {
             && !other_side.has_conflicting_producers()
         {
             return format!(
-                "copy both topics into new ones with a producer that matches {target}. At the switch, make all \
-                 producers of {name} and of {} match {target}",
+                "copy both topics into new ones with a producer that matches {target}. At the \
+                 cutover, make all producers of {name} and of {} match {target}",
                 other_side.name()
             );
         }
@@ -280,7 +280,8 @@ impl TopicPair<'_> {
             String::new()
         };
         format!(
-            "{copy}. At the switch, make all producers of {name} match {target}, also idle jobs{time_note}"
+            "{copy}. At the cutover, make all producers of {name} match {target}, including idle \
+             jobs{time_note}"
         )
     }
 
@@ -299,7 +300,7 @@ impl TopicPair<'_> {
         if let Some(tool) = &side.inference().tool {
             let setting = tool.setting_hint().map(|hint| format!(": {hint}")).unwrap_or_default();
             return Some(format!(
-                "a join needs {name} to be placed by its key, not by {}{setting}. Or {}",
+                "a join needs {name} to be partitioned by its key, not by {}{setting}. Or {}",
                 tool.describe_hashed_input(),
                 copy_step(name, target)
             ));
@@ -318,20 +319,21 @@ impl TopicPair<'_> {
             ),
             Verdict::OtherBytes => format!(
                 "the producers of {name} must compute the partition from the key bytes that they \
-                 write: {}, and at the switch give their partitioner the serialized key. But if a dump shows \
-                 decoded keys, the producers may be right: dump the topic again with kcat -J",
+                 write: {}, and at the cutover pass the serialized key to their partitioner. But \
+                 if a dump shows decoded keys, the producers may be right: dump the topic again \
+                 with kcat -J",
                 copy_step(name, target)
             ),
             Verdict::One | Verdict::Several if needs_no_advice => return None,
             Verdict::One | Verdict::Several | Verdict::ByHand => format!(
-                "the producers of {name} compute the partition in another way: {}. At the switch, make \
-                 them match {target} (copartition settings CLIENT --like {})",
+                "the producers of {name} compute the partition in another way: {}. At the cutover, \
+                 make them match {target} (copartition settings CLIENT --like {})",
                 copy_step(name, target),
                 shell_quote(target)
             ),
             Verdict::None => format!(
-                "find out how the producers of {name} choose the partition, perhaps in their own code. \
-                 Then {}. At the switch, make them match {target}",
+                "find out how the producers of {name} choose the partition, perhaps in their own \
+                 code. Then {}. At the cutover, make them match {target}",
                 copy_step(name, target)
             ),
             _ => return None,
@@ -351,7 +353,8 @@ fn rule_to_match(side: &ComparedSide<'_>) -> Option<&'static Rule> {
 fn advise_on_possible_key_part(side: &ComparedSide<'_>) -> Option<String> {
     let rule = side.inference().possible_key_part_rule?;
     Some(format!(
-        "first find out whether in {} {}. If one does, use that rule for both topics instead",
+        "first find out whether in {} {}. If one does, use that partitioner for both topics \
+         instead",
         side.name(),
         describe_possible_key_part(rule)
     ))

@@ -124,13 +124,13 @@ impl<'a> ComparedSide<'a> {
             };
         }
         match inference.verdict {
-            Verdict::NoKeys => "no key".into(),
+            Verdict::NoKeys => "no keys".into(),
             Verdict::TooFew if inference.components.is_empty() => "too few keys".into(),
             Verdict::Constant => "one partition for every key".into(),
             Verdict::RoundRobin => "round robin, keys ignored".into(),
             Verdict::KeysIgnored => "keys ignored".into(),
             Verdict::None => "no known partitioner".into(),
-            Verdict::ByHand => "code of its own".into(),
+            Verdict::ByHand => "a custom partitioner".into(),
             _ => {
                 let components = inference
                     .components
@@ -155,16 +155,17 @@ impl<'a> ComparedSide<'a> {
         let name = self.name();
         match &self.inner {
             Some(inner) if inner.layout.is_inner_key_hashed => Some(format!(
-                "do not copy {name} with a plain producer: Kafka Streams hashes only a part of its keys. \
-                 Make the application's input topics match, give {name} as many partitions, and reset the \
-                 application"
+                "do not copy {name} with a plain producer: Kafka Streams hashes only a part of its \
+                 keys. Make the application's input topics match, give {name} the same partition \
+                 count, and reset the application"
             )),
             Some(_) => Some(format!(
                 "a producer hashed the whole keys of {name} with their windows, as a plain copy does: copy \
                  the original topic again, and give each record its old partition"
             )),
             None if self.health().has_dead_letters => Some(format!(
-                "none if {name} is not joined: a dead-letter topic keeps the partitions of its sources"
+                "none needed unless {name} is joined: a dead-letter topic keeps each record's \
+                 source partition"
             )),
             None => None,
         }
@@ -180,10 +181,10 @@ fn describe_component(component: &Part, inference: &Inference) -> String {
         text += &format!(" or {other_candidates} more");
     }
     if component.hashed_form != HashedForm::WholeKey {
-        text += &format!(" over {}", component.hashed_form.description());
+        text += &format!(" applied to {}", component.hashed_form.description());
     }
     if component.partition_count != inference.partition_count {
-        text += &format!(" as for {} partitions", component.partition_count.get());
+        text += &format!(" with {} partitions", component.partition_count.get());
     }
     if inference.verdict == Verdict::Mixture {
         text += &format!(" {}", format_percent(component.share));

@@ -60,7 +60,9 @@ impl CompareOptions {
     pub fn run(&self, topics: &[TopicToCompare]) -> Result<Compared, Error> {
         let count = topics.len();
         if count < 2 {
-            return Err(Error::new(format_args!("topics must be at least 2, got {count}")));
+            return Err(Error::new(format_args!(
+                "at least 2 topics are needed to compare, got {count}"
+            )));
         }
         Ok(compare(topics, &self.key_display, self.top.unwrap_or(defaults::TOP)))
     }

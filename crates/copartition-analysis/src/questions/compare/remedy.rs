@@ -49,7 +49,7 @@ impl Remedy {
         if let Some((label, text)) = facts.first_mut() {
             *label = "then".into();
             if !self.settings.is_empty() {
-                text.insert_str(0, "at the switch, ");
+                text.insert_str(0, "at the cutover, ");
             }
         }
         facts
@@ -60,7 +60,7 @@ impl Remedy {
         let Self { topic, rule, like, settings } = self;
         report.add_block(ReportBlock::Subheading(format!("To make {topic} ({rule}) match {like}")));
         if settings.is_empty() {
-            report.add_paragraph("No setting does this: it needs code.");
+            report.add_paragraph("No setting does this. It needs a custom partitioner.");
             return;
         }
 

@@ -71,7 +71,7 @@ impl AnalysisResult for Compared {
                 ("partitions", topic.partitions.to_string()),
                 ("records", topic.records.to_string()),
                 ("keys", topic.keys.to_string()),
-                ("no key", format!("{} records", topic.null_key_records)),
+                ("null keys", format!("{} records", topic.null_key_records)),
                 ("partitioner", topic.headline.clone()),
             ]);
         }
@@ -164,7 +164,7 @@ impl Compared {
             }
             Status::Unknown => {
                 format!(
-                    "cannot tell what is co-partitioned with {first}: {}",
+                    "cannot tell whether these are co-partitioned with {first}: {}",
                     names_with(CoPartitioned::NotTested)
                 )
             }
@@ -196,18 +196,18 @@ impl Comparison {
     ) {
         let ComparedTopic { name, cli_arguments, .. } = topic;
         if self.all_different_keys().any(|key| partitions_in_topic(key).len() > 1) {
-            let purpose = format!("which keys of {name} are on more than one partition");
+            let purpose = format!("list the keys of {name} that are on more than one partition");
             report.add_next_step(purpose, format!("split-keys {cli_arguments}"));
         }
         if topic.verdict == Verdict::Mixture || !topic.remarks.is_empty() {
-            let purpose = format!("who wrote which part of {name}");
+            let purpose = format!("find out which partitioners wrote {name}");
             report.add_next_step(purpose, format!("identify {cli_arguments}"));
         }
 
         // With a remedy, the step of `add_remedy_step` already includes the new partition count.
         let may_grow = self.remedies.is_empty() && !self.follows_third_topic;
         if topic.partitions < other.partitions && may_grow {
-            let purpose = format!("what more partitions change for {name}");
+            let purpose = format!("see which keys of {name} move if you add partitions");
             report
                 .add_next_step(purpose, format!("plan {cli_arguments} --to {}", other.partitions));
         }
@@ -223,7 +223,7 @@ impl Comparison {
             arguments += &format!(" --to {}", unchanged.partitions);
         }
         report.add_next_step(
-            format!("what this changes for {topic}, and all steps in their order"),
+            format!("see which keys of {topic} move, and the migration steps"),
             format!("plan {arguments} --to-partitioner {like} --details"),
         );
     }
@@ -234,7 +234,8 @@ impl Comparison {
         let mut findings = one.findings.iter().chain(&other.findings);
         let has_damaged_keys = findings.any(|finding| finding.kind == FindingKind::DamagedKeys);
         if self.copartitioned == CoPartitioned::NotTested && may_have_keys && !has_damaged_keys {
-            let purpose = "test keys to send to both: they show who uses which partitioner";
+            let purpose = "get probe keys to send to both topics: their partitions show each \
+                producer's partitioner";
             report.add_next_step(purpose, format!("probe-keys -n {}", one.partitions));
         }
     }
@@ -259,8 +260,9 @@ impl Comparison {
         };
         facts.extend(self.advice.iter().map(|advice| (label.into(), advice.clone())));
         if self.advice.iter().any(|advice| recommends_copy(advice)) {
-            let procedure = "follow the steps in docs/tasks/new-topic.md, which change the producers only while \
-                they are stopped. If the topic is compacted, start now: its deletes expire";
+            let procedure = "follow the steps in docs/tasks/new-topic.md, and change the producers \
+                only while they are stopped. If the topic is compacted, start now, because its \
+                tombstones expire";
             facts.push(("how".into(), procedure.into()));
         }
         facts.extend(self.notice.clone().map(|notice| ("check".into(), notice)));

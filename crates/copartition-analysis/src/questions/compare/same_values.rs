@@ -57,8 +57,8 @@ impl SameValues {
         let DuplicateIds { id_count, split_id_count, is_estimate, .. } = self.0;
         let [one_form, other_form] = self.0.describe_forms();
         format!(
-            "{one} has keys {one_form}, {other} {other_form}; {}{id_count} keys are the same value, and {} of these \
-             are on the same partition in both",
+            "{one} has keys {one_form}, {other} {other_form}; {}{id_count} keys have the same \
+             value in both, and {} of these are on the same partition",
             if is_estimate { "about " } else { "" },
             id_count.saturating_sub(split_id_count)
         )
@@ -67,8 +67,8 @@ impl SameValues {
     /// Suggests how to give both topics the same key form.
     pub(super) fn advice(&self) -> String {
         format!(
-            "copy one of the topics into a new one with the key form of the other. From the switch on, for \
-             both topics, {}",
+            "copy one of the topics into a new one with the other topic's key format. After the \
+             cutover, for both topics, {}",
             self.0.hint()
         )
     }

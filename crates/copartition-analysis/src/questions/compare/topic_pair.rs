@@ -161,7 +161,7 @@ impl<'a> TopicPair<'a> {
             let description = if is_same {
                 "on the same partition in both"
             } else {
-                "clients that agree on all other keys can differ in the empty one"
+                "clients that agree on all other keys can handle the empty key differently"
             };
             outcomes.push((Checked::EmptyKey, CheckOutcome::decided(is_same, description.into())));
         }
@@ -305,21 +305,23 @@ impl<'a> TopicPair<'a> {
              comes first"
                 .to_string(),
             format!(
-                "records without a key, which no join finds: {} in {one}, {} in {other}",
+                "records without a key, which joins miss: {} in {one}, {} in {other}",
                 null_key_records[0], null_key_records[1]
             ),
-            "tombstones: what a key without a value deletes in the other topic".to_string(),
+            "tombstones: what they delete in the other topic".to_string(),
             "order: whether the records of a key are in the order in which they happened"
                 .to_string(),
         ];
 
         if let Some(similar) = &self.similar_values {
-            not_checked
-                .push(format!("whether two spellings are meant: {}", similar.describe(self.names)));
+            not_checked.push(format!(
+                "whether two spellings of an id are intended: {}",
+                similar.describe(self.names)
+            ));
         }
         if unshared_keys != [0, 0] {
             not_checked.push(format!(
-                "keys that only one of them has: {} in {one}, {} in {other}",
+                "keys that are in only one topic: {} in {one}, {} in {other}",
                 unshared_keys[0], unshared_keys[1]
             ));
         }
@@ -430,7 +432,8 @@ impl<'a> TopicPair<'a> {
         let shared = self.comparison.shared_keys;
         let description = match &self.example_keys {
             Some([one_key, other_key]) if shared == 0 => format!(
-                "no key is in both: they look like `{one_key}` in {one} and `{other_key}` in {other}"
+                "no key is in both topics. Keys look like `{one_key}` in {one} and `{other_key}` \
+                 in {other}"
             ),
             _ => format!("{shared} in both, of {one_keys} in {one} and {other_keys} in {other}"),
         };

@@ -23,7 +23,7 @@ impl AnalysisResult for Explanation {
         let (key, partition_count) = (self.query.key.to_text(), self.query.partitions);
         let groups = self.group_clients();
         let headline = self.headline(&groups);
-        let title = format!("What clients do with {key} over {partition_count} partitions");
+        let title = format!("Where each client puts {key}, with {partition_count} partitions");
         let mut report = Report::new(title, headline, Severity::Ok).with_subject(&key);
         if partition_count > 1 {
             self.add_defaults(&mut report, &groups);
@@ -31,7 +31,7 @@ impl AnalysisResult for Explanation {
 
         // Only `--all` lists rules under their own names. Suggest it if there are none.
         if self.answers.iter().all(|answer| answer.kind == CLIENT_KIND) {
-            let purpose = "every setting and version, and what empty and null keys do";
+            let purpose = "see every setting and version, and how empty and null keys are handled";
             report.add_next_step(purpose, "explain --all");
         }
 
@@ -41,10 +41,11 @@ impl AnalysisResult for Explanation {
         let equivalent_rules = self.same_here.iter().map(|pair| {
             let SameHere { rules: [one, other], part_at } = pair;
             format!(
-                "{one} and {other}: the same with {partition_count} partitions, not with {part_at}"
+                "{one} and {other}: identical with {partition_count} partitions, but not with \
+                 {part_at}"
             )
         });
-        report.add_list("Rules that give the same partitions here", equivalent_rules.collect());
+        report.add_list("Rules that agree for this partition count", equivalent_rules.collect());
         report
     }
 
@@ -187,14 +188,16 @@ impl Explanation {
 
         match partitions.as_slice() {
             _ if partition_count == 1 => "there is only partition 0".into(),
-            [] => "each client chooses a partition when it sends".into(),
+            [] => "each client chooses a partition at send time".into(),
             [only] if groups.iter().all(|group| group.partition.is_some()) => {
                 format!("every client puts it on partition {only}")
             }
-            [only] => format!("on partition {only}, or on one that the client chooses"),
+            [only] => {
+                format!("goes to partition {only}, or to one that the client chooses at send time")
+            }
             several => {
                 format!(
-                    "on {} different partitions of {partition_count}, depending on the client",
+                    "clients disagree, and put it on {} of the {partition_count} partitions",
                     several.len()
                 )
             }
@@ -289,7 +292,7 @@ impl Explanation {
             let partition = format_optional_number(group.partition.map(i64::from));
             TableRow::Cells(vec![partition, abbreviate_names(&group.clients), group.reason.clone()])
         };
-        let text_columns = ["clients, by default", "rule"].map(TableColumn::text);
+        let text_columns = ["clients (default settings)", "rule"].map(TableColumn::text);
         let columns = [TableColumn::number("partition")].into_iter().chain(text_columns);
         report.add_table(columns, in_table.iter().map(row));
 
@@ -317,13 +320,13 @@ impl Explanation {
                 && let Some(partition) = group.partition
                 && let Some(first) = earlier_rows.find(|row| row.partition == group.partition)
             {
-                let label = format!("on {partition} too");
+                let label = format!("also partition {partition}");
                 let is_continuation = coincidences.iter().any(|(known, _)| *known == label);
                 let text = self.describe_coincidence(first, group, is_continuation);
                 append_to_fact(&mut coincidences, label, text);
             } else if index >= in_table.len() {
                 let label = match group.partition {
-                    Some(partition) => format!("on {partition}"),
+                    Some(partition) => format!("partition {partition}"),
                     None => "unassigned".into(),
                 };
                 append_to_fact(&mut remaining, label, group.clients.join(", "));
@@ -340,13 +343,20 @@ impl Explanation {
             let (name, input) = (answer.partitioner.name(), answer.partitioner.hashed_input());
             match answer.partition {
                 Some(partition) => {
-                    format!("{name} (on {partition} if this is {})", input_description(input))
+                    format!(
+                        "{name} (partition {partition} if this is {})",
+                        input_description(input)
+                    )
                 }
                 None => format!("{name} (hashes {})", input_description(input)),
             }
         });
         let clients: Vec<String> = clients.collect();
-        if clients.is_empty() { None } else { Some(("not by key".into(), clients.join(", "))) }
+        if clients.is_empty() {
+            None
+        } else {
+            Some(("other hash input".into(), clients.join(", ")))
+        }
     }
 
     /// Names the clients of `group`, which agree with `first` on this key, and says how often they
@@ -430,7 +440,7 @@ impl Explanation {
                 TableColumn::number("hash"),
                 TableColumn::text("empty key"),
                 TableColumn::text("null key"),
-                TableColumn::text("hashes"),
+                TableColumn::text("hash input"),
             ],
             rows,
         );

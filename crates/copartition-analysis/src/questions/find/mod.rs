@@ -105,7 +105,7 @@ impl FindOptions {
 
         if partition.is_none() && !self.all_partitions {
             return Err(Error::new(format_args!(
-                "with {} the client chooses a partition when it sends such a record: add \
+                "with {}, the client chooses such a record's partition at send time: add \
                  --all-partitions",
                 partitioner.name()
             )));

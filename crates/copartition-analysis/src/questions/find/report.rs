@@ -46,9 +46,11 @@ impl AnalysisResult for Find {
         }
         self.add_record_table(&mut report, max_rows);
         if !self.elsewhere.is_empty() {
-            report.add_next_step("one key proves little: who wrote this topic", "identify");
+            report.add_next_step("find out which partitioners wrote the whole topic", "identify");
         } else if !self.all_partitions {
-            report.add_paragraph("Other partitions were not read: --all-partitions does.");
+            report.add_paragraph(
+                "Other partitions were not read. Add --all-partitions to search them.",
+            );
         }
 
         report.start_details();
@@ -97,7 +99,7 @@ impl Find {
                 format_optional_number(record.offset),
                 format_time(record.timestamp),
                 match (record.tombstone, record.value_bytes) {
-                    (Some(true), _) => "none: deletes the key".into(),
+                    (Some(true), _) => "tombstone".into(),
                     (_, Some(1)) => "1 byte".into(),
                     (_, Some(bytes)) => format!("{bytes} bytes"),
                     (_, None) => "-".into(),
@@ -151,13 +153,13 @@ impl Find {
         match self.placed_on {
             _ if self.lies_on.is_empty() && !self.all_partitions && self.versions.len() > 1 => {
                 format!(
-                    "not found where {name} puts the key of any version; --all-partitions looks at the \
-                 other partitions too"
+                    "not found where {name} puts the key with any schema version; add \
+                     --all-partitions to search the other partitions"
                 )
             }
             Some(placed_on) if self.lies_on.is_empty() && !self.all_partitions => format!(
-                "not found on partition {placed_on}, where {name} puts it; --all-partitions looks \
-                 at the {} others too",
+                "not found on partition {placed_on}, where {name} puts it; add --all-partitions to \
+                 search the other {}",
                 self.partitions - 1
             ),
             _ if self.lies_on.is_empty() => "not found on any partition".into(),
@@ -181,7 +183,7 @@ impl Find {
                 self.partitions,
                 match self.partitioner.input_setting() {
                     Some(_) => format!("{name} hashes {}", describe_hashed_input(self.partitioner)),
-                    None => format!("with {name} the client chooses when it sends"),
+                    None => format!("with {name}, the client chooses the partition at send time"),
                 }
             ),
         }
@@ -192,8 +194,8 @@ impl Find {
         let Elsewhere { partition, written, counts, partitioners, schema_id } = elsewhere;
         if let Some(id) = schema_id {
             return format!(
-                "Partition {partition}: written with the older schema id {id}. The id is a part of the \
-                 key bytes, so each version of the schema has its own partition."
+                "Partition {partition}: written with the older schema id {id}. The id is part of \
+                 the key bytes, so each version of the schema has its own partition."
             );
         }
 
@@ -203,7 +205,7 @@ impl Find {
             }
             WriteOrder::After => "written after the others: its producer has changed",
             WriteOrder::Among => "written among the others: two producers disagree",
-            WriteOrder::NotKnown => "it is not known when they were written",
+            WriteOrder::NotKnown => "the time of these records is unknown",
         };
 
         let mut text = format!("Partition {partition}: {written}.");
@@ -213,7 +215,7 @@ impl Find {
             text += &format!(" {name} puts it there with {} partitions.", counts.join(" or "));
         }
         if !partitioners.is_empty() {
-            text += &format!(" Today these put it there: {}.", partitioners.join(", "));
+            text += &format!(" These clients put it there: {}.", partitioners.join(", "));
         }
         text
     }

@@ -64,12 +64,14 @@ pub(super) fn add_client_summary(report: &mut Report, inference: &Inference) {
         }
 
         let usage_prefix = match candidate.usage() {
-            None if candidate.rule.key_part().is_some() => "a drop-in, or code of your own",
+            None if candidate.rule.key_part().is_some() => {
+                "copartition's drop-in partitioner, or a custom one"
+            }
             None => "no known client",
             Some(Usage::Default) => "default of ",
-            Some(Usage::Setting) => "a setting of ",
-            Some(Usage::Retired) => "formerly of ",
-            Some(_) => "hand-made: ",
+            Some(Usage::Setting) => "optional in ",
+            Some(Usage::Retired) => "older versions of ",
+            Some(_) => "custom code: ",
         };
 
         // Name only the equivalent rules that a real client has, not hand-made ports.
@@ -84,7 +86,7 @@ pub(super) fn add_client_summary(report: &mut Report, inference: &Inference) {
                 match equivalent.part_at {
                     Some(differing_count) => {
                         format!(
-                            "; same as {other} with {count} partitions, they differ with {}",
+                            "; same as {other} with {count} partitions, but not with {}",
                             differing_count.get()
                         )
                     }
@@ -118,7 +120,7 @@ pub(super) fn add_all_clients(report: &mut Report, inference: &Inference) {
         let clients = clients.iter().map(|client| format!("{}: {client}", client.usage.name()));
         let equivalent = candidate.same_here.iter().map(|equivalent| match equivalent.part_at {
             Some(differing_count) => format!(
-                "same here: {}, differs with {}",
+                "same as {} with this partition count, but not with {}",
                 equivalent.rule.name(),
                 differing_count.get()
             ),
@@ -150,8 +152,10 @@ pub(super) fn add_distinguishing_keys(report: &mut Report, inference: &Inference
         }
     }
 
-    report.add_heading("Keys that decide: send them with the producer, and see where they go");
-    let columns = vec![TableColumn::number("partition"), TableColumn::text("then it is")];
+    report.add_heading(
+        "Probe keys: send them with the producer, then look up the partition that each one got",
+    );
+    let columns = vec![TableColumn::number("partition"), TableColumn::text("partitioner")];
     report.add_block(ReportBlock::Table(Table { columns, rows }));
 }
 
@@ -164,7 +168,7 @@ pub(super) fn add_label_chart(report: &mut Report, inference: &Inference) {
         return;
     }
 
-    report.add_heading("Who wrote what");
+    report.add_heading("Records by partitioner");
     let series = inference.components.iter().map(|component| component_name(component, inference));
     let series: Vec<String> = series.chain([NO_RULE.into()]).collect();
 
@@ -197,12 +201,13 @@ pub(super) fn add_count_changes(report: &mut Report, inference: &Inference) {
         let (from, to) = (change.from.get(), change.to.get());
         report.add_heading(format!("From {from} to {to} partitions"));
         if change.bounds.is_empty() {
-            report.add_paragraph("The input has no offsets, which would tell since when.");
+            report
+                .add_paragraph("The input has no offsets, so the point of the change is unknown.");
             continue;
         }
         report.add_paragraph(
-            "As far as records tell. A producer keeps a count until it asks for the topic's \
-             metadata again.",
+            "These bounds come from the records. A producer keeps the old count until it refreshes \
+             the topic's metadata.",
         );
         let rows = change.bounds.iter().take(MAX_SHOWN_PARTITIONS).flat_map(|bound| {
             let records = [
@@ -219,7 +224,7 @@ pub(super) fn add_count_changes(report: &mut Report, inference: &Inference) {
                 TableColumn::number("partition"),
                 TableColumn::text("record"),
                 TableColumn::number("offset"),
-                TableColumn::text("at"),
+                TableColumn::text("time"),
             ],
             rows: rows.collect(),
         }));
@@ -244,9 +249,9 @@ pub(super) fn add_offset_spans(report: &mut Report, inference: &Inference) {
             columns: vec![
                 TableColumn::number("partition"),
                 TableColumn::number("first offset"),
-                TableColumn::text("at"),
+                TableColumn::text("time"),
                 TableColumn::number("last offset"),
-                TableColumn::text("at"),
+                TableColumn::text("time"),
             ],
             rows: rows.collect(),
         }));

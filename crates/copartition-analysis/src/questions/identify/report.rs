@@ -34,7 +34,8 @@ use crate::status::Status;
 /// Asks the user to check the stated partition count, because all records fit another count.
 pub(crate) fn partition_count_hint(stated_count: u32, fitting_count: u32, topic: &str) -> String {
     format!(
-        "does {topic} have {stated_count} partitions? If it has {fitting_count}, all is well: use -n {fitting_count}"
+        "does {topic} have {stated_count} partitions? If it has {fitting_count}, there is no \
+         problem: use -n {fitting_count}"
     )
 }
 
@@ -52,7 +53,8 @@ impl AnalysisResult for Identified {
         // For a healthy topic, the headline says everything, so the table goes to the details.
         let is_table_a_detail = severity == Severity::Ok && !self.lists_all;
         if health.dominant_key.is_some() {
-            let check = "is this key meant? It may be a template that was not filled in, or a missing value as text";
+            let check = "is this key intended? It may be an unexpanded template, or a missing \
+                value that was sent as text";
             report.add_facts([("check", check.into())]);
         }
         if !is_table_a_detail {
@@ -244,17 +246,20 @@ impl Identified {
             Verdict::None => {
                 let possible_causes = match inference.possible_key_part_rule {
                     Some(rule) => describe_possible_key_part(rule),
-                    None => "explicit partitions, Flink's fixed partitions, a partitioner of the \
-                             producer's own, a hash of something else than the key, other key bytes \
-                             or another seed"
-                        .into(),
+                    None => {
+                        "explicit partitions, Flink's fixed partitioner, a custom partitioner, a \
+                         hash of something other than the key, a different key serializer or a \
+                         different hash seed"
+                            .into()
+                    }
                 };
-                report.add_facts([("perhaps", possible_causes)]);
+                report.add_facts([("possible causes", possible_causes)]);
             }
             // A custom formula fits, which no known client has.
             Verdict::ByHand => {
-                let effect = "a producer without this code puts the same key on another partition";
-                report.add_facts([("effect", effect.into())]);
+                let effect = "a producer without this custom code puts the same key on a different \
+                    partition";
+                report.add_facts([("impact", effect.into())]);
             }
             Verdict::KeysIgnored | Verdict::RoundRobin => {
                 let hint = "if the order of a key's records matters, set a partitioner that uses \
@@ -280,17 +285,17 @@ impl Identified {
             let fitting_count = component.partition_count.get();
             facts.push(("check", partition_count_hint(stated_count, fitting_count, "the topic")));
         }
-        let effect = "none in a mirror that keeps the partitions of its source. But if partitions \
-                      were added, the next record of a key may go to another partition than those \
-                      before";
-        facts.push(("effect", effect.into()));
+        let effect = "none if this is a mirror that keeps its source's partitions. But if \
+            partitions were added, a key's next record may go to a different partition than its \
+            earlier records";
+        facts.push(("impact", effect.into()));
         report.add_facts(facts);
 
         if self.health.has_finding(FindingKind::GrownAndIdle)
             && let Some(partitioner) = self.partitioner
         {
             report.add_next_step(
-                "if partitions were added: the steps that move the old records",
+                "if partitions were added, get the steps to move the old records",
                 format!("verify -P {}", shell_quote(partitioner)),
             );
         }
@@ -307,13 +312,16 @@ impl Identified {
             );
             report.add_facts([("note", note)]);
             if inference.verdict == Verdict::One {
-                report.add_next_step("to check new records", format!("verify -P {rule}"));
+                report.add_next_step("check new records", format!("verify -P {rule}"));
             }
         } else if differs_from_java(inference) && inference.internal_form().is_none() {
-            let note = "Java puts these keys on other partitions. That matters if the topic is \
-                        joined with one that Java wrote";
+            let note = "Java clients put these keys on different partitions. This matters if you \
+                join the topic with one that Java clients write";
             report.add_facts([("note", note.into())]);
-            report.add_next_step("if it is joined with another topic", "compare OTHER");
+            report.add_next_step(
+                "if you join this topic with another one, compare them",
+                "compare OTHER",
+            );
         }
     }
 
@@ -336,7 +344,7 @@ impl Identified {
             TableColumn::number(share_heading),
         ];
         if shows_times {
-            columns.push(TableColumn::text("when"));
+            columns.push(TableColumn::text("period"));
         }
         columns.push(TableColumn::text("clients"));
 
@@ -353,7 +361,8 @@ impl Identified {
 
         if hidden > 0 {
             report.add_paragraph(format!(
-                "{hidden} more would fit, of retired clients and hand-made ones: --all"
+                "Rules of old clients or custom code also match ({hidden} more): add --all to see \
+                 them."
             ));
         }
         if self.lists_all {
@@ -477,14 +486,14 @@ impl Identified {
         let inference = &self.inference;
         // `two_encodings` lists the ids that are serialized in two forms.
         if !self.two_encodings.is_empty() {
-            report.add_next_step("a key in both forms", "split-keys");
+            report.add_next_step("list keys that occur in both formats", "split-keys");
         }
         // A dead-letter topic keeps the partitions of its sources, so its producers need no change.
         if self.keeps_source_partitions {
             return;
         }
         if inference.split_key_count > 0 {
-            report.add_next_step("which keys are on more than one partition", "split-keys");
+            report.add_next_step("list the keys that are on more than one partition", "split-keys");
         }
         if inference.sole_custom_formula().is_some() {
             report.add_next_step(UNNAMED_FORMULA_HINT, "split-keys");
@@ -504,7 +513,7 @@ impl Identified {
             && let Some(partitioner) = self.partitioner
         {
             report.add_next_step(
-                "to check records with each partition count that the topic had",
+                "check the records against each partition count that the topic had",
                 format!(
                     "verify -P {} --history {}",
                     shell_quote(partitioner),
@@ -528,7 +537,7 @@ impl Identified {
             && let Some(header) = self.guess_service_header()
         {
             report.add_next_step(
-                "which service it is, by a header of its records",
+                "find the service by a header of its records",
                 format!("identify --by header:{}", shell_quote(header)),
             );
         }
@@ -539,7 +548,8 @@ impl Identified {
             inference.internal_form().is_none() && inference.key_part_rule().is_none();
         if !already_advises_java && inference.verdict == Verdict::Mixture && hashes_whole_key {
             report.add_next_step(
-                "if it is joined with a topic that Java wrote: the steps to match Java",
+                "if you join this topic with one that Java clients write, get the steps to match \
+                 Java",
                 "verify -P java",
             );
         }
@@ -549,7 +559,7 @@ impl Identified {
     /// the first, or the last, of the records that were read.
     fn format_period(&self, since: Option<i64>, until: Option<i64>) -> String {
         match (since, until) {
-            (None, None) if self.skips_older_records => "all this time".into(),
+            (None, None) if self.skips_older_records => "the whole period".into(),
             (None, None) => "from the start".into(),
             (None, until) => format!("until {}", format_time(until)),
             (since, None) => format!("since {}", format_time(since)),
@@ -578,15 +588,15 @@ impl Identified {
         let sample = if sampled { " (a sample, each key with all its records)" } else { "" };
         let empty_key_note = match empty_key_records {
             0 => "",
-            _ => ", left out: clients that agree on all other keys differ over it",
+            _ => ", ignored because clients that agree on all other keys can handle it differently",
         };
         let mut facts = vec![
             ("records", records.to_string()),
             ("partitions", inference.partition_count.get().to_string()),
-            ("partitioner", self.partitioner.unwrap_or("not known").into()),
+            ("partitioner", self.partitioner.unwrap_or("unknown").into()),
             ("keys", format!("{}{sample}", inference.key_count)),
             ("split keys", inference.split_key_count.to_string()),
-            ("no key", format!("{null_key_records} records")),
+            ("null key", format!("{null_key_records} records")),
             ("empty key", format!("{empty_key_records} records{empty_key_note}")),
         ];
         if !inference.components.is_empty() {

@@ -1,4 +1,4 @@
-//! Words an inference as one sentence, such as `placed like java (murmur2), all 40 keys`.
+//! Words an inference as one sentence, such as `matches java (murmur2) for all 40 keys`.
 //!
 //! `identify` uses the sentence as its headline. `verify` and `watch` use it to say which
 //! partitioner wrote their misplaced records. Functions whose names end in `_suffix` return text
@@ -59,7 +59,7 @@ pub(crate) fn describe_wrong_records(inference: &Inference, observed: &ObservedT
         )
     });
     let components = components.collect::<Vec<_>>().join(", ");
-    format!("the wrong records are placed like {components}{}", inference.residual_suffix())
+    format!("the misplaced records match {components}{}", inference.residual_suffix())
 }
 
 /// Describes misplaced records whose keys are all empty or null; `None` if any has another key.
@@ -72,19 +72,22 @@ pub(crate) fn describe_wrong_keyless_records(misplaced: &ObservedTopic) -> Optio
         _ => "empty and null",
     };
     Some(format!(
-        "only the {keys} keys differ: clients that agree on all other keys can place these differently"
+        "only the {keys} keys differ: clients that agree on all other keys can handle these \
+         differently"
     ))
 }
 
-/// Explains why the inference used no key although the topic may have some.
+/// Explains why the inference used no key, unless the reason is that all keys are null or empty.
 fn explain_unused_keys(observed: &ObservedTopic) -> Option<&'static str> {
     let has_empty_key = !observed.occurrences(b"").is_empty();
     let nonempty_keys = observed.key_count() - usize::from(has_empty_key);
     if nonempty_keys > 0 {
         // The inference skips a non-empty key only if it is too long.
-        Some("cannot tell: all keys have more than a megabyte")
+        Some("cannot tell: all keys are larger than a megabyte")
     } else if observed.is_sampled() {
         Some("cannot tell: the sample has no keys")
+    } else if observed.record_count() == 0 {
+        Some("cannot tell: there are no records")
     } else {
         None
     }
@@ -114,32 +117,36 @@ impl Inference {
         let clients = component.map(Part::describe_clients).unwrap_or_default();
 
         match self.verdict {
-            Verdict::NoKeys => "cannot tell: no record has a key of one byte or more".into(),
+            Verdict::NoKeys => "cannot tell: all keys are null or empty".into(),
             Verdict::TooFew if partition_count == 1 => {
                 "cannot tell: with one partition, every partitioner puts every key there".into()
             }
             Verdict::TooFew => self.describe_too_few_keys(&clients),
             Verdict::One => {
-                format!("placed like {clients}{}, {all_keys}", self.equivalent_clients_suffix())
+                format!("matches {clients}{} for {all_keys}", self.equivalent_clients_suffix())
             }
-            Verdict::ByHand => format!("placed by code of your own, {all_keys}"),
+            Verdict::ByHand => format!("a custom partitioner explains {all_keys}"),
             Verdict::Several => match self.equivalent_defaults() {
                 Some((one, other, differ_at)) => format!(
-                    "placed like {}, {all_keys}; {} is the same with {partition_count} partitions, and differs with \
-                     {differ_at}",
+                    "matches {} for {all_keys}; {} gives the same result with {partition_count} \
+                     partitions, but not with {differ_at}",
                     describe_rule(one),
                     describe_rule(other)
                 ),
                 None if self.has_competing_formula() => {
-                    format!("placed like {clients} or by code of your own, {all_keys}")
+                    format!("matches {clients} or a custom partitioner for {all_keys}")
                 }
-                None => format!("cannot tell yet: {clients} all fit the {} keys", self.key_count),
+                None => format!(
+                    "cannot tell yet: the {} keys match {clients} equally well",
+                    self.key_count
+                ),
             },
             Verdict::OtherCount => {
                 let earlier_count =
                     component.map_or(partition_count, |component| component.partition_count.get());
                 format!(
-                    "placed like {clients} with {earlier_count} partitions, {all_keys}, not with {partition_count}"
+                    "matches {clients} for {all_keys}, but with {earlier_count} partitions instead \
+                     of {partition_count}"
                 )
             }
             Verdict::OtherBytes => self.describe_other_hashed_form(&clients, &all_keys),
@@ -149,10 +156,10 @@ impl Inference {
                 format!("keys are ignored: {all_keys} are on partition {partition}")
             }
             Verdict::RoundRobin => {
-                "keys are ignored: records go to one partition after the other (round robin)".into()
+                "keys are ignored: records go to each partition in turn (round robin)".into()
             }
             Verdict::KeysIgnored => "keys are ignored: the records of one key are on many \
-                                     partitions, as random and sticky partitioners leave them"
+                partitions, which is typical of a random or sticky partitioner"
                 .into(),
             Verdict::None => self.describe_no_fit(&all_keys),
         }
@@ -166,8 +173,8 @@ impl Inference {
         };
         if hashed_form == HashedForm::Coordinator {
             return format!(
-                "placed by the coordinators' formula, {all_keys}: this is __consumer_offsets, \
-                 __transaction_state or a copy of one"
+                "matches the formula of Kafka's coordinators for {all_keys}: this is \
+                 __consumer_offsets, __transaction_state or a copy of one"
             );
         }
 
@@ -175,7 +182,7 @@ impl Inference {
         let is_current_count = count == self.partition_count;
         if hashed_form.is_internal() && is_current_count {
             return format!(
-                "placed like {clients}, {all_keys}, by {form}, as Kafka Streams does it"
+                "matches {clients} for {all_keys}, applied to {form}, as in Kafka Streams"
             );
         }
 
@@ -185,7 +192,8 @@ impl Inference {
             format!(", with {} partitions", count.get())
         };
         format!(
-            "placed like {clients}, {all_keys}, but by other bytes than the key's: {form}{count_suffix}"
+            "matches {clients} for {all_keys}, but the hash input is {form}, not the key \
+             bytes{count_suffix}"
         )
     }
 
@@ -199,22 +207,18 @@ impl Inference {
             );
         }
 
-        let there = if self.key_count == 1 { "it is" } else { "they are" };
-        let text = format!(
-            "no known partitioner puts {all_keys} where {there}{}",
-            self.split_keys_suffix()
-        );
+        let text = format!("no known partitioner explains {all_keys}{}", self.split_keys_suffix());
         if let Some((clients, share)) = &self.partial_fit {
             let share = format_percent(*share);
-            return format!("{text}; {share} of the records are placed like {clients}");
+            return format!("{text}; {share} of the records match {clients}");
         }
 
         let enough = min_keys_for_even_mixture(self.partition_count);
         let may_be_mixture = (2..enough).contains(&(self.key_count as u64));
         if may_be_mixture {
             format!(
-                "{text}; if two partitioners wrote this topic, it takes about {enough} keys to \
-                 name them"
+                "{text}; if two partitioners wrote this topic, about {enough} keys are needed to \
+                 identify them"
             )
         } else {
             text
@@ -223,12 +227,9 @@ impl Inference {
 
     /// Describes rules that fit too few keys to be trusted, and says how many keys would suffice.
     fn describe_too_few_keys(&self, clients: &str) -> String {
-        let candidate_count =
-            self.components.iter().map(|component| component.candidates.len()).sum::<usize>();
-        let verb = if candidate_count == 1 { "fits" } else { "fit" };
-        let keys = match self.key_count {
-            1 => "the only key".into(),
-            keys => format!("the {keys} keys"),
+        let keys_match = match self.key_count {
+            1 => "the only key matches".into(),
+            keys => format!("the {keys} keys match"),
         };
         let enough = min_keys_for_verdict(self.partition_count);
         let chance = if self.p_value > MAX_QUOTED_P_VALUE {
@@ -236,7 +237,9 @@ impl Inference {
         } else {
             format!("the chance of coincidence is {}", format_odds(self.p_value))
         };
-        format!("cannot tell yet: {clients} {verb} {keys}, but {chance}; {enough} keys are enough")
+        format!(
+            "cannot tell yet: {keys_match} {clients}, but {chance}; {enough} keys would be enough"
+        )
     }
 
     /// Names the clients of equivalent rules (`same_here`), if the rule that fits is not a client's
@@ -261,7 +264,7 @@ impl Inference {
         match self.residual {
             _ if self.unexplained_share == 0.0 => String::new(),
             Residual { is_undersampled: true, .. } => {
-                format!("; too little was read of the rest ({share}) to name its partitioner")
+                format!("; too little was read of the rest ({share}) to identify its partitioner")
             }
             Residual { only_partition: Some(partition), .. } => {
                 format!("; the rest ({share}) is all on partition {partition}")
@@ -272,18 +275,21 @@ impl Inference {
             ),
             Residual { probable_rule: Some(rule), .. } => {
                 format!(
-                    "; the rest ({share}) fits {}, but has too few keys to be sure",
+                    "; the rest ({share}) matches {}, but has too few keys to be sure",
                     describe_rule(rule)
                 )
             }
             Residual { key_count: keys, .. } => match self.possible_key_part_rule {
                 Some(rule) => format!(
-                    "; the rest ({share}, {}) fits {}, but that may be a coincidence",
+                    "; the rest ({share}, {}) matches {}, but that may be a coincidence",
                     format_key_count(keys),
                     describe_rule(rule)
                 ),
                 None => {
-                    format!("; no known one fits the rest ({share}, {})", format_key_count(keys))
+                    format!(
+                        "; no known partitioner explains the rest ({share}, {})",
+                        format_key_count(keys)
+                    )
                 }
             },
         }
@@ -298,7 +304,7 @@ impl Inference {
             && only.partition_count == self.partition_count
         {
             return format!(
-                "{} {} sent to every partition about equally; all other keys{} are placed like {}",
+                "{} {} sent to every partition about equally; all other keys{} match {}",
                 format_key_count(keys),
                 if keys == 1 { "is" } else { "are" },
                 self.sample_suffix(),
@@ -316,16 +322,16 @@ impl Inference {
             ))
         });
         let shares = shares.collect::<Vec<_>>().join(", ")
-            + if self.are_shares_sampled { " of a sample" } else { "" };
+            + if self.are_shares_sampled { " in a sample" } else { "" };
         // The second value says whether there is a residual.
         let mut text = match (groups.as_slice(), self.unexplained_share > 0.0) {
             ([only], false) => {
                 format!(
-                    "placed like {}",
+                    "matches {}",
                     only.first().map(|component| component.describe_clients()).unwrap_or_default()
                 )
             }
-            ([_], true) => format!("one known partitioner wrote a part of the records: {shares}"),
+            ([_], true) => format!("one known partitioner wrote some of the records: {shares}"),
             _ => {
                 // A mixture has at least one group, and the arms above handle exactly one.
                 let words_from_two = ["two", "three", "four", "five", "six"];
@@ -337,7 +343,8 @@ impl Inference {
 
         text += &self.residual_suffix();
         if let Some(Upgrade { client, version, .. }) = self.upgrade {
-            text += &format!("; an upgrade of {client} to {version} or later explains this too");
+            text +=
+                &format!("; an upgrade of {client} to {version} or later would also explain this");
         }
         text + &self.partition_count_suffix() + &self.split_keys_suffix()
     }
@@ -398,7 +405,7 @@ impl Inference {
     }
 
     fn sample_suffix(&self) -> &'static str {
-        if self.is_sampled { " of a sample" } else { "" }
+        if self.is_sampled { " in a sample" } else { "" }
     }
 }
 

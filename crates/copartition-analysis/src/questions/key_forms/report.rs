@@ -11,7 +11,7 @@ use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow};
 
 impl AnalysisResult for Keys {
     fn to_report(&self, _name: &str, _max_rows: usize) -> Report {
-        let title = "Which bytes a key is, and where they go";
+        let title = "Key bytes and their partitions";
         let headline = match self.keys.as_slice() {
             [key] => self.describe(key),
             several => format!("{} keys", several.len()),

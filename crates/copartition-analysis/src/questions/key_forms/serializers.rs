@@ -212,12 +212,12 @@ pub fn describe_serializer(form: &str) -> &'static str {
             "confluent_kafka's ProtobufSerializer with use.deprecated.format"
         }
         "time-windowed" => {
-            "Kafka Streams' TimeWindowedSerializer; it places by the inner key, as \
+            "Kafka Streams' TimeWindowedSerializer; Kafka Streams partitions by the inner key, as \
              kafka-streams:windowed"
         }
         "session-windowed" => {
-            "Kafka Streams' SessionWindowedSerializer; it places by the inner key, as \
-             kafka-streams:session_windowed"
+            "Kafka Streams' SessionWindowedSerializer; Kafka Streams partitions by the inner key, \
+             as kafka-streams:session_windowed"
         }
         _ => "",
     }

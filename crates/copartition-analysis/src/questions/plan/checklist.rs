@@ -79,12 +79,12 @@ fn build_migration_steps(
         is_compacted,
         preparations: vec![
             Instruction::new(
-                "Start these steps for each joined topic too, unless it has the partitioner and \
-                 the partition count of NEW.",
+                "Start these steps for each joined topic too, unless it already has the same \
+                 partitioner and partition count as NEW.",
             ),
             Instruction::new(
                 "Prepare each Kafka Streams application: it needs a new application.id and \
-                 isolation.level=read_committed, and sends all its results again.",
+                 isolation.level=read_committed, and will emit all its results again.",
             ),
         ],
         producer_changes: vec![build_producer_step(from, to)],
@@ -125,6 +125,6 @@ fn build_producer_step(from: Partitioning, to: Partitioning) -> Instruction {
         _ => "CLIENT".into(),
     };
     let target = shell_quote(to.partitioner().name());
-    Instruction::new(format!("Make all producers match {target}, also idle jobs."))
+    Instruction::new(format!("Make all producers match {target}, including idle jobs."))
         .with_command(SuggestedCommand::WithoutInput(format!("settings {client} --like {target}")))
 }

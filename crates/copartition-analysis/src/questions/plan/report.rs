@@ -41,7 +41,8 @@ impl AnalysisResult for Plan {
     fn to_report(&self, name: &str, max_rows: usize) -> Report {
         let PlanTotals { from, to, sentence, counted, checklists, .. } = &self.totals;
         let location = if name.is_empty() { String::new() } else { format!(" in {name}") };
-        let title = format!("What moves{location} from {} to {}", from.describe(), to.describe());
+        let title =
+            format!("Which keys move{location} from {} to {}", from.describe(), to.describe());
         let has_notice = counted
             .as_ref()
             .is_some_and(|counts| counts.moved_keys == 0 && counts.elsewhere_records > 0);
@@ -89,8 +90,8 @@ impl Plan {
         let PlanTotals { from, empty_key, null_key, .. } = &self.totals;
         if let Some(formula) = &self.totals.custom_formula {
             let reason = format!(
-                "code of your own placed them: {formula}. To see which keys move, run that code \
-                 with the old and the new settings"
+                "a custom partitioner wrote the records: {formula}. To see which keys move, run \
+                 that code with the old and the new settings"
             );
             return vec![("why", reason)];
         }
@@ -98,8 +99,8 @@ impl Plan {
         let mut facts = Vec::new();
         if self.totals.is_partitioner_inferred && from.partitioner != defaults::PARTITIONER {
             let text =
-                format!("{}, found in these records (to name another: -P)", from.partitioner);
-            facts.push(("from", text));
+                format!("{}, detected in these records (override it with -P)", from.partitioner);
+            facts.push(("partitioner", text));
         }
         facts.extend(self.misplaced_records_fact());
         facts.extend(self.multiple_fact());
@@ -121,14 +122,15 @@ impl Plan {
 
         // In the first two cases, the headline already gives the number of misplaced records.
         let fact = if counts.is_mostly_misplaced() && !is_partitioner_inferred {
-            let text =
-                format!("{REASON}, or the producers ignore the key (to name the partitioner: -P)");
+            let text = format!(
+                "{REASON}, or the producers ignore the key (specify the partitioner with -P)"
+            );
             ("why", text)
         } else if counts.is_mostly_misplaced() || counts.moved_keys == 0 {
             ("why", REASON.into())
         } else {
             let misplaced = counts.describe_misplaced(from.partitioner);
-            ("but", format!("{misplaced} with {} partitions: {REASON}", from.partitions))
+            ("warning", format!("{misplaced} with {} partitions: {REASON}", from.partitions))
         };
         Some(fact)
     }
@@ -146,7 +148,7 @@ impl Plan {
             "{new_count} is a multiple of {old_count}: a key stays on its partition or moves by \
              {distance}"
         );
-        Some(("how", text))
+        Some(("pattern", text))
     }
 
     /// Lists the partition counts that would move fewer keys, if there are any.
@@ -163,7 +165,7 @@ impl Plan {
                 format!("{} partitions ({})", suggestion.partitions, format_percent(share))
             })
             .collect();
-        Some(("better", format!("fewer keys move with {}", descriptions.join(", "))))
+        Some(("tip", format!("fewer keys move with {}", descriptions.join(", "))))
     }
 
     /// Returns the warning that a reader who skips the checklists must still see.
@@ -176,21 +178,22 @@ impl Plan {
         let risk = if to.partitions < from.partitions {
             "Kafka cannot remove partitions, so you need a new topic"
         } else {
-            "old records stay where they are, so keys can lose their order. Do not change a topic \
-             that is joined, compacted or read by Kafka Streams: copy it to a new one"
+            "old records stay where they are, so a key's records can be read out of order. Do not \
+             change a topic that is joined, compacted or read by Kafka Streams: copy it to a new \
+             one"
         };
-        Some(("careful", format!("{risk}. The steps are in the details (--details)")))
+        Some(("warning", format!("{risk}. Add --details to see the steps")))
     }
 
     /// Suggests the command that answers what this plan leaves open.
     fn add_next_step(&self, report: &mut Report) {
         let PlanTotals { counted, expected_share, custom_formula, .. } = &self.totals;
         if counted.is_none() && *expected_share > 0.0 {
-            report.add_next_step("which keys of a topic move", self.format_command_for_topic());
+            report.add_next_step("see which keys of a topic move", self.format_command_for_topic());
         } else if custom_formula.is_some() {
             report.add_next_step(UNNAMED_FORMULA_HINT, "split-keys");
         } else if counted.as_ref().is_some_and(|counts| counts.elsewhere_records > 0) {
-            report.add_next_step("who writes this topic", "identify");
+            report.add_next_step("find out which partitioners wrote this topic", "identify");
         }
     }
 
@@ -214,7 +217,7 @@ impl Plan {
     /// Adds the flows between partitions: as a diagram if they are few, and otherwise as a table.
     fn add_flows(&self, report: &mut Report) {
         let Some(flows) = self.flows.as_ref().filter(|flows| !flows.is_empty()) else { return };
-        report.add_heading("From partition to partition");
+        report.add_heading("Moves between partitions");
 
         let partition_count = self.totals.from.partitions.max(self.totals.to.partitions);
         if partition_count as usize <= MAX_SHOWN_PARTITIONS && flows.len() <= MAX_DRAWN_FLOWS {
@@ -272,7 +275,7 @@ impl Plan {
                 ("moved keys", counts.moved_keys.to_string()),
                 ("records", counts.records.to_string()),
                 ("moved records", counts.moved_records.to_string()),
-                ("no key", format!("{} records", counts.null_key_records)),
+                ("null key records", format!("{}", counts.null_key_records)),
             ]);
         }
         facts.push(("empty key", empty_key.describe()));
@@ -295,7 +298,7 @@ pub(super) fn format_headline(
     let partitioner = from.partitioner().name();
 
     if keys == 0 {
-        return format!("cannot tell which keys move, there are none: {expected}");
+        return format!("cannot tell which keys move, because the input has none; {expected}");
     }
     if counts.is_mostly_misplaced() {
         return format!("{}: cannot tell which keys move", counts.describe_misplaced(partitioner));
@@ -310,8 +313,8 @@ pub(super) fn format_headline(
     let key_percent = format_percent(moved_keys as f64 / keys as f64);
     let record_percent = format_percent(moved_records as f64 / keyed_records.max(1) as f64);
     format!(
-        "{moved_keys} of {keys} keys{sample_note} {verb} ({key_percent}), with {record_percent} of \
-         {records_owner} records"
+        "{moved_keys} of {keys} keys{sample_note} {verb} ({key_percent}), affecting \
+         {record_percent} of {records_owner} records"
     )
 }
 
@@ -352,7 +355,7 @@ impl Policies {
 
 impl PlanSide {
     fn describe(&self) -> String {
-        format!("{} partitions by {}", self.partitions, self.partitioner)
+        format!("{} partitions with {}", self.partitions, self.partitioner)
     }
 }
 

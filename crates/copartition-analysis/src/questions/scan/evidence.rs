@@ -49,7 +49,8 @@ pub(super) fn describe_evidence(identified: &Identified, finding: ScanFinding) -
         }
         ScanFinding::UnusedPartitions => {
             format!(
-                "{headline}; a mirror looks so, and so does a topic that grew after its last record"
+                "{headline}; this is typical of a mirror, or of a topic that grew after its last \
+                 record"
             )
         }
         ScanFinding::Grown if split_key_count + identified.split_inner_keys == 0 => {
@@ -64,7 +65,7 @@ pub(super) fn describe_evidence(identified: &Identified, finding: ScanFinding) -
 
     match health.total_ineffective_tombstones() {
         0 => evidence,
-        tombstones => format!("{evidence}; deletes that missed their values: {tombstones}"),
+        tombstones => format!("{evidence}; deleted keys that still have a value: {tombstones}"),
     }
 }
 
@@ -90,7 +91,9 @@ pub(super) fn list_producers(identified: &Identified) -> Vec<TopicWriter> {
     if inference.unexplained_share > 0.0 {
         let name = match inference.residual.only_partition {
             Some(partition) => format!("always partition {partition}"),
-            None if inference.residual.is_undersampled => "too little read to name it".into(),
+            None if inference.residual.is_undersampled => {
+                "too few records read to identify it".into()
+            }
             None => "no known partitioner".into(),
         };
         let period = if inference.components.is_empty() {

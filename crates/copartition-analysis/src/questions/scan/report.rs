@@ -53,8 +53,7 @@ impl AnalysisResult for Scan {
         self.add_unread_table(&mut report, max_rows);
         report.add_facts(self.summary_facts());
         if let Some(command) = listed.first().and_then(|worst| worst.next.clone()) {
-            report
-                .add_paragraph("For the cause and the steps to take, such as for the first topic:");
+            report.add_paragraph("To see the cause and the repair steps for the first topic, run:");
             report.add_block(ReportBlock::Code(command));
         }
 
@@ -116,7 +115,7 @@ fn add_problem_notes(report: &mut Report, listed: &[&ScannedTopic]) {
     report.add_facts(listed.iter().filter(|topic| topic.missed_deletes > 0).map(|topic| {
         let keys = pluralize(topic.missed_deletes, "deleted key");
         let sample = if topic.is_sample() { " in its sample" } else { "" };
-        ("missed deletes", format!("{} still has a value for {keys}{sample}", topic.topic))
+        ("tombstones", format!("{} still has a value for {keys}{sample}", topic.topic))
     }));
 }
 
@@ -134,7 +133,7 @@ impl Scan {
     }
 
     fn add_unread_table(&self, report: &mut Report, max_rows: usize) {
-        let columns = ["topic", "not read, because"].map(TableColumn::text);
+        let columns = ["topic", "read error"].map(TableColumn::text);
         let rows = self
             .topics_in_state(ScanState::Unread)
             .take(max_rows)
@@ -146,7 +145,7 @@ impl Scan {
     /// Adds a timeline for each listed topic, the hints about joins, and the remaining topics.
     fn add_details(&self, report: &mut Report, listed: &[&ScannedTopic]) {
         if !listed.is_empty() {
-            report.add_heading("Who wrote when");
+            report.add_heading("Timeline");
         }
         for topic in listed {
             report.add_block(ReportBlock::Timeline(topic.timeline()));
@@ -246,8 +245,8 @@ impl Scan {
             let sampled_topics =
                 self.topics.iter().filter(|topic| topic.skipped_offsets > 0).count();
             text += &format!(
-                ". Of {}, only the newest records and stretches of the older ones, at most {sample} \
-                 per topic: a fault in the other {skipped} offsets is not seen",
+                ". For {}, only the newest records and ranges of older ones were read, at most \
+                 {sample} per topic, so a fault in the other {skipped} offsets would be missed",
                 pluralize(sampled_topics, "topic")
             );
         }
@@ -334,7 +333,7 @@ impl ScanHint {
         let first = self.topics.first();
         let same_suffix = match self.topics.as_slice() {
             [] | [_] => String::new(),
-            [_, rest @ ..] => format!(". The same holds for {}", abbreviate_names(rest)),
+            [_, rest @ ..] => format!(". The same applies to {}", abbreviate_names(rest)),
         };
         let evidence = format!(
             "shares keys with {}, but a join would miss records: {}{same_suffix}",

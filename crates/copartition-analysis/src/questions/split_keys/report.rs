@@ -33,8 +33,11 @@ impl AnalysisResult for SplitKeys {
         self.add_key_table(&mut report, max_rows);
         self.advice.add_to_report(&self.health, "split-keys", &mut report);
         if self.health.has_finding(FindingKind::SplitKeys) {
-            report.add_next_step("who wrote them, and when", "identify");
-            report.add_next_step("if the topic is joined with another one", "compare OTHER");
+            report.add_next_step("find out which partitioners wrote them, and when", "identify");
+            report.add_next_step(
+                "if you join this topic with another one, compare them",
+                "compare OTHER",
+            );
         }
 
         report.start_details();
@@ -84,28 +87,28 @@ impl SplitKeys {
     /// Says in one sentence how many keys are split, or why that is not known.
     fn headline(&self) -> String {
         let SplitTotals { records, keys, split_keys, sampled, .. } = self.totals;
-        let sample_suffix = if sampled { " of a sample" } else { "" };
+        let sample_suffix = if sampled { " in a sample" } else { "" };
         let all_keys = format!("{keys} {}{sample_suffix}", if keys == 1 { "key" } else { "keys" });
 
         let mut headline = match (keys, split_keys) {
             (0, _) if records == 0 => "cannot tell: there are no records".into(),
             // One rule explains every record, so even keys outside the sample cannot be split.
             _ if self.totals.misplaced_records == Some(0) => {
-                format!("each key of {records} records is on one partition")
+                format!("each key is on one partition ({records} records checked)")
             }
             (0, _) if sampled => "cannot tell: the sample has no keys".into(),
             (0, _) => "cannot tell: no record has a key".into(),
             (_, 0) if sampled => {
                 "cannot tell: none of the keys in the sample is on more than one partition".into()
             }
-            (_, 0) => format!("each of {all_keys} is on one partition"),
+            (_, 0) => format!("each key is on one partition ({all_keys} checked)"),
             (_, 1) => format!("1 of {all_keys} is on more than one partition"),
             _ => format!("{split_keys} of {all_keys} are on more than one partition"),
         };
 
         headline += &self.health.key_forms.headline_suffix();
         if self.totals.undecided_keys > 0 {
-            headline += "; distinct timestamps would decide whether a delete missed the value of ";
+            headline += "; the timestamps do not show whether a tombstone missed the value of ";
             headline += &format_key_count(self.totals.undecided_keys);
         }
         headline
@@ -119,15 +122,19 @@ impl SplitKeys {
         {
             let warning = format!("{misplaced} of {records} records; their keys may be split");
             report.add_facts([("misplaced", warning)]);
-            report.add_next_step("who wrote them, and which setting fixes it", "identify");
+            report.add_next_step(
+                "find out which partitioner wrote them, and which setting fixes it",
+                "identify",
+            );
         }
 
         if split_keys > 0 && self.health.has_finding(FindingKind::DeadLetters) {
-            let cause = "a dead-letter topic keeps the partitions of its sources: check those";
+            let cause =
+                "a dead-letter topic keeps each record's source partition: check the source topics";
             report.add_facts([("why", cause.into())]);
         } else if split_keys == 1 && self.health.has_finding(FindingKind::SplitEmptyKey) {
             let cause = "only the empty key is split: some clients, such as librdkafka, spread it \
-                         like a null key. That is fine unless its records need an order";
+                like a null key. That is fine unless its records must be ordered";
             report.add_facts([("why", cause.into())]);
         }
     }
@@ -142,7 +149,7 @@ impl SplitKeys {
             ("keys", format!("{keys}{sample}")),
             ("split keys", split_keys.to_string()),
             ("deleted on one partition only", undead_keys.to_string()),
-            ("no key", format!("{} records", self.totals.null_key_records)),
+            ("null key", format!("{} records", self.totals.null_key_records)),
         ]);
     }
 
@@ -186,8 +193,8 @@ impl SplitKeys {
 /// Returns the row for a split key's records on one partition.
 fn partition_row(key: &SplitKey, place: &KeyPlace) -> TableRow {
     let tombstone_suffix = match place.last_is_tombstone {
-        Some(true) => ", deleted here",
-        Some(false) if key.undead => ", not deleted here",
+        Some(true) => ", tombstone",
+        Some(false) if key.undead => ", still has a value",
         _ => "",
     };
     TableRow::Cells(vec![

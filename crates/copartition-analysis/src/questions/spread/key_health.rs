@@ -53,10 +53,10 @@ impl KeyAspect {
         match self {
             Self::Cardinality => "number of keys",
             Self::Evenness => "hot keys",
-            Self::Stability => "stability",
+            Self::Stability => "key reuse",
             Self::Missing => "null keys",
             Self::Empty => "empty keys",
-            Self::NullLike => "null as text",
+            Self::NullLike => "null-like keys",
             Self::Encoding => "encoding",
         }
     }
@@ -87,7 +87,7 @@ const MIN_DOMINANT_FRACTION: f64 = 0.9;
 
 /// The hint for too few keys. It suggests a new topic, because Kafka cannot remove partitions.
 const TOO_FEW_KEYS_HINT: &str =
-    "use a key with more values, or a new topic with fewer partitions, or accept it";
+    "use a key with more values, use a new topic with fewer partitions, or accept the skew";
 
 /// The measurements that the checks judge. An input row with weight 5 counts as five records.
 pub(super) struct KeyStatistics<'a> {
@@ -118,8 +118,8 @@ impl KeyStatistics<'_> {
             return None;
         }
         Some(Outcome::cannot_tell(format!(
-            "too few records with a key: {keyed_records} of the {MIN_RECORDS_TO_JUDGE} that are \
-             needed"
+            "too few records have a key ({keyed_records}; at least {MIN_RECORDS_TO_JUDGE} are \
+             needed)"
         )))
     }
 
@@ -188,7 +188,7 @@ fn check_cardinality(stats: &KeyStatistics<'_>) -> Outcome {
             return Outcome::fine("every key is the same, and there is one partition");
         }
         return Outcome::poor(
-            "every key is the same, so that one partition gets everything",
+            "every key is the same, so one partition gets all records",
             "use a key with many values, such as the id of a customer or an order",
         );
     }
@@ -227,7 +227,7 @@ fn check_evenness(stats: &KeyStatistics<'_>) -> Outcome {
         return Outcome::poor(
             format!("one key has {percent} of the records, more than the average partition"),
             "add a second field to this key (then only records with the same value in both stay in \
-             order), or send it to a topic of its own. More partitions do not help",
+             order), or send it to its own topic. More partitions do not help",
         );
     }
 
@@ -254,7 +254,7 @@ fn check_stability(stats: &KeyStatistics<'_>) -> Outcome {
     }
     if stats.is_compacted {
         return Outcome::cannot_tell(
-            "the topic is compacted: each key is there only once, however often it was sent",
+            "the topic is compacted: each key occurs only once, however often it was sent",
         );
     }
 
@@ -279,7 +279,7 @@ fn check_stability(stats: &KeyStatistics<'_>) -> Outcome {
         return Outcome::poor(
             format!("{percent} of the keys have only one record{uuid_note}"),
             "use a key that several records share, such as the id of a customer, or no key: with a \
-             new key per record nothing is in order, and compaction deletes nothing",
+             new key per record, no order is preserved, and compaction deletes nothing",
         );
     }
 
@@ -300,13 +300,13 @@ fn check_null_keys(stats: &KeyStatistics<'_>) -> Outcome {
     if stats.null_key_records == stats.records {
         return Outcome::poor(
             "no record has a key",
-            "send a key if order, joins or compaction matter; else this is fine",
+            "send a key if order, joins or compaction matter; otherwise this is fine",
         );
     }
     Outcome::poor(
         format!("{} have no key", stats.format_record_share(stats.null_key_records)),
-        "find the producer that sends no key: its records are not in order with those that have a \
-         key",
+        "find the producer that sends no key: its records are not ordered relative to those that \
+         have a key",
     )
 }
 
@@ -329,14 +329,14 @@ fn check_empty_keys(stats: &KeyStatistics<'_>) -> Outcome {
 /// Checks that no key is text such as `null`, which a producer wrote in place of a null key.
 fn check_null_like_keys(stats: &KeyStatistics<'_>) -> Outcome {
     if stats.null_like_records == 0 {
-        return Outcome::fine("no key is the text of a null");
+        return Outcome::fine("no key is a text such as null or None");
     }
 
     let records = stats.format_record_share(stats.null_like_records);
     Outcome::poor(
         format!("{records} have a key such as the text null or None"),
-        "send a null key in its place: the text is a key like any other, and all its records go to \
-         one partition",
+        "send a null key instead: the text is a key like any other, and all its records go to one \
+         partition",
     )
 }
 
@@ -346,7 +346,7 @@ fn check_null_like_keys(stats: &KeyStatistics<'_>) -> Outcome {
 fn check_encoding(forms: &FormCounts) -> Outcome {
     match forms.common_encodings().as_slice() {
         [] if forms.is_empty() => Outcome::cannot_tell("no record has a key"),
-        [] => Outcome::cannot_tell("the keys are too few"),
+        [] => Outcome::cannot_tell("there are too few keys"),
         [encoding] => Outcome::fine(format!("the keys are {}", encoding.description)),
         encodings => {
             let descriptions: Vec<String> = encodings

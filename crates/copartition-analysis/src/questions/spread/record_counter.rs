@@ -72,7 +72,8 @@ impl RecordCounter {
     ) -> Result<Self, Error> {
         if partition_count.get() > MAX_COUNTED_PARTITIONS {
             return Err(Error::new(format_args!(
-                "a spread must be over at most {MAX_COUNTED_PARTITIONS} partitions, got {}",
+                "the partition count must be at most {MAX_COUNTED_PARTITIONS} to count records per \
+                 partition, got {}",
                 partition_count.get()
             )));
         }

@@ -184,8 +184,7 @@ impl RecordTotals {
             return (Severity::Unknown, "cannot tell: there are no records".into());
         }
         if self.placed_records == 0 {
-            let headline =
-                "cannot tell: no record has a partition, the client chooses when it sends";
+            let headline = "cannot tell: the client chooses each record's partition at send time";
             return (Severity::Unknown, headline.into());
         }
         if partitions == 1 {
@@ -195,8 +194,9 @@ impl RecordTotals {
         if self.is_even() {
             let (low, high) = (self.format_placed_share(min), self.format_placed_share(max));
             let range = if low == high { high } else { format!("{low} to {high}") };
-            let headline =
-                format!("even: each of {partitions} partitions has {range} of the records");
+            let headline = format!(
+                "the load is even: each of {partitions} partitions has {range} of the records"
+            );
             return (Severity::Ok, headline);
         }
         if may_be_chance && self.is_even_enough() {
@@ -262,11 +262,14 @@ impl RecordTotals {
 
         let unassigned = match self.unassigned_records {
             0 => "0".into(),
-            count => format!("{count}, on no partition above: the client chooses when it sends"),
+            count => format!(
+                "{count} (not counted above: the client chooses their partition at send time)"
+            ),
         };
         facts.push(("unassigned", unassigned));
         if self.explicit_records > 0 {
-            let explicit = format!("{}, whose partition the data says", self.explicit_records);
+            let explicit =
+                format!("{} (their partition was read from the input)", self.explicit_records);
             facts.push(("explicit", explicit));
         }
         if self.assigner != SimulatedAssigner::Apart {
@@ -309,7 +312,7 @@ impl AnalysisResult for SpreadCounts {
         add_partition_chart(&mut report, &records, self.totals.partitions.into());
         if report.severity() == Severity::Notice {
             let command = format!("spread -P {}", shell_quote(self.totals.partitioner));
-            report.add_next_step("why, and which keys are hot", command);
+            report.add_next_step("find the cause and the hot keys", command);
         }
 
         report.start_details();

@@ -142,11 +142,11 @@ impl Spread {
             let command =
                 format!("spread -P {} --unassigned sticky:100", shell_quote(totals.partitioner));
             report.add_next_step(
-                "how null keys spread if a client sends batches of 100 records",
+                "simulate how null keys spread if a client sends batches of 100 records",
                 command,
             );
         } else if are_all_explicit && self.keys.keys > 0 && !are_all_on_one_partition {
-            report.add_next_step("which partitioner wrote this topic", "identify");
+            report.add_next_step("find out which partitioners wrote this topic", "identify");
         }
     }
 

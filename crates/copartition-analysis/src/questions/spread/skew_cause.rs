@@ -61,8 +61,8 @@ pub(super) fn explain_skew(spread: &Spread) -> Vec<Fact> {
     // if the topic looks compacted.
     if let Some(missing_fraction) = spread.keys.survivors {
         let note = format!(
-            "this looks like a compacted topic: nearly every key is there once, and {} of the \
-             offsets are gone; the numbers are of what is left, not of what was sent",
+            "this looks like a compacted topic: nearly every key occurs once, and {} of the \
+             offsets are gone. The numbers describe the remaining records, not all that were sent",
             format_percent(missing_fraction)
         );
         facts.push(("note", note));
@@ -94,7 +94,8 @@ fn explain_unhashed_key(spread: &Spread) -> Option<Vec<Fact>> {
         // The first element is the client's name, without a version or a setting.
         let client = client_parts(name).0;
         let cause = format!("{name} sends every record to partition 0");
-        let hint = format!("choose another of its settings: copartition clients {client}");
+        let hint =
+            format!("choose a different setting; this lists them: copartition clients {client}");
         return Some(vec![("cause", cause), ("fix", hint)]);
     }
     None
@@ -107,8 +108,11 @@ fn explain_skipped_partitions(spread: &Spread) -> Option<Vec<Fact>> {
     let pattern = spread.keys.pattern?;
     let step = pattern.step?;
     if step > 2 {
-        let cause = format!("only every {step}th partition has records, from {}", pattern.first);
-        let reason = format!("{CLUSTERING_HASH}, or several counters that take turns");
+        let cause = format!(
+            "only one partition in {step} has records, starting at partition {}",
+            pattern.first
+        );
+        let reason = format!("{CLUSTERING_HASH}, or several alternating round-robin counters");
         return Some(vec![("cause", cause), ("why", reason)]);
     }
 
@@ -123,7 +127,8 @@ fn explain_skipped_partitions(spread: &Spread) -> Option<Vec<Fact>> {
         "RoundRobinPartitioner of kafka-clients 2.4 to 3.9 skips every other partition \
          (KAFKA-9965)",
     );
-    let mut hint = String::from("kafka-clients 4.0 or later, or partitioner.class unset");
+    let mut hint =
+        String::from("upgrade to kafka-clients 4.0 or later, or remove partitioner.class");
     if spread.keys.keys > 0 {
         reason = format!("{reason}, or {CLUSTERING_HASH}");
         hint.push_str(", so that the key decides");
@@ -159,12 +164,17 @@ fn explain_null_keys(spread: &Spread) -> Option<Vec<Fact>> {
     }
 
     let records = fullest.keyless;
-    let keyed_note =
-        if are_keyed_records_even(spread) { "; the records with a key are even" } else { "" };
+    let keyed_note = if are_keyed_records_even(spread) {
+        "; the records with a key are spread evenly"
+    } else {
+        ""
+    };
     if totals.assigned_records > 0 {
         let assigner = totals.assigner;
-        let cause =
-            format!("{records} records that {assigner} placed here, not their key{keyed_note}");
+        let cause = format!(
+            "the simulated assigner {assigner} put {records} unassigned records on this \
+             partition{keyed_note}"
+        );
         return Some(vec![("cause", cause)]);
     }
 
@@ -263,10 +273,10 @@ fn explain_hashed_key_part(spread: &Spread) -> Option<Vec<Fact>> {
     let key_part = Partitioner::find(name)?.rule()?.key_part();
     key_part.is_some().then(|| {
         let cause = format!(
-            "with {name}, all keys with the same part share a partition, so a large part or too \
-             few parts make the load uneven"
+            "with {name}, all keys with the same hashed part share a partition, so one busy value \
+             or too few values make the load uneven"
         );
-        let hint = "place by a part that has more values; that moves keys";
+        let hint = "hash a part of the key that has more values; that moves keys";
         vec![("cause", cause), ("fix", hint.into())]
     })
 }
@@ -413,15 +423,17 @@ fn explain_uneven_key_counts(spread: &Spread, test: &HashChance) -> Vec<Fact> {
         ChanceVerdict::NotByKey => return explain_split_keys(spread),
         ChanceVerdict::TooEven => return Vec::new(),
         ChanceVerdict::Even | ChanceVerdict::TooFewKeys => format!(
-            "coincidence: with {} keys, {:.0} to {:.0} per partition are normal",
+            "random variation: with {} keys, {:.0} to {:.0} per partition are normal",
             spread.keys.keys, test.fewest, test.most
         ),
         ChanceVerdict::Uneven if spread.totals.explicit_records == 0 => {
-            "no coincidence: this partitioner puts many of these keys on the same partition".into()
+            "more than random variation: this partitioner puts many of these keys on the same \
+             partition"
+                .into()
         }
         ChanceVerdict::Uneven => {
-            "no coincidence: two partitioners wrote this topic, partitions were added, or the hash \
-             puts many of these keys on the same partition"
+            "more than random variation: two partitioners wrote this topic, partitions were added, \
+             or the hash puts many of these keys on the same partition"
                 .into()
         }
     };
@@ -439,7 +451,7 @@ fn explain_split_keys(spread: &Spread) -> Vec<Fact> {
         (
             "the same key is on several partitions: two partitioners wrote this topic, partitions \
              were added, or a producer ignores the key",
-            "first find out which of these it is: copartition identify",
+            "run copartition identify to find out which",
         )
     };
     vec![("why", reason.into()), ("fix", hint.into())]

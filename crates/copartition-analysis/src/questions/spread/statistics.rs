@@ -26,7 +26,7 @@ pub(super) fn describe_statistics(spread: &Spread) -> Vec<(&'static str, String)
         }
     }
     if let Some(keyless) = &keys.keyless {
-        facts.push(("no key", describe_keyless_load(keyless)));
+        facts.push(("null keys", describe_keyless_load(keyless)));
     }
     if let Some(sentence) = describe_busiest_rate(spread) {
         facts.push(("rate", sentence));
@@ -43,10 +43,10 @@ pub(super) fn describe_statistics(spread: &Spread) -> Vec<(&'static str, String)
 /// With 95% probability, such a hash gives every partition `test.fewest` to `test.most` keys.
 fn describe_uniformity_test(test: &HashChance, partition_count: u32, total_keys: u64) -> String {
     let verdict = match test.verdict {
-        ChanceVerdict::Even => "are spread as evenly as a hash does it",
-        ChanceVerdict::Uneven => "are spread less evenly than a hash does it",
+        ChanceVerdict::Even => "are spread as evenly as expected from a hash",
+        ChanceVerdict::Uneven => "are spread less evenly than expected from a hash",
         ChanceVerdict::TooEven => {
-            "are spread more evenly than a hash does it: probably round robin"
+            "are spread more evenly than expected from a hash: probably round robin"
         }
         ChanceVerdict::TooFewKeys => "are too few for a test",
         ChanceVerdict::NotByKey => {
@@ -123,7 +123,7 @@ fn describe_fullest_partition(fullest: &FullestPartition) -> String {
 /// the key is null or the partitioner ignored it.
 fn describe_keyless_load(keyless: &KeylessLoad) -> String {
     format!(
-        "{} records ({}) not placed by their key, {} to {} per partition",
+        "{} records ({}) are not partitioned by key, {} to {} per partition",
         keyless.records,
         format_percent(keyless.share),
         keyless.min,
@@ -158,8 +158,8 @@ fn describe_busiest_rate(spread: &Spread) -> Option<String> {
 fn describe_estimation_error(hot_keys: &[HotKey]) -> String {
     let max_uncounted = hot_keys.iter().map(|key| key.records_at_most - key.records).max();
     format!(
-        "there are more distinct keys than are counted exactly: the numbers of keys are \
-         estimates, and a hot key may have up to {} more records",
+        "there are too many distinct keys to count exactly: the key counts are estimates, and a \
+         hot key may have up to {} more records",
         max_uncounted.unwrap_or(0)
     )
 }

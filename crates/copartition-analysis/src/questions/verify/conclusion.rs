@@ -137,11 +137,14 @@ impl VerifyAnalysis {
 
         // Several reasons can apply. Report the most specific one.
         Some(if let Some(form) = original_form {
-            format!("cannot tell: the partitions fit {}, not the printed key", form.description())
+            format!(
+                "cannot tell: the partitions match {}, not the key as printed",
+                form.description()
+            )
         } else if let Some(stale) = allowed_stale {
             format!(
                 "cannot tell: a producer kept using {} partitions long after others used more, and \
-                 without the time of the change its records count as right",
+                 without the time of the change, its records count as correct",
                 stale.partition_count.get()
             )
         } else if is_future {
@@ -150,7 +153,7 @@ impl VerifyAnalysis {
                 format_time(self.options.since)
             )
         } else if self.totals.records == 0 {
-            "cannot tell: there are no such records".into()
+            "cannot tell: there are no records to check".into()
         } else if let Some(reason) = missing_input_reason {
             reason
         } else if has_enough_keys && !self.coverage.is_complete() {
@@ -164,7 +167,10 @@ impl VerifyAnalysis {
             let name = self.totals.partitioner;
             format!("cannot tell: {name} assigns no partition to these records")
         } else {
-            format!("cannot tell: {} of {min_keys} keys were checked", self.totals.keys)
+            format!(
+                "cannot tell: only {} of the required {min_keys} keys were checked",
+                self.totals.keys
+            )
         })
     }
 
@@ -273,7 +279,7 @@ impl VerifyAnalysis {
         if advice.has_steps()
             && self.misplaced.as_ref().and_then(describe_wrong_keyless_records).is_some()
         {
-            Some("follow the steps only if these records need an order, or are joined".into())
+            Some("follow the steps only if these records must be ordered or joined".into())
         } else if advice.has_steps() || diagnosis.would_scatter_related_keys(expected) {
             diagnosis.explain_optional_change(expected)
         } else {

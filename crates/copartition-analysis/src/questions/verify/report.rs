@@ -52,8 +52,8 @@ impl AnalysisResult for Verified {
         self.add_split_key_warning(&mut report);
         self.add_next_steps(&mut report);
         if let Some(fault) = self.health.key_forms.fault_summary() {
-            report.add_facts([("but", fault)]);
-            report.add_next_step("what is wrong with the keys", "split-keys");
+            report.add_facts([("warning", fault)]);
+            report.add_next_step("see what is wrong with the keys", "split-keys");
         }
         report.add_facts(self.health.key_forms.notice_facts());
         let command = format!("verify -P {}", shell_quote(self.totals.partitioner));
@@ -111,11 +111,13 @@ impl Verified {
         let are = if split.keys == 1 { "is" } else { "are" };
         let at_least = if self.is_sampled { "at least " } else { "" };
         let warning = format!(
-            "{at_least}{keys} {are} split: the old records are on another partition than the new ones"
+            "{at_least}{keys} {are} split: the old and new records are on different partitions"
         );
-        report.add_facts([("but", warning)]);
-        report
-            .add_next_step("the harm of split keys, and the steps that repair them", "split-keys");
+        report.add_facts([("warning", warning)]);
+        report.add_next_step(
+            "see the impact of the split keys, and the steps to repair them",
+            "split-keys",
+        );
     }
 
     fn add_totals(&self, report: &mut Report) {
@@ -129,10 +131,10 @@ impl Verified {
         report.add_heading("Totals");
         report.add_facts([
             ("records", records.to_string()),
-            ("right", with_share(right_records)),
-            ("wrong", with_share(wrong_records)),
-            ("unassigned", format!("{unassigned_records} (any partition is right)")),
-            ("no key", self.totals.null_key_records.to_string()),
+            ("correct", with_share(right_records)),
+            ("misplaced", with_share(wrong_records)),
+            ("unassigned", format!("{unassigned_records} (any partition is correct)")),
+            ("null key", self.totals.null_key_records.to_string()),
             ("keys", keys.to_string()),
             (
                 "partitioner",
@@ -154,8 +156,11 @@ impl Verified {
             1 => format!("1 of {records} is on the wrong partition"),
             _ => format!("{wrong} of {records} are on the wrong partition"),
         };
-        let allowed_suffix =
-            if self.status() == Status::Passed && wrong > 0 { ", as allowed" } else { "" };
+        let allowed_suffix = if self.status() == Status::Passed && wrong > 0 {
+            ", which is within the allowed limit"
+        } else {
+            ""
+        };
         let null_key_suffix = match self.totals.null_key_records {
             0 => String::new(),
             1 => "; 1 record has no key".into(),
@@ -169,11 +174,12 @@ impl Verified {
         match (self.totals.hashed, self.totals.forwarded_records) {
             (HashedForm::WholeKey, 0) => None,
             (HashedForm::WholeKey, records) => Some(format!(
-                "as a dead-letter topic: {records} records keep their source's partition"
+                "as a dead-letter topic: {records} records keep their source partition"
             )),
-            (form, _) => {
-                Some(format!("by {}, which is all that Kafka hashes here", form.description()))
-            }
+            (form, _) => Some(format!(
+                "using {}, which is the only part that Kafka hashes here",
+                form.description()
+            )),
         }
     }
 
@@ -217,9 +223,9 @@ impl Verified {
         }
         if let Some(history) = &self.suggested_history {
             let purpose = if self.allows_stale_count {
-                "to check each record with the partition count of its time"
+                "check each record against the partition count at its timestamp"
             } else {
-                "if the topic had fewer partitions before, allow them at any time"
+                "if the topic had fewer partitions before, allow the earlier counts too"
             };
             report.add_next_step(
                 purpose,
@@ -228,11 +234,14 @@ impl Verified {
         }
         match self.written_by {
             Some(partitioner) => report.add_next_step(
-                "to check it by its own partitioner",
+                "check the topic against the partitioner that wrote it",
                 format!("verify -P {}", shell_quote(partitioner)),
             ),
             None if self.elsewhere.is_none() => {}
-            None => report.add_next_step("since when, and who else writes the topic", "identify"),
+            None => report.add_next_step(
+                "find out when this began, and which partitioners wrote the topic",
+                "identify",
+            ),
         }
     }
 
@@ -257,11 +266,11 @@ impl Verified {
             return;
         }
 
-        report.add_heading("Records on a wrong partition");
+        report.add_heading("Misplaced records");
         report.add_block(ReportBlock::Table(Table {
             columns: vec![
                 TableColumn::number("partition"),
-                TableColumn::number("should be"),
+                TableColumn::number("expected"),
                 TableColumn::text("record"),
                 TableColumn::text("time"),
                 TableColumn::key(),

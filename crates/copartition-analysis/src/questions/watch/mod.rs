@@ -63,7 +63,7 @@ const UNKNOWN_RULE: &str = "unknown";
 /// }
 /// watch.add_batch(&batch);
 /// let findings = watch.evaluate(n, 0);
-/// assert!(findings[0].sentence.ends_with("put there by librdkafka (crc32)"));
+/// assert!(findings[0].sentence.ends_with("they match librdkafka (crc32)"));
 /// assert_eq!(watch.totals().wrong[0].rule, "crc32");
 /// # Ok::<(), copartition::Error>(())
 /// ```

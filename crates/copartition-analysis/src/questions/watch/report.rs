@@ -31,7 +31,7 @@ impl WatchFinding {
         };
         Self {
             sentence: format!(
-                "records are on a wrong partition, put there by {}{count_suffix}",
+                "records are on the wrong partition; they match {}{count_suffix}",
                 component.describe_clients()
             ),
             rule,
@@ -71,7 +71,7 @@ impl WatchFinding {
             finding: "wrong_partition",
             topic: first.source.clone(),
             found_at: now,
-            sentence: "records are on a wrong partition".into(),
+            sentence: "records are on the wrong partition".into(),
             rule: None,
             partitions: 0,
             first: Some(first),
@@ -103,11 +103,8 @@ impl WatchFinding {
         expected: Option<&'static str>,
         now: i64,
     ) -> Self {
-        let sentence = format!(
-            "the topic has {} partitions now, and had {} before",
-            count.get(),
-            old_count.get()
-        );
+        let sentence =
+            format!("the topic now has {} partitions instead of {}", count.get(), old_count.get());
         let mut guidance = Guidance {
             advice: Advice::for_grown_topic(old_count.get(), count.get(), expected),
             ..Guidance::default()
@@ -118,9 +115,9 @@ impl WatchFinding {
 
     /// Reports that the topic was deleted and created again.
     pub(super) fn recreated(topic: &str, count: PartitionCount, now: i64) -> Self {
-        let sentence = format!("the topic was created again, with {} partitions", count.get());
+        let sentence = format!("the topic was recreated with {} partitions", count.get());
         Self {
-            facts: vec![("effect".into(), "the new topic is read from its start".into())],
+            facts: vec![("note".into(), "the new topic is read from its start".into())],
             ..Self::from_topic_event("topic_recreated", sentence, topic, count, now)
         }
     }
@@ -159,11 +156,17 @@ impl WatchFinding {
         }
         self.guidance.advice.add_to_report(&self.guidance.health, "watch", &mut report);
         if self.guidance.suggests_auto {
-            report.add_next_step("to watch it by its own partitioner", "watch -P auto");
+            report.add_next_step(
+                "watch the topic with the partitioner that wrote it",
+                "watch -P auto",
+            );
         }
         if self.first.is_some() || self.guidance.advice.has_steps() {
             // Only the older records show which keys are split.
-            report.add_next_step("who writes the topic, and which keys are split", "identify");
+            report.add_next_step(
+                "find out which partitioners write the topic, and whether keys are split",
+                "identify",
+            );
         }
         report
     }
@@ -196,7 +199,7 @@ pub fn watch_status_report(topics: &[WatchedTopic<'_>]) -> Report {
     let mut sorted: Vec<&WatchedTopic<'_>> = topics.iter().collect();
     sorted.sort_by_key(|topic| std::cmp::Reverse(topic.watch.totals().wrong_records()));
     let numbers =
-        ["partitions", "records", "per second", "wrong", "split keys", "no key", "not read yet"];
+        ["partitions", "records", "records/s", "misplaced", "split keys", "null keys", "lag"];
     let columns = std::iter::once(TableColumn::TopicName("topic".into()))
         .chain(numbers.map(TableColumn::number));
     report.add_table(
@@ -231,7 +234,7 @@ fn summarize_topics(topics: &[WatchedTopic<'_>]) -> (String, Option<FindingKind>
     };
 
     if wrong > 0 {
-        failed(format!("{wrong} of {records} records are on a wrong partition"))
+        failed(format!("{wrong} of {records} records are on the wrong partition"))
     } else if split > 0 {
         failed(format!("keys are on more than one partition in {split} of {} topics", topics.len()))
     } else if unread > 0 {
@@ -241,7 +244,7 @@ fn summarize_topics(topics: &[WatchedTopic<'_>]) -> (String, Option<FindingKind>
     } else if records == 0 {
         inconclusive("no new records yet; --since 1h also reads older ones".into())
     } else {
-        (format!("{records} records, none on a wrong partition"), None)
+        (format!("{records} records, none on the wrong partition"), None)
     }
 }
 
@@ -254,7 +257,7 @@ impl WatchedTopic<'_> {
     /// Returns why the topic's records are not checked, if they are not.
     fn unchecked_reason(&self) -> Option<&str> {
         if self.read_error.is_none() && self.lacks_partitioner() {
-            return Some("its records show no partitioner yet");
+            return Some("its partitioner has not been identified yet");
         }
         self.read_error
     }

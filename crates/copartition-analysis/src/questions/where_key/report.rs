@@ -44,7 +44,7 @@ impl AnalysisResult for WhereKey {
                 let until = match period.until {
                     Some(until) => format_timestamp(until),
                     None if index == last_index => "now".into(),
-                    None => "not known".into(),
+                    None => "unknown".into(),
                 };
                 let partition = format_placement(period.partition, period.placement);
                 TableRow::Cells(vec![period.partitions.to_string(), partition, until])
