@@ -22,10 +22,10 @@ use crate::stderr::print_note;
 /// One key on the command line, with the flags that say how to convert it to bytes.
 #[derive(Args)]
 pub(crate) struct KeyArgs {
-    /// The key
+    /// The record key
     #[arg(allow_negative_numbers = true, required_unless_present = "no_key")]
     key: Option<OsString>,
-    /// A record without a key
+    /// Use a null key instead of KEY
     #[arg(long, conflicts_with = "key")]
     no_key: bool,
     #[command(flatten)]
@@ -99,9 +99,9 @@ impl KeyArgs {
 /// The `--key-format` flag for keys on the command line.
 #[derive(Args, Default)]
 pub(crate) struct KeyFormatArg {
-    /// How to convert the text to key bytes: numbers are big-endian, uuid is Java's 36 characters
-    /// and uuid-bytes 16 bytes; json only quotes the text, so pass JSON that is already serialized as
-    /// utf8; see `copartition key`
+    /// How to serialize the key's text to bytes. Numbers are big-endian, uuid is 36 characters as
+    /// in Java, and uuid-bytes is 16 bytes. json only quotes the text, so use utf8 for JSON that is
+    /// already serialized. `copartition key` compares the formats
     #[arg(long, value_name = "FORMAT", default_value = "utf8", value_parser = name_parser(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
     pub(crate) key_format: KeyFormat,
 }
@@ -109,7 +109,7 @@ pub(crate) struct KeyFormatArg {
 /// A required `-n` flag.
 #[derive(Args)]
 pub(crate) struct PartitionCountArg {
-    /// The topic's partition count
+    /// The number of partitions in the topic
     #[arg(short = 'n', long, value_name = "N", allow_negative_numbers = true)]
     partitions: String,
 }
@@ -128,8 +128,8 @@ impl PartitionCountArg {
 /// The `-P` flag.
 #[derive(Args)]
 pub(crate) struct PartitionerArg {
-    /// The partitioner, such as java, librdkafka:murmur2 or kafkajs@1; see `copartition clients`
-    /// [default: java]
+    /// The client or partitioner, such as java, librdkafka:murmur2 or kafkajs@1. `copartition
+    /// clients` lists the names [default: java]
     #[arg(short = 'P', long = "partitioner", value_name = "NAME")]
     name: Option<String>,
 }
@@ -227,7 +227,7 @@ fn find_version_with_other_rule(
 /// The `--format` flag.
 #[derive(Clone, Copy, Args)]
 pub(crate) struct FormatArg {
-    /// How to print
+    /// The output format
     #[arg(long, value_enum, default_value_t = OutputFormat::Table)]
     pub(crate) format: OutputFormat,
 }
@@ -237,10 +237,10 @@ pub(crate) struct FormatArg {
 pub(crate) struct ReportArgs {
     #[command(flatten)]
     format: FormatArg,
-    /// Print the details too, such as the totals
+    /// Print more details, such as the totals
     #[arg(long)]
     pub(crate) details: bool,
-    /// How many keys to list; --format ndjson and csv list all split keys
+    /// The maximum number of keys to list
     #[arg(long, value_name = "N", default_value_t = defaults::TOP, value_parser = parse_non_negative)]
     pub(crate) top: usize,
     #[command(flatten)]
@@ -276,7 +276,7 @@ impl ReportArgs {
 pub(crate) struct BasicReportArgs {
     #[command(flatten)]
     format: FormatArg,
-    /// Print the details too
+    /// Print more details
     #[arg(long)]
     details: bool,
     #[command(flatten)]
@@ -307,10 +307,11 @@ impl BasicReportArgs {
 /// The flags that control how keys appear in the output.
 #[derive(Clone, Default, Args)]
 pub(crate) struct KeyDisplayArgs {
-    /// How keys are shown; JSON always has the bytes in hexadecimal
+    /// How to display keys. JSON output also has the key bytes in hexadecimal, unless you use
+    /// --redact
     #[arg(long, value_name = "HOW", default_value = "auto", value_parser = name_parser(KeyDisplayFormat::ALL.map(KeyDisplayFormat::name), KeyDisplayFormat::from_name))]
     pub(crate) show_key: KeyDisplayFormat,
-    /// Show a short digest instead of each key
+    /// Replace each key with a short digest, and keep keys out of error messages
     #[arg(long, action = ArgAction::SetTrue)]
     pub(crate) redact: bool,
     #[command(flatten)]
@@ -336,13 +337,13 @@ impl KeyDisplayArgs {
 /// The values of `--format`.
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(crate) enum OutputFormat {
-    /// For people
+    /// Human-readable text
     Table,
-    /// One document
+    /// One JSON document
     Json,
-    /// One object per line
+    /// One JSON object per line
     Ndjson,
-    /// A header and rows
+    /// Comma-separated values with a header row
     Csv,
 }
 

@@ -15,23 +15,29 @@ use crate::error::{CliError, CliResult};
 use crate::output::Output;
 use crate::stderr::print_note;
 
-/// Show what a client's configuration does, and which settings have no effect.
+/// Show which partitioner a configuration selects, and which settings are ignored.
 ///
-/// Settings are given in the client's own words, as `settings` prints them. Values are never shown.
-/// The exit status is 3 when it cannot tell where keys go: the producers in a file differ, your own code
-/// decides, or a setting is not understood. Otherwise it is 1 when a setting is ignored, refused or deprecated.
+/// Write the settings in the client's own syntax, as `copartition settings` prints them. Their
+/// values are never printed.
+///
+/// Exits with 3 if it cannot tell where keys go: the configuration has producers that differ, a
+/// custom partitioner, or a setting that copartition does not understand. Otherwise, exits with 1
+/// if a setting is ignored, rejected by the client, or deprecated.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct CheckConfigArgs {
-    /// The client, perhaps with a version, such as java@3.9.1; see `copartition clients`
+    /// The client, optionally with a version, such as java@3.9.1. `copartition clients` lists the
+    /// names
     pub(crate) client: String,
-    /// Its settings, such as partitioner=murmur2_random; if two contradict, the last one is used
+    /// The client's settings, such as partitioner=murmur2_random. If two conflict, the last one is
+    /// used
     #[arg(value_name = "SETTING")]
     pub(crate) settings: Vec<String>,
-    /// A file with settings, read before them: properties, JSON, YAML, TOML, INI or .env
+    /// Read settings from a properties, JSON, YAML, TOML, INI or .env file. SETTING arguments
+    /// override the file
     #[arg(short = 'F', long = "command-config", value_name = "FILE")]
     pub(crate) properties: Option<OsString>,
-    /// The client or partitioner to compare with: any name that -P takes elsewhere
+    /// The client or partitioner to compare with. Accepts the same names as -P in other commands
     #[arg(long, value_name = "NAME", default_value = defaults::PARTITIONER)]
     pub(crate) like: String,
     #[command(flatten)]

@@ -13,36 +13,39 @@ use crate::error::CliResult;
 use crate::input::{FileArgs, ReadRequirements, ReadSummary, describe_files};
 use crate::output::Output;
 
-/// Compare the fields of events as keys, and show which one is good.
+/// Rate the fields of your events as record keys, and recommend one.
 ///
-/// A good key has many values, spreads evenly, and stays the same for the thing whose order
-/// matters. Without --key, every field is compared, and pairs where no field is good enough. Memory
-/// is bounded: if there are many distinct keys, their number is an estimate. The exit status is 0
-/// for good and for poor keys, and 3 with too few events.
+/// A good key has many distinct values, spreads the load evenly, and is the same for all records
+/// that must stay in order. Without --key, every field is rated, and pairs of fields too if no
+/// single field is good enough. Memory use is bounded: if there are many distinct keys, their
+/// number is an estimate.
+///
+/// Exits with 0 whether the keys are good or poor, and with 3 (cannot tell) if there are too few
+/// events.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct ChooseKeyArgs {
-    /// The files with the events: CSV, TSV, NDJSON or Parquet; `-` is stdin
+    /// The event files, in CSV, TSV, NDJSON or Parquet format. Use `-` for stdin
     #[arg(value_name = "FILE", required = true)]
     files: Vec<OsString>,
-    /// A key to compare: a field, or several as tenant,order; may be given more than once [default:
-    /// found automatically]
+    /// A candidate key: one field, or several such as tenant,order. Can be repeated
+    /// [default: chosen automatically]
     #[arg(long, value_name = "FIELD,...")]
     key: Vec<String>,
-    /// The field that identifies what must stay in order, such as order_id: all its records must
-    /// have the same key
+    /// The field that identifies the entity whose records must stay in order, such as order_id. All
+    /// records of one entity must have the same key
     #[arg(long, value_name = "FIELD")]
     entity: Option<String>,
-    /// The topic's partition count [default: 12]
+    /// The number of partitions in the topic [default: 12]
     #[arg(short = 'n', long, value_name = "N", allow_negative_numbers = true)]
     partitions: Option<String>,
-    /// The input's format [default: detected]
+    /// The format of the input files [default: detected]
     #[arg(long, value_name = "FORMAT", value_parser = name_parser(InputFormat::ALL.map(InputFormat::name), InputFormat::from_name))]
     input: Option<InputFormat>,
-    /// The field with the number of records that a row stands for
+    /// The field that contains the number of records that each row represents
     #[arg(long, value_name = "FIELD")]
     weight_field: Option<String>,
-    /// The text that means that a field is missing
+    /// The text that represents a missing value in a field
     #[arg(long, value_name = "TOKEN")]
     null_token: Option<OsString>,
     #[command(flatten)]

@@ -7,10 +7,11 @@ use crate::args::BasicReportArgs;
 use crate::error::CliResult;
 use crate::output::Output;
 
-/// List every client: what each of its settings does.
+/// List the known clients and their partitioner settings.
 ///
-/// A star marks the client's default. The name next to it is the one for -P. --details adds earlier
-/// versions, how all this is known, and every partitioner with its other names.
+/// A star marks each client's default. Pass the name at the start of a row to -P in other commands.
+/// --details adds earlier versions, the evidence for each client's behavior, and every partitioner
+/// with its aliases.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct ClientsArgs {

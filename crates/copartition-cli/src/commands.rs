@@ -31,10 +31,11 @@ use crate::verify::VerifyArgs;
 use crate::watch::WatchArgs;
 use crate::where_key::WhereArgs;
 
-/// Find the Kafka partition that each client gives a key, and what that means for a topic.
-/// Read-only: no command ever writes to a topic.
+/// Compute the partition that each Kafka client chooses for a key, and diagnose partitioning
+/// problems in topics. No command ever writes to a topic.
 ///
-/// Exit status: 0 fine, 1 a difference was found, 2 an error, 3 cannot tell (no data).
+/// Exit status: 0 means success, 1 that a problem was found, 2 an error, and 3 "cannot tell" (for
+/// example, because there is too little data).
 #[derive(Parser)]
 #[command(name = "copartition", version, max_term_width = 100, help_template = help_template())]
 pub(crate) struct Cli {
@@ -136,22 +137,22 @@ impl Cli {
 
 /// The headings of the top-level help, each with the commands that are listed under it.
 const GROUPS: [(&str, &[&str]); 6] = [
-    ("Ask about a key", &["where", "explain", "key"]),
+    ("Inspect a key", &["where", "explain", "key"]),
     (
-        "Ask about a topic",
+        "Check topics",
         &["scan", "identify", "split-keys", "verify", "compare", "spread", "find", "watch"],
     ),
     ("Plan a change", &["plan", "choose-key"]),
-    ("Clients and configuration", &["settings", "check-config", "clients"]),
-    ("Partitions for a file, keys for a test", &["place", "keys-for", "probe-keys"]),
-    ("Other", &["group", "completions", "man"]),
+    ("Configure clients", &["settings", "check-config", "clients"]),
+    ("Compute partitions in bulk, or generate test keys", &["place", "keys-for", "probe-keys"]),
+    ("Other commands", &["group", "completions", "man"]),
 ];
 
 /// The rows under "Where to start" in the help: a symptom, and the command that finds its cause.
 const SYMPTOMS: [(&str, &str); 5] = [
     ("You do not know which topics are affected", "scan"),
-    ("The records of a key are in the wrong order", "identify"),
-    ("One consumer has more to do than the others", "spread"),
+    ("Records with the same key are out of order", "identify"),
+    ("One consumer has more load than the others", "spread"),
     ("A join misses records", "compare"),
     ("Deleted records come back", "split-keys"),
 ];

@@ -8,12 +8,15 @@ use crate::error::CliResult;
 use crate::input::{MultipleInputArgs, ReadSummary};
 use crate::output::Output;
 
-/// Check whether topics are co-partitioned: whether each key is on the same partition of all.
+/// Check whether topics are co-partitioned, as a join requires.
 ///
-/// Each is compared with the first, key by key. Inputs are files, live topics of one broker (-b and
-/// a -t for each), or live topics of several: `src:orders dst:orders --config src=FILE --config
-/// dst=FILE`. The exit status is 1 when one differs, and 3 when they have no common keys, or so few
-/// that these may be on the same partitions by chance.
+/// Topics are co-partitioned if each key is on the same partition in all of them. Each topic is
+/// compared with the first, key by key. The inputs can be files, live topics in one cluster (-b,
+/// and -t for each topic), or live topics in different clusters: `src:orders dst:orders --config
+/// src=FILE --config dst=FILE`.
+///
+/// Exits with 1 if a topic differs from the first. Exits with 3 (cannot tell) if the topics share
+/// no keys, or so few that their partitions could match by chance.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct CompareArgs {

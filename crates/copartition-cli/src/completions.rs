@@ -8,11 +8,11 @@ use clap_complete::Shell;
 use crate::error::CliResult;
 use crate::output::Output;
 
-/// Print the script that completes commands, flags and names in a shell.
+/// Print a shell completion script.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct CompletionsArgs {
-    /// The shell that reads the script
+    /// The shell to generate the script for
     pub(crate) shell: Shell,
 }
 

@@ -9,17 +9,17 @@ use crate::html_page::HtmlArg;
 use crate::output::Output;
 use crate::schemas::RegistryPropertyArgs;
 
-/// Show the partition that each client gives a key.
+/// Show which partition each client chooses for a key.
 ///
-/// Clients that agree on this key may still differ for other keys: the table says so. With --all, a
-/// star marks the default of a current client.
+/// Clients that agree on this key can still disagree on other keys, and the output says when they
+/// do. With --all, a star marks the default partitioner of a current client.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct ExplainArgs {
     #[command(flatten)]
     pub(crate) key: KeyArgs,
-    /// Show every setting and version, including retired ones, and what they do with empty and null
-    /// keys
+    /// Show every client setting and version, including retired ones, and how each handles empty
+    /// and null keys
     #[arg(long)]
     pub(crate) all: bool,
     #[command(flatten)]

@@ -13,19 +13,22 @@ use crate::stderr::print_note;
 
 /// Find the records of a key in a live topic.
 ///
-/// It reads the partition where the key should be. --all-partitions also reads the others: two
-/// producers may disagree, or the topic may have grown. It joins no consumer group and commits
-/// nothing. The exit status is 1 when the key is on another partition too, and 3 when it is not
+/// By default, this reads only the partition that the partitioner chooses for the key. If producers
+/// use different partitioners, or partitions were added, the key can be on other partitions too:
+/// use --all-partitions to search them. The command joins no consumer group and commits no offsets.
+///
+/// Exits with 1 if the key is found on another partition, and with 3 (cannot tell) if it is not
 /// found.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
+#[command(mut_arg("top", |arg| arg.help("The maximum number of records to list in the table")))]
 pub(crate) struct FindArgs {
     #[command(flatten)]
     pub(crate) key: KeyArgs,
-    /// The topic
+    /// The topic to search
     #[arg(short = 't', long, value_name = "NAME")]
     pub(crate) topic: String,
-    /// Read the other partitions too
+    /// Search all partitions, not only the one where the key belongs
     #[arg(long)]
     pub(crate) all_partitions: bool,
     #[command(flatten)]

@@ -10,19 +10,21 @@ use crate::html_page::HtmlArg;
 use crate::input::ConnectionArgs;
 use crate::output::Output;
 
-/// Print the partition of __consumer_offsets that holds a consumer group.
+/// Print the partition of __consumer_offsets that stores a consumer group's offsets.
 ///
-/// The same formula gives the partition of a transactional id in __transaction_state. It is Apache
-/// Kafka's; other brokers may differ. With -b, it also asks for the group's coordinator. This
-/// broker must lead the partition; otherwise the exit status is 1.
+/// The same formula gives the partition of a transactional id in __transaction_state. The formula
+/// is Apache Kafka's, and other brokers may use a different one.
+///
+/// With -b, the command also looks up the group's coordinator. It exits with 1 if that broker is
+/// not the leader of the partition, and with 3 (cannot tell) if the partition has no leader.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 // The connection flags require an argument with the id `topic`. The group's name stands in for it.
 #[command(group(ArgGroup::new("topic").args(["name"])))]
 pub(crate) struct GroupArgs {
-    /// The group's name
+    /// The consumer group id
     pub(crate) name: String,
-    /// The partition count of __consumer_offsets [default: 50, or the broker's own]
+    /// The number of partitions in __consumer_offsets [default: 50, or with -b the broker's count]
     #[arg(short = 'n', long, value_name = "N", allow_negative_numbers = true)]
     partitions: Option<String>,
     #[command(flatten)]

@@ -19,7 +19,8 @@ use crate::error::{CliError, CliResult};
 /// The `--html` flag.
 #[derive(Args, Clone, Default)]
 pub(crate) struct HtmlArg {
-    /// Also write the answer as an HTML page: a single file that works offline and on a phone
+    /// Also write an HTML report to this file. The report is self-contained, and works offline and
+    /// on a phone
     #[arg(id = "html", long = "html", value_name = "FILE")]
     file: Option<OsString>,
 }

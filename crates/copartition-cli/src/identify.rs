@@ -13,12 +13,14 @@ use crate::input::InputArgs;
 use crate::output::Output;
 use crate::stderr::print_note;
 
-/// Find out which partitioners wrote a topic, and which settings make all producers agree.
+/// Identify the partitioners that wrote a topic, and how to make the producers agree.
 ///
-/// It compares the partition of each key with those of every known partitioner. It only gives an
-/// answer if the chance of coincidence is below 1 in 100. The exit status is 0 when one partitioner
-/// explains every key, 1 when none does (several producers, keys ignored, no known partitioner) and
-/// 3 when there are too few keys.
+/// Compares each key's actual partition with the one that every known partitioner would choose. A
+/// partitioner is named only if the chance of a coincidence is below 1 in 100.
+///
+/// Exits with 0 if one partitioner explains every key, and with 3 (cannot tell) if there are too
+/// few keys. Exits with 1 if no single partitioner explains them: the producers disagree, ignore
+/// the key, or use an unknown partitioner.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 // These two flags are hidden because the report has no list of keys.
@@ -26,11 +28,13 @@ use crate::stderr::print_note;
 pub(crate) struct IdentifyArgs {
     #[command(flatten)]
     pub(crate) input: InputArgs,
-    /// Show the partitioners of each header:NAME, field:NAME, hour (UTC) or producer-id (in the output
-    /// of kafka-dump-log); or offset: which part of the log each partitioner wrote
+    /// Break down the partitioners by header:NAME, field:NAME, hour (UTC), or producer-id (needs
+    /// the output of kafka-dump-log). Use offset to see which part of the log each partitioner
+    /// wrote
     #[arg(long, value_name = "WHAT")]
     pub(crate) by: Option<GroupBy>,
-    /// Show every client of a rule, including retired ones and ports, and every rule that fits
+    /// Show every hash rule that fits, and every client that uses it, including retired versions
+    /// and hand-written ports
     #[arg(long)]
     pub(crate) all: bool,
     #[command(flatten)]

@@ -41,10 +41,11 @@ use crate::error::{CliError, CliResult, EXIT_INTERRUPTED};
 /// The arguments that name the records of one topic, in files or on a broker.
 #[derive(Args)]
 pub(crate) struct InputArgs {
-    /// The files to read as one input; `-` is stdin
+    /// The files to read, which are treated as one topic. Use `-` for stdin
     #[arg(value_name = "FILE")]
     files: Vec<OsString>,
-    /// The topic's partition count; for a live topic it is read from the broker
+    /// The number of partitions in the topic. Required for files; for a live topic, the default
+    /// comes from the broker
     #[arg(short = 'n', long, value_name = "N", allow_negative_numbers = true)]
     #[arg(required_unless_present = "topic")]
     partitions: Option<String>,

@@ -17,30 +17,33 @@ use crate::schemas::{
     RegistryPropertyArgs, SchemaSelectorArgs, SchemaSourceArgs, schema_flag_error,
 };
 
-/// Show the key bytes that each serializer writes for a value, and their partition.
+/// Show the key bytes and the partition that each serializer gives a value.
 ///
-/// For bytes (`--as hex` or `base64`), it lists all possible values.
+/// If you pass bytes (`--as hex` or `--as base64`), the command lists the values that they could
+/// represent.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("schema_id", |arg| arg.help(SCHEMA_ID_HELP)))]
 #[command(mut_arg("subject", |arg| arg.help(SUBJECT_HELP)))]
 pub(crate) struct KeyFormsArgs {
-    /// The keys
+    /// The keys to show
     #[arg(required = true, value_name = "TEXT", allow_negative_numbers = true)]
     pub(crate) texts: Vec<OsString>,
-    /// How to convert the text to key bytes, like --key-format of other commands
+    /// How to serialize the text to key bytes, like --key-format in other commands
     #[arg(long = "as", value_name = "FORMAT", default_value = "utf8", value_parser = name_parser(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
     pub(crate) key_format: KeyFormat,
-    /// With a schema id: the path to the Protobuf message in its file, such as 0 or 2,1
+    /// The indexes of the Protobuf message in its .proto file, such as 0 or 2,1. Requires
+    /// --schema-id
     #[arg(long, value_name = "INDEXES", value_delimiter = ',', requires = "schema_id", conflicts_with_all = ["schema_registry", "key_schema"], value_parser = value_parser!(u32).range(..=2_147_483_647))]
     message_indexes: Option<Vec<u32>>,
-    /// The start of a Kafka Streams window, in milliseconds since 1970: adds the windowed key
+    /// Also show the windowed key for a Kafka Streams window that starts at this time, in
+    /// milliseconds since 1970
     #[arg(long, value_name = "MS", allow_negative_numbers = true, value_parser = value_parser!(i64).range(0..))]
     window_start: Option<i64>,
-    /// With a start: the end of a session window
+    /// The end of a session window, in milliseconds since 1970. Requires --window-start
     #[arg(long, value_name = "MS", allow_negative_numbers = true, requires = "window_start", value_parser = value_parser!(i64).range(0..))]
     window_end: Option<i64>,
-    /// The topic's partition count; without it only hashes are shown
+    /// The number of partitions in the topic. If omitted, hashes are shown instead of partitions
     #[arg(short = 'n', long, value_name = "N", allow_negative_numbers = true)]
     partitions: Option<String>,
     #[command(flatten)]
@@ -49,7 +52,7 @@ pub(crate) struct KeyFormsArgs {
     pub(crate) format: FormatArg,
     #[command(flatten)]
     pub(crate) html: HtmlArg,
-    /// Show a short digest instead of each key
+    /// Replace each key with a short digest, and keep keys out of error messages
     #[arg(long)]
     pub(crate) redact: bool,
     #[command(flatten)]
@@ -60,11 +63,11 @@ pub(crate) struct KeyFormsArgs {
     registry_properties: RegistryPropertyArgs,
 }
 
-const SCHEMA_ID_HELP: &str = "The id of the key's schema. Without a registry or a schema file: \
-    adds what Avro and JSON Schema write for a string or a number; the bytes of any other payload \
-    are given with --as hex";
-const SUBJECT_HELP: &str = "The subject of the key's schema in the registry, such as orders-key: \
-    shows the bytes of the value under each version";
+const SCHEMA_ID_HELP: &str = "The id of the key schema. Without a registry or a schema file, this \
+    also shows the bytes that the Avro and JSON Schema serializers write for a string or a number. \
+    For any other payload, pass its bytes with --as hex";
+const SUBJECT_HELP: &str = "The registry subject of the key schema, such as orders-key. The value \
+    is serialized with each version of the schema";
 
 impl KeyFormsArgs {
     /// Returns what to add around the key's bytes: a schema id prefix or a Kafka Streams window.

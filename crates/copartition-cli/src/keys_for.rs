@@ -8,9 +8,9 @@ use crate::args::{BasicReportArgs, PartitionCountArg, PartitionerArg, parse_posi
 use crate::error::CliResult;
 use crate::output::Output;
 
-/// Make keys that go to given partitions.
+/// Generate keys that go to specific partitions.
 ///
-/// The exit status is 3 when no key is found for a partition, for example if the partitioner
+/// Exits with 3 if it cannot find enough keys for a partition, for example because the partitioner
 /// ignores keys.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
@@ -19,23 +19,23 @@ pub(crate) struct KeysForArgs {
     pub(crate) count: PartitionCountArg,
     #[command(flatten)]
     pub(crate) partitioner: PartitionerArg,
-    /// A partition to make keys for; may be given more than once [default: all]
+    /// The partition to generate keys for. Can be repeated [default: all partitions]
     #[arg(long, value_name = "N")]
     pub(crate) partition: Vec<u32>,
-    /// How many keys for each partition
+    /// The number of keys to generate per partition
     #[arg(long, value_name = "N", default_value_t = defaults::KEYS_PER_PARTITION, value_parser = parse_positive)]
     pub(crate) each: usize,
-    /// What each key starts with; a number follows
+    /// The prefix of each key, which is followed by a number
     #[arg(long, value_name = "TEXT", default_value = defaults::KEY_PREFIX)]
     pub(crate) prefix: String,
     #[command(flatten)]
     pub(crate) report: BasicReportArgs,
 }
 
-/// Make keys that show which partitioner a service has.
+/// Generate probe keys that reveal which partitioner a producer uses.
 ///
-/// One JSON object per line. Send each `key` with the service, then run `identify` on the topic, or
-/// `verify --keys` with this output.
+/// Prints one JSON object per line. Send a record with each `key` through your producer. Then run
+/// `copartition identify` on the topic, or pass this output to `copartition verify --keys`.
 #[derive(Args)]
 #[command(after_help = PROBE_EXAMPLES, mut_arg("format", |arg| arg.default_value("ndjson")))]
 pub(crate) struct ProbeKeysArgs {

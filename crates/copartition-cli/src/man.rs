@@ -8,13 +8,13 @@ use clap_mangen::roff::{Roff, roman};
 use crate::error::{CliError, CliResult};
 use crate::output::Output;
 
-/// Print the manual page of copartition, or of one of its commands.
+/// Print the man page for copartition or one of its commands.
 ///
-/// A command's page is named like `copartition-where`.
+/// A command's page has a name such as `copartition-where`.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct ManArgs {
-    /// The command; without it, the page that lists all commands
+    /// The command whose page to print [default: the page that lists all commands]
     pub(crate) command: Option<String>,
 }
 

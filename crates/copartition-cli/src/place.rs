@@ -13,11 +13,12 @@ use crate::input::InputArgs;
 use crate::output::Output;
 use crate::placements::{KeyPlacer, PlacementPrinter};
 
-/// Print the partition of each key in a file, one per line, in the order of the file.
+/// Print the partition of each key in a file, one per line, in input order.
 ///
-/// `unassigned` means that the client or its caller chooses a partition when it sends. Only the key
-/// bytes decide; a partition in the input is ignored. If the client refuses a key, that is an
-/// error, and the partitions before it are printed.
+/// The partition is computed only from the key bytes, and any partition in the input is ignored.
+/// `unassigned` means that the client or the application chooses a partition when it sends the
+/// record. If the client would reject a key, the command prints the partitions up to that key, and
+/// then fails.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct PlaceArgs {

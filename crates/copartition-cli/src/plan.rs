@@ -11,13 +11,15 @@ use crate::error::{CliError, CliResult};
 use crate::input::{InputArgs, ReadSummary};
 use crate::output::Output;
 
-/// Plan a change of a topic's partition count or of its partitioner: what moves, and a checklist.
+/// Show which keys move if you change a topic's partition count or partitioner.
 ///
-/// With a file or a topic, its keys and records are counted; without one, the answer is the
-/// expected share of all keys. Without -P, the partitioner that wrote the records is found as
-/// identify finds it, if they have partitions. --details prints the checklist. It changes nothing.
-/// The exit status is 0, and 3 when there are no keys to count, or when most records are not where
-/// the partitioner puts them.
+/// With a file or a live topic, the command counts the keys and records that move. Without one, it
+/// prints the expected percentage of all keys. If you omit -P and the records have partitions, the
+/// current partitioner is detected as in `copartition identify`. --details prints a checklist for
+/// the change. The command itself changes nothing.
+///
+/// Exits with 0 even if keys move. Exits with 3 (cannot tell) if there are no keys to count, or if
+/// most records are not where the current partitioner puts them.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct PlanArgs {
@@ -25,7 +27,7 @@ pub(crate) struct PlanArgs {
     pub(crate) input: InputArgs,
     #[command(flatten)]
     pub(crate) partitioner: PartitionerArg,
-    /// The partition count after the change [default: the one before]
+    /// The number of partitions after the change [default: unchanged]
     #[arg(
         long,
         value_name = "N",
@@ -33,7 +35,7 @@ pub(crate) struct PlanArgs {
         required_unless_present = "to_partitioner"
     )]
     to: Option<String>,
-    /// The partitioner after the change [default: the one before]
+    /// The partitioner after the change [default: unchanged]
     #[arg(long, value_name = "NAME")]
     pub(crate) to_partitioner: Option<String>,
     #[command(flatten)]

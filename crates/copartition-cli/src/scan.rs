@@ -16,31 +16,36 @@ use crate::output::Output;
 use crate::progress::Progress;
 use crate::stderr::print_note;
 
-/// Find the topics of a cluster that have a problem, each judged by its own partitioner.
+/// Scan a cluster for topics with partitioning problems.
 ///
-/// It reads the newest records of each topic and stretches of the older ones, and lists the worst topics
-/// first. A topic that cannot be read up to its newest records is listed too. It joins no consumer group
-/// and commits nothing. The exit status is 1 when a topic has a fault, and 3 when most topics could not
-/// be read or none has enough keys.
+/// Samples the newest records and some ranges of older records in each topic, checks them against
+/// the partitioner that wrote the topic, and lists the worst topics first. Topics whose newest
+/// records cannot be read are listed too. The command joins no consumer group and commits no
+/// offsets.
+///
+/// Exits with 1 if a topic has a fault, and with 3 (cannot tell) if most topics could not be read
+/// or none has enough keys.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_args(clear_requirements))]
-#[command(mut_arg("top", |arg| arg.help("How many unread topics, notices and hints to list")))]
+#[command(mut_arg("top", |arg| arg
+    .help("The maximum number of unread topics, notices and hints to list. Faults are always \
+           listed")))]
 pub(crate) struct ScanArgs {
-    /// A topic, or a regular expression for whole names such as 'payments.*'; may be given several times
-    /// [default: all topics]
+    /// The topic to scan: a name, or a regular expression that matches whole names, such as
+    /// 'payments.*'. Can be repeated [default: all topics]
     #[arg(id = "topic", short = 't', long, value_name = "NAME")]
     #[arg(value_parser = NonEmptyStringValueParser::new())]
     topics: Vec<String>,
-    /// The same for topics to leave out
+    /// A topic to skip: a name or a regular expression, as for --topic. Can be repeated
     #[arg(long, value_name = "NAME")]
     exclude: Vec<String>,
-    /// Read at most this many records of each topic, evenly from its partitions
+    /// Read at most N records per topic, divided evenly among its partitions
     #[arg(long, value_name = "N", value_parser = parse_positive)]
     #[arg(default_value_t = defaults::SCAN_SAMPLE_RECORDS as usize)]
     sample: usize,
-    /// Read only the records since a time: 1h (an hour ago; or 90s, 30m, 2d), or like 2026-11-30 or
-    /// 2026-11-30T02:10 in UTC, or in milliseconds since 1970
+    /// Read only records from this time on: an age such as 90s, 30m, 1h or 2d, a UTC date or time
+    /// such as 2026-11-30 or 2026-11-30T02:10, or milliseconds since 1970
     #[arg(long, value_name = "TIME")]
     since: Option<String>,
     #[command(flatten)]

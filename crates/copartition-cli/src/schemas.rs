@@ -21,11 +21,13 @@ const HELP_HEADING: &str = "Keys with a schema";
 /// The flags that say where the schemas of keys come from.
 #[derive(Args, Clone, Default)]
 pub(crate) struct SchemaSourceArgs {
-    /// Read the keys' schemas from this Schema Registry, and show keys decoded. Login and TLS are
-    /// properties of -F and -X, such as basic.auth.user.info and schema.registry.ssl.ca.location
+    /// Fetch key schemas from this Schema Registry, and show keys decoded. Configure authentication
+    /// and TLS with -F or -X, using properties such as basic.auth.user.info and
+    /// schema.registry.ssl.ca.location
     #[arg(help_heading = HELP_HEADING, long, value_name = "URL")]
     schema_registry: Option<String>,
-    /// The same with a schema file: .avsc (Avro), .proto (Protobuf) or .json (JSON Schema)
+    /// Read the key schema from this file, and show keys decoded. Accepts .avsc (Avro), .proto
+    /// (Protobuf) and .json (JSON Schema)
     #[arg(help_heading = HELP_HEADING, long, value_name = "FILE", conflicts_with = "schema_registry")]
     key_schema: Option<OsString>,
     /// The schemas, once [`open`](Self::open) has loaded them.
@@ -36,14 +38,15 @@ pub(crate) struct SchemaSourceArgs {
 /// The flags that select the schema with which a value is encoded.
 #[derive(Args)]
 pub(crate) struct SchemaSelectorArgs {
-    /// The subject of the key's schema in the registry: the key is its value, such as 42 or
-    /// '{"id":42}', under each version [default: TOPIC-key]
+    /// The registry subject of the key schema. KEY is then a value, such as 42 or '{"id":42}', and
+    /// is serialized with each version of the schema [default: TOPIC-key]
     #[arg(help_heading = HELP_HEADING, long, value_name = "NAME", requires = "schema_registry")]
     subject: Option<String>,
-    /// The id of the key's schema: only this version of the registry, or the id of the schema file
+    /// The id of the key schema. With a registry, only this version is used. With a schema file,
+    /// this is the id to put in the key bytes
     #[arg(help_heading = HELP_HEADING, long, value_name = "ID")]
     pub(crate) schema_id: Option<u32>,
-    /// The key's Protobuf message [default: the first one of the schema]
+    /// The Protobuf message type of the key [default: the first one in the schema]
     #[arg(help_heading = HELP_HEADING, long, value_name = "NAME")]
     message: Option<String>,
 }
@@ -53,11 +56,12 @@ pub(crate) struct SchemaSelectorArgs {
 // ids, which must equal those in `ConnectionArgs`.
 #[derive(Args)]
 pub(crate) struct RegistryPropertyArgs {
-    /// A property for the registry. For a password use -F: other users can see the arguments of a
-    /// command
+    /// Set a Schema Registry property. Put passwords in a file (-F) instead, because other users
+    /// can see command-line arguments
     #[arg(help_heading = HELP_HEADING, short = 'X', value_name = "NAME=VALUE", requires = "schema_registry")]
     property: Vec<String>,
-    /// A file with such properties [default: kcat's, which is $KCAT_CONFIG or ~/.config/kcat.conf]
+    /// Read Schema Registry properties from this file [default: kcat's configuration, which is
+    /// $KCAT_CONFIG or ~/.config/kcat.conf]
     #[arg(help_heading = HELP_HEADING, short = 'F', long, value_name = "FILE", requires = "schema_registry")]
     command_config: Option<OsString>,
 }

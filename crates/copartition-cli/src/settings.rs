@@ -9,16 +9,17 @@ use crate::error::CliResult;
 use crate::output::Output;
 use crate::stderr::print_note;
 
-/// Print the setting that makes a client match another one.
+/// Print the setting that makes one client's partitioning match another's.
 ///
-/// The exit status is 1 if no setting does this. Then it prints where the client accepts code, and
-/// the line that installs copartition's partitioner.
+/// If there is no such setting, the command shows where the client accepts a custom partitioner,
+/// prints the code that plugs in copartition's, and exits with 1.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct SettingsArgs {
-    /// The client to configure, perhaps with a version (kafkajs@1); see `copartition clients`
+    /// The client to configure, optionally with a version, such as kafkajs@1. `copartition clients`
+    /// lists the names
     pub(crate) client: String,
-    /// The client or partitioner to match: any name that -P takes elsewhere
+    /// The client or partitioner to match. Accepts the same names as -P in other commands
     #[arg(long, value_name = "NAME", default_value = defaults::PARTITIONER)]
     pub(crate) like: String,
     #[command(flatten)]

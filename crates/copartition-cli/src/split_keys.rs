@@ -8,12 +8,18 @@ use crate::error::CliResult;
 use crate::input::InputArgs;
 use crate::output::Output;
 
-/// Find the keys that are on more than one partition. No partitioner needs to be known.
+/// List the keys that have records on more than one partition.
 ///
-/// The order of such a key is lost, a join finds only some of its records, and compaction keeps a
-/// value on each partition. The exit status is 1 when there is one, and 3 when there are no keys.
+/// The records of such a key can be consumed out of order, a join finds only some of them, and
+/// compaction keeps a value on each partition. You do not need to know which partitioner wrote the
+/// topic.
+///
+/// Exits with 1 if a key is split, and with 3 (cannot tell) if there are no keys or too few could
+/// be checked.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
+#[command(mut_arg("top", |arg| arg
+    .help("The maximum number of keys to list. --format ndjson and csv list all split keys")))]
 pub(crate) struct SplitKeysArgs {
     #[command(flatten)]
     pub(crate) input: InputArgs,

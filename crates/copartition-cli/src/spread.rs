@@ -11,10 +11,13 @@ use crate::input::InputArgs;
 use crate::output::Output;
 use crate::stderr::print_note;
 
-/// Show how even the load of the partitions is, and why it is not: hot keys, null keys, too few keys.
+/// Show the load on each partition, and the cause of any skew.
 ///
-/// Memory is bounded: with more than 500,000 distinct keys, or long ones, some numbers are estimates,
-/// and are marked as such. The exit status is 0 for an even and an uneven load, and 3 when no record has a
+/// Skew can come from hot keys, null keys, or too few distinct keys. Memory use is bounded: with
+/// more than 500,000 distinct keys, or with long keys, some numbers are estimates and are marked as
+/// such.
+///
+/// Exits with 0 whether or not the load is even, and with 3 (cannot tell) if no record has a
 /// partition.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
@@ -23,15 +26,17 @@ pub(crate) struct SpreadArgs {
     pub(crate) input: InputArgs,
     #[command(flatten)]
     pub(crate) partitioner: PartitionerArg,
-    /// What to do with records whose partition the client chooses when it sends: apart (count them
-    /// separately), round-robin, sticky:RECORDS_PER_BATCH (kafka-clients 2.4 to 3.2) or
-    /// builtin:BYTES (3.3 and later; a record adds its key's bytes and 7)
+    /// How to count records whose partition the client chooses when it sends them. apart counts
+    /// them separately. The other values simulate a client: round-robin, sticky:RECORDS_PER_BATCH
+    /// (kafka-clients 2.4 to 3.2), or builtin:BYTES (3.3 and later, counting each record as its key
+    /// size plus 7 bytes)
     #[arg(long, value_name = "HOW", default_value_t)]
     pub(crate) unassigned: SimulatedAssigner,
-    /// The seed for the random choices of sticky and builtin
+    /// The random seed for --unassigned sticky and builtin
     #[arg(long, value_name = "N", default_value_t = defaults::SEED)]
     pub(crate) seed: u64,
-    /// Count only records: many times faster, but without keys and causes
+    /// Only count the records per partition. This is many times faster, but reports no keys and no
+    /// causes of skew
     #[arg(long, conflicts_with = "top")]
     pub(crate) counts_only: bool,
     #[command(flatten)]

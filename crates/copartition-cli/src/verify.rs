@@ -20,31 +20,38 @@ use crate::stderr::print_note;
 /// The estimated memory that a key of `--keys` needs in a `HashSet`, in addition to its own bytes.
 const KEY_OVERHEAD_BYTES: usize = 64;
 
-/// Check whether every record is on the partition where a partitioner puts it.
+/// Check that every record is on the partition that a given partitioner chooses.
 ///
-/// For CI, cron and after a change of producers. The exit status is 1 when more records are on a wrong
-/// partition than --max-mismatch allows, and 3 when fewer keys than --min-keys were checked.
+/// Use this in CI, in a cron job, or after you change a producer.
+///
+/// Exits with 1 if more records are on the wrong partition than --max-mismatch allows, and with 3
+/// (cannot tell) if too few keys could be checked (see --min-keys).
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("top", |arg| arg
-    .help("How many wrong records to list; with --format csv and ndjson a million by default")
+    .help("The maximum number of misplaced records to list. With --format csv or ndjson, the \
+           default is 1000000")
     .default_value_ifs(["csv", "ndjson"].map(|format| ("format", format, "1000000")))))]
 pub(crate) struct VerifyArgs {
     #[command(flatten)]
     pub(crate) input: InputArgs,
     #[command(flatten)]
     pub(crate) partitioner: PartitionerArg,
-    /// How many records may be on a wrong partition: a number, or a share such as 0.5%
+    /// The maximum number of records that may be on the wrong partition, or a percentage such as
+    /// 0.5%
     #[arg(long, value_name = "N|P%", default_value_t)]
     pub(crate) max_mismatch: MismatchLimit,
-    /// How many distinct keys must be checked [default: those of --keys, or 1]
+    /// The minimum number of distinct keys that must be checked [default: the number of keys in
+    /// --keys, or 1]
     #[arg(long, value_name = "N", value_parser = parse_non_negative)]
     pub(crate) min_keys: Option<usize>,
-    /// The partition counts that the topic had, as 12,24@TIME: a record must be right with the
-    /// count of its time; without a time, with any of them
+    /// The topic's partition counts over time, oldest first. With 12,24@TIME, records are checked
+    /// against 12 partitions before TIME, and against 24 afterwards. Without @TIME, either count is
+    /// accepted
     #[arg(long, value_name = "COUNTS")]
     pub(crate) history: Option<String>,
-    /// Only the keys in this file: the output of `probe-keys`, or one key per line
+    /// Check only the keys in this file, which contains the output of `probe-keys` or one key per
+    /// line
     #[arg(long, value_name = "FILE")]
     pub(crate) keys: Option<OsString>,
     #[command(flatten)]

@@ -48,18 +48,24 @@ const IDLE_SLEEP: Duration = Duration::from_millis(20);
 /// With `-P auto`, the number of a topic's recent records that are read to infer its partitioner.
 const WARM_UP_RECORDS: u32 = 2000;
 
-/// Watch live topics: who puts records on a wrong partition, from now on, with metrics for Prometheus.
+/// Monitor live topics for records on the wrong partition, with Prometheus metrics.
 ///
-/// Prints each finding once, and on a terminal the state of all topics. It goes on when a broker restarts,
-/// partitions are added or a topic is created again, joins no consumer group, and ends with status 0 on Ctrl-C and SIGTERM.
+/// Checks new records as they arrive, and prints each finding once. On a terminal, it also shows
+/// the status of every topic. It keeps running when a broker restarts, partitions are added or a
+/// topic is recreated, and it joins no consumer group.
+///
+/// Stop it with Ctrl-C or SIGTERM. It then exits with 0, or with 3 (cannot tell) if the partitioner
+/// hashes something that the keys do not contain.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct WatchArgs {
-    /// A topic, or a regular expression for whole names such as 'payments.*'; may be given several times
+    /// The topic to watch: a name, or a regular expression that matches whole names, such as
+    /// 'payments.*'. Can be repeated
     #[arg(id = "topic", short = 't', long, value_name = "NAME", required = true)]
     topics: Vec<String>,
-    /// The partitioner that all records should follow; see `copartition clients`. With auto, each topic's
-    /// own: the one that identify finds in its recent records
+    /// The partitioner that the producers should use. `copartition clients` lists the names. With
+    /// auto, each topic is checked against the partitioner that identify finds in its recent
+    /// records
     #[arg(
         short = 'P',
         long = "partitioner",
@@ -68,14 +74,14 @@ pub(crate) struct WatchArgs {
         default_value = defaults::PARTITIONER
     )]
     partitioner: String,
-    /// Also read the older records since a time: 1h (an hour ago; or 90s, 30m, 2d), or like 2026-11-30 or
-    /// 2026-11-30T02:10 in UTC, or in milliseconds since 1970
+    /// Also check existing records, starting at this time: an age such as 90s, 30m, 1h or 2d, a UTC
+    /// date or time such as 2026-11-30 or 2026-11-30T02:10, or milliseconds since 1970
     #[arg(long, value_name = "TIME")]
     since: Option<String>,
-    /// Serve metrics at http://HOST:PORT/metrics
+    /// Serve Prometheus metrics at http://HOST:PORT/metrics. HOST must be an IP address
     #[arg(long, value_name = "HOST:PORT")]
     listen: Option<SocketAddr>,
-    /// How to print findings
+    /// The output format for findings
     #[arg(long, value_enum, default_value_t = WatchFormat::Table)]
     format: WatchFormat,
     #[command(flatten)]

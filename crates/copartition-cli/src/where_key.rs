@@ -25,21 +25,23 @@ use crate::stderr::print_note;
 
 /// Print the partition of a key.
 ///
-/// `unassigned` means that the client chooses a partition when it sends. With `-` as the key, keys are
-/// read from stdin, one per line, and one answer per line is printed: the partition, `unassigned`, or
-/// `refused` where the client returns an error (then the exit status is 2).
+/// `unassigned` means that the client chooses a partition when it sends the record.
+///
+/// If KEY is `-`, the command reads one key per line from stdin, and prints one result per line:
+/// the partition, `unassigned`, or `refused` if the client would reject the key. It exits with 2 if
+/// any key was refused.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct WhereArgs {
     #[command(flatten)]
     pub(crate) key: KeyArgs,
-    /// Only with `-` as the key: the line that stands for a null key
+    /// When reading keys from stdin, treat a line with this text as a null key
     #[arg(long, value_name = "TOKEN")]
     pub(crate) null_token: Option<OsString>,
-    /// On stdin, keep carriage returns and a byte order mark as parts of the keys
+    /// When reading keys from stdin, keep carriage returns and a byte order mark in the keys
     #[arg(long)]
     exact_bytes: bool,
-    /// The topic's partition count
+    /// The number of partitions in the topic
     #[arg(
         short = 'n',
         long,
@@ -48,15 +50,15 @@ pub(crate) struct WhereArgs {
         allow_negative_numbers = true
     )]
     partitions: Option<String>,
-    /// The partition counts that the topic had, the oldest first, such as
-    /// 12,24@2026-11-30T00:00:00Z: also prints where the key was
+    /// Also print where the key was before partitions were added. List the topic's partition
+    /// counts, oldest first, such as 12,24@2026-11-30T00:00:00Z
     #[arg(long, value_name = "COUNTS", conflicts_with = "partitions")]
     history: Option<String>,
-    /// Also print the commands that read the key's partition of this topic; does not connect to a
+    /// Also print commands that read the key's partition of this topic. This does not connect to a
     /// broker
     #[arg(short = 't', long, value_name = "NAME")]
     pub(crate) topic: Option<String>,
-    /// The brokers in these commands
+    /// The bootstrap servers to use in the commands that --topic prints
     #[arg(
         short = 'b',
         long,

@@ -34,49 +34,53 @@ pub(crate) struct ReadRequirements {
 /// The flags that say how to read records from files.
 #[derive(Args, Default)]
 pub(crate) struct FileArgs {
-    /// The input's format [default: detected; tables, JSON, lists of keys and the dumps of the usual
-    /// tools are recognised]
+    /// The format of the input files. Tables, JSON, lists of keys and the dumps of common Kafka
+    /// tools are detected [default: detected]
     #[arg(long, value_name = "FORMAT", value_parser = name_parser(InputFormat::ALL.map(InputFormat::name), InputFormat::from_name))]
     input: Option<InputFormat>,
-    /// The format of each line, as for kcat -f: such as '%p\t%k' for a partition, a tab and a key
+    /// The layout of each line, in the syntax of kcat -f. For example, '%p\t%k' is a partition, a
+    /// tab and a key
     #[arg(long, value_name = "FORMAT", conflicts_with = "input")]
     line_format: Option<String>,
-    /// The column (its number, if there is no header) or JSON field (a.b inside objects) with the key
-    /// [default: found by its name, like the other fields]. If it is given more than once, the key is
-    /// their text with a colon between, such as acme:42
+    /// The column or JSON field that contains the key. Use a column number if there is no header,
+    /// and a.b for a nested field. If repeated, the values are joined with a colon, such as acme:42
+    /// [default: detected by name, like the other fields]
     #[arg(long, value_name = "FIELD")]
     key_field: Vec<String>,
-    /// The text between the values of several key fields, instead of the colon
+    /// The text that joins the values of several key fields [default: a colon]
     #[arg(long, value_name = "TEXT")]
     key_field_separator: Option<String>,
-    /// The field with the record's partition
+    /// The field that contains the record's partition
     #[arg(long, value_name = "FIELD")]
     partition_field: Option<String>,
-    /// The field with the number of records that a row stands for
+    /// The field that contains the number of records that each row represents
     #[arg(long, value_name = "FIELD")]
     weight_field: Option<String>,
-    /// The field with the record's offset in its partition
+    /// The field that contains the record's offset
     #[arg(long, value_name = "FIELD")]
     offset_field: Option<String>,
-    /// The field with its timestamp: seconds or milliseconds since 1970, or a date and a time, in UTC
-    /// if it has no offset
+    /// The field that contains the record's timestamp: seconds or milliseconds since 1970, or a
+    /// date and time (UTC unless it has an offset)
     #[arg(long, value_name = "FIELD")]
     timestamp_field: Option<String>,
-    /// Whether 01/02/2026 has the day or the month first [default: as the first dates show]
+    /// Whether a date such as 01/02/2026 starts with the day or the month [default: detected from
+    /// the first dates]
     #[arg(long, value_name = "ORDER", value_parser = name_parser(DateOrder::ALL.map(DateOrder::name), DateOrder::from_name))]
     date_order: Option<DateOrder>,
-    /// The field with its value, to find tombstones and sizes
+    /// The field that contains the record's value, which is used to find tombstones and measure
+    /// sizes
     #[arg(long, value_name = "FIELD")]
     value_field: Option<String>,
-    /// The text that stands for a null key, and in a value field for no value
+    /// The text that represents a null key or, in the value field, a tombstone
     #[arg(long, value_name = "TOKEN")]
     null_token: Option<OsString>,
-    /// How to convert the text to key bytes: numbers are big-endian, uuid is Java's 36 characters
-    /// and uuid-bytes 16 bytes; see `copartition key` [default: utf8, or as the tool of a dump writes keys]
+    /// How to serialize each key's text to bytes. Numbers are big-endian, uuid is 36 characters as
+    /// in Java, and uuid-bytes is 16 bytes. `copartition key` compares the formats [default: utf8,
+    /// or the encoding of the tool that wrote the dump]
     #[arg(long, value_name = "FORMAT", value_parser = name_parser(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
     key_format: Option<KeyFormat>,
-    /// Hash keys as the file has them: with the carriage returns and the byte order mark of a list
-    /// of keys, and even if a tool seems to have changed them
+    /// Hash keys exactly as they are in the file, even if the dump tool seems to have changed them.
+    /// In a list of keys, this keeps carriage returns and the byte order mark
     #[arg(long)]
     exact_bytes: bool,
     /// Whether to read every field as a candidate key, as `choose-key` does.

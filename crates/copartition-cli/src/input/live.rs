@@ -36,7 +36,7 @@ const HELP_HEADING: &str = "Live topic";
 /// The flags that name one live topic and say how to read it.
 #[derive(Args)]
 pub(super) struct LiveTopicArgs {
-    /// The topic to read, up to its current end. Read-only: joins no group, commits nothing
+    /// Read this topic up to its current end. This joins no consumer group and commits no offsets
     #[arg(
         help_heading = HELP_HEADING,
         short = 't',
@@ -55,8 +55,10 @@ pub(super) struct LiveTopicArgs {
 pub(crate) struct BrokerArgs {
     #[command(flatten)]
     connection: ConnectionArgs,
-    /// Where to start in each partition: beginning, end, an offset, -N for the last N, group:NAME for
-    /// what a consumer group has not read yet, s@TIME; or where to stop: e@TIME. Times are as for --since [default: beginning]
+    /// Where to start reading each partition: beginning, end, an offset, -N (the last N offsets),
+    /// group:NAME (the records that this consumer group has not read yet), or s@TIME. Use e@TIME to
+    /// set where to stop. TIME is an age such as 1h, a UTC date or time such as 2026-11-30T02:10,
+    /// or milliseconds since 1970 [default: beginning]
     #[arg(
         help_heading = HELP_HEADING,
         short = 'o',
@@ -66,11 +68,11 @@ pub(crate) struct BrokerArgs {
         requires = "topic"
     )]
     offset: Vec<String>,
-    /// Which records of transactions to read; read_committed waits 5 seconds for open transactions,
-    /// and stops at the first one that stays open
+    /// The isolation level for transactional records. read_committed waits 5 seconds for open
+    /// transactions, and stops at the first one that stays open [default: read_committed]
     #[arg(help_heading = HELP_HEADING, long, value_enum, value_name = "LEVEL", requires = "topic")]
     isolation: Option<Isolation>,
-    /// Read at most this many records, evenly from the partitions
+    /// Read at most N records, divided evenly among the partitions
     #[arg(help_heading = HELP_HEADING, long, value_name = "N", value_parser = parse_positive_u64, requires = "topic")]
     sample: Option<u64>,
 }
@@ -79,21 +81,23 @@ pub(crate) struct BrokerArgs {
 /// an argument group with the id `topic`.
 #[derive(Args)]
 pub(crate) struct ConnectionArgs {
-    /// The bootstrap servers, as HOST:PORT,...
+    /// The bootstrap servers, as a comma-separated list of HOST:PORT
     #[arg(help_heading = HELP_HEADING, short = 'b', long, value_name = "BROKERS", requires = "topic")]
     bootstrap_server: Option<String>,
-    /// A property of librdkafka's or the Java client's configuration. For a password use -F: other
-    /// users can see the arguments of a command
+    /// Set a librdkafka or Java client property. Put passwords in a file (-F) instead, because
+    /// other users can see command-line arguments
     #[arg(help_heading = HELP_HEADING, short = 'X', value_name = "NAME=VALUE", requires = "topic")]
     property: Vec<String>,
-    /// A file with such properties [default: kcat's, which is $KCAT_CONFIG or ~/.config/kcat.conf]
+    /// Read client properties from this file [default: kcat's configuration, which is $KCAT_CONFIG
+    /// or ~/.config/kcat.conf]
     #[arg(help_heading = HELP_HEADING, short = 'F', long, value_name = "FILE", requires = "topic")]
     command_config: Option<OsString>,
-    /// Log in with OAUTHBEARER, as Amazon MSK's IAM needs. PROGRAM may have arguments, and runs without a
-    /// shell. It prints a token, a space, and the expiry in seconds or milliseconds since 1970
+    /// Authenticate with OAUTHBEARER tokens from this program, for example for Amazon MSK with IAM.
+    /// PROGRAM can have arguments, and runs without a shell. It must print a token, a space, and
+    /// the expiry time in seconds or milliseconds since 1970
     #[arg(help_heading = HELP_HEADING, long, value_name = "PROGRAM", requires = "topic")]
     token_command: Option<String>,
-    /// How many seconds a broker or --token-command may take to answer
+    /// The number of seconds to wait for a broker or --token-command to respond
     #[arg(
         help_heading = HELP_HEADING,
         long,

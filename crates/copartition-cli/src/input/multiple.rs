@@ -27,12 +27,12 @@ use crate::error::{CliError, CliResult};
 // The broker flags require an argument or a group with the id `topic`.
 #[command(group = ArgGroup::new("topic").args(["topics", "config"]).multiple(true))]
 pub(crate) struct MultipleInputArgs {
-    /// The files, each with the records of one topic; `-` is stdin. With --config NAME=FILE,
-    /// NAME:TOPIC is a live topic
+    /// The topics to compare, one per file. Use `-` for stdin. With --config NAME=FILE, NAME:TOPIC
+    /// is a live topic
     #[arg(value_name = "INPUT")]
     inputs: Vec<OsString>,
-    /// The partition counts: one for all files, or one for each input; for a live topic it is read
-    /// from the broker
+    /// The number of partitions: one count for all files, or one per input. For a live topic, the
+    /// default comes from the broker
     #[arg(
         short = 'n',
         long,
@@ -45,8 +45,8 @@ pub(crate) struct MultipleInputArgs {
     file: FileArgs,
     #[command(flatten)]
     selection: SelectionArgs,
-    /// A live topic of the broker that the flags below name; may be given more than once, and comes
-    /// after the inputs
+    /// A live topic to compare, in the cluster that -b or -F specifies. Can be repeated. These
+    /// topics come after the INPUT arguments in the comparison
     #[arg(
         id = "topics",
         short = 't',
@@ -55,7 +55,8 @@ pub(crate) struct MultipleInputArgs {
         help_heading = "Live topic"
     )]
     topics: Vec<String>,
-    /// A file of properties for the inputs that start with NAME and a colon, instead of -b and -F
+    /// Define the cluster NAME with a file of client properties. Inputs of the form NAME:TOPIC use
+    /// this file instead of -b and -F
     #[arg(long, value_name = "NAME=FILE", value_parser = parse_config, help_heading = "Live topic")]
     config: Vec<(String, OsString)>,
     #[command(flatten)]

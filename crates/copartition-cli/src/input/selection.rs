@@ -16,19 +16,19 @@ const GIB: usize = 1 << 30;
 /// The flags that select records by time or by key, and limit how many keys are kept.
 #[derive(Args)]
 pub(super) struct SelectionArgs {
-    /// Only the records since a time: 1h (an hour ago; or 90s, 30m, 2d), or like 2026-11-30 or
-    /// 2026-11-30T02:10 in UTC, or in milliseconds since 1970
+    /// Use only records from this time on: an age such as 90s, 30m, 1h or 2d, a UTC date or time
+    /// such as 2026-11-30 or 2026-11-30T02:10, or milliseconds since 1970
     #[arg(long, value_name = "TIME")]
     since: Option<String>,
-    /// Only the records before a time
+    /// Use only records before this time, which has the same format as --since
     #[arg(long, value_name = "TIME")]
     until: Option<String>,
-    /// Read only a share of the keys, such as 1%, each with all its records; it is the same keys in
-    /// every input
+    /// Use only a percentage of the keys, such as 1%, each with all its records. The same keys are
+    /// chosen in every input
     #[arg(long, value_name = "P%")]
     sample_keys: Option<KeySample>,
-    /// The most memory for keys, such as 64M or 2G. If they need more, a sample of them is kept, each
-    /// with all its records [default: 256M, or 64M for live topics and for identify]
+    /// The memory limit for keys, such as 64M or 2G. If the keys need more, a sample of them is
+    /// kept, each with all its records [default: 256M, or 64M for live topics and for identify]
     #[arg(long, value_name = "SIZE", value_parser = parse_memory_size)]
     key_memory: Option<usize>,
 }

@@ -144,7 +144,7 @@ impl Series {
 const METRICS: [Metric; 10] = [
     Metric {
         name: "records",
-        help: "Records read",
+        help: "Number of records read",
         kind: MetricType::Counter,
         series: |topic| {
             let counts = topic.totals.partition_records.iter().enumerate();
@@ -159,13 +159,14 @@ const METRICS: [Metric; 10] = [
     // misses the first increase of a series that appears later.
     Metric {
         name: "wrong_records",
-        help: "Records on a wrong partition",
+        help: "Number of records on the wrong partition",
         kind: MetricType::Counter,
         series: |topic| vec![Series::unlabeled(topic.totals.wrong_records())],
     },
     Metric {
         name: "wrong_records_by_rule",
-        help: "Records on a wrong partition, by the rule and the partition count that put them there",
+        help: "Number of records on the wrong partition, by the hash rule and partition count that \
+               put them there",
         kind: MetricType::Counter,
         series: |topic| {
             let series = topic.totals.wrong.iter().map(|wrong| Series {
@@ -180,43 +181,43 @@ const METRICS: [Metric; 10] = [
     },
     Metric {
         name: "null_key_records",
-        help: "Records without a key",
+        help: "Number of records with a null key",
         kind: MetricType::Counter,
         series: |topic| vec![Series::unlabeled(topic.totals.null_key_records)],
     },
     Metric {
         name: "empty_key_records",
-        help: "Records with an empty key",
+        help: "Number of records with an empty key",
         kind: MetricType::Counter,
         series: |topic| vec![Series::unlabeled(topic.totals.empty_key_records)],
     },
     Metric {
         name: "split_keys",
-        help: "Keys seen on more than one partition since partitions were last added",
+        help: "Number of keys seen on more than one partition since partitions were last added",
         kind: MetricType::Gauge,
         series: |topic| vec![Series::unlabeled(topic.totals.split_keys as u64)],
     },
     Metric {
         name: "partitions",
-        help: "The topic's partition count",
+        help: "Number of partitions in the topic",
         kind: MetricType::Gauge,
         series: |topic| vec![Series::unlabeled(topic.partition_count.into())],
     },
     Metric {
         name: "unread_records",
-        help: "Records written but not read yet",
+        help: "Number of records that copartition has not read yet (its lag)",
         kind: MetricType::Gauge,
         series: |topic| Vec::from_iter(topic.lag.map(Series::unlabeled)),
     },
     Metric {
         name: "readable",
-        help: "1 if every partition of the topic is read, 0 if not",
+        help: "1 if all partitions of the topic are being read, otherwise 0",
         kind: MetricType::Gauge,
         series: |topic| Vec::from_iter(topic.is_readable.map(u64::from).map(Series::unlabeled)),
     },
     Metric {
         name: "expected_partitioner",
-        help: "The partitioner that records are judged by",
+        help: "Always 1. The label names the partitioner that records are checked against",
         kind: MetricType::Gauge,
         series: |topic| {
             let partitioner = topic.expected_partitioner.unwrap_or("unknown");

@@ -15,9 +15,9 @@ use crate::output::Output;
 /// The values of `watch --format`, which offers only formats that can be streamed without end.
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(super) enum WatchFormat {
-    /// For people
+    /// Human-readable text
     Table,
-    /// One object per line
+    /// One JSON object per line
     Ndjson,
 }
 
