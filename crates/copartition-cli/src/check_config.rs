@@ -72,11 +72,11 @@ pub(crate) fn run(args: &CheckConfigArgs, output: &mut Output) -> CliResult {
 fn not_a_setting_error(position: usize, argument: &str) -> CliError {
     let actual = if Path::new(argument).is_file() {
         format!(
-            "{argument}, which is a file: use -F for a configuration file; copy the settings of a \
-             program"
+            "{argument}, which is a file. Use -F to read a configuration file. For source code, \
+             pass its settings as arguments"
         )
     } else {
-        "one word; for a file use -F".into()
+        "a name without a value. To read a configuration file, use -F".into()
     };
     CliError::Message(format!(
         "setting {position} must be NAME=VALUE, such as partitioner=murmur2_random, got {actual}"
@@ -101,9 +101,9 @@ fn unsupported_format_hint(client: &str) -> String {
     let example = find_example_arguments(client)
         .map(|arguments| format!(", such as `copartition check-config {arguments}`"));
     format!(
-        "; -F reads properties, JSON, YAML, TOML, INI and .env, but no programs and no other formats, \
-         such as Logstash's. Give the producer's settings as NAME=VALUE instead{}, or none if it has no \
-         setting for partitions",
+        "; -F reads properties, JSON, YAML, TOML, INI and .env files, but not source code or \
+         other formats such as Logstash's. Pass the producer's settings as NAME=VALUE arguments \
+         instead{}. If it has no partitioner settings, pass only the client's name",
         example.unwrap_or_default()
     )
 }

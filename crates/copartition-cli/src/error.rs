@@ -42,7 +42,7 @@ impl From<io::Error> for CliError {
     fn from(error: io::Error) -> Self {
         match error.kind() {
             ErrorKind::BrokenPipe => Self::StdoutClosed,
-            _ => Self::Message(format!("stdout: {error}")),
+            _ => Self::Message(format!("cannot write to stdout: {error}")),
         }
     }
 }
@@ -57,7 +57,7 @@ impl From<csv::Error> for CliError {
     fn from(error: csv::Error) -> Self {
         match error.into_kind() {
             csv::ErrorKind::Io(error) => Self::from(error),
-            kind => Self::Message(format!("stdout: {kind:?}")),
+            kind => Self::Message(format!("cannot write to stdout: {kind:?}")),
         }
     }
 }

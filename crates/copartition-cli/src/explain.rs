@@ -36,7 +36,9 @@ pub(crate) struct ExplainArgs {
 
 pub(crate) fn run(args: &ExplainArgs, output: &mut Output) -> CliResult {
     if args.key.is_stdin() {
-        return Err(CliError::Message("explain takes one key, got - for stdin".into()));
+        return Err(CliError::Message(
+            "explain cannot read keys from stdin: pass one key instead of -".into(),
+        ));
     }
 
     // A key with a schema is encoded with the newest version. `arguments` names the same key bytes

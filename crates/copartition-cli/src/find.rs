@@ -41,7 +41,9 @@ pub(crate) struct FindArgs {
 
 pub(crate) fn run(args: &FindArgs, output: &mut Output) -> CliResult {
     if args.key.is_stdin() {
-        return Err(CliError::Message("find takes one key, got - for stdin".into()));
+        return Err(CliError::Message(
+            "find cannot read keys from stdin: pass one key instead of -".into(),
+        ));
     }
     let page = args.report.html.open()?;
     let format = args.report.format();
@@ -103,7 +105,8 @@ pub(crate) fn run(args: &FindArgs, output: &mut Output) -> CliResult {
     }
     if search.records.len() == MAX_LISTED_RECORDS {
         print_note(&format!(
-            "only the first {MAX_LISTED_RECORDS} records are listed; --format ndjson prints all"
+            "only the first {MAX_LISTED_RECORDS} records are listed; use --format ndjson to print \
+             all of them"
         ));
     }
     let arguments = args.broker.to_cli_arguments(&args.topic, None).join(" ");

@@ -38,19 +38,20 @@ impl HtmlArg {
         // Symbolic links are resolved, so that the page replaces a link's target and not the link.
         let path = fs::canonicalize(typed_path).unwrap_or_else(|_| typed_path.into());
 
-        let invalid_path = |requirement: &str| {
-            CliError::Message(format!("{requirement}, got {}", typed_path.display()))
+        let invalid_path = |reason: &str| {
+            let path = typed_path.display();
+            CliError::Message(format!("cannot write the HTML report to {path}: {reason}"))
         };
         if let Some(directory) = path.parent()
             && !directory.as_os_str().is_empty()
             && !directory.is_dir()
         {
-            return Err(invalid_path("the folder for the page must exist"));
+            return Err(invalid_path("the directory does not exist"));
         }
         // The page must not replace a directory or a device.
         let is_special_file = || fs::metadata(&path).is_ok_and(|metadata| !metadata.is_file());
         if path.file_name().is_none() || is_special_file() {
-            return Err(invalid_path("the page must be a file"));
+            return Err(invalid_path("it is not a regular file"));
         }
 
         // The name is random and not the process id. That id is the same for every run in a
@@ -81,7 +82,7 @@ impl PageFile {
     pub(crate) fn write(&self, report: Report, command_line: &str) -> CliResult<()> {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         let now = format_timestamp(i64::try_from(now.as_millis()).unwrap_or(i64::MAX));
-        let report = report.with_command(command_line).with_note(format!("Made {now}"));
+        let report = report.with_command(command_line).with_note(format!("Generated at {now}"));
         self.write_atomically(report.to_html_page().as_bytes()).map_err(|error| {
             let _ = fs::remove_file(&self.temporary_path);
             file_error(&self.typed_path, &error)
@@ -130,7 +131,8 @@ pub(crate) fn reject_input_as_page(
 
     if inputs.iter().any(|input| fs::canonicalize(input).is_ok_and(|input| input == page)) {
         return Err(CliError::Message(format!(
-            "the page must not replace an input, got {}; give --html another file name",
+            "the HTML report would overwrite the input file {}: pass a different file name to \
+             --html",
             typed_path.display()
         )));
     }

@@ -69,7 +69,7 @@ impl InputArgs {
     pub(crate) fn open_with_label(&self, label: Option<LabelSource>) -> CliResult<OpenInput<'_>> {
         if !self.is_specified() {
             return Err(CliError::Message(
-                "a file, - for stdin, or a topic must be given, got none".into(),
+                "no input was given: pass a file, - for stdin, or -t TOPIC for a live topic".into(),
             ));
         }
         let explicit_count = self.explicit_partition_count()?;
@@ -249,7 +249,7 @@ fn mixed_topics_error(files: &[OsString], first: &str, other: &str) -> CliError 
     let files = files.iter().map(|file| shell_quote_path(&file.to_string_lossy()));
     let files = files.collect::<Vec<_>>().join(" ");
     CliError::Message(format!(
-        "the files must be of one topic, got {first} and {other}: give the files of one topic, or \
-         compare the topics with `copartition compare {files} -n N,N`"
+        "the files are from different topics, {first} and {other}: pass the files of only one \
+         topic, or compare the topics with `copartition compare {files} -n N,N`"
     ))
 }

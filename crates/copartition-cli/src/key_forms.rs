@@ -83,7 +83,10 @@ impl KeyFormsArgs {
 
 pub(crate) fn run(args: &KeyFormsArgs, output: &mut Output) -> CliResult {
     if args.texts.iter().any(|text| text == "-") {
-        return Err(CliError::Message("key takes texts, got - for stdin".into()));
+        return Err(CliError::Message(
+            "`copartition key` cannot read keys from stdin: pass them as arguments instead of -"
+                .into(),
+        ));
     }
     let resolved = args.partitioner.resolve()?;
     let partitions = args.partitions.as_deref().map(parse_partition_count).transpose()?;

@@ -20,10 +20,8 @@ fn main() -> ExitCode {
     let run = || copartition_cli::run(&argv, Box::new(stdout), has_color);
     catch_unwind(AssertUnwindSafe(run)).unwrap_or_else(|_| {
         // The panic hook has already printed the panic's message.
-        let _ = writeln!(
-            io::stderr(),
-            "copartition: this is a defect of copartition: please report it"
-        );
+        let _ =
+            writeln!(io::stderr(), "copartition: internal error: this is a bug, please report it");
         ExitCode::from(2)
     })
 }

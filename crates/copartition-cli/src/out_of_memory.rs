@@ -71,7 +71,7 @@ fn exit_if_null(block: *mut u8) -> *mut u8 {
 #[cold]
 fn exit_out_of_memory() -> ! {
     let message =
-        b"copartition: there is not enough memory: keep fewer keys with --key-memory 64M\n";
+        b"copartition: out of memory: keep fewer keys, for example with --key-memory 64M\n";
     let _ = io::stderr().write_all(message);
     std::process::exit(2)
 }

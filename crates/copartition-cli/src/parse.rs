@@ -21,8 +21,8 @@ use crate::stderr::print_note;
 
 /// Required flags, each with the tip that is printed when the flag is missing.
 const MISSING_FLAG_TIPS: [(&str, &str); 2] = [
-    ("--partitions", "the partition count is what `kafka-topics.sh --describe` prints"),
-    ("--to", "--to is the partition count after the change; or use --to-partitioner"),
+    ("--partitions", "`kafka-topics.sh --describe` prints a topic's partition count"),
+    ("--to", "use --to for the new partition count, or --to-partitioner for the new partitioner"),
 ];
 
 /// Parses `argv`, which starts with the program's name.
@@ -99,8 +99,8 @@ pub(crate) fn print_help_or_usage_error(mut error: clap::Error, argv: &[OsString
         // A failed write is ignored, because a reader such as `head` may have closed the pipe.
         let _ = error.print();
     } else if arguments().any(|argument| argument.starts_with("--redact")) {
-        let summary = error.kind().as_str().unwrap_or("the arguments are not understood");
-        print_note(&format!("{summary} (not shown because of --redact)"));
+        let summary = error.kind().as_str().unwrap_or("invalid arguments");
+        print_note(&format!("{summary} (details are hidden by --redact)"));
     } else if arguments().any(|argument| escape_invisible(&argument) != argument) {
         for line in error.render().to_string().lines() {
             eprintln!("{}", escape_invisible(line));

@@ -119,13 +119,15 @@ impl SchemaSourceArgs {
         }
         if format != KeyFormat::Utf8 {
             return Err(CliError::Message(format!(
-                "with a schema, key format must be utf8, hex or base64, got {}",
+                "with a schema, the key format must be utf8, hex or base64, got {}",
                 format.name()
             )));
         }
         let Some(text) = text.to_str() else {
             return Err(CliError::Message(
-                "with a schema, the key must be UTF-8, got other bytes".into(),
+                "the key is not valid UTF-8, so it cannot be serialized with a schema: pass raw \
+                 key bytes in the hex or base64 key format"
+                    .into(),
             ));
         };
 
@@ -146,8 +148,8 @@ impl SchemaSourceArgs {
         }
         if self.key_schema.is_some() {
             return Err(CliError::Message(
-                "the schema's id is a part of the key bytes: add --schema-id ID. `copartition key \
-                 BYTES --as hex` shows the id in a key of the topic"
+                "--key-schema needs --schema-id ID, because the id is part of the key bytes. To \
+                 find the id, run `copartition key BYTES --as hex` on a key from the topic"
                     .into(),
             ));
         }
@@ -155,8 +157,8 @@ impl SchemaSourceArgs {
             (Some(subject), _) => Ok(SchemaSelector::Subject(subject.clone())),
             (None, Some(topic)) => Ok(SchemaSelector::Subject(format!("{topic}-key"))),
             (None, None) => Err(CliError::Message(
-                "the key's schema must be named, such as --subject orders-key or --schema-id 7, \
-                 got none"
+                "no key schema was selected: add an option such as --subject orders-key or \
+                 --schema-id 7"
                     .into(),
             )),
         }

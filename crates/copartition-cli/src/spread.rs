@@ -48,8 +48,8 @@ pub(crate) fn run(args: &SpreadArgs, output: &mut Output) -> CliResult {
     let page = args.report.html.open()?;
     if args.input.is_record_sample() {
         return Err(CliError::Message(
-            "--sample reads the same number from each partition, so that any load looks even: use \
-             --since, or --sample-keys 1%"
+            "spread cannot use --sample, which reads the same number of records from each \
+             partition and would hide any skew: use --since or --sample-keys 1% instead"
                 .into(),
         ));
     }
@@ -75,8 +75,9 @@ pub(crate) fn run(args: &SpreadArgs, output: &mut Output) -> CliResult {
     let summary = input.read(|source| analysis.read_source(source))?;
     // A dump may write null keys as a text such as `NULL`, which would look like a hot key.
     for (key, records) in analysis.null_like_keys() {
+        let subject = if records == 1 { "record has" } else { "records have" };
         print_note(&format!(
-            "records whose key is the text {key}: {records}; if that stands for a null key, use \
+            "{records} {subject} the text {key} as the key; if that means a null key, use \
              --null-token {key}"
         ));
     }

@@ -82,7 +82,7 @@ pub(crate) fn run(args: &VerifyArgs, output: &mut Output) -> CliResult {
 
     if result.is_list_truncated && matches!(format, OutputFormat::Csv | OutputFormat::Ndjson) {
         print_note(&format!(
-            "only {} of {} wrong records are listed; --top sets the number",
+            "only {} of {} misplaced records are listed; --top sets the limit",
             result.mismatches.len(),
             result.totals.wrong_records
         ));
@@ -118,7 +118,8 @@ fn read_key_set(path: &OsStr) -> CliResult<HashSet<Vec<u8>>> {
         if used_bytes > DEFAULT_KEY_MEMORY {
             let limit_mib = DEFAULT_KEY_MEMORY >> 20;
             return Err(CliError::Message(format!(
-                "{name}: the keys must fit in {limit_mib} MiB of memory, got more"
+                "{name}: the keys need more than {limit_mib} MiB of memory; pass fewer keys to \
+                 --keys"
             )));
         }
     }

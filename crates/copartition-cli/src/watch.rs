@@ -147,7 +147,8 @@ fn watch_until_stopped(
     while !stop_flag.load(Ordering::Relaxed) {
         for new_topic in follower.topics_mut().iter().skip(states.len()) {
             let (name, partition_count) = (new_topic.name(), new_topic.partition_count());
-            print_note(&format!("{name}: {} partitions now", partition_count.get()));
+            let noun = if partition_count.get() == 1 { "partition" } else { "partitions" };
+            print_note(&format!("{name}: {} {noun} now", partition_count.get()));
             states.push(TopicState::new(make_watcher(name, partition_count)));
         }
 
@@ -249,7 +250,9 @@ fn register_stop_signals() -> CliResult<Arc<AtomicBool>> {
     register_conditional_shutdown(SIGINT, EXIT_INTERRUPTED.into(), Arc::clone(&flag))
         .and_then(|_| register(SIGINT, Arc::clone(&flag)))
         .and_then(|_| register(SIGTERM, Arc::clone(&flag)))
-        .map_err(|error| CliError::Message(format!("signals: {error}")))?;
+        .map_err(|error| {
+            CliError::Message(format!("cannot install the signal handlers: {error}"))
+        })?;
     Ok(flag)
 }
 

@@ -97,11 +97,16 @@ impl WhereArgs {
     fn reject_single_key_flags(&self) -> CliResult<()> {
         if self.history.is_some() || self.topic.is_some() || self.html.is_specified() {
             return Err(CliError::Message(
-                "--history, --topic and --html take one key, got - for stdin".into(),
+                "--history, --topic and --html cannot be used with keys from stdin: pass one key \
+                 instead of -"
+                    .into(),
             ));
         }
         if self.display.schemas.is_specified() && !is_raw_bytes_format(self.key.format.key_format) {
-            return Err(CliError::Message("a schema encodes one key, got - for stdin".into()));
+            return Err(CliError::Message(
+                "keys from stdin cannot be serialized with a schema: pass one key instead of -"
+                    .into(),
+            ));
         }
         Ok(())
     }
@@ -124,7 +129,9 @@ pub(crate) fn run(args: &WhereArgs, output: &mut Output) -> CliResult {
     }
     if args.null_token.is_some() {
         return Err(CliError::Message(
-            "--null-token needs - as the key, which reads keys from stdin, got another key".into(),
+            "--null-token applies only to keys from stdin: pass - as the key, or use --no-key for \
+             a null key"
+                .into(),
         ));
     }
 
@@ -143,7 +150,7 @@ pub(crate) fn run(args: &WhereArgs, output: &mut Output) -> CliResult {
     };
 
     if args.topic.is_some() && result.commands.is_empty() {
-        print_note("no command: such a record can be on any partition");
+        print_note("no read commands are printed, because this record can be on any partition");
     }
     if let Some(key) = key
         && let Some(note) = delivery_note(resolved.partitioner, key, partition_count)

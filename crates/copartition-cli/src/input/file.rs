@@ -261,7 +261,7 @@ impl FileArgs {
             ([], None) => Ok(self.reads_all_fields.then_some(KeyField::AllFields)),
             ([field], None) => Ok(Some(KeyField::Single(field.clone()))),
             ([] | [_], Some(_)) => Err(CliError::Message(format!(
-                "--key-field must be given twice or more for --key-field-separator, got {}",
+                "--key-field-separator needs at least two --key-field options, got {}",
                 self.key_field.len()
             ))),
             (fields, separator) => {
@@ -308,6 +308,6 @@ fn starts_like_parquet(file: &mut File) -> io::Result<bool> {
 /// Returns the error for an argument that applies only to files, but is used with a live topic.
 pub(super) fn files_only_error(flag: &str) -> CliError {
     CliError::Message(format!(
-        "{flag} is only for files: a live topic has its own keys and partitions"
+        "{flag} cannot be used with a live topic, whose keys and partitions come from the broker"
     ))
 }

@@ -208,14 +208,15 @@ impl BrokerArgs {
         let noun = if count == 1 { "partition" } else { "partitions" };
         match explicit_count.map(PartitionCount::get) {
             Some(explicit) if explicit != count => {
-                print_note(&format!("{name}: {count} {noun} now, but read as one with {explicit}"));
+                print_note(&format!("{name}: {count} {noun} now, but using {explicit} from -n"));
             }
             _ => print_note(&format!("{name}: {count} {noun} now")),
         }
 
         if let Some(max_records) = self.sample {
             print_note(&format!(
-                "{name}: a sample of at most {max_records} records, evenly from the partitions"
+                "{name}: sampling at most {max_records} records, divided evenly among the \
+                 partitions"
             ));
         }
         if let Some(hidden) = reader.info().hidden_offsets {
@@ -301,7 +302,7 @@ impl ConnectionArgs {
 pub(crate) fn print_ignored_properties(names: &[String]) {
     if !names.is_empty() {
         let names = names.join(", ");
-        print_note(&format!("ignored properties, which librdkafka does not have: {names}"));
+        print_note(&format!("ignoring properties that librdkafka does not support: {names}"));
     }
 }
 

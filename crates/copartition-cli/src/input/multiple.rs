@@ -115,7 +115,7 @@ impl MultipleInputArgs {
         let input_count = specs.len();
         if input_count < 2 {
             return Err(CliError::Message(format!(
-                "at least two inputs must be given, got {input_count}"
+                "compare needs at least two files or topics, got {input_count}"
             )));
         }
         let counts = self.partitions.iter().map(|count| parse_partition_count(count));
@@ -130,7 +130,7 @@ impl MultipleInputArgs {
             _ if counts.len() == input_count => PartitionCounts::PerInput(counts),
             _ => {
                 return Err(CliError::Message(format!(
-                    "partition counts must be one for all files or one for each of the \
+                    "-n needs one partition count for all files, or one for each of the \
                      {input_count} inputs, got {}",
                     counts.len()
                 )));
@@ -168,7 +168,7 @@ impl MultipleInputArgs {
             });
             if !is_used {
                 return Err(CliError::Message(format!(
-                    "an input must be {name}:TOPIC for --config {name}, got none"
+                    "no input uses --config {name}: add an input of the form {name}:TOPIC"
                 )));
             }
         }
@@ -200,14 +200,13 @@ impl MultipleInputArgs {
             && !Path::new(path).exists()
         {
             return Err(CliError::Message(format!(
-                "{full_name}: no such file, and no --config {cluster}=FILE that would make it a \
-                 topic"
+                "{full_name}: no such file. If this is a live topic, add --config {cluster}=FILE"
             )));
         }
         let Some(partition_count) = explicit_count else {
             return Err(CliError::Message(format!(
-                "{full_name}: the partition count of a file must be given with -n, got none: \
-                 `kafka-topics.sh --describe` prints it (-n 12, or -n 12,6 for two files)"
+                "{full_name}: the partition count is missing: add -n 12, for example, or -n 12,6 \
+                 for two files. `kafka-topics.sh --describe` prints a topic's partition count"
             )));
         };
 

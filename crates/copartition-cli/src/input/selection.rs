@@ -37,7 +37,7 @@ impl SelectionArgs {
     /// Prints a reminder that the result is about a sample, if `--sample-keys` is set.
     pub(super) fn print_sample_note(&self) {
         if let Some(fraction) = self.sample_keys {
-            print_note(&format!("a sample: {fraction} of the keys, each with all its records"));
+            print_note(&format!("sampling {fraction} of the keys, each with all its records"));
         }
     }
 

@@ -48,7 +48,7 @@ impl Metrics {
     /// Starts the HTTP server on a new thread, which runs until the process exits.
     pub(super) fn serve(address: SocketAddr) -> CliResult<Self> {
         let listener = TcpListener::bind(address)
-            .map_err(|error| CliError::Message(format!("--listen {address}: {error}")))?;
+            .map_err(|error| CliError::Message(format!("cannot listen on {address}: {error}")))?;
         let metrics = Self::default();
         let mut registry = Registry::with_prefix("copartition");
         registry.register_collector(Box::new(metrics.clone()));

@@ -55,7 +55,7 @@ impl TopicState {
                 && let Some(inferred) = self.watcher.try_infer_partitioner()
             {
                 print_note(&format!(
-                    "{name}: expecting {inferred}, which identify finds in its records"
+                    "{name}: expecting {inferred}, which was detected from the topic's records"
                 ));
             }
             findings.extend(self.watcher.evaluate(partition_count, now));

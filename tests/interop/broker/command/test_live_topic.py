@@ -171,7 +171,7 @@ def test_the_count_that_is_given_holds_and_both_are_said(new_topic):
     servers = topic.bootstrap_servers
     document, said = spread(topic.name, "-n", "5", servers=servers)
     assert records(document) == [0, 0, 1, 0, 0]
-    assert said == f"copartition: {topic.name}: 3 partitions now, but read as one with 5\n"
+    assert said == f"copartition: {topic.name}: 3 partitions now, but using 5 from -n\n"
     process = start("-t", topic.name, "-n", "2", servers=servers)
     stdout, stderr = process.communicate(timeout=SECONDS)
     assert (process.returncode, stdout) == (2, "")
@@ -352,9 +352,10 @@ def test_a_sample_has_as_many_records_as_are_asked_for_but_no_load(new_topic):
             env=os.environ | {"KCAT_CONFIG": ""},
         )
         assert json.loads(ran.stdout)["records"] == expected
-        assert f"a sample of at most {sample} records, evenly from the partitions" in ran.stderr
+        note = f"sampling at most {sample} records, divided evenly among the partitions"
+        assert note in ran.stderr
     why = refused(topic.name, "--sample", "30", servers=topic.bootstrap_servers)
-    assert why.startswith("--sample reads the same number from each partition")
+    assert why.startswith("spread cannot use --sample, which reads the same number of records")
 
 
 def test_each_connection_error_is_one_line(new_topic, own):
@@ -431,7 +432,9 @@ def test_a_user_with_read_rights_can_read(own_topic, own, tmp_path):
         '    username="alice" \\\n    password="alice-secret";\n'
         "group.id=a-group\nenable.auto.commit=true\nkey.serializer=a.B\nvalue.serializer=a.B\n"
     )
-    ignored = "ignored properties, which librdkafka does not have: key.serializer, value.serializer"
+    ignored = (
+        "ignoring properties that librdkafka does not support: key.serializer, value.serializer"
+    )
     for asked, environment in (["-F", str(java)], {}), ([], {"KCAT_CONFIG": str(java)}):
         document, said = spread(topic.name, *asked, **environment)
         assert records(document) == [0, 3]

@@ -151,7 +151,7 @@ def watching(broker, *arguments):
     try:
         # It tells each topic's partition count when it reads it.
         first = process.stderr.readline()
-        assert " partitions now" in first, first
+        assert first.endswith((" partitions now\n", ": 1 partition now\n")), first
         yield Watch(process, port)
         process.send_signal(signal.SIGTERM)
         assert process.wait(SECONDS) == 0, process.stderr.read()
