@@ -1345,7 +1345,10 @@ export interface Plan {
   readonly moved?: MovedKey[] | null;
   /** The number of keys that move. */
   readonly movedKeys?: number;
-  /** The number of records whose key moves, excluding those that another partitioner wrote. */
+  /**
+   * The number of records that move. Those that the new partitioner already wrote move only if the
+   * partition count changes too.
+   */
   readonly movedRecords?: number;
   /** The number of records with a null key. */
   readonly nullKeyRecords?: number;

@@ -5,11 +5,13 @@
 //! the moved keys and the *flows*: the keys and records for each pair of old and new partition. In
 //! this file, `("java", 12)` stands for a partitioner and a partition count.
 
-use copartition::{PartitionCount, resolve};
+use std::collections::BTreeMap;
+
+use copartition::{PartitionCount, Rule, resolve};
 use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{
     Analysis, AnalysisResult, KeyDisplay, MoveCounter, ObservedTopic, Partitioning, Plan,
-    PlanTotals, SimulatedAssigner, SpreadCounter, VerifyOptions,
+    PlanTotals, SimulatedAssigner, SpreadCounter, Status, VerifyOptions,
 };
 use copartition_input::{InputFormat, ReadOptions, open};
 use fastrand::Rng;
@@ -387,6 +389,55 @@ fn only_the_records_of_the_client_that_changes_move() -> TestResult {
     let counted = plan.counted.ok_or("expected key counts")?;
     assert_eq!((counted.keys, counted.moved_keys, counted.moved_records), (40, 28, 28));
     assert_eq!(counted.elsewhere_records, 0);
+    Ok(())
+}
+
+/// Real producers wrote the examples with 12 partitions: Java the orders, librdkafka the payments,
+/// and both the purchases. Each record moves from the partition that it is on, whoever wrote it.
+#[test]
+fn records_of_the_new_partitioner_move_if_the_count_changes_too() -> TestResult {
+    let examples: [&'static [u8]; 3] = [
+        include_bytes!("../../../examples/data/orders.ndjson"),
+        include_bytes!("../../../examples/data/payments.ndjson"),
+        include_bytes!("../../../examples/data/purchases.ndjson"),
+    ];
+    let crc32 = Rule::named("crc32").ok_or("no such rule")?;
+    for example in examples {
+        for new_count in [7, 12, 24] {
+            let partition_count = PartitionCount::try_from(i64::from(new_count))?;
+            let mut expected_flows: BTreeMap<(u32, u32), u64> = BTreeMap::new();
+            let mut expected_moves: BTreeMap<String, u64> = BTreeMap::new();
+            for record in serde_json::Deserializer::from_slice(example).into_iter() {
+                let record: serde_json::Value = record?;
+                let key = record.get("key").and_then(|key| key.as_str()).ok_or("no key")?;
+                let from = record.get("partition").and_then(|partition| partition.as_u64());
+                let from = u32::try_from(from.ok_or("no partition")?)?;
+                let to = crc32.partition(key.as_bytes(), partition_count);
+                *expected_flows.entry((from, to)).or_default() += 1;
+                if from != to {
+                    *expected_moves.entry(key.into()).or_default() += 1;
+                }
+            }
+
+            let mut counter = move_counter(("java", 12), ("librdkafka", new_count))?;
+            let options = ReadOptions::default();
+            counter.read_source(
+                open(InputFormat::Ndjson, "in", Box::new(example), &options)?.as_mut(),
+            )?;
+            let plan = make_plan(&counter);
+
+            let counted = plan.totals.counted.as_ref().ok_or("expected key counts")?;
+            assert_eq!((plan.status(), counted.elsewhere_records), (Status::Passed, 0));
+            assert_eq!(counted.moved_keys, expected_moves.len());
+
+            let moves =
+                plan.moved.iter().flatten().map(|moved| (moved.key.to_text(), moved.records));
+            assert_eq!(BTreeMap::from_iter(moves), expected_moves);
+            let flows =
+                plan.flows.iter().flatten().map(|flow| ((flow.from, flow.to), flow.records));
+            assert_eq!(BTreeMap::from_iter(flows), expected_flows);
+        }
+    }
     Ok(())
 }
 

@@ -2425,7 +2425,9 @@ class Plan(Answer):
 
     @property
     def moved_records(self) -> int | None:
-        """The number of records whose key moves, excluding those that another partitioner wrote."""
+        """The number of records that move. Those that the new partitioner already wrote move only
+        if the partition count changes too.
+        """
         return self._given.get("moved_records")
 
     @property

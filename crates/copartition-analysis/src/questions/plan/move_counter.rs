@@ -2,8 +2,8 @@
 //!
 //! A key's partitions before and after the change are computed from the key. If the input also says
 //! which partition each record is on, that is used in three ways: to infer the current partitioner,
-//! to exclude the records that another partitioner wrote, and to count **misplaced** records, which
-//! neither side of the change explains.
+//! to recognize the records that the new partitioner already wrote, and to count **misplaced**
+//! records, which neither partitioner explains.
 
 use std::collections::BTreeMap;
 
@@ -92,6 +92,27 @@ impl KeyRecords {
     fn count_at(&self, placement: Placement) -> u64 {
         let partition = assigned_partition(placement);
         partition.and_then(|partition| self.by_partition.get(&partition)).copied().unwrap_or(0)
+    }
+
+    /// Counts the records that the old partitioner wrote. `old` and `new` are the key's placements
+    /// by the old and the new partitioner, both with the partition count before the change.
+    ///
+    /// All records count if their partitions do not show which partitioner wrote them.
+    fn count_from_old_partitioner(&self, old: Placement, new: Placement) -> u64 {
+        if old == new {
+            return self.total;
+        }
+
+        let on_old_partition = self.count_at(old);
+        let on_new_partition = self.count_at(new);
+        // If the old partitioner gives the key a partition, and records are on the old or the new
+        // one, it wrote those on the old one. Otherwise it may have written any record that is not
+        // on the new partition.
+        if matches!(old, Placement::Partition(_)) && on_old_partition + on_new_partition > 0 {
+            on_old_partition
+        } else {
+            self.total - on_new_partition
+        }
     }
 }
 
@@ -276,50 +297,47 @@ impl MoveCounter {
             .count()
     }
 
+    /// Returns where a producer that has already switched to the new partitioner puts `key`, or
+    /// `None` if the rule does not change. The topic still has its old partition count, so such a
+    /// producer uses that count.
+    fn place_after_early_switch(&self, key: &[u8]) -> Option<Placement> {
+        if self.from.has_same_rule(self.to) {
+            return None;
+        }
+        let switched = Partitioning { partition_count: self.from.partition_count, ..self.to };
+        Some(self.place(switched, key))
+    }
+
     /// Returns the routes of all keys, including the keys that stay.
     ///
-    /// A key has two routes if several partitioners wrote it. Only the records of the partitioner
-    /// that changes move. The others are counted as staying on the key's new partition.
+    /// A key has two routes if several partitioners wrote it. The records that the new partitioner
+    /// wrote move only if the partition count changes too.
     fn routes(&self) -> impl Iterator<Item = KeyRoute<'_>> {
         self.keys.iter().flat_map(|(key, key_records)| {
             let from = self.place(self.from, key);
             let to = self.place(self.to, key);
-            let affected = self.count_affected_records(key_records, from, to);
-            let unaffected = key_records.total - affected;
+            let switched = self.place_after_early_switch(key).unwrap_or(from);
+            let old_records = key_records.count_from_old_partitioner(from, switched);
+            let other_records = key_records.total - old_records;
 
             // A key whose records all have weight 0 still gets one route.
-            let affected_route = (affected > 0 || unaffected == 0).then_some(KeyRoute {
+            let old_route = (old_records > 0 || other_records == 0).then_some(KeyRoute {
                 key,
                 from,
                 to,
-                records: affected,
+                records: old_records,
             });
-            let unaffected_route =
-                (unaffected > 0).then_some(KeyRoute { key, from: to, to, records: unaffected });
-            affected_route.into_iter().chain(unaffected_route)
+            // If the new partitioner wrote none of the other records, neither side of the change
+            // applies to them, and they count as staying.
+            let other_from = if key_records.count_at(switched) > 0 { switched } else { to };
+            let other_route = (other_records > 0).then_some(KeyRoute {
+                key,
+                from: other_from,
+                to,
+                records: other_records,
+            });
+            old_route.into_iter().chain(other_route)
         })
-    }
-
-    /// Counts the records of a key that the change affects: those that the old partitioner wrote.
-    /// `from` and `to` are the key's placements.
-    ///
-    /// All records count if the rule does not change, or if their partitions do not show which
-    /// partitioner wrote them.
-    fn count_affected_records(&self, records: &KeyRecords, from: Placement, to: Placement) -> u64 {
-        if from == to || self.from.has_same_rule(self.to) {
-            return records.total;
-        }
-
-        let on_old_partition = records.count_at(from);
-        let on_new_partition = records.count_at(to);
-        // If the old partitioner gives the key a partition, and records are on the old or the new
-        // one, it wrote those on the old one. Otherwise it may have written any record that is not
-        // on the new partition.
-        if matches!(from, Placement::Partition(_)) && on_old_partition + on_new_partition > 0 {
-            on_old_partition
-        } else {
-            records.total - on_new_partition
-        }
     }
 
     /// Counts the records of all keys that were kept.
@@ -328,19 +346,12 @@ impl MoveCounter {
     }
 
     /// Counts the records that are neither where the old partitioner puts them nor, if the rule
-    /// changes, where the new one does.
+    /// changes, where the new one does. Both are tested with the partition count before the change.
     pub(super) fn count_misplaced_records(&self) -> u64 {
         let mut misplaced = 0;
         for (key, key_records) in self.keys.iter() {
             let Placement::Partition(old_partition) = self.place(self.from, key) else { continue };
-            // Some producers may already use a new rule, so the key's partition after the change is
-            // accepted too. It is computed with the new partition count. If only the count changes,
-            // no record can have been written with it yet.
-            let new_partition = if self.from.has_same_rule(self.to) {
-                None
-            } else {
-                assigned_partition(self.place(self.to, key))
-            };
+            let new_partition = self.place_after_early_switch(key).and_then(assigned_partition);
 
             for (&partition, &records) in &key_records.by_partition {
                 if partition != old_partition && Some(partition) != new_partition {
@@ -352,8 +363,18 @@ impl MoveCounter {
     }
 
     /// Returns the keys whose partition changes, in ascending order of their bytes.
+    ///
+    /// A key that moves from two partitions is listed once, with the old partitioner's partition
+    /// and the records of both.
     pub(super) fn find_moved_keys(&self, key_display: &KeyDisplay) -> Vec<MovedKey> {
         let mut moves: Vec<_> = self.routes().filter(|route| route.from != route.to).collect();
+        moves.dedup_by(|second, first| {
+            let is_same_key = second.key == first.key;
+            if is_same_key {
+                first.records += second.records;
+            }
+            is_same_key
+        });
         moves.sort_unstable_by_key(|route| route.key);
         moves
             .into_iter()

@@ -103,7 +103,8 @@ pub struct PlanCounts {
     pub moved_keys: usize,
     /// The total number of records.
     pub records: u64,
-    /// The number of records whose key moves, excluding those that another partitioner wrote.
+    /// The number of records that move. Those that the new partitioner already wrote move only if
+    /// the partition count changes too.
     pub moved_records: u64,
     /// The number of records with a null key.
     #[serde(flatten, serialize_with = "deprecated::null_key_records")]
