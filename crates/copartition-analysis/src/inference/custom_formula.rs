@@ -21,10 +21,11 @@ use serde::Serialize;
 use super::custom_hash::{CustomHash, TESTED_HASH_VARIANTS};
 use super::hypothesis::Hypothesis;
 use super::key_part::CustomKeyPart;
-use super::observation::{ByteSet, Observation, keys_with_partitions};
+use super::observation::{ByteSet, Observation, keys_with_partitions, only_partition};
 use super::p_value_limits::MAX_RARE_P_VALUE;
 use super::significance::exact_fit_p_value;
 use crate::clients::ranked_rules;
+use crate::key::HashedForm;
 
 /// The text that introduces a `split-keys` command, which needs no partitioner name.
 pub(crate) const UNNAMED_FORMULA_HINT: &str =
@@ -54,10 +55,17 @@ pub(super) struct FormulaFit {
 
 impl ByHand {
     /// Finds a formula that explains every observation with a significant p-value.
+    ///
+    /// Keys that are all on one partition are no evidence for a formula over the whole key. Such
+    /// formulas mix poorly, and may depend only on bytes that all keys share: `h = 10 * h + byte`
+    /// modulo 2 puts every key that ends in `k` on partition 1.
     pub(super) fn find(
         observations: &[&Observation<'_>],
         partition_count: PartitionCount,
     ) -> Option<FormulaFit> {
+        if only_partition(observations).is_some() {
+            return find_key_part_formula(observations, partition_count);
+        }
         find_whole_key_formulas(observations, partition_count)
             .find(|fit| fit.p_value <= MAX_RARE_P_VALUE)
             .or_else(|| find_key_part_formula(observations, partition_count))
@@ -147,12 +155,19 @@ fn find_key_part_formula(
     observations: &[&Observation<'_>],
     partition_count: PartitionCount,
 ) -> Option<FormulaFit> {
-    let default_rules: Vec<&'static Rule> = ranked_rules()
+    let mut default_rules: Vec<&'static Rule> = ranked_rules()
         .iter()
         .filter(|(_, usage)| *usage == Some(Usage::Default))
         .map(|(rule, _)| *rule)
         .collect();
     let tested = CustomKeyPart::all().count() * default_rules.len();
+    // A weak hash can put all keys on one partition merely because they end in the same byte.
+    if only_partition(observations).is_some() {
+        default_rules.retain(|&rule| {
+            !Hypothesis { rule, form: HashedForm::WholeKey, partition_count }.has_weak_hash()
+        });
+    }
+
     let keys = || observations.iter().map(|observation| observation.key);
     let key_bytes = ByteSet::from_keys(observations);
 

@@ -186,6 +186,40 @@ fn each_custom_partitioner_gets_its_verdict_and_description() -> TestResult {
     Ok(())
 }
 
+/// A simple formula may depend only on bytes that all keys share. For example, `h = 10 * h + byte`
+/// modulo 2 depends only on the last byte, and so does the remainder of a number.
+#[test]
+fn keys_on_one_partition_are_no_evidence_for_a_formula() -> TestResult {
+    let key_shapes: [MakeKey; 3] = [
+        |_, rng| format!("{:08x}-k", rng.u32(..)),
+        |index, _| format!("user{index}@example.com"),
+        |index, _| format!("{}000", 1_700_000_000 + index),
+    ];
+    let mut rng = Rng::with_seed(1);
+    for make_key in key_shapes {
+        for (partition_count, partition) in [(2, 0), (2, 1), (4, 3), (10, 7), (31, 14)] {
+            let keys: Vec<_> =
+                (0..300).map(|index| (make_key(index, &mut rng), partition)).collect();
+            let identified = identify_keys(partition_count, keys)?;
+            assert_eq!(identified.verdict, Verdict::Constant, "{}", identified.sentence);
+            assert!(identified.by_hand.is_none());
+        }
+    }
+    Ok(())
+}
+
+/// A dump of one partition has such keys. Murmur2 mixes well, so its fit is no coincidence.
+#[test]
+fn murmur2_of_a_key_part_is_named_even_if_all_keys_are_on_one_partition() -> TestResult {
+    let count = PartitionCount::try_from(6)?;
+    let keys = (0..600)
+        .map(|id| format!("DE{:02}{:08}{id:010}", id % 97, 10_010_010 + id % 40))
+        .filter(|key| java_partition(key.get(..12), count) == 3);
+    let identified = identify_keys(6, keys.map(|key| (key, 3)))?;
+    assert_eq!(identified.by_hand.and_then(|formula| formula.rule), Some("murmur2"));
+    Ok(())
+}
+
 /// With too few keys, the result says how many keys would reveal two partitioners. That estimate
 /// must suffice, which depends on `SAFETY_FACTOR` and `MAX_SAMPLE_SIZE` in `src/inference`.
 #[test]
