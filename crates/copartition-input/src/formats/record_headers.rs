@@ -6,6 +6,7 @@
 use std::ffi::CStr;
 use std::sync::LazyLock;
 
+use base64::prelude::{BASE64_STANDARD, Engine as _};
 use copartition::key::KeyFormat;
 use memchr::memmem::Finder;
 use serde_json::Value;
@@ -110,19 +111,31 @@ impl SeenHeaders {
 
 /// Returns whether a dead letter's headers say that it had this partition in its source topic too.
 pub(super) fn has_same_source_partition(json: &[u8], partition: u32, is_base64: bool) -> bool {
-    // Searching for the end of the header names avoids parsing the headers of most records. It
-    // misses names in base64, so dead letters are not recognized in kaf's `{"Key":...}` form.
-    static COMMON_SUFFIX: LazyLock<Finder<'_>> =
-        LazyLock::new(|| Finder::new("original-partition"));
     // The header is a big-endian integer, which the dump tool may have converted to text lossily.
+    let expected = partition.to_be_bytes();
     let is_same = |value: Vec<u8>| {
-        String::from_utf8_lossy(&value) == String::from_utf8_lossy(&partition.to_be_bytes())
+        value == expected || value == String::from_utf8_lossy(&expected).as_bytes()
     };
     let value = |name: &&CStr| {
         SeenHeaders::default().find_last_in_json(json, name.to_str().ok()?, is_base64)
     };
-    COMMON_SUFFIX.find(json).is_some()
+    may_have_source_partition(json, is_base64)
         && SOURCE_PARTITION_HEADERS.iter().filter_map(value).any(is_same)
+}
+
+/// Returns whether `json` may contain the name of a header with the source partition, as text or,
+/// with `is_base64`, in base64. This search avoids parsing the headers of most records.
+fn may_have_source_partition(json: &[u8], is_base64: bool) -> bool {
+    static COMMON_SUFFIX: LazyLock<Finder<'_>> =
+        LazyLock::new(|| Finder::new("original-partition"));
+    static BASE64_NAMES: LazyLock<[Finder<'_>; SOURCE_PARTITION_HEADERS.len()]> =
+        LazyLock::new(|| {
+            SOURCE_PARTITION_HEADERS
+                .map(|name| Finder::new(&BASE64_STANDARD.encode(name.to_bytes())).into_owned())
+        });
+
+    COMMON_SUFFIX.find(json).is_some()
+        || (is_base64 && BASE64_NAMES.iter().any(|name| name.find(json).is_some()))
 }
 
 /// Converts a header's name or value from JSON to bytes. A null value becomes the text `null`.
