@@ -90,6 +90,7 @@ mod order;
 mod questions;
 pub mod records;
 pub mod report;
+mod sampling;
 #[cfg(feature = "schema")]
 mod schemas;
 mod status;

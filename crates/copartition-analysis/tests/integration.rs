@@ -19,6 +19,7 @@ mod mixtures;
 mod options;
 mod plan;
 mod report;
+mod sampling;
 mod scale;
 mod scenarios;
 mod spread;

@@ -17,6 +17,7 @@ use crate::key::HashedForm;
 use crate::key::window::has_whole_second_window_start;
 use crate::observed::ObservedTopic;
 use crate::records::Batch;
+use crate::sampling::sample_one_in;
 
 /// The most keys that are examined to detect a layout.
 const MAX_SAMPLED_KEYS: usize = 256;
@@ -67,7 +68,7 @@ impl InternalKeyLayout {
         partition_count: PartitionCount,
         topic_name: &str,
     ) -> Option<Self> {
-        let sample = KeySample(keys.step_by(key_count / MAX_SAMPLED_KEYS + 1).collect());
+        let sample = KeySample(sample_one_in(key_count / MAX_SAMPLED_KEYS + 1, keys).collect());
         let forms: Vec<HashedForm> = HashedForm::INTERNAL
             .into_iter()
             .filter(|form| sample.is_true_for_most(|key| form.inner_key(key).is_some()))

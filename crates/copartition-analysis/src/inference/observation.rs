@@ -10,6 +10,7 @@ use hashbrown::HashMap;
 use crate::digest::digest;
 use crate::limits::{MAX_HASHED_BYTES, MAX_HASHED_KEY_BYTES};
 use crate::observed::{Activity, KeyOccurrence, ObservedTopic, Period};
+use crate::sampling::offset_in_run;
 
 /// The most observations that are kept of one key. This many partitions already show that the
 /// producer ignores the key.
@@ -89,12 +90,20 @@ pub(super) fn group_by_key<'a, 'b, 'key>(
     observations.chunk_by(|left, right| left.key == right.key)
 }
 
-/// Returns up to [`MAX_SAMPLE_SIZE`] evenly spaced observations (a systematic sample).
+/// Returns up to [`MAX_SAMPLE_SIZE`] observations: one from each of that many runs of about equal
+/// length (a stratified sample).
 pub(super) fn sample_evenly<'a, 'key>(
     observations: &[&'a Observation<'key>],
 ) -> Vec<&'a Observation<'key>> {
     let size = observations.len().min(MAX_SAMPLE_SIZE);
-    (0..size).filter_map(|i| observations.get(i * observations.len() / size).copied()).collect()
+    let run_start = |run_index: usize| run_index * observations.len() / size;
+    (0..size)
+        .filter_map(|run_index| {
+            let start = run_start(run_index);
+            let run_length = run_start(run_index + 1) - start;
+            observations.get(start + offset_in_run(run_index, run_length)).copied()
+        })
+        .collect()
 }
 
 /// Returns the key and the partition of each observation.

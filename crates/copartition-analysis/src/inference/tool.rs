@@ -16,6 +16,7 @@ use super::p_value_limits::MAX_P_VALUE;
 use super::verdict::Verdict;
 use crate::key::{CdcKey, RuleInput};
 use crate::observed::ObservedTopic;
+use crate::sampling::sample_one_in;
 
 /// The most keys that are parsed to recognize a tool.
 const MAX_SAMPLED_KEYS: usize = 64;
@@ -137,9 +138,8 @@ impl Tool {
 
 /// Returns the name of the tool whose key format most of the sampled keys have.
 fn recognize_by_keys(observations: &[&Observation<'_>]) -> Option<&'static str> {
-    let votes: Vec<_> = observations
-        .iter()
-        .step_by(observations.len() / MAX_SAMPLED_KEYS + 1)
+    let interval = observations.len() / MAX_SAMPLED_KEYS + 1;
+    let votes: Vec<_> = sample_one_in(interval, observations.iter())
         .map(|observation| Some(CdcKey::parse(observation.key)?.client()))
         .collect();
     find_majority(&votes)

@@ -18,6 +18,7 @@ use crate::key::key_form::{KeyBody, KeyForm, is_text};
 use crate::key::schema_id_prefix::PrefixDetection;
 use crate::key::spelling::{SPELLINGS, Spelling};
 use crate::observed::ObservedTopic;
+use crate::sampling::sample_one_in;
 
 /// The longest key in a [`VariantIndex`]. The index copies its keys, so this limits its memory.
 const MAX_VARIANT_KEY_BYTES: usize = 128;
@@ -183,7 +184,7 @@ impl<'a> SpellingSearch<'a> {
         matches.into_duplicate_ids(groups.each_ref(), false, interval as f64 / sampling_rate)
     }
 
-    /// Returns n, such that every n-th spelled key is looked up, or `None` if no key can match.
+    /// Returns n, such that one spelled key in n is looked up, or `None` if no key can match.
     fn sampling_interval(self) -> Option<usize> {
         let spelled_keys = self.source.spelled_key_count;
         let possible_counterparts = match self.variants {
@@ -211,7 +212,7 @@ impl<'a> SpellingSearch<'a> {
         variants.get(&plain_key).map_or(key, |smallest| key.min(smallest)).to_vec()
     }
 
-    /// Looks up the counterpart of every `interval`-th spelled key. Returns `None` if none exists.
+    /// Looks up the counterpart of one spelled key in `interval`. Returns `None` if none exists.
     fn look_up_keys(self, interval: usize) -> Option<LookupResult<'a>> {
         let Self { spelling, source, target, variants } = self;
         // The real forms are detected later, from the example.
@@ -227,7 +228,7 @@ impl<'a> SpellingSearch<'a> {
 
         let spelled_keys =
             source.observed.unsorted_keys().filter(|(key, _)| (spelling.matches)(key));
-        for (key_index, (key, occurrences)) in spelled_keys.step_by(interval).enumerate() {
+        for (key_index, (key, occurrences)) in sample_one_in(interval, spelled_keys).enumerate() {
             if spelling.looks_intentional.is_some_and(|looks_intentional| looks_intentional(key)) {
                 intentional_keys += 1;
             }

@@ -14,6 +14,7 @@ use super::matches::MatchCounter;
 use crate::forms::number_ranges::{NumberRanges, are_numbers};
 use crate::key::entity::{Entity, EntityCandidates, MAX_KEY_FIELDS};
 use crate::key::key_form::{KeyBody, is_text};
+use crate::sampling::is_index_sampled;
 
 /// The most groups that are compared, which is also the number of bits in a [`GroupSet`]. Keys with
 /// more forms, such as JSON objects whose field names are ids, do not come from a few producers.
@@ -55,7 +56,7 @@ impl GroupPair {
 /// The matches that the lookups have found so far.
 pub(super) type MatchesByPair = BTreeMap<GroupPair, MatchCounter>;
 
-/// Returns n, such that every n-th key of the group is indexed. Each of the `group_count` groups
+/// Returns n, such that one key in n of the group is indexed. Each of the `group_count` groups
 /// gets an equal share of [`MAX_INDEXED_KEYS`].
 pub(super) fn sampling_interval(group: &FormGroup, group_count: usize) -> usize {
     group.key_count.div_ceil(MAX_INDEXED_KEYS / group_count).max(1)
@@ -100,7 +101,7 @@ impl<'a> EntityIndex<'a> {
             };
             group.add_records(key);
 
-            if visited.is_multiple_of(sampling_interval(group, group_count)) {
+            if is_index_sampled(*visited, sampling_interval(group, group_count)) {
                 // No payload lengths are passed, because only lookups try to remove an added field.
                 let candidates = EntityCandidates::from_key(key.bytes, group.form, &[]);
                 entities.extend(candidates.current.into_iter().map(|entity| (entity, keys.len())));

@@ -25,6 +25,7 @@ use crate::key::{HashedForm, KeyDisplay, ShownKey};
 use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::{KeyOccurrence, ObservedTopic};
 use crate::records::{Coverage, RecordSource};
+use crate::sampling::sample_one_in;
 
 /// The options of `split-keys`, which finds the keys that are on more than one partition.
 #[derive(Clone, Debug, Default)]
@@ -79,7 +80,7 @@ impl Analysis for SplitKeysAnalysis {
 /// It need not be the producers' own rule. A topic that Java wrote gets murmur2, even with a few
 /// misplaced keys. A topic in which Java and librdkafka each wrote half of the keys gets `None`.
 fn find_dominant_rule(observed: &ObservedTopic) -> Option<(&'static Rule, HashedForm)> {
-    /// At most this many evenly spaced keys are tried. More would cost time for every rule.
+    /// At most this many keys are tried. More would cost time for every rule.
     const MAX_TRIED_KEYS: usize = 200;
     /// Longer keys are not tried, which bounds the time for hashing.
     const MAX_KEY_BYTES: usize = 4096;
@@ -87,10 +88,8 @@ fn find_dominant_rule(observed: &ObservedTopic) -> Option<(&'static Rule, Hashed
     /// is accepted although more records deviate from it.
     const MIN_EXPLAINED_PERCENT: usize = 90;
 
-    let step = observed.key_count() / MAX_TRIED_KEYS + 1;
-    let tried: Vec<_> = observed
-        .unsorted_keys()
-        .step_by(step)
+    let interval = observed.key_count() / MAX_TRIED_KEYS + 1;
+    let tried: Vec<_> = sample_one_in(interval, observed.unsorted_keys())
         .filter(|(key, _)| key.len() <= MAX_KEY_BYTES)
         .collect();
     let form = InternalKeyLayout::detect_hashed_form(observed);

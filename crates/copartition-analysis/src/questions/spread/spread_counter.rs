@@ -27,6 +27,7 @@ use crate::forms::{InternalKeyLayout, NumberRanges};
 use crate::key::{HashedForm, KeyDisplay, NULL_LIKE_TEXTS};
 use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::records::{BatchPlacements, LineError, Record, RecordSource, for_each_batch};
+use crate::sampling::sample_one_in;
 
 /// The fraction of the keys that must have exactly one record for a topic to look compacted. It is
 /// below 1, because compaction skips the newest records. Raising it would miss compacted topics
@@ -436,12 +437,12 @@ impl SpreadCounter {
         }
     }
 
-    /// Classifies the hashed bytes of up to [`FormCounts::MAX_KEYS`] evenly spaced keys.
+    /// Classifies the hashed bytes of a sample of up to [`FormCounts::MAX_KEYS`] keys.
     fn count_key_forms(&self, hashed_form: HashedForm) -> FormCounts {
         let sample = self.keys.sample();
-        let step = sample.len().div_ceil(FormCounts::MAX_KEYS).max(1);
+        let interval = sample.len().div_ceil(FormCounts::MAX_KEYS).max(1);
         let hashed_keys = || {
-            let keys = sample.iter().step_by(step).map(|counted| counted.key);
+            let keys = sample_one_in(interval, sample.iter()).map(|counted| counted.key);
             keys.map(|key| hashed_form.inner_key(key).unwrap_or(key))
         };
 
