@@ -8,13 +8,13 @@ use std::collections::BTreeSet;
 use copartition_analysis::records::RecordMetadata;
 use copartition_analysis::{Identified, ObservedTopic};
 
+use crate::TestResult;
 use crate::commands::{self, identify_text};
 use crate::history::Placement::{Always, Custom, Random};
 use crate::history::{History, Producer, TODAY, partition_by_rule, start_of};
 use crate::key_form::KeyForm::*;
 use crate::support::{JAVA, LIBRDKAFKA, SARAMA, assert_contains, assert_not_contains, identify};
 use crate::topic::{Record, Topic};
-use crate::{TestResult, draw};
 
 /// Keeps only the first `count` records of one producer, and all records of the others.
 fn keep_first_records(topic: &mut Topic, producer_index: usize, count: usize) {
@@ -210,16 +210,37 @@ fn scan_reports_two_key_forms_as_a_share_of_the_entities() -> TestResult {
 }
 
 #[test]
-fn harmless_compacted_topics_with_odd_producers_are_no_fault() -> TestResult {
-    // In these random histories, compaction can look like a change of producer, or a schema id
-    // prefix like the timestamp of a window.
-    for seed in [7880, 14655, 14800, 7919] {
-        let history = draw::plain_history(seed);
-        assert_ne!(
-            commands::scan(&history.to_topic()?)?.text_at("/topics/0/state")?,
-            "fault",
-            "{history}"
-        );
+fn compaction_does_not_make_a_busy_producer_seem_to_replace_a_stopped_one() -> TestResult {
+    for (stopped, days) in [(LIBRDKAFKA, 0..15), (SARAMA, 12..16)] {
+        let stop_time = start_of(days.end);
+        let history = History::new([JAVA, stopped.family("report").days(days)]);
+        let mut topic = History { is_compacted: true, ..history }.to_topic()?;
+
+        // Java has written all the time. Let the oldest record that compaction has left of it be
+        // from the moment when the other producer stopped.
+        topic.records.retain(|record| record.producer_index != 0 || record.timestamp >= stop_time);
+        let java_records = topic.records.iter_mut().filter(|record| record.producer_index == 0);
+        let oldest = java_records.min_by_key(|record| record.timestamp).ok_or("no records")?;
+        oldest.timestamp = stop_time;
+
+        let findings = commands::identify(&topic)?.array_field("/findings", "kind")?;
+        assert_eq!(findings, ["separate_partitioners"]);
+        assert_ne!(commands::scan(&topic)?.text_at("/topics/0/state")?, "fault");
     }
+    Ok(())
+}
+
+/// With an id of three digits, these keys have 14 bytes. They then look like a window store's keys:
+/// an inner key of two zeros, a timestamp that starts in the schema id, and a sequence number.
+#[test]
+fn a_schema_id_does_not_seem_to_be_a_window_if_most_keys_are_on_one_partition() -> TestResult {
+    // The busier producer uses the partition of that supposed inner key.
+    let partition = partition_by_rule("murmur2", &[0; 2], 12)?;
+    let producers = [SARAMA, Producer::new(Always(partition)).weight(400)];
+    let history = History::new(producers.map(|producer| producer.form(Avro(1))));
+    let mut topic = History { entity_count: None, ..history }.to_topic()?;
+    topic.records.retain(|record| record.entity.number >= 100);
+
+    assert_ne!(commands::scan(&topic)?.text_at("/topics/0/state")?, "fault");
     Ok(())
 }

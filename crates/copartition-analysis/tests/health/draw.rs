@@ -4,7 +4,7 @@
 //! A harmless history must not produce the same records as a harmful one, because no command could
 //! then be right about both. Comments mark the histories that are excluded for this reason.
 //!
-//! Tests refer to histories by their seeds, so keep the order of the random draws.
+//! Only `simulation` draws histories, and no test depends on the history of a particular seed.
 
 use std::ops::Range;
 
@@ -102,7 +102,7 @@ fn use_c_key_forms(history: &mut History) {
 }
 
 /// Returns a history whose records are evenly spread over its time and its entities.
-pub(crate) fn plain_history(seed: u64) -> History {
+fn plain_history(seed: u64) -> History {
     let rng = &mut Rng::with_seed(seed);
     let (form, other_form) = choose(rng, FORMS);
     let first = Producer::new(Placement::Rule(choose(rng, RULES))).form(form);

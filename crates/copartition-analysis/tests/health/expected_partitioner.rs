@@ -12,10 +12,11 @@ use copartition_analysis::{
 };
 
 use crate::history::Placement::Always;
-use crate::history::{Growth, History, Producer, TODAY, start_of};
+use crate::history::{Growth, History, Producer, TODAY, partition_by_rule, start_of};
+use crate::key_form::KeyForm::Apicurio;
 use crate::support::{JAVA, LIBRDKAFKA};
 use crate::topic::{Reader, Topic, fill_batch};
-use crate::{TestResult, commands, draw};
+use crate::{TestResult, commands};
 
 /// Renders a report on one line.
 fn report_text(report: &Report) -> String {
@@ -142,13 +143,27 @@ fn the_suggested_history_of_a_grown_topic_passes() -> TestResult {
     Ok(())
 }
 
+/// With an id of three digits, keys with Apicurio's prefix have 18 bytes. They then look like a
+/// window store's keys: an inner key of six zeros, a timestamp and a sequence number.
 #[test]
 fn watch_does_not_take_a_schema_id_of_eight_bytes_for_a_window() -> TestResult {
-    // This history has keys with Apicurio's prefix, and a producer that always uses partition 0.
-    let history = draw::plain_history(14056);
-    let topic = history.to_topic()?;
+    // The busier producer uses the partition of that supposed inner key.
+    let partition = partition_by_rule("murmur2", &[0; 6], 12)?;
+    let producers = [JAVA, Producer::new(Always(partition)).weight(400)];
+    let history = History::new(producers.map(|producer| producer.form(Apicurio(1))));
+    let history = History { entity_count: None, ..history };
+    let mut topic = history.to_topic()?;
+    topic.records.retain(|record| record.entity.number >= 100);
+
+    let mut misplaced_records = 0;
+    for record in &topic.records {
+        let key = record.key.as_deref().ok_or("no key")?;
+        misplaced_records += u64::from(partition_by_rule("murmur2", key, 12)? != record.partition);
+    }
+
     let wrong_in_watch = commands::watch(&history, &topic, "java")?.integer_at("/wrong_records")?;
-    assert_eq!(wrong_in_watch as u64, verify(&topic)?.totals.wrong_records);
+    assert_eq!(wrong_in_watch as u64, misplaced_records);
+    assert_eq!(verify(&topic)?.totals.wrong_records, misplaced_records);
     Ok(())
 }
 

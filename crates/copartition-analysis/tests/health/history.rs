@@ -1,8 +1,8 @@
 //! [`History`] describes who wrote a simulated topic, how and when, and generates the topic's
 //! records.
 //!
-//! A history lasts 30 days. The order of the random draws determines the records of each seed, so
-//! changing it changes the topics of all tests.
+//! A history lasts 30 days. Its records are pseudorandom, and the same in every run. A test that
+//! needs a coincidence among the records arranges it explicitly.
 
 use std::collections::HashSet;
 use std::fmt::{self, Display};

@@ -12,7 +12,7 @@ use crate::key_form::KeyForm::{Digits, Envelope, WithTenant};
 
 use crate::step::parse_steps;
 use crate::support::{JAVA, LIBRDKAFKA, assert_contains, assert_not_contains, identify};
-use crate::{TestResult, commands, draw};
+use crate::{TestResult, commands};
 
 /// The name that the commands print for the partitioner of [`BY_TENANT`].
 const TENANT_PARTITIONER: &str = "java+before=:";
@@ -103,10 +103,15 @@ fn a_rule_that_fits_a_few_keys_of_a_custom_partitioner_is_not_named() -> TestRes
 
 #[test]
 fn the_tenants_of_another_producer_do_not_hide_the_rule() -> TestResult {
-    // In this history, one producer hashes the tenant with CRC-32. Two others hash the entire key,
-    // and one of them has its own tenants.
-    let found = identify(&draw::history(641))?.text_at("/partitioner")?;
-    assert_eq!(found, "librdkafka:consistent_random+before=:");
+    // Each producer has 20 tenants of its own, so the rule predicts only about half of all tenants.
+    // For CRC-32, that would suggest a custom formula, if those tenants did not have many keys.
+    let by_tenant = Producer::new(Rule("crc32+before=:")).form(WithTenant);
+    for placement in [Rule("murmur2"), Custom] {
+        let other = Producer::new(placement).form(WithTenant).family("report").weight(10);
+        let history = History { entity_count: None, ..History::new([by_tenant.clone(), other]) };
+        let found = identify(&history)?.text_at("/partitioner")?;
+        assert_eq!(found, "librdkafka:consistent_random+before=:", "{placement:?}");
+    }
     Ok(())
 }
 
