@@ -14,6 +14,7 @@ use copartition::{Partitioner, Rule};
 use super::compared_side::ComparedSide;
 use super::remedy::Remedy;
 use super::same_values::SameValues;
+use super::suggestion::Suggestion;
 use super::topic_pair::TopicPair;
 use super::{Checked, CoPartitioned};
 use crate::advice::{EXACT_KEYS_HINT, stale_count_hint};
@@ -59,16 +60,17 @@ impl TopicPair<'_> {
     }
 
     /// Lists what the user can do besides applying the remedies, which must already be stored.
-    pub(super) fn list_advice(&self) -> Vec<String> {
+    pub(super) fn list_advice(&self) -> Vec<Suggestion> {
         if let Some(name) = self.topic_with_damaged_keys() {
-            return vec![format!("in {name}, {DAMAGED_KEYS_HINT}")];
+            return vec![Suggestion::Other(format!("in {name}, {DAMAGED_KEYS_HINT}"))];
         }
         if self.only_key_bytes_differ() {
-            return vec![KEEP_PARTITIONS.into()];
+            return vec![Suggestion::Other(KEEP_PARTITIONS.into())];
         }
 
         // Start with the advice about the input. With decoded keys, nothing else is reliable.
-        let mut advice = self.advise_on_input();
+        let mut advice: Vec<_> =
+            self.advise_on_input().into_iter().map(Suggestion::Other).collect();
         if self.has_decoded_keys() {
             return advice;
         }
@@ -83,15 +85,18 @@ impl TopicPair<'_> {
         }
 
         if has_failed {
-            advice.extend(self.sides.iter().filter_map(advise_on_possible_key_part));
+            let key_part_advice = self.sides.iter().filter_map(advise_on_possible_key_part);
+            advice.extend(key_part_advice.map(Suggestion::Other));
         }
-        advice.extend(self.advise_on_partition_counts());
+        advice.extend(self.advise_on_partition_counts().map(Suggestion::CopyTopic));
 
         let [one, other] = self.sides;
-        let producer_advice =
-            [self.advise_on_producers(one, other), self.advise_on_producers(other, one)].concat();
+        let mut producer_advice = self.advise_on_producers(one, other);
+        producer_advice.extend(self.advise_on_producers(other, one));
         if self.comparison.split_keys > 0 && producer_advice.is_empty() {
-            advice.push("find out who wrote the keys that are on more than one partition".into());
+            advice.push(Suggestion::Other(
+                "find out who wrote the keys that are on more than one partition".into(),
+            ));
         }
         advice.extend(producer_advice);
         advice.extend(self.same_values.as_ref().map(SameValues::advice));
@@ -100,7 +105,9 @@ impl TopicPair<'_> {
             && let Some(remedy) = self.comparison.easiest_remedy()
         {
             let copy = copy_step(&remedy.topic, remedy.like);
-            advice.push(format!("first {copy}: old records stay where they are"));
+            advice.push(Suggestion::CopyTopic(format!(
+                "first {copy}: old records stay where they are"
+            )));
         }
         advice
     }
@@ -188,7 +195,7 @@ impl TopicPair<'_> {
         &self,
         side: &ComparedSide<'_>,
         other_side: &ComparedSide<'_>,
-    ) -> Vec<String> {
+    ) -> Vec<Suggestion> {
         let (name, inference) = (side.name(), side.inference());
 
         // In a mixture, several partitioners or partition counts wrote the topic.
@@ -196,10 +203,10 @@ impl TopicPair<'_> {
             && inference.split_key_count == 0
             && self.comparison.copartitioned == CoPartitioned::Yes;
         if is_harmless_mixture {
-            return vec![format!(
+            return vec![Suggestion::Other(format!(
                 "no key of {name} is split, and a setting would move some: change its producers \
                  only together with the other topic's producers"
-            )];
+            ))];
         }
 
         // A stale component comes from a producer that still uses an old partition count.
@@ -212,12 +219,14 @@ impl TopicPair<'_> {
                 || inference.unexplained_share > 0.0);
 
         if has_several_partitioners {
-            let mut advice = vec![self.advise_on_conflict(side, other_side)];
-            advice.extend(stale_hint.map(|hint| format!("at the cutover, {hint}")));
+            let mut advice = vec![Suggestion::CopyTopic(self.advise_on_conflict(side, other_side))];
+            advice.extend(
+                stale_hint.map(|hint| Suggestion::Other(format!("at the cutover, {hint}"))),
+            );
             advice
         } else if let Some(hint) = stale_hint {
             let copy = copy_step(name, self.target_partitioner());
-            vec![format!("{copy}. At the cutover, {hint}")]
+            vec![Suggestion::CopyTopic(format!("{copy}. At the cutover, {hint}"))]
         } else if side.has_grown() {
             vec![self.advise_on_growth(side)]
         } else {
@@ -227,13 +236,13 @@ impl TopicPair<'_> {
 
     /// Suggests a repair for a topic whose records fit an earlier partition count. If the count
     /// came from the user and all records fit another one, it may simply be a wrong argument.
-    fn advise_on_growth(&self, side: &ComparedSide<'_>) -> String {
+    fn advise_on_growth(&self, side: &ComparedSide<'_>) -> Suggestion {
         let (name, inference) = (side.name(), side.inference());
         let copy = copy_step(name, self.target_partitioner());
         if side.observed().is_count_known() || inference.verdict != Verdict::OtherCount {
-            return format!(
+            return Suggestion::CopyTopic(format!(
                 "partitions were added to {name}, and old records stayed where they were: {copy}"
-            );
+            ));
         }
 
         let fitting_count = inference
@@ -242,13 +251,15 @@ impl TopicPair<'_> {
             .map_or(inference.partition_count, |component| component.partition_count);
         let (stated_count, fitting_count) = (inference.partition_count.get(), fitting_count.get());
         match self.comparison.copartitioned {
-            CoPartitioned::Yes => partition_count_hint(stated_count, fitting_count, name),
+            CoPartitioned::Yes => {
+                Suggestion::Other(partition_count_hint(stated_count, fitting_count, name))
+            }
             // The right count alone does not make these topics fit each other.
-            _ => format!(
+            _ => Suggestion::CopyTopic(format!(
                 "does {name} have {stated_count} partitions? If it has {fitting_count}, compare again with the count \
                  of each topic: -n COUNT,COUNT. If partitions were added, old records stayed where \
                  they were: {copy}"
-            ),
+            )),
         }
     }
 
@@ -288,7 +299,7 @@ impl TopicPair<'_> {
     /// Suggests a repair for a topic that a tool or custom code wrote, whose producers ignore the
     /// key or hash other bytes, or that must match a rule over a key part.
     /// Returns `None` unless shared keys are split or the partitioner check failed.
-    fn advise_on_custom_placement(&self, side: &ComparedSide<'_>) -> Option<String> {
+    fn advise_on_custom_placement(&self, side: &ComparedSide<'_>) -> Option<Suggestion> {
         let has_partitioner_failed =
             self.comparison.failed_checks().any(|check| check.check == Checked::Partitioner);
         if self.comparison.split_keys == 0 && !has_partitioner_failed {
@@ -299,11 +310,11 @@ impl TopicPair<'_> {
         // A tool such as Maxwell hashes the database name or another value instead of the key.
         if let Some(tool) = &side.inference().tool {
             let setting = tool.setting_hint().map(|hint| format!(": {hint}")).unwrap_or_default();
-            return Some(format!(
+            return Some(Suggestion::CopyTopic(format!(
                 "a join needs {name} to be partitioned by its key, not by {}{setting}. Or {}",
                 tool.describe_hashed_input(),
                 copy_step(name, target)
-            ));
+            )));
         }
 
         // If two ordinary clients wrote the topics, the remedies are all the advice that is needed.
@@ -312,30 +323,32 @@ impl TopicPair<'_> {
         // `One` and `Several` count the rules that fit, `OtherBytes` is a fit of other bytes than
         // the whole key, and `ByHand` is a custom formula.
         Some(match side.inference().verdict {
-            Verdict::RoundRobin | Verdict::KeysIgnored | Verdict::Constant => format!(
-                "the producers of {name} ignore the key: set a partitioner that uses it \
-                 (copartition settings CLIENT --like {}), and do not choose the partition in your code",
-                shell_quote(target)
-            ),
-            Verdict::OtherBytes => format!(
+            Verdict::RoundRobin | Verdict::KeysIgnored | Verdict::Constant => {
+                Suggestion::Other(format!(
+                    "the producers of {name} ignore the key: set a partitioner that uses it \
+                     (copartition settings CLIENT --like {}), and do not choose the partition in your code",
+                    shell_quote(target)
+                ))
+            }
+            Verdict::OtherBytes => Suggestion::CopyTopic(format!(
                 "the producers of {name} must compute the partition from the key bytes that they \
                  write: {}, and at the cutover pass the serialized key to their partitioner. But \
                  if a dump shows decoded keys, the producers may be right: dump the topic again \
                  with kcat -J",
                 copy_step(name, target)
-            ),
+            )),
             Verdict::One | Verdict::Several if needs_no_advice => return None,
-            Verdict::One | Verdict::Several | Verdict::ByHand => format!(
+            Verdict::One | Verdict::Several | Verdict::ByHand => Suggestion::CopyTopic(format!(
                 "the producers of {name} compute the partition in another way: {}. At the cutover, \
                  make them match {target} (copartition settings CLIENT --like {})",
                 copy_step(name, target),
                 shell_quote(target)
-            ),
-            Verdict::None => format!(
+            )),
+            Verdict::None => Suggestion::CopyTopic(format!(
                 "find out how the producers of {name} choose the partition, perhaps in their own \
                  code. Then {}. At the cutover, make them match {target}",
                 copy_step(name, target)
-            ),
+            )),
             _ => return None,
         })
     }

@@ -9,6 +9,7 @@
 use copartition::Rule;
 
 use super::TopicToCompare;
+use super::suggestion::Suggestion;
 use crate::clients::clients_using;
 use crate::forms::InternalKeyLayout;
 use crate::health::{FindingKind, Health};
@@ -151,22 +152,22 @@ impl<'a> ComparedSide<'a> {
     /// topic of Kafka Streams, or a dead-letter topic. Returns `None` for other topics.
     ///
     /// The usual advice to copy the topic is wrong here: a plain producer would move its records.
-    pub(super) fn derived_topic_advice(&self) -> Option<String> {
+    pub(super) fn derived_topic_advice(&self) -> Option<Suggestion> {
         let name = self.name();
         match &self.inner {
-            Some(inner) if inner.layout.is_inner_key_hashed => Some(format!(
+            Some(inner) if inner.layout.is_inner_key_hashed => Some(Suggestion::Other(format!(
                 "do not copy {name} with a plain producer: Kafka Streams hashes only a part of its \
                  keys. Make the application's input topics match, give {name} the same partition \
                  count, and reset the application"
-            )),
-            Some(_) => Some(format!(
+            ))),
+            Some(_) => Some(Suggestion::CopyTopic(format!(
                 "a producer hashed the whole keys of {name} with their windows, as a plain copy does: copy \
                  the original topic again, and give each record its old partition"
-            )),
-            None if self.health().has_dead_letters => Some(format!(
+            ))),
+            None if self.health().has_dead_letters => Some(Suggestion::Other(format!(
                 "none needed unless {name} is joined: a dead-letter topic keeps each record's \
                  source partition"
-            )),
+            ))),
             None => None,
         }
     }

@@ -10,6 +10,7 @@ mod remedy;
 mod report;
 mod result;
 mod same_values;
+mod suggestion;
 mod topic_pair;
 
 use copartition::PartitionCount;
@@ -19,6 +20,7 @@ pub use self::remedy::Remedy;
 pub use self::result::{
     Checked, CoPartitioned, Compared, ComparedTopic, Comparison, ComparisonCheck, DifferentKey,
 };
+use self::suggestion::Suggestion;
 use self::topic_pair::TopicPair;
 use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
@@ -152,7 +154,9 @@ fn compare_pair(sides: &[ComparedSide<'_>; 2], key_display: &KeyDisplay, top: us
 
     // The advice refers to the remedies, so those must be stored first.
     pair.comparison.remedies = pair.find_remedies();
-    pair.comparison.advice = pair.list_advice();
+    let advice = pair.list_advice();
+    pair.comparison.recommends_copy = advice.iter().any(Suggestion::recommends_copy);
+    pair.comparison.advice = advice.into_iter().map(Suggestion::into_text).collect();
 
     let mut comparison = pair.comparison;
     let listed = top.min(comparison.different_keys.len());

@@ -259,7 +259,7 @@ impl Comparison {
             CoPartitioned::No => "fix",
         };
         facts.extend(self.advice.iter().map(|advice| (label.into(), advice.clone())));
-        if self.advice.iter().any(|advice| recommends_copy(advice)) {
+        if self.recommends_copy {
             let procedure = "follow the steps in docs/tasks/new-topic.md, and change the producers \
                 only while they are stopped. If the topic is compacted, start now, because its \
                 tombstones expire";
@@ -336,12 +336,6 @@ impl Checked {
             Self::EmptyKey => "the empty key is on different partitions",
         }
     }
-}
-
-/// Returns whether a sentence from the `advice` module recommends copying a topic. The warning
-/// against copying a Kafka Streams topic starts with "do not".
-fn recommends_copy(advice: &str) -> bool {
-    advice.contains("copy ") && !advice.starts_with("do not")
 }
 
 fn to_check_item(ComparisonCheck { check, fine, found, .. }: &ComparisonCheck) -> CheckItem {

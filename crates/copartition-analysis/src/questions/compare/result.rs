@@ -89,6 +89,9 @@ pub struct Comparison {
     pub advice: Vec<String>,
     /// What a comparison of keys and partitions cannot show, in sentences.
     pub not_checked: Vec<String>,
+    /// Whether `advice` recommends copying a topic into a new one.
+    #[serde(skip)]
+    pub(super) recommends_copy: bool,
     /// The keys that `different_keys` omits because of its length limit.
     #[serde(skip)]
     pub(super) more_different_keys: Vec<DifferentKey>,

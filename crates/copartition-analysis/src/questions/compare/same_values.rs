@@ -2,6 +2,7 @@
 //!
 //! Kafka compares key bytes, so a join never matches such keys.
 
+use super::suggestion::Suggestion;
 use crate::forms::{DuplicateIds, find_duplicate_ids};
 use crate::observed::ObservedTopic;
 
@@ -65,12 +66,12 @@ impl SameValues {
     }
 
     /// Suggests how to give both topics the same key form.
-    pub(super) fn advice(&self) -> String {
-        format!(
+    pub(super) fn advice(&self) -> Suggestion {
+        Suggestion::CopyTopic(format!(
             "copy one of the topics into a new one with the other topic's key format. After the \
              cutover, for both topics, {}",
             self.0.hint()
-        )
+        ))
     }
 
     /// Describes spellings that may be intentional, and what to do if they are not.
