@@ -8,7 +8,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.topic }}: a producer puts keys on a wrong partition"
+          summary: "{{ $labels.topic }}: a producer puts keys on the wrong partition"
           description: >-
             The order of these keys is lost, and joins miss records. `copartition identify -t {{ $labels.topic }}`
             names the client and the setting that fixes it.

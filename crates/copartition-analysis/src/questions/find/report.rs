@@ -215,7 +215,7 @@ impl Find {
             text += &format!(" {name} puts it there with {} partitions.", counts.join(" or "));
         }
         if !partitioners.is_empty() {
-            text += &format!(" These clients put it there: {}.", partitioners.join(", "));
+            text += &format!(" These partitioners put it there: {}.", partitioners.join(", "));
         }
         text
     }
