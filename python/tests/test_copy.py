@@ -256,8 +256,8 @@ def test_properties_cannot_weaken_the_copy_and_errors_show_no_secret(tmp_path: P
     }
     for pair, message in (
         ("hunter2", "name=value"),
-        ("sasl.jaas.config=hunter2", "must be a login module"),
-        ("client.id=a sasl.password=hunter2", "got several"),
+        ("sasl.jaas.config=hunter2", "must have the form `LOGIN_MODULE required"),
+        ("client.id=a sasl.password=hunter2", "has several name=value pairs"),
     ):
         with pytest.raises(CopyError, match=message) as raised:
             Login([], ["security.protocol=SASL_SSL", pair])

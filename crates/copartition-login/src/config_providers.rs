@@ -70,14 +70,17 @@ impl ConfigProviders {
 
             self.reference_count += 1;
             if self.reference_count > MAX_REFERENCES {
-                return Err(format!("file must have at most {MAX_REFERENCES} ${{...}}, got more"));
+                return Err(format!(
+                    "the file exceeds the limit of {MAX_REFERENCES} ${{...}} references"
+                ));
             }
 
             let secret = reference.read_secret()?;
             self.secret_bytes += secret.len();
             if self.secret_bytes > MAX_FILE_BYTES {
                 return Err(format!(
-                    "provided values must have at most {MAX_FILE_BYTES} bytes, got more"
+                    "the values from config providers exceed the total size limit of \
+                     {MAX_FILE_BYTES} bytes"
                 ));
             }
             resolved.push_str(text_before);
@@ -108,7 +111,7 @@ impl Reference<'_> {
                 Ok(String::from_utf8_lossy(&bytes).into())
             }
             ENVIRONMENT_PROVIDER => std::env::var(name)
-                .map_err(|_| format!("the environment variable {name} must be set, got none")),
+                .map_err(|_| format!("the environment variable {name} is not set")),
             _ => Err(format!(
                 "config provider must be {FILE_PROVIDER}, {DIRECTORY_PROVIDER} or \
                  {ENVIRONMENT_PROVIDER}, got {class}; put the value into an environment variable, \
@@ -124,7 +127,7 @@ fn read_property(path: &str, name: &str) -> Result<String, String> {
     let properties = parse_java(path, &text).map_err(|error| error.to_string())?;
     match properties.into_iter().rfind(|(property_name, _)| property_name == name) {
         Some((_, value)) => Ok(value),
-        None => Err(format!("{path} must set {name}, got none")),
+        None => Err(format!("{path} does not set {name}")),
     }
 }
 

@@ -36,12 +36,13 @@ impl FailureHint {
 pub(crate) fn add_generic_hint(message: String) -> String {
     if message.contains("No provider for SASL mechanism GSSAPI") {
         format!(
-            "{}. If your login is not Kerberos, set sasl.mechanism, for example to PLAIN",
+            "{}. If you do not use Kerberos, set sasl.mechanism, for example to PLAIN",
             unsupported_mechanism_error(KERBEROS)
         )
     } else if message.contains("OAuth/OIDC depends on libcurl") {
-        "this build has no OAUTHBEARER with a token endpoint, since the headers of libcurl were \
-         missing: install them (Debian: libcurl4-openssl-dev), and build it again from nothing"
+        "this build does not support OAUTHBEARER with a token endpoint, because libcurl's headers \
+         were missing at build time: install them (Debian: libcurl4-openssl-dev), and do a clean \
+         rebuild"
             .into()
     } else if message.contains("Cannot change principals") {
         format!(
@@ -51,17 +52,17 @@ pub(crate) fn add_generic_hint(message: String) -> String {
         )
     } else if has_symptom(&message, MISSING_CREDENTIALS) {
         format!(
-            "{message}; a JAAS file, such as that of KAFKA_OPTS, is not read. If your login is \
-             there, copy the text between the braces of KafkaClient into the file of -F, as one \
-             line after sasl.jaas.config="
+            "{message}; a JAAS file, such as one named in KAFKA_OPTS, is not read. If your \
+             credentials are there, copy the text between the braces of KafkaClient into the file \
+             that you pass to -F, as one line after sasl.jaas.config="
         )
     } else if has_symptom(&message, CLIENT_CERTIFICATE_REJECTED) {
         format!(
-            "{message}; the broker wants a valid certificate from a CA that it trusts, in \
-             ssl.keystore.location"
+            "{message}; the broker requires a valid client certificate from a CA that it trusts: \
+             set ssl.keystore.location to a keystore that has one"
         )
     } else if has_symptom(&message, BROKER.untrusted_symptoms) {
-        format!("{message}; in a file for Java, set ssl.truststore.location")
+        format!("{message}; in a Java properties file, set ssl.truststore.location")
     } else if has_symptom(&message, TOKEN_ENDPOINT.untrusted_symptoms) {
         format!("{message}; set https.ca.location to the CA of the token endpoint, in PEM")
     } else {

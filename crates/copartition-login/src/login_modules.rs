@@ -29,7 +29,7 @@ type Settings = Vec<(&'static str, String)>;
 /// Returns the error for an authentication mechanism that our librdkafka does not support.
 pub(crate) fn unsupported_mechanism_error(mechanism: &str) -> Error {
     Error::new(format_args!(
-        "the login must be PLAIN, SCRAM, OAUTHBEARER or a TLS certificate, got {mechanism}; \
+        "authentication must use PLAIN, SCRAM, OAUTHBEARER or a TLS certificate, got {mechanism}; \
          {DUMP_HINT}"
     ))
 }
@@ -40,8 +40,8 @@ pub(crate) fn unsupported_mechanism_error(mechanism: &str) -> Error {
 pub(crate) fn translate_jaas_config(jaas_config: &str) -> Result<Settings, Error> {
     let Some(module) = parse_login_module(jaas_config) else {
         return Err(Error::new(
-            "sasl.jaas.config must be a login module, required, its options and a semicolon, got \
-             something else",
+            "sasl.jaas.config must have the form `LOGIN_MODULE required name=\"value\" ...;`, \
+             including the final semicolon",
         ));
     };
 
@@ -66,9 +66,7 @@ pub(crate) fn translate_jaas_config(jaas_config: &str) -> Result<Settings, Error
 fn required_option(module: &LoginModule, name: &str) -> Result<String, Error> {
     match module.option(name) {
         Some(value) => Ok(value.into()),
-        None => {
-            Err(Error::new(format_args!("sasl.jaas.config must have the option {name}, got none")))
-        }
+        None => Err(Error::new(format_args!("sasl.jaas.config is missing the option {name}"))),
     }
 }
 

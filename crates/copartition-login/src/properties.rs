@@ -135,8 +135,7 @@ impl Properties {
             // The value of a property that is not essential never appears in a message, and it may
             // be meant for another program.
             if property.is_essential() && contains_other_settings(&property.name, &property.value) {
-                let message =
-                    "line must be one name=value, got several: write each in a line of its own";
+                let message = "the line has several name=value pairs: write each on its own line";
                 return Err(Error::at_line(file_name, number, message));
             }
             self.entries.push(property);
@@ -153,13 +152,13 @@ impl Properties {
     pub fn add_pair(&mut self, pair: &str) -> Result<(), Error> {
         match pair.split_once('=') {
             Some((name, value)) if contains_other_settings(name.trim(), value) => Err(Error::new(
-                "property must be one name=value, got several: give each one by itself",
+                "the property has several name=value pairs: pass each one separately",
             )),
             Some((name, value)) if !name.trim().is_empty() => {
                 self.add(name.trim(), value);
                 Ok(())
             }
-            _ => Err(Error::new("property must be name=value, got something else")),
+            _ => Err(Error::new("property must have the form name=value")),
         }
     }
 
@@ -294,6 +293,6 @@ mod tests {
     #[test]
     fn the_error_for_a_pair_without_an_equals_sign_does_not_quote_it() {
         let message = Properties::default().add_pair("secret").err().map(|error| error.to_string());
-        assert_eq!(message.as_deref(), Some("property must be name=value, got something else"));
+        assert_eq!(message.as_deref(), Some("property must have the form name=value"));
     }
 }

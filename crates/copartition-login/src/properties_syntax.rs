@@ -96,7 +96,7 @@ fn join_lines(file_name: &str, text: &str) -> Result<Vec<JoinedLine>, Error> {
             continue;
         }
         if joined_lines.len() == MAX_SETTINGS {
-            let message = format_args!("file must have at most {MAX_SETTINGS} settings, got more");
+            let message = format_args!("the file exceeds the limit of {MAX_SETTINGS} settings");
             return Err(Error::at_line(file_name, number, message));
         }
 

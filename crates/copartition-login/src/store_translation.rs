@@ -89,9 +89,9 @@ impl ClientConfig {
             certificates.iter().find(|(_, issuer)| !subjects.contains(issuer));
         if let Some((subject, issuer)) = with_missing_issuer {
             text += &format!(
-                ". The root CA is missing there: it has {}, but not its issuer {}. Java accepts an \
-                 intermediate certificate alone, and librdkafka does not. Save that issuer's \
-                 certificate as ca.pem, and {how_to_add}",
+                ". The root CA is missing: the trusted certificates include {}, but not its \
+                 issuer {}. Java accepts an intermediate certificate alone, and librdkafka does \
+                 not. Save that issuer's certificate as ca.pem, and {how_to_add}",
                 escape_invisible(subject),
                 escape_invisible(issuer)
             );
@@ -153,11 +153,12 @@ impl ClientConfig {
 
     /// Prepares the hint for a private key that OpenSSL cannot read. OpenSSL gives no reason.
     pub(crate) fn add_pem_key_hint(&mut self) {
-        let mut text =
-            String::from("the private key must be PEM, and ssl.key.password its password");
+        let mut text = String::from(
+            "the private key must be in PEM format, and ssl.key.password must be its password",
+        );
         if let Some(path) = self.get("ssl.key.location") {
             text += &format!(
-                ". If it has an old cipher, `openssl pkey -provider legacy -provider default \
+                ". If it uses a legacy cipher, `openssl pkey -provider legacy -provider default \
                  -aes256 -in {} -out key-new.pem` converts it: give it the same password, and set \
                  ssl.key.location=key-new.pem",
                 shell_quote(path)
@@ -176,13 +177,13 @@ impl ClientConfig {
             store.key_entries().iter().map(|entry| escape_invisible(&entry.alias)).collect();
         let text = match aliases.len() {
             0 => format!(
-                "{path} has no private key: set ssl.keystore.location to the client's store"
+                "{path} has no private key: set ssl.keystore.location to the client's keystore"
             ),
             1 => format!(
                 "the certificate in {path} must be valid, and from a CA that the broker trusts"
             ),
             _ => format!(
-                "{path} has the keys {}, and the first was used. For another one, {}",
+                "{path} has the keys {}, and the first was used. To use a different key, {}",
                 aliases.join(", "),
                 conversion_hint(KEYSTORE, path, "-srcalias ALIAS")
             ),

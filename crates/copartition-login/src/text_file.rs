@@ -22,7 +22,7 @@ pub fn read_bytes(path: &OsStr) -> Result<Vec<u8>, Error> {
         .map_err(|error| Error::in_source(&file_name, error))?;
 
     if bytes.len() > MAX_FILE_BYTES {
-        let message = format_args!("file must have at most {MAX_FILE_BYTES} bytes, got more");
+        let message = format_args!("the file exceeds the size limit of {MAX_FILE_BYTES} bytes");
         return Err(Error::in_source(&file_name, message));
     }
     Ok(bytes)

@@ -319,8 +319,8 @@ fn replace_token_source(config: &mut ClientConfig) {
 /// Returns the error for settings that cannot use `--token-command` without `required_setting`.
 fn token_command_needs(required_setting: &str) -> Error {
     Error::new(format_args!(
-        "--token-command needs {required_setting}, got another login; add -X {required_setting}, \
-         or leave the flag out"
+        "--token-command needs {required_setting}, but a different value is set; add -X \
+         {required_setting}, or remove --token-command"
     ))
 }
 

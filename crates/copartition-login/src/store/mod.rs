@@ -161,32 +161,32 @@ impl KeyStoreError {
         match self {
             Self::Unreadable(error) => format!("{prefix}.location: {error}"),
             Self::WrongPassword => format!(
-                "{path}: {prefix}.password must be the password of this store, got another or \
-                 none; if it is right, the file is damaged"
+                "{path}: {prefix}.password is wrong or missing; if the password is correct, the \
+                 file is damaged"
             ),
             Self::WrongKeyPassword => {
                 // The password of a key in `ssl.keystore` is `ssl.key.password`.
                 let key_prefix = prefix.trim_end_matches("store");
                 format!(
-                    "{path}: {key_prefix}.password must be the password of this store's private \
-                     key, got another or none"
+                    "{path}: {key_prefix}.password is wrong or missing: it must be the password \
+                     of this store's private key"
                 )
             }
             Self::NoCertificate => format!(
-                "{path}: {prefix}.location must have a trusted certificate, got none; {} adds one",
+                "{path}: {prefix}.location contains no trusted certificate; add one with {}",
                 import_command(path, 0)
             ),
             Self::Damaged => format!(
-                "{format_requirement}, got a damaged file or another kind; get it again, and \
-                 decode it if it is base64"
+                "{format_requirement}, but the file is damaged or in another format; get a fresh \
+                 copy, and decode it if it is base64"
             ),
             Self::Jceks => format!(
                 "{format_requirement}, got JCEKS; {}",
                 conversion_hint(prefix, path, "-srcstoretype JCEKS")
             ),
             Self::UnsupportedPkcs12 => format!(
-                "{format_requirement}, got a damaged file, another kind, or PKCS12 with a rare \
-                 cipher; if Java reads it, {}",
+                "{format_requirement}, but the file is damaged, in another format, or PKCS12 with \
+                 an unsupported cipher; if Java can read it, {}",
                 conversion_hint(prefix, path, "-srcstoretype PKCS12")
             ),
         }

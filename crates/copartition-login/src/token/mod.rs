@@ -78,14 +78,15 @@ impl TokenCommand {
     pub fn new(command_line: &str, timeout: Duration) -> Result<Self, Error> {
         let mut words = split_command_line(command_line).into_iter();
         let program = words.next().ok_or(
-            "--token-command must be a program and its arguments, got nothing or an open quote",
+            "--token-command must be a program and its arguments, but it is empty or has an \
+             unclosed quote",
         )?;
         let arguments: Vec<_> = words.collect();
 
         if program == PLACEHOLDER || arguments.iter().any(|argument| argument == PLACEHOLDER) {
             return Err(Error::new(
-                "--token-command must have your own arguments, got ...: a report hides them, since \
-                 they may be secret",
+                "--token-command contains the placeholder \"...\": replace it with your own \
+                 arguments, which reports hide because they may be secret",
             ));
         }
         Ok(Self { program, arguments, timeout, running: Mutex::default(), state: Mutex::default() })
@@ -188,7 +189,7 @@ impl TokenCommand {
             }
             // This is reported if the cached token expires while the program is still running.
             if state.renewal_error.is_none() {
-                state.renewal_error = Some(self.error_message("has printed no new token in time"));
+                state.renewal_error = Some(self.error_message("did not print a new token in time"));
             }
             drop(state);
 
@@ -340,7 +341,7 @@ mod tests {
 
         lock(&command.state).expires_at_ms = 0;
         let result = command.wait_for_valid_token(|| false);
-        assert!(result.is_err_and(|error| error.contains("false must succeed")));
+        assert!(result.is_err_and(|error| error.contains("false failed (")));
     }
 
     #[test]
@@ -348,7 +349,7 @@ mod tests {
         let command = token_command("sleep 600");
         // The wait is cancelled only once the failure has the expected text.
         let failure_names_program =
-            || command.failure().is_some_and(|error| error.contains("sleep has printed no"));
+            || command.failure().is_some_and(|error| error.contains("sleep did not print a new"));
         let result = command.wait_for_valid_token(failure_names_program);
         assert!(result.is_err_and(|error| error.ends_with("was interrupted")));
     }
@@ -361,14 +362,14 @@ mod tests {
 
         assert_eq!(valid_token(&command).value, "old");
         let renewal_error = lock(&command.state).renewal_error.clone();
-        assert!(renewal_error.is_some_and(|error| error.contains("has printed no new token")));
+        assert!(renewal_error.is_some_and(|error| error.contains("did not print a new token")));
     }
 
     #[test]
     fn try_get_token_fails_and_leaves_a_slow_program_running() {
         let command = token_command("sleep 600");
         let result = command.try_get_token(|| false);
-        assert!(result.is_err_and(|error| error.contains("no new token in time")));
+        assert!(result.is_err_and(|error| error.contains("not print a new token in time")));
         assert!(lock(&command.running).is_some());
     }
 

@@ -27,7 +27,9 @@ pub fn parse(output: &[u8], now_ms: i64) -> Result<(String, i64), String> {
         }
         [token] => match jwt_expiry(token) {
             Some(expiry) => (token, expiry),
-            None => return Err(invalid_output("one word, and no JWT with exp")),
+            None => {
+                return Err(invalid_output("a single word that is not a JWT with an exp claim"));
+            }
         },
         // NaN fails the range check below.
         [token, expiry] => (token, expiry.parse().unwrap_or(f64::NAN)),
@@ -38,14 +40,14 @@ pub fn parse(output: &[u8], now_ms: i64) -> Result<(String, i64), String> {
         return Err(invalid_output("a token with characters outside printable ASCII"));
     }
     if !(0.0..MAX_EXPIRY_SECONDS * 1000.0).contains(&expiry) {
-        return Err(invalid_output("an expiry that is no such number"));
+        return Err(invalid_output("an expiry that is not a valid timestamp"));
     }
 
     let is_in_seconds = expiry < MAX_EXPIRY_SECONDS;
     let expires_at_ms = if is_in_seconds { expiry * 1000.0 } else { expiry } as i64;
     if expires_at_ms <= now_ms {
         let seconds_ago = (now_ms - expires_at_ms) / 1000;
-        return Err(invalid_output(&format!("an expiry that was {seconds_ago} s ago")));
+        return Err(invalid_output(&format!("a token that expired {seconds_ago} s ago")));
     }
     Ok((token.into(), expires_at_ms))
 }
@@ -87,10 +89,10 @@ mod tests {
     fn invalid_output_is_rejected_without_quoting_it() {
         for (output, expected_in_error) in [
             ("\n", "nothing"),
-            ("hunter2", "one word"),
-            ("Bearer hunter2", "no such number"),
-            ("hunter2 inf", "no such number"),
-            ("hunter2 1800000900000000", "no such number"),
+            ("hunter2", "a single word"),
+            ("Bearer hunter2", "not a valid timestamp"),
+            ("hunter2 inf", "not a valid timestamp"),
+            ("hunter2 1800000900000000", "not a valid timestamp"),
             ("hunter2 1799999990", "10 s ago"),
             ("('hunter2', 1800000900000)", "brackets"),
             ("logged in\nhunter2 1800000900", "4 words"),

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 const MAX_OUTPUT_BYTES: usize = 64 << 10;
 
 /// The hint for a program that fails. Its standard error is discarded, so we cannot show the cause.
-const RUN_MANUALLY_HINT: &str = "run it yourself to see its messages";
+const RUN_MANUALLY_HINT: &str = "run it yourself to see its error output";
 
 /// A token program that has been started. Dropping this kills the program if it is still running.
 ///
@@ -83,16 +83,16 @@ impl RunningProgram {
         if let Some(output) = &self.output {
             if output.len() > MAX_OUTPUT_BYTES {
                 return Err(format!(
-                    "must print at most {MAX_OUTPUT_BYTES} bytes, got more; print only the token \
-                     and its expiry"
+                    "printed more than {MAX_OUTPUT_BYTES} bytes; it must print only the token and \
+                     its expiry"
                 ));
             }
             if let Some(exit_status) = self.child.try_wait().transpose() {
                 self.has_exited = true;
                 return match exit_status {
                     Ok(status) if status.success() => Ok(self.output.take()),
-                    Ok(status) => Err(format!("must succeed, got {status}; {RUN_MANUALLY_HINT}")),
-                    Err(error) => Err(format!("has no exit status: {error}")),
+                    Ok(status) => Err(format!("failed ({status}); {RUN_MANUALLY_HINT}")),
+                    Err(error) => Err(format!("could not be checked for its exit status: {error}")),
                 };
             }
         }
@@ -100,7 +100,7 @@ impl RunningProgram {
         if self.started_at.elapsed() > timeout {
             let seconds = timeout.as_secs();
             return Err(format!(
-                "must end within {seconds} s, with all that it starts, and was stopped; \
+                "was stopped because it or a child process did not finish within {seconds} s; \
                  {RUN_MANUALLY_HINT}, or raise --timeout"
             ));
         }

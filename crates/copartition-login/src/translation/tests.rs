@@ -188,15 +188,16 @@ fn unusable_authentication_is_rejected_without_quoting_secrets() {
     );
     assert_rejected(
         &format!("{jaas_prefix}{PLAIN_MODULE} required username=u;"),
-        "sasl.jaas.config must have the option password, got none",
+        "sasl.jaas.config is missing the option password",
     );
-    for invalid_syntax in
-        ["required password=secret;", "secret", "required p=\"secret;", "needed p=q;"]
-    {
-        assert_rejected(
-            &format!("{jaas_prefix}{PLAIN_MODULE} {invalid_syntax}"),
-            "sasl.jaas.config must ",
-        );
+    let syntax_error = "sasl.jaas.config must have the form ";
+    for (invalid_syntax, expected_error) in [
+        ("required password=secret;", "sasl.jaas.config is missing the option username"),
+        ("secret", syntax_error),
+        ("required p=\"secret;", syntax_error),
+        ("needed p=q;", syntax_error),
+    ] {
+        assert_rejected(&format!("{jaas_prefix}{PLAIN_MODULE} {invalid_syntax}"), expected_error);
         let error =
             translate(&parse_file(&format!("{jaas_prefix}{PLAIN_MODULE} {invalid_syntax}")))
                 .err()

@@ -34,7 +34,7 @@ def read_plain_properties(
     for location, line in lines + [("-X", pair) for pair in pairs]:
         name, equals, value = (part.strip() for part in line.partition("="))
         if not equals or not re.fullmatch(r"[\w.]+", name):
-            raise CopyError(f"{location}: property must be name=value, got something else")
+            raise CopyError(f"{location}: property must have the form name=value")
         is_java_property = name.startswith(("sasl.jaas.", "ssl.truststore."))
         if is_java_property or _CONFIG_PROVIDER_REFERENCE.search(value):
             raise CopyError(f"{location}: Java's form of {name} {NEEDS_ANALYSIS}")

@@ -107,9 +107,9 @@ NEEDS_A_STEP = {
     "a PEM key with DES": (
         f"{SSL}{TRUST}ssl.keystore.type=PEM\nssl.keystore.location=client-des.pem\n"
         f"ssl.key.password={SECRET}\n",
-        "old cipher",
+        "legacy cipher",
     ),
-    "a rare cipher": (SSL + KEY + store("truststore", "trust-rc4.p12"), "rare cipher"),
+    "a rare cipher": (SSL + KEY + store("truststore", "trust-rc4.p12"), "unsupported cipher"),
     "JCEKS": (
         f"{SSL}{TRUST}ssl.keystore.type=JCEKS\n" + store("keystore", "client.jceks"),
         "JCEKS",
@@ -135,23 +135,23 @@ REFUSED = {
     "a wrong password": (SASL + plain(f"{SECRET}x"), "Authentication failed"),
     "a wrong password for JKS": (
         SSL + KEY + store("truststore", "trust.jks", f"{SECRET}x"),
-        "ssl.truststore.password must",
+        "ssl.truststore.password is wrong or missing",
     ),
     "a wrong password for PKCS12": (
         SSL + TRUST + store("keystore", "client.p12", f"{SECRET}x"),
-        "ssl.keystore.password must",
+        "ssl.keystore.password is wrong or missing",
     ),
     "no password for the key": (
         SSL + TRUST + store("keystore", "client.jks"),
-        "ssl.key.password must",
+        "ssl.key.password is wrong or missing",
     ),
     "a wrong client secret": (oauth("trust.jks", f"{SECRET}x"), "app:..."),
-    "no keystore": (SSL + TRUST + IMPATIENT, "in ssl.keystore.location"),
+    "no keystore": (SSL + TRUST + IMPATIENT, "set ssl.keystore.location to a keystore"),
     "another CA": (SSL + KEY + store("truststore", "stranger.jks"), "from a CA in stranger.jks"),
     "another CA for the token endpoint": (oauth("stranger.jks"), "from a CA in stranger.jks"),
     "another host name": (f"{SSL}{TRUST}{KEY}bootstrap.servers=localhost:PORT\n", "name the host"),
     "nothing marked as trusted": (
         SSL + KEY + store("truststore", "unmarked.p12") + IMPATIENT,
-        "must have a trusted certificate",
+        "contains no trusted certificate",
     ),
 }

@@ -103,8 +103,8 @@ def test_a_program_that_starts_to_fail_is_named_and_the_work_continues_later(
     with watching(secured.broker, "-b", at, "-t", new, "-P", "java", *tokens.flags) as watch:
         with after_first_transaction(go_down):
             assert main([at, old, new, "--transaction-records", "20", *tokens.flags]) == 2
-        assert "must succeed, got exit status: 7" in capsys.readouterr().err
-        assert any("must succeed, got exit status: 7" in line for line in watch.process.stderr)
+        assert "failed (exit status: 7)" in capsys.readouterr().err
+        assert any("failed (exit status: 7)" in line for line in watch.process.stderr)
         (tmp_path / "down").unlink()
         assert main([lab.bootstrap, old, new]) == 0
         watch.wait_for_records(40)
@@ -182,10 +182,10 @@ class MSKAuthTokenProvider:
     [
         (
             f"sh -c 'echo {SECRET}; echo {SECRET} >&2; exit 3'",
-            "sh must succeed, got exit status: 3",
+            "sh failed (exit status: 3)",
         ),
-        (f"yes {SECRET}", "yes must print at most 65536 bytes"),
-        (f"echo {SECRET} 900", "got an expiry that was"),
+        (f"yes {SECRET}", "yes printed more than 65536 bytes"),
+        (f"echo {SECRET} 900", "got a token that expired"),
         (f"KEY={SECRET} ./token", "cannot be started"),
         (f"echo {SECRET} 99999999999", "invalid_token"),
     ],
@@ -201,8 +201,9 @@ def test_a_program_without_a_good_token_is_a_clear_error(secured, program, said)
 def test_a_program_that_hangs_is_stopped_with_its_children(secured, tmp_path):
     at, lock = secured.address("SASL_SSL"), tmp_path / "lock"
     flags = ["--timeout", "1", "--token-command", f"flock {lock} sleep 600"]
+    expected = "flock was stopped because it or a child process did not finish within 1 s"
     for command in ([CLI, "scan", "-b", at], [*COPY, at, "a", "b"]):
-        assert "flock must end within 1 s" in run(secured, [*command, *flags], 2)
+        assert expected in run(secured, [*command, *flags], 2)
         wait_until(lambda: is_free(lock))
 
 
