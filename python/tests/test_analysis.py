@@ -322,7 +322,7 @@ LISTS: dict[str, Any] = {"keys": ["a", "b"], "observed": [1, 2], "partitions": 6
             {"observed": [1, None]},
             copartition.Error,
             "input",
-            "keys[1]: partition must be given for each record, got none",
+            "keys[1]: a record has no partition, but every record needs one",
         ),
         (
             {"weights": [1, -1]},

@@ -176,10 +176,10 @@ fn conventional_field_names_are_used_unless_another_candidate_is_confirmed() {
     for (header, pattern, expected_text) in [
         ("key,partition\n", "$H,$P", "--key-format hex"),
         ("key,partition\n", "\\x$H,$P", "keys in hexadecimal"),
-        ("key,partition\n", "b'$K',$P", "keys as Python prints bytes"),
+        ("key,partition\n", "b'$K',$P", "keys as Python bytes literals"),
         ("key,partition\n", "'$K',$P", "single quotes"),
-        ("key,partition\n", "=\"$K\",$P", "keys without the ="),
-        ("key,partition\n", "$W,$P", "keys without the spaces around them"),
+        ("key,partition\n", "=\"$K\",$P", "=\"\" around keys removed"),
+        ("key,partition\n", "$W,$P", "spaces around keys removed"),
         ("key,message_key,partition\n", "$O,$K,$P", "key in message_key"),
         ("key,partition,kafka_partition\n", "$K,0,$P", "partition in kafka_partition"),
         ("", r#"{"key":$O,"kafka":{"key":"$K","partition":$P}}"#, "key in kafka.key"),
@@ -234,7 +234,7 @@ fn a_file_with_two_key_encodings_is_rejected_if_the_partitions_confirm_both() {
             let first = render("key,partition\n", "$K,$P", &orders()[..plain_count]);
             let error = expect_cannot_tell(&render(&first, pattern, &orders()[plain_count..]));
             assert!(
-                error.contains("a part of the keys") && error.contains(expected_text),
+                error.contains("a different encoding") && error.contains(expected_text),
                 "{error}"
             );
             let misplaced =
@@ -346,7 +346,7 @@ fn truncated_keys_and_omitted_rows_of_a_printed_table_are_reported() {
         assert!(
             result
                 .lost_keys
-                .is_some_and(|lost| lost.lost_records == 1 && lost.reason.contains("cut"))
+                .is_some_and(|lost| lost.lost_records == 1 && lost.reason.contains("truncated"))
         );
         assert!(
             result.warnings.iter().any(|warning| warning.contains("leaves out rows")),
@@ -402,7 +402,7 @@ fn the_error_for_input_that_is_not_a_key_list_says_what_it_is() {
     let noise: Vec<u8> = (0..5000).map(|_| rng.u8(..)).collect();
     for (input, description) in [
         (&b"Obj\x01\x04\x14avro.codec\x08null\0"[..], "an Avro file"),
-        (&segment, "a log segment"),
+        (&segment, "a Kafka log segment"),
         (&noise, "binary data"),
         (b"[\"user-1\", \"user-2\"]\n", "a JSON array"),
         (b"[\n  1,\n  2\n]\n", "a JSON array"),
@@ -441,7 +441,7 @@ fn an_aligned_table_is_split_at_the_positions_of_its_column_names() {
 fn a_misaligned_row_is_an_error_and_not_split_into_words() {
     let error =
         read(&format!("{}4 2026-01-01 10:00:00\n", ALIGNED_TABLES[2])).unwrap_err().to_string();
-    assert!(error.starts_with("in:5: row of a printed table"), "{error}");
+    assert!(error.starts_with("in:5: each row of a printed table"), "{error}");
 }
 
 #[test]
@@ -512,9 +512,7 @@ fn plain_keys_that_are_valid_base64_need_no_confirmation_if_the_value_is_not_bas
 fn a_file_is_rejected_if_it_is_unclear_where_keys_end_and_values_start() {
     let mut records = place_like_java((0..60).map(|id| format!("Ana Berg{id}")));
     records.iter_mut().step_by(2).for_each(|(key, _)| *key += " not");
-    assert!(
-        expect_cannot_tell(&render("", "$P $K paid", &records)).contains("where each key ends")
-    );
+    assert!(expect_cannot_tell(&render("", "$P $K paid", &records)).contains("where the key ends"));
 }
 
 #[test]
@@ -563,10 +561,10 @@ fn the_only_possible_columns_need_no_confirmation_if_java_fits_or_partitions_are
 #[test]
 fn the_error_for_a_dump_without_keys_or_partitions_shows_how_to_dump_again() {
     for (header, pattern, missing) in [
-        ("", "$K\t{\"amount\": $O}", "the partition of"),
-        ("", "2026-11-30 09:01:07 $K {\"a\":1}", "the partition of"),
-        ("", r#"{"id":"$K","amount":10$O}"#, "the partition of"),
-        ("partition,offset,value\n", "$P,$O,v$O", "the key of"),
+        ("", "$K\t{\"amount\": $O}", "each record's partition"),
+        ("", "2026-11-30 09:01:07 $K {\"a\":1}", "each record's partition"),
+        ("", r#"{"id":"$K","amount":10$O}"#, "each record's partition"),
+        ("partition,offset,value\n", "$P,$O,v$O", "each record's key"),
     ] {
         let error = read(&render(header, pattern, &orders())).unwrap_err().to_string();
         assert!(error.contains(missing) && error.ends_with("print.partition=true`"), "{error}");

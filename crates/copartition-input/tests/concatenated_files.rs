@@ -193,7 +193,7 @@ fn records_of_two_topics_are_rejected_with_an_explicit_key_field() {
             r#"§{"Topic":"a","partition":$P,"id":"$K"}§§{"topic":"b\u002d","partition":$P,"id":"$K"}§"#,
         ] {
             let error = read(&render(pattern), &options).unwrap_err().to_string();
-            assert!(error.contains("must be of one topic"), "{pattern}: {error}");
+            assert!(error.contains("must belong to one topic"), "{pattern}: {error}");
         }
     }
 
@@ -213,7 +213,10 @@ fn records_of_two_topics_are_rejected_in_a_guessed_format() {
         );
         let error =
             read(&(render_topic("orders") + &render_topic("pay")), &default_options()).unwrap_err();
-        assert!(error.to_string().starts_with("in:9: all records must be of one topic"), "{error}");
+        assert!(
+            error.to_string().starts_with("in:9: all records must belong to one topic"),
+            "{error}"
+        );
         assert!(!error.redacted().contains("pay"), "{error}");
     }
 }

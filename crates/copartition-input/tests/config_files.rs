@@ -74,7 +74,7 @@ fn a_syntax_error_has_the_line_number_but_not_the_possibly_secret_text() {
         ("a.toml", "a = 1\nb = secret\n", "a.toml:2: file must be valid TOML: "),
         // An INI error points to the header of the section (line 2) with the invalid line (3).
         ("a.ini", "[a]\n[b]\n= secret\n", "a.ini:2: file must be valid INI"),
-        ("a.properties", "a=1\nsecret\n", "a.properties:2: line must be name=value"),
+        ("a.properties", "a=1\nsecret\n", "a.properties:2: line must have the form name=value"),
     ] {
         let actual = parse_to_lines(name, text).concat();
         assert!(actual.starts_with(expected) && !actual.contains("secret"), "{actual}");
@@ -91,17 +91,17 @@ fn excessive_aliases_nesting_and_tokens_are_rejected() {
     let merges = doubling_chain(|n| format!("{{<<: [*a{n}, *a{n}]}}"));
     let long = format!("a: &a {}\nb: [{}]", "x".repeat(1 << 16), "*a,".repeat(100));
     for (name, text, expected) in [
-        ("a.yml", format!("a0: &a0 x\n{lists}"), "at most 1000 settings"),
-        ("a.yml", format!("a0: &a0 {{x: 1}}\n{merges}"), "at most 1000 settings"),
-        ("a.yml", long, "at most 4194304 bytes"),
+        ("a.yml", format!("a0: &a0 x\n{lists}"), "limit of 1000 settings"),
+        ("a.yml", format!("a0: &a0 {{x: 1}}\n{merges}"), "limit of 1000 settings"),
+        ("a.yml", long, "limit of 4194304 bytes"),
         ("a.yml", "a: &a [*a]".into(), "inside its own anchor"),
-        ("a.yml", "- ".repeat(10_000), "at most 64 levels"),
-        ("a.yml", format!("[{}", "a,".repeat(1 << 20)), "at most 200000 words and signs"),
-        ("a.json", format!("[{}", "1,".repeat(1 << 20)), "at most 200000 words and signs"),
-        ("a.toml", "a.".repeat(1 << 20), "at most 200000 words and signs"),
+        ("a.yml", "- ".repeat(10_000), "limit of 64 levels"),
+        ("a.yml", format!("[{}", "a,".repeat(1 << 20)), "limit of 200000 tokens"),
+        ("a.json", format!("[{}", "1,".repeat(1 << 20)), "limit of 200000 tokens"),
+        ("a.toml", "a.".repeat(1 << 20), "limit of 200000 tokens"),
         ("a.toml", format!("a = {}", "[".repeat(10_000)), "must be valid TOML"),
         ("a.toml", format!("{}a = 1", "a.".repeat(10_000)), "must be valid TOML"),
-        ("a.ini", "[a]\n".repeat(10_000), "at most 1000 settings"),
+        ("a.ini", "[a]\n".repeat(10_000), "limit of 1000 settings"),
         ("a.json", "[".repeat(10_000), "nesting depth"),
     ] {
         let actual = parse_to_lines(name, text).concat();

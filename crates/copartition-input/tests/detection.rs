@@ -298,8 +298,8 @@ fn timestamps_are_parsed_in_common_notations_and_ambiguous_ones_are_reported() {
     // The order of day and month comes from an option or from a later row.
     assert_eq!(
         read_time("01/02/2026", &with_time_field).unwrap_err(),
-        "in.csv:2: timestamp in field time must show which number is the day (add --date-order dmy or \
-         mdy), got \"01/02/2026\""
+        "in.csv:2: timestamp in field time must have an unambiguous day and month (add \
+         --date-order dmy or mdy), got \"01/02/2026\""
     );
     let day_first =
         ReadOptions { date_order: Some(DateOrder::DayFirst), ..with_time_field.clone() };
@@ -315,7 +315,10 @@ fn timestamps_are_parsed_in_common_notations_and_ambiguous_ones_are_reported() {
         "{unnamed:?}"
     );
     let days = read("in.csv", "key,time\na,46000\n", &default_options()).unwrap();
-    assert!(days.timestamps == [None] && days.warnings[0].contains("number of days"), "{days:?}");
+    assert!(
+        days.timestamps == [None] && days.warnings[0].contains("serial day number"),
+        "{days:?}"
+    );
     assert_eq!(read_time("46000", &with_time_field), Ok(Some(46_000)));
 }
 
@@ -443,10 +446,7 @@ fn a_large_input_keeps_its_record_order_line_numbers_and_counts() {
 fn a_data_row_that_contains_the_word_key_is_not_a_header() {
     let error =
         read("in.csv", "name,kind\nfront,key\nback,lock\n", &default_options()).unwrap_err();
-    assert!(
-        error.contains("the partition of each record") && error.contains("name,kind"),
-        "{error}"
-    );
+    assert!(error.contains("each record's partition") && error.contains("name,kind"), "{error}");
     let records = [&orders()[..10], &[("key".into(), 2)]].concat();
     assert_eq!(
         read("in.csv", render("$K,$P\n", &records), &default_options()).unwrap().records,
@@ -477,8 +477,8 @@ fn a_list_of_keys_that_contain_separators_is_not_split_into_fields() {
 fn a_log_or_yaml_file_is_read_as_keys_with_a_warning() {
     let log = "2026-03-01 10:00:00 INFO started\n2026-03-01 10:00:02 WARN slow\n";
     for (text, expected_warning) in [
-        (log, Some("looks like a log")),
-        ("users:\n  - ann\n  - bob\n", Some("looks like YAML")),
+        (log, Some("the input looks like a log")),
+        ("users:\n  - ann\n  - bob\n", Some("the input looks like YAML")),
         ("tenant:1\n-7\nINFO\n", None),
     ] {
         let result = read("in", text, &ReadOptions::default()).unwrap();

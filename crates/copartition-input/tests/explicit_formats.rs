@@ -113,8 +113,8 @@ fn spaces_and_blank_lines_at_the_end_are_kept_with_a_warning()
     assert_eq!(
         source.info().warnings,
         [
-            "in: keys with a space at their start or end, which is a part of the key: 1",
-            "in: blank lines at the end, read as empty keys: 2"
+            "in: keys with leading or trailing spaces (hashed as part of the key): 1",
+            "in: trailing blank lines (read as empty keys): 2"
         ]
     );
     Ok(())
@@ -314,27 +314,24 @@ fn a_json_number_or_boolean_is_serialized_by_the_key_format() {
 fn the_error_for_an_invalid_record_has_its_line_and_value() {
     let ndjson = |input: &str| (InputFormat::Ndjson, input.to_string());
     let csv = |input: &str| (InputFormat::Csv, format!("k,p,w\na,0,1\n{input}"));
-    let key_requirement = "key must be text, or fit its --key-format: a whole number for utf8, int or \
-                      long, a fraction for double, true or false for boolean";
-    let line_requirement = "JSON must have an object here, got";
-    let duplicate_error = "in:1: line must have the field F once, got it twice";
+    let key_requirement = "key must be text, or match --key-format: a whole number for utf8, int \
+        or long, a floating-point number for double, true or false for boolean";
+    let line_requirement = "invalid JSON: expected an object, got";
+    let duplicate_error = "in:1: the record has the field F twice";
     let cases = [
         (ndjson(r#"{"k":4.5,"w":1}"#), format!("in:1: {key_requirement}, got 4.5")),
         (ndjson(r#"{"k":true,"w":1}"#), format!("in:1: {key_requirement}, got true")),
         (
             ndjson("{\"k\":\"a\",\"w\":1}\n{\"k\":\"a\""),
-            "in:2: JSON must be complete, got the end of the input".into(),
+            "in:2: invalid JSON: unexpected end of input".into(),
         ),
-        (
-            ndjson(r#"[{"k":"a","w":1}"#),
-            "in:1: JSON must be complete, got the end of the input".into(),
-        ),
+        (ndjson(r#"[{"k":"a","w":1}"#), "in:1: invalid JSON: unexpected end of input".into()),
         (ndjson(r#"{"k":"a","w":1} x"#), format!("in:1: {line_requirement} \"x\"")),
         (ndjson("7"), format!("in:1: {line_requirement} \"7\"")),
         (ndjson("[1]"), format!("in:1: {line_requirement} \"1]\"")),
         (
             ndjson("{\n\"k\": \"a\"\n\"w\": 1}"),
-            r#"in:3: JSON must have a comma or a closing bracket here, got "\"w\": 1}""#.into(),
+            r#"in:3: invalid JSON: expected a comma or a closing bracket, got "\"w\": 1}""#.into(),
         ),
         (
             ndjson(r#"{"k":"a"}"#),
@@ -353,7 +350,7 @@ fn the_error_for_an_invalid_record_has_its_line_and_value() {
         ),
         (ndjson(r#"{"k":"a","w":1,"k":"a"}"#), duplicate_error.replace('F', "k")),
         (ndjson(r#"{"k":"a","w":1,"w":1}"#), duplicate_error.replace('F', "w")),
-        (csv("b,0\n"), "in:3: line must have 3 fields as the header has, got 2".into()),
+        (csv("b,0\n"), "in:3: line must have 3 fields like the header, got 2".into()),
         (
             csv("b,0,-3\n"),
             "in:3: weight in field w must be a whole number from 0 to 18446744073709551615, \
@@ -394,21 +391,24 @@ fn the_error_for_a_missing_or_ambiguous_field_lists_what_the_input_has() {
         |format, options: &ReadOptions| read(format, input, options).err().unwrap_or_default();
     assert_eq!(
         read_error(InputFormat::Csv, &with_fields("orign", None, None)),
-        "in:1: header must have a column orign, got origin, destination, origin2, twice, twice"
+        "in:1: the header has no column orign; its columns are: origin, destination, origin2, \
+         twice, twice"
     );
     assert_eq!(
         read_error(InputFormat::Csv, &with_fields("twice", None, None)),
-        "in:1: header must have only one column twice, \
-         got origin, destination, origin2, twice, twice"
+        "in:1: the header has more than one column twice; its columns are: origin, destination, \
+         origin2, twice, twice"
     );
     assert_eq!(
         read_error(InputFormat::Csv, &ReadOptions::default()),
-        "in: add --key-field NAME for the field with the key, and --partition-field NAME for the one with \
-         the partition, if there is one, got the fields origin, destination, origin2, twice, twice"
+        "in: cannot find the key field: name it with --key-field NAME, and the partition field \
+         (if any) with --partition-field NAME; the fields are: origin, destination, origin2, \
+         twice, twice"
     );
     assert_eq!(
         read_error(InputFormat::Lines, &with_fields("k", None, None)),
-        "in: input format must be csv, tsv, ndjson or parquet to have a field k, got lines"
+        "in: input format lines has no field k; use an input format with named fields: csv, tsv, \
+         ndjson or parquet"
     );
 }
 
@@ -433,20 +433,20 @@ fn csv_quoting_follows_rfc_4180() {
         ("k\n\"a\"\"b\"", Ok(vec![row("a\"b", 2)])),
         ("k\r\n\"a\r\n\rb\"\r\nc\n", Ok(vec![row("a\r\n\rb", 2), row("c", 4)])),
         ("n,k\n\"\",\"\"\"\"\n\n\n,", Ok(vec![row("\"", 2)])),
-        ("k\na\n\"b\nc\n", Err("in:3: quoted field must end, got the end of the input")),
-        ("k\n\"b\"\"", Err("in:2: quoted field must end, got the end of the input")),
+        ("k\na\n\"b\nc\n", Err("in:3: a quoted field has no closing quote")),
+        ("k\n\"b\"\"", Err("in:2: a quoted field has no closing quote")),
         (
             "k\n\"a\nb\"c\n",
-            Err("in:2: quoted field must have a comma or a line end after it, got 'c'"),
+            Err("in:2: a quoted field must be followed by a comma or a line break, got 'c'"),
         ),
         (
             "k\n\"a\" \n",
-            Err("in:2: quoted field must have a comma or a line end after it, got ' '"),
+            Err("in:2: a quoted field must be followed by a comma or a line break, got ' '"),
         ),
         ("k\na\"b\n", Ok(vec![row("a\"b", 2)])),
         (
             "k\na\rb\n",
-            Err("in:2: carriage return outside quotes must have a line feed after it, got 'b'"),
+            Err("in:2: a carriage return outside quotes must be followed by a line feed, got 'b'"),
         ),
         ("k\na\n\"b\"\r", Ok(vec![row("a", 2), row("b", 3)])),
         ("k\r\r\na\r\r\n", Ok(vec![row("a", 2)])),
@@ -481,7 +481,7 @@ fn an_endless_csv_row_is_rejected_before_it_exhausts_memory() {
         {
             error = read_error.to_string();
         }
-        assert_eq!(error, format!("in:2: {subject} must end within 67108864 bytes, got more"));
+        assert_eq!(error, format!("in:2: the {subject} exceeds the size limit of 67108864 bytes"));
         checked += 1;
     }
     assert_eq!(checked, 2);
@@ -515,12 +515,12 @@ fn utf_16_is_read_with_and_without_a_byte_order_mark() {
         }
     }
     let truncated = read_keys(InputFormat::Lines, b"\xff\xfek\0\n", &ReadOptions::default());
-    assert_eq!(truncated, Err("in: UTF-16 text is incomplete".into()));
+    assert_eq!(truncated, Err("in: the UTF-16 text is truncated".into()));
 }
 
 #[test]
 fn a_duplicate_of_a_requested_json_field_is_an_error_at_any_depth() {
-    let duplicate_error = Err("in:1: line must have the field a.b once, got it twice".into());
+    let duplicate_error = Err("in:1: the record has the field a.b twice".into());
     let options = with_fields("a.b", None, None);
     let mut checked = 0;
     for input in [

@@ -191,8 +191,8 @@ fn the_console_consumer_loses_only_records_with_tabs_or_line_endings() -> Result
     assert_eq!(
         result.warnings,
         [
-            "in: keys printed as null, read as null keys; a key with the text null looks the same (to \
-             tell them apart, print with null.literal=X and use --null-token X): 3",
+            "in: keys printed as null, read as null keys (the string \"null\" looks the same; to \
+             tell them apart, dump with null.literal=X and use --null-token X): 3",
             CONTINUED_VALUES_WARNING,
             SPLIT_KEYS_WARNING
         ]
@@ -246,8 +246,8 @@ fn the_console_consumers_other_columns_are_detected() -> Result<()> {
     assert_eq!(
         text.warnings,
         [
-            "in: keys with U+FFFD, which tools print for bytes that are not UTF-8; their partitions \
-             are probably wrong: 1",
+            "in: keys that contain U+FFFD (tools print it in place of invalid UTF-8, so their \
+             partitions are probably wrong): 1",
             CONTINUED_VALUES_WARNING,
             SPLIT_KEYS_WARNING
         ]
@@ -336,7 +336,8 @@ fn records_are_grouped_by_header_hour_or_field() -> Result<()> {
             &kcat,
             &ReadOptions { group_by: Some(LabelSource::Hour), ..ReadOptions::default() }
         ),
-        "in: one key per line has nothing for --by; name another format with --input"
+        "in: --by cannot be used with one key per line, because there is nothing to group by; \
+         choose another format with --input"
     );
     let without_headers = b"CreateTime:1\tPartition:0\ta\tb\n";
     assert_eq!(
@@ -345,7 +346,8 @@ fn records_are_grouped_by_header_hour_or_field() -> Result<()> {
             without_headers,
             &ReadOptions { group_by: Some(service()), ..ReadOptions::default() }
         ),
-        "in:1: headers must be printed (print.headers=true) to group records by them, got none"
+        "in:1: cannot group records by a header, because the dump has no headers; dump the topic \
+         again with print.headers=true"
     );
     Ok(())
 }
@@ -372,8 +374,8 @@ fn every_chunk_size_gives_the_same_records() -> Result<()> {
 #[test]
 fn records_with_decoded_keys_are_left_out_and_counted() -> Result<()> {
     let (decoded, parsed) = ("they were decoded", "they were parsed as JSON");
-    let replaced = "U+FFFD stands for bytes that are not UTF-8; if the dump is straight from kcat, a \
-                    producer replaced them: add --exact-bytes";
+    let replaced = "invalid UTF-8 was replaced with U+FFFD; if the dump is straight from kcat, a \
+        producer did that: add --exact-bytes";
     for (key_fields, reason) in [
         (r#""key":{"id":5}"#, parsed),
         (r#""key":[5]"#, parsed),
@@ -420,26 +422,27 @@ fn unknown_fields_two_topics_and_truncated_json_are_rejected() {
     let options = ReadOptions::default();
     assert_eq!(
         read_error(InputFormat::Ndjson, b"{\"id\":\"a\",\"p\":1}\n", &options),
-        "in: add --key-field NAME for the field with the key, and --partition-field NAME for the one \
-         with the partition, if there is one, got the fields id, p"
+        "in: cannot find the key field: name it with --key-field NAME, and the partition field \
+         (if any) with --partition-field NAME; the fields are: id, p"
     );
     let named = ReadOptions { partition_field: Some("p".into()), ..options.clone() };
     assert_eq!(
         read_error(InputFormat::ConsoleConsumer, b"", &named),
-        "in: input format must be csv, tsv, ndjson or parquet to have a field p, got console-consumer"
+        "in: input format console-consumer has no field p; use an input format with named fields: \
+         csv, tsv, ndjson or parquet"
     );
     let envelope = r#"{"topic":"t","partition":0,"offset":0,"ts":1,"key":"a"}"#;
     let other = envelope.replace("\"t\"", "\"u\"");
     let two = format!("{envelope}\n{other}\n");
     assert_eq!(
         read_error(InputFormat::Kcat, two.as_bytes(), &options),
-        "in:2: all records must be of one topic, got u after t: write each topic into a file of \
-         its own"
+        "in:2: all records must belong to one topic, got u after t: write each topic to a \
+         separate file"
     );
     let broken = [envelope; 6].join("\n") + "\n{\"topic\":\"t\",\n";
     assert_eq!(
         read_error(InputFormat::Ndjson, broken.as_bytes(), &options),
-        "in:7: JSON must be complete, got the end of the input"
+        "in:7: invalid JSON: unexpected end of input"
     );
 }
 
@@ -483,8 +486,8 @@ fn explicit_fields_give_the_offset_timestamp_and_value() -> Result<()> {
             result.records.iter().map(|(_, metadata)| metadata.tombstone).collect();
         assert_eq!(tombstones, [Some(false), Some(true), Some(false)], "{format:?}");
     }
-    let requirement = "in:2: timestamp in field t must be milliseconds since 1970 or like \
-                  2026-11-30T02:10:08, got";
+    let requirement = "in:2: timestamp in field t must be milliseconds since 1970 or a date such \
+        as 2026-11-30T02:10:08, got";
     let offset =
         "in:2: offset in field o must be a whole number from 0 to 9223372036854775807, got";
     for (row, expected) in [
@@ -501,7 +504,7 @@ fn explicit_fields_give_the_offset_timestamp_and_value() -> Result<()> {
     assert_eq!(without_value_field.warnings, ["in: no record has a field v"]);
     assert_eq!(
         read_error(InputFormat::Tsv, b"k\tp\to\tt\tv\n\"a\"b\t\t\t\t\n", &options),
-        "in:2: quoted field must have a tab or a line end after it, got 'b'"
+        "in:2: a quoted field must be followed by a tab or a line break, got 'b'"
     );
     Ok(())
 }
@@ -515,9 +518,9 @@ fn dump_log_keys_are_delimited_by_their_printed_size() -> Result<()> {
         }
     }
     let markers = "in: skipped transaction markers: 2, the first in line 31";
-    let aborted = "in: transactions that were aborted, whose records are counted too: 1";
-    let replaced = "in: keys with U+FFFD, which tools print for bytes that are not UTF-8; their partitions \
-                are probably wrong: 1";
+    let aborted = "in: aborted transactions (their records are counted too): 1";
+    let replaced = "in: keys that contain U+FFFD (tools print it in place of invalid UTF-8, so \
+        their partitions are probably wrong): 1";
     let for_load = ReadOptions { purpose: ReadPurpose::PartitionLoad, ..ReadOptions::default() };
     for version in ["2.8.2", "4.1.0"] {
         let input = read_data_file(&format!("dump-log-{version}.txt"))?;
@@ -528,8 +531,8 @@ fn dump_log_keys_are_delimited_by_their_printed_size() -> Result<()> {
     let result = read(InputFormat::DumpLog, &read_data_file("dump-log-2.3.1.txt")?, &for_load)?;
     expected.retain(|record| record.key.is_none() || record.value_bytes.is_some());
     assert_eq!(records(&result), expected);
-    let unprinted = "in: records left out, since this old kafka-dump-log does not print the key of a \
-                     record without a value: 1";
+    let unprinted =
+        "in: skipped tombstones (this old version of kafka-dump-log does not print their keys): 1";
     assert_eq!(result.warnings, [aborted, unprinted, replaced, markers]);
     Ok(())
 }
@@ -573,8 +576,9 @@ fn the_error_for_a_malformed_dump_log_has_its_line_number() {
     };
     let record = "| offset: 0 CreateTime: 1 keySize: 3 valueSize: 2 sequence: 0 headerKeys: []";
     let batch = "baseOffset: 0 lastOffset: 0 count: 1 producerId: -1 isControl: false\n";
-    let truncated_error = "in:3: record must be printed whole, a key of 3 bytes and a value of 2 bytes, got other \
-               text: the dump is cut, or was made with a decoder class (use --key-format)";
+    let truncated_error = "in:3: the printed record does not match its declared sizes (key: 3 \
+        bytes, value: 2 bytes): the dump is truncated, or was made with a decoder class (use \
+        --key-format)";
     for (rest, expected) in [
         (format!("{record} key: abc payload: xy\n"), "no error"),
         (format!("{record} key: abc payload: x\n"), truncated_error),
@@ -583,32 +587,37 @@ fn the_error_for_a_malformed_dump_log_has_its_line_number() {
         (format!("{record} key: abc payload: x\n{record} key: abc payload: xy\n"), truncated_error),
         (
             format!("{record}\n"),
-            "in:3: key must be printed, got none: run kafka-dump-log with --print-data-log",
+            "in:3: the dump does not show this record's key: run kafka-dump-log with \
+             --print-data-log",
         ),
         (
             batch.to_string(),
-            "in:3: batch must have 1 records, got 0: run kafka-dump-log with --print-data-log",
+            "in:3: the batch's record count is 1, but the dump shows 0: run kafka-dump-log with \
+             --print-data-log",
         ),
         (
             batch.replace("count: 1", "count: 3") + record + " key: abc payload: xy\n",
-            "in:3: batch must have 3 records, got 1: the dump is cut",
+            "in:3: the batch's record count is 3, but the dump shows 1: the dump is truncated",
         ),
         (
             "| key: abc payload: xy\n".into(),
-            "in:3: record must be printed with its offset, keySize and valueSize (without \
+            "in:3: record must have an offset, keySize and valueSize (run kafka-dump-log without \
              --skip-record-metadata), got \"| key: abc payload: xy\"",
         ),
         (
             "hello\n".into(),
             "in:3: line must be a batch or a record as kafka-dump-log prints them, got \"hello\"",
         ),
-        ("Dumping u-1/0.log\n".into(), "in:3: topic must be t as before, got u"),
+        (
+            "Dumping u-1/0.log\n".into(),
+            "in:3: all log segments must belong to one topic, got u after t",
+        ),
     ] {
         assert_eq!(dump_error(&rest), expected, "{rest}");
     }
     assert_eq!(
         read_error(InputFormat::DumpLog, b"user-1\n", &ReadOptions::default()),
-        "in:1: line must be what kafka-dump-log prints, which starts with Dumping and a file, got \
+        "in:1: the output of kafka-dump-log must start with the line \"Dumping FILE\", got \
          \"user-1\""
     );
 }
@@ -689,7 +698,7 @@ fn compressed_files_are_read_completely_or_rejected() -> Result<()> {
             let truncated = input.get(..length).unwrap_or_default();
             assert_eq!(
                 read(name, truncated).err(),
-                Some(format!("{name}: compressed data is incomplete"))
+                Some(format!("{name}: the compressed data is truncated"))
             );
             truncations += 1;
         }
@@ -740,7 +749,12 @@ fn a_line_of_100_megabytes_is_rejected_and_a_key_of_1_megabyte_is_read() -> Resu
                 Err(error) => break error.to_string(),
             }
         };
-        assert_eq!(error, format!("in:2: {subject} must end within 67108864 bytes, got more"));
+        let expected = match format {
+            // A list of keys is split into lines by `copartition-analysis`.
+            InputFormat::Lines => "line must end within 67108864 bytes, got more".into(),
+            _ => format!("the {subject} exceeds the size limit of 67108864 bytes"),
+        };
+        assert_eq!(error, format!("in:2: {expected}"));
         checked += 1;
     }
     assert_eq!(checked, 6);
@@ -784,8 +798,8 @@ fn garbage_is_rejected_by_every_format_except_lines() {
     assert_eq!(rejected, InputFormat::ALL.len() - 1);
 }
 
-const NO_TAB_ERROR: &str = "line must be a record as kafka-console-consumer prints it with print.key=true, a \
-                      tab between its key and its value, got no tab";
+const NO_TAB_ERROR: &str = "the line has no tab between a key and a value, so it is not a record \
+    that kafka-console-consumer printed with print.key=true";
 const DUMP_HINT: &str = "Dump the topic with `kcat -C -J -e -b BROKERS -t TOPIC`, or with \
     `kafka-console-consumer.sh --bootstrap-server BROKERS --topic TOPIC --from-beginning --timeout-ms \
     10000 --property print.key=true --property print.partition=true`";
@@ -795,11 +809,14 @@ fn the_error_for_a_malformed_console_consumer_line_has_its_line_number() {
     for (input, expected) in [
         (
             "Offset:0\tNO_HEADERS\ta\tx\nOffset:1\tb\tx\n",
-            "in:2: headers must be NO_HEADERS or like name:value, got \"b\"".to_string(),
+            "in:2: headers must be NO_HEADERS or have the form name:value, got \"b\"".to_string(),
         ),
         (
             "Offset:0\tonly\n",
-            format!("in:1: {NO_TAB_ERROR}; a key with a line end cannot be read. {DUMP_HINT}"),
+            format!(
+                "in:1: {NO_TAB_ERROR}; a key that contains a line break cannot be read. \
+                 {DUMP_HINT}"
+            ),
         ),
         ("just text\n", format!("in:1: {NO_TAB_ERROR}. {DUMP_HINT}")),
     ] {
@@ -815,7 +832,7 @@ fn the_error_for_a_malformed_console_consumer_line_has_its_line_number() {
         &ReadOptions::default(),
     );
     let warnings = result.map(|result| result.warnings);
-    let expected = "in: the text before the key's column was read as headers (print.headers)";
+    let expected = "in: the column before the key was read as record headers (print.headers)";
     assert_eq!(warnings, Ok(vec![expected.to_string()]));
 }
 
@@ -889,8 +906,8 @@ mod parquet {
         assert_eq!(first_key("even", KeyFormat::Boolean)?, Some(vec![1]));
         assert_eq!(first_key("text", KeyFormat::Utf8)?, Some(b"user-0".to_vec()));
         assert_eq!(first_key("uuid", KeyFormat::Utf8)?, Some(b"0000000000000000".to_vec()));
-        let requirement = "in:1: key must be text, or fit its --key-format: a whole number for utf8, int \
-                      or long, a fraction for double, true or false for boolean, got";
+        let requirement = "in:1: key must be text, or match --key-format: a whole number for \
+            utf8, int or long, a floating-point number for double, true or false for boolean, got";
         for (column, key_format, actual) in [
             ("id", KeyFormat::Boolean, "-60"),
             ("half", KeyFormat::Long, "0.0"),
@@ -940,7 +957,7 @@ mod parquet {
         assert_eq!(read_error(&ReadOptions::default()), "");
         assert_eq!(
             read_error(&with_key("kee")),
-            format!("in: file must have a column kee, got {columns}")
+            format!("in: the file has no column kee; its columns are: {columns}")
         );
         assert_eq!(
             read_error(&with_key("list.list.element")),
@@ -958,7 +975,8 @@ mod parquet {
         assert!(read_error(&time("text")).ends_with("got \"user-0\""));
         assert_eq!(
             super::read_error(InputFormat::Parquet, b"PAR1", &with_key("key")),
-            "in: parquet must be a file that is not compressed, got a stream"
+            "in: Parquet cannot be read from a pipe or a compressed file; pass the path of the \
+             .parquet file itself"
         );
     }
 
@@ -975,7 +993,7 @@ mod parquet {
                 Err(error) => break error.to_string(),
             }
         };
-        assert!(error.contains("values above 4096 bytes must take less than"), "{error}");
+        assert!(error.contains("values longer than 4096 bytes add up to more than"), "{error}");
         Ok(())
     }
 

@@ -116,14 +116,14 @@ impl Error {
     /// Creates the error for a record without a partition.
     #[cold]
     pub fn missing_partition() -> Self {
-        Self::new("partition must be given for each record, got none")
+        Self::new("a record has no partition, but every record needs one")
             .with_kind(ErrorKind::MissingPartition)
     }
 
     /// Creates the error for a record without a timestamp.
     #[cold]
     pub fn missing_timestamp() -> Self {
-        Self::new("time must be given for each record, got none")
+        Self::new("a record has no timestamp, but every record needs one")
             .with_kind(ErrorKind::MissingTimestamp)
     }
 
@@ -170,6 +170,22 @@ impl Error {
     #[cold]
     pub fn with_hint(self, hint: &str) -> Self {
         self.map_texts(|text| format!("{text}{hint}"))
+    }
+
+    /// Appends `label` and data from the records to the full message. The redacted text does not
+    /// change. `label` must start with its separator, such as `"; "`.
+    ///
+    /// ```
+    /// use copartition_message::Error;
+    ///
+    /// let error = Error::new("there is no column id").with_value("; its columns are: ", "a");
+    /// assert_eq!(error.to_string(), "there is no column id; its columns are: a");
+    /// assert_eq!(error.redacted(), "there is no column id");
+    /// ```
+    #[cold]
+    pub fn with_value(self, label: &str, value: impl Into<Secret>) -> Self {
+        let unredacted_text = format!("{self}{label}{}", value.into().expose());
+        self.with_unredacted_text(unredacted_text)
     }
 
     /// Applies `rewrite` to both the redacted and the unredacted text.

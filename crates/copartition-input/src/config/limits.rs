@@ -15,11 +15,11 @@ const MAX_NAME_BYTES: usize = 1024;
 const MAX_TOKENS: usize = 200 * MAX_SETTINGS;
 
 pub(super) fn too_many_settings_error() -> String {
-    format!("file must have at most {MAX_SETTINGS} settings, got more")
+    format!("the file exceeds the limit of {MAX_SETTINGS} settings")
 }
 
 pub(super) fn too_deep_error() -> String {
-    format!("settings must be nested at most {MAX_NESTING_DEPTH} levels deep, got more")
+    format!("the settings exceed the nesting limit of {MAX_NESTING_DEPTH} levels")
 }
 
 /// Rejects a text with too many tokens, before it is parsed as JSON, YAML, TOML, INI or a command.
@@ -35,7 +35,9 @@ pub(super) fn check_token_count(text: &str) -> Result<(), String> {
         _ => false,
     };
     match text.as_bytes().windows(2).filter(is_token_boundary).nth(MAX_TOKENS) {
-        Some(_) => Err(format!("file must have at most {MAX_TOKENS} words and signs, got more")),
+        Some(_) => Err(format!(
+            "the file exceeds the limit of {MAX_TOKENS} tokens (words and punctuation marks)"
+        )),
         None => Ok(()),
     }
 }
@@ -56,7 +58,9 @@ impl BoundedSettings {
         self.total_bytes +=
             check_name_length(&setting.path)? + setting.value_text().map_or(0, str::len);
         if self.total_bytes > MAX_FILE_BYTES {
-            return Err(format!("settings must have at most {MAX_FILE_BYTES} bytes, got more"));
+            return Err(format!(
+                "the settings exceed the total size limit of {MAX_FILE_BYTES} bytes"
+            ));
         }
         if self.settings.len() == MAX_SETTINGS {
             return Err(too_many_settings_error());
@@ -70,6 +74,6 @@ impl BoundedSettings {
 pub(super) fn check_name_length(path: &[PathSegment]) -> Result<usize, String> {
     match path.iter().map(|segment| 1 + segment.name().map_or(0, str::len)).sum() {
         bytes @ ..=MAX_NAME_BYTES => Ok(bytes),
-        _ => Err(format!("a setting's name must have at most {MAX_NAME_BYTES} bytes, got more")),
+        _ => Err(format!("a setting's name exceeds the limit of {MAX_NAME_BYTES} bytes")),
     }
 }

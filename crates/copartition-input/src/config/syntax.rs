@@ -121,11 +121,8 @@ fn parse_properties(file_name: &str, text: &str) -> Result<Vec<FileSetting>, Err
 
     let to_setting = |line: properties_syntax::LogicalLine| {
         let Some((name, value)) = line.name_and_value else {
-            let error = Error::at_line(
-                file_name,
-                line.number,
-                "line must be name=value, got something else",
-            );
+            let error =
+                Error::at_line(file_name, line.number, "line must have the form name=value");
             return Err(error.with_kind(ErrorKind::NotProperties));
         };
         let document = 1 + separator_lines.partition_point(|separator| *separator < line.number);

@@ -128,7 +128,7 @@ impl ChunkedSource {
 
             if self.is_end && remaining > 0 && parsed == 0 && batch.is_empty() {
                 let item = self.parser.unterminated_item();
-                let message = format_args!("{item} must end, got the end of the input");
+                let message = format_args!("the input ends in the middle of a {item}");
                 return Err(Error::at_line(&self.name, self.line_count + 1, message));
             }
             self.is_done = self.is_end && remaining == 0;
@@ -141,7 +141,7 @@ impl ChunkedSource {
             if remaining >= MAX_LINE_BYTES {
                 let item = self.parser.unterminated_item();
                 let message =
-                    format_args!("{item} must end within {MAX_LINE_BYTES} bytes, got more");
+                    format_args!("the {item} exceeds the size limit of {MAX_LINE_BYTES} bytes");
                 return Err(Error::at_line(&self.name, self.line_count + 1, message));
             }
 

@@ -148,7 +148,7 @@ impl<R: Read> Read for TruncationReporter<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         self.input.read(buffer).map_err(|error| match error.kind() {
             io::ErrorKind::UnexpectedEof => {
-                io::Error::new(io::ErrorKind::UnexpectedEof, "compressed data is incomplete")
+                io::Error::new(io::ErrorKind::UnexpectedEof, "the compressed data is truncated")
             }
             _ => error,
         })

@@ -157,7 +157,7 @@ impl RecordParser for ConsoleConsumerParser {
         }
         if self.columns.headers == HeadersColumn::Guessed {
             warnings.push(
-                "the text before the key's column was read as headers (print.headers)".into(),
+                "the column before the key was read as record headers (print.headers)".into(),
             );
         }
         warnings.extend(self.headers.missing_header_warning(self.group_by.as_ref()));
@@ -165,9 +165,8 @@ impl RecordParser for ConsoleConsumerParser {
     }
 }
 
-const LINE_REQUIREMENT: &str = "line must be a record as kafka-console-consumer prints it with \
-                                print.key=true, a tab between its key and its value";
-const NO_TAB: &str = ", got no tab";
+const MISSING_TAB_MESSAGE: &str = "the line has no tab between a key and a value, so it is not a \
+    record that kafka-console-consumer printed with print.key=true";
 
 impl Columns {
     /// Finds the columns of a dump from its first lines.
@@ -300,12 +299,16 @@ impl ConsoleConsumerParser {
 
         let (key, value) = split_at_tab(rest).ok_or_else(|| at_line(self.missing_tab_error()))?;
         if headers.is_none() && key == NO_HEADERS {
-            return Err(at_line("headers must be printed for each record or none".into()));
+            return Err(at_line(
+                "this record has a column for headers, but the first records do not; use the same \
+                 print.headers setting for the whole dump"
+                    .into(),
+            ));
         }
         if memchr::memchr(b'\t', value).is_some() {
             if has_record_inside(rest) {
-                let requirement =
-                    "line must be one record (if files were joined, one lacked its last line end)";
+                let requirement = "line must contain only one record (if you concatenated files, \
+                    one of them lacks its final line break)";
                 return Err(at_line(Error::invalid_value(requirement, excerpt(line))));
             }
             record.may_have_headers = key.contains(&b':');
@@ -356,10 +359,9 @@ impl ConsoleConsumerParser {
         if self.columns.headers == HeadersColumn::None {
             return Ok((None, text));
         }
-        let (headers, rest) =
-            split_at_tab(text).ok_or_else(|| format!("{LINE_REQUIREMENT}{NO_TAB}"))?;
+        let (headers, rest) = split_at_tab(text).ok_or(MISSING_TAB_MESSAGE)?;
         if headers != NO_HEADERS && !headers.contains(&b':') {
-            let requirement = "headers must be NO_HEADERS or like name:value";
+            let requirement = "headers must be NO_HEADERS or have the form name:value";
             return Err(Error::invalid_value(requirement, excerpt(headers)));
         }
         Ok((Some(headers), rest))
@@ -378,11 +380,11 @@ impl ConsoleConsumerParser {
     #[cold]
     fn missing_tab_error(&self) -> Error {
         let hint = if self.columns.labelled.is_any() {
-            "; a key with a line end cannot be read"
+            "; a key that contains a line break cannot be read"
         } else {
             ""
         };
-        format!("{LINE_REQUIREMENT}{NO_TAB}{hint}. {DUMP_HINT}").into()
+        format!("{MISSING_TAB_MESSAGE}{hint}. {DUMP_HINT}").into()
     }
 
     /// Returns the value of the header that `--by header:NAME` names, if that flag is used.
@@ -393,8 +395,8 @@ impl ConsoleConsumerParser {
     ) -> Result<Option<&'a [u8]>, Error> {
         let Some(LabelSource::Header(name)) = &self.group_by else { return Ok(None) };
         let Some(headers) = headers else {
-            let message =
-                "headers must be printed (print.headers=true) to group records by them, got none";
+            let message = "cannot group records by a header, because the dump has no headers; \
+                dump the topic again with print.headers=true";
             return Err(message.into());
         };
         Ok(find_last_header(headers, name, &mut self.headers))

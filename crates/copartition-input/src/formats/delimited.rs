@@ -307,9 +307,8 @@ impl DelimitedParser {
             return Ok(());
         }
 
-        let reference =
-            if columns.header.is_empty() { "the first lines have" } else { "the header has" };
-        Err(format!("line must have {expected} fields as {reference}, got {actual}").into())
+        let reference = if columns.header.is_empty() { "the first lines" } else { "the header" };
+        Err(format!("line must have {expected} fields like {reference}, got {actual}").into())
     }
 }
 

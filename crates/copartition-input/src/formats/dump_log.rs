@@ -114,13 +114,9 @@ impl RecordParser for DumpLogParser {
 
     fn warnings(&self) -> Vec<String> {
         let counted = [
+            ("aborted transactions (their records are counted too)", self.aborted_transactions),
             (
-                "transactions that were aborted, whose records are counted too",
-                self.aborted_transactions,
-            ),
-            (
-                "records left out, since this old kafka-dump-log does not print the key of a record \
-                 without a value",
+                "skipped tombstones (this old version of kafka-dump-log does not print their keys)",
                 self.unprinted_keys,
             ),
         ];
@@ -160,7 +156,7 @@ impl DumpLogParser {
         }
         let Some(segment) = &self.segment else {
             return Err(at_line(Error::invalid_value(
-                "line must be what kafka-dump-log prints, which starts with Dumping and a file",
+                "the output of kafka-dump-log must start with the line \"Dumping FILE\"",
                 excerpt(line),
             )));
         };
@@ -222,7 +218,10 @@ impl DumpLogParser {
             (None, Some(topic)) => self.topic = Some(topic.to_vec()),
             (Some(first), Some(topic)) if first != topic => {
                 let [first, topic] = [first, topic].map(String::from_utf8_lossy);
-                return Err(format!("topic must be {first} as before, got {topic}").into());
+                return Err(format!(
+                    "all log segments must belong to one topic, got {topic} after {first}"
+                )
+                .into());
             }
             _ => {}
         }
@@ -250,7 +249,7 @@ impl DumpLogParser {
             RecordTail::Key(text) => {
                 if record.key_bytes.is_none() {
                     return Err(Error::invalid_value(
-                        "key of keySize -1 must not be printed",
+                        "a record with keySize -1 (a null key) must have no key",
                         excerpt(text),
                     ));
                 }
@@ -272,10 +271,9 @@ impl DumpLogParser {
                 return Ok(SpanKind::Skipped(SkippedKind::LostKey));
             }
             Some(_) => {
-                return Err(
-                    "key must be printed, got none: run kafka-dump-log with --print-data-log"
-                        .into(),
-                );
+                return Err("the dump does not show this record's key: run kafka-dump-log with \
+                     --print-data-log"
+                    .into());
             }
         }
         Ok(SpanKind::Record)
@@ -321,12 +319,15 @@ impl DumpLogParser {
             {
                 let hint = match printed_records {
                     0 => ": run kafka-dump-log with --print-data-log",
-                    _ => ": the dump is cut",
+                    _ => ": the dump is truncated",
                 };
                 Err((
                     line,
-                    format!("batch must have {expected} records, got {printed_records}{hint}")
-                        .into(),
+                    format!(
+                        "the batch's record count is {expected}, but the dump shows \
+                         {printed_records}{hint}"
+                    )
+                    .into(),
                 ))
             }
             _ => Ok(()),
@@ -350,7 +351,7 @@ impl PendingRecord {
     fn parse(line: &[u8], line_number: u64) -> Result<(Self, RecordTail<'_>), Error> {
         let invalid = || {
             Error::invalid_value(
-                "record must be printed with its offset, keySize and valueSize (without \
+                "record must have an offset, keySize and valueSize (run kafka-dump-log without \
                  --skip-record-metadata)",
                 excerpt(line),
             )
@@ -453,9 +454,10 @@ impl PendingRecord {
                 self.text.push(b'\n');
                 self.text.extend_from_slice(line);
                 if self.text.len() > MAX_LINE_BYTES {
-                    return Err(
-                        format!("key must have at most {MAX_LINE_BYTES} bytes, got more").into()
-                    );
+                    return Err(format!(
+                        "the key exceeds the size limit of {MAX_LINE_BYTES} bytes"
+                    )
+                    .into());
                 }
                 self.find_value_start(format)
             }
@@ -538,10 +540,10 @@ impl PendingRecord {
     /// Returns the error for a record whose text does not match its printed sizes.
     fn truncation_error(&self) -> Error {
         let [key, value] = [self.key_bytes, self.value_bytes.map(|bytes| bytes as usize)]
-            .map(|bytes| bytes.map_or("none".into(), |bytes| format!("{bytes} bytes")));
+            .map(|bytes| bytes.map_or("null".into(), |bytes| format!("{bytes} bytes")));
         Error::new(format_args!(
-            "record must be printed whole, a key of {key} and a value of {value}, got other text: \
-             the dump is cut, or was made with a decoder class (use --key-format)"
+            "the printed record does not match its declared sizes (key: {key}, value: {value}): \
+             the dump is truncated, or was made with a decoder class (use --key-format)"
         ))
     }
 }
@@ -557,7 +559,7 @@ impl LogBatch {
         let is_control = value(b"isControl") == Some(b"true");
         let record_count = match value(b"count") {
             Some(count) => Some(parse_unsigned(count).ok_or_else(|| {
-                Error::invalid_value("batch must have a count of records", excerpt(count))
+                Error::invalid_value("the batch's record count must be a number", excerpt(count))
             })?),
             None => None,
         };

@@ -176,7 +176,7 @@ impl FieldMapping {
         supports_label: impl FnOnce(&LabelSource) -> bool,
     ) -> Result<Self, Error> {
         if let Some(field) = options.explicit_fields().next() {
-            return Err(format_has_no_fields_error(source, &format!("a field {field}"), format));
+            return Err(format_has_no_fields_error(source, &format!("field {field}"), format));
         }
         LabelInterner::new(options.group_by.as_ref(), source, format, supports_label)?;
 
@@ -195,8 +195,10 @@ impl FieldMapping {
             && let Some(name) =
                 names.iter().find(|name| *name != "key" && !name.starts_with("value."))
         {
-            let message =
-                format_args!("key field must be key or like value.id in {format}, got {name}");
+            let message = format_args!(
+                "in {format} input, a key field must be \"key\" or a path such as value.id, got \
+                 {name}"
+            );
             return Err(Error::in_source(source, message));
         }
 
@@ -480,8 +482,8 @@ impl FieldResolver<'_> {
 
 /// Returns the error for an option that names a field, if the format has no named fields.
 pub(super) fn format_has_no_fields_error(source: &str, description: &str, format: &str) -> Error {
-    let requirement = "input format must be csv, tsv, ndjson or parquet to have";
-    Error::in_source(source, format_args!("{requirement} {description}, got {format}"))
+    let hint = "use an input format with named fields: csv, tsv, ndjson or parquet";
+    Error::in_source(source, format_args!("input format {format} has no {description}; {hint}"))
 }
 
 /// Returns the error for an input in which none of the field `names` is conventional for a key.
@@ -491,19 +493,17 @@ fn missing_key_error(source: &str, names: &[String], options: &ReadOptions) -> E
     let partition = if has_partition {
         ""
     } else {
-        ", and --partition-field NAME for the one with the partition, if there is one"
+        ", and the partition field (if any) with --partition-field NAME"
     };
-    let hint = "add --key-field NAME for the field with the key";
+    let hint = "cannot find the key field: name it with --key-field NAME";
     let error = match names {
         [] => Error::new(format_args!("{hint}{partition}")),
-        [only] if options.purpose != ReadPurpose::KeysAndPartitions => Error::invalid_value(
-            format_args!("{hint}, or --input lines if each line is a key"),
-            format_args!("the field {only}"),
-        ),
-        names => Error::invalid_value(
-            format!("{hint}{partition}"),
-            format!("the fields {}", names.join(", ")),
-        ),
+        [only] if options.purpose != ReadPurpose::KeysAndPartitions => {
+            Error::new(format_args!("{hint}, or use --input lines if each line is a key"))
+                .with_value("; the only field is ", only.as_str())
+        }
+        names => Error::new(format_args!("{hint}{partition}"))
+            .with_value("; the fields are: ", names.join(", ")),
     };
     Error::in_source(source, error)
 }

@@ -76,7 +76,8 @@ pub(super) fn find_conventional(names: &[String], slot: usize) -> Result<Option<
         [(rank, first), (next_rank, second), ..] if rank == next_rank && first != second => {
             let meaning = slot_name(slot);
             Err(format!(
-                "add --{meaning}-field NAME: the {meaning} may be in {first} or in {second}"
+                "the {meaning} could be in the field {first} or {second}: choose one with \
+                 --{meaning}-field NAME"
             ))
         }
         ranked => Ok(ranked.first().map(|(_, name)| (*name).clone())),

@@ -23,9 +23,12 @@ const MIN_UTF16_ASCII_UNITS: usize = 16;
 const UNSUPPORTED_SIGNATURES: [(&[u8], &str); 5] = [
     (b"\xff\xfe\0\0", "UTF-32: save it as UTF-8"),
     (b"\0\0\xfe\xff", "UTF-32: save it as UTF-8"),
-    (b"PK\x03\x04", "a ZIP archive or a workbook: unpack it, or save it as CSV"),
-    (b"\xd0\xcf\x11\xe0", "a workbook: save it as CSV"),
-    (b"PAR1\x15", "Parquet in a stream: name the file itself, not compressed"),
+    (b"PK\x03\x04", "a ZIP archive or a spreadsheet: unpack it, or save it as CSV"),
+    (b"\xd0\xcf\x11\xe0", "a spreadsheet: save it as CSV"),
+    (
+        b"PAR1\x15",
+        "Parquet from a pipe or a compressed file: pass the path of the .parquet file itself",
+    ),
 ];
 
 /// An input whose head is in memory. Its text is UTF-8 or raw bytes, and its lines end in line
@@ -153,7 +156,7 @@ impl InputHead {
         }
         if has_carriage_return_endings(&self.bytes) {
             self.has_swapped_line_endings = true;
-            self.apply_decoder("CR line ends", |input| Box::new(LineEndingSwapper(input)))?;
+            self.apply_decoder("CR line endings", |input| Box::new(LineEndingSwapper(input)))?;
         }
         Ok(())
     }
@@ -259,7 +262,7 @@ impl Read for Utf16Decoder {
             let length = available.len();
             match (length, self.unread.len()) {
                 (0, 0) => return Ok(0),
-                (0, _) => return Err(io::Error::other("UTF-16 text is incomplete")),
+                (0, _) => return Err(io::Error::other("the UTF-16 text is truncated")),
                 _ => self.unread.extend_from_slice(available),
             }
             self.input.consume(length);

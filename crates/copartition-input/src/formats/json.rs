@@ -203,16 +203,17 @@ impl JsonParser {
     fn describe_error(&self, scan_error: ScanError, scanner: &JsonScanner<'_>) -> Error {
         let rest = scanner.rest().split(|byte| *byte == b'\n').next().unwrap_or_default();
         match scan_error {
-            ScanError::UnexpectedEnd => "JSON must be complete, got the end of the input".into(),
+            ScanError::UnexpectedEnd => "invalid JSON: unexpected end of input".into(),
             ScanError::Expected(expected) if rest.is_empty() => {
-                format!("JSON must have {expected} here, got the end of the line").into()
+                format!("invalid JSON: expected {expected}, got the end of the line").into()
             }
-            ScanError::Expected(expected) => {
-                Error::invalid_value(format_args!("JSON must have {expected} here"), excerpt(rest))
-            }
+            ScanError::Expected(expected) => Error::invalid_value(
+                format_args!("invalid JSON: expected {expected}"),
+                excerpt(rest),
+            ),
             ScanError::DuplicateField(slot) => {
                 let name = self.wanted.names.get(slot).cloned().flatten().unwrap_or_default();
-                format!("line must have the field {name} once, got it twice").into()
+                format!("the record has the field {name} twice").into()
             }
         }
     }

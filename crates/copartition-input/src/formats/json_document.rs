@@ -219,7 +219,7 @@ impl DocumentState {
         let is_group = content == Groups && has_records && topic.is_none();
         if is_group && *self.group_name.get_or_insert_with(|| stem.clone()) != stem {
             let requirement =
-                "all records must be of one topic (write each topic into a file of its own)";
+                "all records must belong to one topic (write each topic to a separate file)";
             return Ok(Err(Error::invalid_value(
                 requirement,
                 format_args!("another array {name}"),

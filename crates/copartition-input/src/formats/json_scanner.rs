@@ -145,7 +145,7 @@ impl<'a> JsonScanner<'a> {
     fn scan_nested(&mut self, depth: usize) -> Result<Cell<'a>, ScanError> {
         let start = self.position;
         if depth >= MAX_DEPTH {
-            return Err(ScanError::Expected(&"at most 128 levels"));
+            return Err(ScanError::Expected(&"at most 128 levels of nesting"));
         }
         if self.peek()? == b'[' {
             self.scan_array(depth + 1, drop)?;

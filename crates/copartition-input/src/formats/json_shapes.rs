@@ -115,8 +115,8 @@ impl ShapeCache {
             }
             Some(key) if !self.record_and_check_names(key, &names) => {
                 let requirement =
-                    inconsistent_records_message("its key in a field with a usual name");
-                let hint = "; if this record has no key, name the key's field with --key-field";
+                    inconsistent_records_message("its key in a field with a recognized name");
+                let hint = "; if this record has no key, name the key field with --key-field";
                 return Err(Error::invalid_value(requirement + hint, excerpt(object)));
             }
             _ => ObjectShape::Record(key_encoding_class(&names, wrapper)),

@@ -106,13 +106,14 @@ impl KeyLineSource {
 fn check_options(name: &str, options: &ReadOptions) -> Result<(), Error> {
     let key_fields = options.key_field.iter().flat_map(KeyField::names);
     if let Some(field) = key_fields.chain(options.explicit_fields()).next() {
-        return Err(format_has_no_fields_error(name, &format!("a field {field}"), "lines"));
+        return Err(format_has_no_fields_error(name, &format!("field {field}"), "lines"));
     }
     if options.reads_all_fields() {
         return Err(format_has_no_fields_error(name, "fields", "lines"));
     }
     if options.group_by.is_some() {
-        let message = "one key per line has nothing for --by; name another format with --input";
+        let message = "--by cannot be used with one key per line, because there is nothing to \
+            group by; choose another format with --input";
         return Err(Error::in_source(name, message));
     }
     Ok(())
@@ -136,11 +137,9 @@ fn literal_warning(head: &InputHead, options: &ReadOptions) -> Option<String> {
     }
 
     let find_decoration = |line: &[u8]| match line.strip_prefix(b"-").unwrap_or(line) {
-        [b'"', .., b'"'] | [b'\'', .., b'\''] => Some("quotes around them"),
-        [b'b', b'"', .., b'"'] | [b'b', b'\'', .., b'\''] => Some("b'...' around them"),
-        [digits @ .., b'.', b'0'] if digits.iter().all(u8::is_ascii_digit) => {
-            Some(".0 at their end")
-        }
+        [b'"', .., b'"'] | [b'\'', .., b'\''] => Some("is in quotes"),
+        [b'b', b'"', .., b'"'] | [b'b', b'\'', .., b'\''] => Some("is wrapped in b'...'"),
+        [digits @ .., b'.', b'0'] if digits.iter().all(u8::is_ascii_digit) => Some("ends in .0"),
         _ => None,
     };
     let is_key = |line: &&[u8]| !line.is_empty() && options.null_token.as_deref() != Some(line);
@@ -148,8 +147,8 @@ fn literal_warning(head: &InputHead, options: &ReadOptions) -> Option<String> {
     let first = decorations.next()??;
     decorations.all(|decoration| decoration == Some(first)).then(|| {
         format!(
-            "the lines have {first}, hashed as a part of the key; remove that, or add --key-format utf8 \
-             if the keys were sent so"
+            "each of the first keys {first}, and those characters are hashed as part of the key; \
+             remove them, or add --key-format utf8 if the producer really sent them"
         )
     })
 }
@@ -194,12 +193,9 @@ impl RecordSource for KeyLineSource {
     fn info(&self) -> SourceInfo<'_> {
         let are_blank_lines_null = self.options.null_token.as_deref() == Some(b"");
         let counted = [
+            ("keys with leading or trailing spaces (hashed as part of the key)", self.padded_keys),
             (
-                "keys with a space at their start or end, which is a part of the key",
-                self.padded_keys,
-            ),
-            (
-                "blank lines at the end, read as empty keys",
+                "trailing blank lines (read as empty keys)",
                 if are_blank_lines_null { 0 } else { self.trailing_blank_lines },
             ),
         ];

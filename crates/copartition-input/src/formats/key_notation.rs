@@ -43,7 +43,7 @@ pub(super) const HEX_IN_BRACKETS: KeyNotation = KeyNotation {
     delimiters: &[("[", "]")],
     content: Content::HexPairs,
     description: "keys in hexadecimal",
-    requirement: "bytes such as [75 73], as the first keys are",
+    requirement: "bytes such as [75 73], like the first keys",
 };
 
 /// `75 73`, as viewers of binary data print bytes.
@@ -51,7 +51,7 @@ pub(super) const SPACED_HEX: KeyNotation = KeyNotation {
     delimiters: &[("", "")],
     content: Content::HexPairs,
     description: "keys in hexadecimal",
-    requirement: "bytes such as 75 73, as the first keys are",
+    requirement: "bytes such as 75 73, like the first keys",
 };
 
 /// `\x7573` or `0x7573`, as psql and MySQL print bytes.
@@ -59,14 +59,14 @@ pub(super) const PREFIXED_HEX: KeyNotation = KeyNotation {
     delimiters: &[("\\x", ""), ("0x", "")],
     content: Content::Hex,
     description: "keys in hexadecimal",
-    requirement: "bytes such as \\x7573 or 0x7573, as the first keys are",
+    requirement: "bytes such as \\x7573 or 0x7573, like the first keys",
 };
 
 /// `us\x00`, as DuckDB and Kafka's `BytesDeserializer` print bytes.
 pub(super) const HEX_ESCAPED: KeyNotation = KeyNotation {
     delimiters: &[("", "")],
     content: Content::HexEscapes,
-    description: "keys with \\x before each byte that is not text",
+    description: "keys with \\x escapes for non-text bytes",
     requirement: "text with two hexadecimal digits after each \\x",
 };
 
@@ -74,8 +74,8 @@ pub(super) const HEX_ESCAPED: KeyNotation = KeyNotation {
 pub(super) const PYTHON_BYTES: KeyNotation = KeyNotation {
     delimiters: &[("b'", "'"), ("b\"", "\""), ("bytearray(b'", "')"), ("bytearray(b\"", "\")")],
     content: Content::BackslashEscapes,
-    description: "keys as Python prints bytes",
-    requirement: "bytes such as b'us', as the first keys are",
+    description: "keys as Python bytes literals",
+    requirement: "bytes such as b'us', like the first keys",
 };
 
 /// The inside of [`PYTHON_BYTES`], for a line format that already has the `b` and the quotes.
@@ -86,40 +86,40 @@ pub(super) const INSIDE_PYTHON_BYTES: KeyNotation =
 pub(super) const BACKSLASH_ESCAPED: KeyNotation = KeyNotation {
     delimiters: &[("", "")],
     content: Content::BackslashEscapes,
-    description: "keys with a backslash before each backslash and tab",
-    requirement: "text with two backslashes for each one, as the first keys are",
+    description: "keys with backslash escapes",
+    requirement: "text with each backslash doubled, like the first keys",
 };
 
 /// `7.0`, as pandas prints a column of integers that has a missing value.
 pub(super) const INTEGER_AS_FLOAT: KeyNotation = KeyNotation {
     delimiters: &[("", ".0")],
     content: Content::Integer,
-    description: "keys without the .0 at their end",
-    requirement: "a number such as 7.0, as the first keys are",
+    description: "trailing .0 removed from keys",
+    requirement: "a number such as 7.0, like the first keys",
 };
 
 /// `'us'`, as SQL, Python and Node.js print strings.
 pub(super) const SINGLE_QUOTED: KeyNotation = KeyNotation {
     delimiters: &[("", "")],
     content: Content::SingleQuotes,
-    description: "keys without the single quotes around them",
-    requirement: "text such as 'us', as the first keys are",
+    description: "single quotes around keys removed",
+    requirement: "text such as 'us', like the first keys",
 };
 
 /// `"us"`, as loggers, Go's `%q` and `JSON.stringify` print strings.
 pub(super) const DOUBLE_QUOTED: KeyNotation = KeyNotation {
     delimiters: &[("\"", "\"")],
     content: Content::JsonEscapes,
-    description: "keys without the double quotes around them",
-    requirement: "text such as \"us\", as the first keys are",
+    description: "double quotes around keys removed",
+    requirement: "text such as \"us\", like the first keys",
 };
 
 /// `="7"`, which exports use to keep a spreadsheet from converting text to a number.
 pub(super) const SPREADSHEET_FORMULA: KeyNotation = KeyNotation {
     delimiters: &[("=\"", "\"")],
     content: Content::Text,
-    description: "keys without the =\"\" around them",
-    requirement: "a formula such as =\"7\", as the first keys are",
+    description: "=\"\" around keys removed",
+    requirement: "a formula such as =\"7\", like the first keys",
 };
 
 impl KeyNotation {

@@ -35,22 +35,25 @@ pub(super) enum KeyOutcome {
     Lost(&'static str),
 }
 
-pub(super) const REPLACEMENT_CHARACTER_REASON: &str = "U+FFFD stands for bytes that are not UTF-8";
+pub(super) const REPLACEMENT_CHARACTER_REASON: &str = "invalid UTF-8 was replaced with U+FFFD";
 /// `kcat -J` replaces no bytes itself, but a tool such as jq may have read its output.
-pub(super) const KCAT_REPLACEMENT_CHARACTER_REASON: &str = "U+FFFD stands for bytes that are not UTF-8; if the dump is straight from kcat, a producer replaced them: add --exact-bytes";
+pub(super) const KCAT_REPLACEMENT_CHARACTER_REASON: &str = "invalid UTF-8 was replaced with \
+    U+FFFD; if the dump is straight from kcat, a producer did that: add --exact-bytes";
 const DECODED_REASON: &str = "they were decoded";
 const PARSED_REASON: &str = "they were parsed as JSON";
-const MAYBE_DECODED_REASON: &str = "they look decoded, and fit no known partitioner; if they were sent as this JSON, add --exact-bytes";
-const WRONG_LENGTH_REASON: &str = "their text has another length than the key";
-const REPLACED_COMMA_REASON: &str = "a semicolon may stand for a comma";
-const MAYBE_BASE64_REASON: &str = "they may be text or base64; --key-format tells which";
+const MAYBE_DECODED_REASON: &str = "they look decoded, and match no known partitioner; if they \
+    were sent as this JSON, add --exact-bytes";
+const WRONG_LENGTH_REASON: &str = "the printed key's length differs from the key size";
+const REPLACED_COMMA_REASON: &str = "commas may have been replaced with semicolons";
+const MAYBE_BASE64_REASON: &str = "they may be text or base64; specify which with --key-format";
 const ROUNDED_REASON: &str = "a spreadsheet has rounded them, as in 1.23E+11";
-const TRUNCATED_REASON: &str = "the printed table has cut them short; export it as CSV, or print it with show(truncate=False) in Spark or after .maxwidth 10000 in DuckDB";
+const TRUNCATED_REASON: &str = "the printed table has truncated them; export it as CSV, or print \
+    it with show(truncate=False) in Spark or after .maxwidth 10000 in DuckDB";
 const NOT_UTF8_REASON: &str = "the table is not in UTF-8; save it as UTF-8, or add --exact-bytes";
 
 /// What a single key field may hold. By default an integer is hashed as its text, as in a CSV file.
-const KEY_REQUIREMENT: &str = "text, or fit its --key-format: a whole number for utf8, int or \
-                               long, a fraction for double, true or false for boolean";
+const KEY_REQUIREMENT: &str = "text, or match --key-format: a whole number for utf8, int or long, \
+    a floating-point number for double, true or false for boolean";
 
 /// Appends the key of a row to `key`. `buffer` is scratch space for the key's text.
 #[inline]
@@ -271,7 +274,7 @@ fn write_joined_key<'a>(
             Ok(cell.text())
         }
         Cell::Number(_) | Cell::Boolean(_) | Cell::NestedJson(_) | Cell::Timestamp(_) => {
-            let requirement = "key must be text or whole numbers if it has several fields";
+            let requirement = "each field of a composite key must be text or a whole number";
             Err(Error::invalid_value(requirement, cell))
         }
         _ => Ok(cell.text()),

@@ -321,9 +321,10 @@ fn parse_fields(format: &str) -> Result<(Vec<u8>, Vec<Field>), &'static str> {
             (b'\n', _) | (b'\\', Some(b'n')) => return Err("be one line"),
             (b'\\', Some(b't')) => literal.push(b'\t'),
             (b'%', Some(letter)) if letter != b'%' => {
-                let slot = slot_for_letter(letter).ok_or("only have %k %K %p %o %T %t %s %S %h")?;
+                let slot = slot_for_letter(letter)
+                    .ok_or("use only the placeholders %k %K %p %o %T %t %s %S %h")?;
                 if fields.last().is_some_and(|(_, literal)| literal.is_empty()) {
-                    return Err("have text between its fields");
+                    return Err("have a separator between its placeholders");
                 }
                 fields.push((slot, Vec::new()));
             }

@@ -127,7 +127,7 @@ pub fn detect(
             if format.is_none() { detect::key_list::format_warning(&head) } else { None };
         let source = Box::new(key_lines::KeyLineSource::new(head, options, format_warning)?);
         let partition_hint =
-            format!("; it was read as one key per line. {LINE_FORMAT_HINT}. {DUMP_HINT}");
+            format!("; the input was read as one key per line. {LINE_FORMAT_HINT}. {DUMP_HINT}");
         return Ok(DetectedInput { source, format: InputFormat::Lines, note, partition_hint });
     };
 
@@ -174,7 +174,7 @@ pub fn open(
 pub fn open_parquet(name: &str, file: File, options: &ReadOptions) -> Result<DetectedInput, Error> {
     let source = parquet::ParquetSource::new(name, file, options)?;
     let partition_hint =
-        format!("; if a column has it, name that with --partition-field. {DUMP_HINT}");
+        format!("; if a column has the partition, name it with --partition-field. {DUMP_HINT}");
     let (note, format) = (source.detection_note(), InputFormat::Parquet);
     Ok(DetectedInput { source: Box::new(source), format, note, partition_hint })
 }

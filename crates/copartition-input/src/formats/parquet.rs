@@ -124,7 +124,9 @@ impl ParquetSource {
             let sizes = [Some(chunk.compressed_size())];
             // The Parquet crate would panic on a negative offset or size.
             if starts.iter().chain(&sizes).flatten().any(|number| *number < 0) {
-                return Err(ParquetError::General("a negative size".into()));
+                return Err(ParquetError::General(
+                    "a column chunk has a negative offset or size".into(),
+                ));
             }
             let (pages, descriptor) =
                 (group.get_column_page_reader(column.index)?, chunk.column_descr_ptr());
@@ -168,8 +170,8 @@ impl ParquetSource {
             self.long_key_budget =
                 self.long_key_budget.checked_sub(long_key_bytes).ok_or_else(|| {
                     format!(
-                        "values above {LONG_VALUE_BYTES} bytes must take less than \
-                         {MAX_EXPANSION_FACTOR} times the bytes of the file, got more"
+                        "the file expands too much: its values longer than {LONG_VALUE_BYTES} \
+                         bytes add up to more than {MAX_EXPANSION_FACTOR} times the file size"
                     )
                 })?;
             sink.add_row(&row)?;
@@ -204,8 +206,9 @@ impl RecordSource for ParquetSource {
             let row_count = row_count.map_err(|error| malformed_file_error(&self.name, &error))?;
             if row_count != rows {
                 let field = &column.path;
-                let message =
-                    format_args!("column {field} must have {rows} more rows, got {row_count}");
+                let message = format_args!(
+                    "column {field} ends early: expected {rows} more rows, got {row_count}"
+                );
                 return Err(Error::at_line(&self.name, self.row_number + 1, message));
             }
         }
@@ -233,15 +236,18 @@ fn open_column(
     let columns = reader.metadata().file_metadata().schema_descr().columns();
     let found = columns.iter().zip(paths).enumerate().find(|(_, (_, path))| *path == field);
     let Some((index, (descriptor, _))) = found else {
-        return Err(format!("file must have a column {field}, got {}", paths.join(", ")));
+        return Err(format!(
+            "the file has no column {field}; its columns are: {}",
+            paths.join(", ")
+        ));
     };
     if descriptor.max_rep_level() > 0 {
         return Err(format!("column {field} must have one value per row, got a list"));
     }
     if uses_lzo(reader, index) {
         return Err(format!(
-            "column {field} must be uncompressed or use Snappy, gzip, LZ4, Brotli or zstd, got \
-             LZO; write the file again with one of these"
+            "column {field} uses LZO compression, which is not supported; write the file again \
+             with Snappy, gzip, LZ4, Brotli, zstd or no compression"
         ));
     }
 
@@ -252,7 +258,7 @@ fn open_column(
     let column = ParquetColumn::new(index, descriptor, wants_numbers);
     if is_key && !column.can_be_key() {
         return Err(format!(
-            "key in column {field} must be bytes, text or a number, got another type"
+            "column {field} cannot be the key: its type must be bytes, text or a number"
         ));
     }
     Ok(column)
@@ -268,7 +274,7 @@ fn uses_lzo(reader: &SerializedFileReader<File>, column: usize) -> bool {
 /// Turns a panic of the Parquet crate into an error: it panics for some damaged files (60.1.0). The
 /// buffers are not used again after that.
 fn catch_panic<T>(read: impl FnOnce() -> Result<T, ParquetError>) -> Result<T, ParquetError> {
-    let damaged = |_| Err(ParquetError::General("it is damaged".into()));
+    let damaged = |_| Err(ParquetError::General("its data is corrupt".into()));
     catch_unwind(AssertUnwindSafe(read)).unwrap_or_else(damaged)
 }
 
@@ -276,5 +282,5 @@ fn catch_panic<T>(read: impl FnOnce() -> Result<T, ParquetError>) -> Result<T, P
 fn malformed_file_error(name: &str, error: &ParquetError) -> Error {
     let message = error.to_string();
     let reason = message.strip_prefix("Parquet error: ").unwrap_or(&message);
-    Error::in_source(name, format_args!("file must be Parquet, got a malformed one: {reason}"))
+    Error::in_source(name, format_args!("cannot read the file as Parquet: {reason}"))
 }

@@ -156,7 +156,7 @@ impl ParquetColumn {
             }
             (StoredValue::Bytes(bytes), ValueType::Decimal(scale)) => {
                 let overflow_message =
-                    || format!("decimal in column {} must fit in 128 bits, got more", self.path);
+                    || format!("a decimal in column {} does not fit in 128 bits", self.path);
                 write_decimal(
                     parse_big_endian(bytes.data()).ok_or_else(overflow_message)?,
                     scale,

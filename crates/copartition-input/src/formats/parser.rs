@@ -196,7 +196,8 @@ pub(super) fn classify_filler_line(line: &[u8]) -> Option<SkippedKind> {
 /// Returns the start of the error message for a file whose records change their shape.
 pub(super) fn inconsistent_records_message(requirement: &str) -> String {
     format!(
-        "each record of a file must have {requirement} (if files were joined, give each on its own)"
+        "each record of a file must have {requirement} (if you concatenated files, pass them \
+         separately)"
     )
 }
 

@@ -258,8 +258,8 @@ impl PrintedTableParser {
             && fields.iter().rev().skip(1).any(|field| field.ends_with(b"+"));
         if fields.len() != column_count || is_wrapped {
             return Err(format!(
-                "row of a printed table must be one line with {column_count} fields, each in its \
-                 column; export the table as CSV"
+                "each row of a printed table must be one line with {column_count} fields, each in \
+                 its column; export the table as CSV"
             )
             .into());
         }

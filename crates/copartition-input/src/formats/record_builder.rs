@@ -424,7 +424,7 @@ impl RecordBuilder {
             return error.with_hint(&format!(". {}", dump_tools::DUMP_HINT));
         };
         // A guessed line format contains words of the input, so `--redact` must hide the flags.
-        let unredacted = format!("{error}. If this key is right, add: {flags}");
+        let unredacted = format!("{error}. If this key is correct, add: {flags}");
         error.with_unredacted_text(unredacted)
     }
 
@@ -452,15 +452,16 @@ impl RecordBuilder {
             return Ok(());
         }
 
-        let requirement = "all records must be of one topic";
-        let hint = "write each topic into a file of its own";
+        let requirement = "all records must belong to one topic";
+        let hint = "write each topic to a separate file";
         let message = format!("{requirement}, got {topic} after {first}: {hint}");
         if !self.mapping.is_topic_guessed {
             return Err(message.into());
         }
         // A guessed topic may really be any part of the records, such as a key, so it is redacted.
         let error = Error::new(format_args!("{requirement}: {hint}")).with_unredacted_text(message);
-        Err(error.with_hint("; if these are no topics, name the fields with --line-format"))
+        Err(error
+            .with_hint("; if these are not topic names, describe the fields with --line-format"))
     }
 
     /// Parses the integer in a slot, which must be at most `max`. Whether a partition is below the
@@ -479,8 +480,8 @@ impl RecordBuilder {
         if let (Cell::NestedJson(_), Cell::NestedJson(_)) =
             (row.get(KEY_SLOT), row.get(PARTITION_SLOT))
         {
-            return "JSON must have one object for each record, got whole columns; in pandas, write it \
-                    with to_json(orient=\"records\")"
+            return "JSON must have one object per record, got one per column; in pandas, write it \
+                 with to_json(orient=\"records\")"
                 .into();
         }
         let range = match slot {
@@ -542,7 +543,7 @@ impl RecordBuilder {
         {
             return Err(self.invalid_field_error(
                 TIMESTAMP_SLOT,
-                "be a date, not a spreadsheet's number of days",
+                "be a date, not a spreadsheet's serial day number",
                 cell,
             ));
         }
@@ -623,7 +624,7 @@ impl RowSink for BatchSink<'_> {
         {
             return Err((
                 line,
-                LostKeys::single_key_message("a line-based dump cuts binary keys").into(),
+                LostKeys::single_key_message("a line-based dump truncates binary keys").into(),
             ));
         }
         self.builder.skip_tracker.check_and_count(kind, text, line)

@@ -50,7 +50,7 @@ impl RecordCounts {
     pub(super) fn warnings(&self, mapping: &FieldMapping, keeps_lost_keys: bool) -> Vec<String> {
         let first_unreadable = self.first_unreadable.as_deref().unwrap_or_default();
         let doubtful = format!(
-            "records that may be cut or have other columns, the first in line {}",
+            "records that may be truncated or have different columns (the first is in line {})",
             self.first_doubtful_line.unwrap_or_default()
         );
         let guessed_nulls = if mapping.options.null_token.is_none() { self.null_tokens } else { 0 };
@@ -59,12 +59,9 @@ impl RecordCounts {
             (&*doubtful, self.doubtful_records),
             (null_token_warning(mapping.tool), guessed_nulls),
             (&self.kept_lost_keys_warning(), kept_lost_keys),
-            (
-                "keys with a space at their start or end, which is a part of the key",
-                self.padded_keys,
-            ),
-            ("keys that are not UTF-8, hashed as they are", self.keys_not_utf8),
-            (&format!("{first_unreadable}; such fields were not read"), self.unreadable_fields),
+            ("keys with leading or trailing spaces (hashed as part of the key)", self.padded_keys),
+            ("keys that are not valid UTF-8 (hashed unchanged)", self.keys_not_utf8),
+            (&format!("{first_unreadable}; invalid values ignored"), self.unreadable_fields),
         ];
         let mut warnings = Vec::new();
         for (description, count) in counted {
@@ -80,11 +77,14 @@ impl RecordCounts {
         match self.first_loss_reason.unwrap_or_default() {
             key_writer::REPLACEMENT_CHARACTER_REASON
             | key_writer::KCAT_REPLACEMENT_CHARACTER_REASON => String::from(
-                "keys with U+FFFD, which tools print for bytes that are not UTF-8; their \
-                 partitions are probably wrong",
+                "keys that contain U+FFFD (tools print it in place of invalid UTF-8, so their \
+                 partitions are probably wrong)",
             ),
             reason => {
-                format!("keys whose bytes the dump has lost ({reason}), counted by their text")
+                format!(
+                    "keys counted by their printed text, because the dump has lost their bytes \
+                     ({reason})"
+                )
             }
         }
     }
@@ -93,15 +93,15 @@ impl RecordCounts {
 /// Describes the keys that were read as null although no option names a null token.
 fn null_token_warning(tool: &DumpTool) -> &'static str {
     if tool.name == dump_tools::CONSOLE_CONSUMER.name {
-        return "keys printed as null, read as null keys; a key with the text null looks the \
-                same (to tell them apart, print with null.literal=X and use --null-token X)";
+        return "keys printed as null, read as null keys (the string \"null\" looks the same; to \
+            tell them apart, dump with null.literal=X and use --null-token X)";
     }
     match tool.null_token {
-        Some("") => "empty keys, read as null keys; the tool writes both in the same way",
+        Some("") => "empty keys, read as null keys (the dump tool prints both the same way)",
         Some(_) => "keys printed as null, read as null keys",
         None => {
-            "keys that are empty or a word such as NULL, read as null keys (--null-token names \
-             the only text for these)"
+            "keys that are empty or a word such as NULL, read as null keys (use --null-token to \
+             specify the only text that means null)"
         }
     }
 }

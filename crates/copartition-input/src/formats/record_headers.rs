@@ -102,8 +102,8 @@ impl SeenHeaders {
         }
         let available = match self.other_names.as_slice() {
             [] => "no record has headers".into(),
-            [only] => format!("there is: {only}"),
-            several => format!("there are: {}", several.join(", ")),
+            [only] => format!("the only header found is {only}"),
+            several => format!("headers found: {}", several.join(", ")),
         };
         Some(format!("no record has a header {wanted}; {available}"))
     }

@@ -102,7 +102,7 @@ impl RowSplitter {
                     self.ends.push(position);
                     if self.ends.len() >= MAX_FIELDS {
                         return Err(
-                            format!("row must have at most {MAX_FIELDS} fields, got more").into()
+                            format!("the row exceeds the limit of {MAX_FIELDS} fields").into()
                         );
                     }
                     field_start = position + 1;
@@ -154,14 +154,14 @@ impl RowSplitter {
             position = byte_search::find_byte(text, position + 1, [b'"'], 0);
             match (text.get(position), text.get(position + 1)) {
                 (None, _) if is_end => {
-                    return Err("quoted field must end, got the end of the input".into());
+                    return Err("a quoted field has no closing quote".into());
                 }
                 (_, None) if !is_end => return Ok(None),
                 // Two quotes stand for one inside the field.
                 (_, Some(b'"')) => position += 1,
                 (_, Some(next)) if ![self.dialect.separator, b'\r', b'\n'].contains(next) => {
                     return Err(format!(
-                        "quoted field must have a {} or a line end after it, got '{}'",
+                        "a quoted field must be followed by a {} or a line break, got '{}'",
                         separator_name(self.dialect.separator),
                         next.escape_ascii()
                     )
@@ -211,5 +211,5 @@ pub(super) fn separator_name(separator: u8) -> String {
 #[cold]
 fn lone_carriage_return_message(next: u8) -> String {
     let next = next.escape_ascii();
-    format!("carriage return outside quotes must have a line feed after it, got '{next}'")
+    format!("a carriage return outside quotes must be followed by a line feed, got '{next}'")
 }

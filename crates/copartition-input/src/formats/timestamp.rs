@@ -60,8 +60,8 @@ pub(super) fn parse_timestamp(
     text: &[u8],
     order: Option<DateOrder>,
 ) -> Result<Option<i64>, &'static str> {
-    const REQUIREMENT: &str = "be milliseconds since 1970 or like 2026-11-30T02:10:08";
-    const AMBIGUOUS: &str = "show which number is the day (add --date-order dmy or mdy)";
+    const REQUIREMENT: &str = "be milliseconds since 1970 or a date such as 2026-11-30T02:10:08";
+    const AMBIGUOUS: &str = "have an unambiguous day and month (add --date-order dmy or mdy)";
 
     if text.len() == MILLISECOND_DIGITS
         && let Some(number) = parse_digits(text)

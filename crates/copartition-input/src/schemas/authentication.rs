@@ -71,7 +71,11 @@ fn broker_credentials(properties: &Properties) -> Result<String, String> {
     let config = properties.to_librdkafka_config().map_err(|error| error.to_string())?;
     match config.get("sasl.username").zip(config.get("sasl.password")) {
         Some((user, password)) => Ok(format!("{user}:{password}")),
-        None => Err("SASL_INHERIT needs the user and the password for the broker, got none".into()),
+        None => Err(
+            "SASL_INHERIT needs the broker's SASL username and password, but they are not both \
+             set"
+            .into(),
+        ),
     }
 }
 
@@ -147,14 +151,10 @@ fn client_certificate(file: &str, properties: &Properties) -> Result<Option<Clie
 
     let key = PrivateKey::from_pem(key_pem.as_bytes()).map_err(|_| {
         let file = key_file.unwrap_or(file);
-        format!(
-            "{file}: the registry's client key must be PEM without a password, got something else"
-        )
+        format!("{file}: the client key for Schema Registry must be an unencrypted PEM key")
     })?;
     match parse_certificates(&chain_pem).as_slice() {
-        [] => {
-            Err(format!("{file}: the registry's client certificate must be in this file, got none"))
-        }
+        [] => Err(format!("{file}: this file contains no client certificate for Schema Registry")),
         chain => Ok(Some(ClientCert::new_with_certs(chain, key))),
     }
 }

@@ -53,7 +53,11 @@ impl AvroSchema {
         let value = value.resolve_schemata(&self.schema, self.all_schemas()).map_err(to_message)?;
 
         if has_unordered_map(&value) {
-            return Err("a map with several entries has other bytes in each client".into());
+            return Err(
+                "a map with several entries has no fixed order, so its bytes differ between \
+                 clients"
+                    .into(),
+            );
         }
         // Confluent's serializers write a key of the type `bytes` without its length.
         if let (Schema::Bytes, Value::Bytes(bytes)) = (&self.schema, &value) {

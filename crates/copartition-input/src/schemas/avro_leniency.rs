@@ -51,7 +51,10 @@ pub(super) fn add_defaults(
     depth: usize,
 ) -> Result<(), String> {
     if depth > MAX_DEPTH {
-        return Err(format!("a value with its defaults must have at most {MAX_DEPTH} levels"));
+        return Err(format!(
+            "the value exceeds the nesting limit of {MAX_DEPTH} levels once its defaults are \
+             filled in"
+        ));
     }
 
     let recurse =

@@ -187,7 +187,7 @@ impl RegistryCache {
             if Some(number) == current || versions.is_empty() {
                 return Err(error);
             }
-            (self.warn)(&format!("{error}; version {number} of {subject} is left out"));
+            (self.warn)(&format!("{error}; version {number} of {subject} is skipped"));
         }
         Ok(versions)
     }
@@ -209,7 +209,8 @@ impl RegistryCache {
                 }
                 (Ok(first), Ok(second)) if first != second => {
                     let message = format!(
-                        "schema id {id} has different schemas in the contexts of these topics"
+                        "schema id {id} refers to different schemas in these topics' registry \
+                         contexts"
                     );
                     (self.warn)(&format!("{message}; its keys are shown as bytes"));
                     return Err(RegistryError::NotFound(message));

@@ -62,7 +62,11 @@ impl ProtobufSchema {
         let message = DynamicMessage::deserialize(message, value.to_value());
         let message = message.map_err(|error| error.to_string())?;
         if message.fields().any(|(_, value)| has_unordered_map(value)) {
-            return Err("a map with several entries has other bytes in each client".into());
+            return Err(
+                "a map with several entries has no fixed order, so its bytes differ between \
+                 clients"
+                    .into(),
+            );
         }
         Ok((indexes, message.encode_to_vec()))
     }
@@ -108,11 +112,13 @@ impl ProtobufSchema {
         let messages = self.all_messages();
         messages.iter().find(|(_, message)| has_name(message)).cloned().ok_or_else(|| {
             let names: Vec<&str> = messages.iter().map(|(_, message)| message.name()).collect();
-            format!(
-                "no message is called {}; there are: {}",
-                name.unwrap_or("so"),
-                names.join(", ")
-            )
+            match name {
+                Some(name) => format!(
+                    "the schema has no message {name}; its messages are: {}",
+                    names.join(", ")
+                ),
+                None => "the schema has no messages".into(),
+            }
         })
     }
 

@@ -261,7 +261,7 @@ impl RegistryClient {
             }
             if requested_names.len() == MAX_REFERENCES {
                 return Err(self.request_failed(format!(
-                    "a schema must have at most {MAX_REFERENCES} references, got more"
+                    "the schema exceeds the limit of {MAX_REFERENCES} references"
                 )));
             }
             requested_names.push(name.clone());
@@ -297,24 +297,28 @@ impl RegistryClient {
             request.call()
         };
         let to_transport_error =
-            |error: ureq::Error| self.request_failed(format!("no answer: {error}"));
+            |error: ureq::Error| self.request_failed(format!("request failed: {error}"));
         let mut response = self.retries.send(send).map_err(to_transport_error)?;
 
         match response.status().as_u16() {
             200 => {
                 let body = response.body_mut().with_config().limit(MAX_FILE_BYTES).read_to_vec();
                 serde_json::from_slice(&body.map_err(to_transport_error)?).map_err(|_| {
-                    self.request_failed("the answer is not that of a Schema Registry".into())
+                    self.request_failed(
+                        "the response is not a valid Schema Registry response".into(),
+                    )
                 })
             }
             401 => {
-                let message = "the login was refused (HTTP 401): set \
-                               basic.auth.user.info=USER:PASSWORD in the file of -F";
+                let message = "authentication failed (HTTP 401): set \
+                    basic.auth.user.info=USER:PASSWORD in the file that you pass to -F";
                 Err(self.request_failed(message.into()))
             }
-            403 => Err(self.not_found(format!("this login may not read {description} (HTTP 403)"))),
+            403 => Err(self.not_found(format!("not authorized to read {description} (HTTP 403)"))),
             404 => Err(self.not_found(format!("{description} does not exist"))),
-            _ => Err(self.request_failed(format!("it answered HTTP {}", response.status()))),
+            _ => {
+                Err(self.request_failed(format!("request failed with HTTP {}", response.status())))
+            }
         }
     }
 

@@ -41,7 +41,7 @@ impl KeySchema {
                 ("JSON Schema", parsed.map(Self::Json))
             }
         };
-        parsed.map_err(|error| format!("not a valid schema of {language}: {error}"))
+        parsed.map_err(|error| format!("invalid schema ({language}): {error}"))
     }
 
     /// Returns the name of the schema's language, as results report it.
@@ -132,7 +132,7 @@ fn check_json_value(schema: &Value, value: &Value) -> Result<(), String> {
 
     let Some(fields) = value.as_object() else { return Ok(()) };
     if let Some(missing) = required_fields(schema).find(|name| !fields.contains_key(*name)) {
-        return Err(format!("the member {missing} is missing"));
+        return Err(format!("the required field {missing} is missing"));
     }
 
     for (name, field_value) in fields {

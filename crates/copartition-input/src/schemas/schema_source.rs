@@ -73,7 +73,7 @@ pub(super) fn read_text_file(file: &Path) -> Result<String, String> {
         .and_then(|file| file.take(MAX_FILE_BYTES + 1).read_to_string(&mut text))
         .map_err(|error| error.to_string())?;
     if length as u64 > MAX_FILE_BYTES {
-        return Err(format!("file must have at most {MAX_FILE_BYTES} bytes, got more"));
+        return Err(format!("the file exceeds the size limit of {MAX_FILE_BYTES} bytes"));
     }
     Ok(text)
 }

@@ -29,7 +29,7 @@ pub(super) fn encode_with_versions(
     if message.is_some()
         && !versions.iter().any(|version| matches!(version.schema, KeySchema::Protobuf(_)))
     {
-        return Err("--message is only for Protobuf, got another schema".into());
+        return Err("--message can be used only with a Protobuf schema".into());
     }
 
     let fields_by_version: Vec<Vec<SchemaField>> =
@@ -64,11 +64,12 @@ pub(super) fn encode_with_versions(
             format!("the key must fit its schema (id {id})"),
             format!("{text}: {error}"),
         )),
-        None if keys.is_empty() => Err("the key's schema must have a version, got none".into()),
+        None if keys.is_empty() => Err("the key's schema has no versions".into()),
         _ => {
             for (id, _) in failures {
                 warn(&format!(
-                    "schema id {id} is left out, since the key does not fit it; --schema-id {id} tells why"
+                    "schema id {id} is skipped because the key does not fit it; run with \
+                     --schema-id {id} to see why"
                 ));
             }
             Ok(keys)

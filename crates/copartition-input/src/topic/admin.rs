@@ -69,7 +69,8 @@ impl Consumer {
         group: &str,
         deadline: Instant,
     ) -> Result<(i32, String), String> {
-        let group = CString::new(group).map_err(|_| "group must be text without a NUL")?;
+        let group =
+            CString::new(group).map_err(|_| "the group name must not contain a NUL byte")?;
         let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_DESCRIBECONSUMERGROUPS;
         let response =
             self.client.send_admin_request(operation, time_until(deadline), |options, queue| {
@@ -119,7 +120,7 @@ impl Consumer {
         deadline: Instant,
     ) -> Result<Vec<Option<i64>>, String> {
         let no_offsets_error =
-            || format!("consumer group {group} must have committed offsets, got none");
+            || format!("consumer group {group} has no committed offsets for this topic");
 
         // A request about a group would make the broker create `__consumer_offsets`, so stop if
         // that topic certainly does not exist. Any other error is ignored: most users may not
@@ -130,7 +131,7 @@ impl Consumer {
             return Err(no_offsets_error());
         }
 
-        let name = CString::new(group).map_err(|_| "group must be text without a NUL")?;
+        let name = CString::new(group).map_err(|_| "the group name must not contain a NUL byte")?;
         let list = self.partition_list(partition_count, librdkafka::RD_KAFKA_OFFSET_INVALID.into());
         let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_LISTCONSUMERGROUPOFFSETS;
         let response =
@@ -394,12 +395,12 @@ impl AdminResponse {
             let result = librdkafka::rd_kafka_event_DescribeConsumerGroups_result(self.0.as_ptr());
             let mut count = 0;
             if result.is_null() {
-                return Err("broker must tell of the group, got another answer".into());
+                return Err("unexpected response to a DescribeConsumerGroups request".into());
             }
             let groups =
                 librdkafka::rd_kafka_DescribeConsumerGroups_result_groups(result, &mut count);
             if groups.is_null() || count != 1 {
-                return Err(format!("broker must tell of one group, got {count}"));
+                return Err(format!("expected one group in the broker's response, got {count}"));
             }
 
             let group = *groups;
@@ -410,7 +411,7 @@ impl AdminResponse {
 
             let node = librdkafka::rd_kafka_ConsumerGroupDescription_coordinator(group);
             if node.is_null() {
-                return Err("broker must tell the group's coordinator, got none".into());
+                return Err("the broker's response names no coordinator for the group".into());
             }
             let host = string_from_ptr(librdkafka::rd_kafka_Node_host(node));
             let port = librdkafka::rd_kafka_Node_port(node);
@@ -428,12 +429,12 @@ impl AdminResponse {
                 librdkafka::rd_kafka_event_ListConsumerGroupOffsets_result(self.0.as_ptr());
             let mut count = 0;
             if result.is_null() {
-                return Err("broker must tell the group's offsets, got another answer".into());
+                return Err("unexpected response to a ListConsumerGroupOffsets request".into());
             }
             let groups =
                 librdkafka::rd_kafka_ListConsumerGroupOffsets_result_groups(result, &mut count);
             if groups.is_null() || count != 1 {
-                return Err(format!("broker must tell of one group, got {count}"));
+                return Err(format!("expected one group in the broker's response, got {count}"));
             }
             let error = librdkafka::rd_kafka_group_result_error(*groups);
             if !error.is_null() {
@@ -489,7 +490,7 @@ impl AdminResponse {
             let result = librdkafka::rd_kafka_event_ListOffsets_result(self.0.as_ptr());
             let mut count = 0;
             if result.is_null() {
-                return Err("broker must tell the offsets, got another answer".into());
+                return Err("unexpected response to a ListOffsets request".into());
             }
             let infos = librdkafka::rd_kafka_ListOffsets_result_infos(result, &mut count);
             for index in 0..count {

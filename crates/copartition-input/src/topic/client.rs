@@ -278,7 +278,10 @@ impl Metadata {
         let (count, error_code) = unsafe {
             let metadata = self.0.as_ref();
             if metadata.topic_cnt != 1 {
-                return Err(format!("broker must tell of one topic, got {}", metadata.topic_cnt));
+                return Err(format!(
+                    "expected one topic in the broker's response, got {}",
+                    metadata.topic_cnt
+                ));
             }
             ((*metadata.topics).partition_cnt, read_error_code(&raw const (*metadata.topics).err))
         };
@@ -445,7 +448,7 @@ impl NativeConfig {
 
     fn set(&self, name: &str, value: &str) -> Result<(), PropertyError> {
         let (Ok(name), Ok(value)) = (CString::new(name), CString::new(value)) else {
-            return Err(PropertyError::Invalid("property must be text without a NUL".into()));
+            return Err(PropertyError::Invalid("a property must not contain a NUL byte".into()));
         };
         let mut error_buffer = ErrorBuffer::new();
         // SAFETY: the configuration must be live, and `self` owns it. Both strings are `CString`s,
@@ -480,7 +483,7 @@ pub(super) fn error_message(error_code: c_int) -> String {
         // SAFETY: `string_from_ptr` needs a live C string, and `rd_kafka_err2str` returns one for
         // every code.
         Ok(error_code) => unsafe { string_from_ptr(librdkafka::rd_kafka_err2str(error_code)) },
-        Err(_) => format!("error {error_code} of Kafka's protocol"),
+        Err(_) => format!("Kafka protocol error {error_code}"),
     }
 }
 

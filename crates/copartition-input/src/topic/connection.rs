@@ -59,7 +59,7 @@ impl RequestError {
 pub(super) fn bootstrap_servers(properties: &Properties) -> Result<String, Error> {
     match properties.get("bootstrap.servers") {
         Some(servers) if !servers.is_empty() => Ok(servers.to_string()),
-        _ => Err(Error::new("the broker must be given, such as -b localhost:9092, got none")),
+        _ => Err(Error::new("no broker was specified: add one, such as -b localhost:9092")),
     }
 }
 
@@ -92,5 +92,5 @@ pub(super) fn build_client_config(
 
 /// Returns the start of the error for a broker that did not respond within `timeout`.
 pub(super) fn timeout_message(timeout: Duration) -> String {
-    format!("broker must answer within {} s", timeout.as_secs_f64())
+    format!("no response from the broker within {} s", timeout.as_secs_f64())
 }

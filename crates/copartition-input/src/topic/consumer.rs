@@ -69,7 +69,8 @@ pub(super) enum ConsumerEvent<'a> {
 impl Consumer {
     /// Creates the handle and the queue. This succeeds even if the topic does not exist.
     pub(super) fn new(client: &Rc<Client>, topic: &str) -> Result<Self, String> {
-        let topic_name = CString::new(topic).map_err(|_| "topic must be text without a NUL")?;
+        let topic_name =
+            CString::new(topic).map_err(|_| "the topic name must not contain a NUL byte")?;
         // SAFETY: the client must be live, and is borrowed. `topic_name` is a `CString`, and
         // librdkafka accepts null as the topic configuration.
         let (native, queue) = unsafe {
@@ -80,11 +81,11 @@ impl Consumer {
             );
             (native, librdkafka::rd_kafka_queue_new(client.as_ptr()))
         };
-        let queue = NonNull::new(queue).ok_or("librdkafka made no queue")?;
+        let queue = NonNull::new(queue).ok_or("librdkafka could not create a queue")?;
         let Some(native) = NonNull::new(native) else {
             // SAFETY: the queue must not be used after this. It was created above and not shared.
             unsafe { librdkafka::rd_kafka_queue_destroy(queue.as_ptr()) };
-            return Err(format!("topic must have 1 to 512 bytes, got {}", topic.len()));
+            return Err(format!("the topic name must be 1 to 512 bytes long, got {}", topic.len()));
         };
         let client = Rc::clone(client);
         Ok(Self { client, topic: native, queue, topic_name, started_partitions: Vec::new() })

@@ -21,7 +21,7 @@ impl Client {
     ) -> Result<Vec<Result<TopicDescription, String>>, String> {
         let c_names: Result<Vec<CString>, _> =
             names.iter().map(|name| CString::new(*name)).collect();
-        let c_names = c_names.map_err(|_| "topic must be text without a NUL")?;
+        let c_names = c_names.map_err(|_| "the topic name must not contain a NUL byte")?;
         let mut name_pointers: Vec<*const c_char> =
             c_names.iter().map(|name| name.as_ptr()).collect();
         let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_DESCRIBETOPICS;
@@ -45,12 +45,15 @@ impl Client {
         unsafe {
             let result = librdkafka::rd_kafka_event_DescribeTopics_result(response.0.as_ptr());
             if result.is_null() {
-                return Err("broker must tell of the topics, got another answer".into());
+                return Err("unexpected response to a DescribeTopics request".into());
             }
             let mut count = 0;
             let topics = librdkafka::rd_kafka_DescribeTopics_result_topics(result, &mut count);
             if count != names.len() {
-                return Err(format!("broker must tell of {} topics, got {count}", names.len()));
+                return Err(format!(
+                    "expected {} topics in the broker's response, got {count}",
+                    names.len()
+                ));
             }
             Ok((0..)
                 .zip(names)
@@ -75,7 +78,7 @@ unsafe fn read_description(
         if topic.is_null()
             || string_from_ptr(librdkafka::rd_kafka_TopicDescription_name(topic)) != name
         {
-            return Err("broker must tell of the topic, got nothing".into());
+            return Err("the topic is missing from the broker's response".into());
         }
         let error = librdkafka::rd_kafka_TopicDescription_error(topic);
         if !error.is_null() {

@@ -181,7 +181,7 @@ impl FollowedTopic {
             return Some(format!("partition {partition} has no leader"));
         }
         if self.has_offsets_error {
-            return Some("a leader does not tell its offsets".into());
+            return Some("cannot fetch the end offsets from a partition leader".into());
         }
         self.partitions.iter().enumerate().find_map(|(partition_id, partition)| {
             let error = partition.fetch_error.as_ref()?;

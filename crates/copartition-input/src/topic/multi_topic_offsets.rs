@@ -56,7 +56,7 @@ impl Client {
         timeout: Duration,
     ) -> Result<Vec<Vec<i64>>, String> {
         let list = to_partition_list(
-            &to_c_names(topics).ok_or("topic must be text without a NUL")?,
+            &to_c_names(topics).ok_or("the topic name must not contain a NUL byte")?,
             LATEST_OFFSET,
         );
         let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_LISTOFFSETS;

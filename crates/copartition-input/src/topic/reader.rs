@@ -517,5 +517,6 @@ fn to_label_header(group_by: Option<LabelSource>, topic: &str) -> Result<Option<
         return Ok(None);
     };
     let name = CString::new(name);
-    name.map(Some).map_err(|_| Error::in_source(topic, "header's name must be text without a NUL"))
+    name.map(Some)
+        .map_err(|_| Error::in_source(topic, "the header name must not contain a NUL byte"))
 }

@@ -44,9 +44,9 @@ pub(crate) fn read_in_random_chunks(file: &DumpFile, rng: Rng) -> Result<Verdict
 
 /// Returns the alternative sets of flags that an error suggests, each as a user would paste it.
 pub(crate) fn suggested_flags(error: &str) -> Vec<&str> {
-    let introductions = ["add it: ", "Add the right one: ", "is right, add: "];
+    let introductions = ["add it: ", "fits your input: ", "is correct, add: "];
     match introductions.iter().find_map(|introduction| error.split_once(introduction)) {
-        Some((_, list)) => list.trim_end_matches(", or the like").split(", or ").collect(),
+        Some((_, list)) => list.trim_end_matches(", or similar").split(", or ").collect(),
         None => Vec::new(),
     }
 }

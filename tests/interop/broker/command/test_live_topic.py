@@ -385,9 +385,7 @@ def test_each_connection_error_is_one_line(new_topic, own):
     assert refused(topic.name, "-X", "securty.protocol=ssl", servers=server) == (
         "librdkafka has no property securty.protocol"
     )
-    assert refused(topic.name) == (
-        "the broker must be given, such as -b localhost:9092, got none"
-    )
+    assert refused(topic.name) == "no broker was specified: add one, such as -b localhost:9092"
 
 
 # librdkafka's own timeouts are then longer than any test waits, so only --timeout can end a wait.
@@ -410,7 +408,7 @@ def test_a_broker_that_does_not_answer_is_given_up_in_time(own_topic, own):
         got = refused(topic.name, *PATIENTLY, servers=servers, timeout="2")
     finally:
         os.kill(own.pid, signal.SIGCONT)
-    assert got.startswith(f"{servers}: broker must answer within 2 s: ")
+    assert got.startswith(f"{servers}: no response from the broker within 2 s: ")
     stdout, stderr = ended(waiting)
     assert waiting.returncode == 0, stderr
     assert records(json.loads(stdout)) == [1]
@@ -497,7 +495,7 @@ def test_a_file_that_java_connects_with_is_read_as_java_reads_it(own_topic, own,
         refresh = ["-X", "topic.metadata.refresh.interval.ms=1000"]
         assert records(spread(topic.name, "-F", str(file), *refresh, WHO="alice")[0]) == [1]
     assert refused(topic.name, "-F", str(file)).endswith(
-        "sasl.jaas.config: the environment variable WHO must be set, got none"
+        "sasl.jaas.config: the environment variable WHO is not set"
     )
 
 
@@ -576,7 +574,7 @@ def test_a_broker_that_stops_in_the_middle_is_an_error_and_never_a_shorter_count
     read = f"copartition: {slow_topic.name}: partition 0 was read to offset "
     offset, why = said.removeprefix(read).split(" of 300: ")
     assert 0 < int(offset) < 300
-    assert why.startswith(f"{own.bootstrap_servers}: broker must answer within 2 s: ")
+    assert why.startswith(f"{own.bootstrap_servers}: no response from the broker within 2 s: ")
 
 
 def test_a_groups_backlog_is_what_it_has_not_committed(new_topic):
@@ -601,4 +599,4 @@ def test_a_groups_backlog_is_what_it_has_not_committed(new_topic):
 def test_a_group_without_commits_is_an_error(new_topic):
     topic = new_topic(1)
     why = refused(topic.name, "-o", "group:nobody", servers=topic.bootstrap_servers)
-    assert why.endswith("consumer group nobody must have committed offsets, got none")
+    assert why.endswith("consumer group nobody has no committed offsets for this topic")

@@ -229,9 +229,9 @@ def test_keys_are_shown_decoded_or_as_bytes_if_the_registry_is_down(url, registr
     down = f"http://127.0.0.1:{free_ports(1)[0]}"
     done = run(*split, down, exits=1)
     assert f"key 0x{key.hex()}" in done.stdout
-    assert done.stderr.count(f"Schema Registry {down}: no answer") == 1
+    assert done.stderr.count(f"Schema Registry {down}: request failed: ") == 1
     needed = run("where", 42, "-n", 6, "-t", topic.name, "--schema-registry", down, exits=2)
-    assert f"Schema Registry {down}: no answer" in needed.stderr
+    assert f"Schema Registry {down}: request failed: " in needed.stderr
 
 
 def test_a_value_or_a_subject_that_does_not_exist_is_an_error(url, registry):
@@ -248,9 +248,9 @@ def test_a_value_or_a_subject_that_does_not_exist_is_an_error(url, registry):
 def test_login_and_certificates_come_from_the_properties(url, registry, tmp_path):
     key = avro(registry, "guarded", "string", "user-1")
     properties = {
-        "basic.auth.user.info": (LOGIN, "login was refused"),
+        "basic.auth.user.info": (LOGIN, "authentication failed"),
         "schema.registry.ssl.ca.location": (tmp_path / "ca.pem", "certificate"),
-        "schema.registry.ssl.certificate.location": (tmp_path / "client.pem", "no answer"),
+        "schema.registry.ssl.certificate.location": (tmp_path / "client.pem", "request failed: "),
     }
     file, page = tmp_path / "client.properties", tmp_path / "page.html"
 

@@ -216,7 +216,7 @@ def test_the_keys_of_a_topic_are_decoded_in_its_context(registry, broker, new_to
     assert '{"other":42}' in run("split-keys", "-t", linked, *asked, exits=1).stdout
     assert '{"id":42}' in run("split-keys", "-t", local, *asked, exits=1).stdout
     both = run("compare", "-t", local, "-t", linked, *asked, "--details", exits=1)
-    assert "schema id 7 has different schemas" in both.stderr
+    assert "schema id 7 refers to different schemas" in both.stderr
 
 
 @pytest.mark.parametrize(
@@ -231,6 +231,6 @@ def test_a_broken_version_is_left_out_unless_it_is_the_current_one(registry, bro
     registry.add("s", 2, record(ID))
     registry.add("s", 3, deleted=True, **broken)
     assert key(registry, 42) == avro(2, "long", 42)
-    assert "version 1 of s is left out" in where(registry, 42).stderr
+    assert "version 1 of s is skipped" in where(registry, 42).stderr
     registry.add("s", 4, **broken)
     assert "schema id 4" in where(registry, 42, exits=2).stderr

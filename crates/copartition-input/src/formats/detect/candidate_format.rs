@@ -80,7 +80,8 @@ pub(super) enum Fallback {
 impl Fallback {
     /// The fallback for an input whose candidates are all unconfirmed guesses.
     pub(super) const UNCONFIRMED: Self = Self::CannotTell(
-        "its format is a guess, and no known partitioner explains the first records beyond chance",
+        "the input format had to be guessed, and no known partitioner matches the first records \
+         well enough to confirm the guess",
     );
 }
 

@@ -32,7 +32,8 @@ pub(super) fn list_candidates(
     use InputFormat::{ConsoleConsumer, Csv, DumpLog, Kcat, Ndjson, Parquet, Tsv};
     let format = explicit_format.or_else(|| InputFormat::from_file_name(&head.name));
     if format == Some(Parquet) && options.line_format.is_none() {
-        let reason = "parquet must be a file that is not compressed, got a stream";
+        let reason = "Parquet cannot be read from a pipe or a compressed file; pass the path of \
+            the .parquet file itself";
         return Err(Error::in_source(&head.name, reason));
     }
 
@@ -161,8 +162,8 @@ fn list_column_candidates(
             Err(Error::in_source(&head.name, key_list::missing_field_error(head, options)))
         }
         _ if needs_table => {
-            let requirement = "first row must be a header (name columns without one by their numbers, such as \
-                 --key-field 1; or use --input lines if each line is a key)";
+            let requirement = "first row must be a header (if there is none, select columns by \
+                number, such as --key-field 1, or use --input lines if each line is a key)";
             Err(Error::at_line(
                 &head.name,
                 1,

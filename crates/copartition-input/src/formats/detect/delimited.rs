@@ -334,7 +334,7 @@ impl HeaderRow {
             other => format!("a table with a {} between fields", separator_name(other)),
         };
         if !tool.name.is_empty() {
-            description += &format!(" like that of {}", tool.name);
+            description += &format!(" in the format of {}", tool.name);
         }
         if self.position.rows_above > 0 {
             description += &format!(", header in line {}", self.line());
@@ -371,16 +371,14 @@ pub(super) fn slot_columns(
         }
 
         let mut matches = names.iter().enumerate().filter(|(_, other)| *other == name);
-        let header_error = |requirement: &str| {
-            Error::invalid_value(
-                format_args!("header must have {requirement} {name}"),
-                names.join(", "),
-            )
+        let header_error = |problem: &str| {
+            Error::new(format_args!("the header has {problem} {name}"))
+                .with_value("; its columns are: ", names.join(", "))
         };
         match (matches.next(), matches.next()) {
             (Some((column, _)), None) => pairs.push((slot, column)),
-            (None, _) => return Err(header_error("a column")),
-            _ => return Err(header_error("only one column")),
+            (None, _) => return Err(header_error("no column")),
+            _ => return Err(header_error("more than one column")),
         }
     }
     Ok(pairs)

@@ -450,8 +450,10 @@ impl ColumnSplit {
     ) -> Result<CandidateFormat, Error> {
         let (mapping, slots) = self.map_columns(head, options, names)?;
         let Some(dialect) = self.dialect else {
-            let alignment =
-                self.alignment.clone().ok_or("a table must have one sign between its fields")?;
+            let alignment = self
+                .alignment
+                .clone()
+                .ok_or("a table's fields must be separated by a single character")?;
             let parser = PrintedTableParser::new(
                 TableFrame::from_alignment(self.column_numbers(), alignment),
                 slots,
@@ -495,8 +497,10 @@ impl ColumnSplit {
         for (slot, name) in mapping.slot_names.iter_mut().enumerate() {
             let Some(name) = name else { continue };
             let column = names.iter().position(|other| other == name).ok_or_else(|| {
-                let reason =
-                    format_args!("a column without a name must be 1 to {count}, got {name}");
+                let reason = format_args!(
+                    "the table has no header, so a column must be a number from 1 to {count}, \
+                         got {name}"
+                );
                 Error::in_source(&head.name, reason)
             })?;
             *name = format!("column {}", column + 1);

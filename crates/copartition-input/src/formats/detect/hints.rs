@@ -107,13 +107,18 @@ impl HintFinder<'_> {
         let replaces_input_flag = self.explicit_format.is_some()
             && suggestions.iter().any(|flags| flags.line_format.is_some());
         let instead = if replaces_input_flag { " instead of --input" } else { "" };
-        let more = if suggestions.len() > MAX_LISTED_SUGGESTIONS { ", or the like" } else { "" };
+        let more = if suggestions.len() > MAX_LISTED_SUGGESTIONS { ", or similar" } else { "" };
         let listed: Vec<_> =
             suggestions.iter().take(MAX_LISTED_SUGGESTIONS).map(ToString::to_string).collect();
         match listed.as_slice() {
             [] => None,
-            [only] => Some(format!("If this is right, add it{instead}: {only}")),
-            several => Some(format!("Add the right one{instead}: {}{more}", several.join(", or "))),
+            [only] => {
+                Some(format!("If the following guess fits your input, add it{instead}: {only}"))
+            }
+            several => Some(format!(
+                "Add the guess that fits your input{instead}: {}{more}",
+                several.join(", or ")
+            )),
         }
     }
 
@@ -196,7 +201,7 @@ pub(super) fn with_flags_hint(error: Error, hint: Option<String>) -> Error {
     let unredacted = format!("{error}. {hint}");
     error
         .with_hint(&format!(
-            ". Without --redact, this message names the option that reads it. {DUMP_HINT}"
+            ". Run without --redact to see the suggested options for this input. {DUMP_HINT}"
         ))
         .with_unredacted_text(unredacted)
 }

@@ -109,8 +109,11 @@ pub(super) fn find_object_candidates(
     }
     let tool = DumpTool::from_json_fields(&names, wrapper.as_deref());
     let wrapper_suffix = wrapper.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
-    let tool_suffix =
-        if tool.name.is_empty() { String::new() } else { format!(" like that of {}", tool.name) };
+    let tool_suffix = if tool.name.is_empty() {
+        String::new()
+    } else {
+        format!(" in the format of {}", tool.name)
+    };
     let is_kcat = tool.name == dump_tools::KCAT.name;
     let format = if is_kcat { InputFormat::Kcat } else { InputFormat::Ndjson };
     let is_expected =

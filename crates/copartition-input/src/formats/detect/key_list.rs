@@ -38,12 +38,12 @@ const COLUMNS_FRACTION_THRESHOLD: f64 = 0.5;
 /// Separators that people put between a key and its value, and seldom inside a key.
 const SPACED_SEPARATORS: [&str; 7] = [": ", " | ", " - ", " = ", " -> ", " => ", "  "];
 
-const CONFIRM_KEYS_HINT: &str = "--input lines says that this is right";
-const NO_PARTITION_MESSAGE: &str = "no field was found that has the partition of each record";
+const CONFIRM_KEYS_HINT: &str = "if that is intended, add --input lines";
+const NO_PARTITION_MESSAGE: &str = "cannot find a field with each record's partition";
 
 /// The hint for lines that may have a key and a partition in an unknown arrangement.
-pub(in crate::formats) const LINE_FORMAT_HINT: &str =
-    "If each line has a key and its partition, --line-format says where, with %k and %p";
+pub(in crate::formats) const LINE_FORMAT_HINT: &str = "If each line has a key and its partition, \
+    describe the line with --line-format, using %k and %p";
 
 /// The hint for an input that may be a key list after all. It continues a previous hint.
 pub(super) const INPUT_LINES_HINT: &str = "; or use --input lines if each line is a key";
@@ -61,9 +61,9 @@ pub(super) fn missing_field_error(head: &InputHead, options: &ReadOptions) -> Er
                 .into()
         }
         _ if mentions_partition || !needs_partitions => {
-            "no field was found that has the key of each record".into()
+            "cannot find a field with each record's key".into()
         }
-        Some(count) => format!("{NO_PARTITION_MESSAGE}, from 0 to {}", count.get() - 1),
+        Some(count) => format!("{NO_PARTITION_MESSAGE} (0 to {})", count.get() - 1),
         None => NO_PARTITION_MESSAGE.into(),
     };
 
@@ -79,7 +79,7 @@ pub(super) fn missing_field_error(head: &InputHead, options: &ReadOptions) -> Er
     } else {
         format!(". {DUMP_HINT}")
     };
-    Error::invalid_value(reason, excerpt(first_line)).with_hint(&hint)
+    Error::new(reason).with_value("; the first line is ", excerpt(first_line)).with_hint(&hint)
 }
 
 /// Returns whether data is binary: it has a zero byte, or it has control characters and is not
@@ -213,25 +213,25 @@ pub(in crate::formats) fn format_warning(head: &InputHead) -> Option<String> {
         _ if is_binary(head.text()) => ("binary data", CONFIRM_KEYS_HINT),
         _ if first_lines(head).all(is_tool_message) => ("a log", CONFIRM_KEYS_HINT),
         [b'{'] | [b'{', .., b'}' | b','] => {
-            ("JSON", "if the key is one of their fields, name it with --key-field")
+            ("JSON", "if the key is a JSON field, name it with --key-field")
         }
         first
             if first.starts_with(b"{")
                 || find_record_evidence(head).is_some()
                 || SPACED_SEPARATORS.iter().any(is_in_every_line) =>
         {
-            ("records", "--line-format names their fields")
+            ("records", "describe their fields with --line-format")
         }
         _ if first_lines(head).all(is_yaml) => ("YAML", CONFIRM_KEYS_HINT),
         _ if first_lines(head).count() > 1 && b",;".iter().any(has_constant_count) => {
-            ("a table", "if the key is one of its columns, give its name or number to --key-field")
+            ("a table", "if the key is one of its columns, pass its name or number to --key-field")
         }
         first if first.eq_ignore_ascii_case(b"key") => {
             ("a table", "if it has a header, use --input csv")
         }
         _ => return None,
     };
-    Some(format!("looks like {looks_like}, but each line was read as a key; {hint}"))
+    Some(format!("the input looks like {looks_like}, but each line was read as a key; {hint}"))
 }
 
 /// Returns whether a first line is certainly a key: a single word or a single JSON object.

@@ -27,7 +27,7 @@ pub(super) fn candidate_from_line_format(
     let parser =
         LineFormatParser::new(format).map_err(Error::new)?.with_log_detection(head.lines());
     let has_key_size = parser.has_slot(KEY_SIZE_SLOT);
-    let description = format!("lines like those of kcat -f '{format}'");
+    let description = format!("lines in the format of kcat -f '{format}'");
     let tool = if format.contains("b'%k'") {
         &dump_tools::PYTHON_FORMAT
     } else {

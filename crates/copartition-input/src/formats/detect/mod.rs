@@ -97,7 +97,8 @@ pub(super) fn partition_hint(
 ) -> String {
     let (mapping, options) = (&candidate.mapping, &candidate.mapping.options);
     if candidate.format == InputFormat::DumpLog {
-        return "; dump the files with their folders, such as orders-3/0.log".into();
+        return "; the partition comes from the directory name, so run kafka-dump-log on paths such \
+             as orders-3/0.log".into();
     }
 
     // Another field might hold the partitions under an unconventional name.
@@ -114,7 +115,7 @@ pub(super) fn partition_hint(
         flags_hint = HintFinder { head, explicit_format, options }.suggest_flags(&guesses);
     }
     let other_field_hint = flags_hint
-        .map(|hint| format!(". A field with another name may have the partitions. {hint}"));
+        .map(|hint| format!(". The partition may be in a field with a different name. {hint}"));
     format!(". {DUMP_HINT}{}", other_field_hint.unwrap_or_default())
 }
 
@@ -152,7 +153,7 @@ fn describe_details(candidate: &CandidateFormat) -> Vec<String> {
         details.push(format!("fields: {}", fields.join(", ")));
     }
     if mapping.has_padded_keys {
-        details.push("keys without the spaces around them".into());
+        details.push("spaces around keys removed".into());
     }
     if mapping.may_guess_key_encoding() {
         details.extend(mapping.key_encoding.description());
@@ -163,7 +164,7 @@ fn describe_details(candidate: &CandidateFormat) -> Vec<String> {
         details.push(format!("--date-order {}", order.name()));
     }
     if let Some(fit) = &candidate.confirming_fit {
-        details.push(format!("read so because {}", partitioner_fit::describe_fit(fit)));
+        details.push(format!("format chosen because {}", partitioner_fit::describe_fit(fit)));
     }
     details
 }

@@ -81,8 +81,10 @@ pub(super) fn select_candidate(head: &InputHead, candidates: Candidates) -> Sele
         (Some(ConfirmedGuess { guess, fit }), None)
             if !fit.explains_all() && guess.has_rival(&guesses, trial_count) =>
         {
-            let reason =
-                format!("the lines do not show where each key ends. {}", dump_tools::DUMP_HINT);
+            let reason = format!(
+                "it is ambiguous where the key ends in each line. {}",
+                dump_tools::DUMP_HINT
+            );
             return Selection::Undecided(
                 Fallback::Error(cannot_tell_error(head, &reason)),
                 Vec::new(),
@@ -92,8 +94,8 @@ pub(super) fn select_candidate(head: &InputHead, candidates: Candidates) -> Sele
         (Some(ConfirmedGuess { guess, fit }), None)
             if !fit.explains_all() && guess.candidate.needs_exact_fit =>
         {
-            let reason =
-                "the lines show where each key ends only if no value has the separator in it";
+            let reason = "it is ambiguous where the key ends in each line, unless no value \
+                contains the separator";
             return Selection::Undecided(Fallback::CannotTell(reason), vec![guess.clone()]);
         }
         (Some(ConfirmedGuess { guess, fit }), _) => {
@@ -287,20 +289,24 @@ fn contradicted_names_error(
     let [named, other] = [declared, guess]
         .map(|sampled| sampled.candidate.mapping.field_name(KEY_SLOT).unwrap_or_default());
     let reason = format!(
-        "no known partitioner explains the field {named}, but with {other} as the key, {}",
+        "no known partitioner explains the partitions with the field {named} as the key, but with \
+         {other} as the key, {}",
         describe_fit(fit)
     );
     // Field names come from the input, so the redacted form leaves them out.
-    let redacted = cannot_tell_error(head, "the partitions follow another field than the key's");
+    let redacted = cannot_tell_error(
+        head,
+        "the records seem to be partitioned by a field other than the key field",
+    );
     redacted.with_unredacted_text(cannot_tell_error(head, &reason).to_string())
 }
 
 /// Creates the error for an input in which some keys are written in `second_encoding`.
 fn mixed_encodings_error(head: &InputHead, second_encoding: KeyEncoding, fit: &RuleFit) -> Error {
     let reason = format!(
-        "a part of the keys is written in another way ({}): read so, {}. Give each part as a file of \
-         its own, or add --key-format if all keys are written in one way",
-        second_encoding.description().unwrap_or_else(|| "as text".into()),
+        "some keys seem to use a different encoding ({}): with that encoding, {}. Pass one file \
+         per encoding, or add --key-format if all keys use the same encoding",
+        second_encoding.description().unwrap_or_else(|| "plain text".into()),
         describe_fit(fit)
     );
     cannot_tell_error(head, &reason)

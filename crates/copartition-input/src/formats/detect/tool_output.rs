@@ -109,8 +109,9 @@ fn list_console_consumer_candidates(
         fallback = Fallback::Error(selection::cannot_tell_error(
             head,
             &format!(
-                "the key's column looks like headers, and no known partitioner explains it. {}; or add \
-                 --input console-consumer if these are the keys",
+                "the key column looks like record headers, and no known partitioner explains the \
+                 partitions with it as the key. {}; or add --input console-consumer if these are \
+                 the keys",
                 dump_tools::DUMP_HINT
             ),
         ));
@@ -131,9 +132,9 @@ pub(super) fn candidates_without_values(
     }
 
     let fallback = Fallback::CannotTell(
-        "the console consumer has printed either keys or values, and no known partitioner explains \
-         them as keys. If they are values, run it again with --property print.key=true. Otherwise they \
-         need a line format",
+        "the console consumer printed either keys or values, and no known partitioner explains \
+         the partitions if they are keys. If they are values, run the consumer again with \
+         --property print.key=true. If they are keys, a line format is needed",
     );
     let formats = guess_tab_separated(head, &candidate.mapping.options);
     (!formats.is_empty()).then_some(Candidates { formats, fallback })

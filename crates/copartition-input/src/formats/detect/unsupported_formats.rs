@@ -68,7 +68,7 @@ fn find_binary_format(data: &[u8]) -> Option<UnsupportedFormat> {
         && data.get(8..12).is_some_and(is_batch_length)
         && has_bytes_at(16, &[2]);
     is_log_segment.then_some(UnsupportedFormat {
-        description: "a log segment of Kafka",
+        description: "a Kafka log segment",
         hint: "print it with kafka-dump-log.sh --print-data-log",
     })
 }
@@ -89,14 +89,14 @@ pub(super) fn reject_documents(head: &InputHead, options: &ReadOptions) -> Resul
     let error = match options.purpose {
         ReadPurpose::KeysAndPartitions => {
             let reason = format_args!("{description} cannot be read as keys with their partitions");
-            Error::invalid_value(reason, first_line).with_hint(&format!(". {DUMP_HINT}"))
+            Error::new(reason)
+                .with_value("; the first line is ", first_line)
+                .with_hint(&format!(". {DUMP_HINT}"))
         }
-        _ => Error::invalid_value(
-            format_args!(
-                "{description} cannot be read as one key per line ({hint}{INPUT_LINES_HINT})"
-            ),
-            first_line,
-        ),
+        _ => Error::new(format_args!(
+            "{description} cannot be read as one key per line ({hint}{INPUT_LINES_HINT})"
+        ))
+        .with_value("; the first line is ", first_line),
     };
     Err(Error::at_line(&head.name, 1, error))
 }
