@@ -409,8 +409,8 @@ def test_events_are_dictionaries_or_columns_of_any_values() -> None:
     ("events", "asked", "text"),
     [
         ("a", {}, 'events[0]: event must be an object of fields, got "a"'),
-        ([{"a": 1}], {"keys": ["b"]}, "events: there is no field b; the fields are a"),
-        ([{"a": 1}], {"entity": "b"}, "events: there is no field b; the fields are a"),
+        ([{"a": 1}], {"keys": ["b"]}, "events: there is no field b; the fields are: a"),
+        ([{"a": 1}], {"entity": "b"}, "events: there is no field b; the fields are: a"),
         ([{"a": "x"}], {"weight": "a"}, "events[0]: weight in field a must be a whole number, got x"),
     ],
 )

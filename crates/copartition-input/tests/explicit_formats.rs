@@ -163,7 +163,7 @@ fn a_line_above_the_size_limit_is_rejected_even_if_it_is_terminated()
     let mut source = open(InputFormat::Lines, "in", input, &ReadOptions::default())?;
     assert!(source.read(&mut Batch::new())?);
     let error = source.read(&mut Batch::new()).map_err(|error| error.to_string());
-    assert_eq!(error, Err("in:2: line must end within 67108864 bytes, got more".into()));
+    assert_eq!(error, Err("in:2: the line exceeds the size limit of 67108864 bytes".into()));
     Ok(())
 }
 

@@ -14,9 +14,9 @@ use crate::common::ChunkedReader;
 type Result<T, E = Box<dyn std::error::Error>> = std::result::Result<T, E>;
 
 const CONTINUED_VALUES_WARNING: &str =
-    "in: skipped lines that seem to continue a value: 3, the first in line 3";
+    "in: skipped lines that seem to continue a value (3 in total, the first in line 3)";
 const SPLIT_KEYS_WARNING: &str =
-    "in: skipped lines with a part of a binary key: 2, the first in line 10";
+    "in: skipped lines with part of a binary key (2 in total, the first in line 10)";
 
 /// A record as it was produced, or as it was read back from a dump.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -396,7 +396,7 @@ fn records_with_decoded_keys_are_left_out_and_counted() -> Result<()> {
         );
         let for_each_key = ReadOptions { purpose: ReadPurpose::EachKey, ..ReadOptions::default() };
         let error = read_error(InputFormat::Kcat, input.as_bytes(), &for_each_key);
-        assert!(error.starts_with("in:1: key must be the bytes that were sent"), "{error}");
+        assert!(error.starts_with("in:1: the exact key bytes are needed"), "{error}");
     }
 
     // A schema id next to the key shows that it was decoded, unless the key is given as hex.
@@ -517,7 +517,7 @@ fn dump_log_keys_are_delimited_by_their_printed_size() -> Result<()> {
             record.key = Some("\u{fffd}\0\u{fffd}".into());
         }
     }
-    let markers = "in: skipped transaction markers: 2, the first in line 31";
+    let markers = "in: skipped transaction markers (2 in total, the first in line 31)";
     let aborted = "in: aborted transactions (their records are counted too): 1";
     let replaced = "in: keys that contain U+FFFD (tools print it in place of invalid UTF-8, so \
         their partitions are probably wrong): 1";
@@ -749,12 +749,7 @@ fn a_line_of_100_megabytes_is_rejected_and_a_key_of_1_megabyte_is_read() -> Resu
                 Err(error) => break error.to_string(),
             }
         };
-        let expected = match format {
-            // A list of keys is split into lines by `copartition-analysis`.
-            InputFormat::Lines => "line must end within 67108864 bytes, got more".into(),
-            _ => format!("the {subject} exceeds the size limit of 67108864 bytes"),
-        };
-        assert_eq!(error, format!("in:2: {expected}"));
+        assert_eq!(error, format!("in:2: the {subject} exceeds the size limit of 67108864 bytes"));
         checked += 1;
     }
     assert_eq!(checked, 6);

@@ -59,7 +59,7 @@ fn long_keys(ids: std::ops::Range<u64>) -> Vec<Vec<u8>> {
 fn assert_only_split_keys_are_skipped(keys: &[Vec<u8>], format: &str) -> TestResult {
     let (read_keys, gap) = round_trip(keys, format)?;
     assert!(
-        gap.is_some_and(|gap| gap.contains("cuts binary keys") && gap.contains("-J")),
+        gap.is_some_and(|gap| gap.contains("truncates binary keys") && gap.contains("-J")),
         "{format}"
     );
     assert_eq!(read_keys.iter().find(|key| !keys.contains(key)), None, "{format}");

@@ -75,8 +75,7 @@ impl LineBlockReader {
     fn read_more(&mut self, input_name: &str, lines_read: u64) -> Result<(), Error> {
         let max_buffer_bytes = BLOCK_START + MAX_LINE_BYTES;
         if self.data_end >= max_buffer_bytes {
-            let message =
-                format_args!("the line is longer than the limit of {MAX_LINE_BYTES} bytes");
+            let message = format_args!("the line exceeds the size limit of {MAX_LINE_BYTES} bytes");
             return Err(Error::at_line(input_name, lines_read + 1, message));
         }
         if self.data_end == self.buffer.len() {

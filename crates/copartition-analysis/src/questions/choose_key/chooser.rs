@@ -230,9 +230,8 @@ impl ChooseKeyAnalysis {
     fn find_column(&self, name: &str) -> Result<usize, Error> {
         self.field_names.find_column(name).ok_or_else(|| {
             let all_names = self.field_names.all().join(", ");
-            let problem = format!("there is no field {name}");
-            let error = Error::new(&problem)
-                .with_unredacted_text(format!("{problem}; the fields are {all_names}"));
+            let error = Error::new(format_args!("there is no field {name}"))
+                .with_value("; the fields are: ", all_names);
             Error::in_source(&self.source_name, error)
         })
     }
