@@ -270,18 +270,18 @@ test('the error for an invalid value has its index', () => {
     [
       () => identify(['a', 'b'], [1, 6], 6),
       'input',
-      'keys[1]: partition must be a whole number below 6 (the partition count), got 6',
+      'keys[1]: partition must be an integer below 6 (the partition count), got 6',
     ],
     ...[NaN, 1.7, -1, 2 ** 32 + 1].map((wrong) => [
       () => identify(['a'], [wrong], 6),
       'key_range',
-      `observed[0] must be a whole number from 0 to 2147483647, got ${wrong}`,
+      `observed[0] must be an integer from 0 to 2147483647, got ${wrong}`,
     ]),
     [() => identify(['a'], ['1'], 6), 'key_type', 'observed[0] must be a number, got string'],
     [
       () => splitKeys(['a'], [1], 6, { weights: [-1] }),
       'key_range',
-      'weights[0] must be a whole number from 0 to 9007199254740991, got -1',
+      'weights[0] must be an integer from 0 to 9007199254740991, got -1',
     ],
     [
       () => splitKeys(['a'], [1], 6, { tombstones: [0] }),
@@ -296,12 +296,12 @@ test('the error for an invalid value has its index', () => {
     [
       () => splitKeys(['a'], [1], 6, { offsets: [0.5] }),
       'key_range',
-      'offsets[0] as a number must be a whole number from -9007199254740991 to ' +
+      'offsets[0] as a number must be an integer from -9007199254740991 to ' +
         '9007199254740991, got 0.5',
     ],
     [() => identify(['a'], [1], 6, 5), 'key_type', 'options must be an object, got number'],
     [() => spread(['a'], 6, 'java', { unassigned: 'x' }), 'input', /^unassigned: .*, got "x"$/],
-    [() => spread(['a'], 6, 'java', { top: -1 }), 'key_range', /^top must be a whole number/],
+    [() => spread(['a'], 6, 'java', { top: -1 }), 'key_range', /^top must be an integer/],
     [() => verify(['a'], [1], 6, 'java', { maxMismatch: 'x' }), 'input', /^maxMismatch must .* x$/],
     [() => verify(['a'], [1], 6, 'java', { maxMismatch: 1.5 }), 'input', /got 1\.5$/],
     [() => verify(['a'], [1], 6, 'java', { since: 'x' }), 'input', /^time must be/],
@@ -327,9 +327,9 @@ test('the error for an invalid value has its index', () => {
     [() => chooseKey([{ a: 1 }], 6, { keys: ['b'] }), 'input', /^events: .* field b, got a$/],
     [() => chooseKey([{ a: 1 }], 6, { keys: [5] }), 'key_type', /^keys\[0\] must be/],
     [() => splitKeys([{ id: 'a', partition: 1 }], 6), 'key_type', /^records must have a key, got one with id,partition$/],
-    [() => identify([{ key: 'a', partition: 1 }], '6'), 'partition_count', /^partition count must be a whole number .* got a string$/],
-    [() => chooseKey([{ a: 'x' }], 6, { weight: 'a' }), 'input', /whole number, got x$/],
-    [() => keysFor(6, 'java', { each: 0 }), 'key_range', /^each must be a whole number from 1 to/],
+    [() => identify([{ key: 'a', partition: 1 }], '6'), 'partition_count', /^partition count must be an integer .* got a string$/],
+    [() => chooseKey([{ a: 'x' }], 6, { weight: 'a' }), 'input', /integer, got x$/],
+    [() => keysFor(6, 'java', { each: 0 }), 'key_range', /^each must be an integer from 1 to/],
     [() => plan({ partitions: 6 }), 'input', /^to or toPartitioner must be given$/],
     [() => keysFor(6, 'java', { partition: 6 }), 'input', /below 6|6/],
     [() => keysFor(6, 'java', { partition: [1.5] }), 'key_range', /^partition must be/],

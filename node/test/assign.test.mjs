@@ -179,12 +179,12 @@ test('a draw may use the same cache', () => {
 })
 
 test('a number out of its range is refused', () => {
-  const id = 'available partition must be a whole number from 0 to 2, got'
-  const draw = 'draw must be a whole number from -2147483648 to 2147483647, got'
+  const id = 'available partition must be an integer from 0 to 2, got'
+  const draw = 'draw must be an integer from -2147483648 to 2147483647, got'
   for (const [call, message] of [
     [
       () => new RoundRobin({ counter: -1 }),
-      'counter must be a whole number from 0 to 4294967295, got -1',
+      'counter must be an integer from 0 to 4294967295, got -1',
     ],
     [() => new RoundRobin().partition(3, { available: [0, 3] }), `${id} 3`],
     [() => new StickyCache().partition(3, { available: [-1] }), `${id} -1`],
@@ -192,7 +192,7 @@ test('a number out of its range is refused', () => {
     [() => new StickyCache().partition(3, { draw: Math.random }), draw],
     [
       () => new StickyCache().onNewBatch(-1, 3),
-      'prev must be a whole number from 0 to 2147483647, got -1',
+      'prev must be an integer from 0 to 2147483647, got -1',
     ],
   ]) {
     assert.throws(call, (error) => {

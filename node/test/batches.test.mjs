@@ -149,7 +149,7 @@ test('numbers are keys by their format alone', () => {
     [
       Float64Array.of(1),
       'double',
-      /^keys must be a typed array of whole numbers, got Float64Array/,
+      /^keys must be a typed array of integers, got Float64Array/,
     ],
     [['a'], 'Int', /^keyFormat must be one of utf8, hex, .*, got "Int"$/],
     [['a'], 7, /^keyFormat must be a string, got number$/],
@@ -241,7 +241,7 @@ test('the analysis takes the same columns', () => {
   assert.throws(() => analysis.splitKeys({ data, offsets }, Int32Array.of(1, 2), 12), short)
   const big = {
     code: 'key_range',
-    message: /^observed\[0\] must be a whole number .*, got 4294967296$/,
+    message: /^observed\[0\] must be an integer .*, got 4294967296$/,
   }
   assert.throws(() => analysis.splitKeys(['a'], BigInt64Array.of(2n ** 32n), 12), big)
 })
@@ -264,8 +264,8 @@ test('the error for an invalid column has its type', () => {
     [{ data: 'user-1', offsets }, /^keys.data must be a Uint8Array, got string$/],
     [{ data: undefined, offsets }, /^keys.data must be a Uint8Array, got undefined$/],
     [{ data, offsets, validity: [7] }, /^keys.validity must be a Uint8Array, got object$/],
-    [vectorFromArray([1.5]), /^keys.data\[0\] must be text, bytes or whole numbers, got Float64$/],
-    [vectorFromArray([true]), /^keys.data\[0\] must be text, bytes or whole numbers, got Bool$/],
+    [vectorFromArray([1.5]), /^keys.data\[0\] must be text, bytes or integers, got Float64$/],
+    [vectorFromArray([true]), /^keys.data\[0\] must be text, bytes or integers, got Bool$/],
     [{ data: [7] }, /^keys.data\[0\] must be an object, got number$/],
     [{ data: [{}] }, /^keys.data\[0\].type must be an object, got undefined$/],
   ]
@@ -354,9 +354,9 @@ test('an invalid column is refused', () => {
     }
   }
   const typeLies = [
-    [text({ length: -1 }), 'key_range', /^keys.data\[0\].length must be a whole number from 0/],
+    [text({ length: -1 }), 'key_range', /^keys.data\[0\].length must be an integer from 0/],
     [text({ length: '4' }), 'key_type', /^keys.data\[0\].length must be a number, got string$/],
-    [text({ offset: 1.5 }), 'key_range', /^keys.data\[0\].offset must be a whole number/],
+    [text({ offset: 1.5 }), 'key_range', /^keys.data\[0\].offset must be an integer/],
     [text({ values: null }), 'key_type', /^keys.data\[0\].values must be a Uint8Array, got null$/],
     [
       text({ nullBitmap: Int8Array.of(7) }),
@@ -366,13 +366,13 @@ test('an invalid column is refused', () => {
     [
       lie(vectorFromArray(['a']), { values: Float64Array.of(0) }),
       'key_type',
-      /whole numbers, got Fl/,
+      /integers, got Fl/,
     ],
     [lie(vectorFromArray(['a']), { dictionary: null }), 'key_type', /dictionary must be an object/],
   ]
   // A dictionary that is its own.
   const own = vectorFromArray(['a'])
-  typeLies.push([lie(own, { dictionary: own }), 'key_type', /must be text, bytes or whole numbers/])
+  typeLies.push([lie(own, { dictionary: own }), 'key_type', /must be text, bytes or integers/])
   for (const [keys, code, message] of typeLies) {
     assert.throws(() => java.partitionBatch(keys), { code, message })
   }

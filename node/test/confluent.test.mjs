@@ -332,7 +332,7 @@ test('invalid arguments are refused at once', () => {
     [
       [own, 'java', { refreshInterval: 0 }],
       'key_range',
-      /^refreshInterval must be a whole number from 1 to 2147483647, got 0$/,
+      /^refreshInterval must be an integer from 1 to 2147483647, got 0$/,
     ],
     [
       [own, 'java', { refreshInterval: '1' }],

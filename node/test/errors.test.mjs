@@ -93,7 +93,7 @@ test('an invalid count is refused, and the error has its value', () => {
     [undefined, 'undefined'],
   ]
   for (const [count, got] of counts) {
-    const text = `partition count must be a whole number from 1 to 2147483647, got ${got}`
+    const text = `partition count must be an integer from 1 to 2147483647, got ${got}`
     const wanted = thrown(RangeError, 'partition_count', text)
     assert.throws(() => partition('a', count), wanted)
     assert.throws(() => new Partitioner('java', count), wanted)

@@ -90,10 +90,10 @@ for (const [version, require] of RELEASES) {
       6,
     )
     for (const [given, code, message] of [
-      [6, 'key_range', 'partition must be a whole number from 0 to 5, got 6'],
-      [-1, 'key_range', 'partition must be a whole number from 0 to 5, got -1'],
-      [1.5, 'key_range', 'partition must be a whole number from 0 to 5, got 1.5'],
-      ['6', 'key_range', 'partition must be a whole number from 0 to 5, got 6'],
+      [6, 'key_range', 'partition must be an integer from 0 to 5, got 6'],
+      [-1, 'key_range', 'partition must be an integer from 0 to 5, got -1'],
+      [1.5, 'key_range', 'partition must be an integer from 0 to 5, got 1.5'],
+      ['6', 'key_range', 'partition must be an integer from 0 to 5, got 6'],
       ['03', 'key_type', 'partition must be a number, got string'],
     ]) {
       const sending = producer.send({

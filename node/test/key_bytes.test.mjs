@@ -155,7 +155,7 @@ test('a getter may shorten the bytes', () => {
       return 4
     },
   }
-  const wanted = { code: 'key_range', message: 'limit must be a whole number from 0 to 2, got 4' }
+  const wanted = { code: 'key_range', message: 'limit must be an integer from 0 to 2, got 4' }
   assert.throws(() => key.byteBuffer(new Uint8Array(buffer), options), wanted)
   const payload = Buffer.from('abc')
   const indexes = [1]
@@ -197,7 +197,7 @@ test('a number that its serializer cannot write is a key_range', () => {
     ],
   ]
   for (const [call, what, range, got] of cases) {
-    const message = `${what} must be a whole number ${range}, got ${got}`
+    const message = `${what} must be an integer ${range}, got ${got}`
     assert.throws(call, thrown(RangeError, 'key_range', message))
   }
   for (const beyond of [1e39, -1e39, Number.MAX_VALUE, 3.4028235677973366e38]) {

@@ -183,7 +183,7 @@ def test_numbers_are_keys_in_the_format_that_is_said() -> None:
             asked: Callable[..., Any] = ask
             assert asked(keys, key_format="long") == asked(longs)
     assert copartition.spread([42, "42", b"42", None], 12, key_format="utf8").keys == 1
-    with pytest.raises(copartition.KeyTypeError, match="32-bit whole number for key format int"):
+    with pytest.raises(copartition.KeyTypeError, match="32-bit integer for key format int"):
         copartition.spread(["a"], 12, key_format="int")
     with pytest.raises(copartition.Error, match="key_format must be one of utf8, hex, .*got \"Long\""):
         copartition.spread(["a"], 12, key_format="Long")  # type: ignore[arg-type]
@@ -230,7 +230,7 @@ def test_places_and_labels_go_on_over_batches() -> None:
     labels = [f"hour {n // 1000}" for n in range(count)]
     found = copartition.identify(keys, observed, 12, labels=labels)
     assert found.parts[0].labels == {f"hour {hour}": 1000 for hour in range(50)}
-    with pytest.raises(copartition.Error, match=r"^keys\[50000\]: partition must be a whole"):
+    with pytest.raises(copartition.Error, match=r"^keys\[50000\]: partition must be an integer"):
         copartition.identify([*keys, "a"], [*observed, 12], 12)
     labels = [str(n) for n in range(count)]
     found = copartition.identify(keys, observed, 12, labels=labels)
@@ -298,25 +298,25 @@ LISTS: dict[str, Any] = {"keys": ["a", "b"], "observed": [1, 2], "partitions": 6
             {"observed": [1, "2"]},
             copartition.KeyTypeError,
             "key_type",
-            "observed[1] must be a whole number from 0 to 2147483647, got '2'",
+            "observed[1] must be an integer from 0 to 2147483647, got '2'",
         ),
         (
             {"observed": [1, 2.0]},
             copartition.KeyTypeError,
             "key_type",
-            "observed[1] must be a whole number from 0 to 2147483647, got 2.0",
+            "observed[1] must be an integer from 0 to 2147483647, got 2.0",
         ),
         (
             {"observed": [1, -1]},
             copartition.Error,
             "key_range",
-            "observed[1] must be a whole number from 0 to 2147483647, got -1",
+            "observed[1] must be an integer from 0 to 2147483647, got -1",
         ),
         (
             {"observed": [1, 6]},
             copartition.Error,
             "input",
-            "keys[1]: partition must be a whole number below 6 (the partition count), got 6",
+            "keys[1]: partition must be an integer below 6 (the partition count), got 6",
         ),
         (
             {"observed": [1, None]},
@@ -328,7 +328,7 @@ LISTS: dict[str, Any] = {"keys": ["a", "b"], "observed": [1, 2], "partitions": 6
             {"weights": [1, -1]},
             copartition.Error,
             "key_range",
-            "weights[1] must be a whole number from 0 to 9223372036854775807, got -1",
+            "weights[1] must be an integer from 0 to 9223372036854775807, got -1",
         ),
         (
             {"labels": ["web", 1]},
@@ -346,14 +346,14 @@ LISTS: dict[str, Any] = {"keys": ["a", "b"], "observed": [1, 2], "partitions": 6
             {"offsets": [1, 1 << 63]},
             copartition.Error,
             "key_range",
-            "offsets[1] must be a whole number from 0 to 9223372036854775807, got"
+            "offsets[1] must be an integer from 0 to 9223372036854775807, got"
             " 9223372036854775808",
         ),
         (
             {"partitions": 0},
             copartition.Error,
             "partition_count",
-            "partition count must be a whole number from 1 to 2147483647, got 0",
+            "partition count must be an integer from 1 to 2147483647, got 0",
         ),
     ],
 )
@@ -411,7 +411,7 @@ def test_events_are_dictionaries_or_columns_of_any_values() -> None:
         ("a", {}, 'events[0]: event must be an object of fields, got "a"'),
         ([{"a": 1}], {"keys": ["b"]}, "events: there is no field b; the fields are: a"),
         ([{"a": 1}], {"entity": "b"}, "events: there is no field b; the fields are: a"),
-        ([{"a": "x"}], {"weight": "a"}, "events[0]: weight in field a must be a whole number, got x"),
+        ([{"a": "x"}], {"weight": "a"}, "events[0]: weight in field a must be an integer, got x"),
     ],
 )
 def test_invalid_events_are_errors(events: Any, asked: Any, text: str) -> None:
@@ -433,7 +433,7 @@ def test_other_columns_without_keys_are_errors() -> None:
 
 
 def test_one_partition_or_many_are_wanted_of_keys_for() -> None:
-    with pytest.raises(copartition.Error, match="^each must be a whole number from 1 to"):
+    with pytest.raises(copartition.Error, match="^each must be an integer from 1 to"):
         copartition.keys_for(6, each=0)
     for wanted in (5, [5], (5,), iter([5])):
         made = copartition.keys_for(6, partition=wanted, prefix="user-")
@@ -445,9 +445,9 @@ def test_one_partition_or_many_are_wanted_of_keys_for() -> None:
     [
         ({"since": "soon"}, "time must be like 1h (an hour ago), 2026-11-30T02:10 (UTC) or milliseconds"),
         ({"history": "6,8"}, "history must end with the topic's partition count 6, got 8"),
-        ({"max_mismatch": "many"}, "max_mismatch must be a whole number of 0 or more, or a share"),
-        ({"max_mismatch": -1}, "max_mismatch must be a whole number of 0 or more, or a share"),
-        ({"top": -1}, "top must be a whole number from 0 to 4294967295, got -1"),
+        ({"max_mismatch": "many"}, "max_mismatch must be an integer of 0 or more, or a share"),
+        ({"max_mismatch": -1}, "max_mismatch must be an integer of 0 or more, or a share"),
+        ({"top": -1}, "top must be an integer from 0 to 4294967295, got -1"),
         ({"partitioner": "jawa"}, 'unknown partitioner "jawa", did you mean java?'),
     ],
 )
@@ -460,7 +460,7 @@ def test_invalid_arguments_are_errors(asked: dict[str, Any], text: str) -> None:
 def test_errors_have_the_topics_name() -> None:
     with pytest.raises(copartition.Error) as why:
         copartition.compare(topic("orders"), copartition.Topic("payments", ["a"], [9], 6))
-    assert str(why.value) == "payments.keys[0]: partition must be a whole number below 6 (the partition count), got 9"
+    assert str(why.value) == "payments.keys[0]: partition must be an integer below 6 (the partition count), got 9"
 
 
 def test_a_notebook_shows_a_report_that_needs_no_network() -> None:

@@ -438,14 +438,14 @@ def test_numbers_are_the_bytes_that_their_serializer_writes(format: str) -> None
     column = Column(format.encode(), [None, rows], 5)
     assert java.partition_batch(column, key_format="utf8").to_list() == java.partition_batch(text)
     for other in (None, "hex", "uuid", "boolean", "json"):
-        with pytest.raises(copartition.KeyTypeError, match="got whole numbers"):
+        with pytest.raises(copartition.KeyTypeError, match="got integers"):
             java.partition_batch(Column(format.encode(), [None, rows], 5), key_format=other)
 
 
 def test_a_number_that_is_too_large_for_its_format_is_refused() -> None:
     java = copartition.Partitioner("java", 12)
     column = Column(b"l", [bitmap([1, None]), numbers("q", [2**31, 2**40])], 2, nulls=1)
-    with pytest.raises(copartition.KeyTypeError, match='32-bit whole number.*got "2147483648"'):
+    with pytest.raises(copartition.KeyTypeError, match='32-bit integer.*got "2147483648"'):
         java.partition_batch(column, key_format="int")
     column = Column(b"l", [bitmap([None, 1]), numbers("q", [2**31, 1])], 2, nulls=1)
     placed = java.partition_batch(column, key_format="int")
@@ -625,7 +625,7 @@ LIES: dict[str, tuple[Lie, str]] = {
     ),
     "a dictionary of text": (
         changed(categories, lambda it: setattr(it.schema, "format", b"u")),
-        "the Arrow dictionary has no whole numbers",
+        "the Arrow dictionary has no integers",
     ),
     "no columns": (lie(table, children=NULL_ARRAYS), "children of the Arrow array are NULL"),
     "a column less": (lie(table, n_children=1), "the Arrow array has 1 of 2 columns"),

@@ -157,7 +157,7 @@ def test_kafka_pythons_leaves_a_partition_that_is_lost_and_does_not_start_with_a
     assert cache.partition(3, [0, 2], draw=lambda: 1) == 2
 
 
-RANGE = "a whole number from"
+RANGE = "an integer from"
 REFUSED: list[tuple[Callable[[], object], str, str]] = [
     (lambda: RoundRobin(-1), "key_range", f"counter must be {RANGE} 0 to 4294967295, got -1"),
     (lambda: RoundRobin(2**32), "key_range", f"counter must be {RANGE} 0 to 4294967295, got 42"),

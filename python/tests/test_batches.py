@@ -177,7 +177,7 @@ def test_a_key_format_converts_texts_to_bytes() -> None:
     assert java.partition_batch(width, key_format="hex").tolist() == [4]
     with pytest.raises(copartition.KeyTypeError, match="hexadecimal"):
         java.partition_batch(["kafka"], key_format="hex")
-    with pytest.raises(copartition.KeyTypeError, match='a 32-bit whole number.*got "2147483648"'):
+    with pytest.raises(copartition.KeyTypeError, match='a 32-bit integer.*got "2147483648"'):
         java.partition_batch([2**31], key_format="int")
     with pytest.raises(copartition.KeyTypeError, match=f'got "{2**70}"'):
         java.partition_batch([2**70], key_format="long")
@@ -194,11 +194,11 @@ REFUSED: dict[str, tuple[Any, str]] = {
         "dtype |S2, which drops zeros at the end of a key: keys.astype(object) converts the rest",
     ),
     "NumPy's floats": (np.array([1.5]), 'got float64: a float loses the last digits of a large id'),
-    "NumPy's truths": (np.array([True]), "whole numbers, got dtype bool"),
+    "NumPy's truths": (np.array([True]), "integers, got dtype bool"),
     "NumPy's records": (np.array([(1,)], [("a", "i4")]), "got dtype [('a', '<i4')]"),
     "two dimensions": (np.array([["a"]], object), "got 2 dimensions"),
     "no dimension": (np.array("a", object), "got 0 dimensions"),
-    "NumPy's numbers": (np.array([1]), 'got whole numbers: use key_format="long" for Java Longs'),
+    "NumPy's numbers": (np.array([1]), 'got integers: use key_format="long" for Java Longs'),
 }
 
 

@@ -9,7 +9,7 @@ import pytest
 
 import copartition
 
-WANTED = "partition count must be a whole number from 1 to 2147483647"
+WANTED = "partition count must be an integer from 1 to 2147483647"
 EVERY_CALL: list[Callable[[Any], object]] = [
     lambda count: copartition.partition("user-3", count),
     lambda count: copartition.Partitioner("java", count).partition("user-3"),

@@ -145,17 +145,17 @@ def test_numbers_that_are_not_whole_are_refused(value: Any, got: str) -> None:
         with pytest.raises(copartition.KeyTypeError) as raised:
             call(value)
         assert raised.value.code == "key_type"
-        assert str(raised.value).startswith(f"{what} must be a whole number from ")
+        assert str(raised.value).startswith(f"{what} must be an integer from ")
         assert str(raised.value).endswith(f", got {got}")
 
 
 def test_a_number_out_of_range_is_an_error() -> None:
     # tests/vectors/errors.json has the others.
     calls: list[tuple[Callable[[], object], str]] = [
-        (lambda: key.int(10**5000), "int must be a whole number from -2147483648 to 2147483647"),
-        (lambda: key.byte_buffer(b"abc", 0, 4), "limit must be a whole number from 0 to 3, got 4"),
-        (lambda: key.byte_buffer(b"abc", 3, 2), "position must be a whole number from 0 to 2"),
-        (lambda: key.byte_buffer(b"abc", -1, 2), "position must be a whole number from 0 to 2"),
+        (lambda: key.int(10**5000), "int must be an integer from -2147483648 to 2147483647"),
+        (lambda: key.byte_buffer(b"abc", 0, 4), "limit must be an integer from 0 to 3, got 4"),
+        (lambda: key.byte_buffer(b"abc", 3, 2), "position must be an integer from 0 to 2"),
+        (lambda: key.byte_buffer(b"abc", -1, 2), "position must be an integer from 0 to 2"),
         (lambda: key.float(1e39), "float must be a 32-bit number, got 1e+39"),
         (lambda: key.float(-3.4028235677973366e38), "float must be a 32-bit number, got -3.40282"),
         (lambda: key.float(10**400), "float must be a 32-bit number, got 1000"),

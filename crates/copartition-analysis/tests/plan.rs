@@ -513,8 +513,7 @@ fn a_partition_that_the_topic_does_not_have_is_an_error() -> TestResult {
     let mut source = open(InputFormat::Csv, "rows.csv", input, &options)?;
 
     let result = counter.read_source(source.as_mut()).map_err(|error| error.to_string());
-    let expected =
-        "rows.csv:3: partition must be a whole number below 6 (the partition count), got 6";
+    let expected = "rows.csv:3: partition must be an integer below 6 (the partition count), got 6";
     assert_eq!(result, Err(expected.to_string()));
     Ok(())
 }

@@ -215,7 +215,7 @@ fn a_partition_outside_the_count_is_an_error_with_its_line() {
     );
     assert_eq!(
         outside.err().map(|error| error.to_string()),
-        Some("in:3: partition must be a whole number below 6 (the partition count), got 6".into())
+        Some("in:3: partition must be an integer below 6 (the partition count), got 6".into())
     );
 }
 

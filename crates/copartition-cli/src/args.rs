@@ -358,13 +358,13 @@ pub(crate) fn parse_partition_count(text: &str) -> Result<PartitionCount, Error>
 
 /// Parses an integer of 0 or more, for clap's `value_parser`.
 pub(crate) fn parse_non_negative(text: &str) -> Result<usize, &'static str> {
-    parse_unsigned(text.as_bytes()).ok_or("must be a whole number of 0 or more")
+    parse_unsigned(text.as_bytes()).ok_or("must be an integer of 0 or more")
 }
 
 /// Parses an integer of 1 or more, for clap's `value_parser`.
 pub(crate) fn parse_positive(text: &str) -> Result<usize, &'static str> {
     let number = parse_unsigned(text.as_bytes()).filter(|number| *number > 0);
-    number.ok_or("must be a whole number of 1 or more")
+    number.ok_or("must be an integer of 1 or more")
 }
 
 /// Returns a `value_parser` for an enum of another crate, which cannot derive [`ValueEnum`]. The

@@ -275,7 +275,7 @@ fn a_json_number_or_boolean_is_serialized_by_the_key_format() {
     let int = ReadOptions { key_format: KeyFormat::Int, ..with_fields("key", None, None) };
     assert_eq!(
         read_keys(InputFormat::Ndjson, b"{\"key\":2147483648}", &int),
-        Err("in:1: key must be a 32-bit whole number for key format int, got \"2147483648\"".into())
+        Err("in:1: key must be a 32-bit integer for key format int, got \"2147483648\"".into())
     );
     let read_value = |key_format, value: &str| {
         let options = ReadOptions { key_format, ..with_fields("key", None, None) };
@@ -314,7 +314,7 @@ fn a_json_number_or_boolean_is_serialized_by_the_key_format() {
 fn the_error_for_an_invalid_record_has_its_line_and_value() {
     let ndjson = |input: &str| (InputFormat::Ndjson, input.to_string());
     let csv = |input: &str| (InputFormat::Csv, format!("k,p,w\na,0,1\n{input}"));
-    let key_requirement = "key must be text, or match --key-format: a whole number for utf8, int \
+    let key_requirement = "key must be text, or match --key-format: an integer for utf8, int \
         or long, a floating-point number for double, true or false for boolean";
     let line_requirement = "invalid JSON: expected an object, got";
     let duplicate_error = "in:1: the record has the field F twice";
@@ -335,43 +335,43 @@ fn the_error_for_an_invalid_record_has_its_line_and_value() {
         ),
         (
             ndjson(r#"{"k":"a"}"#),
-            "in:1: weight in field w must be a whole number from 0 to 18446744073709551615, \
+            "in:1: weight in field w must be an integer from 0 to 18446744073709551615, \
              got no such field"
                 .into(),
         ),
         (
             ndjson(r#"{"k":"a","w":-1}"#),
-            "in:1: weight in field w must be a whole number from 0 to 18446744073709551615, got -1"
+            "in:1: weight in field w must be an integer from 0 to 18446744073709551615, got -1"
                 .into(),
         ),
         (
             ndjson(r#"{"k":"a","w":1,"p":"0.5"}"#),
-            "in:1: partition in field p must be a whole number of 0 or more, got \"0.5\"".into(),
+            "in:1: partition in field p must be an integer of 0 or more, got \"0.5\"".into(),
         ),
         (ndjson(r#"{"k":"a","w":1,"k":"a"}"#), duplicate_error.replace('F', "k")),
         (ndjson(r#"{"k":"a","w":1,"w":1}"#), duplicate_error.replace('F', "w")),
         (csv("b,0\n"), "in:3: line must have 3 fields like the header, got 2".into()),
         (
             csv("b,0,-3\n"),
-            "in:3: weight in field w must be a whole number from 0 to 18446744073709551615, \
+            "in:3: weight in field w must be an integer from 0 to 18446744073709551615, \
              got \"-3\""
                 .into(),
         ),
         (
             csv("b,0,\n"),
-            "in:3: weight in field w must be a whole number from 0 to 18446744073709551615, \
+            "in:3: weight in field w must be an integer from 0 to 18446744073709551615, \
              got \"\""
                 .into(),
         ),
         (
             csv("b,0,1.5\n"),
-            "in:3: weight in field w must be a whole number from 0 to 18446744073709551615, \
+            "in:3: weight in field w must be an integer from 0 to 18446744073709551615, \
              got \"1.5\""
                 .into(),
         ),
         (
             csv("b,-1,1\n"),
-            "in:3: partition in field p must be a whole number of 0 or more, got \"-1\"".into(),
+            "in:3: partition in field p must be an integer of 0 or more, got \"-1\"".into(),
         ),
     ];
     let total = cases.len();

@@ -488,8 +488,7 @@ fn explicit_fields_give_the_offset_timestamp_and_value() -> Result<()> {
     }
     let requirement = "in:2: timestamp in field t must be milliseconds since 1970 or a date such \
         as 2026-11-30T02:10:08, got";
-    let offset =
-        "in:2: offset in field o must be a whole number from 0 to 9223372036854775807, got";
+    let offset = "in:2: offset in field o must be an integer from 0 to 9223372036854775807, got";
     for (row, expected) in [
         ("a,0,0,2026-01,x", format!("{requirement} \"2026-01\"")),
         ("a,0,0,12.5,x", format!("{requirement} \"12.5\"")),
@@ -901,7 +900,7 @@ mod parquet {
         assert_eq!(first_key("even", KeyFormat::Boolean)?, Some(vec![1]));
         assert_eq!(first_key("text", KeyFormat::Utf8)?, Some(b"user-0".to_vec()));
         assert_eq!(first_key("uuid", KeyFormat::Utf8)?, Some(b"0000000000000000".to_vec()));
-        let requirement = "in:1: key must be text, or match --key-format: a whole number for \
+        let requirement = "in:1: key must be text, or match --key-format: an integer for \
             utf8, int or long, a floating-point number for double, true or false for boolean, got";
         for (column, key_format, actual) in [
             ("id", KeyFormat::Boolean, "-60"),
@@ -961,7 +960,7 @@ mod parquet {
         let partition =
             |column: &str| ReadOptions { partition_field: Some(column.into()), ..with_key("key") };
         let requirement = |column| {
-            format!("in:1: partition in field {column} must be a whole number of 0 or more, got")
+            format!("in:1: partition in field {column} must be an integer of 0 or more, got")
         };
         assert_eq!(read_error(&partition("id")), format!("{} -60", requirement("id")));
         assert_eq!(read_error(&partition("text")), format!("{} \"user-0\"", requirement("text")));

@@ -81,12 +81,12 @@ fn an_invalid_request_gets_an_error_that_names_the_problem() {
         (
             json!({ "explain": { "key": "", "partitions": 0 } }),
             "",
-            "partition count must be a whole number from 1 to 2147483647, got 0",
+            "partition count must be an integer from 1 to 2147483647, got 0",
         ),
         (
             json!({ "explain": { "key": "", "partitions": "many" } }),
             "",
-            "partition count must be a whole number from 1 to 2147483647, got many",
+            "partition count must be an integer from 1 to 2147483647, got many",
         ),
         (json!({ "explain": { "key": "", "partition": 6 } }), "", "unknown field `partition`"),
         (

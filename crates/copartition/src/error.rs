@@ -82,7 +82,7 @@ impl ErrorId {
     /// the whole message, because a status code carries no details.
     pub const fn wanted(self) -> &'static str {
         match self {
-            Self::PartitionCount => "partition count must be a whole number from 1 to 2147483647",
+            Self::PartitionCount => "partition count must be an integer from 1 to 2147483647",
             Self::UnknownPartitioner => "unknown partitioner",
             Self::Refused => "this client refuses such a key",
             Self::NoHash => "this partitioner has no 32-bit hash",
@@ -106,7 +106,7 @@ impl ErrorId {
 /// assert_eq!(error.id().as_str(), "partition_count");
 /// assert_eq!(
 ///     error.to_string(),
-///     "partition count must be a whole number from 1 to 2147483647, got 0"
+///     "partition count must be an integer from 1 to 2147483647, got 0"
 /// );
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -165,7 +165,7 @@ impl Error {
     /// let error = copartition::Error::key_range("int", i32::MIN, i32::MAX, 2_147_483_648_u32);
     /// assert_eq!(
     ///     error.to_string(),
-    ///     "int must be a whole number from -2147483648 to 2147483647, got 2147483648"
+    ///     "int must be an integer from -2147483648 to 2147483647, got 2147483648"
     /// );
     /// ```
     #[cold]
@@ -175,7 +175,7 @@ impl Error {
         max: impl fmt::Display,
         got: impl fmt::Display,
     ) -> Self {
-        let message = format!("{argument} must be a whole number from {min} to {max}, got {got}");
+        let message = format!("{argument} must be an integer from {min} to {max}, got {got}");
         Self::new(ErrorId::KeyRange, message)
     }
 

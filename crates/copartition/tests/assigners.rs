@@ -42,7 +42,7 @@ fn java_partition_order_lists_each_partition_once() {
     assert_eq!(largest.map(|order| order.len()), Ok(1 << 20));
     assert_eq!(
         java_partition_order("t", count(PartitionCount::MAX), 0).unwrap_err().to_string(),
-        "partitions must be a whole number from 1 to 1048576, got 2147483647"
+        "partitions must be an integer from 1 to 1048576, got 2147483647"
     );
 }
 

@@ -199,7 +199,7 @@ fn a_version_that_was_not_checked_gets_the_nearest_row_and_a_note() {
 fn an_ambiguous_or_doubtful_version_gets_a_note() {
     for (name, partitioner, expected_text) in [
         ("filebeat@7.12", "beats", "beats before 7.12.1 puts keys on other partitions"),
-        ("filebeat@7", "beats", "give the whole version"),
+        ("filebeat@7", "beats", "specify the full version"),
         ("sarama@1.20:custom_hash_unsigned", "sarama:custom_hash_unsigned", "only from 1.41.0"),
         ("kafka-ts@1.3", "kafka-ts", "may put keys on other partitions"),
         ("karafka@0.14", "librdkafka:consistent_random", "has other version numbers"),

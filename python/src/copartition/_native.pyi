@@ -230,7 +230,7 @@ class Error(ValueError):
     ...     copartition.partition('user-3', 0)
     ... except copartition.Error as error:
     ...     print(error.code, '-', error)
-    partition_count - partition count must be a whole number from 1 to 2147483647, got 0
+    partition_count - partition count must be an integer from 1 to 2147483647, got 0
     """
     code: str
 

@@ -85,7 +85,7 @@ def int(value: SupportsIndex, /) -> bytes:
     b'\\x00\\x00\\x00*'
     >>> copartition.key.int(2**31)
     Traceback (most recent call last):
-    copartition.Error: int must be a whole number from -2147483648 to 2147483647, got 2147483648
+    copartition.Error: int must be an integer from -2147483648 to 2147483647, got 2147483648
     """
 def long(value: SupportsIndex, /) -> bytes:
     """Returns what Java's `LongSerializer` writes: eight bytes, big-endian.

@@ -68,7 +68,7 @@ impl FromStr for MismatchLimit {
             Some(percent) => parse_percent(percent).map(Self::Percent),
             None => parse_unsigned(text.as_bytes()).map(Self::Records),
         };
-        limit.ok_or("must be a whole number of 0 or more, or a share from 0% to 100%")
+        limit.ok_or("must be an integer of 0 or more, or a share from 0% to 100%")
     }
 }
 

@@ -25,7 +25,7 @@ use crate::error::Error;
 /// });
 /// let mut observed = ObservedTopic::new(PartitionCount::try_from(6)?, usize::MAX);
 /// let result = observed.read_source(&mut source).map_err(|error| error.to_string());
-/// let expected = "keys[2]: partition must be a whole number below 6 (the partition count), got 6";
+/// let expected = "keys[2]: partition must be an integer below 6 (the partition count), got 6";
 /// assert_eq!(result, Err(expected.into()));
 /// # Ok::<(), copartition::Error>(())
 /// ```

@@ -7,7 +7,7 @@ pub(crate) fn partition_range_error(partition: u32, partition_count: u32) -> Opt
         return None;
     }
     Some(format!(
-        "partition must be a whole number below {partition_count} (the partition count), got \
+        "partition must be an integer below {partition_count} (the partition count), got \
          {partition}"
     ))
 }

@@ -22,7 +22,7 @@ const STATUSES: [(cop_status, u32, &str, &str); 10] = [
         cop_status::PartitionCount,
         1,
         "partition_count",
-        "partition count must be a whole number from 1 to 2147483647",
+        "partition count must be an integer from 1 to 2147483647",
     ),
     (cop_status::Refused, 2, "refused", "this client refuses such a key"),
     (cop_status::NoHash, 3, "no_hash", "this partitioner has no 32-bit hash"),

@@ -355,7 +355,7 @@ impl RecordSource for LiveTopic {
 
 fn parse_positive_u64(text: &str) -> Result<u64, &'static str> {
     let number = parse_unsigned::<u64>(text.as_bytes()).filter(|number| *number > 0);
-    number.ok_or("must be a whole number of 1 or more")
+    number.ok_or("must be an integer of 1 or more")
 }
 
 fn parse_seconds(text: &str) -> Result<Duration, &'static str> {

@@ -52,7 +52,7 @@ const TRUNCATED_REASON: &str = "the printed table has truncated them; export it 
 const NOT_UTF8_REASON: &str = "the table is not in UTF-8; save it as UTF-8, or add --exact-bytes";
 
 /// What a single key field may hold. By default an integer is hashed as its text, as in a CSV file.
-const KEY_REQUIREMENT: &str = "text, or match --key-format: a whole number for utf8, int or long, \
+const KEY_REQUIREMENT: &str = "text, or match --key-format: an integer for utf8, int or long, \
     a floating-point number for double, true or false for boolean";
 
 /// Appends the key of a row to `key`. `buffer` is scratch space for the key's text.
@@ -274,7 +274,7 @@ fn write_joined_key<'a>(
             Ok(cell.text())
         }
         Cell::Number(_) | Cell::Boolean(_) | Cell::NestedJson(_) | Cell::Timestamp(_) => {
-            let requirement = "each field of a composite key must be text or a whole number";
+            let requirement = "each field of a composite key must be text or an integer";
             Err(Error::invalid_value(requirement, cell))
         }
         _ => Ok(cell.text()),

@@ -489,7 +489,7 @@ impl RecordBuilder {
             OFFSET_SLOT => format!("from 0 to {}", i64::MAX),
             _ => format!("from 0 to {}", u64::MAX),
         };
-        self.invalid_field_error(slot, &format!("be a whole number {range}"), row.get(slot))
+        self.invalid_field_error(slot, &format!("be an integer {range}"), row.get(slot))
     }
 
     #[cold]

@@ -31,7 +31,7 @@ impl RetryPolicy {
     pub(super) fn from_properties(properties: &Properties) -> Result<Self, String> {
         let integer_property = |name, default| match registry_property(properties, name) {
             Some(text) => {
-                text.parse().map_err(|_| format!("{name} must be a whole number, got {text}"))
+                text.parse().map_err(|_| format!("{name} must be an integer, got {text}"))
             }
             None => Ok(default),
         };

@@ -178,7 +178,7 @@ fn read_layout<'env>(
             let expected = "one column, which column names in a table";
             Err(unsupported_type_error(name, expected, data_type))
         }
-        _ => Err(unsupported_type_error(name, "text, bytes or whole numbers", data_type)),
+        _ => Err(unsupported_type_error(name, "text, bytes or integers", data_type)),
     }
 }
 

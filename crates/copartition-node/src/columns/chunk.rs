@@ -23,7 +23,7 @@ use crate::convert::value::Value;
 // The valid types of a chunk's arrays, for error messages.
 const EXPECTED_BYTES: &str = "a Uint8Array";
 const EXPECTED_OFFSETS: &str = "an Int32Array or a BigInt64Array";
-const EXPECTED_INTEGERS: &str = "a typed array of whole numbers";
+const EXPECTED_INTEGERS: &str = "a typed array of integers";
 
 /// A run of consecutive keys of a column, stored in typed arrays.
 pub(crate) struct Chunk<'env> {

@@ -98,7 +98,7 @@ impl<'py> NumpyArray<'py> {
                 );
                 return Err(self.unsupported_error(name, actual));
             }
-            "f" => return Err(self.float_error(&dtype, name, "text, bytes or whole numbers")),
+            "f" => return Err(self.float_error(&dtype, name, "text, bytes or integers")),
             _ => return Err(self.unsupported_error(name, format!("dtype {dtype}"))),
         };
 
@@ -149,7 +149,7 @@ impl<'py> NumpyArray<'py> {
         let dtype = self.array.getattr(intern!(self.array.py(), "dtype"))?;
         let dtype_kind: String = dtype.getattr("kind")?.extract()?;
         match dtype_kind.as_str() {
-            "f" => Err(self.float_error(&dtype, name, "whole numbers")),
+            "f" => Err(self.float_error(&dtype, name, "integers")),
             "i" | "u" => self.to_list(),
             _ => Ok(self.array.clone()),
         }
@@ -170,7 +170,7 @@ impl<'py> NumpyArray<'py> {
 
     fn unsupported_error(&self, name: &str, actual: String) -> PyErr {
         let expected = "a NumPy array of one dimension with dtype object, StringDType, U, V, or \
-                        whole numbers";
+                        integers";
         to_py_err(self.array.py(), &Error::argument_type(name, expected, actual))
     }
 

@@ -20,7 +20,7 @@ pub(crate) const INTEGER_COLUMN_HINT: &str =
 /// The hint for a column of floats. It says to read the data again, because casting the column back
 /// to integers would not restore the lost digits.
 pub(crate) const FLOAT_COLUMN_HINT: &str = ": a float loses the last digits of a large id, so read \
-    the data again as whole numbers, in pandas with dtype={\"id\": \"Int64\"}. For Java Doubles, \
+    the data again as integers, in pandas with dtype={\"id\": \"Int64\"}. For Java Doubles, \
     pass a list, with None for gaps";
 
 /// The hint for a collection that was passed as one key.

@@ -88,5 +88,5 @@ pub(crate) fn require_integer_format(
         Some(format) => hint::for_format(format),
         None => INTEGER_COLUMN_HINT.into(),
     };
-    Err(Error::argument_type(name, "text or bytes", format!("whole numbers{hint}")))
+    Err(Error::argument_type(name, "text or bytes", format!("integers{hint}")))
 }

@@ -42,7 +42,7 @@ pub(crate) fn string(text: &Bound<'_, PyAny>) -> PyResult<Vec<u8>> {
 /// b'\x00\x00\x00*'
 /// >>> copartition.key.int(2**31)
 /// Traceback (most recent call last):
-/// copartition.Error: int must be a whole number from -2147483648 to 2147483647, got 2147483648
+/// copartition.Error: int must be an integer from -2147483648 to 2147483647, got 2147483648
 #[pyfunction]
 #[pyo3(signature = (value, /))]
 pub(crate) fn int(value: &Bound<'_, PyAny>) -> PyResult<[u8; 4]> {

@@ -143,8 +143,8 @@ impl VersionWarning {
             )?,
             Self::Ambiguous(earlier) => write!(
                 f,
-                "this version stands for its newest release, but {name} before {} puts keys on other \
-                 partitions: give the whole version",
+                "this partial version is read as its newest release, but {name} before {} puts \
+                 keys on other partitions: specify the full version",
                 earlier.until.unwrap_or_default()
             )?,
             Self::FrameworkVersion => {

@@ -63,6 +63,6 @@ impl ArrowExtension {
             _ => return Ok(Self::Storage),
         };
         let description = format!("{description}: cast it to the type that the producer sends");
-        Err(Error::argument_type(column, "a column of text, bytes or whole numbers", description))
+        Err(Error::argument_type(column, "a column of text, bytes or integers", description))
     }
 }

@@ -157,7 +157,7 @@ impl KeyFormat {
     /// let error = KeyFormat::Int.encode(b"abc", &mut key).unwrap_err();
     /// assert_eq!(
     ///     error.to_string(),
-    ///     r#"key must be a 32-bit whole number for key format int, got "abc""#
+    ///     r#"key must be a 32-bit integer for key format int, got "abc""#
     /// );
     /// # Ok::<(), copartition::Error>(())
     /// ```
@@ -193,12 +193,12 @@ impl KeyFormat {
             Self::Utf8 => "text",
             Self::Hex => "an even number of hexadecimal digits",
             Self::Base64 => "standard base64 with its padding",
-            Self::Int => "a 32-bit whole number",
-            Self::Long => "a 64-bit whole number",
+            Self::Int => "a 32-bit integer",
+            Self::Long => "a 64-bit integer",
             Self::Uuid | Self::UuidBytes => {
                 "36 characters such as 123e4567-e89b-12d3-a456-426614174000"
             }
-            Self::Short => "a 16-bit whole number",
+            Self::Short => "a 16-bit integer",
             Self::Float => "a 32-bit number",
             Self::Double | Self::KafkajsNumber => "a 64-bit number",
             Self::Boolean => "true or false",

@@ -167,7 +167,7 @@ def test_duckdbs_own_bytes_of_a_value_are_no_key(
     con: duckdb.DuckDBPyConnection, value: str, lossless: bool
 ) -> None:
     con.execute(f"SET arrow_lossless_conversion = {lossless}")
-    wanted = "keys must be a column of text, bytes or whole numbers, got "
+    wanted = "keys must be a column of text, bytes or integers, got "
     with pytest.raises(duckdb.InvalidInputException, match=wanted):
         answers(con, f"SELECT kafka_partition({value}, 12, 'java', 'utf8')")
     with pytest.raises(copartition.KeyTypeError, match=wanted):
@@ -187,8 +187,8 @@ def test_numbers_are_keys_in_the_format_that_is_said(con: duckdb.DuckDBPyConnect
         ("kafka_partition(42, 6)", "KeyTypeError: keys must be "),
         ("kafka_partition(1.5, 6)", "KeyTypeError: keys must be "),
         ("kafka_murmur2(42)", "KeyTypeError: keys must be "),
-        ("kafka_partition('a', 0)", "partition count must be a whole number from 1 to 2147483647"),
-        ("kafka_partition('a', 1.5)", "partition count must be a whole number from 1 to"),
+        ("kafka_partition('a', 0)", "partition count must be an integer from 1 to 2147483647"),
+        ("kafka_partition('a', 1.5)", "partition count must be an integer from 1 to"),
         ("kafka_partition('a', 6, 'jav')", "unknown partitioner"),
         ("kafka_partition(NULL, 6, 'kaffe')", "kaffe refuses a record without a key"),
         ("kafka_partition('a')", "missing 1 required positional argument: 'n'"),

@@ -175,7 +175,7 @@ def test_the_count_that_is_given_holds_and_both_are_said(new_topic):
     process = start("-t", topic.name, "-n", "2", servers=servers)
     stdout, stderr = process.communicate(timeout=SECONDS)
     assert (process.returncode, stdout) == (2, "")
-    assert "partition must be a whole number below 2 (the partition count), got 2" in stderr
+    assert "partition must be an integer below 2 (the partition count), got 2" in stderr
 
 
 def test_only_committed_records_before_the_first_open_transaction_are_counted(new_topic):

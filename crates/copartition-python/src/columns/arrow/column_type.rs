@@ -13,7 +13,7 @@ use crate::convert::hint::FLOAT_COLUMN_HINT;
 const STRUCT_FORMAT: &str = "+s";
 
 /// The accepted column types, as error messages describe them.
-const EXPECTED_TYPES: &str = "a column of text, bytes or whole numbers";
+const EXPECTED_TYPES: &str = "a column of text, bytes or integers";
 
 /// How an Arrow array stores its values in its buffers.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -126,7 +126,7 @@ impl ColumnType {
         let has_integer_indices = matches!(layout, ValueLayout::Integer(_));
         let has_nested_dictionary = values.dictionary().is_some();
         if !has_integer_indices || has_nested_dictionary {
-            return Err(Error::column("the Arrow dictionary has no whole numbers"));
+            return Err(Error::column("the Arrow dictionary has no integers"));
         }
         let dictionary = Some(ValueLayout::from_schema(values, name)?);
         Ok(Self { layout, dictionary, table_position: None })

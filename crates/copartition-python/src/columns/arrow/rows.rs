@@ -127,9 +127,7 @@ impl ColumnType {
                 zeros.resize(column.rows.len, 0);
                 consume(&Integers::UInt8(Cow::Owned(zeros)), &|_| true)
             }
-            _ => {
-                Err(Error::argument_type(name, "whole numbers", "an Arrow column of another type"))
-            }
+            _ => Err(Error::argument_type(name, "integers", "an Arrow column of another type")),
         }
     }
 
