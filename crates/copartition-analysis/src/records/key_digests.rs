@@ -66,12 +66,9 @@ impl<V: Default> KeyDigestMap<V> {
         black_box(sampled_digests.filter(|digest| self.values.contains_key(*digest)).count());
     }
 
-    /// Adds a key, and returns whether it is new and was in the sample.
-    pub(crate) fn insert(&mut self, key: &[u8]) -> bool {
-        let len_before = self.values.len();
+    /// Adds a key with the default value, unless it is already there or outside the sample.
+    pub(crate) fn insert(&mut self, key: &[u8]) {
         self.update(key, |_| {});
-        // A new key may also shrink the map, by causing the sample to be halved.
-        self.values.len() != len_before
     }
 
     /// Counts the keys whose value satisfies `predicate`. The count is exact if all keys were kept,

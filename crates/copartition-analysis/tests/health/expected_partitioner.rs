@@ -264,3 +264,19 @@ fn scan_has_one_line_per_topic_and_counts_its_hints() -> TestResult {
     assert!(details.contains(long_name) && details.contains("copartition compare"), "{details}");
     Ok(())
 }
+
+/// Most of Java's records repeat a key, and come before the first misplaced record.
+#[test]
+fn verify_and_identify_give_the_same_times_if_only_the_last_records_are_misplaced() -> TestResult {
+    let history = History::new([JAVA.days(0..TODAY - 1), LIBRDKAFKA.days(TODAY - 1..TODAY)]);
+    let topic = history.to_topic()?;
+    let last_seen = |report: &str| -> TestResult<String> {
+        let line = report.lines().find(|line| line.starts_with("last seen")).ok_or(report)?;
+        Ok(commands::collapse_whitespace(line))
+    };
+
+    let verified = commands::verify(&topic)?;
+    let identified = commands::identify(&topic)?;
+    assert_eq!(last_seen(&verified.report)?, last_seen(&identified.report)?);
+    Ok(())
+}

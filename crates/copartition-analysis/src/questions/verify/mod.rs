@@ -138,8 +138,8 @@ pub struct VerifyAnalysis {
     /// The wrong records, to infer which partitioner wrote them. It may be empty or `None` if no
     /// record is wrong.
     misplaced: Option<ObservedTopic>,
-    /// A sample of all keys, to diagnose the whole topic. While every record is right and there is
-    /// no history, it gets only each key's first record.
+    /// A sample of the keys, each with all its records, to diagnose the whole topic. The diagnosis
+    /// needs the right records too: their number and times show which producer is the main one.
     ///
     /// It is never `None` in practice: that takes an empty `history`, which `start` never builds.
     sample: Option<ObservedTopic>,
@@ -337,7 +337,9 @@ impl VerifyAnalysis {
             }
         }
 
-        let is_new_key = record.key.is_some_and(|key| self.keys.insert(key));
+        if let Some(key) = record.key {
+            self.keys.insert(key);
+        }
         let add_record_to = |topic: &mut Option<ObservedTopic>| {
             if let Some(topic) = topic
                 && partition < topic.partition_count().get()
@@ -345,10 +347,7 @@ impl VerifyAnalysis {
                 topic.add_key(record.key, partition, record.weight, record.metadata);
             }
         };
-        // While all records are right with the only count, a key's later records add nothing.
-        if is_new_key || !is_right || self.totals.wrong_records > 0 || self.history.len() > 1 {
-            add_record_to(&mut self.sample);
-        }
+        add_record_to(&mut self.sample);
 
         if is_right {
             self.totals.right_records += record.weight;
