@@ -172,7 +172,7 @@ fn records_only_on_even_partitions_are_a_pattern() -> TestResult {
 fn records_only_on_every_third_partition_are_a_pattern() -> TestResult {
     let records = [1, 4, 7, 10].map(|partition| (format!("key-{partition}"), partition, 0));
     let text = render_report(&spread_from_records(12, records)?);
-    let cause = "\ncause  only one partition in 3 has records, starting at partition 1\n";
+    let cause = "\ncause  the partitions that have records are 3 apart, starting at partition 1\n";
     assert!(text.contains(cause), "{text}");
     Ok(())
 }

@@ -144,5 +144,5 @@ const EXAMPLES: &str = r"Examples:
 
   next  see which keys this change moves (old records stay where they are)
         copartition plan -n PARTITIONS -P librdkafka:consistent --to-partitioner java
-        to confirm this, send these probe keys with the running service, then run copartition identify
+        to confirm this, generate probe keys, send them with the service, and run copartition identify
         copartition probe-keys -n PARTITIONS";

@@ -72,8 +72,8 @@ const EXAMPLES: &str = r#"Examples:
 
   cause  different partitioners: murmur2 (java) in orders.ndjson, crc32 (librdkafka) in
          payments.ndjson
-  fix    first copy payments.ndjson into a new topic with a producer that matches java: old records
-         stay where they are
+  fix    first copy payments.ndjson into a new topic with a producer that matches java, because
+         changing the producers does not move old records
   how    follow the steps in docs/tasks/new-topic.md, and change the producers only while they are
          stopped. If the topic is compacted, start now, because its tombstones expire
   then   at the cutover, set this in the producers of payments.ndjson to match java:

@@ -104,8 +104,8 @@ const EXAMPLES: &str = r#"Examples:
 
   impact     the records of a split key are read out of order, joins miss some of them, and compaction
              keeps a value on each partition
-  last seen  a second partitioner at 2026-12-19 17:49:03.860Z, 1560 ms before the newest record; the
-             longest gap between such records was at most 12 s
+  last seen  conflicting partitioners at 2026-12-19 17:49:03.860Z, 1560 ms before the newest record;
+             the longest gap between such records was at most 12 s
 
   What to do
   1. If the topic is compacted: Raise delete.retention.ms above the time that the migration will take.
@@ -126,8 +126,8 @@ const EXAMPLES: &str = r#"Examples:
   8. Move each consumer group to the end of NEW, except the groups of Kafka Streams applications.
        kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW --reset-offsets --to-latest --execute
   9. If the topic is compacted: In NEW, delete each key that no longer exists in the source system,
-     such as a database. Use a producer that matches java. Check all keys, not only the misplaced ones
-     that this command lists:
+     such as a database. Use a producer that matches java. Check every key, starting with the
+     misplaced ones:
        copartition verify -P java --format csv examples/data/purchases.ndjson -n 12
   10. Make the librdkafka producers match java, including idle jobs and other clients that hash with
       crc32. Set:

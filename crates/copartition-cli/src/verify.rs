@@ -161,8 +161,8 @@ const EXAMPLES: &str = r#"Examples:
   8. Move each consumer group to the end of NEW, except the groups of Kafka Streams applications.
        kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW --reset-offsets --to-latest --execute
   9. If the topic is compacted: In NEW, delete each key that no longer exists in the source system,
-     such as a database. Use a producer that matches java. Check all keys, not only the misplaced ones
-     that this command lists:
+     such as a database. Use a producer that matches java. Check every key, starting with the
+     misplaced ones:
        copartition verify -P java --format csv examples/data/payments.ndjson -n 12
   10. Make the librdkafka producers match java, including idle jobs and other clients that hash with
       crc32. This also moves 36 keys that only these producers wrote. Set:

@@ -164,7 +164,7 @@ impl TopicMigration {
             self.partitioner_name()
         ));
         if let Some(command) = &self.suspect_keys {
-            step.text += " Check all keys, not only the misplaced ones that this command lists:";
+            step.text += " Check every key, starting with the misplaced ones:";
             step.command = Some(command.clone());
         }
         step

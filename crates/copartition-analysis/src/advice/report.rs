@@ -168,10 +168,10 @@ fn describe_tombstones(health: &Health) -> Facts {
 /// `None` if that is not known.
 fn describe_last_seen(fault: &TopicFinding, health: &Health) -> Option<String> {
     let cause = match fault.kind {
-        FindingKind::TwoPartitioners => "a second partitioner",
+        FindingKind::TwoPartitioners => "conflicting partitioners",
         FindingKind::TwoKeyForms => "a second key format",
         FindingKind::StalePartitionCount | FindingKind::Grown => "a smaller partition count",
-        FindingKind::SplitKeys => "a key on its previous partition",
+        FindingKind::SplitKeys => "split keys",
         _ => "a misplaced record",
     };
     let silence = health.observation_window?.period.last.saturating_sub(fault.last_seen?);

@@ -298,7 +298,10 @@ impl Settings {
             && let Some(earlier) = row.earlier_default()
         {
             let command = format!("settings {} --like {target}", earlier.full_name());
-            report.add_next_step(format!("{} {}", self.client, earlier.versions()), command);
+            report.add_next_step(
+                format!("if you use {} {}", self.client, earlier.versions()),
+                command,
+            );
         }
         if !is_in_use {
             let command =

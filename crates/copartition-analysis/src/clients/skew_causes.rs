@@ -191,7 +191,10 @@ pub(crate) fn explain_constant_partition(partition: u32) -> SkewExplanation {
     if partition == 0 {
         explanation(
             format!("the topic had 1 partition when these records were sent, {cause}"),
-            format!("restart producers that still send there; if that does not help, {HINT}"),
+            format!(
+                "if partitions were added, restart the producers that still send there. Otherwise, \
+                 {HINT}"
+            ),
         )
     } else {
         explanation(cause, HINT)

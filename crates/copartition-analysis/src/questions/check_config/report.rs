@@ -102,6 +102,19 @@ impl CheckedConfig {
     fn headline(&self) -> String {
         let placement = self.describe_key_placement();
         let wrong_settings: Vec<_> = self.wrong_settings().collect();
+
+        // A client that rejects a setting sends nothing, so the rejection comes first.
+        let refused: Vec<&str> = wrong_settings
+            .iter()
+            .filter(|finding| finding.effect == Effect::Refused)
+            .map(|finding| finding.setting.as_str())
+            .collect();
+        if !refused.is_empty() {
+            let pronoun = if refused.len() == 1 { "it" } else { "them" };
+            let names = refused.join(", ");
+            return format!("the client rejects {names}; without {pronoun}, {placement}");
+        }
+
         match wrong_settings.as_slice() {
             [] => placement,
             [finding] => format!("{placement}; {} is {}", finding.setting, finding.effect.name()),
@@ -247,7 +260,7 @@ impl CheckedConfig {
                 format!("verify -P {} -b BROKERS -t TOPIC --since 1h", shell_quote(name)),
             ),
             None => report.add_next_step(
-                "to confirm this, send these probe keys with the running service, then run \
+                "to confirm this, generate probe keys, send them with the service, and run \
                  copartition identify",
                 "probe-keys -n PARTITIONS",
             ),
@@ -335,8 +348,10 @@ fn describe_likeness(likeness: &ClientLikeness, selected: &str) -> String {
     }
     match (uses_keys(selected), uses_keys(target)) {
         (true, true) => format!("keys go to other partitions than with {target}"),
-        (false, true) => format!("keys do not decide the partition, but with {target} they do"),
-        (true, false) => format!("keys decide the partition, but with {target} they do not"),
+        (false, true) => format!(
+            "keys do not decide the partition, so this configuration does not match {target}"
+        ),
+        (true, false) => format!("this configuration does not match {target}, which ignores keys"),
         (false, false) => {
             format!("keys do not decide the partition, with this configuration or with {target}")
         }

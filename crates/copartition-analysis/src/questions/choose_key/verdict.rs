@@ -217,7 +217,7 @@ impl PossibleKey {
     /// Describes which records a good key keeps in order.
     fn describe_good_key(&self, choice: &KeyChoice) -> String {
         if self.is_current_key() {
-            return "the current key: even load; records with the same key stay in order".into();
+            return "the current key gives an even load, and keeps records with the same key in order".into();
         }
         let key = self.joined_fields();
         match &choice.entity {

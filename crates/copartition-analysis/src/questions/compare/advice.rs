@@ -106,7 +106,7 @@ impl TopicPair<'_> {
         {
             let copy = copy_step(&remedy.topic, remedy.like);
             advice.push(Suggestion::CopyTopic(format!(
-                "first {copy}: old records stay where they are"
+                "first {copy}, because changing the producers does not move old records"
             )));
         }
         advice
@@ -150,8 +150,9 @@ impl TopicPair<'_> {
             let (other_name, count) =
                 if topic == one { (other, other_count) } else { (one, one_count) };
             return Some(format!(
-                "first copy {topic} into a new topic with {count} partitions, as {other_name} has, with a \
-                 producer that matches {target}: old records stay where they are"
+                "first copy {topic} into a new topic with {count} partitions, as {other_name} has, \
+                 with a producer that matches {target}, because changing the producers does not \
+                 move old records"
             ));
         }
 

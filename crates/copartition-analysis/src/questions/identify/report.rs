@@ -285,9 +285,9 @@ impl Identified {
             let fitting_count = component.partition_count.get();
             facts.push(("check", partition_count_hint(stated_count, fitting_count, "the topic")));
         }
-        let effect = "none if this is a mirror that keeps its source's partitions. But if \
-            partitions were added, a key's next record may go to a different partition than its \
-            earlier records";
+        let effect = "if partitions were added, a key's next record may go to a different \
+            partition than its earlier records. If the topic is a mirror that keeps its source's \
+            partitions, there is no impact";
         facts.push(("impact", effect.into()));
         report.add_facts(facts);
 
@@ -590,10 +590,15 @@ impl Identified {
             0 => "",
             _ => ", ignored because clients that agree on all other keys can handle it differently",
         };
+        let partitioner_label = if inference.components_by_partitioner().len() > 1 {
+            "partitioner to keep"
+        } else {
+            "partitioner"
+        };
         let mut facts = vec![
             ("records", records.to_string()),
             ("partitions", inference.partition_count.get().to_string()),
-            ("partitioner", self.partitioner.unwrap_or("unknown").into()),
+            (partitioner_label, self.partitioner.unwrap_or("unknown").into()),
             ("keys", format!("{}{sample}", inference.key_count)),
             ("split keys", inference.split_key_count.to_string()),
             ("null key", format!("{null_key_records} records")),

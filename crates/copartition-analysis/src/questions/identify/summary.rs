@@ -331,7 +331,7 @@ impl Inference {
                     only.first().map(|component| component.describe_clients()).unwrap_or_default()
                 )
             }
-            ([_], true) => format!("one known partitioner wrote some of the records: {shares}"),
+            ([_], true) => format!("one partitioner was identified: {shares}"),
             _ => {
                 // A mixture has at least one group, and the arms above handle exactly one.
                 let words_from_two = ["two", "three", "four", "five", "six"];

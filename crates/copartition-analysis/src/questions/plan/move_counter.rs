@@ -11,7 +11,7 @@ use copartition::{PartitionCount, Placement, Resolved, resolve};
 use hashbrown::HashMap;
 
 use super::partitioning::Partitioning;
-use super::result::{Flow, MovedKey};
+use super::result::{Flow, MovedKey, PartitionerOrigin};
 use crate::clients::clients_using;
 use crate::error::{Error, ErrorKind};
 use crate::inference::{Inference, Verdict, infer, partitioner_name_for_rule};
@@ -60,8 +60,8 @@ pub struct MoveCounter {
     /// The number of records so far, including those whose keys are not in the sample.
     pub(super) record_count: u64,
     pub(super) null_key_record_count: u64,
-    /// Whether the partitioner of `from` was inferred from the records.
-    pub(super) is_partitioner_inferred: bool,
+    /// How the partitioner of `from` was chosen.
+    pub(super) partitioner_origin: PartitionerOrigin,
     /// The formula that explains the records, if it belongs to no known partitioner.
     pub(super) custom_formula: Option<String>,
     /// Which bytes of each key are hashed. Kafka's internal topics hash only a part of the key.
@@ -142,7 +142,7 @@ impl MoveCounter {
             is_compacted: None,
             record_count: 0,
             null_key_record_count: 0,
-            is_partitioner_inferred: false,
+            partitioner_origin: PartitionerOrigin::Given,
             custom_formula: None,
             hashed_form: HashedForm::WholeKey,
         }
@@ -248,7 +248,12 @@ impl MoveCounter {
         if keeps_partitioner {
             self.to.resolved = current.resolved;
         }
-        self.is_partitioner_inferred = true;
+        let is_mixture = candidates.iter().any(|candidate| !candidate.has_same_rule(current));
+        self.partitioner_origin = if is_mixture {
+            PartitionerOrigin::InferredFromMixture
+        } else {
+            PartitionerOrigin::Inferred
+        };
     }
 
     /// Returns the records with a known partition, in the form that inference takes.

@@ -8,7 +8,9 @@
 
 use super::checklist::Checklist;
 use super::partitioning::Partitioning;
-use super::result::{Flow, MovedKey, Plan, PlanCounts, PlanSide, PlanTotals, Policies, PolicyMet};
+use super::result::{
+    Flow, MovedKey, PartitionerOrigin, Plan, PlanCounts, PlanSide, PlanTotals, Policies, PolicyMet,
+};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::defaults;
 use crate::inference::UNNAMED_FORMULA_HINT;
@@ -87,7 +89,7 @@ impl AnalysisResult for Plan {
 impl Plan {
     /// Returns the facts below the headline that help to decide on the change.
     fn summary_facts(&self) -> Vec<Fact> {
-        let PlanTotals { from, empty_key, null_key, .. } = &self.totals;
+        let PlanTotals { empty_key, null_key, .. } = &self.totals;
         if let Some(formula) = &self.totals.custom_formula {
             let reason = format!(
                 "a custom partitioner wrote the records: {formula}. To see which keys move, run \
@@ -97,11 +99,7 @@ impl Plan {
         }
 
         let mut facts = Vec::new();
-        if self.totals.is_partitioner_inferred && from.partitioner != defaults::PARTITIONER {
-            let text =
-                format!("{}, detected in these records (override it with -P)", from.partitioner);
-            facts.push(("partitioner", text));
-        }
+        facts.extend(self.inferred_partitioner_fact());
         facts.extend(self.misplaced_records_fact());
         facts.extend(self.multiple_fact());
         facts.extend(self.better_counts_fact());
@@ -113,25 +111,42 @@ impl Plan {
         facts
     }
 
+    /// Names the partitioner that the plan starts from, if the user would not expect it.
+    fn inferred_partitioner_fact(&self) -> Option<Fact> {
+        let name = self.totals.from.partitioner;
+        let text = match self.totals.partitioner_origin {
+            PartitionerOrigin::Inferred if name != defaults::PARTITIONER => {
+                format!("{name}, detected in these records (override it with -P)")
+            }
+            PartitionerOrigin::InferredFromMixture => format!(
+                "several partitioners wrote these records. This plan starts from {name} (override \
+                 it with -P), and counts a key as moving if any of its records moves"
+            ),
+            _ => return None,
+        };
+        Some(("partitioner", text))
+    }
+
     /// Explains the misplaced records, if there are any.
     fn misplaced_records_fact(&self) -> Option<Fact> {
         const REASON: &str = "another partitioner or partition count wrote them";
 
-        let PlanTotals { from, counted, is_partitioner_inferred, .. } = &self.totals;
+        let PlanTotals { from, counted, partitioner_origin, .. } = &self.totals;
         let counts = counted.as_ref().filter(|counts| counts.elsewhere_records > 0)?;
 
         // In the first two cases, the headline already gives the number of misplaced records.
-        let fact = if counts.is_mostly_misplaced() && !is_partitioner_inferred {
-            let text = format!(
-                "{REASON}, or the producers ignore the key (specify the partitioner with -P)"
-            );
-            ("why", text)
-        } else if counts.is_mostly_misplaced() || counts.moved_keys == 0 {
-            ("why", REASON.into())
-        } else {
-            let misplaced = counts.describe_misplaced(from.partitioner);
-            ("warning", format!("{misplaced} with {} partitions: {REASON}", from.partitions))
-        };
+        let fact =
+            if counts.is_mostly_misplaced() && *partitioner_origin == PartitionerOrigin::Given {
+                let text = format!(
+                    "{REASON}, or the producers ignore the key (specify the partitioner with -P)"
+                );
+                ("why", text)
+            } else if counts.is_mostly_misplaced() || counts.moved_keys == 0 {
+                ("why", REASON.into())
+            } else {
+                let misplaced = counts.describe_misplaced(from.partitioner);
+                ("warning", format!("{misplaced} with {} partitions: {REASON}", from.partitions))
+            };
         Some(fact)
     }
 

@@ -67,12 +67,23 @@ pub struct PlanTotals {
     #[serde(flatten, serialize_with = "deprecated::checklists")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub checklists: Vec<Checklist>,
-    /// Whether the partitioner before the change was inferred from the records.
+    /// How the partitioner before the change was chosen.
     #[serde(skip)]
-    pub(super) is_partitioner_inferred: bool,
+    pub(super) partitioner_origin: PartitionerOrigin,
     /// The formula that explains the records, if it belongs to no known partitioner.
     #[serde(skip)]
     pub(super) custom_formula: Option<String>,
+}
+
+/// How a plan's partitioner before the change was chosen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum PartitionerOrigin {
+    /// The user named it, or it is the default.
+    Given,
+    /// It is the only known partitioner that wrote the records.
+    Inferred,
+    /// It is one of several known partitioners that wrote the records.
+    InferredFromMixture,
 }
 
 /// The partition count and the partitioner on one side of a change.

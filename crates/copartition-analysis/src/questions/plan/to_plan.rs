@@ -81,7 +81,7 @@ impl MoveCounter {
                 },
                 counts_that_move_less: find_counts_that_move_less(from, to),
                 checklists,
-                is_partitioner_inferred: self.is_partitioner_inferred,
+                partitioner_origin: self.partitioner_origin,
                 custom_formula: self.custom_formula.clone(),
             },
             flows: None,

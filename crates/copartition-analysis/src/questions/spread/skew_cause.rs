@@ -109,10 +109,11 @@ fn explain_skipped_partitions(spread: &Spread) -> Option<Vec<Fact>> {
     let step = pattern.step?;
     if step > 2 {
         let cause = format!(
-            "only one partition in {step} has records, starting at partition {}",
+            "the partitions that have records are {step} apart, starting at partition {}",
             pattern.first
         );
-        let reason = format!("{CLUSTERING_HASH}, or several alternating round-robin counters");
+        let reason =
+            format!("{CLUSTERING_HASH}, or a round-robin partitioner that skips partitions");
         return Some(vec![("cause", cause), ("why", reason)]);
     }
 
