@@ -324,7 +324,7 @@ test('the error for an invalid value has its index', () => {
     [() => chooseKey(5), 'key_type', 'events must be an iterable, got number'],
     [() => chooseKey(['a']), 'input', 'events[0]: event must be an object of fields, got "a"'],
     [() => chooseKey([{ a: 1 }], 0), 'partition_count', /got 0$/],
-    [() => chooseKey([{ a: 1 }], 6, { keys: ['b'] }), 'input', /^events: .* field b, got a$/],
+    [() => chooseKey([{ a: 1 }], 6, { keys: ['b'] }), 'input', /^events: there is no field b; .*: a$/],
     [() => chooseKey([{ a: 1 }], 6, { keys: [5] }), 'key_type', /^keys\[0\] must be/],
     [() => splitKeys([{ id: 'a', partition: 1 }], 6), 'key_type', /^records must have a key, got one with id,partition$/],
     [() => identify([{ key: 'a', partition: 1 }], '6'), 'partition_count', /^partition count must be an integer .* got a string$/],
@@ -394,7 +394,7 @@ test('records can be given as they are, also with the text of kafkajs', () => {
     verify(keys, java, 12, 'librdkafka', { ...times, since: 1010 }),
   )
   assert.equal(verify(records, 12, undefined, { since }).records, 30)
-  assert.throws(() => identify(['a'], 6), { code: 'input', message: /partition must be given/ })
+  assert.throws(() => identify(['a'], 6), { code: 'input', message: /a record has no partition/ })
 })
 
 test('the partitioner can be left out before the options', () => {

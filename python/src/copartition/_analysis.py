@@ -333,7 +333,7 @@ def explain(
     >>> {it.partitioner: it.partition for it in explained.answers if it.default}['sarama:hash']
     2
     >>> print(explained)
-    on 4 different partitions of 6, depending on the client
+    clients disagree, and put it on 4 of the 6 partitions
     """
     return answer(Explanation, _native.explain(key, partitions, key_format, all))
 

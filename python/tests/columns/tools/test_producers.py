@@ -204,8 +204,8 @@ def test_other_types_are_refused_by_their_name() -> None:
     java = copartition.Partitioner("java", 12)
     cast = "cast it to the type that the producer sends"
     floats = (
-        "floats: a float loses the last digits of a large id, so read the data again as whole "
-        'numbers, in pandas with dtype={"id": "Int64"}. For Java Doubles, pass a list, with None '
+        "floats: a float loses the last digits of a large id, so read the data again as "
+        'integers, in pandas with dtype={"id": "Int64"}. For Java Doubles, pass a list, with None '
         "for gaps"
     )
     for column, got in (
