@@ -113,7 +113,7 @@ pub(crate) fn describe_rule(rule: &'static Rule) -> String {
             format!("{} ({})", client.partitioner, rule.name())
         }
         None if rule.key_part().is_some() => shell_quote(partitioner_name_for_rule(rule)),
-        _ => format!("a custom {}", rule.name()),
+        _ => format!("a custom partitioner ({})", rule.name()),
     }
 }
 

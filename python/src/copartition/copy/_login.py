@@ -136,7 +136,7 @@ def _select_properties(
         name for name in names if name not in explicit and is_ignored_in_file(name)
     )
     if overridden:
-        print_note(f"ignored properties, which the copy sets itself: {', '.join(overridden)}")
+        print_note(f"ignoring properties that the copy sets itself: {', '.join(overridden)}")
 
     used = [setting for setting in settings if _is_used(setting.name, explicit)]
     properties = _drop_unsupported(used)
@@ -179,7 +179,7 @@ def _drop_unsupported(settings: list[_Setting]) -> dict[str, str]:
         else:
             usable[canonical_name(name)] = value
     if ignored:
-        print_note(f"ignored properties, which librdkafka does not have: {', '.join(ignored)}")
+        print_note(f"ignoring properties that librdkafka does not support: {', '.join(ignored)}")
     return usable
 
 

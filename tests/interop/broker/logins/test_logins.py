@@ -164,7 +164,7 @@ def test_an_option_of_the_login_module_that_is_not_used_is_named(secured, java, 
     text = (secured.folder / "a token endpoint with its own truststore").read_text()
     (secured.folder / "more").write_text(text.replace(";", ' ssl.keystore.location="client.p12";'))
     for printed in copy_and_verify(secured, old, "more", exits=0):
-        assert re.search("ignored .* ssl.keystore.location in sasl.jaas.config", printed)
+        assert re.search("ignoring .* ssl.keystore.location in sasl.jaas.config", printed)
 
 
 @pytest.mark.parametrize(("name", "tries"), [("client.jks", 2000), ("trust.p12", 10)])

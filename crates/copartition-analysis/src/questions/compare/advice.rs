@@ -257,9 +257,9 @@ impl TopicPair<'_> {
             }
             // The right count alone does not make these topics fit each other.
             _ => Suggestion::CopyTopic(format!(
-                "does {name} have {stated_count} partitions? If it has {fitting_count}, compare again with the count \
-                 of each topic: -n COUNT,COUNT. If partitions were added, old records stayed where \
-                 they were: {copy}"
+                "does {name} have {stated_count} partitions? If it has {fitting_count}, compare \
+                 again with each topic's count: -n COUNT,COUNT. If partitions were added, old \
+                 records stayed where they were: {copy}"
             )),
         }
     }
@@ -327,7 +327,8 @@ impl TopicPair<'_> {
             Verdict::RoundRobin | Verdict::KeysIgnored | Verdict::Constant => {
                 Suggestion::Other(format!(
                     "the producers of {name} ignore the key: set a partitioner that uses it \
-                     (copartition settings CLIENT --like {}), and do not choose the partition in your code",
+                     (copartition settings CLIENT --like {}), and do not set the partition in your \
+                     code",
                     shell_quote(target)
                 ))
             }

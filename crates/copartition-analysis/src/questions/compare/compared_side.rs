@@ -161,8 +161,8 @@ impl<'a> ComparedSide<'a> {
                  count, and reset the application"
             ))),
             Some(_) => Some(Suggestion::CopyTopic(format!(
-                "a producer hashed the whole keys of {name} with their windows, as a plain copy does: copy \
-                 the original topic again, and give each record its old partition"
+                "a producer hashed the whole keys of {name} with their windows, as a plain copy \
+                 does. Copy the original topic again, and give each record its old partition"
             ))),
             None if self.health().has_dead_letters => Some(Suggestion::Other(format!(
                 "none needed unless {name} is joined: a dead-letter topic keeps each record's \
