@@ -37,7 +37,7 @@ use crate::where_key::WhereArgs;
 /// Exit status: 0 means success, 1 that a problem was found, 2 an error, and 3 "cannot tell" (for
 /// example, because there is too little data).
 #[derive(Parser)]
-#[command(name = "copartition", version, max_term_width = 100, help_template = help_template())]
+#[command(name = "copartition", version, help_template = help_template())]
 pub(crate) struct Cli {
     #[command(subcommand)]
     pub(crate) command: Command,

@@ -25,7 +25,7 @@ struct TestRecord {
     offset: Option<i64>,
     timestamp: Option<i64>,
     key: Option<Vec<u8>>,
-    /// The length of the value, or `None` for a tombstone.
+    /// The length of the value, or `None` for a tombstone or if the input has no value size.
     value_bytes: Option<u64>,
 }
 

@@ -3,8 +3,16 @@
 //!
 //! The inference divides the records into *components* (whose public name is [`Part`]), each
 //! explained by one rule and one partition count, and an unexplained *residual*. Having several is
-//! a fault only if they write the same keys. Producers whose keys never meet, such as unique ids,
-//! get a notice.
+//! a fault if they write the same keys or the same groups of related keys, or if the topic is
+//! internal to Kafka or Kafka Streams. Producers whose keys never meet, such as unique ids, get a
+//! notice.
+//!
+//! This runs after the checks of the keys alone, and reads their results from [`Health`]: the
+//! findings so far, `repeated_key_count`, `ineffective_tombstones` and `is_compacted`.
+//!
+//! A finding gets its times in one of three ways. `with_cause_times` takes them from the records
+//! that cause it. `with_conflict_times` treats every producer except the most recent one as a
+//! cause. `with_combined_times` merges the times of several causes.
 
 use hashbrown::HashSet;
 
@@ -116,9 +124,9 @@ impl Health {
     /// Also sets `may_residual_split_keys`.
     ///
     /// They are the fault `MisplacedRecords` if they split a key. One stray record whose key has no
-    /// other record is the notice `PinnedKeys` if the log was read from offset 0. It is a fault in
-    /// an excerpt of the log in which few keys repeat, since the key's other records may be outside
-    /// the excerpt.
+    /// other record is the notice `PinnedKeys` if all keys were read from offset 0. It is a fault
+    /// in an excerpt or a sample in which few keys repeat, since the key's other records may be
+    /// outside it, and always in an internal topic.
     fn find_unexplained_records(
         &mut self,
         observed: &ObservedTopic,

@@ -13,7 +13,7 @@ use copartition::PartitionCount;
 
 use super::custom_hash::CustomHash;
 use super::hypothesis::Hypothesis;
-use super::observation::{Observation, has_split_key, sample_evenly};
+use super::observation::{Observation, has_split_key, stratified_sample};
 
 /// The largest fraction of the records that may stay unexplained when any client is named. Raising
 /// it names clients that wrote less of a topic, and more clients that wrote none of it.
@@ -52,7 +52,7 @@ pub(super) fn is_coincidental_mixture(
     let is_doubtful = |component: &Hypothesis| {
         !component.is_common()
             || component.partition_count != partition_count
-            || is_rivaled_by_custom_hash(component, &sample_evenly(observations))
+            || is_rivaled_by_custom_hash(component, &stratified_sample(observations))
     };
     unexplained_share > MAX_UNEXPLAINED_FRACTION_IF_DOUBTFUL && components.iter().any(is_doubtful)
 }

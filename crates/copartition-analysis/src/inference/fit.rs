@@ -14,7 +14,7 @@ use copartition::{PartitionCount, Rule};
 
 use super::coincidence::is_rivaled_by_custom_hash;
 use super::hypothesis::Hypothesis;
-use super::observation::{Observation, sample_evenly};
+use super::observation::{Observation, stratified_sample};
 use super::p_value_limits::MAX_RARE_P_VALUE;
 use super::search_space::{
     ScoredHypothesis, common_hypotheses, find_best_hypothesis, rank_hypotheses,
@@ -68,7 +68,7 @@ impl RuleFit {
         candidate_formats: usize,
     ) -> Option<Self> {
         let distinct = to_distinct_observations(observations);
-        let sample = sample_evenly(&distinct.iter().collect::<Vec<_>>());
+        let sample = stratified_sample(&distinct.iter().collect::<Vec<_>>());
         let max_partition = sample.iter().map(|observation| observation.partition).max()?;
         let counts = PossibleCounts::new(max_partition, partition_count);
         let common = common_hypotheses(&sample, *counts.likely.first().or(counts.other.first())?);

@@ -18,7 +18,7 @@ use super::candidates::{ComponentFit, MixtureFit};
 use super::coincidence::is_rivaled_by_custom_hash;
 use super::hypothesis::Hypothesis;
 use super::mixture_key_part::find_key_part_component;
-use super::observation::{Observation, sample_evenly};
+use super::observation::{Observation, stratified_sample};
 use super::p_value_limits::{MAX_COMPONENT_P_VALUE, MAX_P_VALUE, MAX_RARE_P_VALUE};
 use super::search_space::{
     MAX_TESTED_COUNTS, ScoredHypothesis, find_best_hypothesis, is_explained_by_smaller_count,
@@ -94,7 +94,7 @@ impl MixtureSearch<'_> {
                 return;
             }
 
-            let sample = sample_evenly(&self.residual);
+            let sample = stratified_sample(&self.residual);
             let fit = self.find_ranked_fit(&sample).or_else(|| self.find_key_part_fit(&sample));
             let Some(fit) = fit else { return };
             self.add_component(fit);
@@ -240,7 +240,7 @@ impl MixtureSearch<'_> {
         } else {
             Hypothesis::with_each_count(&known, &self.counts)
         };
-        let sample = sample_evenly(&self.residual);
+        let sample = stratified_sample(&self.residual);
         let ScoredHypothesis { hypothesis: best, explained } =
             find_best_hypothesis(hypotheses, &sample)?;
         if explained == 0 {

@@ -26,7 +26,7 @@ use super::hypothesis::{Hypothesis, window_form};
 use super::log_spans::find_log_spans;
 use super::mixture::find_mixture;
 use super::mixture_weights::{Memberships, to_named_counts};
-use super::observation::{Observation, count_records, sample_evenly};
+use super::observation::{Observation, count_records, stratified_sample};
 use super::result::Inference;
 use super::search_space::{
     internal_form_hypotheses, is_explained_by_smaller_count, key_part_hypotheses,
@@ -244,7 +244,7 @@ impl ModelSelector<'_> {
         if let [only] = hypotheses
             && only.is_common()
             && only.partition_count == inference.partition_count
-            && !is_rivaled_by_custom_hash(only, &sample_evenly(self.observations))
+            && !is_rivaled_by_custom_hash(only, &stratified_sample(self.observations))
         {
             let component = inference.components.first();
             inference.partial_fit = component.map(|only| (only.describe_clients(), only.share));

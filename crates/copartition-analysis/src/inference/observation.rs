@@ -58,7 +58,7 @@ impl<'a> Observation<'a> {
             }
         }
 
-        // Without this sort, the order of the records would decide what `sample_evenly` picks.
+        // Without this sort, the order of the records would decide what `stratified_sample` picks.
         observations.sort_unstable_by_key(|observation| (observation.key, observation.partition));
         observations
     }
@@ -92,7 +92,7 @@ pub(super) fn group_by_key<'a, 'b, 'key>(
 
 /// Returns up to [`MAX_SAMPLE_SIZE`] observations: one from each of that many runs of about equal
 /// length (a stratified sample).
-pub(super) fn sample_evenly<'a, 'key>(
+pub(super) fn stratified_sample<'a, 'key>(
     observations: &[&'a Observation<'key>],
 ) -> Vec<&'a Observation<'key>> {
     let size = observations.len().min(MAX_SAMPLE_SIZE);

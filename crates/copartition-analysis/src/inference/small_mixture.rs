@@ -40,12 +40,14 @@ pub(super) fn find_two_producers(
         return None;
     }
 
+    // A fit that ignores time must meet the stricter limit, 1 in 10,000.
     let test_concurrent = |pair: &HypothesisPair| concurrent_fit_probability(pair, observations);
     let concurrent = find_pair(observations, partition_count, test_concurrent, MAX_RARE_P_VALUE);
     if concurrent.is_some() {
         return concurrent;
     }
 
+    // If the timestamps also show that one producer replaced the other, 1 in 100 is enough.
     let handover = Handover::find(observations)?;
     let test_successive = |pair: &HypothesisPair| handover.fit_probability(pair, observations);
     find_pair(observations, partition_count, test_successive, MAX_P_VALUE)
@@ -131,6 +133,8 @@ impl Handover {
             let has_old_records = period.first <= self.old_until;
             let has_new_records = period.last >= self.new_since;
             let (is_explained, match_probability) = match (has_old_records, has_new_records) {
+                // The key stayed on its partition, so both hypotheses must explain it. Counting
+                // only one match is conservative: two counts of one rule are not independent.
                 (true, true) => (old.explains(observation) && new.explains(observation), new_match),
                 (true, false) => (old.explains(observation), old_match),
                 (false, true) => (new.explains(observation), new_match),

@@ -276,7 +276,8 @@ impl Batch {
         Ok(true)
     }
 
-    /// Turns every key that equals `null_token` into a null key.
+    /// Turns every key that equals `null_token` into a null key. The batch must have no null keys
+    /// yet, as after [`read_lines`](Self::read_lines), because this rebuilds the validity bitmap.
     pub fn nullify_keys_equal_to(&mut self, null_token: &[u8]) {
         for row in 0..self.len {
             let is_null = self.key(row) == Some(null_token);

@@ -112,4 +112,5 @@ def _load_own_progress(cluster: Cluster, old: Topic, new: Topic) -> Progress | N
         # A login that may only read the two topics must still be able to check them.
         print_note(f"checking without the copy's progress: {error}")
         return None
+    # Only this copier adds a stamp to the offsets. Those of another program prove nothing.
     return progress if progress and progress.stamp else None

@@ -2,6 +2,16 @@
 
 A progress says which records of the old topic are copied. It is doubtful if it is not marked as
 exact, if the reverse progress is missing, or if the new topic may have deleted copied records.
+The reverse progress says which records of the new topic are in the old one.
+
+The audit lists the keys that contradict the progress:
+
+- `missing`: a record counts as copied, but is not in the new topic. Going on would lose it.
+- `already_copied`: a record counts as uncopied, but is in the new topic. Going on would double it.
+- `changed`: the new topic lacks a record and has another one, perhaps the same with a new time.
+- `dropped`: the new topic has deleted a record that the old one keeps.
+- `surplus`: only the new topic has a record, and no other producer is known to have written it.
+- `undeleted`: the new topic has a last value that is gone from the old one.
 """
 
 from copartition.copy._audit import ProgressAudit
@@ -50,7 +60,8 @@ def _correct_offsets(
     """Returns `progress` if it fits the records, or a corrected one with `--allow differences`.
 
     Otherwise it raises: offsets that are too high would lose records, and offsets that are too low
-    would duplicate some.
+    would duplicate some. Even with that flag, it raises if records have changed, or if the
+    correction has too many ranges to store.
     """
     subject = f"the offsets of the group {group_id(old.name, new.name)}"
     if audit.changed.count:

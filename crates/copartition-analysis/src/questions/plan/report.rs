@@ -135,18 +135,18 @@ impl Plan {
         let counts = counted.as_ref().filter(|counts| counts.elsewhere_records > 0)?;
 
         // In the first two cases, the headline already gives the number of misplaced records.
-        let fact =
-            if counts.is_mostly_misplaced() && *partitioner_origin == PartitionerOrigin::Given {
-                let text = format!(
-                    "{REASON}, or the producers ignore the key (specify the partitioner with -P)"
-                );
-                ("why", text)
-            } else if counts.is_mostly_misplaced() || counts.moved_keys == 0 {
-                ("why", REASON.into())
-            } else {
-                let misplaced = counts.describe_misplaced(from.partitioner);
-                ("warning", format!("{misplaced} with {} partitions: {REASON}", from.partitions))
-            };
+        let is_inferred = *partitioner_origin != PartitionerOrigin::Given;
+        let fact = if counts.is_mostly_misplaced() && !is_inferred {
+            let text = format!(
+                "{REASON}, or the producers ignore the key (specify the partitioner with -P)"
+            );
+            ("why", text)
+        } else if counts.is_mostly_misplaced() || counts.moved_keys == 0 {
+            ("why", REASON.into())
+        } else {
+            let misplaced = counts.describe_misplaced(from.partitioner);
+            ("warning", format!("{misplaced} with {} partitions: {REASON}", from.partitions))
+        };
         Some(fact)
     }
 
@@ -290,7 +290,7 @@ impl Plan {
                 ("moved keys", counts.moved_keys.to_string()),
                 ("records", counts.records.to_string()),
                 ("moved records", counts.moved_records.to_string()),
-                ("null key records", format!("{}", counts.null_key_records)),
+                ("null key records", counts.null_key_records.to_string()),
             ]);
         }
         facts.push(("empty key", empty_key.describe()));

@@ -34,7 +34,7 @@ pub(in crate::formats) struct CandidateFormat {
     pub(super) flags: Option<SuggestedFlags>,
     /// Whether no other pair of columns can be the key and the partition. Such a guess may be
     /// selected on weaker evidence.
-    pub(super) is_only_column_pair: bool,
+    pub(super) has_unambiguous_fields: bool,
     /// Whether a partitioner must explain every sampled key. This is set if an unexplained key
     /// might include part of the record's value.
     pub(super) needs_exact_fit: bool,
@@ -102,7 +102,7 @@ impl CandidateFormat {
             make_parser: Rc::new(move || Box::new(make_parser())),
             basis: CandidateBasis::Declared,
             flags: Some(SuggestedFlags::default()),
-            is_only_column_pair: false,
+            has_unambiguous_fields: false,
             needs_exact_fit: false,
             confirming_fit: None,
         }

@@ -208,7 +208,7 @@ fn guess_without_header(
         // Labels are stronger evidence than columns, so only their formats are suggested.
         if has_labels {
             guess.flags = None;
-            guess.is_only_column_pair = false;
+            guess.has_unambiguous_fields = false;
         }
         formats.push(guess);
     }

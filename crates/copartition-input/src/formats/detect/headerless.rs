@@ -111,7 +111,7 @@ pub(super) fn guess_candidates(
             if !split.is_worth_suggesting(pair) {
                 guess.flags = None;
             }
-            guess.is_only_column_pair = only_pair == Some(pair);
+            guess.has_unambiguous_fields = only_pair == Some(pair);
             guesses.push(guess);
         }
 

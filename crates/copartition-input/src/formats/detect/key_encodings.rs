@@ -3,6 +3,9 @@
 //! The text `dXNlcg==` in a dump may be the key itself, or the base64 of `user`. Spaces around a
 //! key may be padding, or part of the key. Each choice yields different bytes, and `selection`
 //! checks which bytes a partitioner confirms.
+//!
+//! A candidate is *declared* if the input or the user names its fields, and *guessed* otherwise.
+//! Its `flags` are the CLI options that an error suggests for selecting it.
 
 use std::collections::HashSet;
 
@@ -40,6 +43,7 @@ const MIN_KEYS_TO_DOUBT_BASE64: usize = 30;
 
 /// Returns a variant of `candidate` for each combination of key encoding and padding that yields
 /// different keys for the sample. The default variant comes first, and the result is never empty.
+/// With `--exact-bytes`, the list ends at the plain text variant.
 pub(super) fn expand_key_encodings(
     candidate: &CandidateFormat,
     sample: &RecordSample,
@@ -85,31 +89,22 @@ pub(super) fn expand_key_encodings(
             basis => basis,
         };
 
-        let flags = candidate.flags.clone().and_then(|flags| {
-            if is_padded != *has_padded_keys {
-                return None;
-            }
-            if encodings.len() == 1 || (encoding != BASE64 && variants.is_empty()) {
-                return Some(flags);
-            }
-            // Many keys can be decoded by coincidence, so `--key-format` is suggested only if
-            // base64 is the default encoding.
-            match encoding {
-                KeyEncoding::Format(format) if encodings.first() == Some(&BASE64) => {
-                    Some(SuggestedFlags { key_format: Some(format), ..flags })
-                }
-                _ => None,
-            }
-        });
+        // No flag changes the padding, so a variant with other padding cannot be suggested.
+        let flags = if is_padded == *has_padded_keys {
+            suggest_flags(candidate, encoding, &encodings, variants.is_empty())
+        } else {
+            None
+        };
 
         // A variant of a declared candidate has the same fields, so they are not in doubt.
-        let is_only_column_pair =
-            candidate.is_only_column_pair || candidate.basis == CandidateBasis::Declared;
+        let has_unambiguous_fields =
+            candidate.has_unambiguous_fields || candidate.basis == CandidateBasis::Declared;
         variants.push(with_keys(
-            CandidateFormat { mapping, basis, flags, is_only_column_pair, ..candidate.clone() },
+            CandidateFormat { mapping, basis, flags, has_unambiguous_fields, ..candidate.clone() },
             keys,
         ));
 
+        // With `--exact-bytes`, the text is the key, so no less likely variant is tried after it.
         if options.exact_bytes && encoding == TEXT {
             break;
         }
@@ -120,6 +115,29 @@ pub(super) fn expand_key_encodings(
         variants.push(with_keys(candidate.clone(), SampledKeys::new()));
     }
     variants
+}
+
+/// Returns the CLI flags that select `candidate` with the key encoding `encoding`, or `None` if
+/// there are none to suggest. `encodings` are all plausible encodings, most likely first.
+///
+/// The first variant needs only the candidate's own flags, unless it is base64. Many keys can be
+/// decoded by coincidence, so `--key-format` is added only if base64 is the most likely encoding.
+fn suggest_flags(
+    candidate: &CandidateFormat,
+    encoding: KeyEncoding,
+    encodings: &[KeyEncoding],
+    is_first_variant: bool,
+) -> Option<SuggestedFlags> {
+    let flags = candidate.flags.clone()?;
+    if encodings.len() == 1 || (is_first_variant && encoding != BASE64) {
+        return Some(flags);
+    }
+    match encoding {
+        KeyEncoding::Format(format) if encodings.first() == Some(&BASE64) => {
+            Some(SuggestedFlags { key_format: Some(format), ..flags })
+        }
+        _ => None,
+    }
 }
 
 /// Returns the encodings in which a candidate's keys may be written, most likely first.

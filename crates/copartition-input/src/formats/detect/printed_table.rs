@@ -29,7 +29,7 @@ const MAX_TYPE_ROWS: usize = 2;
 /// Maximum number of lines from which the positions of aligned columns are inferred.
 const MAX_ALIGNMENT_ROWS: usize = 1000;
 
-/// Limit on the number of columns. A line with more words is prose rather than a header.
+/// Limit on the number of columns. A line that reaches it is prose rather than a header.
 const MAX_COLUMNS: usize = 100;
 
 /// The header of a printed table.
@@ -37,7 +37,7 @@ struct TableHeader {
     frame: TableFrame,
     /// The line number of the column names, starting at 1.
     line: u64,
-    /// The byte offset at which the rows start.
+    /// The byte offset after the header. The header's underline, if it has one, may come next.
     preamble_bytes: usize,
 }
 

@@ -111,7 +111,7 @@ pub(super) fn select_candidate(head: &InputHead, candidates: Candidates) -> Sele
             }
         }
         // Nothing is declared or confirmed. Only a guess without alternatives can still be used.
-        (None, None) => match guesses.iter().find(|guess| guess.candidate.is_only_column_pair) {
+        (None, None) => match guesses.iter().find(|guess| guess.candidate.has_unambiguous_fields) {
             Some(only) if only.needs_no_confirmation() => only.candidate.clone(),
             _ => return Selection::Undecided(fallback, guesses),
         },

@@ -105,7 +105,7 @@ fn list_console_consumer_candidates(
     let mut fallback = Fallback::UNCONFIRMED;
     if sample.key_cells().all(|key| key.text().is_some_and(|text| looks_like_headers(&text))) {
         candidate.basis = CandidateBasis::Guessed;
-        candidate.is_only_column_pair = true;
+        candidate.has_unambiguous_fields = true;
         fallback = Fallback::Error(selection::cannot_tell_error(
             head,
             &format!(
