@@ -29,7 +29,7 @@ const MAX_TYPE_ROWS: usize = 2;
 /// Maximum number of lines from which the positions of aligned columns are inferred.
 const MAX_ALIGNMENT_ROWS: usize = 1000;
 
-/// Limit on the number of columns. A line that reaches it is prose rather than a header.
+/// Limit on the number of columns, which bounds the work for a long line of prose.
 const MAX_COLUMNS: usize = 100;
 
 /// The header of a printed table.
