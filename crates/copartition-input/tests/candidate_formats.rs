@@ -7,7 +7,7 @@
 //!
 //! The real partitions are those of `examples/data/orders.ndjson`, which Java's client wrote, and
 //! of `payments.ndjson`, which has the same 40 keys from librdkafka. Both topics have 12
-//! partitions.
+//! partitions, which is also the partition count that `options_for` sets.
 
 #![expect(
     clippy::unwrap_used,

@@ -132,8 +132,8 @@ impl FieldPaths {
     }
 }
 
-/// Mixes a field name into a hash. Its length and its first and last byte are enough to tell sets
-/// of fields apart.
+/// Mixes a field name into a hash. Only its length, its first and last byte and `is_wanted` are
+/// used, so two names that agree in these have the same hash.
 #[inline(always)]
 fn hash_name(hash: u64, name: &[u8], is_wanted: bool) -> u64 {
     let [first, last] = [name.first(), name.last()].map(|byte| byte.copied().unwrap_or(0));

@@ -41,7 +41,8 @@ pub(super) fn parse_cells<'a>(scanner: &mut JsonScanner<'a>) -> Result<Vec<Cell<
 
 impl ArrayRows {
     /// Parses the array at the scanner's position, and passes it to the sink unless it is the
-    /// header.
+    /// header. The outer error is from scanning the JSON. The inner error is for a row with the
+    /// wrong number of elements, or one that the sink rejects.
     pub(super) fn parse_row(
         &self,
         scanner: &mut JsonScanner<'_>,

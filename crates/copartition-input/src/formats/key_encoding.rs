@@ -66,7 +66,8 @@ impl KeyEncoding {
         !(is_binary && text.ends_with(b"="))
     }
 
-    /// Describes the encoding for the detection note; `None` for plain text.
+    /// Describes the encoding for the detection note; `None` for plain text, `Base64IfCertain` and
+    /// `Undecided`.
     pub(super) fn description(self) -> Option<String> {
         match self {
             Self::Format(KeyFormat::Utf8) | Self::Base64IfCertain | Self::Undecided => None,

@@ -3,7 +3,8 @@
 //! If it does not, the key is *lost*, and one of the `*_REASON` constants tells the user why.
 //!
 //! A *slot*, such as `KEY_SLOT`, is the index of a cell in a row (see `row`). `KeyFormat::encode`
-//! converts text to the key's bytes, so for base64 it decodes.
+//! converts text to the key's bytes, so for base64 it decodes. `KeyHandling` says what the dump
+//! tool does to keys: `AsText` changes nothing, and `AlwaysStrings` identifies `kcat -J`.
 
 use copartition::key::KeyFormat;
 
@@ -21,7 +22,8 @@ use super::row::{
 /// What [`write_key`] found out about a key.
 #[derive(Clone, Copy)]
 pub(super) enum KeyOutcome {
-    /// The key's bytes were written, and nothing about them is suspicious.
+    /// The key's bytes were written, and nothing suspicious was found, or `--exact-bytes` overrides
+    /// it.
     Exact,
     /// The key was written, but starts or ends with a space.
     Padded,

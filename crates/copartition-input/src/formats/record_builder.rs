@@ -204,8 +204,8 @@ impl RecordBuilder {
         Some(LostKeys { lost_records: lost_keys, keyed_records: keys, reason: first_loss_reason? })
     }
 
-    /// Returns a warning for each count that is not zero, and for each named field or header that
-    /// no record had.
+    /// Returns the warnings of `RecordCounts`, and one for each named field or header that no
+    /// record had.
     fn warnings(&self) -> Vec<String> {
         let Self { mapping, counts, .. } = self;
         if counts.rows == 0 {

@@ -45,8 +45,9 @@ impl RecordCounts {
         self.first_doubtful_line = self.first_doubtful_line.or(later.first_doubtful_line);
     }
 
-    /// Returns a warning for each count that is not zero. `keeps_lost_keys` is whether records with
-    /// a lost key were kept. If they were skipped, they are reported elsewhere.
+    /// Returns a warning for each kind of suspicious key or field that was counted. Null tokens get
+    /// none if an option names the token. `keeps_lost_keys` is whether records with a lost key were
+    /// kept. If they were skipped, they are reported elsewhere.
     pub(super) fn warnings(&self, mapping: &FieldMapping, keeps_lost_keys: bool) -> Vec<String> {
         let first_unreadable = self.first_unreadable.as_deref().unwrap_or_default();
         let doubtful = format!(

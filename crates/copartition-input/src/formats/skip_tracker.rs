@@ -86,8 +86,14 @@ impl SkipTracker {
         number < self.partition_limit
     }
 
-    /// Counts skipped text that starts on line `line`. It is an error if the text looks like
-    /// records.
+    /// Counts skipped text that starts on line `line`. For some kinds, it is an error if the text
+    /// looks like records.
+    ///
+    /// Four kinds are checked as a run of lines: `Title` (above the header or the first record),
+    /// `PossibleRecord` (a title or a row of totals that is also a valid record), `Continuation`
+    /// (perhaps the rest of a value) and `Unknown`. A `Comment` or a tool's `Message` is rejected
+    /// only if it has both a key label and a partition label. All other kinds, such as blank lines,
+    /// totals and transaction markers, are only counted.
     #[cold]
     pub(super) fn check_and_count(
         &mut self,
@@ -174,10 +180,11 @@ impl SkipTracker {
 
         let is_records = run.table_rows >= MIN_TABLE_ROWS
             || run.has_key_label && run.has_partition_label
-            // The last three signs are a line of kafka-console-consumer with a partition, a batch
-            // of kafka-dump-log, and any other labelled line of kafka-console-consumer.
+            // kafka-console-consumer prints a partition label and a tab.
             || labels.has_partition && start.contains(&b'\t')
+            // kafka-dump-log starts each batch with this label.
             || text.starts_with(b"baseOffset: ")
+            // This finds the other labelled lines of kafka-console-consumer.
             || console_consumer::is_record_line(text);
         if !is_records {
             return None;

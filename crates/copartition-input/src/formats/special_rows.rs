@@ -56,8 +56,9 @@ pub(super) fn is_spreadsheet_error(field: &[u8]) -> bool {
 /// Returns the column of each of the `slots` if `row` is a new header, or `None` if it is not one.
 /// A header that lacks a needed column is an error.
 ///
-/// A record may have a column's name as a value, so a header must have two known names and no
-/// number. After `key,partition`, the row `partition,key` is a header, and `key,3` is a record.
+/// A record may have a column's name as a value, so a header must have no integer, and two known
+/// names (one if the old header has a single column). After `key,partition`, the row
+/// `partition,key` is a header, and `key,3` is a record.
 pub(super) fn map_slots_to_new_header(
     row: &[&[u8]],
     header: &[Vec<u8>],

@@ -240,7 +240,7 @@ fn parse_date(texts: [&[u8]; 2], order: Option<DateOrder>) -> Option<i64> {
         (Some(month), &[(day, _), last]) => [year(last)?, month, day],
         (None, &[(year, 4), (month, _), (day, _)]) => [year, month, day],
         (None, &[(first, _), (second, _), last]) => {
-            // Dates with dots always start with the day.
+            // A date with dots that ends with the year starts with the day, whatever `order` is.
             let order = if has_dots { DateOrder::DayFirst } else { order? };
             match order {
                 DateOrder::DayFirst => [year(last)?, second, first],

@@ -1,4 +1,5 @@
-//! A small thread pool that runs jobs on all CPUs, and returns them in the order of submission.
+//! A small thread pool that runs jobs on up to `MAX_THREADS` CPUs, and returns them in the order of
+//! submission.
 
 use std::collections::VecDeque;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};

@@ -41,7 +41,8 @@ pub(super) struct RegistryClient {
     retries: RetryPolicy,
 }
 
-/// The reason why a lookup failed. Each variant holds a one-line message that names the registry.
+/// The reason why a lookup failed. Each variant holds a one-line message. Those from
+/// `RegistryClient` name the registry.
 pub(super) enum RegistryError {
     /// The registry does not have the requested item, or these credentials may not read it.
     NotFound(String),

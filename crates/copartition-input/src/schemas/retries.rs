@@ -27,7 +27,8 @@ pub(super) struct RetryPolicy {
 }
 
 impl RetryPolicy {
-    /// Reads the policy from the client's properties. Fails if a value is not an integer.
+    /// Reads the policy from the client's properties. Fails if a value is not an integer that fits
+    /// a `u32`.
     pub(super) fn from_properties(properties: &Properties) -> Result<Self, String> {
         let integer_property = |name, default| match registry_property(properties, name) {
             Some(text) => {

@@ -80,7 +80,8 @@ pub(super) fn encode_with_versions(
 /// Returns the values that a text may stand for, most likely first. For example, `42` is a number,
 /// or else a string.
 ///
-/// Fails for an object with a field that no version has, and for invalid JSON that starts with `{`.
+/// Fails for invalid JSON that starts with `{`. If any version lists fields, it also fails for an
+/// object with a field that no version has.
 fn parse_key_text(
     text: &str,
     fields_by_version: &[Vec<SchemaField>],

@@ -147,7 +147,8 @@ impl FollowedTopic {
     }
 
     /// Returns whether a refresh has confirmed the topic's identity and partition count since
-    /// records were last read.
+    /// records were last read. Warm-up records do not count, and a refresh that finds the topic
+    /// deleted also counts as a check.
     ///
     /// Until then the records cannot be judged: partitions may just have been added, or the topic
     /// may have been recreated.

@@ -2,8 +2,8 @@
 //! `librdkafka` feature.
 //!
 //! It has the same signatures as the real wrappers, which document them, so the readers compile
-//! unchanged. Creating a [`Client`] succeeds, but every request and [`Consumer::new`] fail with an
-//! error that says how to get support for live topics.
+//! unchanged. Creating a [`Client`] succeeds, but every request and [`Consumer::new`] fail. Those
+//! that return a `Result` say how to get support for live topics, and the others return `None`.
 
 #![allow(dead_code, reason = "no consumer can be created, so no message or event exists")]
 

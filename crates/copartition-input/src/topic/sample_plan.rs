@@ -32,8 +32,9 @@ const MIDDLE_CHUNKS_PER_TOPIC: u64 = 32;
 /// notices large records sooner.
 const NEWEST_BUDGET_DIVISOR: u64 = 8;
 
-/// At least this many of the last offsets are read, however large the records are. One is not
-/// enough, because the very last offset may be a transaction marker.
+/// At least this many of the last offsets are read, however large the records are, if the budget
+/// still allows that many records. One is not enough, because the very last offset may be a
+/// transaction marker.
 const MIN_NEWEST_OFFSETS: u64 = 2;
 
 /// An amount of records and bytes: either a cost or a budget. A budget is used up as soon as any
