@@ -17,7 +17,8 @@ pub(crate) fn is_index_sampled(index: usize, interval: usize) -> bool {
     index % interval == offset_in_run(index / interval, interval)
 }
 
-/// Returns one of every `interval` consecutive items, in their order. `interval` must not be 0.
+/// Returns one of every `interval` consecutive items, in their order. An incomplete last run may
+/// yield none. `interval` must not be 0.
 pub(crate) fn sample_one_in<T>(
     interval: usize,
     items: impl Iterator<Item = T>,

@@ -23,7 +23,7 @@ const FULL_BATCH_KEY_BYTES: usize = 256 * 1024;
 /// A group of records, stored in columns. The keys have Apache Arrow's layout: bytes, offsets and a
 /// validity bitmap.
 ///
-/// One batch is reused for all records of an input, and keeps its allocations.
+/// A batch is refilled many times while an input is read, and keeps its allocations.
 #[derive(Debug)]
 pub struct Batch {
     len: usize,

@@ -2,11 +2,12 @@
 //!
 //! A check judges only the records that it receives. [`Coverage`] lists the *gaps*: the reasons why
 //! it did not receive others. Every command applies the same rule. A fault that was found in the
-//! records that were read still counts. Any other result becomes "cannot tell", however few records
-//! are missing, because a single record can split a key, that is, put it on a second partition.
+//! records that were read still counts, unless altered keys may have caused it (see
+//! `can_prove_fault`). Any other result becomes "cannot tell", however few records are missing,
+//! because a single record can split a key, that is, put it on a second partition.
 //!
 //! A time range or a sample that the user asked for is not a gap, because the result is then about
-//! those records.
+//! those records. A sample is a gap only where `is_missing_newest` or `is_missing_keys` says so.
 
 use super::{LostKeys, SkippedLines};
 use crate::status::Status;

@@ -15,8 +15,8 @@ use crate::error::Error;
 /// be a sensible key.
 const MAX_VALUE_BYTES: usize = 512;
 
-/// The size of an encoded event beyond which further fields are dropped. Such an event has too many
-/// fields to compare them.
+/// The size of the output buffer beyond which further fields are dropped. If the buffer is the key
+/// buffer of a batch, the earlier events of that batch count too.
 const MAX_EVENT_BYTES: usize = 1 << 20;
 
 /// The encoded length that stands for a null value.
@@ -57,7 +57,8 @@ pub fn join_key<'a>(
 
 /// Appends a field to an encoded event. A `value` of `None` is a null.
 ///
-/// A long value is truncated, and the field is dropped if the event is already very large.
+/// A long value is truncated, and the field is dropped if the buffer `event`, with any earlier
+/// events in it, is already very large.
 pub fn push_event_field(event: &mut Vec<u8>, name: &[u8], value: Option<&[u8]>) {
     if event.len() + name.len() > MAX_EVENT_BYTES {
         return;

@@ -105,7 +105,8 @@ pub(crate) enum TableColumn {
     Number(String),
     /// Left-aligned text. In the last column, a terminal wraps it.
     Text(String),
-    /// The name of a topic. A terminal shortens it, so that each row stays one line.
+    /// The name of a topic. A terminal shortens it, so that the row stays one line. Names that
+    /// would then look the same are printed in full, each on its own line.
     TopicName(String),
     /// Keys, which HTML shows in a monospace font and may break anywhere.
     Key(String),

@@ -10,8 +10,9 @@ const CONTROL_PICTURES_START: u32 = 0x2400;
 
 /// Escapes text for use in an HTML element or a double-quoted attribute.
 ///
-/// Control characters become their Unicode pictures, and other invisible characters become escapes
-/// such as `\u{200b}`, so that two different keys never look the same.
+/// Control characters below U+0020 become their Unicode pictures, and other invisible characters
+/// become escapes such as `\u{200b}`, so that keys that differ in such characters can be told
+/// apart.
 pub(super) fn escape_html(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for character in text.chars() {

@@ -1,5 +1,8 @@
 //! Tests that the advice for a topic with two partitioners, added partitions or empty keys is not
 //! misleading.
+//!
+//! `Topic::send` appends records where the named rule puts them: `murmur2` is Java's default, and
+//! `crc32` is librdkafka's. `Topic::verify` expects Java's partitioner.
 
 use copartition::PartitionCount;
 use copartition_analysis::SplitKeysOptions;

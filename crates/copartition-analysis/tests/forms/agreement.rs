@@ -1,5 +1,9 @@
 //! Tests that `compare` and `watch` diagnose a topic as `identify` and `verify` do, and that the
 //! analysis agrees with the core library about windowed keys.
+//!
+//! `daily_topic` simulates the days 0 to 9. `producer` takes a rule, the partition count that it
+//! uses, the ids of its keys, and the days on which it sends each key once. `murmur2` is Java's
+//! default rule, and `crc32` is librdkafka's.
 
 use copartition::key::{Candidate, candidates, schema_id_prefix, session_windowed, time_windowed};
 use copartition::{Placement, Rule, resolve};

@@ -1,5 +1,8 @@
 //! Tests the detection of duplicate ids: one entity that is written under two different keys, for
 //! example before and after its key schema changed. Keys that only look alike must not be reported.
+//!
+//! `java_topic` puts keys on 6 partitions as Java does. Each record's timestamp is its index in the
+//! topic.
 
 use copartition::key::{long, schema_id_prefix, schema_id_prefix_protobuf};
 use copartition_analysis::report::Severity;

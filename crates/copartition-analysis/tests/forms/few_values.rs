@@ -1,5 +1,8 @@
 //! Tests the reports for topics with few distinct hashed values: empty keys, one key for nearly all
 //! records, or three tenants. So few values give little evidence about the partitioner.
+//!
+//! `java_topic` puts keys on 6 partitions as Java does, and `Topic::push` appends a record to an
+//! explicit partition.
 
 use std::iter::repeat_n;
 

@@ -3,6 +3,10 @@
 //! Their records are not where a hash of the entire key would put them. An internal topic hashes an
 //! inner key, such as the key without its window, and a dead letter keeps the partition of its
 //! source. Such topics are healthy, but a record from another producer must still be found.
+//!
+//! `Topic::recorded` loads a topic from `topics.csv`. `Topic::send` appends records where the named
+//! rule puts them: `murmur2` is Java's default, and `crc32` is librdkafka's. `Topic::verify`
+//! expects Java's partitioner.
 
 use std::collections::HashSet;
 

@@ -1,7 +1,12 @@
 //! Checks what the reports say about the cause of a finding, and which repair they advise.
 //!
 //! Each test builds a [`History`] and runs the commands on its topic. By default, a history has 600
-//! records about 80 entities on 12 partitions, and lasts 30 days.
+//! records about 80 entities on 12 partitions, and lasts 30 days. `entity_count: None` gives every
+//! record a new entity.
+//!
+//! `JAVA` and `LIBRDKAFKA` are producers with those clients' default rules, murmur2 and crc32.
+//! Unless a test changes it, a producer writes keys such as `user-7` on all days, with a relative
+//! weight of 100.
 
 use std::collections::BTreeSet;
 

@@ -3,6 +3,11 @@
 //! A simulated [`User`] who follows the repair steps must end with a healthy topic. No record is
 //! lost, no key is reordered, no deleted key is back, and the keys of each tenant are still
 //! together.
+//!
+//! A `Trial` holds a history, its topic, and the outputs of `scan`, `identify`, `verify` and
+//! `split-keys`. `record_invariant` takes a promise's name, whether it applies, and whether it is
+//! kept. `record_always` omits the condition, and `record_budgeted` first takes the percentage of
+//! checks that may fail.
 
 use std::collections::BTreeSet;
 

@@ -1,6 +1,9 @@
 //! Runs the analysis behind each CLI command on a simulated topic.
 //!
 //! Tests see only what a user or a script sees: the exit code, the JSON document and the report.
+//! The exception is `watch`, which has no single result. Its helper builds a document from the
+//! watcher's findings and totals and leaves the report empty, and `new_watcher` returns the watcher
+//! itself.
 
 use copartition::{PartitionCount, resolve};
 use copartition_analysis::records::Batch;

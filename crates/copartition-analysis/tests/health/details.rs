@@ -3,6 +3,10 @@
 //!
 //! Each test builds a [`History`] and runs the commands on its topic. By default, a history has 600
 //! records about 80 entities on 12 partitions, and lasts 30 days.
+//!
+//! `JAVA` and `LIBRDKAFKA` are producers with those clients' default rules, murmur2 and crc32.
+//! Unless a test changes it, a producer writes keys such as `user-7` on all days, with a relative
+//! weight of 100.
 
 use copartition_analysis::records::RecordMetadata;
 use copartition_analysis::{FindingKind, Identified, ObservedTopic};

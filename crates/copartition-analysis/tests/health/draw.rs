@@ -126,7 +126,9 @@ fn plain_history(seed: u64) -> History {
 }
 
 /// Adds one random event. A new producer is a variation of `first`, the history's original
-/// producer: it has another rule, a stale partition count or the key form `other_form`.
+/// producer: it has another rule (possibly with another family), a fixed or random partition, a
+/// stale partition count or the key form `other_form`. The other events pin entities or add
+/// partitions.
 fn add_event(history: &mut History, first: &Producer, other_form: KeyForm, rng: &mut Rng) {
     let other_client = loop {
         let placement = Placement::Rule(choose(rng, RULES));

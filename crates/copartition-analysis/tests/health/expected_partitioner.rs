@@ -2,7 +2,12 @@
 //! and what `scan` reports if it reads only some of a topic.
 //!
 //! `verify --history 8,12` accepts the partition counts that a topic had over time. That flag is
-//! unrelated to the model's [`History`].
+//! unrelated to the model's [`History`]. By default, that has 600 records about 80 entities on 12
+//! partitions, and lasts 30 days.
+//!
+//! `JAVA` and `LIBRDKAFKA` are producers with those clients' default rules, murmur2 and crc32.
+//! Unless a test changes it, a producer writes keys such as `user-7` on all days, with a relative
+//! weight of 100.
 
 use copartition_analysis::records::{Batch, RecordSource, SourceInfo};
 use copartition_analysis::report::{Report, TerminalOptions};

@@ -1,8 +1,10 @@
 //! Computes the truth about a simulated topic from its history, without using the analysis.
 //!
-//! A consumer expects all records of an entity on one partition and under one key: order, joins and
-//! compaction rely on that. An entity is *harmed* if its records violate this, or if the next
-//! record of an active producer will violate it. Nothing else is harm, however odd the topic looks.
+//! An *entity* is what a key identifies, such as one customer, and a *key form* is a way to
+//! serialize it. A consumer expects all records of an entity on one partition and under one key:
+//! order, joins and compaction rely on that. An entity is *harmed* if its records violate this, or
+//! if the next record of an active producer will violate it. Nothing else is harm, however odd the
+//! topic looks.
 
 use std::collections::{BTreeMap, BTreeSet};
 

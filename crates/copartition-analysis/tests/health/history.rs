@@ -36,7 +36,7 @@ pub(crate) struct History {
     pub(crate) is_compacted: bool,
     pub(crate) traffic: Traffic,
     pub(crate) popularity: Popularity,
-    /// Whether one record in ten of each producer is a tombstone.
+    /// Whether about one record in ten of each producer is a tombstone.
     pub(crate) has_tombstones: bool,
     /// The number of records that are sent, about equally many on each day. Days without an active
     /// producer and compaction reduce the number in the topic.

@@ -1,4 +1,7 @@
 //! Words the findings of `watch`, and its status table of all watched topics.
+//!
+//! A `Mismatch` is one misplaced record. A `Guidance` has the fixes, the note and the repair steps
+//! that `TopicWatcher::choose_guidance` chose for a finding about such records.
 
 use copartition::{PartitionCount, Resolved, Rule};
 

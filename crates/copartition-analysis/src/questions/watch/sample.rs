@@ -3,6 +3,9 @@
 //! It has three uses: inferring the topic's own partitioner (`watch -P auto`), finding the source
 //! topics of dead letters, and choosing advice. The first two need a large sample. Advice needs
 //! only a small one, which matters because a cluster can have thousands of topics.
+//!
+//! A `Diagnosis` has three parts: the rules that placed the records (`inference`), what is wrong
+//! with the topic (`health`), and what to do about it (`advice`).
 
 use copartition::{PartitionCount, Resolved, resolve};
 

@@ -2,6 +2,9 @@
 //!
 //! It can also give the key's partition under earlier partition counts and earlier schema versions,
 //! and the shell commands that read those partitions.
+//!
+//! A `RuleInput` is what the partitioner hashes. That is usually the key, but some tools hash other
+//! bytes, such as a database name, which the key may or may not contain.
 
 mod read_commands;
 mod report;
