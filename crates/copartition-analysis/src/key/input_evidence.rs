@@ -19,7 +19,8 @@ const MIN_EVIDENCE_RECORDS: u64 = 20;
 /// more topics with misplaced records into "cannot tell".
 const MIN_MATCHES_PER_MISMATCH: u64 = 3;
 
-/// Counts the records whose key is not known to contain what the partitioner hashes.
+/// Counts the records whose key is not known to contain what the partitioner hashes. Their
+/// `RuleInput` is `Assumed` if the key may be that input, and `Missing` if it cannot be.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct HashedInputEvidence {
     /// The records whose key cannot be the hashed input.

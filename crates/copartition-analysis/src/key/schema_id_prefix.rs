@@ -1,7 +1,7 @@
 //! Recognizes the prefix that a schema registry's serializer writes before a key's payload.
 //!
 //! The prefix is a few magic bytes and then the id of the schema. Most clients hash it with the
-//! rest of the key, so a new schema version moves every key to another partition.
+//! rest of the key, so a new schema version usually moves a key to another partition.
 
 use copartition::key::uuid;
 

@@ -29,7 +29,8 @@ const MAX_MAPPED_KEY_MEMORY: usize = 16 << 20;
 /// The distinct keys of a topic, with the partitions and times of their records.
 ///
 /// Memory is bounded. If there are too many keys, those with the smallest digests are kept, each
-/// with all its records. The samples of two topics therefore contain the same keys.
+/// with all its records. So if two topics have the same keys, the smaller of their samples is
+/// contained in the larger one.
 #[derive(Clone)]
 pub struct ObservedTopic {
     partition_count: PartitionCount,
@@ -65,7 +66,8 @@ enum OutlierTracking {
     /// Outliers will be collected once the key table is half full, which is before any key must be
     /// dropped. The function then finds the dominant rule.
     Pending(FindDominantRule),
-    /// Each record that `rule` over `form` does not explain is also added to `outliers`.
+    /// Each record with a non-empty key that `rule` over `form` does not explain is also added to
+    /// `outliers`.
     Active { rule: &'static Rule, form: HashedForm, outliers: Box<ObservedTopic> },
 }
 
@@ -444,8 +446,8 @@ impl ObservedTopic {
         self.round_robin_records as f64 / self.record_count.max(1) as f64
     }
 
-    /// Returns the time that the records with a non-empty key cover, or `None` if they have no
-    /// timestamps.
+    /// Returns the time that the records of the kept non-empty keys cover, or `None` if they have
+    /// no timestamps.
     pub(crate) fn observation_window(&self) -> Option<ObservationWindow> {
         let occurrences = self.nonempty_keys().flat_map(|(_, occurrences)| occurrences);
         let period = Period::from_occurrences(occurrences)?;
@@ -458,7 +460,7 @@ impl ObservedTopic {
         self.null_key_records
     }
 
-    /// Returns the number of records with an empty key.
+    /// Returns the number of records with an empty key, or 0 if that key is not in the sample.
     pub fn empty_key_records(&self) -> u64 {
         self.occurrences(b"").iter().map(|occurrence| occurrence.records).sum()
     }

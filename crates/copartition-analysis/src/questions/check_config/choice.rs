@@ -48,7 +48,7 @@ pub(super) struct PartitionerChoice<'a> {
     /// The text before the known name, such as `producer.override.`.
     pub(super) prefix: &'a str,
     /// How specific the setting is to the producer. It is `None` for an argument without a prefix,
-    /// which overrides every earlier choice.
+    /// which overrides every earlier choice with the same `known_name`.
     pub(super) precedence: Option<Precedence>,
     /// Whether this is a setting of the Java producer. The producer does not call its partitioner
     /// if a framework around it has already set the record's partition.

@@ -72,7 +72,8 @@ fn find_hashed_input_setting(
 }
 
 /// Returns whether two partitioners send every non-empty key to the same partition. A partitioner
-/// that ignores keys, such as round robin, does not even match itself.
+/// that chooses at send time, such as round robin, does not even match itself. Two that always use
+/// partition 0 do match.
 pub(super) fn places_keys_equally(left: &Partitioner, right: &Partitioner) -> bool {
     match (left.keyed(), right.keyed()) {
         (Keyed::Rule(left_rule), Keyed::Rule(right_rule)) => {

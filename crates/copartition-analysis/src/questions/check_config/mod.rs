@@ -54,8 +54,8 @@ const CONFIRMATION_HINT: &str = "a configuration does not prove what runs: send 
 #[derive(Clone, Default)]
 pub struct CheckConfigOptions {
     /// Settings in the client's own syntax, such as `partitioner=murmur2_random`,
-    /// `'partitioner': 'murmur2_random'`, or a line from the result of `find_matching_settings`.
-    /// If two settings contradict each other, the last one wins.
+    /// `'partitioner': 'murmur2_random'`, or a line from the result of `find_matching_settings`. If
+    /// a setting is repeated under the same name, the last value wins.
     pub settings: Vec<String>,
     /// The name of the partitioner to compare with. The default is [`defaults::PARTITIONER`].
     pub target_partitioner: Option<String>,

@@ -137,7 +137,7 @@ impl EventTable {
     }
 
     /// Returns one record per event, whose key is the event's values in these columns, joined with
-    /// [`KEY_SEPARATOR`].
+    /// [`KEY_SEPARATOR`]. The key is null if any of the values is missing.
     pub(super) fn build_keys(&self, column_indexes: &[usize]) -> Batch {
         let mut keys = Batch::new();
         for (row_index, row) in self.rows.iter().enumerate() {

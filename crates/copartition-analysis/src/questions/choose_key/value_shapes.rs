@@ -56,10 +56,10 @@ impl MadeFrom {
 /// How likely it is that a field holds amounts, such as prices, and not ids.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum AmountLikelihood {
-    /// The values are not numbers, or the field is named like an id.
+    /// Too few values are numbers, or they are mostly integers in a field that is named like an id.
     #[default]
     Unlikely,
-    /// The values are integers, and the field's name suggests neither an id nor an amount.
+    /// The values are mostly integers, and the field's name suggests neither an id nor an amount.
     Possible,
     /// The values are mostly non-integers, or are numbers in a field that is named like an amount.
     Certain,

@@ -3,7 +3,7 @@
 //! The `health` module has already found what is wrong with each topic. This file chooses the
 //! *target* partitioner, which the producers of both topics must match, and words the steps.
 //! Changing a producer does not move old records, so most steps copy a topic into a new one. "The
-//! switch" in the messages is the moment when producers move to that new topic.
+//! cutover" in the messages is the moment when producers move to that new topic.
 //!
 //! A *remedy* is a set of client settings that switch one topic's producers to the other topic's
 //! rule. Its field `like` names the target. A *component* is a group of a topic's records that one

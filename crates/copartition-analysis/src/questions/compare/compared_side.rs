@@ -1,7 +1,8 @@
 //! One of the two topics of a comparison, with its diagnosis.
 //!
 //! Kafka's internal topics wrap each key, for example in a window. Such a topic is compared by its
-//! inner keys, because those are the keys that the other topic has.
+//! inner keys, because those are the keys that the other topic has. The exception is a pair of
+//! topics that both hash their whole windowed keys, which are compared as they are.
 //!
 //! A *component* (`Part`) is a group of records that one rule explains with one partition count. A
 //! topic with several components, or with unexplained records too, is a *mixture*.
@@ -19,7 +20,7 @@ use crate::observed::ObservedTopic;
 use crate::questions::identify::Identified;
 use crate::report::format_percent;
 
-/// One of two compared topics. For an internal topic, the accessors describe its inner keys.
+/// One of two compared topics. If its keys were unwrapped, the accessors describe the inner keys.
 pub(super) struct ComparedSide<'a> {
     topic: &'a TopicToCompare,
     identified: &'a Identified,

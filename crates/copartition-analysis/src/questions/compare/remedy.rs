@@ -1,6 +1,6 @@
 //! Client settings that make the producers of one compared topic match the other topic's rule.
 //!
-//! The public field `like` is the target partitioner. "The switch" in the messages is the moment
+//! The public field `like` is the target partitioner. "The cutover" in the messages is the moment
 //! when producers move to a new copy of the topic.
 
 use copartition::Rule;

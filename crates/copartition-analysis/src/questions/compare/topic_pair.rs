@@ -420,8 +420,9 @@ impl<'a> TopicPair<'a> {
         CheckOutcome::decided(is_same, description)
     }
 
-    /// Checks whether the topics serialize equal values as equal key bytes. The check is undecided
-    /// if they share no key, or if a topic's keys are damaged.
+    /// Checks whether the topics serialize equal values as equal key bytes. The check fails if the
+    /// same ids were found in two forms. Otherwise it is undecided if the topics share no key, or
+    /// if a topic's keys are damaged.
     fn check_key_bytes(&self) -> CheckOutcome {
         if let Some(same_values) = &self.same_values {
             return CheckOutcome::decided(false, same_values.describe(self.names));

@@ -20,7 +20,8 @@ use crate::key::{KeyDisplay, RuleInput, ShownKey, assigned_partition, placement_
 /// The options of `explain`, which shows what every client does with a key.
 #[derive(Clone, Debug, Default)]
 pub struct ExplainOptions {
-    /// Whether to include the partitioners of retired clients, and each rule under its own name.
+    /// Whether to include the partitioners of retired clients and of hand-written ports, and each
+    /// rule under its own name.
     pub all: bool,
     /// How keys are shown.
     pub key_display: KeyDisplay,
@@ -141,7 +142,9 @@ fn find_equivalent_rules(
     pairs
 }
 
-/// Returns the most common way in which any client uses a partitioner, such as by default.
+/// Returns the first usage that any client has for a partitioner, in the order `Default`,
+/// `Setting`, `Retired` and `Port` (a hand-written reimplementation). Returns `None` if no client
+/// uses it.
 fn most_common_usage(partitioner: &Partitioner) -> Option<Usage> {
     let clients = CLIENTS.iter().filter(|client| client.partitioner == partitioner.name());
     clients.map(|client| client.usage).min()

@@ -205,7 +205,8 @@ impl Explanation {
     }
 
     /// Groups the clients by what their defaults do with the key. Groups with a partition come
-    /// first, and among those the best-known clients.
+    /// first, and among those the best-known clients. A client is left out if it hashes another
+    /// value, which the key lacks or is only assumed to be.
     fn group_clients(&self) -> Vec<ClientGroup> {
         let mut groups: Vec<ClientGroup> = Vec::new();
         for client in CLIENTS.iter().filter(|client| client.usage == Usage::Default) {

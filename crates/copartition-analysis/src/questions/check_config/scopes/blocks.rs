@@ -4,7 +4,9 @@
 //! section, a Spring Cloud Stream binding or a Kafka Connect connector. `evidence.rs` puts a
 //! [`Marker`] on a block for each setting that hints at a Kafka client. An inner block usually
 //! inherits the settings of the blocks around it, and a block that others inherit from only holds
-//! their defaults.
+//! their defaults. Of the markers, `BrokerAddress`, `Client` (a binding or a connector) and
+//! `Producer` prove a Kafka client. `NamedProducer` means that the block's own name says
+//! "producer".
 //!
 //! Caches, databases and sinks have partitioners too. A block whose only sign of Kafka is a
 //! partitioner is therefore **doubtful** if another block has a better sign. It is checked
@@ -130,7 +132,8 @@ impl<'a> Blocks<'a> {
         })
     }
 
-    /// Returns whether the setting with this `evidence` applies to `producer`.
+    /// Returns whether the setting with this `evidence` applies to `producer`. A setting with
+    /// a role other than `Role::Producer`, such as that of a consumer, never applies.
     pub(super) fn reaches(&self, evidence: &SettingEvidence, producer: &Block<'_>) -> bool {
         if evidence.role != Role::Producer {
             return false;

@@ -6,7 +6,9 @@
 //! shows that the block `orders` is a producer, while `db.host` shows nothing. Each such clue is a
 //! [`Marker`] on a block. The **levels** of a name are the texts between its dots.
 //!
-//! `blocks.rs` combines the markers of all settings.
+//! A setting's `Role` says which kind of client it configures: `Producer` is the producer of the
+//! application's records, and `Reader` is a consumer or an admin client. `blocks.rs` combines the
+//! markers of all settings.
 
 use super::super::client_config::ClientConfig;
 use super::super::setting::{Precedence, Setting};

@@ -106,8 +106,9 @@ struct RootedProgram<'a> {
     program: Program,
 }
 
-/// Moves the settings of each ConfigMap and Secret to the containers that use it, and removes it
-/// from `programs`. A reference to variables that are not in the file is flagged in `usages`.
+/// Removes each referenced ConfigMap and Secret from `programs`. Its settings go to the containers
+/// that import it with `envFrom` or as a volume, but a `valueFrom` reference moves nothing. If the
+/// resource is not in the file, only an `envFrom` reference to it is flagged in `usages`.
 fn resolve_references<'a>(
     structure: &FileStructure<'a>,
     programs: &mut Vec<RootedProgram<'a>>,
