@@ -10,8 +10,7 @@
 //!   first sees it (KIP-534), so a higher `delete.retention.ms` protects only later tombstones.
 //! - The copy is checked before anything else is written to the new topic.
 //!
-//! A *tombstone* is a record without a value, which deletes its key in a compacted topic. The
-//! printed steps call it a "delete".
+//! A *tombstone* is a record without a value, which deletes its key in a compacted topic.
 
 use crate::report::{Instruction, SuggestedCommand, shell_quote};
 
@@ -31,8 +30,9 @@ pub(crate) struct TopicMigration {
     pub(crate) custom_copy: Option<CustomCopy>,
     /// What the user does after the first copy, while the clients still run.
     pub(crate) preparations: Vec<Instruction>,
-    /// The command that lists the misplaced keys. A correctly placed tombstone would have missed
-    /// their values.
+    /// The command that lists the misplaced keys of the old topic, which the user compares with the
+    /// source system first. Such a key may have been deleted by a tombstone on its correct
+    /// partition, which leaves the misplaced value in the topic.
     pub(crate) suspect_keys: Option<SuggestedCommand>,
     /// What to change while the producers are stopped.
     pub(crate) producer_changes: Vec<Instruction>,

@@ -2,8 +2,8 @@
 
 use crate::health::FindingKind;
 
-/// A kind of repair. If a topic has several faults, the greatest variant applies, because each
-/// repair also fixes the faults of the variants before it.
+/// A kind of repair. If a topic has several faults, the greatest variant applies. No fault maps to
+/// `InternalTopic` or `DeadLetters`: the `advisor` module chooses those by the kind of topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Remedy {
     /// Copy the topic with one partitioner, and make all producers match it.

@@ -1,4 +1,4 @@
-//! Runs the checks of this stage on one topic, and words their findings for reports.
+//! Runs the checks of the `forms` module on one topic, and words their findings for reports.
 //!
 //! [`KeyFormFindings`] collects duplicate ids, damaged keys, and inner keys that are split across
 //! partitions. [`TwoEncodings`] and [`KeysOfForm`] represent duplicate ids in JSON.

@@ -1,9 +1,9 @@
 //! Detects internal Kafka topics, in which only a part of each key is hashed.
 //!
 //! For example, a Kafka Streams changelog appends a window's start time to each key, but partitions
-//! by the *inner key* before it. A key's bytes never prove such a layout, because many keys merely
-//! look windowed. So the partitions decide: a form wins if hashing its inner keys explains most
-//! keys.
+//! by the *inner key* before it. Many keys merely look windowed, so the partitions decide: a form
+//! wins if hashing its inner keys explains most keys. The keys' bytes decide only in a topic with
+//! one partition, and for windowed keys that a producer hashed as a whole.
 //!
 //! There are two detectors. [`InternalKeyLayout`] examines a topic's collected keys, and tries
 //! every client's default rule. [`HashedFormVotes`] examines records as they are read, with one

@@ -3,6 +3,9 @@
 //! Tools often decode keys before they print them: the eight bytes of a `long` become its decimal
 //! digits. The digits hash to other partitions, so a healthy topic would look faulty. If there is
 //! such a doubt, the user is told to get the exact keys before changing anything.
+//!
+//! The input reports a `KeyFidelity`: `Exact` for the original bytes, `Printed` for text that a
+//! `--key-format` can convert back, or `PrintedIrreversibly` for a notation such as `1007.0`.
 
 use copartition::Rule;
 

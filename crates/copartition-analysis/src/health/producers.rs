@@ -8,7 +8,8 @@
 //! notice.
 //!
 //! This runs after the checks of the keys alone, and reads their results from [`Health`]: the
-//! findings so far, `repeated_key_count`, `ineffective_tombstones` and `is_compacted`.
+//! findings so far, `repeated_key_count`, `ineffective_tombstones`, `key_forms`,
+//! `observation_window` and `is_compacted`.
 //!
 //! A finding gets its times in one of three ways. `with_cause_times` takes them from the records
 //! that cause it. `with_conflict_times` treats every producer except the most recent one as a

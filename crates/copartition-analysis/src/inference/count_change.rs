@@ -50,10 +50,14 @@ pub struct CountBound {
 }
 
 /// Returns the changes between the partition counts that the first component's rule was used with,
-/// in ascending order and up to `topic_count`.
+/// in ascending order. `topic_count` is the last count even if no component has it, so no component
+/// may have a larger one.
 ///
 /// `memberships` says which components explain each observation (a key on a partition). It must
-/// have been built from the same `components` and `observations`, in the same order.
+/// have been built from the same `components` and `observations`, in the same order. Its
+/// `exclusive_to` drops the observations that any component outside the given ones explains, and
+/// keeps the unexplained ones. It gets a single index if no component has the rule with
+/// `topic_count`, and the records with the new count are then among the unexplained ones.
 pub(super) fn find_count_changes(
     components: &[Hypothesis],
     memberships: &Memberships,

@@ -103,7 +103,7 @@ impl Tool {
 ///
 /// If the rule is not that client's default, the name of the partitioner replaces the client's. A
 /// rule over a key part gets its partitioner's name, such as `java+before=:`. Any other rule
-/// without a client, or with only a port, is called "hand-made".
+/// without a client, or with only a port, is called "a custom partitioner".
 pub(crate) fn describe_rule(rule: &'static Rule) -> String {
     match clients_using(rule).first() {
         Some(client) if client.usage == Usage::Default => {

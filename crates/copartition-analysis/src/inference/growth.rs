@@ -57,7 +57,8 @@ impl Inference {
     }
 
     /// Removes the count changes that start from a count which the topic may never have had, since
-    /// a producer can use any number. Also sets `is_growth_ambiguous`.
+    /// a producer can use any number. Removes all changes if the last partitions are reserved. Also
+    /// sets `is_growth_ambiguous`.
     pub(super) fn discard_doubtful_count_changes(&mut self, observed: &ObservedTopic) {
         let doubtful_counts: Vec<_> = self
             .components

@@ -10,7 +10,8 @@
 //! An *observation* is one distinct key on one partition. A *hypothesis* is a rule, the bytes of
 //! the key that it hashes, and a partition count. A *component* is the observations that one
 //! hypothesis explains, and the *residual* is those that no component explains. A rule is *common*
-//! if it is a current client's default (see `Hypothesis::is_common`), and otherwise *rare*.
+//! if it is a current client's default and its hash is not weak (see `Hypothesis::is_common`), and
+//! otherwise *rare*.
 
 use copartition::PartitionCount;
 

@@ -16,7 +16,7 @@ pub const MAX_P_VALUE: f64 = 0.01;
 pub(super) const MAX_RARE_P_VALUE: f64 = 1e-4;
 
 /// The largest p-value at which a hypothesis is accepted for only some of a topic's records (a
-/// *component* of a *mixture*), or a producer is said to ignore its keys.
+/// *component* of a *mixture*), or a producer is said to use a single partition or round robin.
 ///
 /// A mixture means that producers disagree, which needs stronger evidence than one partitioner that
 /// explains every key.

@@ -1,4 +1,4 @@
-//! [`Inference`], the result of this stage, with its simple queries.
+//! [`Inference`], the result of `infer`, with its simple queries.
 //!
 //! The queries about time are in `timeline`, and those about partition counts are in `growth`.
 //!

@@ -93,7 +93,12 @@ const VALUE_SIGNATURES: [ValueSignature; 5] = [
 ];
 
 impl Tool {
-    /// Looks for a tool, unless `verdict` says that a rule over the keys explains the topic.
+    /// Looks for a tool, unless the topic has one partition or `verdict` says that a rule or
+    /// formula over the keys explains records.
+    ///
+    /// That leaves the topics with no keys (`NoKeys`), with too few keys to trust a fit (`TooFew`),
+    /// whose producer ignores the keys (`Constant`, `RoundRobin`, `KeysIgnored`), or that no known
+    /// rule fits (`None`).
     pub(super) fn find(
         verdict: Verdict,
         observed: &ObservedTopic,
@@ -120,8 +125,8 @@ impl Tool {
         let fitting = find_fitting_partitioner(client, observations, partition_count);
         let assumed_partitioner = fitting.or(Partitioner::find(usual_name))?;
         // A tool whose input can be the key, such as Debezium, hashes the key unless it is
-        // configured otherwise. With `TooFew`, some rule does fit the keys, so there is nothing to
-        // explain.
+        // configured otherwise. `TooFew` means that a rule fits every key, although that may be
+        // chance. Such a tool probably hashed the key then, so it is not reported.
         if verdict == Verdict::TooFew && assumed_partitioner.hashed_input().can_be_the_key() {
             return None;
         }
@@ -136,7 +141,8 @@ impl Tool {
     }
 }
 
-/// Returns the name of the tool whose key format most of the sampled keys have.
+/// Returns the name of the tool whose key format most of the sampled keys have. That is `maxwell`
+/// or `ticdc`, and each is also the name of the tool's usual partitioner.
 fn recognize_by_keys(observations: &[&Observation<'_>]) -> Option<&'static str> {
     let interval = observations.len() / MAX_SAMPLED_KEYS + 1;
     let votes: Vec<_> = sample_one_in(interval, observations.iter())
@@ -188,6 +194,10 @@ fn find_fitting_partitioner(
 
 /// Returns the number of distinct inputs that the partitioner hashes for these keys, or `None` if a
 /// key lacks the input or is on another partition.
+///
+/// Only a `RuleInput::Known` input with bytes counts. `Unassigned` is an event that the tool sends
+/// to any partition, and is skipped. A null key (`Known(None)`), a key that merely may be the input
+/// (`Assumed`) and a key without it (`Missing`) all give `None`.
 fn count_explained_inputs(
     partitioner: &'static Partitioner,
     observations: &[&Observation<'_>],

@@ -1,7 +1,7 @@
 //! Formats key bytes as text for reports and CSV, or redacts them.
 //!
 //! [`KeyDisplay`] holds the user's choices: a [`KeyDisplayFormat`], and whether to replace each key
-//! with a digest. Every key that a result prints goes through it.
+//! with a digest. Results use it to print the records' keys.
 
 use std::fmt::Write as _;
 

@@ -28,7 +28,8 @@ pub(crate) struct FormGroup {
     pub(crate) form: KeyForm,
     /// How the keys depart from the plain spelling, or `None` if they have the plain spelling.
     pub(super) spelling: Option<&'static Spelling>,
-    /// The number of distinct keys.
+    /// The number of distinct keys. In a search by spelling, both groups get the number of spelled
+    /// keys in the topic whose keys are looked up.
     pub(super) key_count: usize,
     /// The number of records that `activity`, `timestamps` and `offsets` cover.
     pub(crate) records: u64,
