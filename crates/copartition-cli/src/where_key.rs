@@ -202,8 +202,8 @@ fn place_stdin_keys(args: &WhereArgs, placer: &KeyPlacer, output: &mut Output) -
                 Some(_) => placer
                     .place(key)
                     .map_err(|error| error.with_context(&source.location(record.line)))?,
-                // Each line is the input of the hash. So a null is passed to the partitioner as it
-                // is, even if that partitioner would extract its input from a record's key.
+                // A null key is passed to the partitioner as it is, even if that partitioner would
+                // extract its input from a record's key.
                 None => placer.partitioner().place(None, placer.partition_count),
             };
             if placement == Placement::Refused && first_refused.is_none() {

@@ -74,7 +74,8 @@ fn should_run(case: &str) -> bool {
 
 /// Runs the command of a case file in `directory`, and compares the output with the file.
 ///
-/// Any command that the output suggests as a next step is run too, and must not end in an error.
+/// Each `copartition` command that the output suggests as a next step is run too, unless it has a
+/// placeholder. It must not exit with 2.
 fn run_case(file: &Path, directory: &Path) -> Result<(), Failed> {
     let text = fs::read_to_string(file)?;
     // The header is the description and the command. The output sections start with `--- `.

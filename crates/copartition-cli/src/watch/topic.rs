@@ -48,7 +48,8 @@ impl TopicState {
             findings.push(self.watcher.restart_after_recreation(partition_count, now));
         }
 
-        // Records stay in the backlog until a refresh has confirmed their partition count.
+        // The watcher keeps records in its backlog until a metadata refresh has confirmed their
+        // partition count, which `is_checked` reports.
         let name = topic.name();
         if topic.is_checked() {
             if !topic.has_warm_up_records()

@@ -1,5 +1,8 @@
 //! Runs `place` and `spread` on the batches of keys in `tests/batches/`, written in each text
 //! format, and compares the results with the expected partitions.
+//!
+//! A batch has either `expected`, with each key's partition (null if it is unassigned), or
+//! `refused`, the index of the first key that the client refuses.
 
 use std::path::Path;
 

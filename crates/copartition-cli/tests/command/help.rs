@@ -1,4 +1,5 @@
 //! Runs the examples in each command's `--help`, and checks that they print what the help shows.
+//! The examples that need a broker are not run.
 //!
 //! With `SNAPSHOTS=overwrite`, the actual output is written into the command's source file.
 

@@ -98,6 +98,10 @@ const VIEWPORTS: [Viewport; 4] = [
 impl Viewport {
     /// Returns whether a measurement of `measure.js` is from this viewport, and shows a legible
     /// page: it needs no horizontal scrolling, has content, and has no text with low contrast.
+    ///
+    /// In a measurement, `width` is the window's width, `wide` the content's width, and `paper` the
+    /// background color. `texts` counts the elements with text, and `faint` lists the texts with
+    /// low contrast.
     fn is_satisfied_by(&self, measurement: &Value) -> bool {
         measurement["width"] == self.width
             && measurement["paper"] == self.background

@@ -2,7 +2,8 @@
 //!
 //! Every secret in these tests contains [`MARKER`]. A test builds many command lines, runs them,
 //! and searches all output for the marker. The commands and their flags are taken from the clap
-//! parser, so a new command is tested without a change here.
+//! parser, so a new command is tested without a change here, unless it requires an argument for
+//! which `required_arguments` has no value.
 
 use std::fs;
 use std::io::{Read, Write};

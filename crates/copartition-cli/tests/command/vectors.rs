@@ -1,5 +1,8 @@
 //! Compares the CLI with the test vectors in `tests/vectors/`, which were recorded from real Kafka
-//! clients, serializers and brokers.
+//! clients, serializers and brokers. Two files have other sources: `field_cases.json` has the
+//! reports of users, and `errors.json` the messages of the core library.
+//!
+//! A *full run* is one with `COPARTITION_FULL_TESTS=1`, and any other is a *quick run*.
 
 use std::collections::BTreeMap;
 

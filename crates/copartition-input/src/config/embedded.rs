@@ -4,6 +4,10 @@
 //! the options of a command or a JVM (as in `JAVA_OPTS=-Dpartitioner.class=...`). Text that is cut
 //! out of a value may be a password, so such names are left out of `public_segment_count`, the
 //! number of leading path segments that are safe to print.
+//!
+//! In a setting's path, `PathSegment::File` leads into an embedded file, and `PathSegment::Options`
+//! into a program's options. `SettingValue::External` marks a value that the file does not reveal,
+//! and `SettingValue::Unparsed` one whose embedded settings could not be read.
 
 use copartition_analysis::{FileSetting, PathSegment, SettingValue};
 

@@ -113,8 +113,8 @@ impl BinaryKeyProfile {
     }
 }
 
-/// Returns whether `bytes` contain an ASCII control character other than white space. Text has
-/// none, whether in UTF-8 or in Latin-1.
+/// Returns whether `bytes` contain an ASCII control character other than white space. Text seldom
+/// has one, whether in UTF-8 or in Latin-1.
 pub(super) fn has_control_byte(bytes: &[u8]) -> bool {
     bytes.iter().any(is_control)
 }

@@ -32,7 +32,8 @@ pub(super) struct DumpTool {
     /// The tool's text for a null key, which a real key may have too.
     pub(super) null_token: Option<&'static str>,
     /// The encodings in which the tool may write keys. The first one that can decode the keys is
-    /// the default, and any other must be confirmed by a partitioner.
+    /// the default, unless the sample makes detection reorder them (see `detect::key_encodings`).
+    /// Any other needs the evidence of a partitioner.
     pub(super) key_encodings: &'static [KeyEncoding],
     /// Whether any program may write the same fields, so that they do not show that keys are
     /// encoded.

@@ -429,8 +429,9 @@ impl FieldResolver<'_> {
 
     /// Returns whether to look for the field of a slot that no option names.
     ///
-    /// With an explicit key, other fields are only read if the subcommand cannot do without them.
-    /// That is how `spread --key-field` shows what another key would do.
+    /// With an explicit key, the partition is only read if the subcommand cannot do without it, and
+    /// the offset and the timestamp are not read. That is how `spread --key-field` shows what
+    /// another key would do.
     fn is_wanted(&self, slot: usize, key: &ResolvedKey) -> bool {
         match slot {
             _ if self.options.key_field.is_none() => true,

@@ -8,7 +8,7 @@
 
 use copartition::{PartitionCount, RULES, Rule};
 
-/// The first keys with their partitions, and the shape of the first record.
+/// The first keys with their partitions, and the shape of the first record with a key.
 #[derive(Clone)]
 pub(super) struct FirstRecords {
     partition_count: Option<PartitionCount>,
@@ -125,7 +125,8 @@ fn find_explaining_rules(
         let trials = unexplained.len() as f64;
         let standard_deviation = (trials * probability * (1.0 - probability)).sqrt();
         let beyond_chance = trials * probability + MIN_STANDARD_DEVIATIONS * standard_deviation;
-        // If only a few keys are left, explaining all of them is enough.
+        // If only a few keys are left, explaining all of them is enough, subject to
+        // `MIN_EXPLAINED_KEYS`.
         let min_matches = beyond_chance.min(trials).max(keys.len().min(MIN_EXPLAINED_KEYS) as f64);
 
         let count_matches = |rule| unexplained.iter().filter(|key| explains(rule, key)).count();

@@ -58,8 +58,8 @@ impl InputFormat {
         Self::ALL.into_iter().find(|format| format.name() == name)
     }
 
-    /// Returns the format for a file's extension: `.csv`, `.tsv`, `.ndjson`, `.jsonl` and `.json`,
-    /// each also with `.gz` or `.zst`, and `.parquet`.
+    /// Returns the format for a file's extension: `.csv`, `.tsv`, `.ndjson`, `.jsonl`, `.json` or
+    /// `.parquet`. A final `.gz` or `.zst` is ignored.
     pub fn from_file_name(name: &str) -> Option<Self> {
         let (_, extension) = compression::strip_compression_extension(name).rsplit_once('.')?;
         match extension.to_ascii_lowercase().as_str() {

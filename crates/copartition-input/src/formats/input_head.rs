@@ -1,5 +1,8 @@
 //! Decompresses and decodes an input, and keeps its first bytes (the *head*) in memory for format
 //! detection.
+//!
+//! A *pause* is a special read error by which `pipe` reports that no more input has arrived for a
+//! while. The pipe's writer may then be waiting for a result.
 
 use std::io::{self, BufRead, BufReader, Cursor, ErrorKind, Read};
 use std::mem;

@@ -2,8 +2,11 @@
 //!
 //! A *document* is an object that wraps records, such as `{"records": [...]}`. Its records are in
 //! the field that was detected (the *wrapper*), and in fields whose names differ from it only in
-//! their digits, as with one array per partition. Records anywhere else are an error, since they
-//! may belong to another topic.
+//! their digits, as with one array per partition. An object with a key and a partition anywhere
+//! else is an error, since it may belong to another topic. The exception is a metadata object
+//! directly beside the wrapper.
+//!
+//! A *span* is the piece of text that one call of the parser consumes.
 
 use copartition_analysis::Error;
 use copartition_analysis::records::SkippedKind;
@@ -56,7 +59,7 @@ enum Content {
     Metadata,
 }
 
-/// How many levels of nesting are tracked. Nobody writes records deeper into a document.
+/// The limit on the nesting that is tracked. Records are not looked for in deeper values.
 const MAX_DEPTH: usize = 16;
 
 /// The result of parsing one span. The outer error is invalid or incomplete JSON, and the inner

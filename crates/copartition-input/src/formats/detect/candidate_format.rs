@@ -45,8 +45,9 @@ pub(in crate::formats) struct CandidateFormat {
 /// The reason for considering a candidate format.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum CandidateBasis {
-    /// Flags, field names or a known dump tool specify the candidate. It is selected unless
-    /// another candidate is confirmed.
+    /// Flags, field names or a known dump tool specify the candidate. It is selected without
+    /// confirmation, unless another candidate fits better or the sample casts doubt on its key
+    /// encoding.
     Declared,
     /// The candidate is a guess, which the recorded partitions must confirm.
     Guessed,
@@ -63,7 +64,7 @@ pub(super) struct Candidates {
     pub(super) fallback: Fallback,
 }
 
-/// The outcome of detection if no candidate is declared or confirmed.
+/// The outcome of detection if no candidate is selected.
 pub(super) enum Fallback {
     /// Fail with "cannot tell", for this reason.
     CannotTell(&'static str),

@@ -5,6 +5,9 @@
 //! a header, and lines without a header. The first kind that matches supplies the candidates, and
 //! `selection` then chooses among them. A candidate is *declared* if flags, field names or a known
 //! dump tool specify it, and a *guess* otherwise. The *head* is the input's first bytes.
+//!
+//! `ReadPurpose::EachKey` is a command that prints a result for each key as it arrives. `may_block`
+//! is false if the input's writer may be waiting for such a result.
 
 use copartition_analysis::Error;
 

@@ -36,7 +36,7 @@ pub(super) struct HintFinder<'a> {
 }
 
 impl HintFinder<'_> {
-    /// Creates the error for an input of which no candidate is declared or confirmed.
+    /// Creates the error for an input for which no candidate was selected.
     pub(super) fn undetected_format_error(
         &mut self,
         fallback: Fallback,

@@ -234,9 +234,9 @@ pub(in crate::formats) fn format_warning(head: &InputHead) -> Option<String> {
     Some(format!("the input looks like {looks_like}, but each line was read as a key; {hint}"))
 }
 
-/// Returns whether a first line is certainly a key: a single word or a single JSON object.
+/// Returns whether a first line has the form of a key: a single word or a single JSON object.
 ///
-/// `user-1` and `{"id":7}` are. `key,partition` and `Orders of May` may be a header or a title.
+/// `user-1` and `{"id":7}` do. `key,partition` and `Orders of May` may be a header or a title.
 pub(super) fn is_plain_key(line: &[u8]) -> bool {
     let is_word = !line.starts_with(b"[") && !line.iter().any(|byte| b" \t,;|{".contains(byte));
     let is_json_object = line.starts_with(b"{") && line.ends_with(b"}");

@@ -24,7 +24,7 @@ use crate::formats::row::{
 const MAX_LINE_BYTES: usize = 2000;
 
 /// Maximum number of lines that are compared. Text counts as a label only if more than half of them
-/// contain it. Other text is part of a field.
+/// contain it, or if it has a size, as `Key (6 bytes): ` does. Other text is part of a field.
 const MAX_LINES: usize = 20;
 
 /// Maximum number of formats to guess. Each of them is tried on the entire sample.

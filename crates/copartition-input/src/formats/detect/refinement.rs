@@ -1,5 +1,9 @@
 //! Completes the selected candidate's field mapping with what the sample reveals: the order of day
 //! and month, keys that a dump tool may have decoded, and words such as `None` that are real keys.
+//!
+//! A base64 default that the sample has no key to check becomes `KeyEncoding::Undecided` (text or
+//! base64). That is skipped if `may_block` is false, which means that the input's writer may be
+//! waiting for each line's result.
 
 use std::collections::HashSet;
 
@@ -54,7 +58,8 @@ pub(super) fn is_base64_unverified(mapping: &FieldMapping, sample: &RecordSample
 ///
 /// A word qualifies if all its records are on the partition to which the topic's partitioner maps
 /// that text. (Java's default is assumed if none fits.) A `None` that is scattered over many
-/// partitions stands for a null key.
+/// partitions stands for a null key. No word qualifies unless the partition count is known and the
+/// keys are plain text.
 fn find_hashed_null_words(mapping: &FieldMapping, sample: &RecordSample) -> Vec<(Vec<u8>, u32)> {
     let words: HashSet<_> = sample.null_words(mapping).collect();
     let Some(count) = mapping.options.partition_count else { return Vec::new() };

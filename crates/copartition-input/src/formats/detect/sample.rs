@@ -3,6 +3,9 @@
 //!
 //! A [`RecordSample`] holds keys as they are written in the input, so that the same sample can be
 //! decoded with several key encodings.
+//!
+//! The *head* is the input's first bytes, which are kept in memory. Its `may_block` is false for an
+//! *interactive* input, whose writer may be waiting for each line's result.
 
 use copartition::key::KeyFormat;
 use copartition_analysis::Error;

@@ -6,7 +6,9 @@
 //! explains the partitions better.
 //!
 //! Every guess that is tried is another chance of a coincidence, so the significance test is given
-//! their number as `trial_count`.
+//! their number as `trial_count`. That test is `RuleFit::find`. A fit's `hashed_form` is `WholeKey`
+//! if the partitioner hashes the key as it is, rather than a form such as the payload after a
+//! schema id.
 
 use std::cmp::Reverse;
 use std::collections::HashSet;
@@ -231,8 +233,9 @@ impl SampledCandidate {
 
     /// Returns whether the only possible pair of columns can be used without a significant fit.
     ///
-    /// It can if the command ignores partitions, if repeated keys always have the same partition,
-    /// or if the partition count is known and Java's partitioner explains all keys, however few.
+    /// It can if the partition count is known and Java's partitioner explains all keys, however
+    /// few. For the formats `Lines` and `Csv`, it is also enough that the command ignores
+    /// partitions, or that keys recur on the same partition too often for a coincidence.
     fn needs_no_confirmation(&self) -> bool {
         let options = &self.candidate.mapping.options;
         let observations = observations(&self.keys);
