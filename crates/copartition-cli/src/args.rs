@@ -179,8 +179,9 @@ pub(crate) fn print_version_note(resolved: &Resolved) {
     }
 }
 
-/// Prints which client and partitioner `typed_name` stands for. Prints nothing if that is the
-/// partitioner's own name, and no earlier version of the client used another rule.
+/// Prints which client and partitioner `typed_name` stands for. Prints nothing if the name stands
+/// for no client, or if it is the partitioner's own name and `find_version_with_other_rule` finds
+/// no version to warn about.
 pub(crate) fn print_resolved_name(typed_name: &str, resolved: &Resolved) {
     let Some(client) = resolved.client else {
         return;
@@ -199,7 +200,8 @@ pub(crate) fn print_resolved_name(typed_name: &str, resolved: &Resolved) {
 /// Returns the full name of an earlier version of `client` in which `typed_name` meant another
 /// rule. For example, the default partitioner of `kafkajs` changed after version 1.
 ///
-/// Returns `None` if the name already has a version, as `kafkajs@2` has.
+/// Returns `None` if the name already has a version, as `kafkajs@2` has. Versions that the client
+/// table marks with `is_long_ago` are ignored.
 fn find_version_with_other_rule(
     typed_name: &str,
     client: &Client,

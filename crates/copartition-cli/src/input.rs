@@ -172,7 +172,8 @@ impl OpenInput<'_> {
     }
 
     /// Calls `consume` with the live topic or with each file in turn, and prints the files'
-    /// warnings. `consume` sees only the selected records, and its source ends early on Ctrl-C.
+    /// warnings. `consume` sees only the selected records, and its source ends early on Ctrl-C. If
+    /// the input includes a terminal on stdin, Ctrl-C ends the process instead.
     pub(crate) fn read<E>(
         self,
         mut consume: impl FnMut(&mut dyn RecordSource) -> Result<(), E>,

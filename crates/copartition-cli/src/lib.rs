@@ -19,8 +19,8 @@
 //! - A **note** is a line on stderr, so that it does not disturb a script that reads stdout.
 //! - A **suggested command** is a next step that a report prints. The `to_cli_arguments` methods
 //!   format the user's flags for it, so that it can be pasted.
-//! - To **redact** is to hide sensitive text. Passwords are always redacted, and keys are redacted
-//!   with `--redact`.
+//! - To **redact** is to hide sensitive text. Recognized passwords are always redacted, and keys
+//!   are redacted with `--redact`.
 
 mod args;
 mod check_config;

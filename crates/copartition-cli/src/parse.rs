@@ -1,7 +1,7 @@
 //! Parses the command line with clap, and improves what clap does with an invalid one.
 //!
 //! A bare topic name is accepted in place of `-t NAME`. Usage errors get tips that suit this CLI,
-//! and never repeat a password.
+//! and hide the credentials in a URL and the value of a `NAME=VALUE` argument.
 
 use std::ffi::OsString;
 use std::path::Path;

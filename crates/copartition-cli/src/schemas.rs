@@ -72,7 +72,9 @@ impl SchemaSourceArgs {
         self.schema_registry.is_some() || self.key_schema.is_some()
     }
 
-    /// Reads the schema file, or prepares the registry's client without connecting yet.
+    /// Reads the schema file, or prepares the registry's client without connecting yet. `execute`
+    /// in `lib.rs` calls this before the command runs. Until then, `decoder` and `encode_key`
+    /// return `None`.
     ///
     /// `subjects` are the keys' subjects, which show in which of the registry's contexts a schema
     /// id is looked up. `load_properties` is only called for a registry.

@@ -1,8 +1,9 @@
 //! Removes secrets from command-line arguments before the CLI repeats them.
 //!
 //! Arguments are repeated in three places: an HTML page shows the command line, reports suggest
-//! further commands, and errors quote invalid arguments. Passwords are always removed there, and
-//! keys are removed under `--redact`.
+//! further commands, and errors quote invalid arguments. Passwords in properties, URLs and token
+//! commands are removed there, and keys are removed under `--redact`. A password that is an
+//! argument of its own is in general not recognized.
 
 use std::ffi::{OsStr, OsString};
 use std::path::Path;

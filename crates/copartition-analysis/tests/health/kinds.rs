@@ -3,6 +3,11 @@
 //!
 //! Scripts rely on these results, so no command regenerates the table. Change a cell by hand, and
 //! explain in the commit why the old result was wrong.
+//!
+//! By default, a history has 600 records about 80 entities on 12 partitions, and lasts the 30 days
+//! `0..TODAY`. A producer writes keys such as `user-7` on all days, with a weight of 100, which is
+//! its traffic relative to other producers. Only producers of one `family` share entities, and
+//! pinned entities go to partition 0 whatever the producer's placement is.
 
 use std::collections::BTreeSet;
 
@@ -70,7 +75,7 @@ struct TopicKind {
 }
 
 impl TopicKind {
-    /// Runs every command, and returns the cells in the order of [`COLUMNS`].
+    /// Runs the table's commands, and returns the cells in the order of [`COLUMNS`].
     fn to_row(&self) -> TestResult<Vec<String>> {
         let (history, topic) = (&self.history, self.history.to_topic()?);
         let joined = History {
@@ -162,7 +167,8 @@ fn with_entities(entity_count: u32, history: History) -> History {
     History { entity_count: Some(entity_count), ..history }
 }
 
-/// Returns the topics that have one placement for all their non-empty keys.
+/// Returns the topics that have one placement for all their non-empty keys, apart from pinned
+/// entities.
 fn one_producer() -> Vec<TopicKind> {
     let by_java = || History::new([JAVA]);
     vec![

@@ -1,5 +1,9 @@
 //! Checks the order of the repair steps: it must match the manual, and the model must detect the
 //! harm that other orders cause.
+//!
+//! A `User` follows a report's steps in a simulation, in which the producers keep writing and
+//! tombstones expire during slow steps. Its fields then say what went wrong. `NEW` is the reports'
+//! name for the topic that receives the copy.
 
 use crate::history::Placement::Custom;
 use crate::history::{History, Producer, TODAY};

@@ -9,6 +9,10 @@
 //!
 //! `simulation.rs` adds up the results of many histories. `advice_promises.rs` has the promises
 //! about repair steps.
+//!
+//! An entity, such as one customer, is *harmed* if it has more than one partition or key form, or
+//! will have with its next record. *Pinned* entities go to partition 0 whoever sends them. The
+//! finding `heartbeat_keys` means that a few keys are on every partition about equally.
 
 use copartition_analysis::{CheckCommand, FindingKind, Status};
 use serde_json::json;

@@ -1,7 +1,7 @@
 //! Checks the commands' promises (see `promises.rs`) for random histories.
 //!
-//! Without `SEEDS`, a small range of seeds is used. `SEEDS=17..18` repeats one history. This runs
-//! many seeds, and prints how often each promise was broken:
+//! Without `SEEDS`, 20 seeds are used, or 300 in a full test run. `SEEDS=17..18` repeats one
+//! history. This runs many seeds, and prints how often each promise was broken:
 //!
 //! ```text
 //! SEEDS=0..20000 cargo test -p copartition-analysis --test health drawn -- --nocapture
@@ -30,7 +30,8 @@ const EXERCISED_PROMISES: usize = 48;
 /// A promise counts as exercised if it applied at least this often.
 const MIN_CHECKS_PER_PROMISE: usize = 5;
 /// A promise is over its budget if so many failures would have at most this probability at the
-/// budgeted rate. So a promise that just meets its budget fails for one range of seeds in 10,000.
+/// budgeted rate. So a promise that just meets its budget fails for at most one range of seeds in
+/// 10,000.
 const MAX_P_VALUE: f64 = 1e-4;
 
 #[test]

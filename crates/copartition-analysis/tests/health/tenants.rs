@@ -3,6 +3,11 @@
 //!
 //! The commands must find that rule and keep it, whoever else writes the topic. Advice to hash the
 //! entire key would scatter each tenant's keys.
+//!
+//! By default, a history has 600 records about 80 entities on 12 partitions, and `entity_count:
+//! None` gives each record a new entity. A producer writes the family `user` on the days `0..TODAY`
+//! (30 days), with a weight of 100, which is its traffic relative to other producers. Each family
+//! has its own entities and 20 tenants, and an entity's tenant is its number modulo 20.
 
 use copartition::resolve;
 
@@ -104,7 +109,9 @@ fn a_rule_that_fits_a_few_keys_of_a_custom_partitioner_is_not_named() -> TestRes
 #[test]
 fn the_tenants_of_another_producer_do_not_hide_the_rule() -> TestResult {
     // Each producer has 20 tenants of its own, so the rule predicts only about half of all tenants.
-    // For CRC-32, that would suggest a custom formula, if those tenants did not have many keys.
+    // For CRC-32, `find_key_part_component` rejects a fit below `MIN_MATCHED_GROUP_FRACTION` (90%)
+    // as a possible custom formula, unless the matched tenants have many keys each, as they do
+    // here.
     let by_tenant = Producer::new(Rule("crc32+before=:")).form(WithTenant);
     for placement in [Rule("murmur2"), Custom] {
         let other = Producer::new(placement).form(WithTenant).family("report").weight(10);

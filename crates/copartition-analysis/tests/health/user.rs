@@ -5,8 +5,8 @@
 //! know. Afterwards, its fields say whether a record was lost, reordered or wrongly kept.
 //!
 //! The model is pessimistic. The producers keep writing until a step stops them, and every step
-//! takes days unless it is a single command that affects no client. A step that asks the user to
-//! find something out gets the true answer from the history.
+//! takes days unless `QUICK_STEPS` lists it. A step that asks the user to find something out gets
+//! the true answer from the history.
 
 use std::collections::{BTreeMap, BTreeSet};
 

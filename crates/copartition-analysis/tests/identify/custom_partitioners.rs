@@ -1,6 +1,10 @@
 //! Tests topics that a custom partitioner wrote, such as `id % partition_count`. `identify` must
 //! describe the formula if it can, and must not attribute the topic to a client that fits by
 //! accident.
+//!
+//! The verdict `ByHand` means that a custom formula explains the keys and no client does. `One` and
+//! `Several` say how many rules explain every key, and `None` that nothing fits. The result's
+//! `parts` are the sets of records that a known rule explains.
 
 use copartition::{PartitionCount, Rule};
 use copartition_analysis::Verdict;

@@ -1,5 +1,7 @@
-//! Ways to choose a partition that no Kafka client uses: custom partitioners, and producers that
-//! ignore the key. `structured_keys.rs` checks that `identify` names no client for them.
+//! Ways to choose a partition other than a client's hash of the entire key: custom partitioners,
+//! and producers that ignore the key. `structured_keys.rs` checks that `identify` names no client
+//! for them, unless a placement is equivalent to that client or applies its hash to a part of the
+//! key.
 
 use copartition::{PartitionCount, Rule};
 use fastrand::Rng;

@@ -1,7 +1,11 @@
 //! Tests the topics that constrain the thresholds of `identify`.
 //!
-//! Each doc comment names the constant in `src/inference` that the test constrains. Most tests have
-//! a topic on each side of the threshold, so they fail if it is raised or lowered much.
+//! The constants that the tests' doc comments name are in `src/inference`. Most tests have a topic
+//! on each side of the threshold, so they fail if it is raised or lowered much.
+//!
+//! The verdict `TooFew` means that a rule may fit by chance, and `None` that no rule is accepted.
+//! `Mixture` means that no single rule explains all records. Each of its *components* (`parts` in
+//! the result) is the set of records that one rule and partition count explain.
 
 use copartition::PartitionCount;
 use copartition_analysis::{Identification, Verdict, identify};

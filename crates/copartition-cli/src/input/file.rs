@@ -25,6 +25,8 @@ use crate::stderr::print_note;
 /// What a command needs from a file. Format detection uses it to choose the fields to read.
 #[derive(Clone, Default)]
 pub(crate) struct ReadRequirements {
+    /// What the records are needed for. With `EachKey`, the command prints a result for each key as
+    /// soon as it arrives, as `place` does.
     pub(crate) purpose: ReadPurpose,
     pub(crate) partition_count: Option<PartitionCount>,
     /// What `identify --by` groups the records by.
