@@ -75,8 +75,8 @@ pub struct KeysForOptions {
 impl KeysForOptions {
     /// Makes the keys: the prefix and a number, the partitions in the given order.
     ///
-    /// The search stops after many times the expected number of tries: then a partition has no key.
-    /// If the partitioner ignores keys, no partition has one.
+    /// The search stops after many times the expected number of tries: a partition then has fewer
+    /// keys than requested, or none. If the partitioner ignores keys, no partition has one.
     ///
     /// # Errors
     ///

@@ -1,8 +1,8 @@
 //! The questions: one module for the analysis behind each CLI command.
 //!
-//! In a question's directory, `mod.rs` has the options and runs the analysis, `result.rs` has the
-//! types that are serialized, and `report.rs` presents them. A short question is a single file.
-//! Questions that only the CLI uses need the `command` feature.
+//! In a question's directory, `mod.rs` usually has the options and runs the analysis, `result.rs`
+//! has the types that are serialized, and `report.rs` presents them. A short question is a single
+//! file. Questions that only the CLI uses need the `command` feature.
 
 pub(crate) mod check_config;
 pub(crate) mod choose_key;

@@ -28,8 +28,9 @@ pub struct ProbeKeys {
 /// with two partitions, 20 keys leave a chance of about one in a million.
 const MIN_PROBE_KEYS: usize = 20;
 
-/// Makes keys whose partitions tell apart all rules that differ with this partition count. There
-/// are enough keys that no wrong rule fits them all by coincidence.
+/// Makes keys whose partitions tell apart the rules that differ with this partition count, except
+/// those that hash several values. There are enough keys that a wrong rule is very unlikely to fit
+/// them all by coincidence.
 ///
 /// ```
 /// let n = copartition::PartitionCount::try_from(12)?;

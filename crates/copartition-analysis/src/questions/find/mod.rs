@@ -6,6 +6,10 @@
 //!
 //! In the result, `placed_on` is the key's expected partition, `lies_on` lists the partitions that
 //! have its records, and `elsewhere` explains the unexpected ones among those.
+//!
+//! `RuleInput` says whether a key shows what the partitioner hashes. It is `Known` if the key is or
+//! contains that input, `Assumed` if the key may be the input, `Missing` if the key lacks it, and
+//! `Unassigned` if the tool sends such a record to any partition.
 
 mod report;
 mod result;

@@ -4,7 +4,9 @@
 //! in which order.
 //!
 //! A component's *candidates* are the rules that fit it. A candidate's `same_here` lists the rules
-//! that are equivalent for these keys, and `part_at` is a partition count at which one diverges.
+//! that are equivalent for these keys, and `part_at` is a partition count at which one diverges. A
+//! rule's `Usage` says whether it is a current client's default or setting, is retired, or is a
+//! hand-written reimplementation (`Port`).
 
 use std::cmp::Reverse;
 

@@ -3,7 +3,9 @@
 //!
 //! A *component* (`Part`) is a group of records that one rule explains, and its *candidates* are
 //! the rules that fit it. The *residual* is the records that no component explains. A *stale*
-//! component comes from a producer that still uses an old partition count.
+//! component comes from a producer that still uses an old partition count. A rule's `Usage` is
+//! ordered `Default`, `Setting`, `Retired`, `Port`, and only the first two belong to current
+//! clients.
 
 use copartition::{Partitioner, Rule, Usage};
 
@@ -302,7 +304,8 @@ impl Identified {
     }
 
     /// Warns if another producer would not match the topic by default: the rule hashes only a key
-    /// part, or is not Java's.
+    /// part, or is not Java's. Internal topics (`internal_form`), such as those with windowed keys,
+    /// get no warning about Java.
     fn add_compatibility_note(&self, report: &mut Report) {
         let inference = &self.inference;
         if let Some(rule) = inference.key_part_rule().map(describe_rule) {

@@ -315,8 +315,8 @@ impl MoveCounter {
 
     /// Returns the routes of all keys, including the keys that stay.
     ///
-    /// A key has two routes if several partitioners wrote it. The records that the new partitioner
-    /// wrote move only if the partition count changes too.
+    /// A key can have two routes if the rule changes and several partitioners wrote the key. The
+    /// records that the new partitioner wrote move only if the partition count changes too.
     fn routes(&self) -> impl Iterator<Item = KeyRoute<'_>> {
         self.keys.iter().flat_map(|(key, key_records)| {
             let from = self.place(self.from, key);

@@ -110,7 +110,7 @@ impl ScanAnalysis {
             None => describe_evidence(&identified, finding),
         };
 
-        // The keys of a faulty topic would differ from those of every other topic.
+        // A faulty topic is left out of the hints about joins.
         if state != ScanState::Fault {
             self.key_samples.push(key_sample);
         }

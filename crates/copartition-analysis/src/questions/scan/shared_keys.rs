@@ -55,7 +55,7 @@ struct SampledKey {
 }
 
 impl KeySample {
-    /// Keeps as many keys as fit in `memory` bytes.
+    /// Keeps as many keys as fit in `memory` bytes, up to `MAX_SAMPLED_KEYS`.
     pub(super) fn new(name: &str, observed: &ObservedTopic, memory: usize) -> Self {
         // Skip binary numbers whose bytes happen to be digits: they would be read as ids in text.
         let number_ranges = NumberRanges::from_keys(observed.unsorted_keys().map(|(key, _)| key));
@@ -119,8 +119,9 @@ impl KeySample {
 /// Topics that are co-partitioned with the first topic in the list.
 type Group<'a> = Vec<&'a KeySample>;
 
-/// Returns a hint for each group of topics that differs from a larger group with the same keys.
-/// `command` builds the command line that compares two topics.
+/// Returns a hint for each group of topics that differs from a group with the same keys that is at
+/// least as large. Only the `MAX_COMPARED_GROUPS` largest groups of a family are tried. `command`
+/// builds the command line that compares two topics.
 pub(super) fn find_join_hints(
     mut topics: Vec<KeySample>,
     key_display: &KeyDisplay,

@@ -6,7 +6,8 @@
 //!
 //! An *occurrence* summarizes a key's records on one partition. In the result, `lies_on` lists a
 //! key's partitions, and `undead` marks a key whose tombstone is newer than a value on another
-//! partition, and so did not delete it.
+//! partition, and so did not delete it. The keys of events that TiCDC sends to every partition on
+//! purpose do not count as split (`is_split_key`).
 
 mod report;
 mod result;
@@ -42,7 +43,8 @@ impl SplitKeysOptions {
     /// Starts an analysis of a topic with this many partitions.
     ///
     /// If the keys do not fit in memory, all records are also compared with the rule that placed
-    /// the first ones. So a healthy topic of any size gets a definite result.
+    /// the first ones. So a healthy topic of any size can get a definite result, if a known rule
+    /// fits its keys.
     ///
     /// # Errors
     ///

@@ -11,8 +11,9 @@ use hashbrown::{DefaultHashBuilder, HashTable};
 
 /// The record count and the partitions of each distinct key.
 ///
-/// The counts of all keys share one vector, and their bytes share another. So no key needs its own
-/// allocation, and a lookup needs one memory access each for the index, the counts and the bytes.
+/// The counts of all keys share one vector, and their bytes share another. So only a key on several
+/// partitions needs its own allocation, and a lookup needs one memory access each for the index,
+/// the counts and the bytes.
 #[derive(Default)]
 pub(super) struct KeyCounts {
     /// Randomly seeded, so that nobody can craft keys that all have the same hash.

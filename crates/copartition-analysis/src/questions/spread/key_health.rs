@@ -175,7 +175,7 @@ pub(super) fn check_key_health(stats: &KeyStatistics<'_>) -> Vec<KeyHealth> {
 
 /// Checks that there are at least [`MIN_KEYS_PER_PARTITION`] distinct keys per partition.
 ///
-/// On 6 partitions, 700 keys pass and 20 keys fail.
+/// On 6 partitions, 700 keys pass and 20 keys fail. On one partition, a single key is enough.
 fn check_cardinality(stats: &KeyStatistics<'_>) -> Outcome {
     if let Some(outcome) = stats.too_few_records_outcome() {
         return outcome;
@@ -212,7 +212,8 @@ fn check_cardinality(stats: &KeyStatistics<'_>) -> Outcome {
 /// Checks that no key has more records than the average partition, and that the load equals that
 /// of at least [`MIN_KEYS_PER_PARTITION`] equally busy keys per partition.
 ///
-/// On 12 partitions, 1000 keys with one record each pass. A key with 40% of the records fails.
+/// On 12 partitions, 1000 keys with one record each pass. A key with 40% of the records fails. A
+/// topic with one partition never fails.
 fn check_evenness(stats: &KeyStatistics<'_>) -> Outcome {
     let Some(weight) = stats.key_weight else {
         return Outcome::cannot_tell("no record has a key");

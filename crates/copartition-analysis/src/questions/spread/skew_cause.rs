@@ -48,6 +48,7 @@ const MIN_NOTABLE_RATIO: f64 = 1.1;
 const NOISE_STANDARD_DEVIATIONS: f64 = 3.0;
 
 /// Returns the cause of the skew if the load is uneven, and a note if the topic looks compacted.
+/// Mild skew that may be chance gets no cause.
 pub(super) fn explain_skew(spread: &Spread) -> Vec<Fact> {
     let totals = &spread.totals;
     let is_acceptable =
@@ -138,7 +139,7 @@ fn explain_skipped_partitions(spread: &Spread) -> Option<Vec<Fact>> {
 }
 
 /// Applies if fewer than [`MIN_RECORDS_TO_JUDGE`] records were placed. With so few, some partition
-/// always has many more than the average.
+/// often has many more than the average by chance.
 fn explain_too_few_records(spread: &Spread) -> Option<Vec<Fact>> {
     let records = spread.totals.placed_records;
     if records >= MIN_RECORDS_TO_JUDGE {

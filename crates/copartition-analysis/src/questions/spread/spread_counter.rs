@@ -50,8 +50,8 @@ const KEYS_PER_PREFETCH: usize = 64;
 /// most [`DEFAULT_KEY_MEMORY`] bytes. Beyond those limits:
 ///
 /// - the number of distinct keys is a HyperLogLog estimate, with a standard error of 0.4%;
-/// - a hot key's record count is too low by at most 128 / `MAX_KEYS` of all records
-///   (Space-Saving);
+/// - a hot key's record count is too low by at most 128 / `MAX_KEYS` of all records (Space-Saving),
+///   or by more if the keys are so long that few fit in memory;
 /// - all other key statistics come from a sample of the keys.
 ///
 /// ```

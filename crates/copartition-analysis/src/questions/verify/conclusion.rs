@@ -34,7 +34,8 @@ struct Repair {
 }
 
 impl VerifyAnalysis {
-    /// Builds the result. `diagnosis` is `None` unless there are wrong records or a history.
+    /// Builds the result. `diagnosis` is `None` unless there are wrong records, or the history has
+    /// several partition counts.
     pub(super) fn conclude(mut self, diagnosis: Option<Diagnosis>) -> Verified {
         let diagnosis = diagnosis.as_ref();
         // The digests carry no value, and all of them count.

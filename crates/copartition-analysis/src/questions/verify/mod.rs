@@ -138,8 +138,9 @@ pub struct VerifyAnalysis {
     /// The wrong records, to infer which partitioner wrote them. It may be empty or `None` if no
     /// record is wrong.
     misplaced: Option<ObservedTopic>,
-    /// A sample of the keys, each with all its records, to diagnose the whole topic. The diagnosis
-    /// needs the right records too: their number and times show which producer is the main one.
+    /// A sample of the keys, each with its right and wrong records, to diagnose the whole topic.
+    /// The diagnosis needs the right records too: their number and times show which producer is the
+    /// main one.
     ///
     /// It is never `None` in practice: that takes an empty `history`, which `start` never builds.
     sample: Option<ObservedTopic>,

@@ -8,6 +8,9 @@
 //! 2. A known misplacing producer explains it, and it is counted under that producer's rule.
 //! 3. The unexplained suspects together reveal a new producer, which is reported once.
 //! 4. No producer is recognized in time, and it is counted as `unknown`.
+//!
+//! While the topic's own partitioner is still being inferred, suspects are not judged. They wait,
+//! and `evaluate` drops them if there are more than `MAX_INFERENCE_KEYS`.
 
 mod guidance;
 mod misplacing_producer;
