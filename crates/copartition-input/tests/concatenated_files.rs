@@ -4,6 +4,11 @@
 //!
 //! The partitions are those of Java's partitioner for 12 partitions, as in
 //! `examples/data/orders.ndjson`.
+//!
+//! Among the kinds of skipped text, `Title` is a line above the first record, and `PossibleRecord`
+//! stands where a title or a total would but is also a valid record. `Continuation` is a further
+//! line of a value, and `Element` is a JSON element outside the arrays of records. `CutLine` is an
+//! unterminated last line that may be truncated.
 
 #![expect(clippy::unwrap_used, reason = "a test must stop if it cannot read")]
 
@@ -24,7 +29,8 @@ struct ReadResult {
     skipped: Vec<(SkippedKind, u64, u64)>,
 }
 
-/// Returns the options of a command that needs keys and partitions, with no format specified.
+/// Returns the options of a command that needs keys and partitions, for a topic with 12 partitions
+/// and with no format specified.
 fn default_options() -> ReadOptions {
     options_for(ReadPurpose::KeysAndPartitions)
 }

@@ -4,7 +4,8 @@
 use copartition_analysis::FileSetting;
 use copartition_input::parse_settings;
 
-/// Parses a file, and returns each setting as `dotted.name=value`, or else the error as one line.
+/// Parses a file, and returns each setting as `dotted.name=value`, or else the error as one line. A
+/// setting without a value gives only its name.
 fn parse_to_lines(name: &str, text: impl AsRef<[u8]>) -> Vec<String> {
     let to_line = |setting: &FileSetting| {
         setting

@@ -23,7 +23,8 @@ fn check(client: &str, name: &str, text: &str, arguments: &[&str]) -> CheckedCon
 }
 
 /// Returns the exit code and the partitioner, or each scope's partitioner if the result is "cannot
-/// tell". A partitioner is shown without its client prefix, and as `?` if it is unknown.
+/// tell" and lists scopes. A partitioner is shown without its client prefix, and as `?` if it is
+/// unknown.
 fn summary(checked: &CheckedConfig) -> String {
     let short_name =
         |name: Option<&'static str>| name.map_or("?", |name| name.rsplit(':').next().unwrap());

@@ -3,6 +3,9 @@
 //!
 //! The sample dumps follow the tools' source code. Their keys and partitions are those of
 //! `examples/data/orders.ndjson`, a topic with 12 partitions.
+//!
+//! A key is *lost* if the dump tool has altered it and its bytes cannot be recovered. With
+//! `default_options`, its record is left out and counted in `lost_keys`.
 
 #![expect(
     clippy::unwrap_used,
@@ -35,7 +38,8 @@ struct ReadResult {
     lost_keys: Option<LostKeys>,
 }
 
-/// Returns the options of a command that needs keys and partitions, with no format specified.
+/// Returns the options of a command that needs keys and partitions, for a topic with 12 partitions
+/// and with no format specified.
 fn default_options() -> ReadOptions {
     options_for(ReadPurpose::KeysAndPartitions)
 }

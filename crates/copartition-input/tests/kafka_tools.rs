@@ -1,6 +1,9 @@
 //! Tests the formats of kcat, kafka-console-consumer and kafka-dump-log, with the tools' real
 //! output for one small topic (see `data/README.md`). Also tests compressed, oversized and damaged
 //! inputs, and Parquet files.
+//!
+//! A key is *lost* if the dump tool has altered its bytes. The default `ReadPurpose` leaves its
+//! record out. `PartitionLoad` keeps the record if its partition is known, and `EachKey` fails.
 
 use std::fs;
 use std::io::{self, Read, Write};

@@ -32,7 +32,8 @@ impl FailureHint {
 }
 
 /// Adds a suggested fix that does not depend on the user's settings to an error message of
-/// librdkafka. A message with an unknown cause is returned unchanged.
+/// librdkafka. A message about missing support for Kerberos or libcurl is replaced entirely. A
+/// message with an unknown cause is returned unchanged.
 pub(crate) fn add_generic_hint(message: String) -> String {
     if message.contains("No provider for SASL mechanism GSSAPI") {
         format!(

@@ -16,7 +16,8 @@
 //!
 //! - **Property** or **setting**: one `name=value` pair of a client configuration.
 //! - **Essential property**: a property that decides where to connect, as whom, or what is read.
-//!   It must never be ignored, unlike a tuning property.
+//!   An unresolved reference in it is an error, unless it is for a Schema Registry. A tuning
+//!   property with such a reference is dropped.
 //! - **JAAS login module**: the Java class and its options in the value of `sasl.jaas.config`.
 //! - **Key store**: a JKS, PKCS12 or PEM file. As a *truststore* it holds the certificates that the
 //!   client trusts, and as a *keystore* it holds the client's own private key and certificate.

@@ -1,7 +1,8 @@
 //! Translates the JAAS login module in Java's `sasl.jaas.config` into librdkafka settings.
 //!
-//! The PLAIN, SCRAM and OAUTHBEARER modules have an equivalent in librdkafka. For other modules,
-//! such as Kerberos, the error suggests dumping the topic with Kafka's own tools.
+//! The PLAIN, SCRAM and OAUTHBEARER modules have an equivalent in librdkafka. Amazon MSK's IAM
+//! module gives no settings, because the token command replaces it. For other modules, such as
+//! Kerberos, the error suggests dumping the topic with Kafka's own tools.
 
 use copartition_message::Error;
 
@@ -16,7 +17,8 @@ const DUMP_HINT: &str = "dump the topic with `kafka-console-consumer.sh --consum
     --bootstrap-server BROKER --topic TOPIC --from-beginning --timeout-ms 10000 \
     --property print.key=true --property print.partition=true > dump.txt`, and read that file";
 
-/// Each option of Kafka's `OAuthBearerLoginModule`, with the librdkafka setting that replaces it.
+/// The options of Kafka's `OAuthBearerLoginModule` whose values are copied unchanged, each with the
+/// librdkafka setting that replaces it.
 const OAUTH_OPTIONS: [(&str, &str); 3] = [
     ("clientId", "sasl.oauthbearer.client.id"),
     ("clientSecret", "sasl.oauthbearer.client.secret"),

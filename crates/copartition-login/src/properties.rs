@@ -41,7 +41,8 @@ const FREE_TEXT_SUFFIXES: [&str; 10] = [
 /// The names may be those of librdkafka or of the Java client.
 /// [`to_librdkafka_config`](Self::to_librdkafka_config) converts Java's settings, including the
 /// login modules of `sasl.jaas.config` (PLAIN, SCRAM, OAUTHBEARER), truststores and keystores.
-/// Error messages never quote a value or a line of a file, because it may be a password.
+/// Error messages never quote a line of a file, because it may contain a password. They do name
+/// paths, Java classes and the targets of unresolved references.
 ///
 /// ```
 /// use copartition_login::Properties;
@@ -113,8 +114,9 @@ impl Properties {
     /// Adds the settings in the content of a properties file. `file_name` is only used in messages.
     ///
     /// A line is `name=value`, `name: value` or `name value`. `#` and `!` start a comment, and a
-    /// trailing `\` joins a line with the next. If the file has settings that only Java has, `\` is
-    /// an escape character. Otherwise it is an ordinary character, as in kcat's files.
+    /// trailing `\` joins a line with the next, except in `sasl.password`. If the file has settings
+    /// that only Java has, or `\:` or `\=` in a value that is not a secret, `\` is an escape
+    /// character. Otherwise it is an ordinary character, as in kcat's files.
     ///
     /// Java accepts any other line too. Such a line may be part of a secret, so it is added under
     /// the name `FILE:LINE`, and later ignored like any setting that librdkafka does not know.

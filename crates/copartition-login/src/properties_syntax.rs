@@ -87,7 +87,8 @@ fn indicates_java_dialect(name: &str, value: &str) -> bool {
     is_java_only_name || (has_escaped_separator && !is_secret)
 }
 
-/// Drops blank lines and comments, and joins each line that ends with `\` to the next line.
+/// Drops blank lines and comments, and joins each line that ends with an unescaped `\` to the next
+/// line. The line of `sasl.password` is never continued.
 fn join_lines(file_name: &str, text: &str) -> Result<Vec<JoinedLine>, Error> {
     let mut joined_lines = Vec::new();
     let mut physical_lines = (1..).zip(text.lines().map(str::trim));

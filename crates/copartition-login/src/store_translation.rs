@@ -3,6 +3,10 @@
 //! librdkafka cannot read JKS, so a JKS or PKCS12 store is converted to PEM text in memory. Java
 //! and OpenSSL also use the same certificates in slightly different ways, so this module prepares
 //! hints for the cases in which only Java can connect.
+//!
+//! A hint is shown only if a later error of librdkafka contains one of its `symptoms`. The first
+//! such hint wins, so the order in which they are added matters. A `TlsServer` is the broker or the
+//! OAuth token endpoint, with the names of librdkafka's settings for its trusted certificates.
 
 use std::collections::HashSet;
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! Reads a small configuration file, and decodes it whichever text encoding its editor used.
+//! Reads a small configuration file, and decodes it from UTF-8, UTF-16 or Latin-1.
 
 use std::ffi::OsStr;
 use std::fs::File;

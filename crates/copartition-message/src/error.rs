@@ -8,9 +8,10 @@ use crate::secret::Secret;
 
 /// An error of a tool, as a one-line message such as `a.csv:7: key must be a number, got ann`.
 ///
-/// The message names the source, the line number if there is one, the requirement, and the value
-/// that was found. That value may be a record key, so the error keeps two texts. `Display` prints
-/// the full text, and [`redacted`](Self::redacted) returns the text without data from the records.
+/// A typical message names the source, the line number if there is one, the requirement, and the
+/// value that was found. That value may be a record key, so the error keeps two texts. `Display`
+/// prints the full text, and [`redacted`](Self::redacted) returns the text without data from the
+/// records.
 #[derive(Debug)]
 pub struct Error(Box<ErrorDetails>);
 

@@ -3,9 +3,12 @@
 //! Each seed generates a topic (`topic.rs`) and a dump of it (`file.rs`, `formats.rs`), which is
 //! then read and analyzed (`reading.rs`). The outcome must be the true verdict with the true
 //! records, "cannot tell", or an error. If the error suggests flags, each suggestion must read the
-//! file, and one must give the true records.
+//! file, and one must give the true records, unless the file consists of several dumps.
 //!
-//! This command runs other seeds, and prints how many files got a verdict:
+//! A *treatment* is a named complication of a dump, such as `cut` (truncated) or `joined`
+//! (concatenated). A dump without any is `plain` and must not be rejected, or `guessed` if
+//! detection may fail to confirm its format. `COPARTITION_FULL_TESTS=1` asks for a full run. This
+//! command runs other seeds, and prints how many files got a verdict:
 //!
 //! ```text
 //! SEEDS=0..20000 cargo test -p copartition-input --test integration verdicts:: -- --nocapture

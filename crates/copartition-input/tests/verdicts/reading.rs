@@ -1,4 +1,8 @@
 //! Reads a generated dump and analyzes it, as the commands `verify` and `split-keys` do.
+//!
+//! The topic's partition count is always passed, even "without flags". `adjust_status` turns a
+//! status into "cannot tell" if the input was not read completely, unless the records that were
+//! read prove a fault.
 
 use std::io::{self, Cursor, Read};
 

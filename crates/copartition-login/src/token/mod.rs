@@ -19,8 +19,8 @@ use self::program::{RunningProgram, is_safe_to_display};
 /// The text that replaces possibly secret arguments when the command is shown in a report.
 const PLACEHOLDER: &str = "...";
 
-/// The shortest time between two runs of the program. librdkafka checks only once a second whether
-/// a token needs renewal.
+/// The shortest scheduled time between two runs of the program. Only a new token that expires
+/// sooner is renewed sooner. librdkafka checks only once a second whether a token needs renewal.
 const MIN_RENEWAL_INTERVAL_MS: i64 = 1000;
 
 /// How long a caller usually waits for a running program. The wait must be short: librdkafka cannot
@@ -32,7 +32,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 /// A program that prints an OAUTHBEARER token, together with the last token that it has printed.
 ///
-/// All Kafka clients of a process share one instance, so the program does not run once per client.
+/// Kafka clients with the same settings share one instance, so the program does not run once per
+/// client.
 pub struct TokenCommand {
     program: String,
     arguments: Vec<String>,
@@ -93,7 +94,8 @@ impl TokenCommand {
     }
 
     /// Returns a command line as a report may show it. From the first argument that is not an
-    /// existing file, the rest is replaced by `...`, because it may be a secret.
+    /// existing file, the rest is replaced by `...`, because it may be a secret. The whole line is
+    /// replaced if the program's name may be a secret too.
     pub fn redact(command_line: &str) -> String {
         let words = split_command_line(command_line);
         let mut public_words = Vec::new();

@@ -7,6 +7,11 @@ compares both topics, and can give each old record a "mark": done, or still to c
 
 A record of the new topic is "foreign" if another producer wrote it. `_comparison.py` describes the
 order in which the pairs of a key arrive.
+
+A pair has a record's position in both topics, with the partition `ABSENT` for a topic that lacks
+it. `judge_unpaired` returns None for such a record if deletion explains its absence. Otherwise it
+returns `EXTRA` if only the new topic has it, `DROPPED` if the new topic has deleted it too early,
+or else `MISSING`.
 """
 
 import math

@@ -76,6 +76,8 @@ class Backlog:
 
     Call `add` for all records, then `sort`, and then `chunks`. `top` is how many keys each of the
     key lists names.
+
+    Any calls of `add_already_written` and `add_second_read` must come before `sort`.
     """
 
     def __init__(self, starts: list[int], ends: list[int], temp_dir: str | None, top: int) -> None:

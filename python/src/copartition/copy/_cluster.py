@@ -50,7 +50,7 @@ _FETCH_DEFAULTS = {
 
 
 class Cluster:
-    """A connection to a cluster. Requests are retried for `timeout` seconds."""
+    """A connection to a cluster. Most requests are retried for `timeout` seconds."""
 
     def __init__(self, bootstrap: str, login: Login, timeout: int) -> None:
         self.timeout = timeout
@@ -141,7 +141,7 @@ class Cluster:
     def fetch_allowed_operations(self, resource: str, name: str) -> set[str]:
         """Returns the operations that the user may do on a "topic" or a "group", such as `READ`.
 
-        The set is empty if the brokers do not report them.
+        The set is empty if the brokers do not report them, or if the single attempt fails.
         """
         request_options = {
             "include_authorized_operations": True,

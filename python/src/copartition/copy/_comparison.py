@@ -7,6 +7,9 @@ excuses a record that only one topic has.
 
 Usually every record must be in both topics, in the same order. With compaction only each key's last
 value must match. A key is split if it is on several partitions of the old topic.
+
+A record is uncopied if the stored progress of the copy from its topic is known, and does not cover
+it. In the new topic, such a record counts as another producer's.
 """
 
 import math
@@ -119,7 +122,11 @@ class Comparison:
         return self.old.was_copied(partition, offset)
 
     def _judge_records(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
-        """Requires each record of a key once, in its old order, and the key on one partition."""
+        """Requires each record of a key once, in its old order, and the key on one partition.
+
+        A split key may stay split if all its records have kept their partition numbers. Records
+        without a key have no order or partition to keep.
+        """
         findings: dict[Finding, Pair] = {}
         # Pairs come backwards, so those seen so far are later in the new topic. For each old
         # partition, these have the offset of the previous pair and the earliest timestamp so far.

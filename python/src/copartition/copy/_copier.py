@@ -3,6 +3,10 @@
 A run has one or two rounds. A round copies the records between two offsets of each partition, and
 reads and checks all of them before it writes any. If an earlier run was interrupted, its round is
 finished first. `__init__.py` defines the terms, and `_backlog.py` the order of the records.
+
+The progress's stamp has the partitioner's name and, if a round is unfinished, the rank of its last
+copied record. The progress's `skips` are ranges beyond its offsets that need no copy. A record is
+late if the new topic has a newer one of its key from another partition or producer.
 """
 
 import math
@@ -117,7 +121,7 @@ class _Copier:
             return backlog.uncopied_count
 
     def _require_no_late_records(self, backlog: Backlog) -> None:
-        """Raises if the round would write a record after a newer one of the same key."""
+        """Raises if the new topic has a key's newer record from another partition or producer."""
         old, new = self._old, self._new
         if backlog.late_keys.count:
             raise CopyError(

@@ -196,6 +196,8 @@ class Destination:
         A key looks windowed if it ends like one of `_WINDOW_FORMATS`. For example, `user-1`
         followed by the 8 bytes of a timestamp from 2024 does, and `user-1234567890` does not. Only
         the first format that more than half of the sampled keys have is considered.
+
+        Such keys are accepted if hashing them whole explains their partitions in the old topic.
         """
         for length, time_positions, hint in _WINDOW_FORMATS:
             keys = [

@@ -6,6 +6,10 @@ each excuse needs evidence from the topic's settings, offsets or timestamps.
 
 A partition is "trimmed" if records were deleted from its start, so that its first offset is above
 0.
+
+A progress says which records of a topic are copied to the other one: it covers those before its
+`offsets` and those in its `skips`. It is exact if its offsets are verified. A `Pair` has a record's
+timestamp and its position in each topic that has it.
 """
 
 import math

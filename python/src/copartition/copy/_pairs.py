@@ -7,6 +7,10 @@ The sorter compares bytes, so each entry is packed with its fields in the order 
 
 - A record entry is the key's id (see `_keys.py`), a digest of the content, and a `_RECORD`.
 - A pair entry is the key's id and a `_PAIR`, which has the fields of `Pair`.
+
+A key is split if it is on several partitions. A record's sort time is the earliest timestamp among
+the record and the later records of its key on its partition. The copier merges the records of a
+split key by their sort times.
 """
 
 import marshal

@@ -2,6 +2,9 @@
 
 If the new topic has keys on other partitions than the partitioner gives them, the copy would split
 those keys, so the copier refuses. A mismatch with the old topic only causes a warning.
+
+A stamp is stored with the copy's progress, and has the partitioner and the partition counts of a
+run. A key is split if it has records on several partitions.
 """
 
 from collections.abc import Iterable
@@ -96,7 +99,11 @@ def warn_if_default_mismatches(cluster: Cluster, old: Topic, name: str) -> None:
 
 
 def _require_fitting_sample(cluster: Cluster, new: Topic, name: str, options: Options) -> None:
-    """Raises if the new topic's newest keys are not where the partitioner `name` puts them."""
+    """Raises if the new topic's newest keys are not where the partitioner `name` puts them.
+
+    It only prints a note with `--allow placement`, or if -P is given and each misplaced key also
+    has a sampled record in the right partition.
+    """
     sample = _sample_newest_keys(cluster, new)
     misplaced = _find_misplaced_keys(sample, name, new)
     if not misplaced:

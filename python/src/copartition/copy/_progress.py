@@ -3,6 +3,9 @@
 It is stored as the offsets of the consumer group `copy-OLD-to-NEW`, so that one transaction can
 commit it together with the records. The rest is JSON in the metadata of each offset. Each direction
 has its own group. `_backlog.py` defines the rank, which is the order in which records are copied.
+
+A round copies the records from `offsets` to `ends` in the order of their ranks. An interrupted
+round is finished first by the next run.
 """
 
 import json

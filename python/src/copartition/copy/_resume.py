@@ -2,6 +2,10 @@
 
 This module reads from the cluster. The decisions are in `_start.py` and `_correction.py`, which
 need no broker.
+
+A progress says which records of the old topic are copied, and is exact if its offsets are verified.
+Its stamp has the ids of both topics, and is None if another program has set the offsets. A record
+of the new topic is foreign if another producer wrote it.
 """
 
 import time
@@ -47,7 +51,7 @@ def resume(cluster: Cluster, old: Topic, new: Topic, options: Options) -> tuple[
 def load_progress(cluster: Cluster, old: Topic, new: Topic) -> Progress | None:
     """Returns the progress stored in the copy's group.
 
-    Returns None if the group has no offsets, or if either topic was recreated since.
+    Returns None if the group has no offsets, or if their stamp shows that a topic was recreated.
     """
     progress = decode(cluster.fetch_committed(group_id(old.name, new.name), old))
     stamp = progress.stamp if progress else None

@@ -6,6 +6,11 @@ this copy wrote, so that a later copy back takes only the "foreign" records, whi
 have added.
 
 Nothing here needs a broker: `_resume.py` reads the `ClusterState`.
+
+A progress covers the records before its `offsets` and those in its `skips`, which are further
+ranges that need no copy. It is exact if its offsets are verified, and otherwise an audit compares
+both topics first. Its stamp names the topics and the partitioner that it is valid for, and is None
+if another program has set the offsets.
 """
 
 from dataclasses import dataclass, field, replace

@@ -2,6 +2,10 @@
 
 The progress is committed as the offsets of a consumer group (see `_progress.py`), so after any
 failure the stored progress matches the committed records.
+
+The progress says which records of the old topic are in the new one. The reverse progress says which
+records of the new topic are in the old one. A marshalled record is the `marshal` encoding of its
+key, value, headers, timestamp and new partition.
 """
 
 import marshal
