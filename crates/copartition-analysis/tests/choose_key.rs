@@ -7,6 +7,7 @@
 use std::fmt::Write as _;
 
 use copartition::PartitionCount;
+use copartition_analysis::records::JsonEventSource;
 use copartition_analysis::{
     Analysis, ChooseKeyOptions, KeyChoice, KeyVerdict, MadeFrom, PossibleKey,
 };
@@ -197,5 +198,27 @@ fn the_number_of_tracked_fields_is_limited() -> TestResult {
     let choice = choose_key(InputFormat::Ndjson, (0..5000).map(event).collect(), &[], None)?;
     assert_eq!(ranked_key_names(&choice).first().map(String::as_str), Some("user"));
     assert!(choice.keys.len() + choice.left_out <= 200);
+    Ok(())
+}
+
+/// Flattening repeats the long name for each nested field, so one batch of these events grows far
+/// beyond the size limit of a single event.
+#[test]
+fn the_size_limit_of_an_event_does_not_count_earlier_events() -> TestResult {
+    let nested: Vec<String> = (0..20).map(|field| format!(r#""f{field}":1"#)).collect();
+    let (name, nested) = ("n".repeat(200), nested.join(","));
+    let mut events = String::new();
+    for index in 0..1000 {
+        writeln!(events, r#"{{"{name}":{{{nested}}},"user":"u{}"}}"#, index % 300)?;
+    }
+
+    let json_lines = Box::new(std::io::Cursor::new(events));
+    let mut json_source = open(InputFormat::Lines, "events", json_lines, &ReadOptions::default())?;
+    let keys = vec![vec!["user".into()]];
+    let mut analysis = ChooseKeyOptions { keys, ..Default::default() }.start()?;
+    analysis.read_source(&mut JsonEventSource::new(json_source.as_mut(), None))?;
+
+    let choice = analysis.finish()?;
+    assert_eq!(choice.keys.first().map(|key| key.null_key_records), Some(0));
     Ok(())
 }

@@ -15,8 +15,7 @@ use crate::error::Error;
 /// be a sensible key.
 const MAX_VALUE_BYTES: usize = 512;
 
-/// The size of the output buffer beyond which further fields are dropped. If the buffer is the key
-/// buffer of a batch, the earlier events of that batch count too.
+/// The size of an encoded event beyond which its further fields are dropped.
 const MAX_EVENT_BYTES: usize = 1 << 20;
 
 /// The encoded length that stands for a null value.
@@ -55,16 +54,16 @@ pub fn join_key<'a>(
     true
 }
 
-/// Appends a field to an encoded event. A `value` of `None` is a null.
+/// Appends a field to the encoded event that begins at the byte offset `start` of `buffer`. A
+/// `value` of `None` is a null.
 ///
-/// A long value is truncated, and the field is dropped if the buffer `event`, with any earlier
-/// events in it, is already very large.
-pub fn push_event_field(event: &mut Vec<u8>, name: &[u8], value: Option<&[u8]>) {
-    if event.len() + name.len() > MAX_EVENT_BYTES {
+/// A long value is truncated, and the field is dropped if the event is already very large.
+pub fn push_event_field(buffer: &mut Vec<u8>, start: usize, name: &[u8], value: Option<&[u8]>) {
+    if buffer.len() - start + name.len() > MAX_EVENT_BYTES {
         return;
     }
-    push_length_prefixed(event, Some(name));
-    push_length_prefixed(event, value.map(|value| value.get(..MAX_VALUE_BYTES).unwrap_or(value)));
+    push_length_prefixed(buffer, Some(name));
+    push_length_prefixed(buffer, value.map(|value| value.get(..MAX_VALUE_BYTES).unwrap_or(value)));
 }
 
 fn push_length_prefixed(event: &mut Vec<u8>, bytes: Option<&[u8]>) {
@@ -154,12 +153,13 @@ impl<'a> JsonEventSource<'a> {
             return Err(Error::invalid_value("event must be an object of fields", text));
         };
 
+        let start = event.len();
         let mut weight = Ok(1);
         for_each_json_field(&object, &mut |name, value| {
             if self.weight_field.as_deref() == Some(name) {
                 weight = parse_weight(name, value);
             } else {
-                push_event_field(event, name.as_bytes(), value);
+                push_event_field(event, start, name.as_bytes(), value);
             }
         });
         weight

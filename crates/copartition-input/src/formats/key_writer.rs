@@ -296,9 +296,10 @@ fn write_joined_key<'a>(
 /// (see [`KeySource`]). The weight is left out.
 fn write_event(mapping: &FieldMapping, row: &Row<'_>, key: &mut Vec<u8>) -> Result<(), Error> {
     let weight = mapping.field_name(super::row::WEIGHT_SLOT);
+    let start = key.len();
     let mut visit = |name: &str, value: Option<&[u8]>| {
         if weight != Some(name) {
-            push_event_field(key, name.as_bytes(), unless_null(mapping, value));
+            push_event_field(key, start, name.as_bytes(), unless_null(mapping, value));
         }
     };
     match mapping.key_source {
