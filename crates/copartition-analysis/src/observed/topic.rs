@@ -44,6 +44,7 @@ pub struct ObservedTopic {
     labels: Vec<String>,
     record_count: u64,
     null_key_records: u64,
+    empty_key_records: u64,
     null_key_partitions: PartitionSpread,
     empty_key_partitions: PartitionSpread,
     /// When the records with a null or empty key were written.
@@ -108,6 +109,7 @@ impl ObservedTopic {
             labels: Vec::new(),
             record_count: 0,
             null_key_records: 0,
+            empty_key_records: 0,
             null_key_partitions: PartitionSpread::Empty,
             empty_key_partitions: PartitionSpread::Empty,
             keyless_period: None,
@@ -239,6 +241,7 @@ impl ObservedTopic {
             return;
         };
         if key.is_empty() {
+            self.empty_key_records = self.empty_key_records.saturating_add(records);
             self.empty_key_partitions.add(partition);
         }
         self.keys.update(key, |occurrences| occurrences.add(partition, records, metadata));
@@ -460,9 +463,9 @@ impl ObservedTopic {
         self.null_key_records
     }
 
-    /// Returns the number of records with an empty key, or 0 if that key is not in the sample.
+    /// Returns the number of records with an empty key, even if that key is not in the sample.
     pub fn empty_key_records(&self) -> u64 {
-        self.occurrences(b"").iter().map(|occurrence| occurrence.records).sum()
+        self.empty_key_records
     }
 
     /// Returns the partition of the records with a null key, or `None` unless there is exactly one.
