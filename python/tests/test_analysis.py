@@ -411,7 +411,11 @@ def test_events_are_dictionaries_or_columns_of_any_values() -> None:
         ("a", {}, 'events[0]: event must be an object of fields, got "a"'),
         ([{"a": 1}], {"keys": ["b"]}, "events: there is no field b; the fields are: a"),
         ([{"a": 1}], {"entity": "b"}, "events: there is no field b; the fields are: a"),
-        ([{"a": "x"}], {"weight": "a"}, "events[0]: weight in field a must be an integer, got x"),
+        (
+            [{"a": "x"}],
+            {"weight": "a"},
+            "events[0]: weight in field a must be a non-negative integer, got x",
+        ),
     ],
 )
 def test_invalid_events_are_errors(events: Any, asked: Any, text: str) -> None:

@@ -22,7 +22,7 @@ use serde_json::{Value, to_value};
 
 type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
-/// The header of every CSV input in this file.
+/// The header of the CSV dumps in this file.
 const HEADER: &str = "key,partition,offset,timestamp,value,service\n";
 
 /// Displays each key as a digest instead of its bytes.
@@ -469,8 +469,8 @@ mod schema {
     type DefinitionUses = BTreeMap<String, usize>;
 
     /// Validates `value` against `schema`, resolving references in `root` and counting them in
-    /// `uses`. A field that the schema does not list is an error, and so is a missing required
-    /// field.
+    /// `uses`. A missing required field is an error. So is an unlisted one, unless it is deprecated
+    /// or matches `additionalProperties`.
     fn validate(
         value: &Value,
         schema: &Value,

@@ -62,8 +62,9 @@ fn keep_last_of_each_name(options: &mut Vec<(String, String)>) {
     options.reverse();
 }
 
-/// Splits a JAAS configuration at white space and comments. Outside quotes, `=` and `;` are tokens
-/// of their own. Returns `None` if a quoted string or a `/* */` comment does not end.
+/// Splits a JAAS configuration into tokens, and skips comments that start where a token could.
+/// Outside quotes, `=` and `;` are tokens of their own. Returns `None` if a quoted string or a
+/// `/* */` comment does not end.
 fn tokenize(jaas_config: &str) -> Option<Vec<String>> {
     let mut tokens = Vec::new();
     let mut chars = jaas_config.chars().peekable();

@@ -169,7 +169,10 @@ impl<'a> JsonEventSource<'a> {
 fn parse_weight(field: &str, value: Option<&[u8]>) -> Result<u64, Error> {
     value.and_then(parse_unsigned).ok_or_else(|| {
         let text = String::from_utf8_lossy(value.unwrap_or(b"null"));
-        Error::invalid_value(format!("weight in field {field} must be an integer"), text)
+        Error::invalid_value(
+            format!("weight in field {field} must be a non-negative integer"),
+            text,
+        )
     })
 }
 

@@ -18,7 +18,7 @@ const MIN_RIBBON_THICKNESS: f64 = 0.3;
 const LABEL_HEIGHT: f64 = 17.0;
 /// The vertical space between two nodes.
 const NODE_GAP: f64 = 5.0;
-/// The space above the first node and below the last.
+/// The space above the first node. At least as much is left below the last.
 const MARGIN: f64 = 1.0;
 
 /// One of the two columns of nodes.

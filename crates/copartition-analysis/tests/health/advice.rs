@@ -54,6 +54,8 @@ fn java_is_the_target_unless_it_always_wrote_very_little() -> TestResult {
     let late_java = History::new([LIBRDKAFKA, JAVA.days(10..TODAY)]);
     assert_eq!(identify(&late_java)?.array_field("/fixes", "like")?, ["java"]);
 
+    // A producer's default weight is 100, and Java is kept if it wrote a quarter of the records. It
+    // has a sixth of them here, and a third in the next topic.
     let topic = History::new([LIBRDKAFKA, JAVA.weight(20)]).to_topic()?;
     assert_contains(&identify_text(&topic)?, "copartition settings java --like librdkafka");
 

@@ -157,7 +157,7 @@ impl FileArgs {
     }
 
     /// Opens the file at `path`, and passes its records to `consume`. Prints on stderr which format
-    /// was detected, and afterwards any warnings about the file.
+    /// was detected, and after a successful read any warnings about the file.
     pub(crate) fn read<E>(
         &self,
         path: &OsString,

@@ -28,7 +28,8 @@ pub(super) struct SelectionArgs {
     #[arg(long, value_name = "P%")]
     sample_keys: Option<KeySample>,
     /// The memory limit for keys, such as 64M or 2G. If the keys need more, a sample of them is
-    /// kept, each with all its records [default: 256M, or 64M for live topics and for identify]
+    /// kept, each with all its records [default: 256M, or 64M for live topics; identify never uses
+    /// more than 64M]
     #[arg(long, value_name = "SIZE", value_parser = parse_memory_size)]
     key_memory: Option<usize>,
 }

@@ -31,9 +31,9 @@ impl RetryPolicy {
     /// a `u32`.
     pub(super) fn from_properties(properties: &Properties) -> Result<Self, String> {
         let integer_property = |name, default| match registry_property(properties, name) {
-            Some(text) => {
-                text.parse().map_err(|_| format!("{name} must be an integer, got {text}"))
-            }
+            Some(text) => text
+                .parse()
+                .map_err(|_| format!("{name} must be a non-negative integer, got {text}")),
             None => Ok(default),
         };
         Ok(Self {

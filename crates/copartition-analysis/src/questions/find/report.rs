@@ -205,7 +205,9 @@ impl Find {
             }
             WriteOrder::After => "written after the others: its producer has changed",
             WriteOrder::Among => "written among the others: two producers disagree",
-            WriteOrder::NotKnown => "the time of these records is unknown",
+            WriteOrder::NotKnown => {
+                "cannot tell whether these records are older or newer than any on the key's partition"
+            }
         };
 
         let mut text = format!("Partition {partition}: {written}.");

@@ -54,8 +54,8 @@ pub(super) fn find_second_encoding(
         return None;
     }
 
-    // Set aside the records that the selected encoding already explains. The trial count is 1,
-    // because only this one encoding is tested here.
+    // Set aside the records that a rule explains by hashing the whole key in the selected encoding.
+    // The last argument of `find` is the number of encodings tested, which scales the p-value.
     let explicit_count = mapping.options.partition_count;
     let observations: Vec<_> =
         records.iter().map(|record| (record.key.as_slice(), record.partition)).collect();
