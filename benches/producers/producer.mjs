@@ -8,7 +8,8 @@
 //   compare.py calls them STAGE and PEERS.
 // - BATCH_SIZE is the number of records in each call of `send`.
 // - BOOTSTRAP is the address of a broker.
-// - VARIANT is `built-in` for kafkajs's own partitioner, or `drop-in` for copartition's.
+// - VARIANT is `built-in` for kafkajs's own partitioner, or `drop-in` for copartition's. `topics`
+//   is the drop-in with 100 entries in its option `topics`.
 
 import { createRequire } from 'node:module'
 import { resolve } from 'node:path'
@@ -28,9 +29,13 @@ const messages = Array.from({ length: Number(records) }, (_, number) => ({
   value,
 }))
 
+const otherTopics = Array.from({ length: 99 }, (_, number) => [`${topic}-${number}`, 'sarama'])
+const topics = Object.fromEntries([...otherTopics, [topic, 'java']])
+const dropIn =
+  variant === 'topics' ? createPartitioner('kafkajs', { topics }) : createPartitioner('java')
+
 const producer = new Kafka({ brokers: [bootstrap], logLevel: logLevel.NOTHING }).producer({
-  createPartitioner:
-    variant === 'drop-in' ? createPartitioner('java') : Partitioners.DefaultPartitioner,
+  createPartitioner: variant === 'built-in' ? Partitioners.DefaultPartitioner : dropIn,
 })
 await producer.connect()
 for await (const _ of createInterface({ input: process.stdin })) {

@@ -7,7 +7,7 @@ const native = require('#native')
 const { ConfluentAdmin } = require('./confluent_admin.cjs')
 const { HeldRecords } = require('./held_records.cjs')
 const { CODES, clientError, requestCount } = require('./librdkafka_client.cjs')
-const { LibrdkafkaPlacement } = require('./librdkafka_placement.cjs')
+const { openPlacements } = require('./librdkafka_placement.cjs')
 const { PartitionCounts } = require('./partition_counts.cjs')
 const { Diversion, divert, produce, snapshot } = require('./serialized_records.cjs')
 
@@ -17,6 +17,11 @@ const ITSELF = 'the result of kafka.producer() itself, so that its serialized ke
 const AFTER_SENDS = ['transaction', 'sendOffsets', 'commit', 'abort', 'flush', 'disconnect']
 // The client's own timeouts of these methods, in milliseconds.
 const TIMEOUT = { flush: 500, others: 5_000 }
+const CLIENT = {
+  formatCall: (name) => `partitioned(producer, '${name}')`,
+  defaultName: "'confluent-kafka-javascript', or 'confluent-kafka-javascript:kafkajs' with a kafkaJS block",
+  fetchesCounts: true,
+}
 
 function partitioned(producer, partitioner, options) {
   if (typeof producer?.send !== 'function' || typeof producer.dependentAdmin !== 'function') {
@@ -29,13 +34,11 @@ function partitioned(producer, partitioner, options) {
     native.refuseArgument('producer', ITSELF, producer)
   }
   const inner = () => producer._getInternalClient?.()
-  const placement = new LibrdkafkaPlacement(partitioner, options)
-  const limits = () => placement.limits(inner())
+  const { placementOf, clientLimits } = openPlacements(CLIENT, partitioner, options)
+  const limits = () => clientLimits(inner())
   const counts = new PartitionCounts(request, limits)
   const held = new HeldRecords((topic, isWanted) => counts.fetch(topic, isWanted), limits)
   const admin = new ConfluentAdmin(producer)
-  // Whether librdkafka places the records, once there is an inner client to ask.
-  let isLeftToClient
   let received = 0
   let serializes = false
   // The error of a held record of this transaction. librdkafka has never seen that record.
@@ -54,9 +57,11 @@ function partitioned(producer, partitioner, options) {
     return count > 0 ? count : admin.requestCount(topic, timeout)
   }
 
-  const needsCount = ({ partition, key }) => placement.needsCount(partition, key)
+  const needsCount = (topic, { partition, key }) => placementOf(topic).needsCount(partition, key)
   const partitionOf = (topic, record) =>
-    needsCount(record) ? placement.partition(topic, record.key, counts.known(topic)) : record.partition
+    needsCount(topic, record)
+      ? placementOf(topic).partition(topic, record.key, counts.known(topic))
+      : record.partition
   const mustWait = (topic, needs) => held.has(topic) || (needs && counts.known(topic) === undefined)
 
   function hold(topic, record, reject) {
@@ -70,7 +75,7 @@ function partitioned(producer, partitioner, options) {
   function receive(record) {
     received += 1
     const { topic, value, opaque } = record
-    const needs = needsCount(record)
+    const needs = needsCount(topic, record)
     if (!mustWait(topic, needs)) return produce(inner(), record, partitionOf(topic, record))
     const kept = snapshot(record)
     const handOver = () => produce(inner(), kept, partitionOf(topic, kept))
@@ -79,7 +84,7 @@ function partitioned(producer, partitioner, options) {
 
   function sendToStandIn(options) {
     const { topic, messages } = options
-    const toPlace = messages.filter(needsCount)
+    const toPlace = messages.filter((message) => needsCount(topic, message))
     return new Promise((resolve, reject) => {
       const handOver = () => {
         for (const message of toPlace) message.partition = partitionOf(topic, message)
@@ -94,12 +99,12 @@ function partitioned(producer, partitioner, options) {
     const client = inner()
     // Without an inner client the producer is not connected, and says so.
     if (!client) return producer.send(options)
-    isLeftToClient ??= placement.isSetIn(client.globalConfig)
-    if (isLeftToClient) return producer.send(options)
+    const placement = placementOf(options.topic)
+    if (placement.isSetIn(client.globalConfig)) return producer.send(options)
     divert(client)
     for (const message of options.messages) {
       // No serializer changes a null key. If it is refused, nothing of the call is sent.
-      if ((message.key ?? null) === null && needsCount(message)) placement.checkNullKey()
+      if ((message.key ?? null) === null && needsCount(options.topic, message)) placement.checkNullKey()
       // The client replaces null and a missing partition. Its inner client would use its default.
       const given = 'partition' in message && message.partition !== null ? message.partition : -1
       message.partition = new Diversion(given, receive)

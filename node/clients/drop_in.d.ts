@@ -10,6 +10,15 @@ export type Unassigned = 'client' | 'round_robin' | 'sticky' | 'error'
 
 /** Options besides the partitioner's name. */
 export interface Options {
+  /**
+   * The partitioners of single topics, by exact topic name, such as `{ orders: 'librdkafka' }`. All
+   * other topics use the partitioner that is named before the options, which is then required. Name
+   * the client's own partitioner there, so that their keys do not move.
+   *
+   * A key that cannot be a topic's name, such as a pattern, throws a `RangeError` with the code `input`.
+   */
+  topics?: Readonly<Record<string, string>> | undefined
+  /** Where unassigned records go, in every topic. The default is `client`. */
   unassigned?: Unassigned | undefined
   /** @deprecated Use `unassigned`. */
   unkeyed?: Unassigned | undefined

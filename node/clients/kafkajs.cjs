@@ -3,23 +3,33 @@
 // A partitioner for kafkajs.
 
 const native = require('#native')
-const { openDropIn } = require('./open_drop_in.cjs')
+const { createTopicLookup, openDropIns } = require('./open_drop_in.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
+const CLIENT = {
+  formatCall: (name) => `createPartitioner('${name}')`,
+  defaultName: "'kafkajs', or 'kafkajs@1' before version 2",
+  fetchesCounts: false,
+}
+
 function createPartitioner(partitioner, options) {
-  const [handle] = openDropIn(partitioner, options, false)
-  return partitionerOf(handle)
+  // kafkajs 2 matches Java, so a call without arguments moves no key and needs no warning.
+  const name = arguments.length === 0 ? 'java' : partitioner
+  return partitionerOf(openDropIns(CLIENT, name, options))
 }
 
 // Called with a record, this is the partitioner. Called without one, as kafkajs does once per
 // producer, it makes another partitioner with its own state. So it works with one call too many;
 // otherwise kafkajs would use a function as the partition and drop the record.
-function partitionerOf(handle) {
-  const unassignedPartition = unassignedTopics(handle)
+function partitionerOf(dropIns) {
+  const forTopic = createTopicLookup(dropIns, ([handle]) => ({
+    handle,
+    unassignedPartition: unassignedTopics(handle),
+  }))
   // kafkajs reuses a topic's array until it reads the metadata again.
   const complete = new WeakSet()
   return (record) => {
-    if (record === undefined) return partitionerOf(handle)
+    if (record === undefined) return partitionerOf(dropIns)
     const { topic, partitionMetadata, message } = record
     const partitions = partitionMetadata.length
     if (!complete.has(partitionMetadata)) {
@@ -29,6 +39,7 @@ function partitionerOf(handle) {
     if (message.partition !== null && message.partition !== undefined) {
       return native.givenPartition(named(message.partition), partitions)
     }
+    const { handle, unassignedPartition } = forTopic(topic)
     const placed = native.dropInPartition(written(message.key), handle, partitions)
     return placed ?? unassignedPartition(topic, partitions, available(partitionMetadata))
   }

@@ -5,8 +5,31 @@
 const native = require('#native')
 const { random } = require('../runtime/random.cjs')
 const { limitsOf, partitionerIn } = require('./librdkafka_client.cjs')
-const { openDropIn } = require('./open_drop_in.cjs')
+const { createTopicLookup, openDropIns } = require('./open_drop_in.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
+
+// Validates a wrapper's arguments. `placementOf` returns a topic's `LibrdkafkaPlacement`, and
+// `clientLimits` returns a client's limits, with the option `refreshInterval` if it was given.
+function openPlacements(description, partitioner, options) {
+  const dropIns = openDropIns(description, partitioner, options)
+  const [, , , refreshInterval] = dropIns.unlisted
+  const hasRefreshInterval = options?.refreshInterval !== undefined
+  // Kept for each client, since every held record needs them and reading the settings is slow.
+  const limitsByClient = new WeakMap()
+
+  function clientLimits(client) {
+    let limits = limitsByClient.get(client)
+    if (limits === undefined) {
+      limits = limitsOf(client)
+      if (hasRefreshInterval) limits.refresh = refreshInterval
+      if (client) limitsByClient.set(client, limits)
+    }
+    return limits
+  }
+
+  const placementOf = createTopicLookup(dropIns, (dropIn) => new LibrdkafkaPlacement(dropIn))
+  return { placementOf, clientLimits }
+}
 
 class LibrdkafkaPlacement {
   #handle
@@ -14,38 +37,20 @@ class LibrdkafkaPlacement {
   #unassignedPartition
   #leavesNullKey
   #setting
-  #refreshInterval
-  // Kept for each client, since every held record needs them and reading the settings is slow.
-  #limits = new WeakMap()
+  #isSet
 
-  constructor(partitioner, options) {
-    const [handle, unassigned, , refreshInterval, leavesNullKey, setting] = openDropIn(
-      partitioner,
-      options,
-      true,
-    )
+  constructor([handle, unassigned, , , leavesNullKey, setting]) {
     this.#handle = handle
     this.#unassigned = unassigned
     this.#unassignedPartition = unassignedTopics(handle)
     this.#leavesNullKey = leavesNullKey
     this.#setting = setting
-    if (options?.refreshInterval !== undefined) this.#refreshInterval = refreshInterval
   }
 
-  // The client's limits, with the option `refreshInterval` if it was given.
-  limits(client) {
-    let limits = this.#limits.get(client)
-    if (limits === undefined) {
-      limits = limitsOf(client)
-      limits.refresh = this.#refreshInterval ?? limits.refresh
-      if (client) this.#limits.set(client, limits)
-    }
-    return limits
-  }
-
-  // Whether librdkafka does the same by itself with this configuration.
+  // Whether librdkafka does the same by itself with the producer's configuration, which is read once.
   isSetIn(config) {
-    return Boolean(config) && partitionerIn(config) === this.#setting
+    this.#isSet ??= Boolean(config) && partitionerIn(config) === this.#setting
+    return this.#isSet
   }
 
   // Whether the record's partition is chosen here.
@@ -87,4 +92,4 @@ function sent(key) {
   return end === -1 ? text : text.slice(0, end)
 }
 
-module.exports = { LibrdkafkaPlacement }
+module.exports = { openPlacements }

@@ -5,30 +5,38 @@
 
 const native = require('#native')
 const { CODES, clientError, requestCount } = require('./librdkafka_client.cjs')
-const { LibrdkafkaPlacement } = require('./librdkafka_placement.cjs')
+const { openPlacements } = require('./librdkafka_placement.cjs')
 const { PartitionCounts } = require('./partition_counts.cjs')
 
 // How long `fetchPartitionCount` tries, in milliseconds.
 const WAIT = 30_000
 const WANTED = 'a Producer or HighLevelProducer of node-rdkafka'
+const CLIENT = {
+  formatCall: (name) => `partitioned(producer, '${name}')`,
+  defaultName: "'node-rdkafka'",
+  fetchesCounts: true,
+}
 
 function partitioned(producer, partitioner, options) {
   if (typeof producer?.produce !== 'function' || typeof producer.getMetadata !== 'function') {
     native.refuseArgument('producer', WANTED, producer)
   }
-  const placement = new LibrdkafkaPlacement(partitioner, options)
+  const { placementOf, clientLimits } = openPlacements(CLIENT, partitioner, options)
   const counts = new PartitionCounts(
     (topic, timeout) => requestCount(producer, topic, timeout),
-    () => placement.limits(producer),
+    () => clientLimits(producer),
   )
   producer.prependListener?.('ready', (_, metadata) => counts.resume(metadata))
-  // Only the topic configuration counts in both clients: node-rdkafka ignores the global one.
-  const isLeftToClient = placement.isSetIn(producer.topicConfig)
+  // Only Confluent's client has this method.
+  const isConfluent = producer.setPollInBackground !== undefined
+  // Without a topic configuration, Confluent's client uses the global one, and node-rdkafka uses an
+  // empty one. An object with neither is no real client, so its partitioner is unknown.
+  const { topicConfig, globalConfig } = producer
+  const config = topicConfig ?? (isConfluent ? globalConfig : globalConfig && {})
   // The topics whose records failed here in this transaction. librdkafka has never seen those.
   const uncounted = new Set()
-  // The setting `partition` replaces null. Only in node-rdkafka, which lacks this method of
-  // Confluent's client, it replaces undefined too.
-  const defaultsUndefined = producer.setPollInBackground === undefined
+  // The setting `partition` replaces null. Only in node-rdkafka, it replaces undefined too.
+  const defaultsUndefined = !isConfluent
 
   async function fetchPartitionCount(topic) {
     const until = performance.now() + WAIT
@@ -40,7 +48,8 @@ function partitioned(producer, partitioner, options) {
   function partitionOf(topic, partition, key) {
     const isDefault = partition === null || (partition === undefined && defaultsUndefined)
     const given = isDefault ? producer.defaultPartition : partition
-    if (isLeftToClient || !placement.needsCount(given, key)) return given
+    const placement = placementOf(topic)
+    if (placement.isSetIn(config) || !placement.needsCount(given, key)) return given
     const partitions = counts.known(topic)
     if (partitions === undefined) {
       uncounted.add(topic)

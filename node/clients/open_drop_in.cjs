@@ -5,13 +5,11 @@
 // of which plugs into one Kafka client.
 
 const native = require('#native')
-const { withUnassigned } = require('../runtime/deprecated.cjs')
+const { defaultPartitioner, withUnassigned } = require('../runtime/deprecated.cjs')
 
 /**
- * Validates the arguments of a drop-in. The deprecated option `unkeyed` is accepted too.
- *
- * Returns `[handle, unassigned, needsCount, refreshInterval, leavesNullKey, setting]`, as defined
- * in `crates/copartition-node/src/exports/drop_in.rs`:
+ * One validated partitioner: `[handle, unassigned, needsCount, refreshInterval, leavesNullKey,
+ * setting]`, as defined in `crates/copartition-node/src/exports/drop_in.rs`.
  *
  * - `handle` identifies the drop-in in later native calls.
  * - `unassigned` names the policy for records whose key does not determine the partition.
@@ -21,14 +19,98 @@ const { withUnassigned } = require('../runtime/deprecated.cjs')
  * - `setting` is the value of librdkafka's `partitioner` setting that gives the same partitions, or
  *   an empty string if there is none.
  *
- * @param {any} partitioner The partitioner's name. The default is `java`.
- * @param {any} options
- * @param {boolean} fetchesCounts Whether the drop-in fetches partition counts itself, and so
+ * @typedef {ReturnType<typeof native.openDropIn>} DropIn
+ */
+
+/**
+ * @typedef {object} DropIns The partitioners of one producer.
+ * @property {[string, DropIn][]} listed Each topic of the option `topics`, with its partitioner.
+ * @property {DropIn} unlisted The partitioner of all other topics.
+ */
+
+/**
+ * @typedef {object} Client Describes the drop-in for one Kafka client.
+ * @property {(name: string) => string} formatCall Returns the code that creates the drop-in.
+ * @property {string} defaultName The name of the client's default partitioner, for messages.
+ * @property {boolean} fetchesCounts Whether the drop-in fetches partition counts itself, and so
  *   accepts the option `refreshInterval`.
  */
-function openDropIn(partitioner, options, fetchesCounts) {
-  const name = partitioner === undefined ? 'java' : partitioner
-  return native.openDropIn(name, withUnassigned(options), fetchesCounts)
+
+/** Kafka's rule for topic names. It accepts `orders.eu`, and rejects the pattern `orders.*`. */
+const TOPIC_NAME = /^(?!\.\.?$)[\w.-]{1,249}$/
+
+/**
+ * Validates the arguments of a drop-in. The deprecated option `unkeyed` is accepted too.
+ *
+ * @param {Client} client
+ * @param {any} partitioner The name of the partitioner for the topics that `topics` does not list.
+ * @param {any} options
+ * @returns {DropIns}
+ */
+function openDropIns(client, partitioner, options) {
+  const topics = options?.topics
+  if (partitioner === undefined && topics !== undefined) {
+    const message =
+      'with topics, name the partitioner of all other topics too, got undefined: ' +
+      `the client's default is ${client.defaultName}`
+    throw Object.assign(new TypeError(message), { code: 'unknown_partitioner' })
+  }
+
+  /** @param {any} name */
+  const open = (name) => native.openDropIn(name, withUnassigned(options), client.fetchesCounts)
+  const unlisted = open(partitioner === undefined ? defaultPartitioner(client) : partitioner)
+
+  /** @type {DropIns['listed']} */
+  const listed = []
+  for (const [topic, name] of readTopics(topics)) {
+    try {
+      listed.push([topic, open(name)])
+    } catch (/** @type {any} */ error) {
+      const message = `topics[${JSON.stringify(topic)}]: ${error.message}`
+      throw Object.assign(new error.constructor(message), { code: error.code })
+    }
+  }
+  return { listed, unlisted }
 }
 
-module.exports = { openDropIn }
+/**
+ * Returns the entries of the option `topics`, and throws if a key cannot be the name of a topic.
+ *
+ * @param {any} topics
+ * @returns {[string, unknown][]}
+ */
+function readTopics(topics) {
+  if (topics === undefined) return []
+  // A Map or a Promise has no entries as an object, so it would silently list no topic.
+  if (Object.prototype.toString.call(topics) !== '[object Object]') {
+    native.refuseArgument('topics', "a plain object such as { orders: 'java' }", topics)
+  }
+
+  const entries = Object.entries(topics)
+  for (const [topic] of entries) {
+    if (TOPIC_NAME.test(topic)) continue
+    const message =
+      `topics must have exact topic names, without patterns, got ${JSON.stringify(topic)}: ` +
+      'a name has 1 to 249 ASCII letters, digits, dots, underscores or hyphens'
+    throw Object.assign(new RangeError(message), { code: 'input' })
+  }
+  return entries
+}
+
+/**
+ * Calls `create` for each partitioner, and returns a function that looks up a topic's result.
+ *
+ * @template T
+ * @param {DropIns} dropIns
+ * @param {(dropIn: DropIn) => T} create
+ * @returns {(topic: string) => T}
+ */
+function createTopicLookup({ listed, unlisted }, create) {
+  const fallback = create(unlisted)
+  if (listed.length === 0) return () => fallback
+
+  const byTopic = new Map(listed.map(([topic, dropIn]) => [topic, create(dropIn)]))
+  return (topic) => byTopic.get(topic) ?? fallback
+}
+
+module.exports = { createTopicLookup, openDropIns }

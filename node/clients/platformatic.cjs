@@ -4,7 +4,7 @@
 
 const { subscribe } = require('node:diagnostics_channel')
 const native = require('#native')
-const { openDropIn } = require('./open_drop_in.cjs')
+const { createTopicLookup, openDropIns } = require('./open_drop_in.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
 // The client computes the remainder of the returned number by its own count, which it may read
@@ -12,15 +12,26 @@ const { unassignedTopics } = require('./unassigned_topics.cjs')
 // possible one is used.
 const ANY_COUNT = 2 ** 31 - 1
 const GIVEN = 'given by the client, as @platformatic/kafka does from 1.33.0 on'
+const CLIENT = {
+  formatCall: (name) => `partitioner('${name}')`,
+  defaultName: "'platformatic'",
+  fetchesCounts: false,
+}
 
 function partitioner(partitioner, options) {
-  const [handle, unassigned, needsCount] = openDropIn(partitioner, options, false)
+  const forTopic = createTopicLookup(openDropIns(CLIENT, partitioner, options), createTopicPartitioner)
+  return (...given) => {
+    const [message, key, context] = checked(given)
+    return forTopic(message?.topic)(message, key, context)
+  }
+}
+
+function createTopicPartitioner([handle, unassigned, needsCount]) {
   // The client's own round robin starts at 0.
   const unassignedPartition = unassignedTopics(handle, unassigned === 'client' ? () => 0 : undefined)
   if (needsCount) {
     watchSends()
-    return (...given) => {
-      const [message, key, context] = checked(given)
+    return (message, key, context) => {
       const { topic } = message
       if (native.dropInPartition(key, handle, 1) === null) return unassignedPartition(topic, ANY_COUNT)
       const sender = senders.get(message)
@@ -34,10 +45,8 @@ function partitioner(partitioner, options) {
       return sender === undefined ? valueOf() : { valueOf }
     }
   }
-  return (...given) => {
-    const [message, key] = checked(given)
-    return native.dropInDividend(key, handle) ?? unassignedPartition(message.topic, ANY_COUNT)
-  }
+  return (message, key) =>
+    native.dropInDividend(key, handle) ?? unassignedPartition(message.topic, ANY_COUNT)
 }
 
 // The producer of each message. A partitioner only gets its metadata, which may be old or missing.

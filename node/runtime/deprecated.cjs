@@ -55,6 +55,31 @@ function withUnassigned(options) {
   return unassigned === undefined ? { ...otherOptions, unassigned: unkeyed } : options
 }
 
+/** The drop-ins that have warned about a missing partitioner name. */
+const warnedClients = new Set()
+
+/**
+ * Returns the partitioner of a drop-in that was given no name, and warns once for each client.
+ *
+ * @param {{ formatCall(name: string): string, defaultName: string }} client
+ */
+function defaultPartitioner(client) {
+  if (!warnedClients.has(client)) {
+    warnedClients.add(client)
+    const message =
+      "copartition got no partitioner name, and uses Java's partitioner. " +
+      `To keep these partitions, write ${client.formatCall('java')}. ` +
+      `The client's default is ${client.defaultName}.`
+    // Hosts of the WebAssembly build may have no `process`.
+    if (typeof globalThis.process?.emitWarning === 'function') {
+      process.emitWarning(message, 'DeprecationWarning', 'missing_partitioner')
+    } else {
+      console.warn(message)
+    }
+  }
+  return 'java'
+}
+
 /**
  * Returns the deprecated functions `doctor`, `moves` and `split`, which `index.cjs` exports. It
  * passes in their replacements: `checkConfig`, `plan` and `splitKeys`.
@@ -84,4 +109,4 @@ function isNonArrayObject(value) {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-module.exports = { functions, withMember, withUnassigned }
+module.exports = { defaultPartitioner, functions, withMember, withUnassigned }

@@ -327,7 +327,7 @@ test('invalid arguments are refused at once', () => {
     [
       [own, 'java', { refresh: 1 }],
       'key_type',
-      /^options must be an object of unassigned, refreshInterval, got one with "refresh"$/,
+      /^options must be an object of topics, unassigned, refreshInterval, got one with "refresh"$/,
     ],
     [
       [own, 'java', { refreshInterval: 0 }],

@@ -235,7 +235,7 @@ test('a name or an option that is wrong is refused at once', () => {
       ['java', { unkeyd: 'sticky' }],
       TypeError,
       'key_type',
-      /^options must be an object of unassigned, got one with "unkeyd"$/,
+      /^options must be an object of topics, unassigned, got one with "unkeyd"$/,
     ],
     [['java', 'sticky'], TypeError, 'key_type', /^options must be an object, got string$/],
     [['java', null], TypeError, 'key_type', /^options must be an object, got null$/],

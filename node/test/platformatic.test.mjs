@@ -152,7 +152,7 @@ test('a name or an option that is wrong is refused at once', () => {
   assert.throws(() => partitioner('java', { unassigned: 'random' }), { code: 'unknown_unassigned' })
   assert.throws(() => partitioner('java', { refreshInterval: 1 }), {
     code: 'key_type',
-    message: 'options must be an object of unassigned, got one with "refreshInterval"',
+    message: 'options must be an object of topics, unassigned, got one with "refreshInterval"',
   })
 })
 

@@ -184,7 +184,7 @@ fn plan(env: Env, to_array: Value<'_>, options: Value<'_>) -> napi::Result<Strin
         })?;
 
         // A required option that is missing is read as undefined, which gives the usual error.
-        let undefined = Value::undefined(env)?;
+        let undefined = Value::new(&env, ())?;
         let count = partition_count::read(partitions.unwrap_or(undefined))?;
 
         let has_record_options = keys.is_some()

@@ -206,7 +206,7 @@ fn read_size(value: Value<'_>, chunk_name: &str, property: &str) -> Result<usize
 
 /// Evaluates JavaScript's `object?.name`.
 fn optional_property<'env>(object: Value<'env>, name: &CStr) -> Result<Value<'env>, CallError> {
-    if object.is_nullish()? { Value::undefined(object.env) } else { object.get_property(name) }
+    if object.is_nullish()? { object.new_in_same_call(()) } else { object.get_property(name) }
 }
 
 /// Returns the string that a JavaScript `Map` has for `key`, or an empty string if it has none.

@@ -15,7 +15,7 @@ impl<T: ToNapiValue> ToNapiValue for List<T> {
     unsafe fn to_napi_value(env: sys::napi_env, list: Self) -> Result<sys::napi_value> {
         let env = Env::from_raw(env);
         throw_on_error(env, || {
-            let array = Value::new(env, env.create_array(0)?)?;
+            let array = Value::new(&env, env.create_array(0)?)?;
             for (index, item) in list.0.into_iter().enumerate() {
                 array.define_property(&index.to_string(), item, PropertyAttributes::default())?;
             }

@@ -103,7 +103,7 @@ fn validate_options(options: Value<'_>, known_names: &[&CStr]) -> Result<(), Cal
         KeyFilter::Enumerable,
         KeyConversion::NumbersToStrings,
     )?;
-    let own_names = Value::new(options.env, own_names)?.map_elements(Value::to_string_lossy)?;
+    let own_names = Value::new(&options.env, own_names)?.map_elements(Value::to_string_lossy)?;
     let known_names: Vec<_> = known_names.iter().map(|name| name.to_string_lossy()).collect();
 
     // `flatten` skips the property keys that are symbols.

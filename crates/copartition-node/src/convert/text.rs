@@ -145,7 +145,7 @@ impl Value<'_> {
     /// Converts a value of any type to a string as JavaScript does. For an object, this may run the
     /// user's code.
     pub(crate) fn coerce_to_string(self) -> Result<String, CallError> {
-        let string = Value::new(self.env, self.as_object().coerce_to_string()?)?;
+        let string = Value::new(&self.env, self.as_object().coerce_to_string()?)?;
         Ok(string.to_string_lossy()?.unwrap_or_default())
     }
 

@@ -86,7 +86,7 @@ impl<'env> Value<'env> {
         let reference = self.env.get_instance_data::<AtMethodRef>()?;
         let at_method = reference.map(|reference| reference.get_value(&self.env)).transpose()?;
 
-        match Value::new(self.env, at_method)?.call_with_this(self, ()) {
+        match Value::new(&self.env, at_method)?.call_with_this(self, ()) {
             Ok(_) => Ok(false),
             Err(CallError::NodeApi(sys::Status::napi_pending_exception)) => {
                 let mut exception = ptr::null_mut();

@@ -46,17 +46,19 @@ impl ToNapiValue for Value<'_> {
 }
 
 impl<'env> Value<'env> {
-    /// Converts a Rust value to a JavaScript value.
+    /// Converts a Rust value to a JavaScript value. The result borrows the running call's `env`, as
+    /// napi's own values do, so that it cannot outlive that call.
     #[inline]
-    pub(crate) fn new(env: Env, value: impl ToNapiValue) -> Result<Self> {
-        let raw = value.into_unknown(&env)?.raw();
-        // SAFETY: the handle must be live, and napi has just created it in the current scope.
+    pub(crate) fn new(env: &'env Env, value: impl ToNapiValue) -> Result<Self> {
+        let raw = value.into_unknown(env)?.raw();
+        // SAFETY: the handle's scope must stay open. napi has just created the handle in the
+        // current scope, and the borrow of `env` ends with the call that owns that scope.
         Ok(unsafe { Self::from_raw(env.raw(), raw) })
     }
 
-    /// Returns JavaScript's `undefined`.
-    pub(crate) fn undefined(env: Env) -> Result<Self> {
-        Self::new(env, ())
+    /// Converts a Rust value to a JavaScript value that is valid for the same call as `self`.
+    pub(crate) fn new_in_same_call(self, value: impl ToNapiValue) -> Result<Self> {
+        Ok(Self { raw: Value::new(&self.env, value)?.raw, ..self })
     }
 
     /// Wraps a Node-API handle.
@@ -223,11 +225,11 @@ impl<'env> Value<'env> {
     ) -> Result<()> {
         let descriptor = sys::napi_property_descriptor {
             utf8name: ptr::null(),
-            name: Self::new(self.env, name)?.raw,
+            name: Value::new(&self.env, name)?.raw,
             method: None,
             getter: None,
             setter: None,
-            value: Self::new(self.env, value)?.raw,
+            value: Value::new(&self.env, value)?.raw,
             attributes: attributes.into(),
             data: ptr::null_mut(),
         };

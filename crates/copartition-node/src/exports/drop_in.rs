@@ -38,14 +38,16 @@ argument_types! {
 /// - `setting` is the value of librdkafka's `partitioner` setting that gives the same partitions,
 ///   or an empty string if there is none.
 #[napi(catch_unwind, ts_return_type = "[DropInHandle, string, boolean, number, boolean, string]")]
-fn open_drop_in(
-    env: Env,
+fn open_drop_in<'env>(
+    env: &'env Env,
     partitioner: PartitionerName,
     options: Value<'_>,
     fetches_counts: bool,
-) -> napi::Result<List<Value<'_>>> {
-    throw_on_error(env, || {
+) -> napi::Result<List<Value<'env>>> {
+    throw_on_error(*env, || {
         let (unassigned, refresh_interval) = read_options(options, |reader| {
+            // JavaScript reads `topics`, and calls this function for each of its partitioners.
+            reader.get_value(c"topics")?;
             let unassigned = reader.get(c"unassigned", |value, _| read_unassigned_policy(value))?;
             let refresh_interval = if fetches_counts {
                 reader.get(c"refreshInterval", read_refresh_interval)?

@@ -23,7 +23,7 @@ fn formatted_key<'env>(key: Value<'env>, options: Value<'env>) -> Result<Value<'
         let mut buffer = KeyBuffer::new();
         let mut encoded = Vec::new();
         match key_format::encode(key, KeyName::Single, format, &mut buffer, &mut encoded)? {
-            Some(bytes) => Value::new(key.env, BufferSlice::copy_from(&key.env, bytes)?),
+            Some(bytes) => key.new_in_same_call(BufferSlice::copy_from(&key.env, bytes)?),
             None => Ok(key),
         }
     })

@@ -220,8 +220,8 @@ fn session_windowed(
 
 /// Lists the values for which some serializer writes exactly the bytes of `key`.
 #[napi(catch_unwind, namespace = "key")]
-fn candidates(env: Env, key: Value<'_>) -> napi::Result<List<Value<'_>>> {
-    throw_on_error(env, || {
+fn candidates<'env>(env: &'env Env, key: Value<'_>) -> napi::Result<List<Value<'env>>> {
+    throw_on_error(*env, || {
         let bytes = key::copy_required(key, KeyName::Single)?;
         let objects = serializer::candidates(&bytes)
             .iter()
@@ -247,10 +247,10 @@ fn serialize_around<'env>(
 /// Converts a candidate to a JavaScript object. The timestamps of a window are far below 2^53, so
 /// they are exact as doubles.
 fn candidate_to_object<'env>(
-    env: Env,
+    env: &'env Env,
     candidate: &Candidate<'_>,
 ) -> Result<Value<'env>, CallError> {
-    let object = Value::new(env, Object::new(&env)?)?;
+    let object = Value::new(env, Object::new(env)?)?;
     let attributes = PropertyAttributes::default();
     object.define_property("form", candidate.form(), attributes)?;
     object.define_property("value", candidate.value(), attributes)?;
@@ -258,28 +258,20 @@ fn candidate_to_object<'env>(
     match candidate {
         Candidate::SchemaIdPrefix { schema_id, payload } => {
             object.define_property("schemaId", schema_id, attributes)?;
-            object.define_property(
-                "payload",
-                BufferSlice::copy_from(&env, payload)?,
-                attributes,
-            )?;
+            object.define_property("payload", BufferSlice::copy_from(env, payload)?, attributes)?;
         }
         Candidate::SchemaIdPrefixProtobuf { schema_id, message_indexes, payload }
         | Candidate::SchemaIdPrefixProtobufDeprecated { schema_id, message_indexes, payload } => {
             object.define_property("schemaId", schema_id, attributes)?;
             object.define_property("messageIndexes", List(message_indexes.clone()), attributes)?;
-            object.define_property(
-                "payload",
-                BufferSlice::copy_from(&env, payload)?,
-                attributes,
-            )?;
+            object.define_property("payload", BufferSlice::copy_from(env, payload)?, attributes)?;
         }
         Candidate::TimeWindowed { inner, start } => {
-            object.define_property("inner", BufferSlice::copy_from(&env, inner)?, attributes)?;
+            object.define_property("inner", BufferSlice::copy_from(env, inner)?, attributes)?;
             object.define_property("start", *start as f64, attributes)?;
         }
         Candidate::SessionWindowed { inner, start, end } => {
-            object.define_property("inner", BufferSlice::copy_from(&env, inner)?, attributes)?;
+            object.define_property("inner", BufferSlice::copy_from(env, inner)?, attributes)?;
             object.define_property("start", *start as f64, attributes)?;
             object.define_property("end", *end as f64, attributes)?;
         }

@@ -90,10 +90,10 @@ const FUNCTIONS: [(&str, Callback); 12] = [
     ("partition", callback!(partition)),
     ("place", callback!(partitioner_partition)),
     ("hash", callback!(partitioner_hash)),
-    ("murmur2", callback!(|arguments| hash_with(arguments, hash::murmur2))),
-    ("crc32", callback!(|arguments| hash_with(arguments, hash::crc32))),
-    ("fnv1a", callback!(|arguments| hash_with(arguments, hash::fnv1a))),
-    ("kafkajsLegacy", callback!(|arguments| hash_with(arguments, hash::kafkajs_legacy))),
+    ("murmur2", callback!(|key: [Value<'_>; 1]| hash_with(key, hash::murmur2))),
+    ("crc32", callback!(|key: [Value<'_>; 1]| hash_with(key, hash::crc32))),
+    ("fnv1a", callback!(|key: [Value<'_>; 1]| hash_with(key, hash::fnv1a))),
+    ("kafkajsLegacy", callback!(|key: [Value<'_>; 1]| hash_with(key, hash::kafkajs_legacy))),
     ("dropInPartition", callback!(drop_in::partition)),
     ("dropInDividend", callback!(drop_in::dividend)),
     ("unassignedPartition", callback!(drop_in::unassigned_partition)),
@@ -117,10 +117,10 @@ pub(crate) fn register(env: Env, mut exports: Object<'_>) -> napi::Result<()> {
 ///
 /// `env` and `info` must be the values that Node.js passed to the running callback.
 #[inline(always)]
-unsafe fn dispatch<'env, const N: usize, T: Into<Option<u32>>>(
+unsafe fn dispatch<const N: usize, T: Into<Option<u32>>>(
     env: sys::napi_env,
     info: sys::napi_callback_info,
-    function: impl FnOnce([Value<'env>; N]) -> Result<T, CallError>,
+    function: impl FnOnce([Value<'_>; N]) -> Result<T, CallError>,
 ) -> sys::napi_value {
     let mut argc = N;
     let mut argv = [ptr::null_mut(); N];
@@ -135,8 +135,8 @@ unsafe fn dispatch<'env, const N: usize, T: Into<Option<u32>>>(
         let arguments = argv.map(|raw| unsafe { Value::from_raw(env, raw) });
         // This match replaces napi's conversion of an `Option`, which is not inlined.
         Ok(match function(arguments)?.into() {
-            Some(number) => Value::new(env.into(), number)?.raw(),
-            None => Value::new(env.into(), Null)?.raw(),
+            Some(number) => Value::new(&env.into(), number)?.raw(),
+            None => Value::new(&env.into(), Null)?.raw(),
         })
     });
     returned.unwrap_or(ptr::null_mut())

@@ -1,0 +1,161 @@
+// The option `topics` of every drop-in, and the warning for a missing partitioner name.
+// tests/interop/broker/drop_ins/test_listed_topic.py tests the real producers against a broker.
+
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import { test } from 'node:test'
+import confluent from 'copartition/confluent'
+import { createPartitioner } from 'copartition/kafkajs'
+import rdkafka from 'copartition/node-rdkafka'
+import { partitioner } from 'copartition/platformatic'
+import { answers } from './real_clients.mjs'
+
+const COUNT = 6
+const partitionMetadata = [0, 1, 2, 3, 4, 5].map((partitionId) => ({ partitionId, leader: 1 }))
+
+/** Returns a mock of node-rdkafka's producer, whose `produce` returns the partition that it got. */
+const mockProducer = (fields) => ({
+  isConnected: () => true,
+  produce: (_, partition) => partition,
+  getMetadata: ({ topic }, done) =>
+    done(null, { topics: [{ name: topic, partitions: partitionMetadata }] }),
+  ...fields,
+})
+
+/** Returns a mock of Confluent's KafkaJS-style producer, whose `send` resolves to the partition. */
+function mockConfluentProducer(globalConfig) {
+  const client = mockProducer({ globalConfig, produce: (...args) => args[5].resolve(args[1]) })
+  return {
+    _getInternalClient: () => client,
+    dependentAdmin() {},
+    send: ({ topic, messages: [{ key, partition }] }) =>
+      new Promise((resolve, reject) => {
+        client.produce(topic, partition, null, key, 0, { resolve, reject })
+      }),
+  }
+}
+
+// Each function takes a drop-in's arguments, and returns a function from topic and key to partition.
+const DROP_INS = {
+  kafkajs(...args) {
+    const place = createPartitioner(...args)()
+    return (topic, key) => place({ topic, partitionMetadata, message: { key } })
+  },
+  platformatic(...args) {
+    const place = partitioner(...args)
+    const metadata = { topics: { get: () => ({ partitionsCount: COUNT }) } }
+    return (topic, key) => place({ topic }, key, { metadata }) % COUNT
+  },
+  confluent(...args) {
+    const producer = confluent.partitioned(mockConfluentProducer({ partitioner: 'fnv1a' }), ...args)
+    return (topic, key) => producer.send({ topic, messages: [{ key }] })
+  },
+  'node-rdkafka'(...args) {
+    const producer = rdkafka.partitioned(mockProducer(), ...args)
+    return async (topic, key) => {
+      await producer.fetchPartitionCount(topic)
+      return producer.produce(topic, -1, null, key)
+    }
+  },
+}
+
+const RECORDED = [...answers()].filter(([, key, count]) => key?.length > 0 && count === COUNT)
+
+for (const [client, open] of Object.entries(DROP_INS)) {
+  test(`${client}: each topic gets the partitions of the real client that it names`, async () => {
+    const topics = { orders: 'librdkafka:consistent_random', ['__proto__']: 'pykafka:hashing' }
+    const place = open('java', { topics })
+    const unlisted = ['orders.eu', 'Orders', 'constructor'].map((topic) => [topic, 'java'])
+    for (const [topic, name] of [...Object.entries(topics), ...unlisted]) {
+      const rows = RECORDED.filter(([source]) => source === name)
+      assert.ok(rows.length > 50, name)
+      for (const [, key, , expected] of rows) assert.equal(await place(topic, key), expected, topic)
+    }
+  })
+
+  test(`${client}: each topic has its own rule for null keys, and its own round robin`, async () => {
+    const topics = { hashed: 'librdkafka:murmur2', listed: 'sarama' }
+    const place = open('java', { topics, unassigned: 'round_robin' })
+    const used = { hashed: new Set(), listed: new Set(), unlisted: new Set() }
+    for (let round = 0; round < COUNT; round++) {
+      for (const topic of Object.keys(used)) used[topic].add(await place(topic, null))
+    }
+    assert.deepEqual([[...used.hashed], used.listed.size, used.unlisted.size], [[3], COUNT, COUNT])
+  })
+
+  test(`${client}: topics is validated at construction`, () => {
+    assert.throws(() => open(undefined, { topics: {} }), { code: 'unknown_partitioner' })
+    for (const name of ['jaba', undefined, 1]) {
+      const expected = { code: 'unknown_partitioner', message: /^topics\["orders"\]: / }
+      assert.throws(() => open('java', { topics: { orders: name } }), expected)
+    }
+    for (const topics of [null, 'orders', ['orders'], new Map([['orders', 'java']])]) {
+      assert.throws(() => open('java', { topics }), { code: 'key_type' })
+    }
+    for (const topic of ['', '.', '..', 'orders.*', '^orders', 'a,b', 'a\n', 'a'.repeat(250)]) {
+      assert.throws(() => open('java', { topics: { [topic]: 'java' } }), { code: 'input' })
+    }
+    for (const topic of ['a', '...', 'A.b_c-1', 'a'.repeat(249)]) {
+      open('java', { topics: { [topic]: 'java' } })
+    }
+  })
+}
+
+test('librdkafka itself places the topics that name its own partitioner', async () => {
+  const args = ['librdkafka', { topics: { orders: 'java' } }]
+  const promising = confluent.partitioned(mockConfluentProducer({}), ...args)
+  const producer = rdkafka.partitioned(mockProducer({ globalConfig: {} }), ...args)
+  for (const key of ['user-3', '', null]) {
+    assert.equal(await promising.send({ topic: 'users', messages: [{ key }] }), undefined)
+    assert.equal(producer.produce('users', -1, null, key), -1)
+  }
+  assert.equal(await promising.send({ topic: 'orders', messages: [{ key: 'user-3' }] }), 5)
+  assert.throws(() => producer.produce('orders', -1, null, 'user-3'), { code: 'count_unknown' })
+})
+
+test("only Confluent's client without a topic configuration uses the global partitioner", async () => {
+  const globalConfig = { partitioner: 'murmur2_random' }
+  for (const [fields, expected] of [
+    [{}, 5],
+    [{ setPollInBackground() {} }, -1],
+    [{ setPollInBackground() {}, topicConfig: {} }, 5],
+  ]) {
+    const producer = rdkafka.partitioned(mockProducer({ globalConfig, ...fields }), 'java')
+    await producer.fetchPartitionCount('orders')
+    assert.equal(producer.produce('orders', -1, null, 'user-3'), expected)
+  }
+})
+
+/** Makes a call of a drop-in twice in a new process, and returns what that printed on stderr. */
+function warningsOf(client, call) {
+  const program = `
+    const producer = { send() {}, dependentAdmin() {}, produce() {}, getMetadata() {} }
+    for (const _ of [1, 2]) require('copartition/${client}').${call}`
+  const { status, stderr } = spawnSync(process.execPath, ['-e', program], {
+    cwd: new URL('..', import.meta.url),
+    env: { ...process.env, NODE_NO_WARNINGS: '0' },
+    encoding: 'utf8',
+  })
+  assert.equal(status, 0, stderr)
+  return stderr.split('\n').filter((line) => line.includes('[missing_partitioner]'))
+}
+
+for (const [client, call] of [
+  ['kafkajs', 'createPartitioner(undefined)'],
+  ['platformatic', 'partitioner()'],
+  ['confluent', 'partitioned(producer)'],
+  ['node-rdkafka', 'partitioned(producer)'],
+]) {
+  test(`${client}: a missing name means Java, and warns once with a call that does not`, async (t) => {
+    const warnings = warningsOf(client, call)
+    assert.equal(warnings.length, 1)
+    assert.deepEqual(warningsOf(client, warnings[0].match(/write (.*'java'\))/)[1]), [])
+
+    t.mock.method(process, 'emitWarning', () => {})
+    assert.equal(await DROP_INS[client](undefined)('orders', Buffer.from('user-3')), 5)
+  })
+}
+
+test('kafkajs: a call without arguments does not warn', () => {
+  assert.deepEqual(warningsOf('kafkajs', 'createPartitioner()'), [])
+})
