@@ -2,6 +2,8 @@
 //!
 //! A [`cop_keys`] describes the column. A call that fails must not write any output.
 
+use core::mem::MaybeUninit;
+
 use copartition::{EmptyKey, Keys, NullKey, PartitionCount, Partitioner, Placement};
 
 use crate::{cop_keys, cop_status};
@@ -56,7 +58,7 @@ pub unsafe extern "C" fn cop_partition_batch(
         // and that the data does not change during this call.
         unsafe {
             keys.for_each_block(|first_row, block| {
-                let out = out.get_mut(first_row..).unwrap_or_default();
+                let out = zero_block(out, first_row, block.len());
                 Ok(partitioner.place_batch(block, count, out)?)
             })
         }
@@ -90,13 +92,13 @@ pub unsafe extern "C" fn cop_hash_batch(
     // not overlap the keys.
     let out = unsafe { borrow_output(out, out_len, keys.len()) };
     to_status(out.and_then(|out| {
-        // An empty batch reports `NoHash` even if the column has no block to hash.
+        // An empty batch reports `NoHash` before any output is written, even without a block.
         partitioner.hash_batch(&Keys::slices(&[]), &mut [])?;
         // SAFETY: the C caller guarantees that the column's pointers are valid for their lengths
         // and that the data does not change during this call.
         unsafe {
             keys.for_each_block(|first_row, block| {
-                let out = out.get_mut(first_row..).unwrap_or_default();
+                let out = zero_block(out, first_row, block.len());
                 Ok(partitioner.hash_batch(block, out)?)
             })
         }
@@ -134,8 +136,8 @@ pub unsafe extern "C" fn cop_count_batch(
     let Some(count) = PartitionCount::new(partitions.cast_unsigned()) else {
         return cop_status::PartitionCount;
     };
-    // SAFETY: the C caller guarantees that `unassigned` is NULL or writable, and that it overlaps
-    // no other argument.
+    // SAFETY: the C caller guarantees that `unassigned` is NULL or an initialized, writable counter
+    // that overlaps no other argument.
     let Some(unassigned) = (unsafe { unassigned.as_mut() }) else {
         return cop_status::NullPointer;
     };
@@ -144,6 +146,8 @@ pub unsafe extern "C" fn cop_count_batch(
     // that overlap no other argument.
     let counts = unsafe { borrow_output(counts, counts_len, count.get() as usize) };
     to_status(counts.and_then(|counts| {
+        // SAFETY: the C caller guarantees that it has set the counters, which this call adds to.
+        let counts = unsafe { assume_init(counts) };
         // SAFETY: the C caller guarantees that the column's pointers are valid for their lengths
         // and that the data does not change during this call.
         unsafe { check_no_key_is_refused(partitioner, keys, count) }?;
@@ -184,7 +188,8 @@ unsafe fn check_no_key_is_refused(
     unsafe { keys.for_each_block(check_block) }
 }
 
-/// Borrows the first `required_len` elements of a C output array that has `len` elements.
+/// Borrows the first `required_len` elements of a C output array that has `len` elements. They may
+/// be uninitialized.
 ///
 /// # Errors
 ///
@@ -199,7 +204,7 @@ unsafe fn borrow_output<'a, T>(
     start: *mut T,
     len: usize,
     required_len: usize,
-) -> Result<&'a mut [T], cop_status> {
+) -> Result<&'a mut [MaybeUninit<T>], cop_status> {
     if start.is_null() {
         return if required_len == 0 { Ok(&mut []) } else { Err(cop_status::NullPointer) };
     }
@@ -210,7 +215,30 @@ unsafe fn borrow_output<'a, T>(
     // SAFETY: the checks above show that `start` is non-NULL and aligned, and that the slice is at
     // most `isize::MAX` bytes. The caller guarantees exclusive access to `len` elements, which is
     // at least `required_len`.
-    Ok(unsafe { core::slice::from_raw_parts_mut(start, required_len) })
+    Ok(unsafe { core::slice::from_raw_parts_mut(start.cast(), required_len) })
+}
+
+/// Sets `len` elements of `out` to zero, starting at `first_row`, and returns them as the
+/// initialized slice that the core needs. Call it only after every check that can fail.
+fn zero_block<T: Copy + Default>(
+    out: &mut [MaybeUninit<T>],
+    first_row: usize,
+    len: usize,
+) -> &mut [T] {
+    let block = out.get_mut(first_row..first_row + len).unwrap_or_default();
+    block.fill(MaybeUninit::new(T::default()));
+    // SAFETY: every element must be initialized, and `fill` has just written all of them.
+    unsafe { assume_init(block) }
+}
+
+/// Converts a slice of `MaybeUninit<T>` to a slice of `T`.
+///
+/// # Safety
+///
+/// Every element must be initialized.
+unsafe fn assume_init<T>(slice: &mut [MaybeUninit<T>]) -> &mut [T] {
+    // SAFETY: `MaybeUninit<T>` has the layout of `T`, and the caller guarantees valid values.
+    unsafe { core::slice::from_raw_parts_mut(slice.as_mut_ptr().cast(), slice.len()) }
 }
 
 /// Converts the result of a batch operation to the status that C gets.
