@@ -12,6 +12,7 @@ from importlib.metadata import version
 
 import confluent_kafka
 import floor_python
+import mmh3
 from kafka.partitioner.default import murmur2 as kafka_python_murmur2
 from murmurhash2 import murmurhash2
 
@@ -40,16 +41,18 @@ CANDIDATES = {
     "murmurhash2": (murmurhash2, f"(f(KEY, {SEED}) & 0x7fffffff) % 12"),
     "confluent_kafka.murmur2": (confluent_kafka.murmur2, "f(KEY, 12)"),
     "kafka-python": (kafka_python_murmur2, "(f(KEY) & 0x7fffffff) % 12"),
+    "murmur2": (copartition.murmur2, "f(key)"),
+    "mmh3.hash": (mmh3.hash, "f(key)"),
     "no-op": (floor_python.noop, "f(key, 12)"),
     "empty loop": (None, "None"),
 }
-NO_ANSWER = ("no-op", "empty loop")
+NO_ANSWER = ("murmur2", "mmh3.hash", "no-op", "empty loop")
 
 
 def main():
     gc.disable()
     print("version", "CPython", sys.version.split()[0], sep="\t")
-    for package in ("copartition", "confluent-kafka", "kafka-python", "murmurhash2"):
+    for package in ("copartition", "confluent-kafka", "kafka-python", "mmh3", "murmurhash2"):
         print("version", package, version(package), sep="\t")
     for kind in ("bytes", "str"):
         loops = {name: loop(*made, kind) for name, made in CANDIDATES.items()}

@@ -34,3 +34,15 @@ def test_common_calls_take_the_fast_path_and_match_the_fallback(
         # The fast path does not handle `key_format`, so this call uses the fallback.
         assert call(key_format=None) == fast_result
         assert _calls_passed_on() == fallback_calls + 1
+
+
+@pytest.mark.parametrize("name", ["murmur2", "crc32", "fnv1a", "kafkajs_legacy"])
+def test_hashes_take_the_fast_path_and_match_the_fallback(name: str) -> None:
+    function = getattr(copartition, name)
+    assert function.__name__ == name
+    for key in ("", "kafka", "müller", b"\xff\0", "ж" * 2000):
+        fallback_calls = _calls_passed_on()
+        fast_result = function(key)
+        assert _calls_passed_on() == fallback_calls
+        assert function(key, key_format=None) == fast_result
+        assert _calls_passed_on() == fallback_calls + 1

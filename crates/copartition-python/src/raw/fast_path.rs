@@ -1,22 +1,23 @@
-//! Fast paths for `partition` and `Partitioner.partition`, which are called for every record.
+//! Fast paths for the calls that are made for every record: `partition`, `Partitioner.partition`
+//! and the hash functions.
 //!
 //! pyo3's argument handling takes longer than hashing a short key. So when the module is loaded,
-//! [`install`] replaces each of the two with a plain C function, [`trampoline`]. That function
-//! computes the partition itself if the arguments are exactly `bytes`, `str` and `int`. For every
+//! [`install`] replaces each of them with a plain C function, [`trampoline`]. That function
+//! computes the result itself if the arguments are exactly `bytes`, `str` and `int`. For every
 //! other call, and for every error, it calls the *fallback*: the function that pyo3 generated from
-//! [`crate::exports::partitioner`].
+//! [`crate::exports::partitioner`] or [`crate::exports::hash`].
 //!
-//! The benchmark is `benches/single.py` (`cargo xtask bench single`), which compares both calls
+//! The benchmark is `benches/single.py` (`cargo xtask bench single`), which compares the calls
 //! with a hand-written C extension and with other libraries. See "one key in Python" in
 //! `docs/benchmarks.md`, and the section "Python" of `benches/results/single.md`.
 
 use std::cell::Cell;
-use std::ffi::{CString, c_int, c_long};
+use std::ffi::{CString, c_int};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::OnceLock;
 use std::{mem, ptr, slice};
 
-use copartition::{PartitionCount, Placement};
+use copartition::{PartitionCount, Placement, hash};
 use pyo3::exceptions::PyImportError;
 use pyo3::ffi::{self, Py_ssize_t, PyCFunctionFastWithKeywords, PyObject};
 use pyo3::intern;
@@ -38,31 +39,35 @@ fn _calls_passed_on() -> u64 {
     FALLBACK_CALLS.get()
 }
 
-/// Replaces `partition` and `Partitioner.partition` in the module with their fast paths.
+/// Replaces `partition`, `Partitioner.partition` and the hash functions with their fast paths.
 ///
 /// # Safety
 ///
-/// `module` must be this extension module during its initialization, so that both are still the
+/// `module` must be this extension module during its initialization, so that they are still the
 /// functions that pyo3 generated.
 pub(crate) unsafe fn install(module: &Bound<'_, PyModule>) -> PyResult<()> {
     module.setattr("_calls_passed_on", wrap_pyfunction!(_calls_passed_on, module)?)?;
-    // SAFETY: both functions need the attribute that they replace to be pyo3's, which the caller
+    // SAFETY: each call needs the attribute that it replaces to be pyo3's, which the caller
     // guarantees.
     unsafe {
-        replace_function(module)?;
+        replace_function::<PartitionFunction>(module)?;
+        replace_function::<Murmur2Function>(module)?;
+        replace_function::<Crc32Function>(module)?;
+        replace_function::<Fnv1aFunction>(module)?;
+        replace_function::<KafkajsLegacyFunction>(module)?;
         replace_method(module.py())
     }
 }
 
-/// Replaces the module-level function `partition`.
+/// Replaces the module-level function that `T` names.
 ///
 /// # Safety
 ///
-/// `module.partition` must still be the function that pyo3 generated.
-unsafe fn replace_function(module: &Bound<'_, PyModule>) -> PyResult<()> {
-    let fallback = module.getattr("partition")?;
-    // SAFETY: `fallback` must be pyo3's `partition`, which the caller guarantees.
-    let definition = unsafe { define_trampoline::<PartitionFunction>(&fallback) }?;
+/// The module's attribute must still be the function that pyo3 generated.
+unsafe fn replace_function<T: FastPath>(module: &Bound<'_, PyModule>) -> PyResult<()> {
+    let fallback = module.getattr(T::NAME)?;
+    // SAFETY: `fallback` must be pyo3's function, which the caller guarantees.
+    let definition = unsafe { define_trampoline::<T>(&fallback) }?;
     let module_name = module.name()?;
 
     // SAFETY: `PyCFunction_GetSelf` needs a C function, which `define_trampoline` has checked. The
@@ -73,7 +78,7 @@ unsafe fn replace_function(module: &Bound<'_, PyModule>) -> PyResult<()> {
         let function = ffi::PyCFunction_NewEx(definition, receiver, module_name.as_ptr());
         Bound::from_owned_ptr_or_err(module.py(), function)?
     };
-    module.setattr("partition", function)
+    module.setattr(T::NAME, function)
 }
 
 /// Replaces the method `Partitioner.partition`.
@@ -113,29 +118,34 @@ struct CallArguments<'a, 'py> {
 
 /// A Python function or method that has a fast path.
 trait FastPath {
+    /// The name of the function in Python.
+    const NAME: &str;
+
     /// Returns the static that stores the fallback, the function that pyo3 generated.
     fn fallback() -> &'static OnceLock<PyCFunctionFastWithKeywords>;
 
-    /// Returns the key's partition, or `None` if the fallback must handle the call. It never leaves
+    /// Returns the call's result, or `None` if the fallback must handle the call. It never leaves
     /// a Python exception set.
     ///
     /// # Safety
     ///
     /// `call` must hold the arguments with which Python is currently calling this function.
-    unsafe fn try_partition(call: &CallArguments<'_, '_>) -> Option<u32>;
+    unsafe fn try_call(call: &CallArguments<'_, '_>) -> Option<u32>;
 }
 
 /// The fast path of `Partitioner.partition(key)`.
 struct PartitionMethod;
 
 impl FastPath for PartitionMethod {
+    const NAME: &str = "partition";
+
     fn fallback() -> &'static OnceLock<PyCFunctionFastWithKeywords> {
         static FALLBACK: OnceLock<PyCFunctionFastWithKeywords> = OnceLock::new();
         &FALLBACK
     }
 
     #[inline]
-    unsafe fn try_partition(call: &CallArguments<'_, '_>) -> Option<u32> {
+    unsafe fn try_call(call: &CallArguments<'_, '_>) -> Option<u32> {
         // Only a call with one positional argument and no keywords takes the fast path.
         let (&[key], 1) = (call.values, call.positional_count) else { return None };
 
@@ -153,13 +163,15 @@ impl FastPath for PartitionMethod {
 struct PartitionFunction;
 
 impl FastPath for PartitionFunction {
+    const NAME: &str = "partition";
+
     fn fallback() -> &'static OnceLock<PyCFunctionFastWithKeywords> {
         static FALLBACK: OnceLock<PyCFunctionFastWithKeywords> = OnceLock::new();
         &FALLBACK
     }
 
     #[inline]
-    unsafe fn try_partition(call: &CallArguments<'_, '_>) -> Option<u32> {
+    unsafe fn try_call(call: &CallArguments<'_, '_>) -> Option<u32> {
         let py = call.py;
 
         // Match the arguments to the parameters `key`, `partitions` and `partitioner`.
@@ -202,6 +214,34 @@ impl FastPath for PartitionFunction {
         }
     }
 }
+
+/// Defines the fast path of a hash function, which has the same name in Python and in the core.
+macro_rules! hash_fast_path {
+    ($type:ident, $function:ident) => {
+        struct $type;
+
+        impl FastPath for $type {
+            const NAME: &str = stringify!($function);
+
+            fn fallback() -> &'static OnceLock<PyCFunctionFastWithKeywords> {
+                static FALLBACK: OnceLock<PyCFunctionFastWithKeywords> = OnceLock::new();
+                &FALLBACK
+            }
+
+            #[inline]
+            unsafe fn try_call(call: &CallArguments<'_, '_>) -> Option<u32> {
+                let (&[data], 1) = (call.values, call.positional_count) else { return None };
+                // SAFETY: the argument must be alive, which Python guarantees during the call.
+                unsafe { borrow_bytes(call.py, data) }.map(hash::$function)
+            }
+        }
+    };
+}
+
+hash_fast_path!(Murmur2Function, murmur2);
+hash_fast_path!(Crc32Function, crc32);
+hash_fast_path!(Fnv1aFunction, fnv1a);
+hash_fast_path!(KafkajsLegacyFunction, kafkajs_legacy);
 
 /// Returns the position of the parameter of `partition` that a keyword names.
 ///
@@ -279,11 +319,11 @@ unsafe fn define_trampoline<T: FastPath>(
     // CPython takes a C function's signature from the start of its docstring.
     let signature = fallback.getattr("__text_signature__")?;
     let docstring = fallback.getattr("__doc__")?;
-    let docstring = CString::new(format!("partition{signature}\n--\n\n{docstring}"))?;
+    let docstring = CString::new(format!("{}{signature}\n--\n\n{docstring}", T::NAME))?;
 
-    // The definition and the docstring are leaked, because Python uses them until the process ends.
+    // The definition and its strings are leaked, because Python uses them until the process ends.
     Ok(Box::into_raw(Box::new(ffi::PyMethodDef {
-        ml_name: c"partition".as_ptr(),
+        ml_name: CString::new(T::NAME)?.into_raw(),
         ml_meth: ffi::PyMethodDefPointer { PyCFunctionFastWithKeywords: trampoline::<T> },
         ml_flags: CALLING_CONVENTION,
         ml_doc: docstring.into_raw(),
@@ -321,11 +361,10 @@ unsafe extern "C" fn trampoline<T: FastPath>(
 
     // A panic is ignored here. It happens again in the fallback, where pyo3 makes it an exception.
     // SAFETY: `call` must describe the current call, and was built from its arguments above.
-    let result = catch_unwind(AssertUnwindSafe(|| unsafe { T::try_partition(&call) }));
-    if let Ok(Some(partition)) = result {
-        // A partition is below 2^31, so it fits in a C `long` on every platform.
+    let result = catch_unwind(AssertUnwindSafe(|| unsafe { T::try_call(&call) }));
+    if let Ok(Some(number)) = result {
         // SAFETY: the thread must be attached, which the caller guarantees.
-        return unsafe { ffi::PyLong_FromLong(partition as c_long) };
+        return unsafe { ffi::PyLong_FromLongLong(number.into()) };
     }
 
     FALLBACK_CALLS.set(FALLBACK_CALLS.get() + 1);

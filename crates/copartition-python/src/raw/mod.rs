@@ -1,5 +1,5 @@
-//! Speeds up the two calls that a program makes for every record, `partition` and
-//! `Partitioner.partition`, by using CPython's C API instead of pyo3.
+//! Speeds up the calls that a program makes for every record, such as `partition` and `murmur2`,
+//! by using CPython's C API instead of pyo3.
 //!
 //! [`fast_path`] has the entry points, and [`name_cache`] caches the lookup of partitioner names.
 
