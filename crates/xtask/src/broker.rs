@@ -96,7 +96,7 @@ fn prepare_programs(
     write_ndjson(&workspace.target_path("broker/streams.ndjson"), streams.as_slice())?;
 
     // A runner is a command with which a test runs a source file of its own, such as `go run`.
-    let runners = failures.record(programs::prepare_runners(workspace, clients));
+    let runners = failures.record(programs::prepare_runners(workspace, clients, all));
     write_ndjson(&workspace.target_path("broker/runners.ndjson"), &runners.unwrap_or_default())?;
 
     // The example `obeys` checks whether the partitions that a real producer chose for records

@@ -10,12 +10,14 @@
 //! | `by_rule` | finds the clients that use a rule |
 //! | `fix` | finds the settings for all likely clients of a rule |
 //! | `skew_causes` | names the clients that put many records on one partition |
+//! | `recipe` | has code for the client APIs without a drop-in line |
 //! | `policy`, `snippet` | word key policies, and show code to paste |
 
 mod by_rule;
 mod catalogue;
 mod fix;
 mod policy;
+mod recipe;
 mod settings;
 mod skew_causes;
 mod snippet;

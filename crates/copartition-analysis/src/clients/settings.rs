@@ -12,6 +12,7 @@ use copartition::{
 use serde::Serialize;
 
 use super::policy::{describe_policy, is_unassigned_policy};
+use super::recipe::Recipe;
 use super::snippet::{add_declarations, add_snippets};
 use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 use crate::deprecated;
@@ -77,6 +78,9 @@ pub struct Settings {
     /// `drop_in`.
     #[serde(skip)]
     snippets: Vec<Snippet>,
+    /// The code for an API of the client that `snippets` does not cover.
+    #[serde(skip)]
+    recipe: Option<&'static Recipe>,
 }
 
 /// How the partitioner to match places an empty or null key, and how the configured client does.
@@ -151,6 +155,7 @@ pub fn find_matching_settings(client: &str, like: &str) -> Result<Settings, Erro
             .zip(row)
             .is_some_and(|(current, advised)| current.partitioner == advised.partitioner),
         snippets: drop_in_snippets(client, like),
+        recipe: Recipe::find(client, like),
     })
 }
 
@@ -220,6 +225,11 @@ impl Settings {
         format!("{}{}{}", self.client, version.unwrap_or_default(), setting.unwrap_or_default())
     }
 
+    /// Returns whether the report shows code that uses copartition.
+    fn has_code(&self) -> bool {
+        !self.snippets.is_empty() || self.recipe.is_some()
+    }
+
     /// Returns what must be true for the code in `snippets` to work, if anything.
     fn snippet_condition(&self) -> Option<&'static str> {
         self.snippets.first()?.condition
@@ -257,14 +267,17 @@ impl Settings {
             report.add_facts([("note", format!("{note}. {hint}"))]);
         }
         add_snippets(&mut report, &self.snippets);
+        if let Some(recipe) = self.recipe {
+            recipe.add_to(&mut report, target);
+        }
         report.add_facts(self.assumptions());
 
         // If there is no code to paste either, it may be easier to change the target's client.
         let can_match_this_client = |other: &str| {
             find_matching_settings(other, &name)
-                .is_ok_and(|reverse| reverse.possible || !reverse.snippets.is_empty())
+                .is_ok_and(|reverse| reverse.possible || reverse.has_code())
         };
-        if self.snippets.is_empty()
+        if !self.has_code()
             && let Some(target_row) = resolve(target).ok().and_then(|resolved| resolved.client)
             && can_match_this_client(target_row.name)
         {
@@ -332,6 +345,9 @@ impl Settings {
         report.add_facts(partitioner.into_iter().chain(hook));
         add_snippets(&mut report, &self.snippets);
         report.add_facts(self.snippet_condition().map(|condition| ("only if", condition.into())));
+        if let Some(recipe) = self.recipe {
+            recipe.add_to(&mut report, target);
+        }
         report
     }
 

@@ -57,15 +57,23 @@ pub(super) fn build_streams_application(
 }
 
 /// Returns the commands with which a test runs a source file of its own: `go run` with the Go
-/// clients, and a Python that has FastStream.
-pub(super) fn prepare_runners(workspace: &Workspace, clients: &ClientList) -> Result<Vec<Value>> {
+/// clients, and a Python that has FastStream. `all` adds one that has Quix Streams.
+pub(super) fn prepare_runners(
+    workspace: &Workspace,
+    clients: &ClientList,
+    all: bool,
+) -> Result<Vec<Value>> {
     let mut go = go::command(workspace)?;
     go.current_dir(workspace.path("examples/go")).arg("run").args(go::FAST_BUILD_OPTIONS);
 
-    let faststream = clients.newest("faststream")?.install_python_package(workspace)?;
-    python::install_wheel(workspace, faststream.get_program().as_ref())?;
-
-    Ok(vec![sender_to_json("go", &go, ""), sender_to_json("faststream", &faststream, "")])
+    let mut runners = vec![sender_to_json("go", &go, "")];
+    let frameworks: &[&str] = if all { &["faststream", "quixstreams"] } else { &["faststream"] };
+    for name in frameworks {
+        let interpreter = clients.newest(name)?.install_python_package(workspace)?;
+        python::install_wheel(workspace, interpreter.get_program().as_ref())?;
+        runners.push(sender_to_json(name, &interpreter, ""));
+    }
+    Ok(runners)
 }
 
 fn sender_to_json(name: &str, command: &Command, setting: &str) -> Value {
