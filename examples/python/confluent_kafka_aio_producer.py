@@ -6,8 +6,6 @@
 import asyncio
 import sys
 
-from confluent_kafka.aio import AIOProducer
-
 import copartition
 
 KEYS = [*(f"user-{number}" for number in range(1, 7)), None, ""]
@@ -15,17 +13,9 @@ NAMES = {None: "no key", "": "empty key"}
 
 
 async def main(bootstrap: str, topic: str) -> None:
-    producer = AIOProducer({"bootstrap.servers": bootstrap})
-    metadata = await producer.list_topics(topic, timeout=30)
-    java = copartition.Partitioner("java", len(metadata.topics[topic].partitions))
-
-    deliveries = []
-    for key in KEYS:
-        partition = java.partition(key)
-        # With -1 the client chooses. With None it sends some records twice and others never.
-        if partition is None:
-            partition = -1
-        deliveries.append(await producer.produce(topic, "hello", key, partition=partition))
+    conf = {"bootstrap.servers": bootstrap}
+    producer = copartition.confluent.AIOProducer(conf, partitioner="java")
+    deliveries = [await producer.produce(topic, "hello", key) for key in KEYS]
     await producer.flush()
     for key, delivery in zip(KEYS, deliveries, strict=True):
         print(f"{NAMES.get(key, key)} -> partition {(await delivery).partition()}")

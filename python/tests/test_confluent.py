@@ -428,7 +428,8 @@ def test_the_other_spelling_of_partitioner_is_ignored_with_a_warning(murmur2: st
 
 @pytest.mark.parametrize("make", [confluent.Producer, confluent.SerializingProducer])
 def test_the_deprecated_default_partitioner_is_java(make: Any) -> None:
-    producer, delivered = make(MOCK), Delivered()
+    with pytest.warns(FutureWarning):
+        producer, delivered = make(MOCK), Delivered()
     for key in USERS:
         producer.produce("orders", key=key, on_delivery=delivered)
     assert dict(delivered.of(producer)) == USERS

@@ -52,8 +52,8 @@ def test_the_keyword_unkeyed_is_accepted_in_place_of_unassigned() -> None:
         for drop_in in (module.partitioner(**old_keyword), module.Partitioner(**old_keyword)):
             assert (drop_in.partitioner, drop_in.unkeyed) == ("java", "error")
     for producer in (
-        confluent.Producer({}, **old_keyword),
-        confluent.SerializingProducer({}, **old_keyword),
+        confluent.Producer({}, partitioner="java", **old_keyword),
+        confluent.SerializingProducer({}, partitioner="java", **old_keyword),
     ):
         with pytest.raises(copartition.Error, match="without a key"):
             producer.produce("orders", value=b"no key")

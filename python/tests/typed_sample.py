@@ -199,3 +199,11 @@ if TYPE_CHECKING:
         pass
 
 print(java.partition("user-3"))
+
+
+async def send_with_asyncio() -> None:
+    producer = await confluent.AsyncSerializingProducer[int, str](
+        {}, partitioner="confluent-kafka", topics={"orders": "java"}
+    )
+    await producer.produce("orders", 42, "paid")
+    confluent.AIOProducer({})  # type: ignore[call-arg]

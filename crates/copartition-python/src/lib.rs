@@ -5,7 +5,7 @@
 //! converts its key with [`convert::key`].
 //!
 //! - [`exports`] has the classes and functions that users call.
-//! - [`raw`] has fast paths for the two calls that are made for every record.
+//! - [`raw`] has fast paths for the calls that are made for every record.
 //! - [`convert`] converts single values and errors.
 //! - [`columns`] processes batches of keys: lists, NumPy arrays and Arrow columns.
 //! - `analysis`, behind the cargo feature of that name, has the topic analysis functions.
@@ -99,8 +99,9 @@ mod _native {
 
     #[pymodule_init]
     fn init(module: &Bound<'_, PyModule>) -> PyResult<()> {
+        crate::convert::error::set_default_codes(module.py())?;
         crate::exports::deprecated::add_attributes(module)?;
-        // SAFETY: `install` needs this module's `partition` functions to be those that pyo3
+        // SAFETY: `install` needs this module's functions to be those that pyo3
         // generated. This is the module's initializer, and nothing has replaced them yet.
         unsafe { crate::raw::fast_path::install(module) }
     }

@@ -1,6 +1,6 @@
 """Installs a partitioner in the librdkafka instance of a confluent-kafka producer.
 
-If librdkafka has an equivalent built-in partitioner, it is selected with the `partitioner` setting.
+If one of librdkafka's partitioners fits all topics, it is selected with the `partitioner` setting.
 Otherwise librdkafka loads copartition's native module as a plugin, which registers a C callback
 (see `librdkafka_plugin.rs`). The plugin has to call librdkafka, so most of this module is about
 finding the addresses of librdkafka's functions.
@@ -11,50 +11,104 @@ from __future__ import annotations
 import ctypes
 import os
 import sys
-from collections.abc import Callable
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
 from confluent_kafka import cimpl
 
 from copartition import _native
-from copartition._native import DropIn, LibrdkafkaPlugin
+from copartition._native import DropIn, Error, LibrdkafkaPlugin
 
 _PLUGINS_SETTING = "plugin.library.paths"
+_LINGER_SETTING = "sticky.partitioning.linger.ms"
+_DEFAULT_LINGER_MS = 10
 _HINT = (
     "use confluent-kafka's own wheel and no other librdkafka, or give a confluent_kafka.Producer "
-    "the partition of each record from copartition.partition(...), with -1 instead of None"
+    "the partition of each serialized key from copartition.partition(...), with -1 instead of None"
 )
 
 
-def create_with_partitioner(
-    drop_in: DropIn, conf: dict[str, Any], create: Callable[[dict[str, Any]], object]
-) -> LibrdkafkaPlugin | None:
-    """Calls `create` with `conf` plus the settings that make librdkafka use `drop_in`.
+class Partitioning:
+    """The partitioners of one producer, which must keep this object for its lifetime.
 
-    `drop_in` is a partitioner together with a policy for records whose key does not determine a
-    partition. `create` is the constructor of confluent-kafka's producer.
-
-    Returns the plugin, or `None` if none is needed. The producer must keep the plugin alive.
+    Each `DropIn` is a partitioner together with a policy for records whose key does not determine a
+    partition. `default` applies to the topics that are not in `topics`.
     """
-    built_in_partitioner = drop_in._librdkafka_setting
-    if built_in_partitioner:
-        create(conf | {"partitioner": built_in_partitioner})
-        return None
 
-    # Our plugin comes first, because it would overwrite the topic settings of an earlier plugin.
-    plugin_paths = [path for path in (_plugin_path(), conf.get(_PLUGINS_SETTING)) if path]
-    conf = conf | {_PLUGINS_SETTING: ";".join(plugin_paths)}
-    if not drop_in.leaves_keyless:
-        # `drop_in` handles null keys itself instead of leaving them to librdkafka. librdkafka calls
-        # the partitioner for a null key only if its own sticky partitioning is off.
-        conf["sticky.partitioning.linger.ms"] = 0
+    def __init__(self, default: DropIn, topics: dict[str, DropIn]) -> None:
+        self._default = default
+        self._topics = topics
+        self._drop_ins = {default, *topics.values()}
+        # The plugin holds the state of the native callback, which is reset and given to another
+        # producer once the plugin is dropped.
+        self._plugin: LibrdkafkaPlugin | None = None
+        self.can_refuse = any(map(_can_refuse, self._drop_ins))
 
-    # librdkafka loads the plugin during `create`, and the plugin then calls `_find_function`.
-    plugin = LibrdkafkaPlugin.install(drop_in, _find_function, lambda: create(conf))
-    if plugin is None:
-        raise RuntimeError(f"librdkafka did not load the plugin {_plugin_path()}: {_HINT}")
-    return plugin
+    def check_key(self, topic: str, key: Any) -> None:
+        """Raises `Error` if the topic's partitioner refuses the key. The callback cannot raise."""
+        # Whether a key is refused does not depend on the partition count.
+        self._topics.get(topic, self._default).partition_of(key, 1)
+
+    @contextmanager
+    def install(self, conf: dict[str, Any]) -> Iterator[dict[str, Any]]:
+        """Yields `conf` plus our settings. The `with` block must create the producer from them."""
+        built_in = self._default._librdkafka_setting
+        if built_in and all(drop_in._librdkafka_setting == built_in for drop_in in self._drop_ins):
+            yield conf | {"partitioner": built_in}
+            return
+
+        # Our plugin comes first, because it would overwrite the topic settings of an earlier one.
+        plugin_paths = [path for path in (_plugin_path(), conf.get(_PLUGINS_SETTING)) if path]
+        conf = conf | {_PLUGINS_SETTING: ";".join(plugin_paths)}
+        # With a single partitioner, the callback never has to stand in for librdkafka's stickiness.
+        linger_ms = _read_linger_ms(conf) if self._topics else 0
+        if not all(drop_in.leaves_keyless for drop_in in self._drop_ins):
+            # librdkafka calls the partitioner for a null key only if its own stickiness is off.
+            conf[_LINGER_SETTING] = 0
+
+        failures: list[BaseException] = []
+
+        def create_plugin(stack: list[int]) -> LibrdkafkaPlugin | None:
+            try:
+                self._plugin = LibrdkafkaPlugin(
+                    self._default, self._topics, linger_ms, lambda name: _find_function(name, stack)
+                )
+            except BaseException as error:
+                # The caller is librdkafka, which an exception cannot pass through.
+                failures.append(error)
+            return self._plugin
+
+        factory = LibrdkafkaPlugin.factory()
+        token = factory.set(create_plugin)
+        try:
+            yield conf
+        finally:
+            factory.reset(token)
+        if failures:
+            raise failures.pop()
+        if self._plugin is None:
+            raise RuntimeError(f"librdkafka did not load the plugin {_plugin_path()}: {_HINT}")
+
+
+def _can_refuse(drop_in: DropIn) -> bool:
+    """Returns whether `drop_in` refuses some keys, that is, raises `Error` for them."""
+    try:
+        # Whether a key is refused depends only on whether it is null, empty or non-empty.
+        for key in (None, b"", b"key"):
+            drop_in.partition_of(key, 1)
+    except Error:
+        return True
+    return False
+
+
+def _read_linger_ms(conf: Mapping[str, Any]) -> int:
+    """Returns how long the plain client would keep a sticky partition, in milliseconds."""
+    value = conf.get(_LINGER_SETTING, _DEFAULT_LINGER_MS)
+    if not str(value).isdecimal():
+        raise ValueError(f"{_LINGER_SETTING} must be a non-negative integer, got {value!r}")
+    return int(value)
 
 
 def _plugin_path() -> str:

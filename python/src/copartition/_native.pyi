@@ -1,4 +1,5 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextvars import ContextVar
 from typing import Any, Final, Literal, Protocol, Self, SupportsIndex, TypeAlias, final, overload
 from uuid import UUID
 
@@ -224,7 +225,8 @@ class Error(ValueError):
     The codes are `partition_count`, `unknown_partitioner`, `unknown_client`, `unknown_unassigned`,
     `refused`, `unassigned`, `no_hash`, `key_range`, `offsets` for an invalid column,
     `input` for records or options that a topic analysis function rejects, and `no_analysis` if the
-    package was built without those functions.
+    package was built without those functions. An error that was rebuilt from its `args` alone, as by
+    Celery, has the code `unknown`.
 
     >>> try:
     ...     copartition.partition('user-3', 0)
@@ -280,15 +282,33 @@ class Login:
 @final
 class LibrdkafkaPlugin:
     """The partitioner callback of one producer. The producer must keep this object for its lifetime."""
-    @classmethod
-    def install(
-        cls, drop_in: DropIn, find: Callable[[str, list[int]], int], create: Callable[[], object]
-    ) -> LibrdkafkaPlugin | None:
-        """Calls `create`, which must create a producer with this library in `plugin.library.paths`.
-        Returns `None` if librdkafka did not load the plugin.
+    def __new__(
+        cls,
+        default: DropIn,
+        topics: dict[str, DropIn],
+        sticky_linger_ms: int,
+        find: Callable[[str], int],
+    ) -> Self: ...
+    @staticmethod
+    def factory() -> ContextVar[Callable[[list[int]], LibrdkafkaPlugin | None]]:
+        """staticmethod(function) -> method
 
-        `find` must return the address of a function in the client's librdkafka. Its arguments are
-        the function's name, and the return addresses on the stack while the plugin is being loaded.
+        Convert a function to be a static method.
+
+        A static method does not receive an implicit first argument.
+        To declare a static method, use this idiom:
+
+             class C:
+                 @staticmethod
+                 def f(arg1, arg2, ...):
+                     ...
+
+        It can be called either on the class (e.g. C.f()) or on an instance
+        (e.g. C().f()). Both the class and the instance are ignored, and
+        neither is passed implicitly as the first argument to the method.
+
+        Static methods in Python are similar to those found in Java or C++.
+        For a more advanced concept, see the classmethod builtin.
         """
 
 @final

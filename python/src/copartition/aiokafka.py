@@ -13,6 +13,7 @@ from copartition._deprecated.keywords import takes_unkeyed
 from copartition._extra_arguments import explains_extra_arguments
 from copartition._native import DropIn
 from copartition._requirement import requirement
+from copartition._topics import topics_not_supported
 
 with requirement("copartition.aiokafka needs aiokafka", "aiokafka", "aiokafka"):
     from aiokafka.partitioner import DefaultPartitioner  # type: ignore[import-untyped]
@@ -57,7 +58,12 @@ class Partitioner(DropIn, DefaultPartitioner):  # type: ignore[misc]
 
 @takes_unkeyed
 @explains_extra_arguments("aiokafka", most=1)
-def partitioner(partitioner: str = "java", *, unassigned: Unassigned = "client") -> Partitioner:
+def partitioner(
+    partitioner: str = "java",
+    *,
+    unassigned: Unassigned = "client",
+    topics: None = None,
+) -> Partitioner:
     """Makes the partitioner of an `AIOKafkaProducer`, or the `producer_partitioner` of faust.
 
     `partitioner` is `client[@version][:setting]`, as `copartition.partitioners()` lists them.
@@ -65,11 +71,14 @@ def partitioner(partitioner: str = "java", *, unassigned: Unassigned = "client")
     records without a key; `round_robin` uses one partition after the other, and `sticky` one
     partition for 10 ms; `error` raises `Error` with the code `unassigned`.
 
-    Raises `Error` with the code `unknown_partitioner` or `unknown_unassigned`.
+    Raises `Error` with the code `unknown_partitioner` or `unknown_unassigned`, and `TypeError` for
+    `topics`: aiokafka does not pass the topic, so use a second producer.
 
     >>> from aiokafka import AIOKafkaProducer
     >>> def producer(servers):
     ...     place = copartition.aiokafka.partitioner('librdkafka:consistent_random')
     ...     return AIOKafkaProducer(bootstrap_servers=servers, partitioner=place)
     """
+    if topics is not None:
+        raise topics_not_supported("aiokafka")
     return Partitioner(partitioner, unassigned)

@@ -12,8 +12,8 @@ in confluent-kafka.
 
 from __future__ import annotations
 
-import warnings
 from collections.abc import Mapping
+from importlib import import_module
 from typing import TYPE_CHECKING, Any, Generic
 
 from copartition._requirement import requirement
@@ -26,12 +26,21 @@ with requirement(
 
 from copartition._confluent_batch import UNASSIGNED as _UNASSIGNED
 from copartition._confluent_batch import message_partition, produce_in_runs
+from copartition._confluent_conf import prepare_conf
+from copartition._deprecated.default_partitioner import warns_without_name
 from copartition._deprecated.keywords import takes_unkeyed
-from copartition._librdkafka import create_with_partitioner
-from copartition._native import DropIn, Error
+from copartition._librdkafka import Partitioning
+from copartition._native import DropIn
+from copartition._topics import create_per_topic
 
 if TYPE_CHECKING:
+    from asyncio import Future
+    from collections.abc import Generator
+    from typing import Self, type_check_only
+
     from confluent_kafka import Producer as _BaseProducer
+    from confluent_kafka.aio import AIOProducer as _BaseAIOProducer
+    from confluent_kafka.aio import AsyncSerializingProducer as _BaseAsyncSerializingProducer
     from typing_extensions import TypeVar
 
     from copartition._native import _Unassigned as Unassigned
@@ -62,15 +71,48 @@ else:
     ):
         """Accepts type arguments even in client versions whose own class is not generic."""
 
+    def _find_asyncio_class(name: str, submodule: str) -> type:
+        """Returns a class of `confluent_kafka.aio`, or for an older client a stub that raises."""
+        # The defining module is tried first, because a test may have mocked the public name.
+        for module in (f"confluent_kafka.aio.{submodule}", "confluent_kafka.aio"):
+            try:
+                return getattr(import_module(module), name)
+            except (ImportError, AttributeError) as error:
+                cause = error.with_traceback(None)
 
-# On both classes, `@takes_unkeyed` makes the constructor also accept `unkeyed=`, which is the
-# deprecated name of `unassigned=`.
-__all__ = ["Producer", "SerializingProducer"]
+        class Missing(Generic[_K, _V]):
+            def __new__(cls, *_arguments: object, **_keywords: object) -> Self:
+                raise ImportError(
+                    f"copartition.confluent.{name} needs confluent_kafka.aio.{name}: "
+                    "pip install --upgrade confluent-kafka"
+                ) from cause
+
+        return Missing
+
+    _BaseAIOProducer = _find_asyncio_class("AIOProducer", "producer")
+    _BaseAsyncSerializingProducer = _find_asyncio_class(
+        "AsyncSerializingProducer", "_AsyncSerializingProducer"
+    )
 
 
+__all__ = ["AIOProducer", "AsyncSerializingProducer", "Producer", "SerializingProducer"]
+
+
+def _create_partitioning(
+    partitioner: str, unassigned: Unassigned, topics: Mapping[str, str] | None
+) -> Partitioning:
+    """Validates the three arguments that our producers add to the client's."""
+    default = DropIn(partitioner, unassigned)
+    return Partitioning(default, create_per_topic(topics, lambda name: DropIn(name, unassigned)))
+
+
+# `@takes_unkeyed` makes a constructor also accept `unkeyed=`, the deprecated name of `unassigned=`.
 @takes_unkeyed
 class Producer(_BaseProducer):
     """A `confluent_kafka.Producer` that uses `partitioner`.
+
+    `topics` maps exact topic names to their own partitioners, and `partitioner` then applies to all
+    other topics. Leaving out `partitioner` is deprecated, and an error together with `topics`.
 
     `conf` and any other keywords are confluent-kafka's settings, but must not set librdkafka's
     `partitioner`. `unassigned` is the policy for records whose key does not determine a partition.
@@ -81,51 +123,32 @@ class Producer(_BaseProducer):
     `produce` raises `Error` with the code `refused` or `unassigned` if a record cannot get a
     partition. An explicit `partition` is used unchanged. The producer is thread-safe.
 
-    Raises `Error` with the code `unknown_partitioner` or `unknown_unassigned`, and `ValueError` for
-    a `partitioner` in `conf`.
+    Raises `Error` with the code `unknown_partitioner` or `unknown_unassigned`, or `input` for an
+    invalid topic name, and `ValueError` for a `partitioner` in `conf`.
 
     >>> producer = copartition.confluent.Producer({}, partitioner='java')
     >>> len(producer)
     0
     """
 
+    @warns_without_name
     def __init__(
         self,
         conf: Mapping[str, Any] | None = None,
         *,
         partitioner: str = "java",
         unassigned: Unassigned = "client",
+        topics: Mapping[str, str] | None = None,
         **more: Any,
     ) -> None:
         """Creates the underlying producer from `conf` and the other keywords."""
-        # A `DropIn` combines the partitioner with the policy for unassigned records.
-        drop_in = DropIn(partitioner, unassigned)
-        settings = {**(conf or {}), **more}
+        self._partitioning = _create_partitioning(partitioner, unassigned, topics)
+        # Levels 2 and 3 are the wrappers that the decorators add, and level 4 is the user's code.
+        settings = prepare_conf({**(conf or {}), **more}, partitioner, stacklevel=4)
+        with self._partitioning.install(settings) as settings:
+            super().__init__(settings)
 
-        # confluent-kafka also accepts topic settings in a nested dict. Move them to the top level,
-        # so that the checks below find a partitioner that is set there.
-        settings.update(settings.pop("default.topic.config", {}))
-
-        conflicting = settings.pop("partitioner", None)
-        if conflicting is not None:
-            raise ValueError(
-                f"conf must be without partitioner, got {conflicting!r}: "
-                "pass partitioner= besides conf, such as partitioner='librdkafka:murmur2_random'"
-            )
-        ignored = settings.pop("topic.partitioner", None)
-        if ignored is not None:
-            # This form of the setting only causes a warning, because released versions accept it.
-            message = f"topic.partitioner={ignored!r} has no effect beside {partitioner=}"
-            # Level 1 is this method, level 2 is the wrapper that `takes_unkeyed` adds, and level 3
-            # is the code that called `Producer(...)`.
-            warnings.warn(f"{message}: remove it from conf", stacklevel=3)
-
-        self._drop_in = drop_in
-        self._can_refuse = _can_refuse(drop_in)
-        # `_plugin` is never read, but must live as long as the producer. It holds the state of the
-        # native callback, which is reset and given to another producer once it is dropped.
-        self._plugin = create_with_partitioner(drop_in, settings, super().__init__)
-        if self._can_refuse:
+        if self._partitioning.can_refuse:
             # Only this instance gets a `produce` that checks keys, by becoming an instance of a
             # subclass. Other producers keep calling the client's `produce` without that overhead.
             current_class: type = type(self)
@@ -164,9 +187,8 @@ class Producer(_BaseProducer):
         produce(topic, [], partition, *arguments, **more)
         for message in messages:
             message.pop("_error", None)
-            if self._can_refuse and message_partition(message) == _UNASSIGNED:
-                # This raises if the key is refused, which does not depend on the partition count.
-                self._drop_in.partition_of(message.get("key"), 1)
+            if self._partitioning.can_refuse and message_partition(message) == _UNASSIGNED:
+                self._partitioning.check_key(topic, message.get("key"))
 
         # The client ignores the `partition` of individual messages. `produce_in_runs` therefore
         # makes one call for each run, which is a sequence of consecutive messages with the same
@@ -177,17 +199,6 @@ class Producer(_BaseProducer):
         return produce_in_runs(produce_run, messages)
 
 
-def _can_refuse(drop_in: DropIn) -> bool:
-    """Returns whether `drop_in` refuses some keys, that is, raises `Error` for them."""
-    try:
-        # Whether a key is refused depends only on whether it is null, empty or non-empty.
-        for key in (None, b"", b"key"):
-            drop_in.partition_of(key, 1)
-    except Error:
-        return True
-    return False
-
-
 class _KeyCheckMixin(_BaseProducer):
     """A mixin that checks each key in `produce`, since librdkafka's callback cannot raise.
 
@@ -195,7 +206,7 @@ class _KeyCheckMixin(_BaseProducer):
     `_with_key_check` for the order of the classes.
     """
 
-    _drop_in: DropIn
+    _partitioning: Partitioning
 
     def produce(
         self,
@@ -207,8 +218,7 @@ class _KeyCheckMixin(_BaseProducer):
         **more: Any,
     ) -> None:
         if partition == _UNASSIGNED:
-            # This raises if the key is refused, which does not depend on the partition count.
-            self._drop_in.partition_of(key, 1)
+            self._partitioning.check_key(topic, key)
         super().produce(topic, value, key, partition, *arguments, **more)
 
 
@@ -239,18 +249,18 @@ def _with_key_check(producer_class: type) -> type:
 
 
 class _PreconfiguredProducer(Producer):
-    """A `Producer` that takes `partitioner` and `unassigned` from an attribute.
+    """A `Producer` that takes `partitioner`, `unassigned` and `topics` from an attribute.
 
     `SerializingProducer` needs this base class, because confluent-kafka's `SerializingProducer`
     passes only `conf` to `super().__init__`. This class follows that one in the method resolution
-    order, so it receives the call and adds the two missing arguments.
+    order, so it receives the call and adds the missing arguments.
     """
 
-    _partitioner_settings: tuple[str, Unassigned]
+    _partitioner_settings: tuple[str, Unassigned, Mapping[str, str] | None]
 
     def __init__(self, conf: Mapping[str, Any]) -> None:
-        partitioner, unassigned = self._partitioner_settings
-        super().__init__(conf, partitioner=partitioner, unassigned=unassigned)
+        partitioner, unassigned, topics = self._partitioner_settings
+        super().__init__(conf, partitioner=partitioner, unassigned=unassigned, topics=topics)
 
 
 @takes_unkeyed
@@ -258,7 +268,7 @@ class SerializingProducer(_BaseSerializingProducer[_K, _V], _PreconfiguredProduc
     """A `confluent_kafka.SerializingProducer` that uses `partitioner`.
 
     The client's serializers run first, and the serialized key is hashed. `conf`, `partitioner`,
-    `unassigned` and the exceptions are the same as for `Producer`.
+    `unassigned`, `topics` and the exceptions are the same as for `Producer`.
 
     >>> from confluent_kafka.serialization import StringSerializer
     >>> conf = {'key.serializer': StringSerializer('utf_8')}
@@ -266,13 +276,112 @@ class SerializingProducer(_BaseSerializingProducer[_K, _V], _PreconfiguredProduc
     0
     """
 
+    @warns_without_name
     def __init__(
         self,
         conf: Mapping[str, Any],
         *,
         partitioner: str = "java",
         unassigned: Unassigned = "client",
+        topics: Mapping[str, str] | None = None,
     ) -> None:
         """Creates the underlying producer from `conf`."""
-        self._partitioner_settings = partitioner, unassigned
+        self._partitioner_settings = partitioner, unassigned, topics
         super().__init__(dict(conf))
+
+
+class _AsyncKeyCheckMixin(_BaseAIOProducer):
+    """A mixin that checks each serialized key before the client adds its record to a batch.
+
+    An error at a later point would fail the other records of the batch too.
+    """
+
+    _partitioning: Partitioning
+
+    async def produce(
+        self, topic: str, value: Any = None, key: Any = None, *arguments: Any, **more: Any
+    ) -> Future[Any]:
+        """Sends a record like the client's `produce`. A `partition` of `None` means -1."""
+        if message_partition(more) == _UNASSIGNED:
+            # With `partition=None`, the client would duplicate some records and lose others.
+            more.pop("partition", None)
+            if self._partitioning.can_refuse:
+                self._partitioning.check_key(topic, key)
+        return await super().produce(topic, value, key, *arguments, **more)
+
+
+class AIOProducer(_AsyncKeyCheckMixin):
+    """A `confluent_kafka.aio.AIOProducer` that uses `partitioner`.
+
+    `partitioner`, `unassigned`, `topics` and the exceptions are the same as for `Producer`. All
+    other arguments are the client's. Raises `ImportError` if the client has no such class.
+
+    >>> async def send(conf):
+    ...     async with copartition.confluent.AIOProducer(conf, partitioner='java') as producer:
+    ...         await producer.produce('orders', key='user-3', value='hello')
+    """
+
+    def __init__(
+        self,
+        producer_conf: Mapping[str, Any],
+        *arguments: Any,
+        partitioner: str,
+        unassigned: Unassigned = "client",
+        topics: Mapping[str, str] | None = None,
+        **more: Any,
+    ) -> None:
+        """Creates the underlying producer. An event loop must be running."""
+        self._partitioning = _create_partitioning(partitioner, unassigned, topics)
+        settings = prepare_conf(producer_conf, partitioner, stacklevel=2)
+        with self._partitioning.install(settings) as settings:
+            super().__init__(settings, *arguments, **more)
+
+
+class AsyncSerializingProducer(_BaseAsyncSerializingProducer[_K, _V], _AsyncKeyCheckMixin):
+    """A `confluent_kafka.aio.AsyncSerializingProducer` that uses `partitioner`.
+
+    The client's serializers run first, and the serialized key is hashed. The arguments and the
+    exceptions are the same as for `AIOProducer`. As in the client, the constructor must be awaited.
+
+    >>> async def create(conf):
+    ...     return await copartition.confluent.AsyncSerializingProducer(conf, partitioner='java')
+    """
+
+    def __init__(
+        self,
+        conf: Mapping[str, Any],
+        *,
+        partitioner: str,
+        unassigned: Unassigned = "client",
+        topics: Mapping[str, str] | None = None,
+        **more: Any,
+    ) -> None:
+        """Creates the serializers and the underlying producer."""
+        self._partitioning = _create_partitioning(partitioner, unassigned, topics)
+        settings = prepare_conf(conf, partitioner, stacklevel=3)
+        # The client's `__new__` returns a coroutine that awaits the result of `__init__`.
+        return self._create_producer(settings, more)  # type: ignore[return-value]  # noqa: PLE0101
+
+    async def _create_producer(self, conf: dict[str, Any], more: dict[str, Any]) -> None:
+        with self._partitioning.install(conf) as settings:
+            await super().__init__(settings, **more)
+
+    if TYPE_CHECKING:
+        # Type checkers cannot follow the client's `__new__`, so they see an awaitable instance.
+        @type_check_only
+        def __await__(self) -> Generator[Any, None, Self]:
+            """Waits until the producer has been created."""
+            raise NotImplementedError
+
+        # Unlike `AIOProducer`, the client's class takes the key before the value.
+        async def produce(  # type: ignore[override]
+            self,
+            topic: str,
+            key: _K | None = None,
+            value: _V | None = None,
+            partition: int | None = -1,
+            timestamp: int = 0,
+            headers: Any = None,
+        ) -> Future[Any]:
+            """Serializes and sends a record. It is the client's own method."""
+            raise NotImplementedError

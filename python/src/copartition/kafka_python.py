@@ -9,13 +9,16 @@ from __future__ import annotations
 
 import random
 import threading
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any, NoReturn
 
 from copartition import assign
+from copartition._deprecated.default_partitioner import requires_name_with_topics
 from copartition._deprecated.keywords import takes_unkeyed
 from copartition._extra_arguments import explains_extra_arguments, not_called
 from copartition._native import DropIn
 from copartition._requirement import requirement
+from copartition._topics import create_per_topic, topics_not_supported
 
 with requirement("copartition.kafka_python needs kafka-python 2 or 3", "kafka-python", "kafka"):
     import kafka.partitioner  # type: ignore[import-untyped]
@@ -122,9 +125,63 @@ class Partitioner(DropIn):
         return turn
 
 
+class _PerTopicPartitioner(Partitioner):
+    """A `Partitioner` that passes the records of some topics on to other partitioners."""
+
+    def __new__(
+        cls, partitioner: str, unassigned: Unassigned, topics: Mapping[str, str]
+    ) -> _PerTopicPartitioner:
+        return DropIn.__new__(cls, partitioner, unassigned)
+
+    def __init__(self, partitioner: str, unassigned: Unassigned, topics: Mapping[str, str]) -> None:
+        self._default = Partitioner(partitioner, unassigned)
+        self._topics = create_per_topic(topics, lambda name: Partitioner(name, unassigned))
+        names = {topic: drop_in.partitioner for topic, drop_in in self._topics.items()}
+        self._arguments = self.partitioner, unassigned, names
+
+    def partition(
+        self,
+        topic: str,
+        key: object = None,
+        serialized_key: bytes | None = None,
+        value: object = None,
+        serialized_value: bytes | None = None,
+        cluster: Any = None,
+    ) -> int:
+        drop_in = self._topics.get(topic, self._default)
+        return drop_in.partition(topic, key, serialized_key, value, serialized_value, cluster)
+
+    def on_new_batch(self, topic: str, cluster: Any, prev_partition: int) -> None:
+        self._topics.get(topic, self._default).on_new_batch(topic, cluster, prev_partition)
+
+    def __call__(self, key: object, all_partitions: object, available: object) -> NoReturn:
+        raise topics_not_supported("this client")
+
+    def __repr__(self) -> str:
+        return "partitioner({!r}, unassigned={!r}, topics={!r})".format(*self._arguments)
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, _PerTopicPartitioner) and self._arguments == other._arguments
+
+    def __ne__(self, other: object) -> bool:
+        return not self == other
+
+    def __hash__(self) -> int:
+        return hash(self._default)
+
+    def __reduce__(self) -> tuple[type, tuple[Any, ...]]:
+        return type(self), self._arguments
+
+
 @takes_unkeyed
 @explains_extra_arguments("kafka-python", most=1)
-def partitioner(partitioner: str = "java", *, unassigned: Unassigned = "client") -> Partitioner:
+@requires_name_with_topics
+def partitioner(
+    partitioner: str = "java",
+    *,
+    unassigned: Unassigned = "client",
+    topics: Mapping[str, str] | None = None,
+) -> Partitioner:
     """Makes the partitioner of a `KafkaProducer`, of kafka-python 2 and 3.
 
     `partitioner` is `client[@version][:setting]`, as `copartition.partitioners()` lists them.
@@ -133,14 +190,22 @@ def partitioner(partitioner: str = "java", *, unassigned: Unassigned = "client")
     partition until a batch is full (kafka-python 3) or for 10 ms; `error` raises `Error` with the
     code `unassigned`.
 
-    Raises `Error` with the code `unknown_partitioner` or `unknown_unassigned`.
+    `topics` maps exact topic names to their own partitioners. `partitioner` is then required, and
+    applies to all other topics. With kafka-python 2, `topics` raises `TypeError`.
+
+    Raises `Error` with the code `unknown_partitioner` or `unknown_unassigned`, or `input` for an
+    invalid topic name.
 
     >>> from kafka import KafkaProducer
     >>> def producer(servers):
     ...     place = copartition.kafka_python.partitioner('librdkafka:consistent_random')
     ...     return KafkaProducer(bootstrap_servers=servers, partitioner=place)
     """
-    return Partitioner(partitioner, unassigned)
+    if topics is None:
+        return Partitioner(partitioner, unassigned)
+    if not hasattr(kafka.partitioner, "Partitioner"):
+        raise topics_not_supported("kafka-python 2")
+    return _PerTopicPartitioner(partitioner, unassigned, topics)
 
 
 # kafka-python 2 does not have this class: it calls the partitioner.

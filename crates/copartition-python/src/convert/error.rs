@@ -15,7 +15,8 @@ pyo3::create_exception!(
 The codes are `partition_count`, `unknown_partitioner`, `unknown_client`, `unknown_unassigned`,
 `refused`, `unassigned`, `no_hash`, `key_range`, `offsets` for an invalid column,
 `input` for records or options that a topic analysis function rejects, and `no_analysis` if the
-package was built without those functions.
+package was built without those functions. An error that was rebuilt from its `args` alone, as by
+Celery, has the code `unknown`.
 
 >>> try:
 ...     copartition.partition('user-3', 0)
@@ -40,6 +41,12 @@ It is also raised for some other arguments of the wrong type, such as one that m
 key_type
 "
 );
+
+/// Gives both classes a `code`, for the instances that other code creates from a message alone.
+pub(crate) fn set_default_codes(py: Python<'_>) -> PyResult<()> {
+    py.get_type::<Error>().setattr("code", "unknown")?;
+    py.get_type::<KeyTypeError>().setattr("code", ErrorId::KeyType.as_str())
+}
 
 /// Converts an error of the core to `KeyTypeError` if its code is `key_type`, or else to `Error`.
 #[cold]

@@ -5,22 +5,24 @@
 //! as follows:
 //!
 //! 1. `copartition._librdkafka` adds this shared library to the producer's `plugin.library.paths`,
-//!    and calls [`LibrdkafkaPlugin::install`].
-//! 2. `install` stores the partitioner in [`INSTALLATION`], and creates the producer.
-//! 3. librdkafka loads the plugin and calls [`conf_init`] on the same thread (see
-//!    `rd_kafka_plugin_f_conf_init_t` in rdkafka.h), which registers [`partitioner_callback`].
+//!    stores a function in the context variable [`LibrdkafkaPlugin::factory`], and creates the
+//!    producer.
+//! 2. librdkafka loads the plugin and calls [`conf_init`] on the same thread (see
+//!    `rd_kafka_plugin_f_conf_init_t` in rdkafka.h).
+//! 3. `conf_init` gets a [`LibrdkafkaPlugin`] from that function, and registers
+//!    [`partitioner_callback`].
 
-use std::cell::Cell;
+use std::collections::HashMap;
 use std::ffi::{CStr, c_char, c_int, c_void};
-use std::hash::{BuildHasher, RandomState};
+use std::hash::{BuildHasher, BuildHasherDefault, Hasher, RandomState};
 use std::num::NonZeroUsize;
 use std::sync::{Mutex, PoisonError};
 use std::{mem, ptr, slice};
 
-use copartition::assign::{UnassignedTopic, UnassignedTopics};
-use copartition::librdkafka;
+use copartition::assign::{STICKY_LINGER_MS, UnassignedTopic, UnassignedTopics};
+use copartition::{Unassigned, librdkafka};
 use pyo3::prelude::*;
-use pyo3::types::PyType;
+use pyo3::sync::PyOnceLock;
 
 use crate::exports::drop_in::{DropIn, now_ms};
 
@@ -32,56 +34,56 @@ pub(crate) struct LibrdkafkaPlugin {
 
 #[pymethods]
 impl LibrdkafkaPlugin {
-    /// Calls `create`, which must create a producer with this library in `plugin.library.paths`.
-    /// Returns `None` if librdkafka did not load the plugin.
-    ///
-    /// `find` must return the address of a function in the client's librdkafka. Its arguments are
-    /// the function's name, and the return addresses on the stack while the plugin is being loaded.
-    #[classmethod]
-    fn install(
-        _class: &Bound<'_, PyType>,
-        drop_in: &DropIn,
-        find: Py<PyAny>,
-        create: &Bound<'_, PyAny>,
-    ) -> PyResult<Option<Self>> {
-        let pending = Installation::Pending { drop_in: *drop_in.as_core(), find_function: find };
-
-        // Restore the previous value even if `create` raises: this call may be nested in another.
-        let previous = INSTALLATION.replace(Some(pending));
-        let create_result = create.call0();
-        let installation = INSTALLATION.replace(previous);
-        create_result?;
-
-        match installation {
-            Some(Installation::Finished(plugin)) => plugin.map(Some),
-            _ => Ok(None),
-        }
-    }
-}
-
-impl LibrdkafkaPlugin {
     /// Creates a plugin, reusing a matching state from [`STATE_POOL`] if there is one.
-    fn new(drop_in: copartition::DropIn, api: LibrdkafkaApi) -> Self {
-        let is_reusable = |state: &CallbackState| {
-            state.drop_in.partitioner().name() == drop_in.partitioner().name()
-                && state.drop_in.unassigned() == drop_in.unassigned()
-                && state.api.is_same_library(&api)
-        };
+    ///
+    /// `find` must return the address of the named function in the client's librdkafka.
+    #[new]
+    fn new(
+        default: &DropIn,
+        topics: HashMap<String, Py<DropIn>>,
+        sticky_linger_ms: u64,
+        find: &Bound<'_, PyAny>,
+    ) -> PyResult<Self> {
+        // SAFETY: `find` must return real addresses in a library that stays loaded. It comes from
+        // `_librdkafka.py`, the only user of this private class, and looks names up in the client's
+        // librdkafka, which Python never unloads.
+        let api = unsafe { LibrdkafkaApi::load(find) }?;
+        let by_topic = topics
+            .into_iter()
+            .map(|(topic, drop_in)| (topic.into_bytes(), TopicPartitioner::new(drop_in.get())))
+            .collect();
+        let config = Config { default: TopicPartitioner::new(default), by_topic, sticky_linger_ms };
+
+        let is_reusable =
+            |state: &CallbackState| state.config == config && state.api.is_same_library(&api);
         let mut pool = STATE_POOL.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(index) = pool.iter().position(|state| is_reusable(state)) {
-            return Self { state: pool.swap_remove(index) };
+            return Ok(Self { state: pool.swap_remove(index) });
         }
 
-        let topics = Mutex::new(UnassignedTopics::new(drop_in.unassigned()));
-        Self { state: Box::leak(Box::new(CallbackState { drop_in, api, topics })) }
+        let topics = Mutex::new(NO_TOPICS);
+        Ok(Self { state: Box::leak(Box::new(CallbackState { config, api, topics })) })
+    }
+
+    /// Returns the context variable with the function that creates the next producer's plugin.
+    ///
+    /// The function gets the return addresses on the native stack, and returns `None` if it fails.
+    /// A thread-local variable would not do, because asyncio tasks create producers concurrently.
+    #[staticmethod]
+    fn factory(py: Python<'_>) -> PyResult<Bound<'_, PyAny>> {
+        static FACTORY: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
+        let variable = FACTORY.get_or_try_init(py, || {
+            let module = py.import("contextvars")?;
+            module.call_method1("ContextVar", ("copartition_plugin_factory",)).map(Bound::unbind)
+        })?;
+        Ok(variable.bind(py).clone())
     }
 }
 
 impl Drop for LibrdkafkaPlugin {
     /// Resets the state, and returns it to [`STATE_POOL`].
     fn drop(&mut self) {
-        let no_topics = UnassignedTopics::new(self.state.drop_in.unassigned());
-        *self.state.topics.lock().unwrap_or_else(PoisonError::into_inner) = no_topics;
+        *self.state.topics.lock().unwrap_or_else(PoisonError::into_inner) = NO_TOPICS;
         STATE_POOL.lock().unwrap_or_else(PoisonError::into_inner).push(self.state);
     }
 }
@@ -92,23 +94,74 @@ impl Drop for LibrdkafkaPlugin {
 /// end, so those threads may still be using it.
 static STATE_POOL: Mutex<Vec<&'static CallbackState>> = Mutex::new(Vec::new());
 
-thread_local! {
-    /// The installation in progress on this thread. We cannot pass an argument to [`conf_init`],
-    /// but it runs on the thread that creates the producer.
-    static INSTALLATION: Cell<Option<Installation>> = const { Cell::new(None) };
+/// The state of a producer that has sent no unassigned record. It serves every policy, because
+/// `RoundRobin` here only gives each topic's counter a random start.
+const NO_TOPICS: UnassignedTopics = UnassignedTopics::new(Unassigned::RoundRobin);
+
+/// How one producer partitions its topics.
+#[derive(PartialEq)]
+struct Config {
+    /// The partitioner of the topics that are not in `by_topic`.
+    default: TopicPartitioner,
+    by_topic: HashMap<Vec<u8>, TopicPartitioner, BuildHasherDefault<TopicHasher>>,
+    /// The user's `sticky.partitioning.linger.ms`, even if librdkafka was given 0 instead.
+    sticky_linger_ms: u64,
 }
 
-/// The data that [`LibrdkafkaPlugin::install`] and [`conf_init`] exchange.
-enum Installation {
-    /// Set by `install`, before librdkafka loads the plugin.
-    Pending { drop_in: copartition::DropIn, find_function: Py<PyAny> },
-    /// Set by `conf_init`.
-    Finished(PyResult<LibrdkafkaPlugin>),
+/// Hashes the topic name of every record, faster than the default SipHash. Collision attacks do not
+/// matter, because only the producer's own configuration fills the table.
+#[derive(Default)]
+struct TopicHasher(u32);
+
+impl Hasher for TopicHasher {
+    fn write(&mut self, bytes: &[u8]) {
+        self.0 ^= copartition::hash::murmur2(bytes);
+    }
+
+    /// Skips the length prefix of a slice, because murmur2 already includes the length.
+    fn write_usize(&mut self, _length: usize) {}
+
+    fn finish(&self) -> u64 {
+        // `HashMap` uses both the highest and the lowest bits.
+        u64::from(self.0) << 32 | u64::from(self.0)
+    }
+}
+
+/// The drop-in of a topic.
+struct TopicPartitioner {
+    drop_in: copartition::DropIn,
+    /// Whether this is librdkafka's default, the only partitioner for which empty keys are sticky.
+    is_consistent_random: bool,
+}
+
+impl TopicPartitioner {
+    fn new(drop_in: &DropIn) -> Self {
+        let drop_in = *drop_in.as_core();
+        let is_consistent_random = drop_in.librdkafka_setting() == Some("consistent_random");
+        Self { drop_in, is_consistent_random }
+    }
+
+    /// Returns whether librdkafka would put the record on its sticky partition if all topics had
+    /// this partitioner (see `rd_kafka_msg_partitioner`). Such a record reaches the callback only
+    /// because of another topic's partitioner.
+    fn is_sticky_in_client(&self, key: Option<&[u8]>) -> bool {
+        match key {
+            None => self.drop_in.leaves_null_key(),
+            Some(key) => key.is_empty() && self.is_consistent_random,
+        }
+    }
+}
+
+impl PartialEq for TopicPartitioner {
+    fn eq(&self, other: &Self) -> bool {
+        self.drop_in.partitioner().name() == other.drop_in.partitioner().name()
+            && self.drop_in.unassigned() == other.drop_in.unassigned()
+    }
 }
 
 /// The data that librdkafka passes to [`partitioner_callback`] as the topic's opaque pointer.
 struct CallbackState {
-    drop_in: copartition::DropIn,
+    config: Config,
     api: LibrdkafkaApi,
     /// Each topic's round-robin or sticky state, for records that are not placed by their key.
     topics: Mutex<UnassignedTopics>,
@@ -143,9 +196,8 @@ impl LibrdkafkaApi {
     /// that stays loaded.
     #[expect(clippy::missing_transmute_annotations, reason = "the fields declare the types")]
     unsafe fn load(find_function: &Bound<'_, PyAny>) -> PyResult<Self> {
-        let stack = return_addresses();
         let find = |name: &str| -> PyResult<*const c_void> {
-            let address = find_function.call1((format!("rd_kafka_{name}"), &stack))?;
+            let address = find_function.call1((format!("rd_kafka_{name}"),))?;
             let address: NonZeroUsize = address.extract()?;
             Ok(ptr::with_exposed_provenance(address.get()))
         };
@@ -233,34 +285,25 @@ unsafe extern "C" fn conf_init(
 ) -> c_int {
     const RD_KAFKA_RESP_ERR_NO_ERROR: c_int = 0;
 
-    let (drop_in, find_function) = match INSTALLATION.take() {
-        Some(Installation::Pending { drop_in, find_function }) => (drop_in, find_function),
-        not_pending => {
-            INSTALLATION.set(not_pending);
-            return RD_KAFKA_RESP_ERR_NO_ERROR;
-        }
-    };
+    let stack = return_addresses();
+    let state = Python::attach(|py| -> PyResult<&CallbackState> {
+        let plugin = LibrdkafkaPlugin::factory(py)?.call_method0("get")?.call1((stack,))?;
+        Ok(plugin.cast::<LibrdkafkaPlugin>()?.get().state)
+    });
 
-    // SAFETY: `find_function` must return real addresses in a library that stays loaded. It comes
-    // from `_librdkafka.py`, the only caller of the private `install`, and looks names up in the
-    // client's librdkafka, which Python never unloads.
-    let api = Python::attach(|py| unsafe { LibrdkafkaApi::load(&find_function.into_bound(py)) });
-    let plugin = api.map(|api| LibrdkafkaPlugin::new(drop_in, api));
-
-    if let Ok(LibrdkafkaPlugin { state }) = &plugin {
+    if let Ok(state) = state {
         // SAFETY: `conf` must be valid, which the caller guarantees; it takes ownership of the new
         // topic configuration. The opaque pointer must outlive the producer, and a state is never
         // freed.
         unsafe {
             let topic_conf = (state.api.topic_conf_new)();
-            (state.api.topic_conf_set_opaque)(topic_conf, *state);
+            (state.api.topic_conf_set_opaque)(topic_conf, state);
             (state.api.topic_conf_set_partitioner_cb)(topic_conf, partitioner_callback);
             (state.api.conf_set_default_topic_conf)(conf, topic_conf);
         }
     }
 
-    // Report success even after a failure, so that `install` can raise the original exception.
-    INSTALLATION.set(Some(Installation::Finished(plugin)));
+    // Report success even after a failure, so that `_librdkafka.py` can raise its own exception.
     RD_KAFKA_RESP_ERR_NO_ERROR
 }
 
@@ -288,14 +331,32 @@ unsafe extern "C" fn partitioner_callback(
         Some(unsafe { slice::from_raw_parts(key, key_len) })
     };
 
-    let topic = CallbackTopic { handle: topic, state };
-    librdkafka::partition(state.drop_in, key, partition_count, &topic)
+    let config = &state.config;
+    let mut topic = CallbackTopic { handle: topic, state, sticky_linger_ms: STICKY_LINGER_MS };
+    let partitioner = config.by_topic.get(topic.name().to_bytes()).unwrap_or(&config.default);
+
+    let mut drop_in = partitioner.drop_in;
+    if config.sticky_linger_ms > 0 && partitioner.is_sticky_in_client(key) {
+        drop_in = copartition::DropIn::new(drop_in.partitioner(), Unassigned::Sticky);
+        topic.sticky_linger_ms = config.sticky_linger_ms;
+    }
+    librdkafka::partition(drop_in, key, partition_count, &topic)
 }
 
 /// The topic of a [`partitioner_callback`] call. It exists only during that call.
 struct CallbackTopic<'a> {
     handle: Handle,
     state: &'a CallbackState,
+    /// How long the topic keeps a sticky partition. It is never 0.
+    sticky_linger_ms: u64,
+}
+
+impl CallbackTopic<'_> {
+    fn name(&self) -> &CStr {
+        // SAFETY: the handle must be valid, as it is during the callback. The name is a C string
+        // that lives as long as the topic, and reading it takes no lock.
+        unsafe { CStr::from_ptr((self.state.api.topic_name)(self.handle)) }
+    }
 }
 
 impl librdkafka::Topic for CallbackTopic<'_> {
@@ -312,14 +373,12 @@ impl librdkafka::Topic for CallbackTopic<'_> {
     }
 
     fn now_ms(&self) -> u64 {
-        now_ms()
+        // The core keeps a sticky partition for a fixed time, so the clock is scaled instead.
+        now_ms().saturating_mul(STICKY_LINGER_MS) / self.sticky_linger_ms
     }
 
     fn update(&self, advance: impl Fn(&mut UnassignedTopic) -> Option<u32>) -> Option<u32> {
-        // SAFETY: the handle must be valid, as it is during the callback. The name is a C string
-        // that lives as long as the topic, and reading it takes no lock.
-        let name = unsafe { CStr::from_ptr((self.state.api.topic_name)(self.handle)) };
         let mut topics = self.state.topics.lock().unwrap_or_else(PoisonError::into_inner);
-        advance(topics.topic(&name.to_string_lossy(), || self.draw())?)
+        advance(topics.topic(&self.name().to_string_lossy(), || self.draw())?)
     }
 }

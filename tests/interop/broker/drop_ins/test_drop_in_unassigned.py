@@ -86,7 +86,9 @@ def test_a_record_that_may_not_be_unassigned_is_an_error_and_holds_no_other_up(
 def test_confluent_kafka_skips_a_partition_without_a_leader():
     with mock_cluster({"orders": 0}, without_leader=[1]) as address:
         conf = {"bootstrap.servers": address}
-        producer = copartition.confluent.Producer(conf, unassigned="round_robin")
+        producer = copartition.confluent.Producer(
+            conf, partitioner="java", unassigned="round_robin"
+        )
         for partition in (0, 2):
             producer.produce("orders", partition=partition)
         assert producer.flush(30) == 0

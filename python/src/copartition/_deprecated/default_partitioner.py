@@ -1,0 +1,56 @@
+"""Checks calls that create a drop-in without a partitioner's name, which then defaults to `java`.
+
+Decorators do this, because a function cannot tell its default from an explicit `"java"`.
+"""
+
+import warnings
+from collections.abc import Callable
+from functools import wraps
+from typing import Any, TypeVar, cast
+
+_Function = TypeVar("_Function", bound=Callable[..., Any])
+
+
+def requires_name_with_topics(function: _Function) -> _Function:
+    """Decorates kafka-python's `partitioner`. It needs no warning: that client matches Java."""
+
+    @wraps(function)
+    def wrapper(*arguments: Any, **keywords: Any) -> Any:
+        if not arguments and "partitioner" not in keywords:
+            _reject_topics(keywords, "kafka-python")
+        return function(*arguments, **keywords)
+
+    return cast("_Function", wrapper)
+
+
+def warns_without_name(init: _Function) -> _Function:
+    """Decorates `__init__` of a confluent-kafka producer, for which the default moves keys."""
+    class_name = init.__qualname__.partition(".")[0]
+    message = (
+        f"copartition.confluent.{class_name} without partitioner= is deprecated. It uses Java's "
+        "partitioner, so most keys go to other partitions than with confluent-kafka. To keep "
+        f"Java's, write {class_name}(conf, partitioner='java'). For confluent-kafka's default, "
+        f"write {class_name}(conf, partitioner='confluent-kafka')"
+    )
+
+    @wraps(init)
+    def wrapper(*arguments: Any, **keywords: Any) -> None:
+        is_named = "partitioner" in keywords
+        if not is_named:
+            _reject_topics(keywords, "confluent-kafka")
+        # An error about a partitioner in `conf` has better advice than the warning, so it is first.
+        init(*arguments, **keywords)
+        if not is_named:
+            # Python hides a `DeprecationWarning` outside `__main__`. Level 2 is the wrapper that
+            # `takes_unkeyed` adds, and level 3 is the user's code.
+            warnings.warn(message, FutureWarning, stacklevel=3)
+
+    return cast("_Function", wrapper)
+
+
+def _reject_topics(keywords: dict[str, Any], client: str) -> None:
+    if keywords.get("topics") is not None:
+        raise TypeError(
+            "topics also needs the partitioner of all other topics: "
+            f"pass partitioner={client!r} to keep the client's default for them"
+        )
