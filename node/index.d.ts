@@ -13,6 +13,9 @@
  * Returns the partition of a key in a topic with `partitions` partitions. Returns `null` if the key
  * does not decide it: then the client or its caller chooses one when it sends.
  *
+ * Pass the serialized key: the bytes that the producer sends. **kafkajs drops a record if a
+ * hand-written partitioner returns `null`, and reports no error.** Use `copartition/kafkajs` there.
+ *
  * The default is Java's `(murmur2(key) & 0x7fffffff) % partitions`. `partitioner` is a name such as
  * `java`, `librdkafka:murmur2`, `kafkajs@1` or, for a part of the key, `java+before=:`. It can also be the
  * name of a setting, a class or a rule; {@link partitioners} lists them. Java gives every key
@@ -54,6 +57,9 @@ export class Partitioner {
   /**
    * Returns the key's partition, or `null` when the key does not decide it. The type of a kafkajs
    * message allows no `null`, so leave its `partition` out then.
+   *
+   * Pass the serialized key: the bytes that the producer sends. **kafkajs drops a record if a
+   * hand-written partitioner returns `null`, and reports no error.** Use `copartition/kafkajs` there.
    *
    * @throws RangeError `refused`
    * @throws TypeError `key_type`
@@ -1268,6 +1274,34 @@ export namespace assign {
 
 /** This package's version. */
 export const version: string
+
+/** The `code` of a {@link CopartitionError}. `docs/errors.md` explains the codes. */
+export type ErrorCode =
+  | 'partition_count'
+  | 'unknown_partitioner'
+  | 'unknown_client'
+  | 'key_type'
+  | 'key_range'
+  | 'refused'
+  | 'no_hash'
+  | 'offsets'
+  | 'input'
+  | 'no_analysis'
+  | 'unassigned'
+  | 'unknown_unassigned'
+  | 'count_unknown'
+  | 'native_module'
+  | 'memory'
+  | 'node_api'
+  | 'panic'
+
+/**
+ * An error of this package: a `TypeError`, a `RangeError` or a plain `Error`, with a stable `code`.
+ * This is a type and not a class, so compare the code instead of using `instanceof`.
+ */
+export interface CopartitionError extends Error {
+  code: ErrorCode
+}
 
 // The deprecated names, which programs still use.
 

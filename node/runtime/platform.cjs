@@ -9,11 +9,14 @@ const { closeSync, openSync, readSync } = require('node:fs')
 // it. A process report has the C library too, but takes longer than all else here.
 function libc() {
   const start = Buffer.alloc(4096)
-  const program = openSync(process.execPath)
+  let program
   try {
+    program = openSync(process.execPath)
     readSync(program, start)
+  } catch {
+    // Node's permission model or the file's mode can forbid reading it. The report needs no file.
   } finally {
-    closeSync(program)
+    if (program !== undefined) closeSync(program)
   }
   if (start.includes('/ld-linux-')) return 'gnu'
   if (start.includes('/ld-musl-')) return 'musl'

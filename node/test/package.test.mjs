@@ -7,6 +7,7 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { test } from 'node:test'
+import { fileURLToPath } from 'node:url'
 import * as imported from 'copartition'
 import { vectors } from './checkout.mjs'
 
@@ -75,6 +76,20 @@ test('loading it leaves the process as it is', () => {
     console.log(settings() === before)`
   const output = execFileSync(process.execPath, ['-e', program], { cwd: project })
   assert.equal(output.toString(), 'true\n')
+})
+
+test('it loads under the permission model, with access to the project alone', () => {
+  const flag = ['--permission', '--experimental-permission'].find((name) => process.allowedNodeEnvironmentFlags.has(name))
+  const allowed = [flag, '--allow-addons', `--allow-fs-read=${fileURLToPath(project)}`, '--no-warnings']
+  const program = "String(require('copartition').partition('user-3', 6))"
+  assert.equal(execFileSync(process.execPath, [...allowed, '-p', program], { cwd: project }).toString(), '5\n')
+})
+
+test('the type ErrorCode has the documented codes, except those that only C and Rust have', () => {
+  const page = readFileSync(join(vectors, '../../docs/errors.md'), 'utf8')
+  const documented = page.match(/^\| `[^|]+\| (?!C:|C and Rust:)/gm).join().match(/\w+/g)
+  const [, union] = readFileSync(join(folder, 'index.d.ts'), 'utf8').match(/type ErrorCode =([^/]+)/)
+  assert.deepEqual(union.match(/\w+/g).sort(), documented.sort())
 })
 
 test('the native module and the package have one version', () => {

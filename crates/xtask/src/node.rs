@@ -67,7 +67,7 @@ fn install_tarballs(workspace: &Workspace, tarballs: &Path, project: &Path) -> R
 /// Tests the staged package, and returns how many tests passed. A quick run skips the type checker.
 ///
 /// `--full` adds the newest Node.js, bundlers and the development build. `--all` adds the other
-/// releases of Node.js, the stress test and the clients that use librdkafka.
+/// releases of Node.js, the stress test, Next.js and the clients that use librdkafka.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let project = workspace.staged_path("node");
     let files = prepare_tests(workspace, &project)?;
@@ -91,6 +91,9 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
         binding_types::generate(workspace, true)?;
     }
     if scope == Scope::All {
+        let mut next = test_command(workspace, &tools::find_node()?, &project);
+        next.env("TOOLS", npm::install_tools(workspace, "next")?);
+        passed += run_tests(next.arg("test/next.mjs"))?;
         passed += test_librdkafka_clients(workspace, &project)?;
     }
     Ok(passed)

@@ -1,5 +1,6 @@
 // Compiled by `tsc --strict` without any client, never run: the hooks through `require`.
 
+import copartition = require('copartition')
 import confluent = require('copartition/confluent')
 import kafkajs = require('copartition/kafkajs')
 import rdkafka = require('copartition/node-rdkafka')
@@ -11,4 +12,10 @@ const placed: number = create()({ topic: 't', partitionMetadata, message: { key:
 const hook: platformatic.Partitioner = platformatic.partitioner('java')
 const number: number = hook({ topic: 't' }, new Uint8Array(1), { metadata: undefined })
 const options: confluent.RefreshingOptions = { refreshInterval: 1 }
+kafkajs.createPartitioner('kafkajs', { topics: { orders: 'librdkafka' } })
+// @ts-expect-error A topic's partitioner must be a name.
+platformatic.partitioner('platformatic', { topics: { orders: undefined } })
+const codeOf = (error: unknown): copartition.ErrorCode => (error as copartition.CopartitionError).code
+// @ts-expect-error No error has this code.
+void (codeOf(null) === 'unknown_partitoner')
 void [placed, number, options, confluent.partitioned, rdkafka.partitioned]

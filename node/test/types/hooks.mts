@@ -12,7 +12,11 @@ const create: ICustomPartitioner = createPartitioner('java', options)
 // Without a name it is deprecated, and still compiles.
 const uncalled: ProducerConfig = { createPartitioner }
 new Kafka({ brokers: ['a:1'] }).producer({ createPartitioner: createPartitioner('sarama:hash') })
-void [create, uncalled]
+const kafka = new Kafka({ brokers: ['a:1'] })
+const ordersProducer = kafka.producer({
+  createPartitioner: createPartitioner('kafkajs', { topics: { orders: 'librdkafka' } }),
+})
+void [create, uncalled, ordersProducer]
 
 const producer = new Producer({
   clientId: 'a',
