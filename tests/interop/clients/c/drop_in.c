@@ -154,6 +154,17 @@ static void drop_in(rd_kafka_conf_t *conf, const char *partitioner, const char *
     set(conf, "sticky.partitioning.linger.ms", "0");
 }
 
+/* Gives one topic a drop-in, as docs/drop-in/librdkafka.md shows. */
+static rd_kafka_topic_t *open_topic(rd_kafka_t *producer, const char *orders, const char *name) {
+    char why[512];
+    rd_kafka_topic_conf_t *conf = rd_kafka_default_topic_conf_dup(producer);
+    if (cop_rdkafka_topic_conf_set_partitioner(conf, name, COP_UNASSIGNED_CLIENT, why, sizeof why)) {
+        die(why);
+    }
+    rd_kafka_topic_t *topic = rd_kafka_topic_new(producer, orders, conf);
+    return topic;
+}
+
 int main(int argc, char **argv) {
     if (argc < 5) {
         die("wanted BOOTSTRAP TOPIC PARTITIONER UNASSIGNED [THREADS]");
@@ -161,7 +172,8 @@ int main(int argc, char **argv) {
     int threads = argc > 5 ? atoi(argv[5]) : 1;
     char why[512];
     rd_kafka_conf_t *conf = rd_kafka_conf_new();
-    if (strcmp(argv[3], "-") != 0) {
+    const char *listed_name = getenv("LISTED_TOPIC");
+    if (strcmp(argv[3], "-") != 0 && listed_name == NULL) {
         drop_in(conf, argv[3], argv[4]);
     }
     set(conf, "bootstrap.servers", argv[1]);
@@ -181,6 +193,7 @@ int main(int argc, char **argv) {
     if (producer == NULL) {
         die(why);
     }
+    rd_kafka_topic_t *listed = listed_name ? open_topic(producer, listed_name, argv[3]) : NULL;
     if (transactional_id && rd_kafka_init_transactions(producer, -1)) {
         die("no transactions");
     }
@@ -206,6 +219,9 @@ int main(int argc, char **argv) {
     rd_kafka_flush(producer, 60000);
     all_sent = 1;
     pthread_join(reports, NULL);
+    if (listed) {
+        rd_kafka_topic_destroy(listed);
+    }
     rd_kafka_destroy(producer);
     free(senders);
     return 0;

@@ -14,6 +14,15 @@ export const transactionalId = process.env.TRANSACTIONAL_ID
 /** Whether the client keeps its own partitioner. */
 export const own = partitioner === '-'
 
+/** If set, the only topic whose partitioner is replaced. */
+export const listedTopic = process.env.LISTED_TOPIC
+
+/** Returns the name and the options for a drop-in. `ownName` is the plain client's partitioner. */
+export const dropInArguments = (ownName) =>
+  listedTopic
+    ? [ownName, { unassigned, topics: { [listedTopic]: partitioner } }]
+    : [partitioner, { unassigned }]
+
 /** The settings of the clients on librdkafka. */
 export const librdkafka = {
   'bootstrap.servers': bootstrap,

@@ -6,14 +6,13 @@ import kafka from '@confluentinc/kafka-javascript'
 import { partitioned } from 'copartition/confluent'
 import {
   bootstrap,
+  dropInArguments,
   follow,
   kind,
   librdkafka,
   own,
-  partitioner,
   retried,
   serialize,
-  unassigned,
 } from './as_read.mjs'
 
 const serializes = kind === 'serializing'
@@ -54,7 +53,8 @@ function login() {
   }
 }
 
-const wrap = (client) => (own ? client : partitioned(client, partitioner, { unassigned }))
+const ownName = serializes ? 'confluent-kafka-javascript' : 'librdkafka:murmur2_random'
+const wrap = (client) => (own ? client : partitioned(client, ...dropInArguments(ownName)))
 const producer = await retried(async () => {
   const common = TOKEN_PROVIDER ? login() : {}
   const client = new kafka.KafkaJS.Kafka(common).producer({ ...librdkafka, ...settings })

@@ -4,13 +4,12 @@ import { createPartitioner } from 'copartition/kafkajs'
 import { Kafka, logLevel, Partitioners } from 'kafkajs'
 import {
   bootstrap,
+  dropInArguments,
   follow,
   giveUpMs,
   own,
-  partitioner,
   serialize,
   transactionalId,
-  unassigned,
 } from './as_read.mjs'
 
 const kafka = new Kafka({
@@ -24,7 +23,7 @@ const kafka = new Kafka({
 const producer = kafka.producer({
   createPartitioner: own
     ? Partitioners.DefaultPartitioner
-    : createPartitioner(partitioner, { unassigned }),
+    : createPartitioner(...dropInArguments('kafkajs')),
   metadataMaxAge: 1000,
   ...(transactionalId && { transactionalId, idempotent: true }),
 })

@@ -4,22 +4,22 @@ import { promisify } from 'node:util'
 import { partitioned } from 'copartition/node-rdkafka'
 import kafka from 'node-rdkafka'
 import {
+  dropInArguments,
   follow,
   kind,
   librdkafka,
+  listedTopic,
   own,
-  partitioner,
   retried,
   serialize,
   transactionalId,
-  unassigned,
 } from './as_read.mjs'
 
 const TIMEOUT = 60_000
 // After a failed `connect`, the same producer would emit each report twice.
 const producer = await retried(async () => {
   const client = new kafka[kind]({ ...librdkafka, dr_msg_cb: true })
-  const made = own ? client : partitioned(client, partitioner, { unassigned })
+  const made = own ? client : partitioned(client, ...dropInArguments('node-rdkafka'))
   await promisify(made.connect).call(made, {})
   return made
 })
@@ -38,7 +38,8 @@ const counts = new Map()
 
 // Without a count the record is still produced, and gets the wrapper's error.
 function counted(topic) {
-  if (!own && !counts.has(topic)) {
+  const needsCount = listedTopic ? topic === listedTopic : !own
+  if (needsCount && !counts.has(topic)) {
     const fetched = retried(
       () => producer.fetchPartitionCount(topic),
       ({ code }) => code < 0,

@@ -4,13 +4,12 @@ import { Producer } from '@platformatic/kafka'
 import * as copartition from 'copartition/platformatic'
 import {
   bootstrap,
+  dropInArguments,
   follow,
   giveUpMs,
   own,
-  partitioner,
   serialize,
   transactionalId,
-  unassigned,
 } from './as_read.mjs'
 
 const producer = new Producer({
@@ -23,7 +22,7 @@ const producer = new Producer({
   serializers: { key: serialize },
   // `timeout` is also the lifetime of a transaction, which must outlast the retries.
   ...(transactionalId && { transactionalId, idempotent: true, timeout: 300_000 }),
-  ...(own ? {} : { partitioner: copartition.partitioner(partitioner, { unassigned }) }),
+  ...(own ? {} : { partitioner: copartition.partitioner(...dropInArguments('platformatic')) }),
 })
 let sender = producer
 await follow({

@@ -26,6 +26,8 @@ func newFranzGo(given settings) producer {
 	}
 	if given.isManual {
 		options = append(options, kgo.RecordPartitioner(kgo.ManualPartitioner()))
+	} else if given.listedTopic != "" {
+		options = append(options, franzGoTopicOption(given.listedTopic, given.partitioner))
 	} else if given.partitioner != nil {
 		options = append(options, kgo.RecordPartitioner(copfranz.Partitioner(given.partitioner)))
 	}

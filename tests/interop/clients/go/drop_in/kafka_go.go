@@ -47,6 +47,8 @@ func newKafkaGo(given settings) producer {
 		writer.Balancer = kafka.BalancerFunc(func(message kafka.Message, _ ...int) int {
 			return int(*message.WriterData.(*int32))
 		})
+	} else if given.listedTopic != "" {
+		setKafkaGoTopic(writer, given.listedTopic, given.partitioner)
 	} else if given.partitioner != nil {
 		writer.Balancer = copkafka.Balancer(given.partitioner)
 	}

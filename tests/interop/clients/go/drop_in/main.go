@@ -35,6 +35,8 @@ type settings struct {
 	isManual        bool
 	giveUp          time.Duration
 	transactionalID string
+	// listedTopic, if it is set, is the only topic that gets the partitioner.
+	listedTopic string
 }
 
 type producer interface {
@@ -61,6 +63,7 @@ func main() {
 		bootstrap:       os.Args[2],
 		giveUp:          must(time.ParseDuration(cmp.Or(os.Getenv("GIVE_UP_MS"), "120000") + "ms")),
 		transactionalID: os.Getenv("TRANSACTIONAL_ID"),
+		listedTopic:     os.Getenv("LISTED_TOPIC"),
 	}
 	if name != "-" {
 		given.partitioner = copartition.MustNew(name, copartition.WithUnassigned(unassigned))

@@ -39,6 +39,8 @@ func newSarama(given settings) producer {
 	config.Producer.Transaction.Retry.Backoff = backoff
 	if given.isManual {
 		config.Producer.Partitioner = sarama.NewManualPartitioner
+	} else if given.listedTopic != "" {
+		setSaramaTopic(config, given.listedTopic, given.partitioner)
 	} else if given.partitioner != nil {
 		config.Producer.Partitioner = copsarama.Partitioner(given.partitioner)
 	}
