@@ -110,7 +110,8 @@ jobs:
         working-directory: ${{ runner.temp }}
         run: | # zizmor: ignore[adhoc-packages]
           echo '{}' >package.json
-          npm install "$GITHUB_WORKSPACE"
+          npm pack "$GITHUB_WORKSPACE"
+          npm install ./copartition-*.tgz
           node -e "assert.equal(require('copartition').partition('user-3', 6), 5)"
       - name: Install the C library
         if: runner.os == 'macOS'

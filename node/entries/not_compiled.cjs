@@ -1,7 +1,7 @@
 // @ts-check
 'use strict'
 
-// Explains a missing build. pnpm, Yarn and Bun install the package from a git checkout without
+// Explains a missing build. npm 12, pnpm, Yarn and Bun install the package from a checkout without
 // running its build script, and report success. No script can make that installation fail. The
 // entry points in `generated/` therefore call `explain` when they cannot load `dist/`, and the user
 // gets the commands that install the package properly.
@@ -32,7 +32,7 @@ function explain(cause) {
   const { version } = require('../../package.json')
   const project = findProject()
   const addCommand = findAddCommand(project ?? process.cwd())
-  const source = project ? shellQuote(findPackageSource(project)) : 'CHECKOUT'
+  const source = project ? findPackArguments(project).map(shellQuote).join(' ') : 'CHECKOUT'
   const message =
     'copartition is not compiled, because the package manager did not run its build. ' +
     `Run this in ${project ?? 'your project'} (it needs Rust, and takes a few minutes):\n` +
@@ -95,20 +95,21 @@ function readDependencySpecifier(directory) {
 }
 
 /**
- * Returns the checkout or the git URL from which a project installs copartition, as an argument for
+ * Returns the checkout or the git URL from which a project installs copartition, as arguments for
  * `npm pack`. Returns the placeholder `CHECKOUT` if it is neither.
  *
  * @param {string} project
- * @returns {string}
+ * @returns {string[]}
  */
-function findPackageSource(project) {
+function findPackArguments(project) {
   const specifier = readDependencySpecifier(project) ?? ''
   const checkout = resolve(project, specifier.replace(/^(file|link|portal):/, ''))
-  if (existsSync(join(checkout, 'Cargo.toml'))) return checkout
+  if (existsSync(join(checkout, 'Cargo.toml'))) return [checkout]
 
   // Given anything else, such as a version, `npm pack` would download a package of that name.
   const isGitUrl = /^git|^ssh:|\.git(#|$)/.test(specifier)
-  return isGitUrl ? specifier : 'CHECKOUT'
+  // npm 12 refuses a git URL without this flag. The value `root` is not enough for `npm pack`.
+  return isGitUrl ? ['--allow-git=all', specifier] : ['CHECKOUT']
 }
 
 /**
@@ -118,7 +119,7 @@ function findPackageSource(project) {
  * @returns {string}
  */
 function shellQuote(argument) {
-  if (/^[\w@+:./-]+$/.test(argument)) return argument
+  if (/^[\w@+=:./-]+$/.test(argument)) return argument
   if (process.platform === 'win32') return `"${argument}"`
   return `'${argument.replaceAll("'", String.raw`'\''`)}'`
 }

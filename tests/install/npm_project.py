@@ -1,10 +1,12 @@
 """What the tests of all package managers for Node.js share."""
 
 import json
+import os
 import shlex
 import shutil
 import subprocess
 import threading
+import tomllib
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
@@ -18,7 +20,7 @@ def package_manager(release):
     return package / programs[release.partition("-")[0]]
 
 
-NPM = {major: package_manager(f"npm-{major}") for major in (10, 11)}
+NPM = {major: package_manager(f"npm-{major}") for major in (10, 11, 12)}
 BASICS = ["git", "node", "npm", "npx", "sh", "basename", "dirname", "readlink", "sed", "uname"]
 CHECKOUT_AND_GIT = pytest.mark.parametrize(
     "scheme",
@@ -76,6 +78,19 @@ def quick_cargo(user, native_module):
     cargo.write_text(f'#!/bin/sh\necho "$@" > "$0.log"\necho {shlex.quote(message)}\n')
     cargo.chmod(0o755)
     return cargo
+
+
+def use_npm(user, major):
+    """Puts a release of npm first on PATH, with the newest Node.js if it needs that."""
+    folder = user.home / "npm-bin"
+    folder.mkdir()
+    (folder / "npm").symlink_to(NPM[major])
+    if major >= 12:
+        versions = tomllib.loads((ROOT / "crates/xtask/tools/versions.toml").read_text("utf-8"))
+        [node] = TOOLS.glob(f"node-{versions['node']['newest']}/node_modules/node-*/bin/node")
+        (folder / "node").symlink_to(node)
+    user.env["PATH"] = f"{folder}{os.pathsep}{user.env['PATH']}"
+    assert user.run("npm", "--version").startswith(f"{major}.")
 
 
 def places_the_keys(user, *options):

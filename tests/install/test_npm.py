@@ -1,15 +1,37 @@
 """npm installs the package without Python, and asks its registry for nothing."""
 
 import os
+import re
+import shlex
 
 import pytest
-from npm_project import BASICS, CHECKOUT_AND_GIT, NPM, places_the_keys
+from npm_project import BASICS, CHECKOUT_AND_GIT, NPM, places_the_keys, use_npm
 from user import NO_RUST, ROOT, has_analysis
 
 pytestmark = pytest.mark.usefixtures("node_project")
 
 
 @pytest.mark.parametrize("major", NPM)
+@pytest.mark.parametrize(
+    ("page", "pattern"),
+    [
+        pytest.param("README.md", r"^npm .*", id="checkout"),
+        pytest.param("docs/install.md", r"^echo allow-git.*\n.*", id="git", marks=pytest.mark.git),
+    ],
+)
+def test_the_documented_commands_and_then_npm_ci(
+    user, repository, quick_cargo, major, page, pattern
+):
+    use_npm(user, major)
+    [commands] = re.findall(pattern, (ROOT / page).read_text("utf-8"), re.M)
+    commands = commands.replace("CHECKOUT", shlex.quote(str(repository)))
+    user.run("sh", "-ec", commands.replace("URL#COMMIT", repository.as_uri()))
+    places_the_keys(user)
+    user.run("npm", "ci")
+    places_the_keys(user)
+
+
+@pytest.mark.parametrize("major", [10, 11])
 @CHECKOUT_AND_GIT
 def test_npm_builds_and_installs(user, repository, quick_cargo, major, scheme):
     user.run(NPM[major], "install", f"{scheme}{repository}")

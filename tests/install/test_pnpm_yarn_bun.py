@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from npm_project import NPM, package_manager, places_the_keys
+from npm_project import NPM, package_manager, places_the_keys, use_npm
 from user import PARTITIONS, copy_checkout
 
 pytestmark = pytest.mark.usefixtures("node_project")
@@ -79,6 +79,12 @@ def test_npm_without_scripts_does_not_compile(user, repository, quick_cargo):
     the_error_names_the_commands_that_install(user, "npm")
 
 
+def test_npm_12_does_not_compile_a_checkout(user, repository, quick_cargo):
+    use_npm(user, 12)
+    user.run("npm", "install", repository)
+    the_error_names_the_commands_that_install(user, "npm")
+
+
 @pytest.mark.git
 @pytest.mark.parametrize("release", PNPM)
 def test_pnpm_asks_for_a_setting_and_then_compiles_a_git_url(user, repository, use, release):
@@ -114,7 +120,9 @@ def test_bun_compiles_a_git_url_that_it_trusts(user, repository, use):
 
 
 @pytest.mark.git
-def test_bun_does_not_compile_another_git_url(user, repository, use):
+@pytest.mark.parametrize("major", NPM)
+def test_bun_does_not_compile_another_git_url(user, repository, use, major):
+    use_npm(user, major)
     user.run(use("bun"), "add", f"git+{repository.as_uri()}")
     assert NOT_COMPILED in user.fail("bun", "place.mjs")
     the_error_names_the_commands_that_install(user, "bun")

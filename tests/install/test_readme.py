@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from npm_project import places_the_keys
+from npm_project import NPM, places_the_keys, use_npm
 from user import KEYS, PARTITIONS, ROOT, TOOLS
 
 
@@ -59,7 +59,8 @@ def test_pip_install(user, repository, programs):
 
 @pytest.mark.usefixtures("node_project")
 def test_npm_install(user, repository):
-    run_as_shown(user, repository, "npm install")
+    use_npm(user, max(NPM))
+    run_as_shown(user, repository, "npm pack")
     equals_kafka_python(user, "Node.js", "node", "test_ways")
     [module] = (user.folder / "node_modules/copartition").resolve().rglob("copartition.node")
     has_not_grown(module, "npm")

@@ -3,6 +3,7 @@
 use crate::clients::ClientList;
 use crate::error::Result;
 use crate::process::{run, run_tests};
+use crate::tool_versions::ToolVersions;
 use crate::virtualenv::{self, CONSTRAINTS, Requirements};
 use crate::workspace::Workspace;
 use crate::{npm, tools, wasm};
@@ -21,6 +22,8 @@ const OPTIONAL_TOOLS: [(tools::Finder, &str); 6] = [
 /// commands from the README really compile the Rust code.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     npm::install_tools(workspace, "package-managers")?;
+    // The newest npm does not run on the oldest supported Node.js.
+    npm::install_node(workspace, &ToolVersions::load()?.node.newest)?;
     let kafka_python = ClientList::read(workspace)?.pip_requirement("kafka-python")?;
     let requirements = Requirements::tool_group("installers").with([kafka_python]);
     let interpreter = tools::find_oldest_python()?;

@@ -7,16 +7,19 @@ use crate::workspace::Workspace;
 
 /// The files that spell out the version, either for readers or because a tool requires that. All
 /// other files get it from `Cargo.toml`.
-const VERSIONED_FILES: [&str; 13] = [
+const VERSIONED_FILES: [&str; 16] = [
     "Cargo.toml",
     "README.md",
     "docs/c.md",
+    "docs/install.md",
     "docs/java.md",
+    "docs/webassembly.md",
     "examples/go/go.mod",
     "go/copfranz/go.mod",
     "go/copkafka/go.mod",
     "go/copsarama/go.mod",
     "java/pom.xml",
+    "node/README.md",
     "node/package.json",
     "package.json",
     "tests/c/cmake/CMakeLists.txt",
@@ -69,7 +72,8 @@ fn find_our_versions(line: &str) -> Vec<&str> {
         return Vec::new();
     }
     let words = line.split(|character: char| !character.is_ascii_digit() && character != '.');
-    words.filter(|word| is_version(word)).collect()
+    // In `copartition-0.1.0.tgz`, the last dot belongs to the file extension.
+    words.map(|word| word.trim_end_matches('.')).filter(|word| is_version(word)).collect()
 }
 
 /// Returns whether `word` has the form `MAJOR.MINOR.PATCH`.
