@@ -14,8 +14,8 @@ use rdkafka_sys as librdkafka;
 use rdkafka_sys::rd_kafka_resp_err_t::*;
 
 use super::client::{
-    Client, error_message, read_error_code, simplify_message, string_from_ptr, time_until,
-    to_timeout_ms,
+    Client, Metadata, error_message, read_error_code, simplify_message, string_from_ptr,
+    time_until, to_timeout_ms,
 };
 use super::connection::{CONSUMER_OFFSETS_TOPIC, RequestError, UNKNOWN_TOPIC_MESSAGE};
 use super::consumer::Consumer;
@@ -49,15 +49,20 @@ impl Consumer {
         &self,
         deadline: Instant,
     ) -> Result<Result<i32, String>, RequestError> {
-        let request = |timeout| self.client.fetch_metadata(Some(self.topic), timeout);
+        let request = |timeout| self.fetch_metadata(timeout);
         self.client.retry_until(deadline, request).map(|metadata| metadata.partition_count())
     }
 
     /// Returns the broker id of each partition's leader, or `None` for a partition without one.
     pub(super) fn fetch_leaders(&self, deadline: Instant) -> Result<Vec<Option<i32>>, String> {
-        self.client
-            .fetch_metadata(Some(self.topic), time_until(deadline))
-            .map(|metadata| metadata.leaders())
+        self.fetch_metadata(time_until(deadline)).map(|metadata| metadata.leaders())
+    }
+
+    /// Requests the metadata of this consumer's topic.
+    fn fetch_metadata(&self, timeout: Duration) -> Result<Metadata, String> {
+        // SAFETY: the topic must be a live handle of the client. This consumer created it with
+        // `self.client`, and destroys it only when it is dropped.
+        unsafe { self.client.fetch_metadata(Some(self.topic), timeout) }
     }
 
     /// Returns the broker id and the `host:port` address of a consumer group's coordinator.

@@ -147,7 +147,9 @@ impl Client {
         &self,
         deadline: Instant,
     ) -> Result<Vec<(String, Option<i32>)>, RequestError> {
-        self.retry_until(deadline, |timeout| Ok(self.fetch_metadata(None, timeout)?.topics()))
+        // SAFETY: only a topic handle has requirements, and none is passed.
+        let request = |timeout| unsafe { self.fetch_metadata(None, timeout) };
+        self.retry_until(deadline, request).map(|metadata| metadata.topics())
     }
 
     /// Calls `request` with a growing timeout until it succeeds or `deadline` passes. Short
@@ -183,16 +185,19 @@ impl Client {
         }
     }
 
-    /// Requests the metadata of `topic`, or of all topics if it is `None`. The topic handle must be
-    /// that of a live `Consumer` of this client.
-    pub(super) fn fetch_metadata(
+    /// Requests the metadata of `topic`, or of all topics if it is `None`.
+    ///
+    /// # Safety
+    ///
+    /// `topic` must be `None`, or a topic handle of this client that stays live during the call.
+    pub(super) unsafe fn fetch_metadata(
         &self,
         topic: Option<NonNull<librdkafka::rd_kafka_topic_t>>,
         timeout: Duration,
     ) -> Result<Metadata, String> {
         let mut metadata = ptr::null();
-        // SAFETY: the client and the topic must be live. `self` owns the client, and the caller's
-        // `Consumer` owns the topic. On success, `Metadata` takes ownership of `metadata`.
+        // SAFETY: the client and the topic must be live. `self` owns the client, and the caller
+        // guarantees a live topic. On success, `Metadata` takes ownership of `metadata`.
         let error_code = unsafe {
             librdkafka::rd_kafka_metadata(
                 self.as_ptr(),
