@@ -289,26 +289,12 @@ class LibrdkafkaPlugin:
         sticky_linger_ms: int,
         find: Callable[[str], int],
     ) -> Self: ...
-    @staticmethod
-    def factory() -> ContextVar[Callable[[list[int]], LibrdkafkaPlugin | None]]:
-        """staticmethod(function) -> method
+    @classmethod
+    def factory(cls) -> ContextVar[Callable[[list[int]], LibrdkafkaPlugin | None]]:
+        """Returns the context variable with the function that creates the next producer's plugin.
 
-        Convert a function to be a static method.
-
-        A static method does not receive an implicit first argument.
-        To declare a static method, use this idiom:
-
-             class C:
-                 @staticmethod
-                 def f(arg1, arg2, ...):
-                     ...
-
-        It can be called either on the class (e.g. C.f()) or on an instance
-        (e.g. C().f()). Both the class and the instance are ignored, and
-        neither is passed implicitly as the first argument to the method.
-
-        Static methods in Python are similar to those found in Java or C++.
-        For a more advanced concept, see the classmethod builtin.
+        The function gets the return addresses on the native stack, and returns `None` if it fails.
+        A thread-local variable would not do, because asyncio tasks create producers concurrently.
         """
 
 @final

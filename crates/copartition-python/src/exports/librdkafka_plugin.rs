@@ -23,6 +23,7 @@ use copartition::assign::{STICKY_LINGER_MS, UnassignedTopic, UnassignedTopics};
 use copartition::{Unassigned, librdkafka};
 use pyo3::prelude::*;
 use pyo3::sync::PyOnceLock;
+use pyo3::types::PyType;
 
 use crate::exports::drop_in::{DropIn, now_ms};
 
@@ -69,9 +70,10 @@ impl LibrdkafkaPlugin {
     ///
     /// The function gets the return addresses on the native stack, and returns `None` if it fails.
     /// A thread-local variable would not do, because asyncio tasks create producers concurrently.
-    #[staticmethod]
-    fn factory(py: Python<'_>) -> PyResult<Bound<'_, PyAny>> {
+    #[classmethod]
+    fn factory<'py>(class: &Bound<'py, PyType>) -> PyResult<Bound<'py, PyAny>> {
         static FACTORY: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
+        let py = class.py();
         let variable = FACTORY.get_or_try_init(py, || {
             let module = py.import("contextvars")?;
             module.call_method1("ContextVar", ("copartition_plugin_factory",)).map(Bound::unbind)
@@ -287,7 +289,8 @@ unsafe extern "C" fn conf_init(
 
     let stack = return_addresses();
     let state = Python::attach(|py| -> PyResult<&CallbackState> {
-        let plugin = LibrdkafkaPlugin::factory(py)?.call_method0("get")?.call1((stack,))?;
+        let factory = LibrdkafkaPlugin::factory(&py.get_type::<LibrdkafkaPlugin>())?;
+        let plugin = factory.call_method0("get")?.call1((stack,))?;
         Ok(plugin.cast::<LibrdkafkaPlugin>()?.get().state)
     });
 
