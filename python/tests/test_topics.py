@@ -82,6 +82,31 @@ def test_other_topics_stay_as_sticky_as_in_the_plain_client(
         assert [len(set(placed[start::2])) == 1 for start in (0, 1)] == [is_sticky] * 2
 
 
+def test_a_burst_before_the_first_metadata_is_spread_as_in_the_plain_client() -> None:
+    # The round-trip time makes the whole burst wait for the metadata.
+    conf = MOCK | {"sticky.partitioning.linger.ms": 900_000, "test.mock.broker.rtt": 50}
+
+    def spreads(producer: Any) -> bool:
+        used = set()
+        for _ in range(200):
+            producer.produce("other", key=b"", on_delivery=lambda _, m: used.add(m.partition()))
+        assert producer.flush(30) == 0
+        return len(used) == PARTITIONS
+
+    ours = partial(confluent.Producer, partitioner="confluent-kafka", topics={"orders": "java"})
+    for create in (confluent_kafka.Producer, ours):
+        # A partition can become available before the first record is placed, so try repeatedly.
+        assert any(spreads(create(conf)) for _ in range(30))
+
+
+def test_the_advice_for_topic_partitioner_keeps_the_other_topics() -> None:
+    conf, topics = MOCK | {"topic.partitioner": "fnv1a"}, {"orders": "java"}
+    with pytest.warns(UserWarning, match="partitioner='librdkafka:fnv1a'"):
+        confluent.Producer(conf, partitioner="confluent-kafka", topics=topics)
+    advised = confluent.Producer(MOCK, partitioner="librdkafka:fnv1a", topics=topics)
+    assert send(advised, "other", KEYS) == send(confluent_kafka.Producer(conf), "other", KEYS)
+
+
 def test_a_listed_round_robin_takes_turns() -> None:
     producer = confluent.Producer(MOCK, partitioner="java", topics={"orders": "java:round_robin"})
     assert Counter(send(producer, "orders", [b"same"] * 40)) == dict.fromkeys(range(PARTITIONS), 10)

@@ -27,7 +27,8 @@ def prepare_conf(conf: Mapping[str, Any], partitioner: str, stacklevel: int) -> 
     if ignored is not None:
         # This form of the setting only causes a warning, because released versions accept it.
         message = f"topic.partitioner={ignored!r} has no effect beside {partitioner=}"
-        warnings.warn(f"{message}: remove it from conf", stacklevel=stacklevel + 1)
+        advice = f"remove it from conf. To keep its partitions, {_suggest_argument(ignored)}"
+        warnings.warn(f"{message}: {advice}", stacklevel=stacklevel + 1)
     return settings
 
 

@@ -338,10 +338,16 @@ unsafe extern "C" fn partitioner_callback(
     let mut topic = CallbackTopic { handle: topic, state, sticky_linger_ms: STICKY_LINGER_MS };
     let partitioner = config.by_topic.get(topic.name().to_bytes()).unwrap_or(&config.default);
 
-    let mut drop_in = partitioner.drop_in;
+    let drop_in = partitioner.drop_in;
     if config.sticky_linger_ms > 0 && partitioner.is_sticky_in_client(key) {
-        drop_in = copartition::DropIn::new(drop_in.partitioner(), Unassigned::Sticky);
+        let sticky = copartition::DropIn::new(drop_in.partitioner(), Unassigned::Sticky);
         topic.sticky_linger_ms = config.sticky_linger_ms;
+        let partition = librdkafka::partition(sticky, key, partition_count, &topic);
+        // librdkafka never stays on an unavailable partition. That spreads the records that have
+        // waited for a topic's first metadata, because no partition is available yet.
+        if librdkafka::Topic::is_available(&topic, partition.cast_unsigned()) {
+            return partition;
+        }
     }
     librdkafka::partition(drop_in, key, partition_count, &topic)
 }

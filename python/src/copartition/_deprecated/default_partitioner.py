@@ -52,5 +52,6 @@ def _reject_topics(keywords: dict[str, Any], client: str) -> None:
     if keywords.get("topics") is not None:
         raise TypeError(
             "topics also needs the partitioner of all other topics: "
-            f"pass partitioner={client!r} to keep the client's default for them"
+            f"pass partitioner={client!r} to keep the client's default for them, "
+            "or the name of the partitioner that your configuration has set so far"
         )
