@@ -21,6 +21,8 @@ const TIME_BASED_UUID_VERSIONS: [u8; 3] = [1, 6, 7];
 /// The number of distinct keys of each kind.
 #[derive(Default)]
 pub(super) struct FormCounts {
+    /// Whether only a sample of the topic's keys was added.
+    pub(super) is_sample: bool,
     /// All keys that were added. Each is in exactly one of the next five counts.
     total: u64,
     /// Text, including JSON objects and Kafka Connect's structs.

@@ -85,6 +85,9 @@ const MIN_KEYS_PER_PARTITION: f64 = 10.0;
 /// check fail for more topics.
 const MIN_DOMINANT_FRACTION: f64 = 0.9;
 
+/// The suffix of a number or a sentence that does not come from a count of all keys.
+pub(super) const ESTIMATE_NOTE: &str = " (an estimate)";
+
 /// The hint for too few keys. It suggests a new topic, because Kafka cannot remove partitions.
 const TOO_FEW_KEYS_HINT: &str =
     "use a key with more values, use a new topic with fewer partitions, or accept the skew";
@@ -101,6 +104,8 @@ pub(super) struct KeyStatistics<'a> {
     pub(super) null_like_records: u64,
     /// The number of distinct keys, which may be an estimate.
     pub(super) distinct_keys: f64,
+    /// Whether every distinct key was counted.
+    pub(super) is_exact: bool,
     /// The fraction of the keys that have exactly one record.
     pub(super) single_record_fraction: f64,
     pub(super) is_compacted: bool,
@@ -146,6 +151,14 @@ impl Outcome {
         Self { state: KeyState::Poor, verdict: verdict.into(), advice: Some(advice.into()) }
     }
 
+    /// Appends a note to a verdict that rests on estimates.
+    fn mark_estimate(mut self, is_estimate: bool) -> Self {
+        if is_estimate && self.state != KeyState::CannotTell {
+            self.verdict.push_str(ESTIMATE_NOTE);
+        }
+        self
+    }
+
     fn cannot_tell(verdict: impl Into<String>) -> Self {
         Self { state: KeyState::CannotTell, verdict: verdict.into(), advice: None }
     }
@@ -154,13 +167,13 @@ impl Outcome {
 /// Runs every check, and returns the results in the order of [`KeyAspect`].
 pub(super) fn check_key_health(stats: &KeyStatistics<'_>) -> Vec<KeyHealth> {
     let outcomes = [
-        (KeyAspect::Cardinality, check_cardinality(stats)),
-        (KeyAspect::Evenness, check_evenness(stats)),
+        (KeyAspect::Cardinality, check_cardinality(stats).mark_estimate(!stats.is_exact)),
+        (KeyAspect::Evenness, check_evenness(stats).mark_estimate(!stats.is_exact)),
         (KeyAspect::Stability, check_stability(stats)),
         (KeyAspect::Missing, check_null_keys(stats)),
         (KeyAspect::Empty, check_empty_keys(stats)),
         (KeyAspect::NullLike, check_null_like_keys(stats)),
-        (KeyAspect::Encoding, check_encoding(&stats.forms)),
+        (KeyAspect::Encoding, check_encoding(&stats.forms).mark_estimate(stats.forms.is_sample)),
     ];
     outcomes
         .into_iter()
@@ -265,7 +278,8 @@ fn check_stability(stats: &KeyStatistics<'_>) -> Outcome {
             format!("{} of the keys are timestamps", format_percent(timestamp_fraction)),
             "use an id as the key, such as that of the customer: with a timestamp, the records of \
              one customer go to many partitions",
-        );
+        )
+        .mark_estimate(stats.forms.is_sample);
     }
 
     let are_time_based_uuids = stats.forms.time_based_uuid_fraction() >= MIN_DOMINANT_FRACTION;
@@ -281,16 +295,19 @@ fn check_stability(stats: &KeyStatistics<'_>) -> Outcome {
             format!("{percent} of the keys have only one record{uuid_note}"),
             "use a key that several records share, such as the id of a customer, or no key: with a \
              new key per record, no order is preserved, and compaction deletes nothing",
-        );
+        )
+        .mark_estimate(!stats.is_exact);
     }
 
     if are_time_based_uuids {
         return Outcome::fine(format!(
             "keys have several records, although they are time-based UUIDs (version {versions})"
-        ));
+        ))
+        .mark_estimate(!stats.is_exact);
     }
     let percent = format_percent(1.0 - stats.single_record_fraction);
     Outcome::fine(format!("{percent} of the keys have several records"))
+        .mark_estimate(!stats.is_exact)
 }
 
 /// Checks that every record has a key.

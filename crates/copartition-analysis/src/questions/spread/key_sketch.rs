@@ -38,6 +38,10 @@ pub(super) struct KeySketch {
     max_keys: usize,
     /// The memory use of `counts` above which the sample shrinks.
     max_bytes: usize,
+    /// The number of heavy hitters that survive an eviction.
+    max_heavy_hitters: usize,
+    /// The number of calls to [`add`](Self::add), which the distinct keys cannot exceed.
+    rows: u64,
     /// Every key, or only the sampled keys once `estimators` is set.
     counts: KeyCounts,
     /// `None` as long as the counts are exact.
@@ -65,8 +69,27 @@ pub(super) struct KeyHashes {
 impl KeySketch {
     /// Creates an empty sketch that is exact for up to `max_keys` keys in up to `max_bytes`.
     pub(super) fn new(max_keys: usize, max_bytes: usize) -> Self {
-        let max_keys = max_keys.max(2);
-        Self { max_keys, max_bytes, counts: KeyCounts::default(), estimators: None }
+        Self::with_shared_limits(max_keys, max_bytes, 1)
+    }
+
+    /// Creates one of `sketch_count` empty sketches that share the limits equally.
+    ///
+    /// The number of heavy hitters is not divided while their table fits in the share, because the
+    /// error of a hot key's record count would grow with the number of sketches.
+    pub(super) fn with_shared_limits(
+        total_keys: usize,
+        total_bytes: usize,
+        sketch_count: usize,
+    ) -> Self {
+        let max_keys = (total_keys / sketch_count).max(2);
+        Self {
+            max_keys,
+            max_bytes: total_bytes / sketch_count,
+            max_heavy_hitters: (total_keys / HEAVY_HITTERS_DIVISOR).clamp(1, max_keys / 2),
+            rows: 0,
+            counts: KeyCounts::default(),
+            estimators: None,
+        }
     }
 
     /// Computes the hashes that [`prefetch`](Self::prefetch) and [`add`](Self::add) need.
@@ -97,6 +120,7 @@ impl KeySketch {
         records: u64,
         partition: Option<u32>,
     ) {
+        self.rows += 1;
         if let Some(estimators) = &mut self.estimators {
             // The digest is missing if sampling began after this key was hashed.
             let digest = hashes.sample_digest.unwrap_or_else(|| digest(key));
@@ -120,11 +144,18 @@ impl KeySketch {
         self.estimators.is_none()
     }
 
+    /// Returns the number of input rows that were added.
+    pub(super) fn rows(&self) -> u64 {
+        self.rows
+    }
+
     /// Returns the number of distinct keys, which is an estimate unless the sketch is exact.
     pub(super) fn distinct_keys(&self) -> f64 {
         let kept_keys = self.counts.len() as f64;
         match &self.estimators {
-            Some(estimators) => estimators.distinct_keys.raw_count().max(kept_keys),
+            Some(estimators) => {
+                estimators.distinct_keys.raw_count().clamp(kept_keys, self.rows as f64)
+            }
             None => kept_keys,
         }
     }
@@ -142,9 +173,11 @@ impl KeySketch {
         &self.counts
     }
 
-    /// Returns a lower bound on a key's record count, which is exact if the sketch is.
-    pub(super) fn min_records(&self, key: &[u8]) -> u64 {
-        self.counts.records(key).max(self.hot_key_candidates().records(key))
+    /// Returns an upper bound on the record count of the busiest key, which is exact if the sketch
+    /// is.
+    pub(super) fn max_records_per_key(&self) -> u64 {
+        let untracked = self.heavy_hitters().map_or(0, |hitters| hitters.max_untracked_records);
+        self.hot_key_candidates().map(|counted| counted.max_records()).fold(untracked, u64::max)
     }
 
     /// Returns the sum over all keys of the squared record count, estimated unless the sketch is
@@ -171,7 +204,7 @@ impl KeySketch {
 
     /// Counts the keys that certainly have more than `records` records.
     pub(super) fn count_keys_above(&self, records: u64) -> u64 {
-        self.hot_key_candidates().iter().filter(|counted| counted.records > records).count() as u64
+        self.hot_key_candidates().filter(|counted| counted.records > records).count() as u64
     }
 
     /// Returns up to `limit` keys with the most records, in descending order of records. Ties are
@@ -182,11 +215,9 @@ impl KeySketch {
         total_records: u64,
         key_display: &KeyDisplay,
     ) -> Vec<HotKey> {
-        let candidates = self.hot_key_candidates();
-
         // `Reverse` puts the key with the fewest records on top, where a hotter key replaces it.
         let mut hottest: BinaryHeap<(Reverse<u64>, &[u8])> = BinaryHeap::new();
-        for counted in candidates.iter() {
+        for counted in self.hot_key_candidates() {
             let rank = (Reverse(counted.records), counted.key);
             if hottest.len() < limit {
                 hottest.push(rank);
@@ -200,7 +231,9 @@ impl KeySketch {
         hottest
             .into_sorted_vec()
             .into_iter()
-            .filter_map(|(_, key)| candidates.get(key))
+            .filter_map(|(_, key)| {
+                self.counts.get(key).or_else(|| self.heavy_hitters()?.counts.get(key))
+            })
             .map(|counted| HotKey {
                 key: ShownKey::new(Some(counted.key), key_display),
                 records: counted.records,
@@ -212,12 +245,15 @@ impl KeySketch {
             .collect()
     }
 
-    /// Returns the table that has the hottest keys: the heavy hitters, or all keys if exact.
-    fn hot_key_candidates(&self) -> &KeyCounts {
-        match &self.estimators {
-            Some(estimators) => &estimators.heavy_hitters.counts,
-            None => &self.counts,
-        }
+    /// Returns each key that has a count: the sampled keys, whose counts are exact, and the other
+    /// heavy hitters. If all keys are equally busy, there may be no heavy hitter.
+    fn hot_key_candidates(&self) -> impl Iterator<Item = CountedKey<'_>> {
+        let heavy_keys = self.heavy_hitters().into_iter().flat_map(|hitters| hitters.counts.iter());
+        self.counts.iter().chain(heavy_keys.filter(|heavy| self.counts.get(heavy.key).is_none()))
+    }
+
+    fn heavy_hitters(&self) -> Option<&HeavyHitters> {
+        self.estimators.as_ref().map(|estimators| &estimators.heavy_hitters)
     }
 
     /// Drops keys from the sample by lowering the digest limit.
@@ -229,7 +265,7 @@ impl KeySketch {
     fn shrink_sample(&mut self) {
         let estimators = self.estimators.get_or_insert_with(|| {
             let estimators =
-                Estimators::from_exact_counts(&self.counts, self.max_keys, self.max_bytes);
+                Estimators::from_exact_counts(&self.counts, self.max_heavy_hitters, self.max_bytes);
             self.max_keys = (self.max_keys / SAMPLE_SIZE_DIVISOR).max(2);
             estimators
         });
@@ -242,14 +278,13 @@ impl KeySketch {
 
 impl Estimators {
     /// Initializes the estimators from a table that has counted every record so far.
-    fn from_exact_counts(exact: &KeyCounts, max_keys: usize, max_bytes: usize) -> Self {
+    fn from_exact_counts(exact: &KeyCounts, max_heavy_hitters: usize, max_bytes: usize) -> Self {
         let mut distinct_keys =
             HyperLogLog::with_hasher(HYPERLOGLOG_PRECISION, DefaultHashBuilder::default());
         for counted in exact.iter() {
             distinct_keys.insert_hash(digest(counted.key));
         }
 
-        let max_heavy_hitters = (max_keys / HEAVY_HITTERS_DIVISOR).max(1);
         let heavy_hitters = HeavyHitters::from_exact_counts(exact, max_heavy_hitters, max_bytes);
         Self { digest_limit: u64::MAX / SAMPLE_SIZE_DIVISOR as u64, distinct_keys, heavy_hitters }
     }

@@ -20,6 +20,7 @@ mod key_sketch;
 mod key_weight;
 mod load_pattern;
 mod offset_gaps;
+mod partition_keys;
 mod record_counter;
 mod record_counts;
 mod report;

@@ -73,7 +73,7 @@ impl AnalysisResult for Spread {
         report.add_heading("Key health");
         report.add_block(ReportBlock::CheckItems(checks));
 
-        let estimate_note = if self.keys.keys_exact { "" } else { " (an estimate)" };
+        let estimate_note = self.estimate_note();
         self.totals.add_totals(&mut report, Some(format!("{}{estimate_note}", self.keys.keys)));
         report
     }
@@ -119,10 +119,11 @@ impl Spread {
             return;
         }
 
+        let are_counts_exact = hot_keys.iter().all(|key| key.records == key.records_at_most);
         let bars = hot_keys.iter().copied().take(MAX_SHOWN_KEYS).map(to_hot_key_bar).collect();
         report.add_block(ReportBlock::BarChart(BarChart {
             label_heading: "hot key (partition)",
-            value_heading: "records",
+            value_heading: if are_counts_exact { "records" } else { "min. records" },
             note_heading: "share",
             bars,
             expected_range: None,
@@ -170,7 +171,7 @@ impl Spread {
             _ => None,
         };
 
-        report.add_heading("Keys");
+        report.add_heading(if self.keys.keys_exact { "Keys" } else { "Keys (estimates)" });
         report.add_block(ReportBlock::BarChart(BarChart {
             label_heading: "partition",
             value_heading: "keys",

@@ -5,7 +5,7 @@
 
 use serde::Serialize;
 
-use super::key_health::KeyHealth;
+use super::key_health::{ESTIMATE_NOTE, KeyHealth};
 use super::key_weight::KeyWeight;
 use super::load_pattern::LoadPattern;
 use super::record_counts::RecordTotals;
@@ -41,6 +41,11 @@ pub struct Spread {
 }
 
 impl Spread {
+    /// Returns the suffix for a statement about the keys, which is empty if they were all counted.
+    pub(super) fn estimate_note(&self) -> &'static str {
+        if self.keys.keys_exact { "" } else { ESTIMATE_NOTE }
+    }
+
     /// Returns whether any skew may be chance, because the uniformity test of the keys found no
     /// other cause or was not run.
     pub(super) fn may_skew_be_chance(&self) -> bool {
@@ -65,6 +70,8 @@ pub struct KeyTotals {
     /// The number of distinct keys, including the empty key; an estimate unless keys_exact is true.
     pub keys: u64,
     /// Whether every distinct key was counted; false if there were too many for the memory limit.
+    /// If it is false, all counts of keys are estimates, as are hash_chance, key_weight, hot_keys,
+    /// and the two factors of fullest. The record counts of the partitions are always exact.
     pub keys_exact: bool,
     /// Whether chance explains that some partitions have more keys than others; null if there is
     /// only one partition, or if no key is on a partition.
@@ -156,10 +163,11 @@ pub struct HotKey {
     pub key: ShownKey,
     /// The key's record count; a lower bound unless keys_exact is true.
     pub records: u64,
-    /// The key's share of all records, from 0 to 1.
+    /// The key's share of all records, from 0 to 1; a lower bound unless keys_exact is true.
     pub share: f64,
     /// The partitions that have the key's records, in ascending order. There can be several only if
     /// the input has partitions. The list is empty if the partitioner leaves the key unassigned.
+    /// It may be incomplete if records_at_most exceeds records.
     pub lies_on: Vec<u32>,
     /// An upper bound on the key's record count; equal to records if keys_exact is true.
     pub records_at_most: u64,

@@ -13,7 +13,7 @@ use copartition::{Client, HashedInput, Keyed, PartitionCount, Partitioner, clien
 
 use super::key_health::KeyAspect;
 use super::record_counts::{MIN_RECORDS_TO_JUDGE, is_even_load};
-use super::result::{FullestPartition, PartitionLoad, Spread};
+use super::result::{FullestPartition, HotKey, PartitionLoad, Spread};
 use super::uniformity_test::{ChanceVerdict, HashChance};
 use crate::clients::{explain_constant_partition, explain_empty_key_skew, explain_null_key_skew};
 use crate::key::{NULL_LIKE_TEXTS, input_description};
@@ -231,7 +231,7 @@ fn explain_empty_keys(spread: &Spread) -> Option<Vec<Fact>> {
         return None;
     }
 
-    let cause = format!("{} of the records have an empty key", format_percent(hottest.share));
+    let cause = format!("{} of the records have an empty key", format_share(hottest));
     let mut facts = vec![("cause", cause)];
     // Only a partition that comes from the input can show which client wrote the records.
     if is_only_on_fullest
@@ -257,7 +257,7 @@ fn explain_hot_key(spread: &Spread) -> Option<Vec<Fact>> {
         return None;
     }
 
-    let percent = format_percent(hottest.share);
+    let percent = format_share(hottest);
     let cause = format!("one key has {percent} of the records: {}", hottest.key.to_text());
     let is_null_like =
         NULL_LIKE_TEXTS.iter().any(|text| hottest.key.bytes() == Some(text.as_bytes()));
@@ -266,6 +266,12 @@ fn explain_hot_key(spread: &Spread) -> Option<Vec<Fact>> {
     let mut facts = vec![("cause", cause)];
     facts.extend(key_health_hint(spread, aspect));
     Some(facts)
+}
+
+/// Formats a key's share of the records, as a lower bound if some of them may be uncounted.
+fn format_share(key: &HotKey) -> String {
+    let percent = format_percent(key.share);
+    if key.records < key.records_at_most { format!("at least {percent}") } else { percent }
 }
 
 /// Applies if the partitioner hashes only a part of each key. The statistics count entire keys, so
@@ -379,7 +385,7 @@ fn explain_many_or_busy_keys(spread: &Spread) -> Option<Vec<Fact>> {
     }
 
     let cause = format!("partition {} has {}", fullest.partition, excesses.join(", and "));
-    let mut facts = vec![("cause", cause)];
+    let mut facts = vec![("cause", cause + spread.estimate_note())];
     if has_many_keys && let Some(test) = &spread.keys.hash_chance {
         facts.extend(explain_uneven_key_counts(spread, test));
     } else {
@@ -407,13 +413,13 @@ fn explain_keys_on_one_partition(
     }
 
     let total_keys = spread.keys.keys;
-    let how_many = if fullest.keys == total_keys {
+    let how_many = if spread.keys.keys_exact && fullest.keys == total_keys {
         format!("all {total_keys}")
     } else {
         format!("{} of {total_keys}", fullest.keys)
     };
-    let mut facts =
-        vec![("cause", format!("{how_many} keys are on partition {}", fullest.partition))];
+    let cause = format!("{how_many} keys are on partition {}", fullest.partition);
+    let mut facts = vec![("cause", cause + spread.estimate_note())];
     facts.extend(explain_constant_partition(fullest.partition));
     Some(facts)
 }
@@ -425,8 +431,11 @@ fn explain_uneven_key_counts(spread: &Spread, test: &HashChance) -> Vec<Fact> {
         ChanceVerdict::NotByKey => return explain_split_keys(spread),
         ChanceVerdict::TooEven => return Vec::new(),
         ChanceVerdict::Even | ChanceVerdict::TooFewKeys => format!(
-            "random variation: with {} keys, {:.0} to {:.0} per partition are normal",
-            spread.keys.keys, test.fewest, test.most
+            "random variation: with {} keys, {:.0} to {:.0} per partition are normal{}",
+            spread.keys.keys,
+            test.fewest,
+            test.most,
+            spread.estimate_note()
         ),
         ChanceVerdict::Uneven if spread.totals.explicit_records == 0 => {
             "more than random variation: this partitioner puts many of these keys on the same \

@@ -15,6 +15,7 @@ use super::key_sketch::{KeyHashes, KeySketch};
 use super::key_weight::KeyWeight;
 use super::load_pattern::LoadPattern;
 use super::offset_gaps::OffsetGaps;
+use super::partition_keys::{PartitionSample, estimate_partition_keys};
 use super::record_counter::RecordCounter;
 use super::record_counts::{RecordTotals, fraction};
 use super::result::{FullestPartition, HotKey, KeyTotals, KeylessLoad, PartitionLoad, Spread};
@@ -78,8 +79,8 @@ pub struct SpreadCounter {
     keys: KeySketch,
     offset_gaps: OffsetGaps,
     timestamps: TimeRangeTracker,
-    /// The number of rows whose key is not null.
-    keyed_rows: u64,
+    /// The record count of each of the [`NULL_LIKE_TEXTS`], which the sample of keys may lack.
+    null_like_records: [u64; NULL_LIKE_TEXTS.len()],
     /// The number of placed rows for which the input does not have the value's size.
     rows_without_value_size: u64,
 }
@@ -91,6 +92,8 @@ struct PartitionSums {
     bytes: u64,
     /// The records that have a null key, or that the simulated assigner placed.
     keyless_records: u64,
+    /// The rows whose key is counted on this partition.
+    keyed_rows: u64,
 }
 
 // Counting records.
@@ -122,7 +125,7 @@ impl SpreadCounter {
             keys: KeySketch::new(Self::MAX_KEYS, DEFAULT_KEY_MEMORY),
             offset_gaps: OffsetGaps::default(),
             timestamps: TimeRangeTracker::default(),
-            keyed_rows: 0,
+            null_like_records: [0; NULL_LIKE_TEXTS.len()],
             rows_without_value_size: 0,
         }
     }
@@ -133,6 +136,13 @@ impl SpreadCounter {
     /// Keys that were counted before this call are discarded.
     pub fn with_limits(mut self, max_keys: usize, key_memory: usize) -> Self {
         self.keys = KeySketch::new(max_keys, key_memory);
+        self
+    }
+
+    /// Makes this one of `counter_count` counters that share the default limits equally.
+    pub(crate) fn with_shared_limits(mut self, counter_count: usize) -> Self {
+        self.keys =
+            KeySketch::with_shared_limits(Self::MAX_KEYS, DEFAULT_KEY_MEMORY, counter_count);
         self
     }
 
@@ -202,7 +212,16 @@ impl SpreadCounter {
 
         if let Some(key) = record.key {
             self.keys.add(key, hashes, hint, record.weight, placement.partition);
-            self.keyed_rows += 1;
+            if let Some(partition) = placement.partition
+                && let Some(sums) = self.partition_sums.get_mut(partition as usize)
+            {
+                sums.keyed_rows += 1;
+            }
+            for (text, records) in NULL_LIKE_TEXTS.iter().zip(&mut self.null_like_records) {
+                if key == text.as_bytes() {
+                    *records += record.weight;
+                }
+            }
         }
         if let Some(partition) = record.partition {
             self.offset_gaps.add(partition, &record.metadata);
@@ -241,23 +260,26 @@ impl SpreadCounter {
     pub fn null_like_keys(&self) -> Vec<(&'static str, u64)> {
         NULL_LIKE_TEXTS
             .into_iter()
-            .map(|text| (text, self.keys.min_records(text.as_bytes())))
+            .zip(self.null_like_records)
             .filter(|&(_, records)| records > 0)
             .collect()
     }
 
     /// Returns the number of distinct keys on each partition, extrapolated from the sample.
     fn distinct_keys_per_partition(&self) -> Vec<f64> {
-        let mut partition_keys = vec![0.0; self.partition_sums.len()];
-        let scale = self.keys.sample_scale();
+        let mut samples: Vec<_> = self
+            .partition_sums
+            .iter()
+            .map(|sums| PartitionSample { keys: 0, rows: sums.keyed_rows })
+            .collect();
         for counted in self.keys.sample().iter() {
             for partition in counted.partitions.iter() {
-                if let Some(keys) = partition_keys.get_mut(partition as usize) {
-                    *keys += scale;
+                if let Some(sample) = samples.get_mut(partition as usize) {
+                    sample.keys += 1;
                 }
             }
         }
-        partition_keys
+        estimate_partition_keys(&samples, self.keys.sample_scale())
     }
 
     fn partition_loads(&self, totals: &RecordTotals, partition_keys: &[f64]) -> Vec<PartitionLoad> {
@@ -303,6 +325,7 @@ impl SpreadCounter {
             empty_key_records: totals.empty_key_records,
             null_like_records: self.null_like_keys().iter().map(|(_, records)| records).sum(),
             distinct_keys,
+            is_exact: self.keys.is_exact(),
             single_record_fraction,
             is_compacted: compacted_fraction.is_some(),
             key_weight: key_weight.as_ref(),
@@ -334,11 +357,15 @@ impl SpreadCounter {
     fn key_weight(&self, totals: &RecordTotals, hottest_key: &HotKey) -> KeyWeight {
         let keyed_records = totals.keyed_records() as f64;
         let records_per_partition = totals.records / u64::from(totals.partitions);
+        let mut effective_keys = keyed_records.powi(2) / self.keys.sum_of_squared_records();
+        if !self.keys.is_exact() {
+            effective_keys = effective_keys.min(self.keys.distinct_keys());
+        }
         KeyWeight {
-            effective_keys: keyed_records.powi(2) / self.keys.sum_of_squared_records(),
+            effective_keys,
             heaviest_share: hottest_key.share,
             keys_above_even: self.keys.count_keys_above(records_per_partition),
-            most_even_partitions: totals.records / hottest_key.records,
+            most_even_partitions: totals.records / self.keys.max_records_per_key(),
         }
     }
 
@@ -365,8 +392,7 @@ impl SpreadCounter {
         let max_records = *keyed_records.iter().max()?;
         let partition = keyed_records.iter().position(|&records| records == max_records)?;
         let keys = *partition_keys.get(partition)?;
-        // The partition can have records but no keys, if none of its keys is in the sample.
-        if max_records == 0 || keys == 0.0 {
+        if max_records == 0 {
             return None;
         }
 
@@ -408,7 +434,7 @@ impl SpreadCounter {
     /// offsets do not, and neither do 90 keys that repeat.
     fn compacted_fraction(&self, rows: u64, single_record_fraction: f64) -> Option<f64> {
         let missing_fraction = self.offset_gaps.missing_fraction()?;
-        let looks_compacted = self.keyed_rows == rows
+        let looks_compacted = self.keys.rows() == rows
             && rows >= MIN_COMPACTED_ROWS
             && single_record_fraction >= MIN_COMPACTED_SINGLE_RECORD_FRACTION
             && missing_fraction >= MIN_COMPACTED_MISSING_FRACTION;
@@ -448,6 +474,7 @@ impl SpreadCounter {
 
         let number_ranges = NumberRanges::from_keys(hashed_keys());
         let mut forms = FormCounts::default();
+        forms.is_sample = interval > 1 || !self.keys.is_exact();
         for key in hashed_keys() {
             forms.add(key, &number_ranges);
         }

@@ -11,18 +11,19 @@ use crate::report::format_percent;
 /// Returns a label and a sentence for each statistic that is known. No sentence contains a key.
 pub(super) fn describe_statistics(spread: &Spread) -> Vec<(&'static str, String)> {
     let Spread { totals, keys, .. } = spread;
+    let note = spread.estimate_note();
     let mut facts = Vec::new();
 
     if let Some(test) = &keys.hash_chance {
-        facts.push(("keys", describe_uniformity_test(test, totals.partitions, keys.keys)));
+        facts.push(("keys", describe_uniformity_test(test, totals.partitions, keys.keys) + note));
     }
     // With few records, many partitions tie for the fullest, so these two would mean nothing.
     if totals.partitions > 1 && totals.keyed_records() >= MIN_RECORDS_TO_JUDGE {
         if let Some(weight) = &keys.key_weight {
-            facts.push(("hot keys", describe_key_weight(weight)));
+            facts.push(("hot keys", describe_key_weight(weight) + note));
         }
         if let Some(fullest) = &keys.fullest {
-            facts.push(("fullest", describe_fullest_partition(fullest)));
+            facts.push(("fullest", describe_fullest_partition(fullest) + note));
         }
     }
     if let Some(keyless) = &keys.keyless {
@@ -159,7 +160,7 @@ fn describe_estimation_error(hot_keys: &[HotKey]) -> String {
     let max_uncounted = hot_keys.iter().map(|key| key.records_at_most - key.records).max();
     format!(
         "there are too many distinct keys to count exactly: the key counts are estimates, and a \
-         hot key may have up to {} more records",
+         listed hot key may have up to {} more records",
         max_uncounted.unwrap_or(0)
     )
 }
