@@ -52,19 +52,22 @@ export interface HashChance {
 export interface KeyWeight {
   /**
    * The number of equally busy keys that would concentrate the load as much. It is the squared
-   * number of keyed records, divided by the sum of each key's squared record count.
+   * number of keyed records, divided by the sum of each key's squared record count. It is an
+   * estimate unless keys_exact is true.
    */
   readonly effectiveKeys: number;
-  /** The busiest key's share of all records, from 0 to 1. */
+  /**
+   * The busiest key's share of all records, from 0 to 1; a lower bound unless keys_exact is true.
+   */
   readonly heaviestShare: number;
   /**
    * The number of keys that each have more records than the average partition. Adding partitions
-   * cannot fix that.
+   * cannot fix that. It is a lower bound unless keys_exact is true.
    */
   readonly keysAboveEven: number;
   /**
    * The largest partition count at which the busiest key has no more records than the average
-   * partition.
+   * partition; a lower bound unless keys_exact is true.
    */
   readonly mostEvenPartitions: number;
 }
@@ -167,11 +170,12 @@ export interface PartitionLoad {
 export interface HotKey {
   /** The key's record count; a lower bound unless keys_exact is true. */
   readonly records: number;
-  /** The key's share of all records, from 0 to 1. */
+  /** The key's share of all records, from 0 to 1; a lower bound unless keys_exact is true. */
   readonly share: number;
   /**
    * The partitions that have the key's records, in ascending order. There can be several only if
-   * the input has partitions. The list is empty if the partitioner leaves the key unassigned.
+   * the input has partitions. The list is empty if the partitioner leaves the key unassigned. It
+   * may be incomplete if records_at_most exceeds records.
    */
   readonly liesOn: number[];
   /** An upper bound on the key's record count; equal to records if keys_exact is true. */
@@ -249,7 +253,11 @@ export interface Spread {
    * The number of distinct keys, including the empty key; an estimate unless keys_exact is true.
    */
   readonly keys: number;
-  /** Whether every distinct key was counted; false if there were too many for the memory limit. */
+  /**
+   * Whether every distinct key was counted; false if there were too many for the memory limit. If
+   * it is false, all counts of keys are estimates, as are hash_chance, key_weight, hot_keys, and
+   * the two factors of fullest. The record counts of the partitions are always exact.
+   */
   readonly keysExact: boolean;
   /**
    * Whether chance explains that some partitions have more keys than others; null if there is only
@@ -1388,11 +1396,17 @@ export interface PossibleKey {
   readonly verdict: KeyVerdict;
   /** The reason for the verdict, in one sentence. */
   readonly sentence: string;
-  /** The most frequent key's share of all records, from 0 to 1. */
+  /**
+   * The most frequent key's share of all records, from 0 to 1; a lower bound unless keys_exact is
+   * true.
+   */
   readonly heaviestShare: number;
   /** The number of distinct keys. It is an estimate unless keys_exact is true. */
   readonly distinctKeys: number;
-  /** Whether every distinct key was counted. */
+  /**
+   * Whether every distinct key was counted. If not, records_per_key is an estimate too, and key is
+   * the most frequent value that was found.
+   */
   readonly keysExact: boolean;
   /** The average number of records per distinct key; null if no record has a key. */
   readonly recordsPerKey: number | null;
@@ -1403,7 +1417,7 @@ export interface PossibleKey {
   readonly skew: number | null;
   /**
    * The largest partition count at which the most frequent key has no more records than an average
-   * partition.
+   * partition; a lower bound unless keys_exact is true.
    */
   readonly mostPartitions: number;
   /** The number of records in which one of the fields is missing or empty. */
@@ -1412,7 +1426,7 @@ export interface PossibleKey {
   readonly madeFrom: MadeFrom | null;
   /**
    * Of the entities that have several records, the share (from 0 to 1) that would get several keys.
-   * Null if no entity has several records.
+   * Null if no entity has several records. It is an estimate if the result has sampled_entities.
    */
   readonly splitEntities: number | null;
   /**
@@ -1454,6 +1468,16 @@ export interface KeyChoice {
   readonly keys: PossibleKey[];
   /** The number of fields that are omitted because other fields make better keys. */
   readonly leftOut: number;
+  /**
+   * The number of values in fields that were not compared, because the events have more than 200
+   * fields, or because the first events lack the field. Absent if all fields were compared.
+   */
+  readonly ignoredValues?: number | null;
+  /**
+   * The number of entities from which split_entities is estimated. Absent if all entities were
+   * checked.
+   */
+  readonly sampledEntities?: number | null;
 }
 
 /** What a client does with a setting. */

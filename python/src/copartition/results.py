@@ -176,25 +176,28 @@ class KeyWeight(Result):
     def effective_keys(self) -> float:
         """The number of equally busy keys that would concentrate the load as much. It is the
         squared number of keyed records, divided by the sum of each key's squared record count.
+        It is an estimate unless keys_exact is true.
         """
         return self._given["effective_keys"]
 
     @property
     def heaviest_share(self) -> float:
-        """The busiest key's share of all records, from 0 to 1."""
+        """The busiest key's share of all records, from 0 to 1; a lower bound unless keys_exact is
+        true.
+        """
         return self._given["heaviest_share"]
 
     @property
     def keys_above_even(self) -> int:
         """The number of keys that each have more records than the average partition. Adding
-        partitions cannot fix that.
+        partitions cannot fix that. It is a lower bound unless keys_exact is true.
         """
         return self._given["keys_above_even"]
 
     @property
     def most_even_partitions(self) -> int:
         """The largest partition count at which the busiest key has no more records than the average
-        partition.
+        partition; a lower bound unless keys_exact is true.
         """
         return self._given["most_even_partitions"]
 
@@ -376,14 +379,14 @@ class HotKey(Result):
 
     @property
     def share(self) -> float:
-        """The key's share of all records, from 0 to 1."""
+        """The key's share of all records, from 0 to 1; a lower bound unless keys_exact is true."""
         return self._given["share"]
 
     @property
     def lies_on(self) -> list[int]:
         """The partitions that have the key's records, in ascending order. There can be several only
         if the input has partitions. The list is empty if the partitioner leaves the key
-        unassigned.
+        unassigned. It may be incomplete if records_at_most exceeds records.
         """
         return self._given["lies_on"]
 
@@ -536,7 +539,9 @@ class Spread(Answer):
     @property
     def keys_exact(self) -> bool:
         """Whether every distinct key was counted; false if there were too many for the memory
-        limit.
+        limit. If it is false, all counts of keys are estimates, as are hash_chance, key_weight,
+        hot_keys, and the two factors of fullest. The record counts of the partitions are always
+        exact.
         """
         return self._given["keys_exact"]
 
@@ -2500,7 +2505,9 @@ class PossibleKey(Result):
 
     @property
     def heaviest_share(self) -> float:
-        """The most frequent key's share of all records, from 0 to 1."""
+        """The most frequent key's share of all records, from 0 to 1; a lower bound unless
+        keys_exact is true.
+        """
         return self._given["heaviest_share"]
 
     @property
@@ -2510,7 +2517,9 @@ class PossibleKey(Result):
 
     @property
     def keys_exact(self) -> bool:
-        """Whether every distinct key was counted."""
+        """Whether every distinct key was counted. If not, records_per_key is an estimate too, and
+        key is the most frequent value that was found.
+        """
         return self._given["keys_exact"]
 
     @property
@@ -2528,7 +2537,7 @@ class PossibleKey(Result):
     @property
     def most_partitions(self) -> int:
         """The largest partition count at which the most frequent key has no more records than an
-        average partition.
+        average partition; a lower bound unless keys_exact is true.
         """
         return self._given["most_partitions"]
 
@@ -2545,7 +2554,8 @@ class PossibleKey(Result):
     @property
     def split_entities(self) -> float | None:
         """Of the entities that have several records, the share (from 0 to 1) that would get several
-        keys. Null if no entity has several records.
+        keys. Null if no entity has several records. It is an estimate if the result has
+        sampled_entities.
         """
         return self._given["split_entities"]
 
@@ -2618,6 +2628,21 @@ class KeyChoice(Answer):
     def left_out(self) -> int:
         """The number of fields that are omitted because other fields make better keys."""
         return self._given["left_out"]
+
+    @property
+    def ignored_values(self) -> int | None:
+        """The number of values in fields that were not compared, because the events have more than
+        200 fields, or because the first events lack the field. Absent if all fields were
+        compared.
+        """
+        return self._given.get("ignored_values")
+
+    @property
+    def sampled_entities(self) -> int | None:
+        """The number of entities from which split_entities is estimated. Absent if all entities
+        were checked.
+        """
+        return self._given.get("sampled_entities")
 
 
 Effect: TypeAlias = Literal[

@@ -9,6 +9,7 @@ use serde_json::{Map, Value};
 
 use super::{Batch, RecordMetadata, RecordSource};
 use crate::arguments::parse_unsigned;
+use crate::digest::digest;
 use crate::error::Error;
 
 /// The length to which a field's value is truncated, which bounds memory. A longer value would not
@@ -57,13 +58,21 @@ pub fn join_key<'a>(
 /// Appends a field to the encoded event that begins at the byte offset `start` of `buffer`. A
 /// `value` of `None` is a null.
 ///
-/// A long value is truncated, and the field is dropped if the event is already very large.
+/// A long value is truncated, and gets its digest as a suffix so that distinct values stay
+/// distinct. The field is dropped if the event is already very large.
 pub fn push_event_field(buffer: &mut Vec<u8>, start: usize, name: &[u8], value: Option<&[u8]>) {
     if buffer.len() - start + name.len() > MAX_EVENT_BYTES {
         return;
     }
     push_length_prefixed(buffer, Some(name));
-    push_length_prefixed(buffer, value.map(|value| value.get(..MAX_VALUE_BYTES).unwrap_or(value)));
+    if let Some(value) = value
+        && let Some((prefix, [_, ..])) = value.split_at_checked(MAX_VALUE_BYTES)
+    {
+        let suffix = format!("...{:016x}", digest(value));
+        push_length_prefixed(buffer, Some(&[prefix, suffix.as_bytes()].concat()));
+    } else {
+        push_length_prefixed(buffer, value);
+    }
 }
 
 fn push_length_prefixed(event: &mut Vec<u8>, bytes: Option<&[u8]>) {

@@ -1,8 +1,9 @@
 //! The options and the main loop of `choose-key`.
 //!
-//! Counting every field and every pair of fields over all events would take too much memory. So the
-//! analysis buffers the first events as a **sample**, and uses it to pick the **candidates**: the
-//! fields and pairs of fields that are worth comparing as keys. It then counts only those.
+//! The **candidates** are the fields and pairs of fields that are compared as keys. Counting every
+//! pair over all events would take too much memory. So the analysis buffers the first events as a
+//! **sample**, which proposes pairs and entities. Every single field is counted over all events,
+//! because the sample cannot rule one out: the ids of a million customers look unique in it.
 //!
 //! Internally a field is identified by its column index in [`FieldNames`], and a candidate by the
 //! list of its columns.
@@ -18,8 +19,11 @@ use super::entity_tracker::EntityTracker;
 use super::events::{EventTable, FieldNames};
 use super::redaction::redact_field_names;
 use super::result::{KeyChoice, KeyVerdict, PossibleKey};
+use super::selection::{
+    infer_entity, infer_entity_from_sample, possible_pairs, reliable_split_fractions,
+    select_fields, select_pairs,
+};
 use super::value_shapes::ValueShapes;
-use super::verdict::MAX_SPLIT_FRACTION;
 use crate::analysis::Analysis;
 use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
@@ -35,26 +39,12 @@ const MAX_SAMPLE_EVENTS: usize = 100_000;
 /// The sample is also complete once it takes this much memory.
 const MAX_SAMPLE_BYTES: usize = 64 << 20;
 
-/// The number of best single fields that are counted over all events. Each takes memory and time.
-const MAX_CANDIDATE_FIELDS: usize = 12;
-
-/// The number of best pairs of fields that are suggested. More would not help the user to decide.
-const MAX_CANDIDATE_PAIRS: usize = 3;
-
-/// A pair is suggested only if it can load this many times as many partitions evenly as the better
-/// of its two fields can. A higher value suggests fewer pairs.
-const MIN_PAIR_GAIN: f64 = 1.5;
-
-/// A field is guessed to be the entity only if at least this many of its values occur more than
-/// once. With fewer, other fields could stay constant for those values by coincidence.
-const MIN_REPEATED_ENTITIES: usize = 20;
-
 /// The options of `choose-key`, which finds the field or pair of fields that makes the best key.
 ///
 /// The source must encode each event as the key of a record, with
 /// [`push_event_field`](crate::records::push_event_field). The first 100,000 events, or the first
-/// 64 MiB, determine which fields and pairs of fields are compared. The comparison then counts all
-/// events, in bounded memory.
+/// 64 MiB, determine which pairs of fields are compared. Those pairs and all fields of these events
+/// are then counted over all events, in bounded memory.
 ///
 /// ```
 /// use copartition::PartitionCount;
@@ -112,14 +102,16 @@ impl ChooseKeyOptions {
             )));
         }
 
+        let explicit_names = self.keys.iter().flatten().chain(&self.entity).cloned().collect();
         Ok(ChooseKeyAnalysis {
             options: self,
             partitioner,
             partition_count,
-            field_names: FieldNames::default(),
+            field_names: FieldNames::new(explicit_names),
             display_names: Vec::new(),
             value_shapes: Vec::new(),
             sample: Vec::new(),
+            sample_events: 0,
             sample_bytes: 0,
             counters: None,
             source_name: String::new(),
@@ -139,6 +131,7 @@ pub struct ChooseKeyAnalysis {
     value_shapes: Vec<ValueShapes>,
     /// The first events. They are buffered until the candidates are picked.
     sample: Vec<EventTable>,
+    sample_events: usize,
     sample_bytes: usize,
     /// The counters of the candidates, or `None` while the sample is still being collected.
     counters: Option<CandidateCounters>,
@@ -164,6 +157,7 @@ impl Analysis for ChooseKeyAnalysis {
 
     fn finish(mut self) -> Result<KeyChoice, Error> {
         let counters = match self.counters.take() {
+            Some(counters) if self.options.keys.is_empty() => return Ok(self.select_best(counters)),
             Some(counters) => counters,
             None => self.pick_candidates()?,
         };
@@ -175,15 +169,20 @@ impl ChooseKeyAnalysis {
     /// Buffers `events`, and picks the candidates once the sample is complete.
     fn add_to_sample(&mut self, events: EventTable) -> Result<(), Error> {
         self.sample_bytes += events.estimated_bytes();
+        self.sample_events += events.len();
         self.sample.push(events);
 
-        let event_count: usize = self.sample.iter().map(EventTable::len).sum();
-        if event_count >= MAX_SAMPLE_EVENTS || self.sample_bytes >= MAX_SAMPLE_BYTES {
+        if self.is_sample_full() {
             let counters = self.pick_candidates()?;
             self.field_names.restrict_to(&counters.used_columns());
             self.counters = Some(counters);
         }
         Ok(())
+    }
+
+    /// Returns whether the sample has reached a limit, so that the input may have more events.
+    fn is_sample_full(&self) -> bool {
+        self.sample_events >= MAX_SAMPLE_EVENTS || self.sample_bytes >= MAX_SAMPLE_BYTES
     }
 
     /// Consumes the sample to pick the candidates. The returned counters already include the
@@ -230,81 +229,82 @@ impl ChooseKeyAnalysis {
     fn find_column(&self, name: &str) -> Result<usize, Error> {
         self.field_names.find_column(name).ok_or_else(|| {
             let all_names = self.field_names.all().join(", ");
-            let error = Error::new(format_args!("there is no field {name}"))
+            let scope = if self.is_sample_full() {
+                format!(
+                    " in the first {} events (if later events have it, put them first)",
+                    self.sample_events
+                )
+            } else {
+                String::new()
+            };
+            let error = Error::new(format_args!("there is no field {name}{scope}"))
                 .with_value("; the fields are: ", all_names);
             Error::in_source(&self.source_name, error)
         })
     }
 
-    /// Picks the best single fields and pairs of fields, when the user has not named any keys.
+    /// Picks the fields and pairs of fields to count, when the user has not named any keys.
     fn search_candidates(
         &self,
         sample: &[EventTable],
-        entity: Option<EntityField>,
+        named_entity: Option<EntityField>,
     ) -> Result<CandidateCounters, Error> {
-        let single_fields = (0..self.field_names.all().len()).map(|column| vec![column]).collect();
-        let ranked_fields = self.rank_candidates(sample, single_fields, entity)?;
+        let all_fields = || (0..self.field_names.all().len()).map(|column| vec![column]);
+        let ranked_fields = self.rank_candidates(sample, all_fields().collect(), named_entity)?;
+        let best_fields = select_fields(&ranked_fields, named_entity);
+        let entity = named_entity.or_else(|| infer_entity_from_sample(&best_fields, sample));
+        let ranked_pairs = self.rank_candidates(sample, possible_pairs(&best_fields), entity)?;
+        let pairs = select_pairs(&ranked_pairs, &best_fields);
 
-        // The entity that the user named stays a candidate even if it is not among the best fields.
-        let (top, rest) = ranked_fields.split_at(ranked_fields.len().min(MAX_CANDIDATE_FIELDS));
-        let mut best_fields: Vec<&PossibleKey> = top.iter().collect();
-        if let Some(entity) = entity {
-            best_fields.extend(rest.iter().find(|key| key.columns == [entity.column]));
+        // If the sample is the entire input, this selection is final.
+        if !self.is_sample_full() {
+            let mut candidates: Vec<_> =
+                best_fields.iter().map(|key| key.columns.clone()).collect();
+            candidates.sort_unstable();
+            candidates.extend(pairs);
+            let mut counters = self.count_sample(sample, candidates, entity)?;
+            counters.omitted_field_count = ranked_fields.len() - best_fields.len();
+            return Ok(counters);
         }
-        let entity = entity.or_else(|| infer_entity(sample, &best_fields));
 
-        let mut candidates: Vec<_> = best_fields.iter().map(|key| key.columns.clone()).collect();
-        candidates.sort_unstable();
-        candidates.extend(self.find_useful_pairs(sample, &best_fields, entity)?);
-
-        let mut counters = self.count_sample(sample, candidates, entity)?;
-        counters.omitted_field_count = ranked_fields.len() - best_fields.len();
+        let candidates = all_fields().chain(pairs).collect();
+        let mut counters =
+            CandidateCounters::new(candidates, entity, &self.partitioner, self.partition_count)?;
+        if named_entity.is_none() {
+            let unique_ids =
+                ranked_fields.iter().filter(|field| field.may_be_id_that_repeats_later());
+            let columns: Vec<usize> =
+                unique_ids.flat_map(|field| &field.columns).copied().collect();
+            counters.track_possible_entities(&columns);
+        }
+        for events in sample {
+            counters.add_events(events, &self.source_name)?;
+        }
         Ok(counters)
     }
 
-    /// Returns the pairs of id-like fields that make a much better key than either field does. If
-    /// a single field is already a good key, no pair is needed.
-    ///
-    /// In `examples/data/flights.csv` with `--weight-field count`, `origin` and `destination` are
-    /// each only fair because of busy airports, so their pair is suggested. A pair is rejected if
-    /// it is a poor key, if it splits entities, or if it gains less than [`MIN_PAIR_GAIN`], as a
-    /// tenant does when it is added to a user who belongs to just that tenant.
-    fn find_useful_pairs(
-        &self,
-        sample: &[EventTable],
-        fields: &[&PossibleKey],
-        entity: Option<EntityField>,
-    ) -> Result<Vec<Vec<usize>>, Error> {
-        if fields.iter().any(|field| field.verdict == KeyVerdict::Good) {
-            return Ok(Vec::new());
+    /// Builds the result of a search whose input did not fit in the sample. The counts of all
+    /// events decide which fields and pairs are listed, and which field is the entity.
+    fn select_best(&self, mut counters: CandidateCounters) -> KeyChoice {
+        let named_entity = counters.entity.filter(|entity| !entity.is_inferred);
+        counters.entity = named_entity;
+        let ranked = self.build_result(&counters, &KeyDisplay::default()).keys;
+        let best_fields = select_fields(&ranked, named_entity);
+        counters.omitted_field_count = self.field_names.all().len() - best_fields.len();
+
+        if named_entity.is_none() {
+            counters.entity = infer_entity(&best_fields, |id_column, columns| {
+                // The candidates start with all fields, so a column is also a candidate's index.
+                let splits = reliable_split_fractions(counters.entity_trackers.get(&id_column)?)?;
+                columns.iter().map(|&column| splits.get(column).copied()).collect()
+            });
         }
 
-        let id_columns = columns_where(fields, PossibleKey::looks_like_id);
-        let mut pairs = Vec::new();
-        for &first in &id_columns {
-            for &second in &id_columns {
-                if first < second {
-                    pairs.push(vec![first, second]);
-                }
-            }
-        }
-
-        let mut ranked_pairs = self.rank_candidates(sample, pairs, entity)?;
-        // `most_partitions` is the largest partition count at which a candidate's busiest key has
-        // no more records than an average partition.
-        ranked_pairs.retain(|pair| {
-            let best_single_field_partitions = fields
-                .iter()
-                .filter(|field| field.columns.iter().all(|column| pair.columns.contains(column)))
-                .map(|field| field.most_partitions)
-                .max()
-                .unwrap_or(0);
-            pair.verdict != KeyVerdict::Poor
-                && pair.keeps_entities_together()
-                && pair.most_partitions as f64
-                    >= MIN_PAIR_GAIN * best_single_field_partitions as f64
-        });
-        Ok(ranked_pairs.into_iter().take(MAX_CANDIDATE_PAIRS).map(|pair| pair.columns).collect())
+        let mut choice = self.build_result(&counters, &self.options.key_display);
+        let mut selected = select_pairs(&choice.keys, &best_fields);
+        selected.extend(best_fields.iter().map(|field| field.columns.clone()));
+        choice.keys.retain(|key| selected.contains(&key.columns));
+        choice
     }
 
     /// Rates `candidates` by the sample only, and returns them with the best first.
@@ -335,6 +335,10 @@ impl ChooseKeyAnalysis {
 
     /// Builds the result from `counters`, with the candidates rated and sorted.
     fn build_result(&self, counters: &CandidateCounters, key_display: &KeyDisplay) -> KeyChoice {
+        let tracker = counters.entity_tracker();
+        // If the user has named the keys, other fields do not matter.
+        let has_ignored_fields =
+            self.options.keys.is_empty() && self.field_names.ignored_values > 0;
         let mut choice = KeyChoice {
             schema: SCHEMA_VERSION,
             partitions: self.partition_count.get(),
@@ -343,9 +347,11 @@ impl ChooseKeyAnalysis {
             entity_assumed: counters.entity.is_some_and(|entity| entity.is_inferred),
             keys: Vec::new(),
             left_out: counters.omitted_field_count,
+            ignored_values: has_ignored_fields.then_some(self.field_names.ignored_values),
+            sampled_entities: tracker.and_then(EntityTracker::sample_size),
         };
 
-        let split_fractions = counters.entity_tracker.split_fractions().unwrap_or_default();
+        let split_fractions = tracker.and_then(EntityTracker::split_fractions).unwrap_or_default();
         for (index, Candidate { columns, load }) in counters.candidates.iter().enumerate() {
             // The `1` is the number of hot keys to list: only the busiest key is needed.
             let spread = load.to_result(1, key_display);
@@ -404,49 +410,4 @@ impl ChooseKeyAnalysis {
     fn display_name(&self, column: usize) -> String {
         self.display_names.get(column).cloned().unwrap_or_default()
     }
-}
-
-/// Guesses which field identifies the entity: the id-like field that determines the most other
-/// fields. Among equals, the field with the most distinct values wins.
-///
-/// In events about orders, `order_id` is chosen, because all events of one order have the same
-/// `user_id` and `tenant`. `tenant` is rejected, because it determines no other field.
-fn infer_entity(sample: &[EventTable], fields: &[&PossibleKey]) -> Option<EntityField> {
-    let repeating_columns = columns_where(fields, PossibleKey::has_repeating_values);
-    let scores = fields.iter().filter(|field| field.looks_like_id()).filter_map(|field| {
-        let column = *field.columns.first()?;
-        let determined_count = count_determined_fields(sample, column, &repeating_columns)?;
-        (determined_count > 0).then_some((determined_count, field.distinct_keys, column))
-    });
-    let (_, _, column) = scores.max()?;
-    Some(EntityField { column, is_inferred: true })
-}
-
-/// Counts the other `columns` that stay constant within (nearly) each value of `id_column`, which
-/// must be one of `columns`. Returns `None` if the sample has too little data for `id_column`.
-fn count_determined_fields(
-    sample: &[EventTable],
-    id_column: usize,
-    columns: &[usize],
-) -> Option<usize> {
-    let mut tracker = EntityTracker::new(columns.len());
-    for events in sample {
-        let values = columns.iter().map(|&column| events.column(column));
-        tracker.add_events(events.column(id_column)?, values);
-    }
-    if tracker.count_repeated() < MIN_REPEATED_ENTITIES {
-        return None;
-    }
-
-    let split_fractions = tracker.split_fractions()?;
-    let constant_count =
-        split_fractions.iter().filter(|split| **split <= MAX_SPLIT_FRACTION).count();
-    // The id always determines itself, which does not count.
-    Some(constant_count - 1)
-}
-
-/// Returns the columns of those `fields` that satisfy `predicate`.
-fn columns_where(fields: &[&PossibleKey], predicate: fn(&PossibleKey) -> bool) -> Vec<usize> {
-    let matching = fields.iter().filter(|field| predicate(field));
-    matching.flat_map(|field| field.columns.iter().copied()).collect()
 }

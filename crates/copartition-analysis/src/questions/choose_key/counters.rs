@@ -1,21 +1,25 @@
 //! Measures each candidate key of `choose-key`: how it loads the partitions, and how many entities
 //! (such as customers) it would spread over several keys.
 
+use std::collections::BTreeMap;
+
 use copartition::{PartitionCount, Resolved};
 
-use super::entity_tracker::EntityTracker;
+use super::entity_tracker::{EntityTracker, MAX_ENTITY_MEMORY};
 use super::events::EventTable;
 use crate::error::Error;
-use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::questions::spread::{SimulatedAssigner, SpreadCounter};
 use crate::records::{Batch, RecordSource};
+
+/// The memory limit that the fields of [`CandidateCounters::track_possible_entities`] share.
+const MAX_POSSIBLE_ENTITY_MEMORY: usize = 16 << 20;
 
 /// The counters of all candidate keys.
 pub(super) struct CandidateCounters {
     pub(super) candidates: Vec<Candidate>,
     pub(super) entity: Option<EntityField>,
-    /// Tracks which candidates split an entity. It stays empty if there is no entity field.
-    pub(super) entity_tracker: EntityTracker,
+    /// Tracks which candidates split an entity, by the column of each field that may be the entity.
+    pub(super) entity_trackers: BTreeMap<usize, EntityTracker>,
     /// The number of fields that are not candidates because other fields make better keys.
     pub(super) omitted_field_count: usize,
 }
@@ -44,9 +48,12 @@ impl CandidateCounters {
         partitioner: &Resolved,
         partition_count: PartitionCount,
     ) -> Result<Self, Error> {
-        let entity_tracker = EntityTracker::new(candidate_columns.len());
-        // The candidates share one counter's limit on the number of distinct keys.
-        let max_keys = SpreadCounter::MAX_KEYS / candidate_columns.len().max(1);
+        let candidate_count = candidate_columns.len();
+        let mut entity_trackers = BTreeMap::new();
+        if let Some(entity) = entity {
+            entity_trackers
+                .insert(entity.column, EntityTracker::new(candidate_count, MAX_ENTITY_MEMORY));
+        }
 
         let mut candidates = Vec::new();
         for columns in candidate_columns {
@@ -54,10 +61,25 @@ impl CandidateCounters {
             // Nothing is then chosen at random, so the seed (`0`) has no effect.
             let load =
                 SpreadCounter::new(partitioner, partition_count, SimulatedAssigner::Apart, 0)?
-                    .with_limits(max_keys, DEFAULT_KEY_MEMORY);
+                    .with_shared_limits(candidate_count);
             candidates.push(Candidate { columns, load });
         }
-        Ok(Self { candidates, entity, entity_tracker, omitted_field_count: 0 })
+        Ok(Self { candidates, entity, entity_trackers, omitted_field_count: 0 })
+    }
+
+    /// Also tracks `columns` as entities, so that one of them can become the entity after all
+    /// events are counted. Call this before adding events.
+    pub(super) fn track_possible_entities(&mut self, columns: &[usize]) {
+        for &column in columns {
+            let max_bytes = MAX_POSSIBLE_ENTITY_MEMORY / columns.len();
+            self.entity_trackers
+                .insert(column, EntityTracker::new(self.candidates.len(), max_bytes));
+        }
+    }
+
+    /// Returns the tracker of the entity, if there is an entity.
+    pub(super) fn entity_tracker(&self) -> Option<&EntityTracker> {
+        self.entity_trackers.get(&self.entity?.column)
     }
 
     /// Returns the columns that the candidates and the entity need, possibly with duplicates.
@@ -76,8 +98,10 @@ impl CandidateCounters {
         let key_batches: Vec<Batch> =
             self.candidates.iter().map(|candidate| events.build_keys(&candidate.columns)).collect();
 
-        if let Some(entity_ids) = self.entity.and_then(|entity| events.column(entity.column)) {
-            self.entity_tracker.add_events(entity_ids, key_batches.iter().map(Some));
+        for (&column, tracker) in &mut self.entity_trackers {
+            if let Some(entity_ids) = events.column(column) {
+                tracker.add_events(entity_ids, key_batches.iter().map(Some));
+            }
         }
         for (candidate, batch) in self.candidates.iter_mut().zip(key_batches) {
             let mut source = SingleBatchSource { name: source_name, batch: Some(batch) };

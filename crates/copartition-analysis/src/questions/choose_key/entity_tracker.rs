@@ -15,8 +15,8 @@ const SEVERAL_KEYS: u64 = 0;
 /// Stored in place of a key's digest when a record has no key. This counts as one more key value.
 const NULL_KEY: u64 = 2;
 
-/// The memory limit for all tracked entities. A lower limit makes the sample of entities smaller.
-const MAX_MEMORY_BYTES: usize = 64 << 20;
+/// The memory limit for the entities of one field. A lower limit makes their sample smaller.
+pub(super) const MAX_ENTITY_MEMORY: usize = 64 << 20;
 
 /// The estimated memory of one tracked entity, excluding its key digests.
 const ENTITY_OVERHEAD_BYTES: usize = 64;
@@ -43,11 +43,11 @@ struct EntityKeys {
 }
 
 impl EntityTracker {
-    pub(super) fn new(candidate_count: usize) -> Self {
+    pub(super) fn new(candidate_count: usize, max_bytes: usize) -> Self {
         let bytes_per_entity = ENTITY_OVERHEAD_BYTES + size_of::<u64>() * candidate_count;
         Self {
             entities: HashMap::new(),
-            max_entities: MAX_MEMORY_BYTES / bytes_per_entity,
+            max_entities: max_bytes / bytes_per_entity,
             max_digest: u64::MAX,
             candidate_count,
         }
@@ -89,6 +89,11 @@ impl EntityTracker {
     fn halve_sample(&mut self) {
         self.max_digest /= 2;
         self.entities.retain(|entity_digest, _| *entity_digest <= self.max_digest);
+    }
+
+    /// Returns the number of entities in the sample, or `None` if all entities are tracked.
+    pub(super) fn sample_size(&self) -> Option<usize> {
+        (self.max_digest < u64::MAX).then_some(self.entities.len())
     }
 
     /// Returns the number of tracked entities that have more than one record.

@@ -8,9 +8,9 @@ use hashbrown::HashMap;
 
 use crate::records::{Batch, KEY_SEPARATOR, RecordMetadata, event_fields, join_key};
 
-/// The largest number of distinct fields. Later fields are ignored, because their number is
-/// unbounded if the events use data, such as ids, as field names.
-const MAX_FIELDS: usize = 200;
+/// The largest number of distinct fields. Later fields are ignored unless the user named them,
+/// because their number is unbounded if the events use data, such as ids, as field names.
+pub(super) const MAX_FIELDS: usize = 200;
 
 /// The memory of one value, excluding its bytes: its end offset, line number and weight.
 const VALUE_OVERHEAD_BYTES: usize = 24;
@@ -22,9 +22,17 @@ pub(super) struct FieldNames {
     columns: HashMap<Vec<u8>, usize>,
     /// Whether new names are ignored, which is the case after [`restrict_to`](Self::restrict_to).
     is_frozen: bool,
+    /// The fields that the user named, to which [`MAX_FIELDS`] does not apply.
+    explicit_names: Vec<String>,
+    /// The number of values whose field was ignored.
+    pub(super) ignored_values: u64,
 }
 
 impl FieldNames {
+    pub(super) fn new(explicit_names: Vec<String>) -> Self {
+        Self { explicit_names, ..Self::default() }
+    }
+
     /// Returns the name of each column.
     pub(super) fn all(&self) -> &[String] {
         &self.names
@@ -45,7 +53,9 @@ impl FieldNames {
         if let Some(&column) = self.columns.get(name) {
             return Some(column);
         }
-        if self.is_frozen || self.names.len() == MAX_FIELDS {
+        let is_explicit = || self.explicit_names.iter().any(|explicit| explicit.as_bytes() == name);
+        if self.is_frozen || (self.names.len() >= MAX_FIELDS && !is_explicit()) {
+            self.ignored_values += 1;
             return None;
         }
 

@@ -7,7 +7,8 @@
 //! its records get several keys.
 //!
 //! `chooser.rs` picks the candidates from the first events (the **sample**), `counters.rs` measures
-//! each candidate over all events, and `verdict.rs` rates and ranks them.
+//! each candidate over all events, and `verdict.rs` rates and ranks them. `selection.rs` decides
+//! which of them the result shows.
 
 mod chooser;
 mod counters;
@@ -16,6 +17,7 @@ mod events;
 mod redaction;
 mod report;
 mod result;
+mod selection;
 mod value_shapes;
 mod verdict;
 

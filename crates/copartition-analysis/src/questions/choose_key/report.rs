@@ -8,9 +8,11 @@
 //! `most_partitions` is the largest partition count at which that value has no more records than an
 //! average partition. `made_from` says how the key's values depend on time.
 
+use super::events::MAX_FIELDS;
 use super::redaction::is_placeholder;
 use super::result::{KeyChoice, KeyVerdict, PossibleKey};
 use super::value_shapes::MadeFrom;
+use super::verdict::format_share;
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::report::{Report, Severity, TableColumn, TableRow, format_percent, shell_quote_option};
 use crate::status::Status;
@@ -35,6 +37,13 @@ impl AnalysisResult for KeyChoice {
         if best_key.is_some() {
             self.add_verdict_table(&mut report, max_rows);
             self.add_entity_note(&mut report);
+        }
+        if self.ignored_values.is_some() {
+            let note = format!(
+                "some fields were not compared: the events have more than {MAX_FIELDS} fields (name \
+                 one with --key FIELD), or the first events lack them (put other events first)"
+            );
+            report.add_facts([("note", note)]);
         }
         if !self.keys.is_empty() {
             self.add_measurement_table(&mut report, max_rows);
@@ -132,18 +141,19 @@ impl KeyChoice {
     }
 
     fn to_measurement_row(&self, key: &PossibleKey) -> TableRow {
-        let estimate_marker = if key.keys_exact { "" } else { "~" };
+        let bound_marker = if key.keys_exact { "" } else { "at least " };
         let mut cells = vec![
             key.joined_fields(),
-            format!("{estimate_marker}{}", key.distinct_keys),
-            format_percent(key.heaviest_share),
+            format!("{}{}", key.estimate_marker(), key.distinct_keys),
+            format_share(key.heaviest_share, key.keys_exact),
             key.skew.map_or_else(|| "-".into(), |skew| format!("{skew:.1}")),
-            key.most_partitions.to_string(),
+            format!("{bound_marker}{}", key.most_partitions),
             format_percent(key.missing_fraction(self.records)),
             key.made_from.map_or("-", MadeFrom::label).into(),
         ];
         if self.entity.is_some() {
-            cells.push(key.split_entities.map_or_else(|| "-".into(), format_percent));
+            let splits = key.split_entities.map(|fraction| self.format_split_fraction(fraction));
+            cells.push(splits.unwrap_or_else(|| "-".into()));
         }
         TableRow::Cells(cells)
     }
@@ -198,7 +208,7 @@ impl KeyChoice {
                 command += &format!(" {}", shell_quote_option("--key-field", name));
             }
             report.add_next_step("see the load of each partition with this key", command);
-        } else if best.has_repeating_values() && best.most_partitions < u64::from(self.partitions) {
+        } else if best.has_repeating_values() && best.has_hot_value(self.partitions.into()) {
             let hint = "send the busiest value to its own topic. Or add a second field to the key \
                 (--key ONE,OTHER), if order matters only among records that share both values";
             report.add_facts([("fix", hint.into())]);

@@ -26,6 +26,14 @@ pub struct KeyChoice {
     pub keys: Vec<PossibleKey>,
     /// The number of fields that are omitted because other fields make better keys.
     pub left_out: usize,
+    /// The number of values in fields that were not compared, because the events have more than 200
+    /// fields, or because the first events lack the field. Absent if all fields were compared.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ignored_values: Option<u64>,
+    /// The number of entities from which split_entities is estimated. Absent if all entities were
+    /// checked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sampled_entities: Option<usize>,
 }
 
 /// A candidate key, made of one or more fields. `key` is its most frequent value.
@@ -41,11 +49,13 @@ pub struct PossibleKey {
     /// The most frequent key.
     #[serde(flatten)]
     pub heaviest: ShownKey,
-    /// The most frequent key's share of all records, from 0 to 1.
+    /// The most frequent key's share of all records, from 0 to 1; a lower bound unless keys_exact
+    /// is true.
     pub heaviest_share: f64,
     /// The number of distinct keys. It is an estimate unless keys_exact is true.
     pub distinct_keys: u64,
-    /// Whether every distinct key was counted.
+    /// Whether every distinct key was counted. If not, records_per_key is an estimate too, and key
+    /// is the most frequent value that was found.
     pub keys_exact: bool,
     /// The average number of records per distinct key; null if no record has a key.
     pub records_per_key: Option<f64>,
@@ -53,14 +63,15 @@ pub struct PossibleKey {
     /// Null if no record has a key.
     pub skew: Option<f64>,
     /// The largest partition count at which the most frequent key has no more records than an
-    /// average partition.
+    /// average partition; a lower bound unless keys_exact is true.
     pub most_partitions: u64,
     /// The number of records in which one of the fields is missing or empty.
     pub null_key_records: u64,
     /// How the values depend on time; null if they do not.
     pub made_from: Option<MadeFrom>,
     /// Of the entities that have several records, the share (from 0 to 1) that would get several
-    /// keys. Null if no entity has several records.
+    /// keys. Null if no entity has several records. It is an estimate if the result has
+    /// sampled_entities.
     pub split_entities: Option<f64>,
     /// The highest likelihood that one of the fields holds amounts, such as prices.
     #[serde(skip)]

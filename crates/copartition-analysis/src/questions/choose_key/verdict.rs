@@ -41,7 +41,21 @@ const MIN_POOR_SKEW: f64 = 2.5;
 /// keeping each entity together. It is above zero because real data contains mistakes.
 pub(super) const MAX_SPLIT_FRACTION: f64 = 0.01;
 
+/// Formats a fraction as a percentage, with `~` before the number if it is an estimate.
+pub(super) fn format_share(fraction: f64, is_exact: bool) -> String {
+    let mut percent = format_percent(fraction);
+    if !is_exact {
+        percent.insert(percent.find(char::is_numeric).unwrap_or(0), '~');
+    }
+    percent
+}
+
 impl KeyChoice {
+    /// Formats the fraction of the entities that a key splits.
+    pub(super) fn format_split_fraction(&self, fraction: f64) -> String {
+        format_share(fraction, self.sampled_entities.is_none())
+    }
+
     /// Sets the verdict and the sentence of each key, and sorts the keys with the best first.
     pub(super) fn rate_and_sort_keys(&mut self) {
         let mut keys = std::mem::take(&mut self.keys);
@@ -91,6 +105,28 @@ impl PossibleKey {
     /// integers in a field named `user_id`, and not of integers in a field named `age`.
     pub(super) fn looks_like_id(&self) -> bool {
         self.has_repeating_values() && self.amount_likelihood == AmountLikelihood::Unlikely
+    }
+
+    /// Returns whether the values would look like ids if later events repeated them. That is true of
+    /// `customer_id` while each customer has had one event, and not of `occurred_at`.
+    pub(super) fn may_be_id_that_repeats_later(&self) -> bool {
+        self.is_nearly_unique()
+            && self.made_from != Some(MadeFrom::Time)
+            && self.amount_likelihood == AmountLikelihood::Unlikely
+    }
+
+    /// Returns whether the busiest value certainly has more records than an average partition.
+    pub(super) fn has_hot_value(&self, partitions: u64) -> bool {
+        if self.keys_exact {
+            self.most_partitions < partitions
+        } else {
+            self.heaviest_share * partitions as f64 > 1.0
+        }
+    }
+
+    /// Returns the prefix for a measurement of the keys: `~` if it is an estimate.
+    pub(super) fn estimate_marker(&self) -> &'static str {
+        if self.keys_exact { "" } else { "~" }
     }
 
     /// Returns whether (nearly) every entity gets a single key, or there is no entity to check.
@@ -169,14 +205,18 @@ impl PossibleKey {
         }
         // Splitting an entity that was only guessed is a minor flaw, since the guess may be wrong.
         if !self.keeps_entities_together() && !choice.entity_assumed {
-            let percent = format_percent(self.split_entities.unwrap_or_default());
+            let percent = choice.format_split_fraction(self.split_entities.unwrap_or_default());
             let entity = choice.entity.as_deref().unwrap_or_default();
             return Some(format!(
                 "{percent} of the {entity} values get several keys, and lose their order"
             ));
         }
         if self.distinct_keys < partitions {
-            return Some(format!("only {} values for {partitions} partitions", self.distinct_keys));
+            return Some(format!(
+                "only {}{} values for {partitions} partitions",
+                self.estimate_marker(),
+                self.distinct_keys
+            ));
         }
         if self.has_skew_of_at_least(MIN_POOR_SKEW) {
             return Some(self.describe_skew(partitions));
@@ -236,13 +276,13 @@ impl PossibleKey {
     fn describe_skew(&self, partitions: u64) -> String {
         let skew = self.skew.unwrap_or_default();
         let fullest = format!("the fullest partition has {skew:.1} times the average");
-        if self.most_partitions >= partitions {
+        if !self.has_hot_value(partitions) {
             return fullest;
         }
 
         let fields = self.joined_fields();
         let busiest_key = self.heaviest.to_text();
-        let percent = format_percent(self.heaviest_share);
+        let percent = format_share(self.heaviest_share, self.keys_exact);
         format!("{fields} {busiest_key} has {percent} of the records: {fullest}")
     }
 }
