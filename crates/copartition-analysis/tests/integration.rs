@@ -15,6 +15,7 @@ mod hashed_input;
 mod identify;
 mod key_forms;
 mod layers;
+mod limits;
 mod mixtures;
 mod options;
 mod plan;

@@ -1,0 +1,82 @@
+//! Tests the limits of the search for one id in two key forms, through `split-keys`.
+
+use copartition_analysis::{SplitKeysOptions, SplitTotals};
+
+use super::{TestResult, analyze, count, place, user_keys};
+
+fn split_totals(keys: impl Iterator<Item = impl AsRef<[u8]>>) -> TestResult<SplitTotals> {
+    Ok(analyze(SplitKeysOptions::default().start(count(12)?)?, place("murmur2", 12, keys)?)?.totals)
+}
+
+#[test]
+fn only_keys_of_up_to_4096_bytes_are_compared_by_encoding() -> TestResult {
+    for (length, ids) in [(4094, Some(20)), (10_000, None)] {
+        let keys =
+            (0..20).flat_map(|id| [format!("{id:x>length$}"), format!("\"{id:x>length$}\"")]);
+        assert_eq!(split_totals(keys)?.two_encodings.first().map(|found| found.ids), ids);
+    }
+    Ok(())
+}
+
+#[test]
+fn two_padded_spellings_are_compared_only_up_to_128_bytes() -> TestResult {
+    for (length, ids) in [(127, Some(20)), (500, None)] {
+        let keys = (0..20).flat_map(|id| [format!("{id:x>length$} "), format!("{id:x>length$}\n")]);
+        let totals = split_totals(keys.chain(user_keys(0..500)))?;
+        let found = totals.two_encodings.iter().chain(&totals.two_spellings).next();
+        assert_eq!(found.map(|found| found.ids), ids);
+    }
+    Ok(())
+}
+
+#[test]
+fn an_added_field_is_found_only_in_keys_of_up_to_8_fields() -> TestResult {
+    for (fields, ids) in [(8, Some(20)), (16, None)] {
+        let key = |id: usize, fields: usize| {
+            let members: Vec<_> =
+                (0..fields).map(|field| format!(r#""f{field}":"value-{field}-{id}""#)).collect();
+            format!("{{{}}}", members.join(","))
+        };
+        let old_keys = (0..20).map(|id| key(id, fields - 1));
+        let totals = split_totals(old_keys.chain((0..20).map(|id| key(id, fields))))?;
+        assert_eq!(totals.two_encodings.first().map(|found| found.ids), ids);
+    }
+    Ok(())
+}
+
+#[test]
+fn more_than_16_schema_ids_are_taken_for_binary_keys() -> TestResult {
+    for (schema_ids, is_found) in [(16_u8, true), (40, false)] {
+        // The payload is an Avro string of 8 bytes.
+        let keys = (1..=schema_ids).flat_map(|schema_id| {
+            user_keys(100..120)
+                .map(move |id| [&[0, 0, 0, 0, schema_id, 16], id.as_bytes()].concat())
+        });
+        let totals = split_totals(keys)?;
+        assert_eq!(!totals.two_encodings.is_empty(), is_found);
+    }
+    Ok(())
+}
+
+#[test]
+fn the_largest_forms_are_compared_among_more_than_64() -> TestResult {
+    for rare_forms in [62, 300] {
+        let rare = (0..rare_forms).map(|form| format!(r#"{{"f{form}":"v{form}"}}"#));
+        let duplicates = user_keys(0..50).flat_map(|id| [format!("\"{id}\""), id]);
+        let totals = split_totals(rare.chain(duplicates))?;
+        assert_eq!(totals.two_encodings.first().map(|found| found.ids), Some(50));
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
+fn duplicates_among_more_than_100000_keys_are_a_marked_estimate() -> TestResult {
+    for (ids, is_estimate) in [(50_000, false), (120_000, true)] {
+        let totals = split_totals(user_keys(0..ids).flat_map(|id| [format!("\"{id}\""), id]))?;
+        let found = totals.two_encodings.first().ok_or("no duplicates")?;
+        assert_eq!(found.estimated, is_estimate);
+        assert!(found.ids.abs_diff(ids) < ids / 50, "{}", found.ids);
+    }
+    Ok(())
+}
