@@ -616,6 +616,7 @@ export type FindingKind =
   | 'unknown_partitioner'
   | 'key_not_hashed'
   | 'too_few_keys'
+  | 'too_many_keys'
   | 'no_keys'
   | 'empty'
   | 'own_partitioner'
@@ -665,6 +666,8 @@ export interface TopicFinding {
    * An upper bound for the cause's longest pause so far, in milliseconds; null if it is not known.
    */
   readonly longestPause: number | null;
+  /** True if `keys` is estimated from a sample; otherwise absent. */
+  readonly estimated?: boolean;
 }
 
 /** A tool whose records look like the topic's, and which can hash something other than the key. */
@@ -703,7 +706,10 @@ export interface Identified {
    * other keys can differ on the empty key.
    */
   readonly emptyKeyRecords: number;
-  /** Whether only a sample of the keys was used, because there were too many. */
+  /**
+   * Whether only a sample of the keys was read or stored. Every record that was read is still
+   * counted.
+   */
   readonly sampled: boolean;
   /** The kind of explanation that was found. */
   readonly verdict: Verdict;
@@ -752,7 +758,7 @@ export interface Identified {
   readonly decidingKeys: DecidingKey[];
   /**
    * The number of keys that are not split now and that the fixes would move. Copying the topic
-   * moves their old records with them.
+   * moves their old records with them. It is an estimate if `sampled` is true.
    */
   readonly keysMovedByFixes: number;
   /** The ids that are serialized in two ways, so that Kafka treats each as two keys. */
@@ -774,6 +780,13 @@ export interface Identified {
   readonly keepsSourcePartitions: boolean;
   /** What is wrong with the topic or deserves attention, the most urgent first. */
   readonly findings: TopicFinding[];
+  /**
+   * True if `keys` and `split_keys` are estimates, because there were too many keys; otherwise
+   * absent.
+   */
+  readonly keysEstimated?: boolean;
+  /** True if the records and shares of the parts come from a sample; otherwise absent. */
+  readonly sharesEstimated?: boolean;
   /**
    * The tool whose records look like these, if no rule explains the keys themselves; otherwise
    * absent.
@@ -797,6 +810,11 @@ export interface KeyPlace {
   readonly lastTimestamp: number | null;
   /** Whether the last of them is a tombstone; null if the input does not provide it. */
   readonly lastIsTombstone: boolean | null;
+  /**
+   * True if the key was stored only once it was split. `records` is then a lower bound, and the
+   * offset may be null. Otherwise absent.
+   */
+  readonly partial?: boolean;
 }
 
 /** A key on more than one partition. */
@@ -837,7 +855,10 @@ export interface SplitKeys {
   readonly records: number;
   /** The number of records with a null key. */
   readonly nullKeyRecords: number;
-  /** Whether only a sample of the keys was checked, because there were too many. */
+  /**
+   * Whether only a sample of the keys was read or stored. Every record that was read is still
+   * counted.
+   */
   readonly sampled: boolean;
   /**
    * If keys were sampled: the number of all records that deviate from the rule that fits the
@@ -877,6 +898,16 @@ export interface SplitKeys {
   readonly passed: boolean | null;
   /** The keys on more than one partition, in ascending order of their bytes. */
   readonly split: SplitKey[];
+  /**
+   * True if `keys` and `split_keys` are estimates, because there were too many keys; otherwise
+   * absent.
+   */
+  readonly keysEstimated?: boolean;
+  /**
+   * True if `split` lists only a sample of the split keys, from which `undead_keys` and
+   * `undecided_keys` are estimated; otherwise absent.
+   */
+  readonly splitSampled?: boolean;
   /** @deprecated Use `nullKeyRecords`. */
   readonly missingKeyRecords: number;
 }
@@ -965,6 +996,13 @@ export interface Identification {
   /** Keys that would decide between the candidates; empty unless several fit. */
   readonly decidingKeys: DecidingKey[];
   /**
+   * True if `keys` and `split_keys` are estimates, because there were too many keys; otherwise
+   * absent.
+   */
+  readonly keysEstimated?: boolean;
+  /** True if the records and shares of the parts come from a sample; otherwise absent. */
+  readonly sharesEstimated?: boolean;
+  /**
    * The tool whose records look like these, if no rule explains the keys themselves; otherwise
    * absent.
    */
@@ -997,7 +1035,7 @@ export interface Verified {
    * contain what the partitioner hashes.
    */
   readonly unassignedRecords: number;
-  /** The number of distinct keys checked; an estimate above a million. */
+  /** The number of distinct keys checked. */
   readonly keys: number;
   /**
    * Whether the number of wrong records is within the limit. Null if too few keys were checked, if
@@ -1027,15 +1065,15 @@ export interface Verified {
    * there is none.
    */
   readonly writtenBy: string | null;
-  /**
-   * The ids that are written in two ways, among a sample of the keys. They do not fail the check.
-   */
+  /** The ids that are written in two ways. They do not fail the check. */
   readonly twoEncodings: TwoEncodings[];
   /**
    * The ids that differ only in letter case or in leading zeros. That may be intentional, so it is
    * not a fault.
    */
   readonly twoSpellings: TwoEncodings[];
+  /** True if `keys` is an estimate, because there were too many keys; otherwise absent. */
+  readonly keysEstimated?: boolean;
   /** @deprecated Use `resolvedTo`. */
   readonly takenFor: string | null;
   /** @deprecated Use `unassignedRecords`. */
@@ -1093,9 +1131,12 @@ export interface ComparedTopic {
   readonly records: number;
   /** The number of records with a null key. */
   readonly nullKeyRecords: number;
-  /** The number of distinct keys kept, including the empty key. */
+  /** The number of distinct keys, including the empty key. */
   readonly keys: number;
-  /** Whether only a sample of the keys is compared, because there were too many. */
+  /**
+   * Whether only a sample of the keys was read or stored, so that not every different key can be
+   * listed.
+   */
   readonly sampled: boolean;
   /** The verdict of `identify` for this topic. */
   readonly verdict: Verdict;
@@ -1103,6 +1144,8 @@ export interface ComparedTopic {
   readonly rules: string[];
   /** The faults and notices that `identify` reports for this topic alone. */
   readonly findings: TopicFinding[];
+  /** True if `keys` is an estimate, because there were too many keys; otherwise absent. */
+  readonly keysEstimated?: boolean;
   /** @deprecated Use `nullKeyRecords`. */
   readonly missingKeyRecords: number;
 }
@@ -1199,6 +1242,8 @@ export interface Comparison {
   readonly advice: string[];
   /** What a comparison of keys and partitions cannot show, in sentences. */
   readonly notChecked: string[];
+  /** True if these three counts come from a sample of the keys; otherwise absent. */
+  readonly keysEstimated?: boolean;
 }
 
 /**
@@ -1362,9 +1407,11 @@ export interface Plan {
   readonly nullKeyRecords?: number;
   /** The total number of records. */
   readonly records?: number;
+  /** True if moved_records and elsewhere_records are estimates; otherwise absent. */
+  readonly recordsEstimated?: boolean;
   /**
-   * Whether there were too many keys, so that only a sample was counted. If so, keys, moved_keys,
-   * moved_records and elsewhere_records describe the sample.
+   * Whether there were too many keys, so that only a sample was kept. If so, keys, moved_keys, the
+   * flows and the list of moved keys describe the sample.
    */
   readonly sampled?: boolean;
   /** @deprecated Use `checklists`. */

@@ -18,7 +18,7 @@ pub const DEFAULT_KEY_MEMORY: usize = 256 << 20;
 /// is below [`DEFAULT_KEY_MEMORY`] because such a command often runs in a small container.
 pub const LIVE_KEY_MEMORY: usize = 64 << 20;
 
-/// The memory budget, in bytes, for the keys of `identify`, which hashes each key many times.
+/// The memory budget, in bytes, for the keys of `identify` and `verify`, which list few keys.
 pub const IDENTIFY_KEY_MEMORY: usize = 64 << 20;
 
 /// The memory budget, in bytes, for the keys that `scan` keeps of all topics together, in order to

@@ -14,6 +14,7 @@ mod generated;
 mod hashed_input;
 mod identify;
 mod key_forms;
+mod large_topics;
 mod layers;
 mod limits;
 mod mixtures;

@@ -74,7 +74,7 @@ pub(crate) fn run(args: &IdentifyArgs, output: &mut Output) -> CliResult {
     let input = args.input.open_with_label(label)?;
 
     let options = IdentifyOptions {
-        key_memory: Some(args.input.key_memory()),
+        key_memory: args.input.explicit_key_memory(),
         all: args.all,
         by_offset: args.by == Some(GroupBy::Offset),
         redact_labels: is_label_user_data && args.report.display.redact,

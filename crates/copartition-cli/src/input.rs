@@ -117,6 +117,11 @@ impl InputArgs {
         self.selection.key_memory(live_topic_count)
     }
 
+    /// Returns the value of `--key-memory`, for a command that has its own default.
+    pub(crate) const fn explicit_key_memory(&self) -> Option<usize> {
+        self.selection.key_memory
+    }
+
     /// Prints that the keys exceeded the memory limit, so that only a sample of them was kept.
     pub(crate) fn print_memory_limit_note(&self) {
         print_memory_limit_note(&self.name(), self.key_memory());

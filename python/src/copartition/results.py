@@ -1116,6 +1116,7 @@ FindingKind: TypeAlias = Literal[
     "unknown_partitioner",
     "key_not_hashed",
     "too_few_keys",
+    "too_many_keys",
     "no_keys",
     "empty",
     "own_partitioner",
@@ -1192,6 +1193,11 @@ class TopicFinding(Result):
         """
         return self._given["longest_pause"]
 
+    @property
+    def estimated(self) -> bool | None:
+        """True if `keys` is estimated from a sample; otherwise absent."""
+        return self._given.get("estimated")
+
 
 class Tool(Result):
     """A tool whose records look like the topic's, and which can hash something other than the key.
@@ -1256,7 +1262,9 @@ class Identified(Answer):
 
     @property
     def sampled(self) -> bool:
-        """Whether only a sample of the keys was used, because there were too many."""
+        """Whether only a sample of the keys was read or stored. Every record that was read is still
+        counted.
+        """
         return self._given["sampled"]
 
     @property
@@ -1340,7 +1348,7 @@ class Identified(Answer):
     @property
     def keys_moved_by_fixes(self) -> int:
         """The number of keys that are not split now and that the fixes would move. Copying the
-        topic moves their old records with them.
+        topic moves their old records with them. It is an estimate if `sampled` is true.
         """
         return self._given["keys_moved_by_fixes"]
 
@@ -1374,6 +1382,18 @@ class Identified(Answer):
     def findings(self) -> list[TopicFinding]:
         """What is wrong with the topic or deserves attention, the most urgent first."""
         return self._made(TopicFinding, "findings")
+
+    @property
+    def keys_estimated(self) -> bool | None:
+        """True if `keys` and `split_keys` are estimates, because there were too many keys;
+        otherwise absent.
+        """
+        return self._given.get("keys_estimated")
+
+    @property
+    def shares_estimated(self) -> bool | None:
+        """True if the records and shares of the parts come from a sample; otherwise absent."""
+        return self._given.get("shares_estimated")
 
     @property
     def tool(self) -> Tool | None:
@@ -1417,6 +1437,13 @@ class KeyPlace(Result):
     def last_is_tombstone(self) -> bool | None:
         """Whether the last of them is a tombstone; null if the input does not provide it."""
         return self._given["last_is_tombstone"]
+
+    @property
+    def partial(self) -> bool | None:
+        """True if the key was stored only once it was split. `records` is then a lower bound, and
+        the offset may be null. Otherwise absent.
+        """
+        return self._given.get("partial")
 
 
 class SplitKey(Result):
@@ -1488,7 +1515,9 @@ class SplitKeys(Answer):
 
     @property
     def sampled(self) -> bool:
-        """Whether only a sample of the keys was checked, because there were too many."""
+        """Whether only a sample of the keys was read or stored. Every record that was read is still
+        counted.
+        """
         return self._given["sampled"]
 
     @property
@@ -1552,6 +1581,20 @@ class SplitKeys(Answer):
     def split(self) -> list[SplitKey]:
         """The keys on more than one partition, in ascending order of their bytes."""
         return self._made(SplitKey, "split")
+
+    @property
+    def keys_estimated(self) -> bool | None:
+        """True if `keys` and `split_keys` are estimates, because there were too many keys;
+        otherwise absent.
+        """
+        return self._given.get("keys_estimated")
+
+    @property
+    def split_sampled(self) -> bool | None:
+        """True if `split` lists only a sample of the split keys, from which `undead_keys` and
+        `undecided_keys` are estimated; otherwise absent.
+        """
+        return self._given.get("split_sampled")
 
     @property
     def missing_key_records(self) -> int:
@@ -1705,6 +1748,18 @@ class Identification(Result):
         return self._made(DecidingKey, "deciding_keys")
 
     @property
+    def keys_estimated(self) -> bool | None:
+        """True if `keys` and `split_keys` are estimates, because there were too many keys;
+        otherwise absent.
+        """
+        return self._given.get("keys_estimated")
+
+    @property
+    def shares_estimated(self) -> bool | None:
+        """True if the records and shares of the parts come from a sample; otherwise absent."""
+        return self._given.get("shares_estimated")
+
+    @property
     def tool(self) -> Tool | None:
         """The tool whose records look like these, if no rule explains the keys themselves;
         otherwise absent.
@@ -1766,7 +1821,7 @@ class Verified(Answer):
 
     @property
     def keys(self) -> int:
-        """The number of distinct keys checked; an estimate above a million."""
+        """The number of distinct keys checked."""
         return self._given["keys"]
 
     @property
@@ -1820,9 +1875,7 @@ class Verified(Answer):
 
     @property
     def two_encodings(self) -> list[TwoEncodings]:
-        """The ids that are written in two ways, among a sample of the keys. They do not fail the
-        check.
-        """
+        """The ids that are written in two ways. They do not fail the check."""
         return self._made(TwoEncodings, "two_encodings")
 
     @property
@@ -1831,6 +1884,11 @@ class Verified(Answer):
         it is not a fault.
         """
         return self._made(TwoEncodings, "two_spellings")
+
+    @property
+    def keys_estimated(self) -> bool | None:
+        """True if `keys` is an estimate, because there were too many keys; otherwise absent."""
+        return self._given.get("keys_estimated")
 
     @property
     def taken_for(self) -> str | None:
@@ -1953,12 +2011,14 @@ class ComparedTopic(Result):
 
     @property
     def keys(self) -> int:
-        """The number of distinct keys kept, including the empty key."""
+        """The number of distinct keys, including the empty key."""
         return self._given["keys"]
 
     @property
     def sampled(self) -> bool:
-        """Whether only a sample of the keys is compared, because there were too many."""
+        """Whether only a sample of the keys was read or stored, so that not every different key can
+        be listed.
+        """
         return self._given["sampled"]
 
     @property
@@ -1975,6 +2035,11 @@ class ComparedTopic(Result):
     def findings(self) -> list[TopicFinding]:
         """The faults and notices that `identify` reports for this topic alone."""
         return self._made(TopicFinding, "findings")
+
+    @property
+    def keys_estimated(self) -> bool | None:
+        """True if `keys` is an estimate, because there were too many keys; otherwise absent."""
+        return self._given.get("keys_estimated")
 
     @property
     def missing_key_records(self) -> int:
@@ -2151,6 +2216,11 @@ class Comparison(Result):
     def not_checked(self) -> list[str]:
         """What a comparison of keys and partitions cannot show, in sentences."""
         return self._given["not_checked"]
+
+    @property
+    def keys_estimated(self) -> bool | None:
+        """True if these three counts come from a sample of the keys; otherwise absent."""
+        return self._given.get("keys_estimated")
 
 
 class Compared(Answer):
@@ -2446,9 +2516,14 @@ class Plan(Answer):
         return self._given.get("records")
 
     @property
+    def records_estimated(self) -> bool | None:
+        """True if moved_records and elsewhere_records are estimates; otherwise absent."""
+        return self._given.get("records_estimated")
+
+    @property
     def sampled(self) -> bool | None:
-        """Whether there were too many keys, so that only a sample was counted. If so, keys,
-        moved_keys, moved_records and elsewhere_records describe the sample.
+        """Whether there were too many keys, so that only a sample was kept. If so, keys,
+        moved_keys, the flows and the list of moved keys describe the sample.
         """
         return self._given.get("sampled")
 

@@ -22,7 +22,7 @@ use crate::inference::{
     Inference, Tool, Verdict, describe_possible_key_part, partitioner_name_for_rule,
 };
 use crate::key::HashedForm;
-use crate::observed::{KeyOccurrence, ObservedTopic};
+use crate::observed::{KeyEstimate, KeyStatus, ObservedTopic};
 use crate::report::{Instruction, SuggestedCommand, shell_quote};
 
 /// The note below the steps for a topic whose producers ignore the keys, which may be intentional.
@@ -63,8 +63,9 @@ impl Advisor<'_> {
 
         // Without a fault, changing a producer would split the keys that repeat, so settings are
         // offered only if none do.
-        let offers_fixes =
-            special_remedy.is_none() && (fault_remedy.is_some() || !self.health.may_keys_repeat());
+        let may_split_keys =
+            self.health.may_keys_repeat() || self.health.has_finding(FindingKind::TooManyKeys);
+        let offers_fixes = special_remedy.is_none() && (fault_remedy.is_some() || !may_split_keys);
         let fixes = if offers_fixes { self.find_fixes() } else { Vec::new() };
         let repair = match fault_remedy {
             Some(remedy) => self.build_repair(special_remedy.unwrap_or(remedy), &fixes),
@@ -73,7 +74,7 @@ impl Advisor<'_> {
         Advice {
             target_partitioner: self.target,
             repair,
-            moved_key_count: self.count_moved_keys(&fixes),
+            moved_keys: self.count_moved_keys(&fixes),
             fixes,
         }
     }
@@ -133,8 +134,8 @@ impl Advisor<'_> {
 
         let mut changes = Vec::new();
         for fix in fixes {
-            let moved_key_count = self.count_moved_keys(std::slice::from_ref(fix));
-            changes.push(producer_changes::match_partitioner(fix, moved_key_count));
+            let moved_keys = self.count_moved_keys(std::slice::from_ref(fix));
+            changes.push(producer_changes::match_partitioner(fix, moved_keys));
         }
 
         let mut old_counts = self.producers.partition_counts();
@@ -356,7 +357,11 @@ impl Advisor<'_> {
 
     /// Counts the keys that are on one partition now, and whose next record these fixes would send
     /// to another.
-    fn count_moved_keys(&self, fixes: &[Fix]) -> usize {
+    fn count_moved_keys(&self, fixes: &[Fix]) -> KeyEstimate {
+        if fixes.is_empty() {
+            return KeyEstimate::default();
+        }
+
         // `fix.rule` is the producers' current rule, and `fix.like` is the target partitioner.
         let is_moved = |fix: &Fix, key: &[u8], partition: u32| {
             let mut components = self.producers.components_with_rule(fix.rule);
@@ -365,14 +370,12 @@ impl Advisor<'_> {
                     target_rule.partition(key, self.producers.partition_count) != partition
                 })
         };
-        self.observed
-            .nonempty_keys()
-            .filter(|(_, occurrences)| !KeyOccurrence::spans_partitions(occurrences))
-            .filter(|(key, occurrences)| {
-                fixes.iter().any(|fix| {
-                    occurrences.iter().any(|occurrence| is_moved(fix, key, occurrence.partition))
-                })
-            })
-            .count()
+        let is_split = |key: &[u8]| {
+            let status = self.observed.locate(key).map(|location| location.status);
+            matches!(status, Some(KeyStatus::Split | KeyStatus::Broadcast))
+        };
+        self.observed.estimate_keys(|key, partition| {
+            fixes.iter().any(|fix| is_moved(fix, key, partition)) && !is_split(key)
+        })
     }
 }

@@ -34,7 +34,7 @@ pub(crate) use self::report::{EXACT_KEYS_HINT, describe_notices};
 use crate::clients::Fix;
 use crate::health::{FindingKind, Health};
 use crate::inference::{Inference, Verdict, infer};
-use crate::observed::ObservedTopic;
+use crate::observed::{KeyEstimate, ObservedTopic};
 
 /// The complete analysis of a topic: which rules placed its records, what is wrong with it, and
 /// what to do.
@@ -53,7 +53,7 @@ pub(crate) struct Advice {
     /// The settings that make the producers with other known partitioners match the target.
     pub(crate) fixes: Vec<Fix>,
     /// How many keys that are not split yet would move to another partition with these settings.
-    pub(crate) moved_key_count: usize,
+    pub(crate) moved_keys: KeyEstimate,
     repair: Repair,
 }
 

@@ -10,7 +10,8 @@ use copartition::Rule;
 
 use crate::clients::Fix;
 use crate::inference::{Part, describe_rule};
-use crate::report::{Instruction, SuggestedCommand, format_key_count, shell_quote};
+use crate::observed::KeyEstimate;
+use crate::report::{Instruction, SuggestedCommand, shell_quote};
 
 /// What the records show about producers whose partitioner is not known. It tells the user what to
 /// look for in their code.
@@ -52,8 +53,8 @@ const STALE_COUNT_REMEDY: &str = "Remove that number from its code or its config
     restart it if it never reads the topic's metadata again";
 
 /// Returns the step that makes the producers with a known partitioner match the target.
-/// `moved_key_count` is the number of keys, not split so far, that this change moves.
-pub(super) fn match_partitioner(fix: &Fix, moved_key_count: usize) -> Instruction {
+/// `moved_keys` is the number of keys, not split so far, that this change moves.
+pub(super) fn match_partitioner(fix: &Fix, moved_keys: KeyEstimate) -> Instruction {
     let client = fix.client_name();
     let target = shell_quote(fix.like.name());
     let mut text = format!(
@@ -61,11 +62,9 @@ pub(super) fn match_partitioner(fix: &Fix, moved_key_count: usize) -> Instructio
          hash with {}.",
         fix.rule.name()
     );
-    if moved_key_count > 0 {
-        text += &format!(
-            " This also moves {} that only these producers wrote.",
-            format_key_count(moved_key_count)
-        );
+    if moved_keys.count > 0 {
+        text +=
+            &format!(" This also moves {} that only these producers wrote.", moved_keys.describe());
     }
     with_settings(text, fix)
 }

@@ -6,9 +6,9 @@ use super::producer_changes::stale_count_hint;
 use super::remedies::{Remedy, describe_harm, remedy_for};
 use crate::health::{FindingKind, Health, KeyBytesDoubt, TopicFinding};
 use crate::inference::Inference;
+use crate::observed::KeyEstimate;
 use crate::report::{
-    Instruction, Report, ReportBlock, SuggestedCommand, format_duration, format_key_count,
-    format_time,
+    Instruction, Report, ReportBlock, SuggestedCommand, format_duration, format_time,
 };
 
 /// Lines of a report, each a label and a text.
@@ -131,18 +131,20 @@ fn describe_tombstones(health: &Health) -> Facts {
         ("tombstones", format!("{count} {outcome}, because a tombstone deletes only {scope}"))
     };
 
+    let to_estimate = |count| KeyEstimate { count, is_estimate: health.are_split_keys_sampled };
     let mut facts = Facts::new();
     if health.ineffective_tombstones > 0 {
         let mut scope = String::from("on its own partition");
         if health.oldest_ineffective_tombstone.is_some() && health.is_compacted != Some(false) {
             let time = format_time(health.oldest_ineffective_tombstone);
-            scope += &format!(". The oldest such tombstone was written at {time}");
+            let sample = if health.are_split_keys_sampled { " in a sample" } else { "" };
+            scope += &format!(". The oldest such tombstone{sample} was written at {time}");
         }
-        facts.push(describe_missed(health.ineffective_tombstones.to_string(), &scope));
+        facts.push(describe_missed(to_estimate(health.ineffective_tombstones).to_string(), &scope));
     }
 
     if health.unordered_tombstones > 0 {
-        let keys = format_key_count(health.unordered_tombstones);
+        let keys = to_estimate(health.unordered_tombstones).describe();
         let text = format!(
             "for {keys}, the timestamps do not show whether the tombstone or the value is newer: \
              check the source system"
@@ -227,6 +229,17 @@ pub(crate) fn describe_notices(inference: &Inference, health: &Health) -> Facts 
             // The notices below are about changing producers, which the steps for a fault already
             // cover.
             _ if health.has_fault() => continue,
+            TooManyKeys => (
+                "check",
+                "there are too many keys to remember each one's partition. Run split-keys, which \
+                 remembers more, or set a larger --key-memory",
+            ),
+            _ if health.has_finding(TooManyKeys) => continue,
+            SeparatePartitioners | PinnedKeys if health.is_only_sample_counted => (
+                "check",
+                "cannot tell whether a key outside the sample is split. Read all keys before you \
+                 change a producer",
+            ),
             PinnedKeys if health.may_residual_split_keys => (
                 "check",
                 "too few keys repeat to tell whether other producers also write these keys. If \
@@ -249,8 +262,10 @@ pub(crate) fn describe_notices(inference: &Inference, health: &Health) -> Facts 
     facts.dedup();
 
     // If no key repeats, a stale producer can be corrected without splitting any.
-    let is_change_safe =
-        !health.has_fault() && !health.may_keys_repeat() && health.dead_letter_topic.is_none();
+    let is_change_safe = !health.has_fault()
+        && !health.has_finding(TooManyKeys)
+        && !health.may_keys_repeat()
+        && health.dead_letter_topic.is_none();
     if is_change_safe && let Some(stale) = inference.stale_component() {
         facts.push(("fix", stale_count_hint(stale)));
     }

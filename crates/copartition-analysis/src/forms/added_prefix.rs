@@ -11,7 +11,8 @@ use crate::observed::{ObservedTopic, Period};
 pub(crate) struct AddedPrefix {
     /// The timestamp of the first record with the prefix.
     pub(crate) since: i64,
-    /// The number of ids that occur both with and without the prefix.
+    /// The number of ids that occur both with and without the prefix. It is extrapolated if the keys
+    /// are sampled.
     pub(crate) id_count: usize,
 }
 
@@ -59,8 +60,10 @@ impl AddedPrefix {
                 let prefix_end = memchr::memchr_iter(separator, key).nth(prefix_separators - 1)?;
                 key.get(prefix_end + 1..)
             })
-            .filter(|id| !id.is_empty() && !observed.occurrences(id).is_empty())
+            .filter(|id| !id.is_empty() && observed.locate(id).is_some())
             .count();
+        let id_count =
+            (id_count as f64 / observed.sampling_rate() / observed.tracked_fraction()) as usize;
         (id_count > 0).then_some(Self { since, id_count })
     }
 }

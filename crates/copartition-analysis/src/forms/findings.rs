@@ -9,9 +9,11 @@
 
 use serde::Serialize;
 
-use super::damaged_keys::{DAMAGED_KEYS_HINT, count_damaged_keys, has_replacement_character};
-use super::duplicate_ids::{DuplicateIds, FormGroup, find_duplicate_ids};
+use super::damaged_keys::{DAMAGED_KEYS_HINT, count_damaged_keys};
+use super::duplicate_ids::{DuplicateIds, FormGroup, find_duplicates_in_sets};
 use super::internal_layout::InternalKeyLayout;
+use super::key_set::KeySet;
+use crate::key::key_form::has_replacement_character;
 use crate::key::schema_id_prefix::SchemaIdPrefix;
 use crate::key::{KeyDisplay, ShownKey};
 use crate::observed::{Activity, ObservedTopic};
@@ -169,25 +171,38 @@ pub(crate) struct KeyFormFindings {
     inner_keys: usize,
     /// The number of binary keys in which a UTF-8 decoder has replaced bytes.
     pub(crate) damaged_keys: usize,
+    /// Whether `damaged_keys` is extrapolated from a sample.
+    pub(crate) is_damage_estimated: bool,
+    /// Whether a few keys of a rare form may duplicate ids that did not fit in memory.
+    pub(crate) has_unchecked_ids: bool,
+    /// Whether the inner keys were counted among a sample of the keys.
+    pub(crate) are_inner_keys_sampled: bool,
 }
 
 impl KeyFormFindings {
     /// Checks the keys of a topic. Without a `key_display`, the findings have no example keys.
     pub(crate) fn find(observed: &ObservedTopic, key_display: Option<&KeyDisplay>) -> Self {
+        let key_set = KeySet::new(observed);
+        let damaged = count_damaged_keys(&key_set).unwrap_or_default();
         let mut findings = Self {
             internal_layout: InternalKeyLayout::detect(observed),
-            damaged_keys: count_damaged_keys(observed),
+            damaged_keys: damaged.count,
+            is_damage_estimated: damaged.is_estimate,
             ..Self::default()
         };
 
         // In an internal topic, the entities are the inner keys.
         let unwrapped = findings.internal_layout.map(|layout| layout.unwrap_keys(observed));
         if let Some(unwrapped) = &unwrapped {
-            findings.inner_keys = unwrapped.key_count();
-            findings.split_inner_keys = unwrapped.split_key_count();
+            findings.inner_keys = unwrapped.distinct_key_count();
+            findings.split_inner_keys =
+                unwrapped.key_counts().split + usize::from(unwrapped.is_empty_key_split());
+            findings.are_inner_keys_sampled =
+                observed.is_sampled() || !unwrapped.is_every_key_tracked();
         }
 
-        for duplicates in find_duplicate_ids(&[unwrapped.as_ref().unwrap_or(observed)]) {
+        let entities = unwrapped.as_ref().map_or(key_set, KeySet::new);
+        for duplicates in find_duplicates_in_sets(std::slice::from_ref(&entities)) {
             // The bytes of replacement characters can look like a schema id.
             if findings.damaged_keys > 0
                 && duplicates.examples.iter().any(|key| has_replacement_character(key))
@@ -202,6 +217,14 @@ impl KeyFormFindings {
             } else {
                 findings.two_encodings.push(finding);
             }
+        }
+
+        if findings.two_encodings.is_empty()
+            && let Some(assumed) = entities.with_assumed_counterparts()
+        {
+            findings.has_unchecked_ids = find_duplicates_in_sets(&[assumed])
+                .iter()
+                .any(|ids| !ids.may_be_different_types && !ids.may_be_intentional());
         }
         findings
     }
@@ -233,16 +256,20 @@ impl KeyFormFindings {
         }
         if self.damaged_keys > 0 {
             let keys = format_key_count(self.damaged_keys);
-            clauses.push(format!("replacement characters (U+FFFD, ef bf bd) have damaged {keys}"));
+            let about = if self.is_damage_estimated { "about " } else { "" };
+            clauses.push(format!(
+                "replacement characters (U+FFFD, ef bf bd) have damaged {about}{keys}"
+            ));
         }
         if self.split_inner_keys > 0
             && let Some(layout) = self.internal_layout
         {
             let Self { split_inner_keys, inner_keys, .. } = self;
             let noun = if layout.form.is_window() { "windows" } else { "records" };
+            let sample = if self.are_inner_keys_sampled { " in a sample" } else { "" };
             clauses.push(format!(
-                "the {noun} of {split_inner_keys} of {inner_keys} inner keys are on more than one \
-                 partition"
+                "the {noun} of {split_inner_keys} of {inner_keys} inner keys{sample} are on more \
+                 than one partition"
             ));
         }
         clauses

@@ -16,10 +16,12 @@
 //! The exception is `added_prefix`, which the `health` module calls itself.
 
 mod added_prefix;
+mod counterparts;
 mod damaged_keys;
 mod duplicate_ids;
 mod findings;
 mod internal_layout;
+mod key_set;
 mod number_ranges;
 
 pub(crate) use added_prefix::AddedPrefix;

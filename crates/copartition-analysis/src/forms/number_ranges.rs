@@ -21,7 +21,7 @@ const MAX_DENSE_WIDTH: usize = 3;
 
 /// A range holds numbers if at least one in this many of its keys is binary. Raising this takes
 /// more text keys for numbers, which hides duplicates among them.
-const MAX_KEYS_PER_BINARY_KEY: usize = 10;
+const MAX_KEYS_PER_BINARY_KEY: u64 = 10;
 
 /// The ranges of values in which the keys of a topic are binary numbers.
 #[derive(Default)]
@@ -36,23 +36,29 @@ type Histogram = [RangeCount; 16];
 /// The number of distinct keys in one range.
 #[derive(Clone, Copy, Default)]
 struct RangeCount {
-    keys: usize,
+    keys: u64,
     /// How many of the keys are not text.
-    binary_keys: usize,
+    binary_keys: u64,
 }
 
 impl NumberRanges {
     /// Finds the ranges from the distinct keys of a topic.
     pub(crate) fn from_keys<'a>(keys: impl Iterator<Item = &'a [u8]>) -> Self {
+        Self::from_weighted_keys(keys.map(|key| (key, 1)))
+    }
+
+    /// Finds the ranges from a sample in which each key stands for the given number of keys.
+    pub(super) fn from_weighted_keys<'a>(keys: impl Iterator<Item = (&'a [u8], u32)>) -> Self {
         let mut ranges = Self::default();
-        for key in keys {
+        for (key, weight) in keys {
+            let weight = u64::from(weight);
             let Some(histograms) = ranges.by_width.get_mut(key.len()) else { continue };
             // NUL bytes prove nothing, because C strings and UTF-16 have them too.
             let is_binary = !is_text(key) && !key.split(|byte| *byte == 0).all(is_text);
             for (histogram, index) in histograms.iter_mut().zip(range_indexes(key)) {
                 if let Some(count) = histogram.get_mut(index) {
-                    count.keys += 1;
-                    count.binary_keys += usize::from(is_binary);
+                    count.keys += weight;
+                    count.binary_keys += weight * u64::from(is_binary);
                 }
             }
         }

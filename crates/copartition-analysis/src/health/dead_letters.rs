@@ -101,6 +101,6 @@ impl DeadLetterSources {
     /// Returns whether one of the sources puts `key` on `partition`, and the key is not split.
     pub(crate) fn explains(&self, observed: &ObservedTopic, key: &[u8], partition: u32) -> bool {
         self.0.iter().any(|source| source.explains(key, partition))
-            && !KeyOccurrence::spans_partitions(observed.occurrences(key))
+            && !KeyOccurrence::spans_partitions(observed.known_occurrences(key))
     }
 }

@@ -7,7 +7,7 @@
 use serde::Serialize;
 
 use super::{FindingKind, ScanState};
-use crate::observed::{Activity, ObservationWindow};
+use crate::observed::{Activity, KeyEstimate, ObservationWindow};
 
 /// Something that is wrong with a topic, or deserves attention.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -20,6 +20,9 @@ pub struct TopicFinding {
     /// How many of the keys that were read are affected, for example by being split or about to
     /// move.
     pub keys: usize,
+    /// True if `keys` is estimated from a sample; otherwise absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub estimated: bool,
     /// When the finding began, in milliseconds since 1970; null if the first records already show
     /// it, or if that is not known.
     pub since: Option<i64>,
@@ -44,12 +47,18 @@ impl TopicFinding {
             kind,
             state,
             keys,
+            estimated: false,
             since: None,
             until: None,
             ongoing: None,
             last_seen: None,
             longest_pause: None,
         }
+    }
+
+    /// Creates a finding without times, whose number of keys may be an estimate.
+    pub(super) const fn from_estimate(kind: FindingKind, keys: KeyEstimate) -> Self {
+        Self { estimated: keys.is_estimate, ..Self::new(kind, keys.count) }
     }
 
     /// Fills in the times from the activity of the records that cause the finding. `rivals` are the
@@ -106,8 +115,8 @@ impl TopicFinding {
         });
 
         let Some(most_active) = most_active else { return self };
-        let Self { kind, state, keys, .. } = self;
-        Self { kind, state, keys, since, ..most_active }
+        let Self { kind, state, keys, estimated, .. } = self;
+        Self { kind, state, keys, estimated, since, ..most_active }
     }
 
     pub(crate) fn is_fault(&self) -> bool {

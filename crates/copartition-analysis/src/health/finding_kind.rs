@@ -110,6 +110,8 @@ findings! {
     KeyNotHashed => UnknownPartitioner, [Unknown, Passed, Passed, Passed];
     /// There are too few keys to name the partitioner.
     TooFewKeys => TooFewKeys, [Unknown, Passed, Passed, Passed];
+    /// There are too many keys to check each for a split, and their partitioners or forms differ.
+    TooManyKeys => UnknownPartitioner, [Unknown, Unknown, Passed, Passed];
     /// No record has a key.
     NoKeys => NoKeys, [Unknown, Unknown, Passed, Passed];
     /// There are no records.

@@ -28,10 +28,10 @@ pub(crate) use self::key_doubt::KeyBytesDoubt;
 pub use self::scan_finding::{ScanFinding, ScanState};
 use crate::forms::{AddedPrefix, KeyFormFindings, TwoEncodings};
 use crate::inference::{Inference, Verdict, count_heartbeat_keys};
-use crate::key::{CdcKey, HashedForm, KeyDisplay};
+use crate::key::{HashedForm, KeyDisplay};
 use crate::observed::{
-    Activity, ActivityBuilder, DeadLetterEvidence, KeyOccurrence, ObservationWindow, ObservedTopic,
-    Period,
+    Activity, ActivityBuilder, DeadLetterEvidence, KeyEstimate, KeyOccurrence, ObservationWindow,
+    ObservedTopic, Period,
 };
 use crate::status::Status;
 
@@ -76,6 +76,10 @@ pub(crate) struct Health {
     /// The number of split keys with a tombstone and a value whose times do not show which is
     /// newer.
     pub(crate) unordered_tombstones: usize,
+    /// Whether the tombstones were counted among a sample of the split keys, and extrapolated.
+    pub(crate) are_split_keys_sampled: bool,
+    /// Whether nothing is known about the keys outside a sample.
+    pub(crate) is_only_sample_counted: bool,
     /// The time that the keyed records cover; `None` if they have no timestamps.
     pub(crate) observation_window: Option<ObservationWindow>,
     /// The number of non-empty keys with more than one record.
@@ -90,15 +94,15 @@ impl Health {
     /// example keys of the findings; with `None`, there are no examples.
     pub(crate) fn from_keys(observed: &ObservedTopic, key_display: Option<&KeyDisplay>) -> Self {
         let metadata = observed.metadata();
+        let key_counts = observed.key_counts();
         let mut health = Self {
             key_forms: KeyFormFindings::find(observed, key_display),
             has_dead_letters: metadata.dead_letter_evidence().is_some(),
             is_compacted: metadata.is_compacted,
             observation_window: observed.observation_window(),
-            repeated_key_count: observed
-                .nonempty_keys()
-                .filter(|(_, occurrences)| count_records(occurrences) > 1)
-                .count(),
+            repeated_key_count: key_counts.repeated,
+            are_split_keys_sampled: observed.are_split_keys_sampled(),
+            is_only_sample_counted: observed.is_only_sample_counted(),
             ..Self::default()
         };
 
@@ -116,12 +120,12 @@ impl Health {
         if metadata.dead_letter_evidence() == Some(all_on_source_partition) {
             health.add_finding(FindingKind::DeadLetters);
         } else {
-            health.find_split_keys(observed);
+            health.find_split_keys(observed, key_counts.split);
         }
 
         if observed.record_count() == 0 {
             health.add_finding(FindingKind::Empty);
-        } else if observed.key_count() == 0 {
+        } else if observed.distinct_key_count() == 0 {
             health.add_finding(FindingKind::NoKeys);
         }
         if !metadata.coverage.has_newest() {
@@ -159,6 +163,11 @@ impl Health {
                 self.find_stopped_keys(observed);
                 if let Some(kind) = self.finding_for_verdict(inference) {
                     self.add_finding(kind);
+                }
+                let may_miss_split_keys =
+                    observed.are_key_counts_estimated() && inference.misplaced_records != Some(0);
+                if (may_miss_split_keys || self.key_forms.has_unchecked_ids) && !self.has_fault() {
+                    self.add_finding(FindingKind::TooManyKeys);
                 }
             }
         }
@@ -231,7 +240,11 @@ impl Health {
     fn find_key_form_problems(&mut self) {
         let KeyFormFindings { split_inner_keys, damaged_keys, .. } = self.key_forms;
         if damaged_keys > 0 {
-            self.insert_finding(TopicFinding::new(FindingKind::DamagedKeys, damaged_keys));
+            let keys = KeyEstimate {
+                count: damaged_keys,
+                is_estimate: self.key_forms.is_damage_estimated,
+            };
+            self.insert_finding(TopicFinding::from_estimate(FindingKind::DamagedKeys, keys));
         }
 
         let duplicate_findings = [
@@ -244,7 +257,11 @@ impl Health {
         }
 
         if split_inner_keys > 0 {
-            self.insert_finding(TopicFinding::new(FindingKind::SplitWindows, split_inner_keys));
+            let keys = KeyEstimate {
+                count: split_inner_keys,
+                is_estimate: self.key_forms.are_inner_keys_sampled,
+            };
+            self.insert_finding(TopicFinding::from_estimate(FindingKind::SplitWindows, keys));
         }
     }
 
@@ -257,8 +274,9 @@ impl Health {
     ) -> Option<TopicFinding> {
         let largest = groups.iter().max_by_key(|group| group.ids)?;
         let producers = largest.forms.iter().filter_map(|form| form.activity);
+        let keys = KeyEstimate { count: largest.ids, is_estimate: largest.estimated };
         Some(
-            TopicFinding::new(kind, largest.ids)
+            TopicFinding::from_estimate(kind, keys)
                 .with_conflict_times(producers, self.observation_window),
         )
     }
@@ -267,23 +285,21 @@ impl Health {
     ///
     /// A few keys that are on every partition about equally, such as `heartbeat`, are only a
     /// notice, unless a tombstone may have missed one of their values.
-    fn find_split_keys(&mut self, observed: &ObservedTopic) {
-        if KeyOccurrence::spans_partitions(observed.occurrences(b"")) {
+    fn find_split_keys(&mut self, observed: &ObservedTopic, split_key_count: usize) {
+        if observed.is_empty_key_split() {
             // This affects one key, the empty one.
             self.insert_finding(TopicFinding::new(FindingKind::SplitEmptyKey, 1));
         }
+        if split_key_count == 0 {
+            return;
+        }
 
-        let mut split_key_count = 0;
         // The records on all but a key's first partition. The first of them starts the split.
         let mut arrivals = ActivityBuilder::default();
         // The records on all but a key's most recent partition. The last of them is when the cause
         // was last seen.
         let mut departures = ActivityBuilder::default();
-        for (key, occurrences) in observed.nonempty_keys() {
-            if !is_split_key(key, occurrences) {
-                continue;
-            }
-            split_key_count += 1;
+        for (_, occurrences) in observed.split_keys() {
             let mut per_partition = KeyOccurrence::merge_by_partition(occurrences);
             self.count_tombstone(&per_partition);
 
@@ -296,14 +312,17 @@ impl Health {
                 departures.add(occurrence);
             }
         }
-        if split_key_count == 0 {
-            return;
-        }
+        self.ineffective_tombstones = observed.extrapolate_split_keys(self.ineffective_tombstones);
+        self.unordered_tombstones = observed.extrapolate_split_keys(self.unordered_tombstones);
 
         let are_heartbeats = self.ineffective_tombstones + self.unordered_tombstones == 0
             && count_heartbeat_keys(observed).is_some();
         let kind = if are_heartbeats { FindingKind::HeartbeatKeys } else { FindingKind::SplitKeys };
-        let finding = TopicFinding::new(kind, split_key_count);
+        let keys = KeyEstimate {
+            count: split_key_count,
+            is_estimate: observed.are_key_counts_estimated(),
+        };
+        let finding = TopicFinding::from_estimate(kind, keys);
         self.insert_finding(finding.with_cause_times(
             departures.build(),
             arrivals.build(),
@@ -332,6 +351,7 @@ impl Health {
         let Some(window) = self.observation_window else { return };
         if let Some(AddedPrefix { since, id_count }) = AddedPrefix::find(observed, window.period) {
             self.insert_finding(TopicFinding {
+                estimated: observed.is_sampled(),
                 since: Some(since),
                 last_seen: Some(window.period.last),
                 ..TopicFinding::new(FindingKind::KeysGainedPrefix, id_count)
@@ -356,7 +376,7 @@ impl Health {
         // the last keyless record.
         let window = ObservationWindow { period: Period { last: keyless.last, ..keyed }, ..window };
         let keyed_activity = Activity::from_occurrences(
-            observed.nonempty_keys().flat_map(|(_, occurrences)| occurrences),
+            observed.representatives().map(|(_, occurrence)| occurrence),
         );
         let is_ongoing =
             keyed_activity.and_then(|activity| activity.is_ongoing(keyless.first, window));
@@ -433,17 +453,6 @@ impl Health {
             FindingKind::UnknownPartitioner
         })
     }
-}
-
-/// Returns whether a key is on more than one partition, and is not a broadcast key.
-pub(crate) fn is_split_key(key: &[u8], occurrences: &[KeyOccurrence]) -> bool {
-    KeyOccurrence::spans_partitions(occurrences) && !is_broadcast_key(key)
-}
-
-/// Returns whether a key belongs to an event that TiCDC, TiDB's change data capture tool, sends to
-/// every partition on purpose. In its open protocol, that is any event other than a row change.
-pub(crate) fn is_broadcast_key(key: &[u8]) -> bool {
-    matches!(CdcKey::parse(key), Some(CdcKey::Broadcast))
 }
 
 /// Returns the number of a key's records on all partitions.

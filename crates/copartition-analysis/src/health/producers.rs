@@ -17,10 +17,11 @@
 
 use hashbrown::HashSet;
 
-use super::{FindingKind, Health, TopicFinding, count_records, is_split_key};
+use super::{FindingKind, Health, TopicFinding, count_records};
 use crate::inference::{Inference, Part, Verdict};
 use crate::key::HashedForm;
-use crate::observed::{Activity, KeyOccurrence, ObservedTopic};
+use crate::observed::{Activity, KeyEstimate, KeyOccurrence, KeyStatus, ObservedTopic};
+use crate::records::RecordMetadata;
 
 /// How many split keys we must expect from two producers that share their keys, before seeing none
 /// counts as evidence that they do not share them. Raising it reports more sampled topics as
@@ -43,7 +44,8 @@ impl Health {
         observed: &ObservedTopic,
         inference: &Inference,
     ) {
-        self.ineffective_tombstones += count_unsampled_misplaced_tombstones(observed, inference);
+        self.ineffective_tombstones =
+            self.ineffective_tombstones.max(count_misplaced_tombstones(observed, inference));
         let conflicts = [
             self.find_two_partitioners(observed, inference),
             self.find_unexplained_records(observed, inference),
@@ -81,7 +83,7 @@ impl Health {
 
         // A key is split by the partitioners if none of them explains all its partitions alone.
         // Unexplained partitions are left to `find_unexplained_records`.
-        let split_count = self.count_split_keys(observed, inference, |key, occurrences| {
+        let split_keys = self.count_split_keys(observed, inference, |key, occurrences| {
             let explains_all = |components: &Vec<&Part>| {
                 occurrences
                     .iter()
@@ -96,7 +98,7 @@ impl Health {
 
         let main_fraction = main_partitioner.iter().map(|component| component.share).sum();
         let has_other_partitioner = |one: &Part, other: &Part| !one.has_same_partitioner(other);
-        let have_common_keys = split_count + self.ineffective_tombstones > 0
+        let have_common_keys = split_keys.count + self.ineffective_tombstones > 0
             || is_key_group_split(observed, inference, has_other_partitioner)
             // Their keys will meet as soon as both producers write them in one form.
             || self.has_finding(FindingKind::TwoKeyForms)
@@ -116,7 +118,7 @@ impl Health {
             .iter()
             .filter_map(|components| combined_activity(components.iter().copied()));
         Some(
-            TopicFinding::new(kind, split_count)
+            TopicFinding::from_estimate(kind, split_keys)
                 .with_conflict_times(producers, self.observation_window),
         )
     }
@@ -138,7 +140,7 @@ impl Health {
             return None;
         }
         let residual = inference.residual;
-        let split_count = self.count_split_keys(observed, inference, |key, occurrences| {
+        let split_keys = self.count_split_keys(observed, inference, |key, occurrences| {
             occurrences.iter().any(|occurrence| !inference.explains(key, occurrence.partition))
         });
 
@@ -146,15 +148,14 @@ impl Health {
         self.may_residual_split_keys = residual.only_partition.is_none()
             && self.may_share_keys(observed, inference.unexplained_share);
         let is_excerpt = may_be_excerpt(observed);
-        let is_harmful = split_count + count_unsampled_misplaced_tombstones(observed, inference)
-            > 0
+        let is_harmful = split_keys.count + count_misplaced_tombstones(observed, inference) > 0
             || inference.internal_form().is_some()
             || (is_excerpt && self.may_residual_split_keys);
 
         let finding = if residual.are_heartbeats {
             TopicFinding::new(FindingKind::HeartbeatKeys, residual.key_count)
         } else if is_harmful {
-            TopicFinding::new(FindingKind::MisplacedRecords, split_count)
+            TopicFinding::from_estimate(FindingKind::MisplacedRecords, split_keys)
         } else {
             // No key is split, so the number of affected keys is 0.
             TopicFinding::new(FindingKind::PinnedKeys, 0)
@@ -184,25 +185,25 @@ impl Health {
             return None;
         }
 
-        let is_moved = |key: &[u8], occurrences: &[KeyOccurrence]| {
-            is_moved_by_current_count(key, occurrences, inference)
-        };
-        let split_count = self.count_split_keys(observed, inference, is_moved);
+        let is_moved = |key: &[u8], partition| is_moved_by_current_count(key, partition, inference);
+        let split_keys = self.count_split_keys(observed, inference, |key, occurrences| {
+            occurrences.iter().any(|occurrence| is_moved(key, occurrence.partition))
+        });
         let is_idle_since_growth = old_component_count == inference.components.len();
         let will_split = self.is_compacted == Some(true)
             || (is_idle_since_growth && self.repeated_key_count > 0)
             || is_key_group_split(observed, inference, Part::has_same_partitioner);
 
-        let is_harmful = split_count + self.key_forms.split_inner_keys > 0 || will_split;
+        let is_harmful = split_keys.count + self.key_forms.split_inner_keys > 0 || will_split;
         let kind = self.classify_old_count(observed, inference, is_harmful);
-        let affected_keys = if split_count == 0 && will_split {
-            observed.nonempty_keys().filter(|(key, occurrences)| is_moved(key, occurrences)).count()
+        let affected_keys = if split_keys.count == 0 && will_split {
+            observed.estimate_keys(is_moved)
         } else {
-            split_count
+            split_keys
         };
 
         // Each old count conflicts with the records that were placed with a larger count.
-        let finding = TopicFinding::new(kind, affected_keys);
+        let finding = TopicFinding::from_estimate(kind, affected_keys);
         let causes = old_count_components(inference).filter_map(|old| {
             let newer = inference
                 .components
@@ -240,10 +241,10 @@ impl Health {
             };
         }
 
-        // A sample cannot show that no key repeats. Nor can distinct keys whose inner keys may
-        // repeat.
+        // A sample cannot show that no key repeats, unless `TooManyKeys` will add that doubt. Nor can
+        // distinct keys whose inner keys may repeat.
         let are_keys_unique = self.repeated_key_count == 0
-            && !observed.is_sampled()
+            && !observed.is_only_sample_counted()
             && inference
                 .components
                 .iter()
@@ -278,7 +279,9 @@ impl Health {
             .sum();
         // A shared key is split unless both producers happen to choose the same partition.
         let split_probability = 1.0 - 1.0 / f64::from(observed.partition_count().get());
-        let expected_splits = expected_shared_keys * split_probability;
+        // Splits are also seen among the keys that have only a digest.
+        let tracked_per_stored_key = observed.tracked_fraction() / observed.sampling_rate();
+        let expected_splits = expected_shared_keys * tracked_per_stored_key * split_probability;
         self.repeated_key_count > 0 && expected_splits < MIN_EXPECTED_SPLITS
     }
 
@@ -291,17 +294,45 @@ impl Health {
         observed: &ObservedTopic,
         inference: &Inference,
         has_cause: impl Fn(&[u8], &[KeyOccurrence]) -> bool,
-    ) -> usize {
+    ) -> KeyEstimate {
         if self.has_finding(FindingKind::HeartbeatKeys) && inference.unexplained_share > 0.0 {
-            return 0;
+            return KeyEstimate::default();
         }
-        observed
-            .nonempty_keys()
-            .filter(|(key, occurrences)| {
-                is_split_key(key, occurrences) && has_cause(key, occurrences)
-            })
-            .count()
+        let with_cause =
+            observed.split_keys().filter(|(key, occurrences)| has_cause(key, occurrences));
+        let count = with_cause.count();
+        if !observed.are_split_keys_sampled() {
+            return KeyEstimate { count, is_estimate: false };
+        }
+
+        // Beside a cause that splits very many keys, the sample can lack those of a rare cause.
+        let known_keys: HashSet<&[u8]> = split_representatives(observed, inference)
+            .filter(|(key, occurrences)| has_cause(key, occurrences))
+            .map(|(key, _)| key)
+            .collect();
+        KeyEstimate {
+            count: observed.extrapolate_split_keys(count).max(known_keys.len()),
+            is_estimate: true,
+        }
     }
+}
+
+/// Returns the representatives of a large topic whose keys are split, each with a second partition
+/// of its key. If only one is known, the second is assumed to be that of the largest component.
+fn split_representatives<'a>(
+    observed: &'a ObservedTopic,
+    inference: &Inference,
+) -> impl Iterator<Item = (&'a [u8], [KeyOccurrence; 2])> {
+    observed.representatives().filter_map(|(key, occurrence)| {
+        let location =
+            observed.locate(key).filter(|location| location.status == KeyStatus::Split)?;
+        let mut other = location.partition;
+        if other == occurrence.partition {
+            let main = inference.components.first()?;
+            other = main.hashed_form.partition(main.rule()?, key, main.partition_count)?;
+        }
+        Some((key, [*occurrence, KeyOccurrence::new(other, 0, RecordMetadata::default())]))
+    })
 }
 
 /// Returns the components whose partition count is not the topic's current one.
@@ -312,20 +343,14 @@ fn old_count_components(inference: &Inference) -> impl Iterator<Item = &Part> + 
         .filter(|component| component.partition_count != inference.partition_count)
 }
 
-/// Returns whether a key has records that were placed with an old partition count, on a partition
-/// that the same rule no longer gives it.
-fn is_moved_by_current_count(
-    key: &[u8],
-    occurrences: &[KeyOccurrence],
-    inference: &Inference,
-) -> bool {
+/// Returns whether an old partition count puts a key on `partition`, and the same rule no longer
+/// does.
+fn is_moved_by_current_count(key: &[u8], partition: u32, inference: &Inference) -> bool {
     let current_partition = |component: &Part| {
         component.hashed_form.partition(component.rule()?, key, inference.partition_count)
     };
-    occurrences.iter().map(|occurrence| occurrence.partition).any(|partition| {
-        old_count_components(inference)
-            .any(|old| old.explains(key, partition) && current_partition(old) != Some(partition))
-    })
+    old_count_components(inference)
+        .any(|old| old.explains(key, partition) && current_partition(old) != Some(partition))
 }
 
 /// Returns whether any producer has used a newer partition count: the components have several
@@ -335,10 +360,7 @@ fn is_new_count_in_use(observed: &ObservedTopic, inference: &Inference) -> bool 
         old_count_components(inference).all(|old| occurrence.partition >= old.partition_count.get())
     };
     inference.partition_counts().len() > 1
-        || observed
-            .nonempty_keys()
-            .flat_map(|(_, occurrences)| occurrences)
-            .any(is_on_added_partition)
+        || observed.representatives().map(|(_, occurrence)| occurrence).any(is_on_added_partition)
 }
 
 /// Returns whether a rule keeps groups of keys together by hashing a part of the key, and a rival
@@ -360,11 +382,9 @@ fn is_key_group_split(
 
     // The groups with a record that `component` explains and `other` does not.
     let exclusive_groups = |component: &Part, other: &Part| -> HashSet<_> {
-        let keys = observed.nonempty_keys().filter(|(key, occurrences)| {
-            occurrences.iter().any(|occurrence| {
-                component.explains(key, occurrence.partition)
-                    && !other.explains(key, occurrence.partition)
-            })
+        let keys = observed.representatives().filter(|(key, occurrence)| {
+            component.explains(key, occurrence.partition)
+                && !other.explains(key, occurrence.partition)
         });
         keys.take(ObservedTopic::MAX_INFERENCE_KEYS).map(|(key, _)| key_part.of(key)).collect()
     };
@@ -377,16 +397,16 @@ fn is_key_group_split(
 /// Returns whether only some of the keys were kept or only some of the log was read, so that a
 /// split key may have been missed.
 fn is_sample(observed: &ObservedTopic) -> bool {
-    observed.is_sampled() || observed.metadata().is_partial
+    observed.is_source_sampled()
+        || !observed.is_every_key_tracked()
+        || observed.metadata().is_partial
 }
 
 /// Returns whether the records may be only an excerpt of the log. Besides a sample, that is a file
 /// without any key at offset 0. A file is recognized by not knowing its topic's partition count.
 fn may_be_excerpt(observed: &ObservedTopic) -> bool {
-    let has_offset_zero = || {
-        let mut occurrences = observed.nonempty_keys().flat_map(|(_, occurrences)| occurrences);
-        occurrences.any(|occurrence| occurrence.first().offset == Some(0))
-    };
+    let has_offset_zero =
+        || observed.representatives().any(|(_, occurrence)| occurrence.first().offset == Some(0));
     is_sample(observed) || (!observed.is_count_known() && !has_offset_zero())
 }
 
@@ -395,23 +415,22 @@ fn combined_activity<'a>(components: impl Iterator<Item = &'a Part>) -> Option<A
     Activity::combine(components.filter_map(|component| component.activity))
 }
 
-/// Counts the misplaced tombstones whose keys are not in the key sample of a very large topic.
+/// Counts the keys with a misplaced tombstone in a topic that has too many keys to see whether they
+/// have values elsewhere. Returns 0 for any other topic.
 ///
-/// Such a topic keeps its misplaced records as outliers beside the sample. If all outliers end with
-/// a tombstone, their producer writes no values, so it must be trying to delete those of another
-/// producer. If any outlier ends with a value, this returns 0.
-fn count_unsampled_misplaced_tombstones(observed: &ObservedTopic, inference: &Inference) -> usize {
-    if inference.verdict != Verdict::Mixture {
+/// If all misplaced records are tombstones, their producer writes no values, so it must be trying to
+/// delete those of another producer. If any is a value, this returns 0.
+fn count_misplaced_tombstones(observed: &ObservedTopic, inference: &Inference) -> usize {
+    let Some(main) = inference.components.first() else { return 0 };
+    if !observed.are_key_counts_estimated() {
         return 0;
     }
-    let Some((_, outliers)) = observed.outliers() else { return 0 };
 
-    let are_all_tombstones = outliers
-        .nonempty_keys()
-        .flat_map(|(_, occurrences)| occurrences)
-        .all(|occurrence| occurrence.last().tombstone == Some(true));
+    let are_all_tombstones = observed.representatives().all(|(key, occurrence)| {
+        occurrence.last().tombstone == Some(true) || main.explains(key, occurrence.partition)
+    });
     if !are_all_tombstones {
         return 0;
     }
-    outliers.nonempty_keys().filter(|(key, _)| !observed.is_in_sample(key)).count()
+    observed.estimate_keys(|key, partition| !main.explains(key, partition)).count
 }

@@ -13,11 +13,12 @@ use std::collections::BTreeMap;
 use copartition::{PartitionCount, Rule, Usage};
 use serde::Serialize;
 
+use super::hypothesis::Hypothesis;
 use super::log_spans::LogSpan;
 use crate::answer::as_json;
 use crate::clients::{rule_usage, serialize_rule_with_clients};
 use crate::key::HashedForm;
-use crate::observed::{Activity, Period};
+use crate::observed::{Activity, Period, Proposal};
 
 /// The records of a topic that one rule explains with one partition count. A topic has several
 /// parts if several partitioners wrote it, or if its partition count changed.
@@ -60,6 +61,12 @@ impl Part {
     /// Returns the most common of the rules that explain this component.
     pub(crate) fn rule(&self) -> Option<&'static Rule> {
         self.candidates.first().map(|candidate| candidate.rule)
+    }
+
+    /// Returns the component's rule in the form in which records are checked against it.
+    pub(crate) fn to_proposal(&self) -> Option<Proposal> {
+        let (form, partition_count) = (self.hashed_form, self.partition_count);
+        Some(Hypothesis { rule: self.rule()?, form, partition_count }.to_proposal())
     }
 
     /// Returns whether this component's producers send `key` to `partition`.

@@ -35,8 +35,9 @@ const MIN_SCATTER_RATIO: f64 = 0.7;
 pub(super) fn choose_fallback_verdict(
     observed: &ObservedTopic,
     observations: &[&Observation<'_>],
-    key_count: usize,
+    key_sample: Option<&[&Observation<'_>]>,
 ) -> (Verdict, f64) {
+    let key_count = group_by_key(observations).count();
     let partitions = f64::from(observed.partition_count().get());
     let probability_of_matches = |matches: f64| partitions.powf(-matches);
 
@@ -54,9 +55,11 @@ pub(super) fn choose_fallback_verdict(
         return (Verdict::RoundRobin, 0.0);
     }
 
+    // These tests need every record of each key, which weighted representatives do not have.
+    let observations = key_sample.unwrap_or(observations);
     let split_keys = group_by_key(observations).filter(|group| group.len() > 1).count();
     let are_keys_ignored = split_keys >= MIN_SPLIT_KEYS
-        && !is_less_scattered_than_random(observations, key_count)
+        && !is_less_scattered_than_random(observations)
         && !do_keys_move_in_phases(observations);
     let verdict = if are_keys_ignored { Verdict::KeysIgnored } else { Verdict::None };
     (verdict, 0.0)
@@ -93,7 +96,8 @@ fn do_keys_move_in_phases(observations: &[&Observation<'_>]) -> bool {
 ///
 /// Take 300 keys with two records each, on two partitions. Random partitioning splits about 150 of
 /// them. 100 split keys are clearly fewer, and 130 are not.
-fn is_less_scattered_than_random(observations: &[&Observation<'_>], key_count: usize) -> bool {
+fn is_less_scattered_than_random(observations: &[&Observation<'_>]) -> bool {
+    let key_count = group_by_key(observations).count();
     let total_records = count_records(observations) as f64;
     let mut share_by_partition: HashMap<u32, f64> = HashMap::new();
     for observation in observations {

@@ -14,7 +14,7 @@ use copartition::{PartitionCount, Rule};
 
 use super::coincidence::is_rivaled_by_custom_hash;
 use super::hypothesis::Hypothesis;
-use super::observation::{Observation, stratified_sample};
+use super::observation::{Observation, stratified_sample, to_distinct_observations};
 use super::p_value_limits::MAX_RARE_P_VALUE;
 use super::search_space::{
     ScoredHypothesis, common_hypotheses, find_best_hypothesis, rank_hypotheses,
@@ -216,23 +216,6 @@ impl FitTest<'_> {
 /// here than in the full inference, where it would be one of several producers.
 fn max_partial_fit_p_value(hypothesis: &Hypothesis) -> f64 {
     if hypothesis.is_common() { MAX_RARE_P_VALUE } else { hypothesis.max_component_p_value() }
-}
-
-/// Sorts and deduplicates keys with their partitions. The empty key is left out, because each
-/// client treats it differently.
-fn to_distinct_observations<'a>(keys: &[(&'a [u8], u32)]) -> Vec<Observation<'a>> {
-    let mut distinct: Vec<_> = keys.iter().filter(|(key, _)| !key.is_empty()).collect();
-    distinct.sort_unstable();
-    distinct.dedup();
-    distinct
-        .into_iter()
-        .map(|&(key, partition)| Observation {
-            key,
-            partition,
-            records: 1,
-            occurrences: Vec::new(),
-        })
-        .collect()
 }
 
 /// The partition counts that the producer of some records may have used. All are at least 2.

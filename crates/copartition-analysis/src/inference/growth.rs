@@ -41,8 +41,8 @@ impl Inference {
         }
 
         let on_last_partitions: Vec<&KeyOccurrence> = observed
-            .nonempty_keys()
-            .flat_map(|(_, occurrences)| occurrences)
+            .representatives()
+            .map(|(_, occurrence)| occurrence)
             .filter(|occurrence| occurrence.partition >= hashed_count)
             .collect();
         if on_last_partitions.is_empty() {

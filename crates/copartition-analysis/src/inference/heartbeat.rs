@@ -18,14 +18,13 @@ const MIN_HEARTBEAT_RECORDS: u64 = 6;
 /// Returns the number of split keys, if there are a few and all of them are heartbeats.
 pub(crate) fn count_heartbeat_keys(observed: &ObservedTopic) -> Option<usize> {
     let mut heartbeats = 0;
-    for (_, occurrences) in observed.nonempty_keys() {
-        if KeyOccurrence::spans_partitions(occurrences) {
-            if !is_heartbeat(occurrences, observed) {
-                return None;
-            }
-            heartbeats += 1;
+    for (key, occurrences) in observed.split_keys() {
+        if !is_heartbeat(key, occurrences, observed) {
+            return None;
         }
+        heartbeats += 1;
     }
+    let heartbeats = observed.extrapolate_split_keys(heartbeats);
     is_plausible_heartbeat_count(heartbeats, observed).then_some(heartbeats)
 }
 
@@ -33,14 +32,15 @@ pub(crate) fn count_heartbeat_keys(observed: &ObservedTopic) -> Option<usize> {
 /// observations (keys on partitions) that no inferred rule explains, sorted by key.
 pub(super) fn are_heartbeats(residual: &[&Observation<'_>], observed: &ObservedTopic) -> bool {
     let is_heartbeat_group = |group: &[&Observation<'_>]| {
-        match group.first().map(|observation| observed.occurrences(observation.key)) {
-            // The key is not in the sample of a large topic, so only its misplaced records were
-            // kept. The one partition that the main rule gives it is therefore missing.
-            None | Some([]) => {
+        let Some(Observation { key, .. }) = group.first() else { return false };
+        match observed.known_occurrences(key) {
+            // Only the key's misplaced records were kept. The one partition that the main rule
+            // gives it is therefore missing.
+            [] => {
                 let records = group.iter().map(|observation| observation.records).collect();
                 is_spread_evenly(records, observed.partition_count().get() - 1, observed)
             }
-            Some(occurrences) => is_heartbeat(occurrences, observed),
+            occurrences => is_heartbeat(key, occurrences, observed),
         }
     };
     group_by_key(residual).all(is_heartbeat_group)
@@ -49,13 +49,18 @@ pub(super) fn are_heartbeats(residual: &[&Observation<'_>], observed: &ObservedT
 
 /// Returns whether there is at least one heartbeat key, and few compared with the topic's keys.
 fn is_plausible_heartbeat_count(heartbeats: usize, observed: &ObservedTopic) -> bool {
-    (1..=observed.key_count() / MIN_KEYS_PER_HEARTBEAT).contains(&heartbeats)
+    (1..=observed.distinct_key_count() / MIN_KEYS_PER_HEARTBEAT).contains(&heartbeats)
 }
 
 /// Returns whether one key's records are on every partition about equally.
-fn is_heartbeat(occurrences: &[KeyOccurrence], observed: &ObservedTopic) -> bool {
+fn is_heartbeat(key: &[u8], occurrences: &[KeyOccurrence], observed: &ObservedTopic) -> bool {
     let by_partition = KeyOccurrence::merge_by_partition(occurrences);
-    let records = by_partition.iter().map(|occurrence| occurrence.records).collect();
+    // A partition whose records were not all counted is exempt like the fullest one.
+    let uncounted = observed.partly_known_partition(key);
+    let count_records = |occurrence: &KeyOccurrence| {
+        if Some(occurrence.partition) == uncounted { u64::MAX } else { occurrence.records }
+    };
+    let records = by_partition.iter().map(count_records).collect();
     is_spread_evenly(records, observed.partition_count().get(), observed)
 }
 

@@ -14,6 +14,7 @@ use super::observation::Observation;
 use super::p_value_limits::{MAX_COMPONENT_P_VALUE, MAX_P_VALUE, MAX_RARE_P_VALUE};
 use crate::clients::rule_usage;
 use crate::key::HashedForm;
+use crate::observed::Proposal;
 
 /// Name prefixes of the rules whose hashes mix poorly, such as Java's `h = 31 * h + byte`.
 const WEAK_HASH_FAMILIES: [&str; 3] = ["java-", "kafka-node", "python2"];
@@ -35,6 +36,14 @@ impl Hypothesis {
     /// Returns this hypothesis with another partition count.
     pub(super) const fn with_count(self, partition_count: PartitionCount) -> Self {
         Self { partition_count, ..self }
+    }
+
+    /// Returns the hypothesis in the form in which a large topic's records are checked against it. A
+    /// Kafka Streams rule becomes murmur2 of the inner key, so that the two count as one proposal.
+    pub(super) fn to_proposal(self) -> Proposal {
+        let (form, rule) =
+            window_form(self.rule).zip(Rule::named("murmur2")).unwrap_or((self.form, self.rule));
+        Proposal { rule, form, partition_count: self.partition_count }
     }
 
     /// Returns every combination of one of `hypotheses` with one of `counts`, ordered by count.

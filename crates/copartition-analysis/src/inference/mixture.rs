@@ -19,7 +19,7 @@ use super::candidates::{ComponentFit, MixtureFit};
 use super::coincidence::is_rivaled_by_custom_hash;
 use super::hypothesis::Hypothesis;
 use super::mixture_key_part::find_key_part_component;
-use super::observation::{Observation, stratified_sample};
+use super::observation::{MAX_SAMPLE_SIZE, Observation, stratified_sample};
 use super::p_value_limits::{MAX_COMPONENT_P_VALUE, MAX_P_VALUE, MAX_RARE_P_VALUE};
 use super::search_space::{
     MAX_TESTED_COUNTS, ScoredHypothesis, find_best_hypothesis, is_explained_by_smaller_count,
@@ -44,8 +44,10 @@ const MAX_FINALISTS: usize = 4;
 /// Finds the components of a mixture, which may be none or one.
 ///
 /// The p-value is the largest among the components of the greedy search, or 1 if it found none.
+/// `key_sample` is the uniform sample of a topic whose `observations` are weighted representatives.
 pub(super) fn find_mixture(
     observations: &[&Observation<'_>],
+    key_sample: Option<&[&Observation<'_>]>,
     partition_count: PartitionCount,
 ) -> MixtureFit {
     let counts = (2..=partition_count.get()).rev().take(MAX_TESTED_COUNTS);
@@ -57,10 +59,21 @@ pub(super) fn find_mixture(
         residual: observations.to_vec(),
         p_value: 1.0,
     };
-    search.add_significant_components();
+    // Among the representatives, the records of an unknown producer can drown the large components.
+    // So those are taken from the key sample, and only the rare ones from the representatives.
+    if let Some(key_sample) = key_sample {
+        search.residual = key_sample.to_vec();
+        search.add_significant_components(MAX_SAMPLE_SIZE);
+        search.residual = search.find_unexplained(observations);
+    }
+    search.add_significant_components(1);
     search.replace_rare_rules();
     search.add_other_counts();
-    search.remove_unsupported_components();
+    let unexplained_fraction = match key_sample {
+        Some(sample) => search.find_unexplained(sample).len() as f64 / sample.len().max(1) as f64,
+        None => search.residual.len() as f64 / observations.len() as f64,
+    };
+    search.remove_unsupported_components(unexplained_fraction);
     MixtureFit { components: search.components, p_value: search.p_value }
 }
 
@@ -86,9 +99,10 @@ struct SignificantFit {
 }
 
 impl MixtureSearch<'_> {
-    /// Repeatedly moves the best explained observations from the residual into a new component.
-    fn add_significant_components(&mut self) {
-        while !self.residual.is_empty() && self.components.len() < MAX_COMPONENTS {
+    /// Repeatedly moves the best explained observations from the residual into a new component,
+    /// while the residual has at least `min_residual` observations.
+    fn add_significant_components(&mut self, min_residual: usize) {
+        while self.residual.len() >= min_residual && self.components.len() < MAX_COMPONENTS {
             if let Some(component) = self.find_single_partition_component() {
                 self.components.push(component);
                 self.residual.clear();
@@ -265,9 +279,8 @@ impl MixtureSearch<'_> {
     }
 
     /// Removes the components whose fit does not show that such a producer exists.
-    fn remove_unsupported_components(&mut self) {
-        let max_residual = MAX_UNEXPLAINED_FRACTION_FOR_WEAK_HASH * self.observations.len() as f64;
-        if self.residual.len() as f64 > max_residual {
+    fn remove_unsupported_components(&mut self, unexplained_fraction: f64) {
+        if unexplained_fraction > MAX_UNEXPLAINED_FRACTION_FOR_WEAK_HASH {
             self.components.retain(|component| !component.hypothesis.has_weak_hash());
         }
 
@@ -282,6 +295,17 @@ impl MixtureSearch<'_> {
                         && !key_part_rules.iter().any(|rule| rule.explains(observation))
                 })
         });
+    }
+
+    /// Returns those of the `observations` that no component explains so far.
+    fn find_unexplained<'a>(
+        &self,
+        observations: &[&'a Observation<'a>],
+    ) -> Vec<&'a Observation<'a>> {
+        let mut unexplained = observations.to_vec();
+        unexplained
+            .retain(|observation| !self.hypotheses().any(|known| known.explains(observation)));
+        unexplained
     }
 
     fn hypotheses(&self) -> impl Iterator<Item = Hypothesis> {

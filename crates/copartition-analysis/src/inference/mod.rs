@@ -24,12 +24,15 @@
 //! | one rule explains all observations | `search_space`, `candidates`, `distinguishing_keys` |
 //! | a custom formula does | `custom_formula`, `custom_hash`, `key_part` |
 //! | several components do | `mixture`, `mixture_key_part`, `small_mixture`, `mixture_weights` |
-//! | some records fit no component | `residual`, `heartbeat`, and `outliers` for a large topic |
+//! | some records fit no component | `residual`, `heartbeat` |
 //! | no rule fits | `coincidence`, `fallback_verdict`, `tool` |
 //!
 //! Then `timeline`, `log_spans`, `count_change`, `growth` and `client_upgrade` order the components
 //! in time. The result is an [`Inference`]. The `health` module decides whether it shows a fault,
 //! and `advice` decides what to do.
+//!
+//! In a large topic, `proposals` names the rules against which every record is checked as it is
+//! read. The observations are then weighted records that stand for all others.
 //!
 //! [`RuleFit`] is a separate, quicker test that the input readers use to confirm a file's format.
 
@@ -54,9 +57,9 @@ mod mixture_key_part;
 mod mixture_weights;
 mod model_selection;
 mod observation;
-mod outliers;
 mod p_value_limits;
 mod pipeline;
+mod proposals;
 mod residual;
 mod result;
 mod search_space;
@@ -80,7 +83,7 @@ pub use self::fit::RuleFit;
 pub(crate) use self::heartbeat::count_heartbeat_keys;
 pub use self::log_spans::{LogPosition, LogSpan};
 pub use self::p_value_limits::MAX_P_VALUE;
-pub(crate) use self::pipeline::{infer, infer_from_sample, new_sample_for_inference};
+pub(crate) use self::pipeline::{infer, infer_from_sample, new_checked_topic};
 pub(crate) use self::residual::Residual;
 pub(crate) use self::result::Inference;
 pub(crate) use self::significance::min_keys_for_even_mixture;

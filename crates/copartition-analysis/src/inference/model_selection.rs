@@ -26,7 +26,7 @@ use super::hypothesis::{Hypothesis, window_form};
 use super::log_spans::find_log_spans;
 use super::mixture::find_mixture;
 use super::mixture_weights::{Memberships, to_named_counts};
-use super::observation::{Observation, count_records, stratified_sample};
+use super::observation::{MAX_SAMPLE_SIZE, Observation, count_records, stratified_sample};
 use super::result::Inference;
 use super::search_space::{
     internal_form_hypotheses, is_explained_by_smaller_count, key_part_hypotheses,
@@ -40,15 +40,17 @@ use crate::key::HashedForm;
 use crate::observed::ObservedTopic;
 
 /// Finds the simplest explanation of `observations`, which must not be empty, and stores it in
-/// `inference`.
+/// `inference`. If they are weighted representatives, in which rare producers have more than their
+/// share, `key_sample` has the observations of a uniform sample of the keys.
 pub(super) fn select_model(
     inference: &mut Inference,
     observed: &ObservedTopic,
     observations: &[&Observation<'_>],
+    key_sample: Option<&[&Observation<'_>]>,
 ) {
     let partition_count = inference.partition_count;
     let hashed_form = InternalKeyLayout::detect_hashed_form(observed);
-    let mut selector = ModelSelector { inference, observed, observations };
+    let mut selector = ModelSelector { inference, observed, observations, key_sample };
 
     // The coordinator topics of a small cluster have so few keys that one of the many whole-key
     // rules would fit them by chance.
@@ -80,6 +82,7 @@ struct ModelSelector<'a> {
     inference: &'a mut Inference,
     observed: &'a ObservedTopic,
     observations: &'a [&'a Observation<'a>],
+    key_sample: Option<&'a [&'a Observation<'a>]>,
 }
 
 impl ModelSelector<'_> {
@@ -97,7 +100,7 @@ impl ModelSelector<'_> {
         // A rule with at most half as many distinct hashes as there are keys fits too easily, so it
         // is a candidate only if its fit is significant.
         fits.retain(|fit| {
-            fit.count_distinct_hashes(observations) * 2 > self.inference.key_count
+            fit.count_distinct_hashes(observations) * 2 > self.inference.tested_key_count
                 || p_value(fit) <= fit.max_p_value()
         });
         let Some(&best) = fits.first() else { return false };
@@ -204,13 +207,18 @@ impl ModelSelector<'_> {
     fn fit_mixture(&mut self) {
         let observations = self.observations;
         let partition_count = self.inference.partition_count;
-        let mixture = find_mixture(observations, partition_count);
+        let mixture = find_mixture(observations, self.key_sample, partition_count);
         let hypotheses: Vec<_> = mixture.components.iter().map(|fit| fit.hypothesis).collect();
         self.inference.p_value = mixture.p_value;
         self.set_components(mixture.components);
 
         let unexplained_share = self.inference.unexplained_share;
-        if is_coincidental_mixture(&hypotheses, observations, partition_count, unexplained_share) {
+        // In a very small sample, some custom hash would rival every rule.
+        let uniform = self
+            .key_sample
+            .filter(|sample| sample.len() >= MAX_SAMPLE_SIZE)
+            .unwrap_or(observations);
+        if is_coincidental_mixture(&hypotheses, uniform, partition_count, unexplained_share) {
             self.discard_components(&hypotheses);
         }
 
@@ -260,7 +268,7 @@ impl ModelSelector<'_> {
         inference.verdict = match inference.components.as_slice() {
             [] => {
                 let (verdict, p_value) =
-                    choose_fallback_verdict(self.observed, self.observations, inference.key_count);
+                    choose_fallback_verdict(self.observed, self.observations, self.key_sample);
                 inference.p_value = p_value;
                 verdict
             }
@@ -321,6 +329,13 @@ impl ModelSelector<'_> {
             remainder
         } else {
             estimated_residual
+        };
+        // An unexplained observation with the weight 0 still has a record.
+        let has_residual = memberships.exclusive_to(&[], observations).next().is_some();
+        let residual_records = if self.key_sample.is_some() && has_residual {
+            residual_records.max(1.0)
+        } else {
+            residual_records
         };
 
         // The sort is stable, so components of equal size stay in the order of `fits`.

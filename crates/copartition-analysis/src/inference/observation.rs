@@ -34,11 +34,11 @@ pub(super) struct Observation<'a> {
 }
 
 impl<'a> Observation<'a> {
-    /// Returns the observations of a topic, sorted by key and then by partition.
-    pub(super) fn from_topic(observed: &'a ObservedTopic) -> Vec<Self> {
+    /// Returns the observations of some distinct keys, sorted by key and then by partition.
+    pub(super) fn from_keys(keys: &[(&'a [u8], &'a [KeyOccurrence])]) -> Vec<Self> {
         let mut observations: Vec<Self> = Vec::new();
         let mut index_by_partition: HashMap<u32, usize> = HashMap::new();
-        for (key, occurrences) in select_keys_to_hash(observed) {
+        for &(key, occurrences) in keys {
             index_by_partition.clear();
             for occurrence in occurrences {
                 let &KeyOccurrence { partition, records, .. } = occurrence;
@@ -63,24 +63,85 @@ impl<'a> Observation<'a> {
         observations
     }
 
+    /// Returns the observations of records whose keys may repeat, sorted by key and then by
+    /// partition.
+    pub(super) fn from_records(records: &'a [(&'a [u8], KeyOccurrence)]) -> Vec<Self> {
+        let mut sorted: Vec<_> =
+            records.iter().map(|(key, occurrence)| (*key, occurrence)).collect();
+        sorted.sort_by_key(|(key, occurrence)| (*key, occurrence.partition));
+
+        let mut observations: Vec<Self> = Vec::new();
+        for (key, occurrence) in sorted {
+            let &KeyOccurrence { partition, records, .. } = occurrence;
+            match observations.last_mut() {
+                Some(last) if (last.key, last.partition) == (key, partition) => {
+                    last.records = last.records.saturating_add(records);
+                    last.occurrences.push(occurrence);
+                }
+                _ => observations.push(Self {
+                    key,
+                    partition,
+                    records,
+                    occurrences: vec![occurrence],
+                }),
+            }
+        }
+        observations
+    }
+
     /// Returns when the records were written, or `None` if they have no timestamps.
     pub(super) fn period(&self) -> Option<Period> {
         Period::from_occurrences(self.occurrences.iter().copied())
     }
 }
 
-/// Returns the keys that the inference uses, in ascending order.
-///
-/// Empty and oversized keys are left out. Each key is hashed many times, so if the keys exceed
-/// [`MAX_HASHED_BYTES`] together, they are sampled by their digest.
-fn select_keys_to_hash(observed: &ObservedTopic) -> Vec<(&[u8], &[KeyOccurrence])> {
-    let mut keys = observed.sorted_keys();
-    keys.retain(|(key, _)| !key.is_empty() && key.len() <= MAX_HASHED_KEY_BYTES);
+/// The stored keys that the inference hashes with every rule.
+pub(super) struct HashedKeys<'a> {
+    pub(super) keys: Vec<(&'a [u8], &'a [KeyOccurrence])>,
+    /// Whether the observations of these keys lack some records of the stored non-empty keys.
+    pub(super) is_sample: bool,
+}
 
-    let total_bytes: usize = keys.iter().map(|(key, _)| key.len()).sum();
-    let sampling_interval = total_bytes.div_ceil(MAX_HASHED_BYTES).max(1) as u64;
-    keys.retain(|(key, _)| digest(key) <= u64::MAX / sampling_interval);
-    keys
+impl<'a> HashedKeys<'a> {
+    /// Selects about `max_keys` keys with [`MAX_HASHED_BYTES`] at most, by their digest.
+    pub(super) fn select(observed: &'a ObservedTopic, max_keys: usize) -> Self {
+        let keys = observed.nonempty_keys().filter(|(key, _)| key.len() <= MAX_HASHED_KEY_BYTES);
+        let total_bytes: usize = keys.clone().map(|(key, _)| key.len()).sum();
+        let interval =
+            total_bytes.div_ceil(MAX_HASHED_BYTES).max(observed.key_count().div_ceil(max_keys));
+        if interval <= 1 {
+            let is_sample = observed.nonempty_keys().any(|(key, occurrences)| {
+                key.len() > MAX_HASHED_KEY_BYTES || has_too_many_partitions(occurrences)
+            });
+            return Self { keys: keys.collect(), is_sample };
+        }
+
+        // The stored keys may already be those with the smallest digests.
+        let max_digest = (u64::MAX as f64 * observed.sampling_rate()) as u64 / interval as u64;
+        Self { keys: keys.filter(|(key, _)| digest(key) <= max_digest).collect(), is_sample: true }
+    }
+}
+
+fn has_too_many_partitions(occurrences: &[KeyOccurrence]) -> bool {
+    occurrences.len() > MAX_PARTITIONS_PER_KEY
+        && KeyOccurrence::merge_by_partition(occurrences).len() > MAX_PARTITIONS_PER_KEY
+}
+
+/// Sorts and deduplicates keys with their partitions. The empty key is left out, because each
+/// client treats it differently.
+pub(super) fn to_distinct_observations<'a>(keys: &[(&'a [u8], u32)]) -> Vec<Observation<'a>> {
+    let mut distinct: Vec<_> = keys.iter().filter(|(key, _)| !key.is_empty()).collect();
+    distinct.sort_unstable();
+    distinct.dedup();
+    distinct
+        .into_iter()
+        .map(|&(key, partition)| Observation {
+            key,
+            partition,
+            records: 1,
+            occurrences: Vec::new(),
+        })
+        .collect()
 }
 
 /// Splits sorted observations into one slice per key.

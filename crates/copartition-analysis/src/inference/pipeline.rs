@@ -1,110 +1,178 @@
-//! The entry points of the inference. [`infer`] runs its steps in order, and the other functions
-//! set up the sample of keys that it needs for a large topic.
-//!
-//! An *observation* is one distinct key on one partition. A *component* is the set of records that
-//! one rule explains with one partition count. The *residual* is the records that no component
-//! explains.
+//! The entry points of the inference. [`infer`] runs its steps in order, and [`new_checked_topic`]
+//! creates a topic that collects what they need at any size.
 
-use copartition::{PartitionCount, Rule};
+use copartition::PartitionCount;
 
 use super::client_upgrade::Upgrade;
+use super::component::Part;
 use super::mixture_weights::{count_records_by_label, to_named_counts};
 use super::model_selection::select_model;
-use super::observation::{Observation, group_by_key, only_partition};
-use super::outliers::outlier_fraction_to_merge;
+use super::observation::{HashedKeys, MAX_SAMPLE_SIZE, Observation, group_by_key, only_partition};
+use super::proposals::propose_rules;
 use super::residual::{Residual, find_possible_key_part};
 use super::result::Inference;
 use super::tool::Tool;
 use super::verdict::Verdict;
-use crate::key::HashedForm;
-use crate::limits::IDENTIFY_KEY_MEMORY;
-use crate::observed::ObservedTopic;
+use crate::limits::{IDENTIFY_KEY_MEMORY, MAX_HASHED_BYTES};
+use crate::observed::{CensusOptions, KeyOccurrence, ObservedTopic, PlacementCheck};
+
+/// Returns an empty topic that stores at most `max_keys` keys in `key_memory` bytes, and still
+/// accounts for every record if there are more.
+pub(crate) fn new_checked_topic(
+    partition_count: PartitionCount,
+    max_keys: usize,
+    key_memory: usize,
+) -> ObservedTopic {
+    let max_split_keys = max_keys.max(ObservedTopic::MAX_INFERENCE_KEYS);
+    ObservedTopic::with_memory_limit(partition_count, max_keys, key_memory).with_census(
+        CensusOptions { digest_memory: key_memory, key_memory, max_split_keys, propose_rules },
+    )
+}
 
 /// Finds the rules that explain which partitions a topic's keys are on.
 pub(crate) fn infer(observed: &ObservedTopic) -> Inference {
-    let all_observations = Observation::from_topic(observed);
+    let all_keys = HashedKeys::select(observed, usize::MAX);
+    if observed.census().is_some() || all_keys.is_sample {
+        return infer_from_sample(observed);
+    }
+    infer_from_keys(observed, &all_keys)
+}
+
+/// Works like [`infer`], but searches for rules among at most about
+/// [`ObservedTopic::MAX_INFERENCE_KEYS`] keys, which is quicker. The records of the other keys are
+/// only checked against those rules.
+pub(crate) fn infer_from_sample(observed: &ObservedTopic) -> Inference {
+    infer_from_keys(observed, &HashedKeys::select(observed, ObservedTopic::MAX_INFERENCE_KEYS))
+}
+
+fn infer_from_keys(observed: &ObservedTopic, hashed_keys: &HashedKeys<'_>) -> Inference {
+    let sample = Observation::from_keys(&hashed_keys.keys);
+    if let Some(census) = observed.census() {
+        return infer_from_check(observed, &sample, &census.placements);
+    }
+    if hashed_keys.is_sample {
+        let (keys, count) = (observed.nonempty_keys(), observed.partition_count());
+        let check = PlacementCheck::from_keys(keys, count, IDENTIFY_KEY_MEMORY, propose_rules);
+        return infer_from_check(observed, &sample, &check);
+    }
+
+    let mut inference = run_steps(observed, &sample, None);
+    inference.misplaced_records = count_misplaced_records(&inference, &sample);
+    inference
+}
+
+/// Infers the rules of a large topic from a `sample` of its keys and the `check` of all records.
+fn infer_from_check(
+    observed: &ObservedTopic,
+    sample: &[Observation<'_>],
+    check: &PlacementCheck,
+) -> Inference {
+    let records = collect_weighted_records(observed, sample, check);
+    let observations = Observation::from_records(&records);
+    let mut inference = run_steps(observed, &observations, Some(sample));
+
+    // The check skips the keys that are too long to hash.
+    let checked_records: u64 = observations.iter().map(|observation| observation.records).sum();
+    if checked_records < observed.keyed_record_count() {
+        inference.has_all_exceptions = false;
+        inference.are_shares_sampled = true;
+        return inference;
+    }
+
+    let rules: Vec<_> = inference.components.iter().filter_map(Part::to_proposal).collect();
+    inference.has_all_exceptions = check.has_all_exceptions_to(&rules);
+    inference.are_shares_sampled |= !inference.has_all_exceptions
+        && !rules.iter().all(|rule| check.has_checked_all_against(rule));
+    if let Some(main) = rules.first()
+        && (check.has_checked_all_against(main) || check.has_all_exceptions_to(&[*main]))
+    {
+        inference.misplaced_records = count_misplaced_records(&inference, &observations);
+    }
+    inference
+}
+
+/// Returns the representatives of all records. The sampled keys and some split keys are added as
+/// further evidence, with the weight 0.
+fn collect_weighted_records<'a>(
+    observed: &'a ObservedTopic,
+    sample: &[Observation<'a>],
+    check: &'a PlacementCheck,
+) -> Vec<(&'a [u8], KeyOccurrence)> {
+    let mut records: Vec<_> =
+        check.representatives().map(|(key, occurrence)| (key, *occurrence)).collect();
+    for Observation { key, occurrences, .. } in sample {
+        records.extend(occurrences.iter().map(|occurrence| (*key, occurrence.without_weight())));
+    }
+
+    let split_keys = observed.split_keys().take(MAX_SAMPLE_SIZE);
+    for (key, occurrences) in split_keys {
+        // A split key's first occurrence may lack its offsets.
+        if let Some(second) = occurrences.get(1)
+            && key.len() <= MAX_HASHED_BYTES / MAX_SAMPLE_SIZE
+        {
+            records.push((key, second.without_weight()));
+        }
+    }
+    records
+}
+
+/// Runs the steps of the inference. If the observations are weighted representatives, `key_sample`
+/// has the observations of a uniform sample of the keys.
+fn run_steps(
+    observed: &ObservedTopic,
+    all_observations: &[Observation<'_>],
+    key_sample: Option<&[Observation<'_>]>,
+) -> Inference {
     let observations: Vec<&Observation<'_>> = all_observations.iter().collect();
+    let key_sample: Option<Vec<_>> = key_sample.map(|sample| sample.iter().collect());
     let mut inference = new_inference(observed, &observations);
     if !observations.is_empty() {
-        select_model(&mut inference, observed, &observations);
+        if key_sample.is_some() {
+            let counts = observed.key_counts();
+            inference.key_count = counts.distinct.max(inference.tested_key_count);
+            inference.split_key_count = counts.split;
+            inference.is_weighted = true;
+        }
+        select_model(&mut inference, observed, &observations, key_sample.as_deref());
     }
 
-    // In a large topic, the few records that the main rule does not explain were kept beside the
-    // sample of keys. They get an inference of their own.
-    let mut outlier_observations = None;
-    if let Some((main_rule, outliers)) = observed.outliers()
-        && let Some(fraction) = outlier_fraction_to_merge(&inference, main_rule, outliers, observed)
-    {
-        inference.merge_outliers(infer(outliers), outliers.record_count(), fraction, observed);
-        outlier_observations = Some(Observation::from_topic(outliers));
-    }
-
-    // This list contains the observations of the smaller components and of the residual. Without
-    // outliers, it is the list of all observations.
-    let minority_observations = outlier_observations.as_ref().unwrap_or(&all_observations);
     if inference.verdict == Verdict::Mixture {
-        inference.add_timeline(&all_observations, minority_observations, observed);
+        inference.add_timeline(all_observations, observed);
     }
     if inference.unexplained_share > 0.0 && inference.key_part_rule().is_none() {
         inference.possible_key_part_rule = find_possible_key_part(
-            minority_observations,
+            all_observations,
             &inference.components,
             inference.partition_count,
         );
     }
-    if outlier_observations.is_some()
-        && let Some(main) = inference.components.first_mut()
-    {
-        // Only a sample of the main component is known, which may lack its first and last records.
-        main.since = None;
-        main.until = None;
-    }
-
     inference.upgrade = Upgrade::find(&inference.components);
     inference.tool = Tool::find(inference.verdict, observed, &observations);
     inference.discard_doubtful_count_changes(observed);
     inference
 }
 
-/// Runs [`infer`] on at most [`ObservedTopic::MAX_INFERENCE_KEYS`] keys, because all keys of a
-/// large topic would take long.
-pub(crate) fn infer_from_sample(observed: &ObservedTopic) -> Inference {
-    if observed.key_count() <= ObservedTopic::MAX_INFERENCE_KEYS {
-        return infer(observed);
-    }
-    let empty_sample = new_sample_for_inference(observed.partition_count(), IDENTIFY_KEY_MEMORY);
-    infer(&observed.copy_into(empty_sample))
-}
-
-/// Returns an empty topic that collects what [`infer`] needs: a sample of the keys, and the records
-/// that the dominant rule does not explain. `key_memory` limits the sample, in bytes.
-pub(crate) fn new_sample_for_inference(
-    partition_count: PartitionCount,
-    key_memory: usize,
-) -> ObservedTopic {
-    ObservedTopic::with_memory_limit(partition_count, ObservedTopic::MAX_INFERENCE_KEYS, key_memory)
-        .with_outlier_tracking(find_dominant_rule)
-}
-
-/// Returns the rule that explains more than half of the keyed records with the topic's own
-/// partition count, and the bytes that it hashes.
-fn find_dominant_rule(observed: &ObservedTopic) -> Option<(&'static Rule, HashedForm)> {
-    let inference = infer(observed);
+/// Counts the records that the largest component does not explain, if there is a component.
+fn count_misplaced_records(inference: &Inference, observations: &[Observation<'_>]) -> Option<u64> {
     let main = inference.components.first()?;
-    let has_usual_form = main.hashed_form == HashedForm::WholeKey || main.hashed_form.is_internal();
-    if main.share > 0.5 && has_usual_form && main.partition_count == inference.partition_count {
-        Some((main.rule()?, main.hashed_form))
-    } else {
-        None
-    }
+    let misplaced = observations
+        .iter()
+        .filter(|observation| !main.explains(observation.key, observation.partition));
+    Some(misplaced.map(|observation| observation.records).sum())
 }
 
 /// Returns an inference that has the topic's counts, but no explanation yet. Its verdict `NoKeys`
 /// and its p-value of 1 remain for a topic without observations.
 fn new_inference(observed: &ObservedTopic, observations: &[&Observation<'_>]) -> Inference {
+    let key_count = group_by_key(observations).count();
     Inference {
         partition_count: observed.partition_count(),
-        key_count: group_by_key(observations).count(),
+        key_count,
+        tested_key_count: key_count,
+        are_key_counts_estimated: observed.are_key_counts_estimated(),
+        is_weighted: false,
+        has_all_exceptions: true,
+        misplaced_records: None,
         split_key_count: group_by_key(observations).filter(|group| group.len() > 1).count(),
         verdict: Verdict::NoKeys,
         components: Vec::new(),
@@ -118,8 +186,8 @@ fn new_inference(observed: &ObservedTopic, observations: &[&Observation<'_>]) ->
         possible_key_part_rule: None,
         custom_formula: None,
         tool: None,
-        is_sampled: observed.is_sampled(),
-        are_shares_sampled: observed.is_sampled(),
+        is_sampled: observed.is_only_sample_counted(),
+        are_shares_sampled: observed.is_only_sample_counted(),
         partial_fit: None,
         observation_window: observed.observation_window(),
         residual: Residual::default(),

@@ -19,7 +19,7 @@ use super::residual::Residual;
 use super::tool::Tool;
 use super::verdict::Verdict;
 use crate::key::HashedForm;
-use crate::observed::{Activity, ObservationWindow, Period};
+use crate::observed::{Activity, KeyEstimate, ObservationWindow, Period};
 
 /// Which rules explain which records of a topic. Later stages only read it.
 #[derive(Clone, Debug)]
@@ -27,10 +27,22 @@ pub(crate) struct Inference {
     pub(crate) verdict: Verdict,
     /// The topic's current partition count.
     pub(crate) partition_count: PartitionCount,
-    /// The number of distinct keys that were tested, which excludes the empty key.
+    /// The number of distinct keys, which excludes the empty key.
     pub(crate) key_count: usize,
-    /// How many of the tested keys are on more than one partition.
+    /// How many of these keys are on more than one partition.
     pub(crate) split_key_count: usize,
+    /// Whether `key_count` and `split_key_count` are extrapolated.
+    pub(crate) are_key_counts_estimated: bool,
+    /// The number of distinct keys among the observations.
+    pub(crate) tested_key_count: usize,
+    /// Whether the observations are weighted representatives of a large topic's records.
+    pub(super) is_weighted: bool,
+    /// Whether the observations include every record that no component explains. If not, a claim
+    /// about all keys holds only for the tested ones.
+    pub(crate) has_all_exceptions: bool,
+    /// The exact number of records with a non-empty key that the largest component does not
+    /// explain, if it is known. If it is 0, no key can be split.
+    pub(crate) misplaced_records: Option<u64>,
     /// The probability that the fit is a coincidence.
     pub(crate) p_value: f64,
     /// The sets of records that one hypothesis explains, the largest first.
@@ -55,10 +67,10 @@ pub(crate) struct Inference {
     pub(crate) records_by_label: BTreeMap<String, u64>,
     /// The partition that all keys are on, if there is only one.
     pub(crate) only_partition: Option<u32>,
-    /// Whether the keys are a sample.
+    /// Whether all counts describe only a sample of the keys.
     pub(crate) is_sampled: bool,
-    /// Whether the shares come from a sample. They may be exact although the keys are a sample,
-    /// because outliers are counted among all records.
+    /// Whether the shares come from a sample, because not every record was checked against the
+    /// components.
     pub(crate) are_shares_sampled: bool,
     /// The description and the share of a client that explains too few records to be a component.
     pub(crate) partial_fit: Option<(String, f64)>,
@@ -70,6 +82,16 @@ pub(crate) struct Inference {
 }
 
 impl Inference {
+    /// Returns the number of distinct non-empty keys.
+    pub(crate) const fn keys(&self) -> KeyEstimate {
+        KeyEstimate { count: self.key_count, is_estimate: self.are_key_counts_estimated }
+    }
+
+    /// Returns the number of keys that are on more than one partition.
+    pub(crate) const fn split_keys(&self) -> KeyEstimate {
+        KeyEstimate { count: self.split_key_count, is_estimate: self.are_key_counts_estimated }
+    }
+
     /// Returns whether any component sends `key` to `partition`.
     pub(crate) fn explains(&self, key: &[u8], partition: u32) -> bool {
         self.components.iter().any(|component| component.explains(key, partition))

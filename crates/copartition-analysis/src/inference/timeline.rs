@@ -8,7 +8,7 @@
 //! on one partition.
 
 use super::component::Part;
-use super::observation::{Observation, combined_activity};
+use super::observation::{Observation, combined_activity, count_records};
 use super::residual::Residual;
 use super::result::Inference;
 use crate::observed::{Activity, KeyOccurrence, ObservedTopic, Period};
@@ -22,16 +22,12 @@ const MIN_KEYS_TO_DETECT_THINNING: usize = 20;
 
 impl Inference {
     /// Sets each component's `activity`, `since` and `until`, and describes the residual.
-    ///
-    /// `main_observations` must contain the largest component's observations, and
-    /// `minority_observations` all others. They are the same list unless outliers were merged.
     pub(super) fn add_timeline(
         &mut self,
-        main_observations: &[Observation<'_>],
-        minority_observations: &[Observation<'_>],
+        observations: &[Observation<'_>],
         observed: &ObservedTopic,
     ) {
-        let unexplained: Vec<&Observation<'_>> = minority_observations
+        let unexplained: Vec<&Observation<'_>> = observations
             .iter()
             .filter(|observation| self.count_explaining_components(observation) == 0)
             .collect();
@@ -44,6 +40,11 @@ impl Inference {
         } else {
             (2 * unexplained.len()).div_ceil(self.partition_count.get() as usize) + 1
         };
+        let max_random_weight = self.is_weighted.then(|| {
+            count_records(&unexplained)
+                .div_ceil(self.partition_count.get().into())
+                .saturating_mul(2)
+        });
         // A record that was sent to an explicit partition says nothing about the rule that it fits.
         let has_explicit_partition = |observation: &Observation<'_>| {
             // The binary search relies on the observations being sorted by key.
@@ -53,15 +54,17 @@ impl Inference {
         };
 
         let mut activities = Vec::new();
-        for (index, component) in self.components.iter().enumerate() {
-            // The largest component is the first.
-            let observations = if index == 0 { main_observations } else { minority_observations };
+        for component in &self.components {
             let exclusive = observations.iter().filter(|observation| {
                 component.explains(observation.key, observation.partition)
                     && self.count_explaining_components(observation) == 1
                     && !has_explicit_partition(observation)
             });
-            activities.push(estimate_activity(exclusive.collect(), max_random_matches));
+            activities.push(estimate_activity(
+                exclusive.collect(),
+                max_random_matches,
+                max_random_weight,
+            ));
         }
         self.residual = residual;
 
@@ -138,22 +141,42 @@ fn is_thinned_by_compaction(component: &Part, observed: &ObservedTopic) -> bool 
 ///
 /// For example, with 300 keys until day 5 and two keys on day 9, the activity ends on day 5. With a
 /// steady stream of keys until day 9, it ends on day 9.
+///
+/// A weighted observation stands for many keys. So if there is a `max_random_weight`, no more than
+/// that weight is left out.
 fn estimate_activity(
     mut observations: Vec<&Observation<'_>>,
-    max_random_matches: usize,
+    mut max_random_matches: usize,
+    max_random_weight: Option<u64>,
 ) -> Option<Activity> {
     let untrimmed = combined_activity(&observations)?;
-    if max_random_matches == 0 || observations.len() < 2 * max_random_matches {
+    if max_random_matches == 0 {
         return Some(untrimmed);
     }
 
     observations.sort_by_cached_key(|observation| observation.period().map(|period| period.last));
+    if let Some(max_weight) = max_random_weight {
+        let mut weight = 0;
+        let newest = observations.iter().rev().take_while(|observation| {
+            weight += observation.records;
+            weight <= max_weight
+        });
+        max_random_matches = newest.count().clamp(1, max_random_matches);
+    }
+    if observations.len() < 2 * max_random_matches {
+        return Some(untrimmed);
+    }
     observations.truncate(observations.len() - max_random_matches);
     let Some(trimmed) = combined_activity(&observations) else { return Some(untrimmed) };
 
     // Removing k observations itself leaves a gap, so the silence must be k times as long as usual.
     // Dividing the record count by k has that effect.
-    let records = trimmed.period.records / max_random_matches as u64;
+    let dated_records = if max_random_weight.is_some() {
+        observations.len() as u64
+    } else {
+        trimmed.period.records
+    };
+    let records = dated_records / max_random_matches as u64;
     let ends_early =
         Period { records, ..trimmed.period }.early_end_within(untrimmed.period).is_some();
     let silence = untrimmed.period.last.saturating_sub(trimmed.period.last);
@@ -166,7 +189,7 @@ fn estimate_activity(
 fn ends_with_resent_tombstone(observation: &Observation<'_>, observed: &ObservedTopic) -> bool {
     let has_earlier_tombstone = |resent_at: i64| {
         let mut elsewhere = observed
-            .occurrences(observation.key)
+            .known_occurrences(observation.key)
             .iter()
             .filter(|other| other.partition != observation.partition && other.has_tombstone);
         // If the key has since got a new value there, the tombstone's time is unknown. The time of

@@ -120,3 +120,9 @@ fn parse_open_protocol_event(events: &[u8]) -> Option<CdcKey> {
     let table = string_field("tbl");
     Some(CdcKey::Row(ChangedRow { client: "ticdc", database, table, primary_key: None }))
 }
+
+/// Returns whether a key belongs to an event that TiCDC, TiDB's change data capture tool, sends to
+/// every partition on purpose. In its open protocol, that is any event other than a row change.
+pub(crate) fn is_broadcast_key(key: &[u8]) -> bool {
+    matches!(CdcKey::parse(key), Some(CdcKey::Broadcast))
+}

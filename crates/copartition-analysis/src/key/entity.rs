@@ -124,6 +124,9 @@ pub(crate) struct EntityCandidates {
     /// numbered in the order of their names. For Avro and Protobuf, 1 means that the last field was
     /// omitted, and 2 the first.
     pub(crate) before_added_field: Vec<(usize, Entity)>,
+    /// The field values of the most likely interpretation as text, in the order of the fields'
+    /// names. Empty if the key could not be decoded.
+    pub(crate) values: Vec<Vec<u8>>,
 }
 
 impl EntityCandidates {
@@ -175,6 +178,9 @@ impl EntityCandidates {
     }
 
     fn add_value(&mut self, value: &[u8]) {
+        if self.current.is_empty() {
+            self.values.push(value.into());
+        }
         self.current.push(Entity::from_value(value));
     }
 
@@ -211,6 +217,7 @@ impl EntityCandidates {
 
     /// Adds an object, and each variant of it that lacks one field.
     fn add_fields(&mut self, fields: &Fields, schema_name: Option<u64>) {
+        self.values = fields.values().map(|value| value.as_bytes().into()).collect();
         self.current.push(Entity::from_fields(fields, schema_name));
         if !(2..=MAX_KEY_FIELDS).contains(&fields.len()) {
             return;

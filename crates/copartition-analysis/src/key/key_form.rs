@@ -178,8 +178,31 @@ pub(crate) fn is_text(bytes: &[u8]) -> bool {
         || std::str::from_utf8(bytes).is_ok_and(|text| text.chars().all(is_allowed))
 }
 
+/// Returns whether a key is certainly [`KeyBody::Text`] without a special spelling, as `user-42` is.
+/// This is a shortcut for the usual keys, and is false for `User-42`, `007` and `{"id":42}`.
+#[inline]
+pub(crate) fn is_plain_text(key: &[u8]) -> bool {
+    // Groups of eight bytes without an early exit let the compiler use SIMD instructions.
+    let are_plain = |bytes: &[u8; 8]| {
+        bytes
+            .iter()
+            .fold(true, |all, byte| all & byte.is_ascii_graphic() & !byte.is_ascii_uppercase())
+    };
+    let has_plain_bytes = match key.last_chunk() {
+        Some(last) => are_plain(last) && key.as_chunks().0.iter().all(are_plain),
+        None => key.iter().all(|byte| byte.is_ascii_graphic() && !byte.is_ascii_uppercase()),
+    };
+    has_plain_bytes && !matches!(key, [b'0' | b'{' | b'[' | b'"', ..]) && !is_hex_uuid(key)
+}
+
 /// Returns a key as text if it is UTF-8 without any control characters. Unlike [`is_text`], this
 /// rejects tabs and line endings.
 pub(crate) fn as_printable_text(key: &[u8]) -> Option<&str> {
     std::str::from_utf8(key).ok().filter(|text| !text.contains(char::is_control))
+}
+
+/// Returns whether a key is valid UTF-8 that contains U+FFFD, as a lossy decoder leaves it.
+pub(crate) fn has_replacement_character(key: &[u8]) -> bool {
+    !key.is_ascii()
+        && std::str::from_utf8(key).is_ok_and(|text| text.contains(char::REPLACEMENT_CHARACTER))
 }

@@ -31,7 +31,7 @@ pub(crate) mod spelling;
 mod uuids;
 pub(crate) mod window;
 
-pub(crate) use cdc_key::CdcKey;
+pub(crate) use cdc_key::{CdcKey, is_broadcast_key};
 pub use decoder::{KeyDecoder, KeyDecoderRef};
 pub use display::{KeyDisplay, KeyDisplayFormat, key_hex, redacted_digest};
 pub(crate) use entity::entity_digest;

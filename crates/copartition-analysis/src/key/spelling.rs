@@ -5,7 +5,7 @@
 //! normalizes every key that has a spelling. If the topic also has the normalized key, the id is
 //! duplicated.
 
-use super::key_form::is_text;
+use super::key_form::{is_plain_text, is_text};
 use super::schema_id_prefix::{PrefixDetection, SchemaIdPrefix};
 use super::uuids::{
     HEX_UUID_LEN, find_uuids, swap_guid_byte_order, uuid_version, with_lowercase_uuids,
@@ -167,6 +167,17 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
         ..DEFAULTS
     },
 ];
+
+/// Returns the spellings that a key has. Bit `i` stands for entry `i` of [`SPELLINGS`].
+#[inline]
+pub(crate) fn find_spellings(key: &[u8]) -> u16 {
+    if is_plain_text(key) {
+        return 0;
+    }
+
+    let spellings = SPELLINGS.iter().enumerate();
+    spellings.map(|(index, spelling)| u16::from((spelling.matches)(key)) << index).sum()
+}
 
 /// Returns whether a key contains a UUID that has a capital letter.
 pub(crate) fn has_upper_uuid(key: &[u8]) -> bool {

@@ -7,6 +7,7 @@
 //! |---|---|
 //! | [`ObservedTopic`] | the summary of one topic |
 //! | [`KeyOccurrence`] | the records of one key on one partition, with one label |
+//! | `Census` | what is known about all records once the stored keys are only a sample |
 //! | [`Period`] | the first and the last timestamp of some records |
 //! | [`Activity`] | a period, and the longest pause within it |
 //! | `TopicMetadata` | what is known besides the keys, such as the topic's name |
@@ -14,6 +15,8 @@
 //! A *label* is the value by which the user groups records, such as a header or the hour.
 
 mod activity;
+mod all_keys;
+mod census;
 mod metadata;
 mod occurrence;
 mod occurrence_list;
@@ -22,6 +25,8 @@ mod period;
 mod topic;
 
 pub(crate) use activity::{Activity, ActivityBuilder, ObservationWindow};
+pub(crate) use all_keys::KeyEstimate;
+pub(crate) use census::{CensusOptions, KeyLocation, KeyStatus, PlacementCheck, Proposal};
 pub(crate) use metadata::DeadLetterEvidence;
 pub use metadata::SOURCE_PARTITION_HEADERS;
 pub use occurrence::KeyOccurrence;

@@ -53,6 +53,12 @@ impl KeyOccurrence {
         }
     }
 
+    /// Returns a copy that has the same offsets and times, but adds nothing to a count of records.
+    #[inline]
+    pub(crate) const fn without_weight(&self) -> Self {
+        Self { records: 0, ..*self }
+    }
+
     /// Returns the offset and the timestamp of the first record, as far as the input has them.
     pub fn first(&self) -> RecordMetadata {
         self.first.to_metadata(self.label)
@@ -146,6 +152,13 @@ impl KeyOccurrence {
             self.longest_pause_minutes = self.longest_pause_minutes.max(minutes);
         }
     }
+}
+
+/// Returns each occurrence of each key, with the key.
+pub(super) fn flatten_occurrences<'a>(
+    keys: impl Iterator<Item = (&'a [u8], &'a [KeyOccurrence])> + Clone,
+) -> impl Iterator<Item = (&'a [u8], &'a KeyOccurrence)> + Clone {
+    keys.flat_map(|(key, occurrences)| occurrences.iter().map(move |occurrence| (key, occurrence)))
 }
 
 /// An optional offset and an optional timestamp in 16 bytes, half the size of two `Option<i64>`s.

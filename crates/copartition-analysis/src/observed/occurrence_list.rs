@@ -33,22 +33,36 @@ impl OccurrenceList {
     /// Adds records to the occurrence with this partition and label, which is created if necessary.
     #[inline]
     pub(super) fn add(&mut self, partition: u32, records: u64, metadata: RecordMetadata) {
-        let Self { storage, index } = self;
-        let id = (partition, metadata.label);
-        let position = match index {
-            Some(index) => index.get(&id).copied(),
-            None => {
-                storage.as_slice().iter().position(|occurrence| occurrence_id(occurrence) == id)
-            }
-        };
-        if let Some(position) = position
-            && let Some(occurrence) = storage.as_mut_slice().get_mut(position)
-        {
-            occurrence.add(records, metadata);
-            return;
+        match self.find((partition, metadata.label)) {
+            Some(occurrence) => occurrence.add(records, metadata),
+            None => self.push(KeyOccurrence::new(partition, records, metadata)),
         }
+    }
 
-        storage.push(KeyOccurrence::new(partition, records, metadata));
+    /// Adds occurrences of the same key that were collected elsewhere.
+    pub(super) fn extend(&mut self, occurrences: &[KeyOccurrence]) {
+        for added in occurrences {
+            match self.find(occurrence_id(added)) {
+                Some(occurrence) => occurrence.merge(added),
+                None => self.push(*added),
+            }
+        }
+    }
+
+    #[inline]
+    fn find(&mut self, id: PartitionAndLabel) -> Option<&mut KeyOccurrence> {
+        let occurrences = self.storage.as_mut_slice();
+        match &self.index {
+            Some(index) => occurrences.get_mut(*index.get(&id)?),
+            None => occurrences.iter_mut().find(|occurrence| occurrence_id(occurrence) == id),
+        }
+    }
+
+    #[inline]
+    fn push(&mut self, occurrence: KeyOccurrence) {
+        let Self { storage, index } = self;
+        let id = occurrence_id(&occurrence);
+        storage.push(occurrence);
         let occurrences = storage.as_slice();
         if let Some(index) = index {
             index.insert(id, occurrences.len() - 1);

@@ -1,36 +1,45 @@
 //! [`ObservedTopic`], which collects a topic's records into a summary per distinct key.
 //!
 //! The first `impl` block creates a summary and adds records, and the second reads it.
+//! `all_keys` has the queries that also cover the keys outside the sample.
 //! [`ObservedTopic::add_key`] runs for every record, so it must stay cheap.
 //!
 //! The records of one key on one partition are summarized in a `KeyOccurrence`. A key has one for
 //! each partition and *label*, the value by which the user groups records, such as a header.
 
-use copartition::{PartitionCount, Rule};
+use copartition::PartitionCount;
 
-use super::activity::ObservationWindow;
+use super::census::{Census, CensusOptions};
 use super::metadata::TopicMetadata;
 use super::occurrence::KeyOccurrence;
 use super::occurrence_list::OccurrenceList;
 use super::partition_spread::PartitionSpread;
 use super::period::Period;
+use crate::digest::digest;
 use crate::error::Error;
-use crate::key::HashedForm;
 use crate::limits::{DEFAULT_KEY_MEMORY, IDENTIFY_KEY_MEMORY, MAX_COUNTED_PARTITIONS};
 use crate::records::{
-    Batch, Coverage, KeyTable, LabelInterner, Record, RecordMetadata, RecordSource,
-    checked_add_records, partition_range_error,
+    Batch, Coverage, KeyTable, LabelInterner, LineError, Record, RecordMetadata, RecordSource,
+    checked_add_records, for_each_batch, partition_range_error,
 };
 
 /// The memory limit, in bytes, for the copy that [`ObservedTopic::map_keys`] makes. The copy exists
 /// in addition to the original keys.
 const MAX_MAPPED_KEY_MEMORY: usize = 16 << 20;
 
+/// The memory limit, in bytes, for the sample of keys once there is a census. The census makes
+/// better use of the remaining memory.
+const MAX_SAMPLE_MEMORY_BESIDE_CENSUS: usize = 4 << 20;
+
+/// The most partitions on which the records with an empty key are summarized outside the sample.
+const MAX_EMPTY_KEY_PARTITIONS: usize = 1 << 16;
+
 /// The distinct keys of a topic, with the partitions and times of their records.
 ///
 /// Memory is bounded. If there are too many keys, those with the smallest digests are kept, each
 /// with all its records. So if two topics have the same keys, the smaller of their samples is
-/// contained in the larger one.
+/// contained in the larger one. The analyses also attach a `Census`, which accounts for the records
+/// of all other keys.
 #[derive(Clone)]
 pub struct ObservedTopic {
     partition_count: PartitionCount,
@@ -46,6 +55,8 @@ pub struct ObservedTopic {
     null_key_records: u64,
     empty_key_records: u64,
     null_key_partitions: PartitionSpread,
+    /// The records with an empty key, which are kept even if that key is not in the sample.
+    empty_key: OccurrenceList,
     empty_key_partitions: PartitionSpread,
     /// When the records with a null or empty key were written.
     keyless_period: Option<Period>,
@@ -55,26 +66,11 @@ pub struct ObservedTopic {
     round_robin_records: u64,
     /// The partition of the record that was added last.
     last_partition: Option<u32>,
-    outlier_tracking: OutlierTracking,
+    /// How to start the census, or `None` if a sample of the keys is enough.
+    census_options: Option<CensusOptions>,
+    /// Present once `keys` has become a sample, if there are `census_options`.
+    census: Option<Box<Census>>,
 }
-
-/// The state of collecting *outliers*: the records that the topic's dominant rule does not explain.
-/// A sample of the keys would miss them if they are rare.
-#[derive(Clone)]
-enum OutlierTracking {
-    /// Outliers are not collected.
-    Disabled,
-    /// Outliers will be collected once the key table is half full, which is before any key must be
-    /// dropped. The function then finds the dominant rule.
-    Pending(FindDominantRule),
-    /// Each record with a non-empty key that `rule` over `form` does not explain is also added to
-    /// `outliers`.
-    Active { rule: &'static Rule, form: HashedForm, outliers: Box<ObservedTopic> },
-}
-
-/// A function that finds the rule which explains most keys, and the bytes that the rule hashes. The
-/// inference supplies it, because this earlier stage must not import the inference.
-pub(crate) type FindDominantRule = fn(&ObservedTopic) -> Option<(&'static Rule, HashedForm)>;
 
 impl ObservedTopic {
     /// The most keys that `identify` needs. This many tell all rules apart, even in a mixture.
@@ -111,18 +107,28 @@ impl ObservedTopic {
             null_key_records: 0,
             empty_key_records: 0,
             null_key_partitions: PartitionSpread::Empty,
+            empty_key: OccurrenceList::default(),
             empty_key_partitions: PartitionSpread::Empty,
             keyless_period: None,
             partition_records: Vec::new(),
             round_robin_records: 0,
             last_partition: None,
-            outlier_tracking: OutlierTracking::Disabled,
+            census_options: None,
+            census: None,
         }
     }
 
-    /// Makes the summary also collect the records that the dominant rule does not explain.
-    pub(crate) fn with_outlier_tracking(self, find_rule: FindDominantRule) -> Self {
-        Self { outlier_tracking: OutlierTracking::Pending(find_rule), ..self }
+    /// Makes an empty summary account for all records, even if it must drop keys.
+    pub(crate) fn with_census(self, options: CensusOptions) -> Self {
+        Self { census_options: Some(options), ..self }
+    }
+
+    /// Changes the memory limit for the census's digests, in bytes.
+    pub(crate) fn with_digest_memory(mut self, digest_memory: usize) -> Self {
+        if let Some(options) = &mut self.census_options {
+            options.digest_memory = digest_memory;
+        }
+        self
     }
 
     /// Sets the topic's name, for records that are added without a source.
@@ -149,18 +155,14 @@ impl ObservedTopic {
             for label in source.info().labels.iter().skip(label_indexes.len()) {
                 label_indexes.push(intern_label(&mut self.labels, label));
             }
-            self.count_dead_letters(&batch);
+            self.try_add_batch(&batch, &label_indexes)
+                .map_err(|error| error.into_located_error(source))?;
 
-            for (row, mut record) in batch.records().enumerate() {
-                if let Some(keys) = batch.keys_to_prefetch(row) {
-                    self.keys.prefetch(keys);
-                }
-                record.metadata.label = record
-                    .metadata
-                    .label
-                    .and_then(|label| label_indexes.get(label as usize).copied());
-                self.add_record(&record)
-                    .map_err(|error| error.with_context(&source.location(record.line)))?;
+            // Either all records of a source have labels, or none has. Without them, the source is
+            // not needed to process a batch, and so can read the next one meanwhile.
+            if !batch.is_empty() && label_indexes.is_empty() {
+                for_each_batch(source, |batch| self.try_add_batch(batch, &[]))?;
+                break;
             }
         }
 
@@ -168,6 +170,30 @@ impl ObservedTopic {
         self.metadata.coverage.merge(source.info().coverage());
         self.read_cleanup_policy(source);
         Ok(())
+    }
+
+    /// Validates and adds the records of a batch. `label_indexes` maps their labels to indexes of
+    /// `self.labels`.
+    fn try_add_batch(&mut self, batch: &Batch, label_indexes: &[u32]) -> Result<(), LineError> {
+        self.count_dead_letters(batch);
+        for (row, mut record) in batch.records().enumerate() {
+            self.prefetch(batch, row);
+            record.metadata.label =
+                record.metadata.label.and_then(|label| label_indexes.get(label as usize).copied());
+            self.add_record(&record).map_err(LineError::at_line(record.line))?;
+        }
+        Ok(())
+    }
+
+    /// Loads what is stored about the keys from `row` on into the CPU cache. Call this before adding
+    /// each row of a batch.
+    #[inline]
+    pub(crate) fn prefetch(&self, batch: &Batch, row: usize) {
+        let Some(keys) = batch.keys_to_prefetch(row) else { return };
+        self.keys.prefetch(keys.clone());
+        if let Some(census) = &self.census {
+            census.locations.prefetch(keys);
+        }
     }
 
     /// Notes whether the topic is compacted, if the source knows that.
@@ -243,23 +269,34 @@ impl ObservedTopic {
         if key.is_empty() {
             self.empty_key_records = self.empty_key_records.saturating_add(records);
             self.empty_key_partitions.add(partition);
+            if self.empty_key.as_slice().len() < MAX_EMPTY_KEY_PARTITIONS {
+                self.empty_key.add(partition, records, RecordMetadata { label: None, ..metadata });
+            }
+        } else if let Some(census) = &mut self.census {
+            let digest = digest(key);
+            census.add(key, digest, partition, records, metadata);
+            if !self.keys.is_digest_in_sample(digest) {
+                return;
+            }
         }
-        self.keys.update(key, |occurrences| occurrences.add(partition, records, metadata));
 
-        match &mut self.outlier_tracking {
-            OutlierTracking::Disabled => {}
-            &mut OutlierTracking::Pending(find_rule) => {
-                if self.keys.is_half_full() {
-                    self.start_outlier_tracking(find_rule);
-                }
-            }
-            OutlierTracking::Active { rule, form, outliers } => {
-                if !key.is_empty()
-                    && form.partition(rule, key, self.partition_count) != Some(partition)
-                {
-                    outliers.add_key(Some(key), partition, records, metadata);
-                }
-            }
+        self.keys.update_without_shrinking(key, |list| list.add(partition, records, metadata));
+        if self.keys.is_over_limit() {
+            self.shrink_sample();
+        }
+    }
+
+    /// Drops keys until the others fit. The first time, it starts the census from all of them.
+    #[cold]
+    fn shrink_sample(&mut self) {
+        if let Some(options) = self.census_options
+            && self.census.is_none()
+        {
+            let census = Census::from_keys(self.nonempty_keys(), self.partition_count, options);
+            self.census = Some(Box::new(census));
+            self.keys.shrink_to(MAX_SAMPLE_MEMORY_BESIDE_CENSUS);
+        } else {
+            self.keys.shrink_sample();
         }
     }
 
@@ -283,29 +320,6 @@ impl ObservedTopic {
             self.round_robin_records += u64::from(partition == next);
         }
         self.last_partition = Some(partition);
-    }
-
-    /// Finds the dominant rule, and collects the outliers among the keys so far. If there is no
-    /// such rule, tracking stays disabled.
-    #[cold]
-    fn start_outlier_tracking(&mut self, find_rule: FindDominantRule) {
-        self.outlier_tracking = OutlierTracking::Disabled;
-        // One very long key can fill the table at once, and the dropped keys cannot be checked.
-        if self.keys.is_sampled() {
-            return;
-        }
-        let Some((rule, form)) = find_rule(self) else { return };
-
-        let mut outliers = Box::new(Self::new(self.partition_count, Self::MAX_INFERENCE_KEYS));
-        for (key, occurrences) in self.nonempty_keys() {
-            let expected_partition = form.partition(rule, key, self.partition_count);
-            for occurrence in occurrences {
-                if Some(occurrence.partition) != expected_partition {
-                    outliers.add_occurrence(key, occurrence);
-                }
-            }
-        }
-        self.outlier_tracking = OutlierTracking::Active { rule, form, outliers };
     }
 
     /// Adds a key's records that another [`ObservedTopic`] has collected.
@@ -333,9 +347,20 @@ impl ObservedTopic {
     pub(crate) fn map_keys(&self, extract: impl Fn(&[u8]) -> &[u8]) -> Self {
         let mut mapped =
             Self::with_memory_limit(self.partition_count, usize::MAX, MAX_MAPPED_KEY_MEMORY);
+        mapped.census_options = self.census_options.map(|options| CensusOptions {
+            digest_memory: options.digest_memory.min(IDENTIFY_KEY_MEMORY),
+            key_memory: options.key_memory.min(IDENTIFY_KEY_MEMORY),
+            ..options
+        });
         for (key, occurrences) in self.unsorted_keys() {
             for occurrence in occurrences {
                 mapped.add_occurrence(extract(key), occurrence);
+            }
+        }
+        // The census has the rare misplaced records that the sample lacks.
+        for (key, occurrence) in self.representatives() {
+            if !self.is_in_sample(key) {
+                mapped.add_occurrence(extract(key), &occurrence.without_weight());
             }
         }
         Self {
@@ -383,52 +408,32 @@ impl ObservedTopic {
         self.keys.len()
     }
 
-    /// Returns how many of the kept keys are on more than one partition.
-    pub(crate) fn split_key_count(&self) -> usize {
-        self.unsorted_keys()
-            .filter(|(_, occurrences)| KeyOccurrence::spans_partitions(occurrences))
-            .count()
-    }
-
     /// Returns where a key's records are, or an empty slice if the key was not kept.
     pub fn occurrences(&self, key: &[u8]) -> &[KeyOccurrence] {
         self.keys.get(key).map_or(&[], OccurrenceList::as_slice)
     }
 
     /// Returns the keys that were kept, in the order of their first records.
-    pub(crate) fn unsorted_keys(&self) -> impl Iterator<Item = (&[u8], &[KeyOccurrence])> {
+    pub(crate) fn unsorted_keys(&self) -> impl Iterator<Item = (&[u8], &[KeyOccurrence])> + Clone {
         self.keys.iter().map(|(key, occurrences)| (key, occurrences.as_slice()))
     }
 
     /// Returns the keys that were kept, except for the empty key. Clients that agree on all other
     /// keys may still differ on the empty key.
-    pub(crate) fn nonempty_keys(&self) -> impl Iterator<Item = (&[u8], &[KeyOccurrence])> {
+    pub(crate) fn nonempty_keys(&self) -> impl Iterator<Item = (&[u8], &[KeyOccurrence])> + Clone {
         self.unsorted_keys().filter(|(key, _)| !key.is_empty())
     }
 
     /// Returns the keys that were kept, in ascending order.
     pub fn sorted_keys(&self) -> Vec<(&[u8], &[KeyOccurrence])> {
-        self.sorted_keys_where(|_| true)
-    }
-
-    /// Returns the kept keys whose occurrences satisfy `predicate`, in ascending order.
-    pub(crate) fn sorted_keys_where(
-        &self,
-        predicate: impl Fn(&[KeyOccurrence]) -> bool,
-    ) -> Vec<(&[u8], &[KeyOccurrence])> {
-        let mut keys: Vec<_> =
-            self.unsorted_keys().filter(|(_, occurrences)| predicate(occurrences)).collect();
+        let mut keys: Vec<_> = self.unsorted_keys().collect();
         keys.sort_unstable_by_key(|(key, _)| *key);
         keys
     }
 
-    /// Returns the dominant rule and the records that it does not explain, or `None` if outlier
-    /// tracking has not started, as in a topic with few keys.
-    pub(crate) fn outliers(&self) -> Option<(&'static Rule, &Self)> {
-        match &self.outlier_tracking {
-            OutlierTracking::Active { rule, outliers, .. } => Some((rule, outliers)),
-            OutlierTracking::Disabled | OutlierTracking::Pending(_) => None,
-        }
+    /// Returns the census of all records, or `None` if no key was dropped or none was asked for.
+    pub(crate) fn census(&self) -> Option<&Census> {
+        self.census.as_deref()
     }
 
     /// Returns the number of all records, including those with a null key and those whose key was
@@ -447,15 +452,6 @@ impl ObservedTopic {
     /// This is meaningful only if the input is in the order in which the records were sent.
     pub fn round_robin_fraction(&self) -> f64 {
         self.round_robin_records as f64 / self.record_count.max(1) as f64
-    }
-
-    /// Returns the time that the records of the kept non-empty keys cover, or `None` if they have
-    /// no timestamps.
-    pub(crate) fn observation_window(&self) -> Option<ObservationWindow> {
-        let occurrences = self.nonempty_keys().flat_map(|(_, occurrences)| occurrences);
-        let period = Period::from_occurrences(occurrences)?;
-        let TopicMetadata { is_partial, coverage, .. } = self.metadata;
-        Some(ObservationWindow { period, is_partial, is_missing_newest: !coverage.has_newest() })
     }
 
     /// Returns the number of records with a null key.
@@ -483,6 +479,11 @@ impl ObservedTopic {
     /// sample.
     pub(crate) fn is_empty_key_split(&self) -> bool {
         self.empty_key_partitions == PartitionSpread::Several
+    }
+
+    /// Returns where the records with an empty key are, even if that key is not in the sample.
+    pub(crate) fn empty_key_occurrences(&self) -> &[KeyOccurrence] {
+        self.empty_key.as_slice()
     }
 
     /// Returns when the records with a null or empty key were written.

@@ -1,28 +1,36 @@
 //! A bounded map that identifies keys by a 64-bit digest, and does not store their bytes.
 //!
-//! `verify` and `watch` use it to count distinct keys. It needs less memory than a
-//! [`KeyTable`](super::KeyTable), but cannot list its keys.
+//! It needs less memory than a [`KeyTable`](super::KeyTable), but cannot list its keys. Like that
+//! table's index, it is written by hand because library hash tables cannot prefetch.
 
 use std::hint::black_box;
-
-use hashbrown::HashMap;
 
 use super::key_table::{KEYS_PER_PREFETCH, MIN_KEYS_FOR_PREFETCH};
 use crate::digest::digest;
 
+/// The digest of a free slot. A key with this digest is stored as if it had the next one.
+const FREE: u64 = 0;
+
+/// The number of slots of a new map.
+const MIN_SLOTS: usize = 8;
+
 /// A value for each distinct key. Beyond `max_keys` keys, only a sample of the keys is kept.
+#[derive(Clone)]
 pub(crate) struct KeyDigestMap<V> {
     max_keys: usize,
-    values: HashMap<u64, V>,
+    len: usize,
+    /// An open-addressing hash table with linear probing, which always has a free slot.
+    slots: Vec<(u64, V)>,
     /// A key is in the sample if its digest starts with at least this many zero bits. So the sample
     /// has one key in 2^`min_leading_zeros`.
     min_leading_zeros: u32,
 }
 
-impl<V: Default> KeyDigestMap<V> {
-    /// Creates an empty map that keeps at most `max_keys` keys.
+impl<V: Copy + Default> KeyDigestMap<V> {
+    /// Creates an empty map that keeps at most `max_keys` keys, in 8 slots for every 7 of them.
     pub(crate) fn new(max_keys: usize) -> Self {
-        Self { max_keys, values: HashMap::new(), min_leading_zeros: 0 }
+        let slots = vec![(FREE, V::default()); MIN_SLOTS];
+        Self { max_keys: max_keys.max(1), len: 0, slots, min_leading_zeros: 0 }
     }
 
     pub(crate) fn max_keys(&self) -> usize {
@@ -32,38 +40,138 @@ impl<V: Default> KeyDigestMap<V> {
     /// Calls `modify` with a key's value, which starts as the default. It does nothing if the key
     /// is outside the sample.
     pub(crate) fn update(&mut self, key: &[u8], modify: impl FnOnce(&mut V)) {
-        let digest = digest(key);
-        if digest.leading_zeros() < self.min_leading_zeros {
+        self.update_by_digest(digest(key), modify);
+    }
+
+    /// Updates the value of the key with this [`digest`], as [`update`](Self::update) describes.
+    #[inline]
+    pub(crate) fn update_by_digest(&mut self, digest: u64, modify: impl FnOnce(&mut V)) {
+        if !self.is_in_sample(digest) {
             return;
         }
-        modify(self.values.entry(digest).or_default());
+        let digest = digest.max(FREE + 1);
+        let position = self.find_position(digest);
+        let Some((slot_digest, value)) = self.slots.get_mut(position) else { return };
+        self.len += usize::from(*slot_digest == FREE);
+        *slot_digest = digest;
+        modify(value);
 
-        // Halve the sample until it fits.
-        while self.values.len() > self.max_keys {
-            self.min_leading_zeros += 1;
-            self.values.retain(|digest, _| digest.leading_zeros() >= self.min_leading_zeros);
+        while self.len > self.max_keys {
+            self.halve_sample();
+        }
+        self.reserve(self.len);
+    }
+
+    /// Returns whether the map would keep a key with this [`digest`].
+    #[inline]
+    pub(crate) fn is_in_sample(&self, digest: u64) -> bool {
+        digest.leading_zeros() >= self.min_leading_zeros
+    }
+
+    /// Returns the position of the slot with this digest, or else of the free slot where it belongs.
+    #[inline]
+    fn find_position(&self, digest: u64) -> usize {
+        let mut position = self.first_position(digest);
+        loop {
+            match self.slots.get(position) {
+                Some(&(found, _)) if found == digest || found == FREE => return position,
+                Some(_) => position += 1,
+                None => position = 0,
+            }
         }
     }
 
-    /// Loads the entries of up to [`KEYS_PER_PREFETCH`] keys into the CPU cache. Looking them up in
-    /// one tight loop lets their cache misses overlap.
+    /// Returns the position at which probing starts. It comes from the digest's low half, because
+    /// the high half selects the sample.
+    #[inline]
+    fn first_position(&self, digest: u64) -> usize {
+        ((u128::from(digest << 32) * self.slots.len() as u128) >> 64) as usize
+    }
+
+    /// Puts an entry that the table does not have into a free slot.
+    fn place(&mut self, (digest, value): (u64, V)) {
+        let position = self.find_position(digest);
+        if let Some(slot) = self.slots.get_mut(position) {
+            *slot = (digest, value);
+        }
+    }
+
+    /// Makes room for `key_count` keys in total, so that at most half of the slots are used, as far
+    /// as the limit allows.
+    #[inline]
+    pub(crate) fn reserve(&mut self, key_count: usize) {
+        // The map briefly holds one key more than its limit, and still needs a free slot then.
+        let max_slots = self.max_keys.saturating_add(self.max_keys / 7 + 2);
+        if key_count > self.slots.len() / 2 && self.slots.len() < max_slots {
+            let wanted = (2 * key_count).next_power_of_two();
+            // A last small step would need the memory of two almost full-sized tables at once.
+            self.resize(if wanted > max_slots / 2 { max_slots } else { wanted });
+        }
+    }
+
+    #[cold]
+    fn resize(&mut self, slot_count: usize) {
+        let old_slots = std::mem::replace(&mut self.slots, vec![(FREE, V::default()); slot_count]);
+        for entry in old_slots.into_iter().filter(|(digest, _)| *digest != FREE) {
+            self.place(entry);
+        }
+    }
+
+    /// Drops about half of the keys, without allocating.
+    #[cold]
+    fn halve_sample(&mut self) {
+        self.min_leading_zeros += 1;
+        self.len = 0;
+        // No probe sequence crosses a free slot. Starting at one, each entry therefore moves only
+        // into slots that were already visited.
+        let start = self.find_position(FREE);
+        for position in (start..self.slots.len()).chain(0..start) {
+            if let Some((digest, value)) = self.slots.get_mut(position).map(std::mem::take)
+                && digest != FREE
+                && self.is_in_sample(digest)
+            {
+                self.place((digest, value));
+                self.len += 1;
+            }
+        }
+    }
+
+    /// Returns the value of the key with this [`digest`].
+    pub(crate) fn get(&self, digest: u64) -> Option<&V> {
+        let (found, value) = self.slots.get(self.find_position(digest.max(FREE + 1)))?;
+        (*found != FREE).then_some(value)
+    }
+
+    /// Returns the digest and the value of each key, in no particular order.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (u64, &V)> {
+        let used = self.slots.iter().filter(|(digest, _)| *digest != FREE);
+        used.map(|(digest, value)| (*digest, value))
+    }
+
+    /// Returns n, such that one key in n is kept.
+    pub(crate) fn sampling_interval(&self) -> usize {
+        1 << self.min_leading_zeros
+    }
+
+    /// Loads the slots of up to [`KEYS_PER_PREFETCH`] keys into the CPU cache. Loading them in one
+    /// tight loop lets their cache misses overlap.
     pub(crate) fn prefetch<'a>(&self, keys: impl Iterator<Item = &'a [u8]>) {
-        if self.values.len() < MIN_KEYS_FOR_PREFETCH {
+        /// In a sparser sample, hashing all keys twice costs more than the few cache misses.
+        const MAX_SAMPLING_INTERVAL: usize = 4;
+
+        if self.slots.len() < MIN_KEYS_FOR_PREFETCH
+            || self.sampling_interval() > MAX_SAMPLING_INTERVAL
+        {
             return;
         }
 
-        let mut digests = [0; KEYS_PER_PREFETCH];
-        let mut sampled_count = 0;
-        for digest in keys.take(KEYS_PER_PREFETCH).map(digest) {
-            if let Some(slot) = digests.get_mut(sampled_count) {
-                *slot = digest;
-            }
-            // A key outside the sample is overwritten by the next one, which avoids a branch.
-            sampled_count += usize::from(digest.leading_zeros() >= self.min_leading_zeros);
+        let mut positions = [0; KEYS_PER_PREFETCH];
+        for (position, digest) in positions.iter_mut().zip(keys.map(digest)) {
+            *position = self.first_position(digest) * usize::from(self.is_in_sample(digest));
         }
-
-        let sampled_digests = digests.iter().take(sampled_count);
-        black_box(sampled_digests.filter(|digest| self.values.contains_key(*digest)).count());
+        // Using the slots' contents keeps the compiler from removing the loads.
+        let slots = positions.iter().filter_map(|position| self.slots.get(*position));
+        black_box(slots.fold(0, |checksum, (digest, _)| checksum ^ digest));
     }
 
     /// Adds a key with the default value, unless it is already there or outside the sample.
@@ -74,13 +182,12 @@ impl<V: Default> KeyDigestMap<V> {
     /// Counts the keys whose value satisfies `predicate`. The count is exact if all keys were kept,
     /// and is otherwise extrapolated from the sample.
     pub(crate) fn estimate_count(&self, predicate: impl Fn(&V) -> bool) -> usize {
-        self.values.values().filter(|value| predicate(value)).count() << self.min_leading_zeros
+        self.iter().filter(|(_, value)| predicate(value)).count() << self.min_leading_zeros
     }
 
     /// Removes all keys, and stops sampling.
     pub(crate) fn clear(&mut self) {
-        self.values.clear();
-        self.min_leading_zeros = 0;
+        *self = Self::new(self.max_keys);
     }
 }
 
@@ -98,6 +205,20 @@ mod tests {
         assert_eq!(exact.estimate_count(|()| true), 50_000);
         let count = estimated.estimate_count(|()| true);
         assert!((47_500..52_500).contains(&count), "{count}");
-        assert!(estimated.values.len() <= 10_000);
+        assert!(estimated.iter().count() <= 10_000);
+    }
+
+    #[test]
+    fn every_key_in_the_sample_has_all_its_updates() {
+        for max_keys in 1..100 {
+            let mut map = KeyDigestMap::new(max_keys);
+            let keys = || (0..500_u32).map(u32::to_be_bytes);
+            for key in keys().chain(keys()) {
+                map.update(&key, |updates: &mut u8| *updates += 1);
+            }
+            for digest in keys().map(|key| digest(&key)) {
+                assert_eq!(map.get(digest), map.is_in_sample(digest).then_some(&2), "{max_keys}");
+            }
+        }
     }
 }

@@ -11,7 +11,7 @@ use super::table_key::TableKey;
 use crate::digest::digest;
 
 /// The largest number of keys that one call to [`KeyTable::prefetch`] handles.
-pub(super) const KEYS_PER_PREFETCH: usize = 64;
+pub(crate) const KEYS_PER_PREFETCH: usize = 64;
 
 /// The number of keys from which a table is prefetched. A smaller one is in the CPU cache anyway.
 pub(super) const MIN_KEYS_FOR_PREFETCH: usize = 1 << 15;
@@ -74,6 +74,17 @@ impl<V: Default + HeapBytes> KeyTable<V> {
     /// Calls `modify` with a key's value, which starts as the default. It does nothing if the key
     /// is outside the sample.
     pub(crate) fn update(&mut self, key: &[u8], modify: impl FnOnce(&mut V)) {
+        self.update_without_shrinking(key, modify);
+        if self.is_over_limit() {
+            self.shrink_sample();
+        }
+    }
+
+    /// Updates a key's value like [`update`](Self::update), but drops no key. If the table [is over
+    /// its limit](Self::is_over_limit) afterwards, the caller can still read all keys, and must then
+    /// shrink or discard the table.
+    #[inline]
+    pub(crate) fn update_without_shrinking(&mut self, key: &[u8], modify: impl FnOnce(&mut V)) {
         if !self.is_in_sample(key) {
             return;
         }
@@ -85,11 +96,6 @@ impl<V: Default + HeapBytes> KeyTable<V> {
         let bytes_before = allocation_size(value.heap_bytes());
         modify(value);
         self.used_bytes = self.used_bytes + allocation_size(value.heap_bytes()) - bytes_before;
-
-        if self.is_over_limit() {
-            self.has_exceeded_max_bytes |= self.used_bytes > self.max_bytes;
-            self.shrink_sample();
-        }
     }
 
     /// Loads the entries of up to [`KEYS_PER_PREFETCH`] keys into the CPU cache.
@@ -143,18 +149,15 @@ impl<V: Default + HeapBytes> KeyTable<V> {
         self.entries.len() - 1
     }
 
-    /// Returns whether the table has reached half of its key limit or half of its memory limit.
-    pub(crate) fn is_half_full(&self) -> bool {
-        self.entries.len() >= self.max_keys / 2 || self.used_bytes >= self.max_bytes / 2
-    }
-
-    fn is_over_limit(&self) -> bool {
+    /// Returns whether the table has too many keys, or uses too much memory.
+    pub(crate) fn is_over_limit(&self) -> bool {
         self.entries.len() > self.max_keys || self.used_bytes > self.max_bytes
     }
 
     /// Halves the sampling rate until the table is within its limits, and rebuilds the index.
     #[cold]
-    fn shrink_sample(&mut self) {
+    pub(crate) fn shrink_sample(&mut self) {
+        self.has_exceeded_max_bytes |= self.used_bytes > self.max_bytes;
         let entry_bytes = |(key, value): &(TableKey, V)| {
             Self::BYTES_PER_ENTRY
                 + allocation_size(key.heap_bytes())
@@ -172,6 +175,17 @@ impl<V: Default + HeapBytes> KeyTable<V> {
         for (key, _) in &self.entries {
             self.index.push(self.index.hash(key.bytes()));
         }
+    }
+
+    /// Lowers the memory limit to `max_bytes`, and frees the memory of the keys that no longer fit.
+    pub(crate) fn shrink_to(&mut self, max_bytes: usize) {
+        let has_exceeded_max_bytes =
+            self.has_exceeded_max_bytes || self.used_bytes > self.max_bytes;
+        self.max_bytes = self.max_bytes.min(max_bytes);
+        self.index = KeyIndex::default();
+        self.shrink_sample();
+        self.entries.shrink_to_fit();
+        self.has_exceeded_max_bytes = has_exceeded_max_bytes;
     }
 
     /// Returns whether the table keeps only a sample of the keys.
@@ -194,6 +208,12 @@ impl<V: Default + HeapBytes> KeyTable<V> {
         !self.is_sampled() || digest(key) < self.digest_limit
     }
 
+    /// Returns whether the table would keep a key with this [`digest`].
+    #[inline]
+    pub(crate) fn is_digest_in_sample(&self, digest: u64) -> bool {
+        digest < self.digest_limit || !self.is_sampled()
+    }
+
     /// Returns the number of keys in the table.
     pub(crate) fn len(&self) -> usize {
         self.entries.len()
@@ -206,7 +226,7 @@ impl<V: Default + HeapBytes> KeyTable<V> {
     }
 
     /// Returns the keys and their values, in the order in which the keys were first seen.
-    pub(crate) fn iter(&self) -> impl Iterator<Item = (&[u8], &V)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (&[u8], &V)> + Clone {
         self.entries.iter().map(|(key, value)| (key.bytes(), value))
     }
 }

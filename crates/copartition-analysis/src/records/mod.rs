@@ -41,7 +41,7 @@ pub use first_values::FirstValues;
 pub use in_memory::{InMemorySource, RecordWriter};
 pub(crate) use key_digests::KeyDigestMap;
 pub use key_sample::KeySample;
-pub(crate) use key_table::{HeapBytes, KeyTable};
+pub(crate) use key_table::{HeapBytes, KEYS_PER_PREFETCH, KeyTable};
 pub use label_source::LabelSource;
 pub use labels::LabelInterner;
 pub use line_blocks::{LineBlockReader, split_lines};

@@ -29,7 +29,7 @@ impl LineError {
     }
 
     /// Prefixes the error with the record's location in `source`.
-    fn into_located_error(self, source: &dyn RecordSource) -> Error {
+    pub(crate) fn into_located_error(self, source: &dyn RecordSource) -> Error {
         Error::in_source(&source.location(self.line), self.error)
     }
 }

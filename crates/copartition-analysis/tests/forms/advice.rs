@@ -74,10 +74,17 @@ fn growth_is_only_a_notice_if_no_key_repeats_and_the_topic_is_not_compacted() ->
 #[test]
 fn the_headline_says_when_its_counts_come_from_a_sample() -> TestResult {
     let topic = mixture(2_000, 2_000)?;
-    let options = SplitKeysOptions { max_keys: Some(500), ..SplitKeysOptions::default() };
-    let report = topic.analyze(options.start(topic.partition_count)?)?.report();
-    assert!(report.headline().contains("keys in a sample are on"), "{}", report.headline());
-    assert!(!topic.split_keys()?.report().headline().contains("sample"));
+    let headline = |options: SplitKeysOptions| -> TestResult<String> {
+        Ok(topic.analyze(options.start(topic.partition_count)?)?.report().headline().into())
+    };
+
+    let exact = headline(SplitKeysOptions::default())?;
+    assert!(!exact.contains("sample") && !exact.contains("about"), "{exact}");
+    // The digests of the keys give exact counts while they fit in memory.
+    assert_eq!(headline(SplitKeysOptions { max_keys: Some(500), ..Default::default() })?, exact);
+    let estimated =
+        headline(SplitKeysOptions { key_memory: Some(16 << 10), ..Default::default() })?;
+    assert!(estimated.starts_with("about ") && estimated.contains(" of about "), "{estimated}");
     Ok(())
 }
 

@@ -113,6 +113,16 @@ pub(crate) fn identify_sample(topic: &Topic) -> TestResult<CommandOutput> {
     run_analysis(options.start(topic.partition_count)?, topic)
 }
 
+/// Runs `identify` and `split-keys` with this many bytes of key memory.
+pub(crate) fn check_with_memory(topic: &Topic, bytes: usize) -> TestResult<[CommandOutput; 2]> {
+    let identify = IdentifyOptions { key_memory: Some(bytes), ..IdentifyOptions::default() };
+    let split_keys = SplitKeysOptions { key_memory: Some(bytes), ..SplitKeysOptions::default() };
+    Ok([
+        run_analysis(identify.start(topic.partition_count)?, topic)?,
+        run_analysis(split_keys.start(topic.partition_count)?, topic)?,
+    ])
+}
+
 /// Runs a command line that a report has printed, with `topic` as its input. Fails for a command or
 /// an option that the model does not know.
 pub(crate) fn run(line: &str, topic: &Topic) -> TestResult<CommandOutput> {

@@ -17,7 +17,8 @@
 //! # The tests
 //!
 //! - `kinds` pins each command's result for well-known histories.
-//! - `simulation` checks the `promises` and `advice_promises` for random histories.
+//! - `simulation` checks the `promises`, `advice_promises` and `sampling_promises` for random
+//!   histories.
 //! - `procedure` checks the order of the repair steps.
 //! - `advice`, `causes`, `details`, `expected_partitioner` and `tenants` check single scenarios.
 
@@ -36,6 +37,7 @@ mod key_form;
 mod kinds;
 mod procedure;
 mod promises;
+mod sampling_promises;
 #[path = "../scale.rs"]
 mod scale;
 mod simulation;

@@ -74,6 +74,7 @@ impl<'a> Trial<'a> {
         trial.check_exit_code_table()?;
         trial.check_against_java()?;
         trial.check_sample()?;
+        trial.check_with_little_memory()?;
         trial.check_steps()?;
         trial.check_next_commands()?;
         trial.check_kept_partitioner()?;

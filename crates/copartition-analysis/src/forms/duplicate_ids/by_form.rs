@@ -14,17 +14,17 @@ use super::entity_index::{EntityIndex, GroupedKey, MAX_GROUPS, MatchesByPair, sa
 use super::form_classifier::FormClassifier;
 use super::group::FormGroup;
 use super::result::DuplicateIds;
+use crate::forms::key_set::KeySet;
 use crate::forms::number_ranges::NumberRanges;
 use crate::key::key_form::KeyForm;
-use crate::observed::ObservedTopic;
 
 /// Returns the duplicate ids for each two groups of keys that have different forms.
 /// `number_ranges` has one entry per topic.
 pub(super) fn find_form_duplicates(
-    topics: &[&ObservedTopic],
+    topics: &[KeySet<'_>],
     number_ranges: &[NumberRanges],
 ) -> Vec<DuplicateIds> {
-    let classifiers: Vec<_> = topics.iter().map(|topic| FormClassifier::new(topic)).collect();
+    let classifiers: Vec<_> = topics.iter().map(FormClassifier::new).collect();
     let Some(mut groups) = build_groups(&classifiers) else { return Vec::new() };
     let group_indexes: HashMap<(usize, KeyForm), usize> =
         groups.iter().map(|group| (group.topic_index, group.form)).zip(0..).collect();
@@ -47,11 +47,13 @@ pub(super) fn find_form_duplicates(
             continue;
         };
         // A match needs both keys to be in their topics' samples, and the first key in the index.
-        let sampling_rate: f64 = [indexed, other]
-            .iter()
-            .filter_map(|group| topics.get(group.topic_index))
-            .map(|topic| topic.sampling_rate())
-            .product();
+        let (Some(indexed_set), Some(other_set), Some([indexed_key, other_key])) =
+            (topics.get(indexed.topic_index), topics.get(other.topic_index), &matches.examples)
+        else {
+            continue;
+        };
+        let sampling_rate =
+            KeySet::pair_sampling_rate([(indexed_set, indexed_key), (other_set, other_key)]);
         let scale = sampling_interval(indexed, groups.len()) as f64 / sampling_rate;
 
         // `has_added_field` means that the keys of `other` match only after one of their fields is

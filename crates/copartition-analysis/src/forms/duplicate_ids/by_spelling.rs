@@ -13,11 +13,11 @@ use hashbrown::HashMap;
 use super::group::{FormGroup, MAX_INDEXED_KEYS, ObservedKey};
 use super::matches::MatchCounter;
 use super::result::DuplicateIds;
+use crate::forms::key_set::KeySet;
 use crate::forms::number_ranges::{NumberRanges, are_numbers};
 use crate::key::key_form::{KeyBody, KeyForm, is_text};
 use crate::key::schema_id_prefix::PrefixDetection;
-use crate::key::spelling::{SPELLINGS, Spelling};
-use crate::observed::ObservedTopic;
+use crate::key::spelling::{SPELLINGS, Spelling, find_spellings};
 use crate::sampling::sample_one_in;
 
 /// The longest key in a [`VariantIndex`]. The index copies its keys, so this limits its memory.
@@ -35,10 +35,10 @@ const MAX_LOOKALIKES_PER_DUPLICATE: f64 = 32.0;
 /// Returns the duplicate ids for every spelling and every ordered pair of topics, including each
 /// topic with itself. `number_ranges` has one entry per topic.
 pub(super) fn find_spelling_duplicates(
-    topics: &[&ObservedTopic],
+    topics: &[KeySet<'_>],
     number_ranges: &[NumberRanges],
 ) -> Vec<DuplicateIds> {
-    let counts_by_topic: Vec<_> = topics.iter().map(|topic| count_spelled_keys(topic)).collect();
+    let counts_by_topic: Vec<_> = topics.iter().map(count_spelled_keys).collect();
     let mut all_duplicates = Vec::new();
     for (spelling_index, spelling) in SPELLINGS.iter().enumerate() {
         let searched_topics: Vec<SearchedTopic<'_>> = topics
@@ -46,9 +46,9 @@ pub(super) fn find_spelling_duplicates(
             .zip(number_ranges)
             .zip(&counts_by_topic)
             .enumerate()
-            .map(|(index, ((observed, number_ranges), counts))| SearchedTopic {
+            .map(|(index, ((key_set, number_ranges), counts))| SearchedTopic {
                 index,
-                observed,
+                key_set,
                 number_ranges,
                 spelled_key_count: counts.get(spelling_index).copied().unwrap_or(0),
             })
@@ -71,11 +71,12 @@ pub(super) fn find_spelling_duplicates(
 }
 
 /// Counts a topic's keys that have each of [`SPELLINGS`].
-fn count_spelled_keys(observed: &ObservedTopic) -> [usize; SPELLINGS.len()] {
+fn count_spelled_keys(key_set: &KeySet<'_>) -> [usize; SPELLINGS.len()] {
     let mut counts = [0; SPELLINGS.len()];
-    for (key, _) in observed.unsorted_keys() {
-        for (count, spelling) in counts.iter_mut().zip(&SPELLINGS) {
-            *count += usize::from((spelling.matches)(key));
+    for (key, _) in key_set.iter() {
+        let spellings = find_spellings(key);
+        for (index, count) in counts.iter_mut().enumerate() {
+            *count += usize::from(spellings >> index & 1);
         }
     }
     counts
@@ -89,7 +90,7 @@ type VariantIndex<'a> = HashMap<Vec<u8>, &'a [u8]>;
 struct SearchedTopic<'a> {
     /// The topic's index among the searched topics.
     index: usize,
-    observed: &'a ObservedTopic,
+    key_set: &'a KeySet<'a>,
     number_ranges: &'a NumberRanges,
     /// How many of the topic's keys have the spelling.
     spelled_key_count: usize,
@@ -99,8 +100,8 @@ impl<'a> SearchedTopic<'a> {
     /// Indexes up to [`MAX_INDEXED_KEYS`] spelled keys by their plain spelling.
     fn index_variants(self, spelling: &Spelling) -> VariantIndex<'a> {
         let spelled_keys = self
-            .observed
-            .unsorted_keys()
+            .key_set
+            .iter()
             .map(|(key, _)| key)
             .filter(|key| key.len() <= MAX_VARIANT_KEY_BYTES && (spelling.matches)(key))
             .take(self.spelled_key_count.min(MAX_INDEXED_KEYS));
@@ -114,15 +115,16 @@ impl<'a> SearchedTopic<'a> {
     }
 
     fn contains(self, key: &[u8]) -> bool {
-        !self.observed.occurrences(key).is_empty()
+        !self.key_set.occurrences(key).is_empty()
     }
 
-    /// Counts the keys of one length that satisfy `predicate`.
-    fn count_keys(self, length: usize, predicate: fn(&[u8]) -> bool) -> usize {
-        self.observed
-            .nonempty_keys()
+    /// Counts the topic's keys of one length that satisfy `predicate`, or extrapolates that count.
+    fn count_keys(self, length: usize, predicate: fn(&[u8]) -> bool) -> f64 {
+        self.key_set
+            .sampled_keys()
             .filter(|(key, _)| key.len() == length && predicate(key))
-            .count()
+            .map(|(key, _)| 1.0 / self.key_set.sampling_rate(key))
+            .sum()
     }
 }
 
@@ -158,15 +160,21 @@ impl<'a> SpellingSearch<'a> {
     fn run(self) -> Option<DuplicateIds> {
         let interval = self.sampling_interval()?;
         let lookup = self.look_up_keys(interval)?;
+        let counterpart = self.counterpart(lookup.example);
+        // A match needs both keys to be in their sets.
+        let sampling_rate = KeySet::pair_sampling_rate([
+            (self.source.key_set, lookup.example),
+            (self.target.key_set, &counterpart),
+        ]);
+        let scale = interval as f64 / sampling_rate;
 
         let looked_up_keys = self.source.spelled_key_count / interval;
         let is_intentional = lookup.intentional_keys * INTENTIONAL_KEY_DIVISOR > looked_up_keys;
-        if is_intentional || self.is_coincidence(&lookup, interval) {
+        if is_intentional || self.is_coincidence(&lookup, scale) {
             return None;
         }
 
         let LookupResult { mut matches, mut groups, example, .. } = lookup;
-        let counterpart = self.counterpart(example);
         let plain_key = (self.spelling.normalize)(example);
         let [source_group, target_group] = &mut groups;
         source_group.form = self.detect_form(example, &plain_key);
@@ -177,11 +185,8 @@ impl<'a> SpellingSearch<'a> {
         }
         matches.examples = Some([example.to_vec(), counterpart]);
 
-        // A match needs both keys to be in their topics' samples.
-        let sampling_rate =
-            self.source.observed.sampling_rate() * self.target.observed.sampling_rate();
         // `false` is `has_added_field`: two spellings never differ by a field.
-        matches.into_duplicate_ids(groups.each_ref(), false, interval as f64 / sampling_rate)
+        matches.into_duplicate_ids(groups.each_ref(), false, scale)
     }
 
     /// Returns n, such that one spelled key in n is looked up, or `None` if no key can match.
@@ -189,7 +194,7 @@ impl<'a> SpellingSearch<'a> {
         let spelled_keys = self.source.spelled_key_count;
         let possible_counterparts = match self.variants {
             Some(variants) => variants.len(),
-            None => self.target.observed.key_count().saturating_sub(self.target.spelled_key_count),
+            None => self.target.key_set.len().saturating_sub(self.target.spelled_key_count),
         };
         let max_matches = spelled_keys.min(possible_counterparts);
         if max_matches == 0 {
@@ -226,15 +231,14 @@ impl<'a> SpellingSearch<'a> {
         let mut clear_matches = 0;
         let mut best_example = None;
 
-        let spelled_keys =
-            source.observed.unsorted_keys().filter(|(key, _)| (spelling.matches)(key));
+        let spelled_keys = source.key_set.iter().filter(|(key, _)| (spelling.matches)(key));
         for (key_index, (key, occurrences)) in sample_one_in(interval, spelled_keys).enumerate() {
             if spelling.looks_intentional.is_some_and(|looks_intentional| looks_intentional(key)) {
                 intentional_keys += 1;
             }
 
             let counterpart = self.counterpart(key);
-            let counterpart_occurrences = target.observed.occurrences(&counterpart);
+            let counterpart_occurrences = target.key_set.occurrences(&counterpart);
             if counterpart_occurrences.is_empty() || key == counterpart {
                 continue;
             }
@@ -280,8 +284,9 @@ impl<'a> SpellingSearch<'a> {
     ///
     /// Among many sequential `int`s, a few are each other's bytes in reverse, which is a
     /// coincidence. If each of 100 ids occurs in both byte orders, it is not. *Lookalikes* are the
-    /// keys that could match by chance, as [`Spelling::lookalike_tests`] defines them.
-    fn is_coincidence(self, lookup: &LookupResult<'_>, interval: usize) -> bool {
+    /// keys that could match by chance, as [`Spelling::lookalike_tests`] defines them. Each match
+    /// stands for `scale` matches in the topic.
+    fn is_coincidence(self, lookup: &LookupResult<'_>, scale: f64) -> bool {
         let Self { spelling, source, target, .. } = self;
         let Some([is_source_lookalike, is_target_lookalike]) = spelling.lookalike_tests else {
             return false;
@@ -289,24 +294,23 @@ impl<'a> SpellingSearch<'a> {
 
         // Numbers of another width cannot have produced the example by chance.
         let width = lookup.example.len();
-        let lookalikes = usize::min(
+        let lookalikes = f64::min(
             source.count_keys(width, is_source_lookalike),
             target.count_keys(width, is_target_lookalike),
         );
         // A single match is enough only if there is at most one lookalike.
-        let min_clear_matches = lookalikes.clamp(1, 2);
-        let sampling_rate = target.observed.sampling_rate();
-        let estimated_matches = (lookup.clear_matches * interval) as f64 / sampling_rate;
+        let min_clear_matches = if lookalikes > 1.0 { 2 } else { 1 };
+        let estimated_matches = lookup.clear_matches as f64 * scale;
 
         // An id may have two fields, such as a shard and a counter. Any two symmetric ids (a, a)
         // and (b, b) then come with the apparent duplicates (a, b) and (b, a). This bound is four
         // times the number of such pairs.
-        let symmetric_in_source = source.count_keys(width, spelling.is_symmetric) as f64;
-        let symmetric_in_target = target.count_keys(width, spelling.is_symmetric) as f64;
-        let max_random_matches = 2.0 * symmetric_in_source * symmetric_in_target / sampling_rate;
+        let symmetric_in_source = source.count_keys(width, spelling.is_symmetric);
+        let symmetric_in_target = target.count_keys(width, spelling.is_symmetric);
+        let max_random_matches = 2.0 * symmetric_in_source * symmetric_in_target;
 
         lookup.clear_matches < min_clear_matches
-            || estimated_matches * MAX_LOOKALIKES_PER_DUPLICATE < lookalikes as f64
+            || estimated_matches * MAX_LOOKALIKES_PER_DUPLICATE < lookalikes
             || estimated_matches < max_random_matches
     }
 

@@ -130,7 +130,7 @@ impl<'a> EntityIndex<'a> {
     ) {
         let GroupedKey { group_index, key } = query;
         let Some(group) = groups.get(group_index) else { return };
-        let EntityCandidates { current, before_added_field } =
+        let EntityCandidates { current, before_added_field, .. } =
             EntityCandidates::from_key(key.bytes, group.form, &self.payload_lengths);
         let interpretations =
             current.into_iter().map(|entity| (NO_ADDED_FIELD, entity)).chain(before_added_field);

@@ -6,9 +6,9 @@
 use std::collections::BTreeSet;
 
 use super::group::ObservedKey;
+use crate::forms::key_set::KeySet;
 use crate::key::key_form::{KeyForm, MAX_CLASSIFIED_KEY_BYTES};
 use crate::key::schema_id_prefix::{PrefixDetection, SchemaIdPrefix};
-use crate::observed::ObservedTopic;
 
 /// The most distinct schema ids that a topic's keys may have. With more, the bytes are taken as the
 /// start of binary keys instead.
@@ -19,7 +19,7 @@ const LONG_BYTES: usize = 8;
 
 /// Decides for which of a topic's keys a schema id prefix is recognized.
 pub(super) struct FormClassifier<'a> {
-    observed: &'a ObservedTopic,
+    key_set: &'a KeySet<'a>,
     /// The setting for keys of [`LONG_BYTES`]. It is separate, so that `long` keys do not hide the
     /// real schema ids of other keys.
     detection_for_longs: PrefixDetection,
@@ -31,11 +31,11 @@ pub(super) struct FormClassifier<'a> {
 
 impl<'a> FormClassifier<'a> {
     /// Surveys the apparent schema ids of all keys.
-    pub(super) fn new(observed: &'a ObservedTopic) -> Self {
+    pub(super) fn new(key_set: &'a KeySet<'a>) -> Self {
         let mut long_prefixes = BTreeSet::new();
         let mut other_prefixes = BTreeSet::new();
         let mut number_lengths = BTreeSet::new();
-        for (key, _) in observed.unsorted_keys() {
+        for (key, _) in key_set.iter() {
             let Some((prefix, payload)) = SchemaIdPrefix::split(key, PrefixDetection::Strict)
             else {
                 continue;
@@ -60,7 +60,7 @@ impl<'a> FormClassifier<'a> {
             }
         };
         Self {
-            observed,
+            key_set,
             detection_for_longs: choose_detection(long_prefixes.len()),
             detection_for_others: choose_detection(other_prefixes.len()),
             number_lengths,
@@ -69,8 +69,8 @@ impl<'a> FormClassifier<'a> {
 
     /// Returns the topic's keys with their forms, except for empty and very long keys.
     pub(super) fn classify_keys(&self) -> impl Iterator<Item = (KeyForm, ObservedKey<'a>)> {
-        self.observed
-            .unsorted_keys()
+        self.key_set
+            .iter()
             .filter(|(bytes, _)| (1..=MAX_CLASSIFIED_KEY_BYTES).contains(&bytes.len()))
             .map(move |(bytes, occurrences)| {
                 let form = KeyForm::detect(bytes, self.detection_for_length(bytes.len()));

@@ -71,6 +71,13 @@ impl FormGroup {
         }
     }
 
+    /// Raises the record count and widens the time span to those of `all_records`, of which the
+    /// group has a sample.
+    pub(super) fn extend_to(&mut self, all_records: &KeyOccurrence) {
+        self.records = self.records.max(all_records.records);
+        self.add_records(ObservedKey { bytes: &[], occurrences: &[all_records.without_weight()] });
+    }
+
     /// Returns whether two groups of one topic were written side by side for more than half of the
     /// shorter group's extent.
     ///

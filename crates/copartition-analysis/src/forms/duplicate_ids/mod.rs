@@ -29,16 +29,25 @@ use self::by_form::find_form_duplicates;
 use self::by_spelling::find_spelling_duplicates;
 pub(crate) use self::group::FormGroup;
 pub(crate) use self::result::DuplicateIds;
+use super::key_set::KeySet;
 use super::number_ranges::NumberRanges;
 use crate::observed::ObservedTopic;
 
 /// Finds the duplicate ids within each topic and between the topics. The pair of groups with the
 /// most ids comes first.
 pub(crate) fn find_duplicate_ids(topics: &[&ObservedTopic]) -> Vec<DuplicateIds> {
-    let number_ranges: Vec<NumberRanges> = topics
-        .iter()
-        .map(|topic| NumberRanges::from_keys(topic.unsorted_keys().map(|(key, _)| key)))
-        .collect();
+    let key_sets: Vec<_> = topics.iter().map(|topic| KeySet::new(topic)).collect();
+    find_duplicates_in_sets(&key_sets)
+}
+
+/// Finds the duplicate ids like [`find_duplicate_ids`], from the key set of each topic.
+pub(super) fn find_duplicates_in_sets(topics: &[KeySet<'_>]) -> Vec<DuplicateIds> {
+    let find_ranges = |topic: &KeySet<'_>| {
+        let keys =
+            topic.sampled_keys().map(|(key, _)| (key, (1.0 / topic.sampling_rate(key)) as u32));
+        NumberRanges::from_weighted_keys(keys)
+    };
+    let number_ranges: Vec<NumberRanges> = topics.iter().map(find_ranges).collect();
     let mut all_duplicates = find_form_duplicates(topics, &number_ranges);
     all_duplicates.extend(find_spelling_duplicates(topics, &number_ranges));
     all_duplicates.sort_by_key(|duplicates| Reverse(duplicates.id_count));
@@ -50,5 +59,16 @@ pub(crate) fn find_duplicate_ids(topics: &[&ObservedTopic]) -> Vec<DuplicateIds>
         let topic_indexes = duplicates.groups.each_ref().map(|group| group.topic_index);
         reported.insert((topic_indexes, duplicates.examples.clone()))
     });
+
+    // The sampled keys do not show which form has more records, or when it was last written.
+    for duplicates in &mut all_duplicates {
+        for (group, example) in duplicates.groups.iter_mut().zip(&duplicates.examples) {
+            if let Some(topic) = topics.get(group.topic_index)
+                && let Some(all_records) = topic.summarize_form(example)
+            {
+                group.extend_to(&all_records);
+            }
+        }
+    }
     all_duplicates
 }

@@ -117,6 +117,9 @@ impl TopicPair<'_> {
     fn advise_on_input(&self) -> Vec<String> {
         match self.comparison.copartitioned {
             CoPartitioned::Yes => Vec::new(),
+            CoPartitioned::NotTested if self.comparison.has_unchecked_keys => {
+                vec!["compare them again with a larger --key-memory".into()]
+            }
             CoPartitioned::NotTested => vec![match self.topic_without_keys() {
                 Some(name) => {
                     format!("give the records of {name} a key: joins miss records without a key")

@@ -16,7 +16,7 @@ use crate::forms::InternalKeyLayout;
 use crate::health::{FindingKind, Health};
 use crate::inference::{Inference, Part, Verdict, partitioner_name_for_rule};
 use crate::key::HashedForm;
-use crate::observed::ObservedTopic;
+use crate::observed::{ObservedTopic, Proposal};
 use crate::questions::identify::Identified;
 use crate::report::format_percent;
 
@@ -75,6 +75,22 @@ impl<'a> ComparedSide<'a> {
 
     pub(super) fn health(&self) -> &Health {
         &self.identified().health
+    }
+
+    /// Returns whether the memory limit keeps some of the keys that were read from being compared.
+    pub(super) fn has_dropped_keys(&self) -> bool {
+        // The digests of an internal topic's whole keys say nothing about its inner keys.
+        let has_dropped_inner_keys = self.inner.is_some() && self.topic.observed.census().is_some();
+        has_dropped_inner_keys || self.observed().are_key_counts_estimated()
+    }
+
+    /// Returns the rule that places each compared key where all its records are, if there is one.
+    pub(super) fn sole_rule(&self) -> Option<Proposal> {
+        if self.identified.inference.misplaced_records != Some(0) {
+            return None;
+        }
+        let [component] = self.inference().components.as_slice() else { return None };
+        component.to_proposal()
     }
 
     /// Returns whether partitions were added after some of the topic's records were written.

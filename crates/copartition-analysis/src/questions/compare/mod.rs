@@ -10,6 +10,7 @@ mod remedy;
 mod report;
 mod result;
 mod same_values;
+mod shared_keys;
 mod suggestion;
 mod topic_pair;
 
@@ -25,6 +26,7 @@ use self::topic_pair::TopicPair;
 use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
 use crate::error::Error;
+use crate::inference::new_checked_topic;
 use crate::key::KeyDisplay;
 use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::ObservedTopic;
@@ -50,7 +52,7 @@ impl CompareOptions {
     pub fn new_topic(&self, name: String, partitions: PartitionCount) -> TopicToCompare {
         let key_memory = self.key_memory.unwrap_or(DEFAULT_KEY_MEMORY);
         let max_keys = self.max_keys.unwrap_or(usize::MAX);
-        let observed = ObservedTopic::with_memory_limit(partitions, max_keys, key_memory);
+        let observed = new_checked_topic(partitions, max_keys, key_memory);
         TopicToCompare { input: name.clone(), name, cli_arguments: String::new(), observed }
     }
 
@@ -173,7 +175,8 @@ impl ComparedTopic {
             partitions: topic.observed.partition_count().get(),
             records: topic.observed.record_count(),
             null_key_records: topic.observed.null_key_records(),
-            keys: topic.observed.key_count(),
+            keys: topic.observed.distinct_key_count(),
+            keys_estimated: topic.observed.are_key_counts_estimated(),
             sampled: topic.observed.is_sampled(),
             verdict: identified.identification.verdict,
             rules: candidates.map(|candidate| candidate.rule.name()).collect(),

@@ -14,6 +14,7 @@ use super::{
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::health::{CheckCommand, FindingKind, ScanState, TopicFinding};
 use crate::inference::Verdict;
+use crate::observed::KeyEstimate;
 use crate::questions::identify::Identified;
 use crate::report::{
     CheckItem, MAX_SHOWN_KEYS, Report, ReportBlock, Severity, TableColumn, TableRow,
@@ -57,9 +58,9 @@ impl AnalysisResult for Compared {
                 report.add_list("Not checked", comparison.not_checked.clone());
             }
         }
-        if self.topics.iter().any(|topic| topic.sampled) {
+        if self.comparisons.iter().any(|comparison| comparison.keys_estimated) {
             report.add_paragraph(
-                "Only a sample of the keys was compared, the same keys of each topic.",
+                "Only a sample of the keys was counted, the same keys of each topic.",
             );
         }
         self.add_next_steps(&mut report);
@@ -70,7 +71,11 @@ impl AnalysisResult for Compared {
             report.add_facts([
                 ("partitions", topic.partitions.to_string()),
                 ("records", topic.records.to_string()),
-                ("keys", topic.keys.to_string()),
+                (
+                    "keys",
+                    KeyEstimate { count: topic.keys, is_estimate: topic.keys_estimated }
+                        .to_string(),
+                ),
                 ("null keys", format!("{} records", topic.null_key_records)),
                 ("partitioner", topic.headline.clone()),
             ]);
@@ -233,7 +238,11 @@ impl Comparison {
         let may_have_keys = [one, other].iter().all(|topic| topic.keys > 0 || topic.records == 0);
         let mut findings = one.findings.iter().chain(&other.findings);
         let has_damaged_keys = findings.any(|finding| finding.kind == FindingKind::DamagedKeys);
-        if self.copartitioned == CoPartitioned::NotTested && may_have_keys && !has_damaged_keys {
+        if self.copartitioned == CoPartitioned::NotTested
+            && may_have_keys
+            && !has_damaged_keys
+            && !self.has_unchecked_keys
+        {
             let purpose = "get probe keys to send to both topics: their partitions show each \
                 producer's partitioner";
             report.add_next_step(purpose, format!("probe-keys -n {}", one.partitions));

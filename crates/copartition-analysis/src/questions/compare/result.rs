@@ -39,9 +39,13 @@ pub struct ComparedTopic {
     #[serde(flatten, serialize_with = "deprecated::null_key_records")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
-    /// The number of distinct keys kept, including the empty key.
+    /// The number of distinct keys, including the empty key.
     pub keys: usize,
-    /// Whether only a sample of the keys is compared, because there were too many.
+    /// True if `keys` is an estimate, because there were too many keys; otherwise absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub keys_estimated: bool,
+    /// Whether only a sample of the keys was read or stored, so that not every different key can be
+    /// listed.
     pub sampled: bool,
     /// The verdict of `identify` for this topic.
     pub verdict: Verdict,
@@ -80,6 +84,10 @@ pub struct Comparison {
     pub same_partition_keys: usize,
     /// The number of shared keys that are on more than one partition of a topic.
     pub split_keys: usize,
+    /// True if `shared_keys`, `same_partition_keys` and `split_keys` come from a sample of the keys;
+    /// otherwise absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub keys_estimated: bool,
     /// The first keys that are not on the same single partition in both topics, in ascending order
     /// of their bytes; may include the empty key.
     pub different_keys: Vec<DifferentKey>,
@@ -89,6 +97,9 @@ pub struct Comparison {
     pub advice: Vec<String>,
     /// What a comparison of keys and partitions cannot show, in sentences.
     pub not_checked: Vec<String>,
+    /// Whether keys that did not fit in memory may be on different partitions.
+    #[serde(skip)]
+    pub(super) has_unchecked_keys: bool,
     /// Whether `advice` recommends copying a topic into a new one.
     #[serde(skip)]
     pub(super) recommends_copy: bool,
@@ -112,7 +123,7 @@ pub enum CoPartitioned {
     Yes,
     /// They are not co-partitioned; the checks say why.
     No,
-    /// Too few keys are in both topics to decide, or the keys are damaged.
+    /// Too few keys are in both topics to decide, too many to compare, or the keys are damaged.
     #[default]
     NotTested,
 }

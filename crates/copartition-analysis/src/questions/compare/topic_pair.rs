@@ -8,17 +8,15 @@
 //! records that one rule explains with one partition count. In a finished check, `fine` says
 //! whether it passed, and `found` describes the outcome.
 
-use std::collections::BTreeSet;
-
 use copartition::Rule;
 
 use super::compared_side::ComparedSide;
 use super::same_values::SameValues;
+use super::shared_keys::{SharedKeyCounts, find_different_keys};
 use super::{Checked, CoPartitioned, Comparison, ComparisonCheck, DifferentKey};
-use crate::health::is_broadcast_key;
 use crate::inference::{Inference, MAX_P_VALUE, Verdict};
 use crate::key::{KeyDisplay, ShownKey};
-use crate::observed::{KeyOccurrence, ObservedTopic};
+use crate::observed::{KeyEstimate, ObservedTopic};
 use crate::report::truncate_for_display;
 
 /// Two topics and the result of comparing their keys. Each array has one element per topic, in the
@@ -27,7 +25,7 @@ pub(super) struct TopicPair<'a> {
     pub(super) sides: &'a [ComparedSide<'a>; 2],
     pub(super) names: [&'a str; 2],
     pub(super) partition_counts: [u32; 2],
-    /// The number of distinct non-empty keys. If the topics are sampled, this counts only the keys
+    /// The number of distinct non-empty keys. If only samples are known, this counts only the keys
     /// that both samples would keep.
     key_counts: [usize; 2],
     /// The number of records with a null key, which cannot be compared.
@@ -40,7 +38,10 @@ pub(super) struct TopicPair<'a> {
     example_keys: Option<[String; 2]>,
     /// Whether the empty key is on the same single partition of both; `None` unless both have it.
     empty_key_is_same: Option<bool>,
+    /// Whether the counts describe only a sample of the keys.
     is_sampled: bool,
+    /// Whether the counts are extrapolated to all keys.
+    is_extrapolated: bool,
     pub(super) comparison: Comparison,
 }
 
@@ -74,7 +75,8 @@ impl<'a> TopicPair<'a> {
             similar_values,
             example_keys: example_keys.map(Into::into),
             empty_key_is_same: None,
-            is_sampled: one.is_sampled() || other.is_sampled(),
+            is_sampled: one.is_only_sample_counted() || other.is_only_sample_counted(),
+            is_extrapolated: one.are_key_counts_estimated() || other.are_key_counts_estimated(),
             comparison: Comparison {
                 one: names[0].into(),
                 other: names[1].into(),
@@ -82,11 +84,8 @@ impl<'a> TopicPair<'a> {
             },
         };
 
-        for (key, occurrences) in one.sorted_keys() {
-            pair.compare_key(key, [occurrences, other.occurrences(key)], key_display);
-        }
-
         // Each of these steps reads the result of the step before it.
+        pair.compare_keys(key_display);
         pair.comparison.checks = pair.run_checks();
         pair.comparison.copartitioned = pair.verdict();
         pair.comparison.sentence = pair.headline();
@@ -101,37 +100,38 @@ impl<'a> TopicPair<'a> {
         pair
     }
 
-    /// Counts one key of the first topic. Skips it if the other topic does not have it, or if it is
-    /// a TiCDC event that is sent to every partition on purpose. `occurrences` summarizes the key's
-    /// records in each topic.
-    fn compare_key(
-        &mut self,
-        key: &[u8],
-        occurrences: [&[KeyOccurrence]; 2],
-        key_display: &KeyDisplay,
-    ) {
-        let [one_partitions, other_partitions] = occurrences.map(distinct_partitions);
-        if other_partitions.is_empty() || is_broadcast_key(key) {
-            return;
-        }
+    /// Counts the shared keys, and lists those that differ.
+    fn compare_keys(&mut self, key_display: &KeyDisplay) {
+        let topics = self.sides.each_ref().map(ComparedSide::observed);
+        let comparison = &mut self.comparison;
+        let counts = SharedKeyCounts::new(topics);
+        comparison.shared_keys = counts.shared;
+        comparison.same_partition_keys = counts.same_partition;
+        comparison.split_keys = counts.split;
+        comparison.keys_estimated = self.is_sampled || self.is_extrapolated;
 
-        let is_split = one_partitions.len() > 1 || other_partitions.len() > 1;
-        let is_same = !is_split && one_partitions == other_partitions;
-        if key.is_empty() {
-            self.empty_key_is_same = Some(is_same);
-        } else {
-            self.comparison.shared_keys += 1;
-            self.comparison.same_partition_keys += usize::from(is_same);
-            self.comparison.split_keys += usize::from(is_split);
-        }
+        // One rule gives a key the same partition in both topics, even if the key was dropped.
+        let have_same_rule = match self.sides.each_ref().map(ComparedSide::sole_rule) {
+            [Some(one), Some(other)] => one.is_equivalent(&other),
+            _ => false,
+        };
+        comparison.has_unchecked_keys =
+            !have_same_rule && self.sides.iter().any(ComparedSide::has_dropped_keys);
 
-        if !is_same {
-            self.comparison.different_keys.push(DifferentKey {
-                key: ShownKey::new(Some(key), key_display),
-                one_lies_on: one_partitions.into_iter().collect(),
-                other_lies_on: other_partitions.into_iter().collect(),
-            });
+        let different_keys = find_different_keys(topics);
+        if topics.iter().all(|topic| !topic.empty_key_occurrences().is_empty()) {
+            self.empty_key_is_same =
+                Some(different_keys.first().is_none_or(|(key, _)| !key.is_empty()));
         }
+        for (key, [one_lies_on, other_lies_on]) in different_keys {
+            let key = ShownKey::new(Some(key), key_display);
+            comparison.different_keys.push(DifferentKey { key, one_lies_on, other_lies_on });
+        }
+    }
+
+    /// Marks a number of keys if it is extrapolated.
+    const fn to_estimate(&self, count: usize) -> KeyEstimate {
+        KeyEstimate { count, is_estimate: self.is_extrapolated }
     }
 
     /// Runs every check that applies, in the order in which the report lists them.
@@ -145,16 +145,25 @@ impl<'a> TopicPair<'a> {
         ];
 
         if shared > 0 {
-            let description = format!("{same} of {shared} are on the same partition in both");
-            outcomes
-                .push((Checked::SharedKeys, CheckOutcome::decided(same == shared, description)));
+            // A sample can fail these checks, but cannot pass them.
+            let to_outcome = |passed: bool, description| CheckOutcome {
+                passed: if passed && self.comparison.has_unchecked_keys {
+                    None
+                } else {
+                    Some(passed)
+                },
+                description,
+            };
+            let description =
+                format!("{} of {shared} are on the same partition in both", self.to_estimate(same));
+            outcomes.push((Checked::SharedKeys, to_outcome(same == shared, description)));
 
             let description = match split_keys {
+                0 if self.comparison.has_unchecked_keys => "none in a sample".into(),
                 0 => "none".into(),
-                split => format!("{split} of {shared} shared keys"),
+                split => format!("{} of {shared} shared keys", self.to_estimate(split)),
             };
-            outcomes
-                .push((Checked::SplitKeys, CheckOutcome::decided(split_keys == 0, description)));
+            outcomes.push((Checked::SplitKeys, to_outcome(split_keys == 0, description)));
         }
 
         if let Some(is_same) = self.empty_key_is_same {
@@ -184,7 +193,10 @@ impl<'a> TopicPair<'a> {
     fn verdict(&self) -> CoPartitioned {
         if self.comparison.failed_checks().next().is_some() {
             CoPartitioned::No
-        } else if self.may_agree_by_chance() || self.topic_with_damaged_keys().is_some() {
+        } else if self.may_agree_by_chance()
+            || self.comparison.has_unchecked_keys
+            || self.topic_with_damaged_keys().is_some()
+        {
             CoPartitioned::NotTested
         } else {
             CoPartitioned::Yes
@@ -238,17 +250,24 @@ impl<'a> TopicPair<'a> {
             );
         }
 
+        let sample = if self.is_sampled { " in a sample" } else { "" };
         match self.comparison.copartitioned {
             CoPartitioned::Yes => format!(
                 "{one} and {other} are co-partitioned: {} on the same partition in both",
                 match shared {
                     1 => "the one shared key is".into(),
-                    _ => format!("all {shared} shared keys are"),
+                    _ if self.is_extrapolated =>
+                        format!("all shared keys{sample} (about {shared}) are"),
+                    _ => format!("all {shared} shared keys{sample} are"),
                 }
             ),
             CoPartitioned::NotTested => format!(
                 "cannot tell whether {one} and {other} are co-partitioned: {}",
                 match shared {
+                    _ if self.comparison.has_unchecked_keys =>
+                        "there are too many keys to compare each, and no single \
+                        partitioner explains all records"
+                            .into(),
                     0 => match self.topic_without_keys() {
                         Some(name) => format!("no record of {name} has a key"),
                         None => "they have no key in common".into(),
@@ -262,7 +281,10 @@ impl<'a> TopicPair<'a> {
                 "{one} and {other} are not co-partitioned: {} on different partitions",
                 match shared {
                     1 => "the one shared key is".into(),
-                    _ => format!("{} of {shared} shared keys are", shared - same),
+                    _ => format!(
+                        "{} of {shared} shared keys{sample} are",
+                        self.to_estimate(shared - same)
+                    ),
                 }
             ),
             CoPartitioned::No if self.only_key_bytes_differ() => format!(
@@ -322,10 +344,11 @@ impl<'a> TopicPair<'a> {
         if unshared_keys != [0, 0] {
             not_checked.push(format!(
                 "keys that are in only one topic: {} in {one}, {} in {other}",
-                unshared_keys[0], unshared_keys[1]
+                self.to_estimate(unshared_keys[0]),
+                self.to_estimate(unshared_keys[1])
             ));
         }
-        if self.is_sampled {
+        if self.is_sampled || self.comparison.has_unchecked_keys {
             not_checked
                 .push("keys outside the sample, which has the same keys of both".to_string());
         }
@@ -436,7 +459,10 @@ impl<'a> TopicPair<'a> {
                 "no key is in both topics. Keys look like `{one_key}` in {one} and `{other_key}` \
                  in {other}"
             ),
-            _ => format!("{shared} in both, of {one_keys} in {one} and {other_keys} in {other}"),
+            _ => format!(
+                "{} in both, of {one_keys} in {one} and {other_keys} in {other}",
+                self.to_estimate(shared)
+            ),
         };
         let is_proven = shared > 0 && self.topic_with_damaged_keys().is_none();
         CheckOutcome { passed: is_proven.then_some(true), description }
@@ -451,22 +477,19 @@ fn has_one_certain_rule(inference: &Inference) -> bool {
         && inference.key_part_rule().is_none()
 }
 
-fn distinct_partitions(occurrences: &[KeyOccurrence]) -> BTreeSet<u32> {
-    occurrences.iter().map(|occurrence| occurrence.partition).collect()
-}
-
 /// Formats a topic's smallest non-empty key. Returns `None` if there is none, or keys are redacted.
 fn example_key(observed: &ObservedTopic, key_display: &KeyDisplay) -> Option<String> {
     if key_display.redact {
         return None;
     }
-    let keys = observed.sorted_keys().into_iter().map(|(key, _)| key);
-    let key = keys.filter(|key| !key.is_empty()).min()?;
+    let key = observed.nonempty_keys().map(|(key, _)| key).min()?;
     Some(truncate_for_display(ShownKey::new(Some(key), key_display).to_text()))
 }
 
-/// Counts the non-empty keys of `one` that the sample of `other` would also keep.
+/// Counts the non-empty keys of `one` that could be compared with `other`.
 fn count_comparable_keys(one: &ObservedTopic, other: &ObservedTopic) -> usize {
-    let keys = one.sorted_keys().into_iter();
-    keys.filter(|(key, _)| !key.is_empty() && other.is_in_sample(key)).count()
+    if one.census().is_some() || other.census().is_some() {
+        return one.key_counts().distinct;
+    }
+    one.nonempty_keys().filter(|(key, _)| other.is_in_sample(key)).count()
 }

@@ -29,6 +29,13 @@ pub struct Identification {
     pub keys: usize,
     /// How many of these keys are on more than one partition.
     pub split_keys: usize,
+    /// True if `keys` and `split_keys` are estimates, because there were too many keys; otherwise
+    /// absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub keys_estimated: bool,
+    /// True if the records and shares of the parts come from a sample; otherwise absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub shares_estimated: bool,
     /// The p-value, from 0 to 1: the probability that keys fit a known partitioner this well by
     /// coincidence. It is 0 if the result names no partitioner.
     pub chance: f64,
@@ -74,6 +81,8 @@ impl Identification {
             partition_count: inference.partition_count,
             keys: inference.key_count,
             split_keys: inference.split_key_count,
+            keys_estimated: inference.are_key_counts_estimated,
+            shares_estimated: inference.are_shares_sampled,
             chance: inference.p_value,
             unexplained_share: inference.unexplained_share,
             parts: inference.components,

@@ -1,20 +1,24 @@
-//! The options of `identify`, and the analysis that reads records into a bounded sample of keys.
+//! The options of `identify`, and the analysis that reads the records.
 
 use copartition::PartitionCount;
 
 use super::result::Identified;
 use crate::analysis::Analysis;
 use crate::error::Error;
-use crate::inference::new_sample_for_inference;
+use crate::inference::new_checked_topic;
 use crate::key::KeyDisplay;
 use crate::limits::IDENTIFY_KEY_MEMORY;
 use crate::observed::ObservedTopic;
 use crate::records::{Coverage, RecordSource};
 
+/// The memory for the digests of keys, in bytes, unless the user sets a limit. It is enough for
+/// 458,752 keys. The rules are found and counted without digests, and a larger table is much slower.
+const DEFAULT_DIGEST_MEMORY: usize = 8 << 20;
+
 /// The options of `identify`, which finds the partitioners that wrote a topic.
 #[derive(Clone, Debug, Default)]
 pub struct IdentifyOptions {
-    /// The memory limit for keys, in bytes; at most [`IDENTIFY_KEY_MEMORY`], which is the default.
+    /// The memory limit for keys, in bytes; [`IDENTIFY_KEY_MEMORY`] by default.
     pub key_memory: Option<usize>,
     /// Whether the report names every client of a rule, and every rule that fits.
     pub all: bool,
@@ -34,9 +38,10 @@ impl IdentifyOptions {
     ///
     /// Never fails, because all values of these options are valid.
     pub fn start(self, partitions: PartitionCount) -> Result<IdentifyAnalysis, Error> {
-        let key_memory = self.key_memory.unwrap_or(usize::MAX).min(IDENTIFY_KEY_MEMORY);
+        let key_memory = self.key_memory.unwrap_or(IDENTIFY_KEY_MEMORY);
         Ok(IdentifyAnalysis {
-            observed: new_sample_for_inference(partitions, key_memory),
+            observed: new_checked_topic(partitions, ObservedTopic::MAX_INFERENCE_KEYS, key_memory)
+                .with_digest_memory(self.key_memory.unwrap_or(DEFAULT_DIGEST_MEMORY)),
             options: self,
             header_names: Vec::new(),
             time_field: None,

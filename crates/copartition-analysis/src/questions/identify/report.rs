@@ -27,6 +27,7 @@ use crate::inference::{
     CandidateRule, Inference, Part, UNNAMED_FORMULA_HINT, Upgrade, Verdict,
     describe_possible_key_part, describe_rule,
 };
+use crate::observed::KeyEstimate;
 use crate::report::{
     Report, ReportBlock, Severity, Table, TableColumn, TableRow, add_partition_chart,
     format_percent, format_time, shell_quote, truncate_for_display,
@@ -178,7 +179,9 @@ impl Identified {
                 key_suffix.unwrap_or_default()
             );
         }
-        if self.is_growth_harmless() {
+        if health.has_finding(FindingKind::TooManyKeys) {
+            headline += "; cannot tell whether every id stays on one partition";
+        } else if self.is_growth_harmless() {
             headline += "; no key has two records, so none is split";
         }
         headline += &health.key_forms.headline_suffix();
@@ -189,7 +192,7 @@ impl Identified {
             let since = format_time(finding.since);
             headline += &format!(
                 "; the keys gained a prefix at {since} (ids with and without it: {})",
-                finding.keys
+                KeyEstimate { count: finding.keys, is_estimate: finding.estimated }
             );
         }
 
@@ -584,11 +587,11 @@ impl Identified {
     }
 
     fn add_totals(&self, report: &mut Report) {
-        let RecordCounts { records, null_key_records, empty_key_records, sampled } =
-            self.record_counts;
+        let RecordCounts { records, null_key_records, empty_key_records, .. } = self.record_counts;
         let inference = &self.inference;
         report.add_heading("Totals");
-        let sample = if sampled { " (a sample, each key with all its records)" } else { "" };
+        let sample =
+            if inference.is_sampled { " (a sample, each key with all its records)" } else { "" };
         let empty_key_note = match empty_key_records {
             0 => "",
             _ => ", ignored because clients that agree on all other keys can handle it differently",
@@ -602,8 +605,8 @@ impl Identified {
             ("records", records.to_string()),
             ("partitions", inference.partition_count.get().to_string()),
             (partitioner_label, self.partitioner.unwrap_or("unknown").into()),
-            ("keys", format!("{}{sample}", inference.key_count)),
-            ("split keys", inference.split_key_count.to_string()),
+            ("keys", format!("{}{sample}", inference.keys())),
+            ("split keys", inference.split_keys().to_string()),
             ("null key", format!("{null_key_records} records")),
             ("empty key", format!("{empty_key_records} records{empty_key_note}")),
         ];

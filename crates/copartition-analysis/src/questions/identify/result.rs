@@ -28,7 +28,7 @@ pub struct Identified {
     #[serde(flatten)]
     pub identification: Identification,
     /// The number of keys that are not split now and that the fixes would move. Copying the topic
-    /// moves their old records with them.
+    /// moves their old records with them. It is an estimate if `sampled` is true.
     pub keys_moved_by_fixes: usize,
     /// The ids that are serialized in two ways, so that Kafka treats each as two keys.
     pub two_encodings: Vec<TwoEncodings>,
@@ -88,7 +88,8 @@ pub struct RecordCounts {
     /// The number of records with an empty key. They are not used, because clients that agree on
     /// all other keys can differ on the empty key.
     pub empty_key_records: u64,
-    /// Whether only a sample of the keys was used, because there were too many.
+    /// Whether only a sample of the keys was read or stored. Every record that was read is still
+    /// counted.
     pub sampled: bool,
 }
 
@@ -118,7 +119,7 @@ impl Identified {
     pub fn new(observed: &ObservedTopic) -> Self {
         let Diagnosis { inference, health, advice } = Diagnosis::new(observed);
         Self {
-            keys_moved_by_fixes: advice.moved_key_count,
+            keys_moved_by_fixes: advice.moved_keys.count,
             two_encodings: health.key_forms.two_encodings.clone(),
             two_spellings: health.key_forms.two_spellings.clone(),
             split_inner_keys: health.key_forms.split_inner_keys,

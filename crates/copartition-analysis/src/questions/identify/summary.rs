@@ -110,6 +110,10 @@ impl Inference {
     fn describe_verdict(&self) -> String {
         let partition_count = self.partition_count.get();
         let all_keys = match self.key_count {
+            _ if !self.has_all_exceptions => format!("the {} sampled keys", self.tested_key_count),
+            keys if self.are_key_counts_estimated => {
+                format!("all keys{} (about {keys})", self.sample_suffix())
+            }
             1 => format!("the only key{}", self.sample_suffix()),
             keys => format!("all {keys} keys{}", self.sample_suffix()),
         };
@@ -138,7 +142,7 @@ impl Inference {
                 }
                 None => format!(
                     "cannot tell yet: the {} keys match {clients} equally well",
-                    self.key_count
+                    self.tested_key_count
                 ),
             },
             Verdict::OtherCount => {
@@ -261,13 +265,15 @@ impl Inference {
     /// Describes the residual: the records that no component explains.
     fn residual_suffix(&self) -> String {
         let share = format_percent(self.unexplained_share);
+        let at_least = if self.has_all_exceptions { "" } else { "at least " };
         match self.residual {
             _ if self.unexplained_share == 0.0 => String::new(),
             Residual { is_undersampled: true, .. } => {
                 format!("; too little was read of the rest ({share}) to identify its partitioner")
             }
             Residual { only_partition: Some(partition), .. } => {
-                format!("; the rest ({share}) is all on partition {partition}")
+                let all = if self.has_all_exceptions { "all " } else { "" };
+                format!("; the rest ({share}) is {all}on partition {partition}")
             }
             Residual { are_heartbeats: true, key_count: keys, .. } => format!(
                 "; the rest ({share}) has only {}, sent to every partition about equally",
@@ -281,13 +287,13 @@ impl Inference {
             }
             Residual { key_count: keys, .. } => match self.possible_key_part_rule {
                 Some(rule) => format!(
-                    "; the rest ({share}, {}) matches {}, but that may be a coincidence",
+                    "; the rest ({share}, {at_least}{}) matches {}, but that may be a coincidence",
                     format_key_count(keys),
                     describe_rule(rule)
                 ),
                 None => {
                     format!(
-                        "; no known partitioner explains the rest ({share}, {})",
+                        "; no known partitioner explains the rest ({share}, {at_least}{})",
                         format_key_count(keys)
                     )
                 }
@@ -396,11 +402,11 @@ impl Inference {
     }
 
     fn split_keys_suffix(&self) -> String {
-        let keys = format!("{}{}", format_key_count(self.key_count), self.sample_suffix());
+        let keys = format!("{}{}", self.keys().describe(), self.sample_suffix());
         match self.split_key_count {
             0 => String::new(),
             1 => format!("; 1 of {keys} is on more than one partition"),
-            split => format!("; {split} of {keys} are on more than one partition"),
+            _ => format!("; {} of {keys} are on more than one partition", self.split_keys()),
         }
     }
 

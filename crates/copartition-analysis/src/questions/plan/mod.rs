@@ -12,6 +12,7 @@ mod checklist;
 mod expected_share;
 mod move_counter;
 mod partitioning;
+mod record_totals;
 mod report;
 mod result;
 mod to_plan;
@@ -20,6 +21,7 @@ use copartition::{PartitionCount, Resolved};
 
 pub use self::checklist::Checklist;
 pub(crate) use self::expected_share::expected_moved_share;
+use self::move_counter::InferredSides;
 pub use self::move_counter::MoveCounter;
 pub use self::partitioning::Partitioning;
 pub use self::result::{
@@ -68,7 +70,14 @@ impl PlanOptions {
             partition_count: self.to_partitions.unwrap_or(partitions),
         };
         let key_memory = self.key_memory.unwrap_or(DEFAULT_KEY_MEMORY);
-        let counter = MoveCounter::with_memory_limit([from, to], key_memory);
+        let mut counter = MoveCounter::with_memory_limit([from, to], key_memory);
+        if self.partitioner.is_none() {
+            counter.inferred_sides = Some(if self.to_partitioner.is_none() {
+                InferredSides::Both
+            } else {
+                InferredSides::Before
+            });
+        }
         Ok(PlanAnalysis { options: self, counter })
     }
 
@@ -99,9 +108,8 @@ impl Analysis for PlanAnalysis {
     }
 
     fn finish(mut self) -> Result<Plan, Error> {
-        if self.options.partitioner.is_none() {
-            let keeps_partitioner = self.options.to_partitioner.is_none();
-            self.counter.infer_current_partitioner(keeps_partitioner);
+        if let Some(sides) = self.counter.inferred_sides {
+            self.counter.infer_current_partitioner(sides == InferredSides::Both);
         }
         self.counter.check_keys_are_hashed_input()?;
         Ok(self.counter.to_plan(&self.options.key_display))

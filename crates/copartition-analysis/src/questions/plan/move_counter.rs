@@ -11,10 +11,11 @@ use copartition::{PartitionCount, Placement, Resolved, resolve};
 use hashbrown::HashMap;
 
 use super::partitioning::Partitioning;
+use super::record_totals::RecordTotals;
 use super::result::{Flow, MovedKey, PartitionerOrigin};
 use crate::clients::clients_using;
 use crate::error::{Error, ErrorKind};
-use crate::inference::{Inference, Verdict, infer, partitioner_name_for_rule};
+use crate::inference::{Inference, Verdict, infer, new_checked_topic, partitioner_name_for_rule};
 use crate::key::{
     HashedForm, HashedInputEvidence, KeyDisplay, ShownKey, assigned_partition, place_record,
 };
@@ -25,10 +26,13 @@ use crate::records::{
     partition_range_error,
 };
 
+/// The memory limit, in bytes, for the keys from which the current partitioner is inferred.
+const INFERENCE_KEY_MEMORY: usize = 16 << 20;
+
 /// Counts the keys that move when a topic's partition count or its partitioner changes.
 ///
 /// Memory is bounded: if there are too many keys, a sample of the keys is kept, each with all its
-/// records.
+/// records. The totals of records still cover all keys.
 ///
 /// ```
 /// use copartition::{PartitionCount, resolve};
@@ -66,6 +70,26 @@ pub struct MoveCounter {
     pub(super) custom_formula: Option<String>,
     /// Which bytes of each key are hashed. Kafka's internal topics hash only a part of the key.
     hashed_form: HashedForm,
+    /// Set if the partitioner will be inferred from the records after reading.
+    pub(super) inferred_sides: Option<InferredSides>,
+    /// Present once `keys` has become a sample.
+    overflow: Option<Box<Overflow>>,
+}
+
+/// The sides of a change for which the user named no partitioner.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum InferredSides {
+    Before,
+    /// Only the partition count changes.
+    Both,
+}
+
+/// What is known about all records of a topic whose keys do not fit in memory.
+struct Overflow {
+    /// The records with a known partition.
+    observed: ObservedTopic,
+    /// The totals for the partitioners that the first records suggested.
+    totals: RecordTotals,
 }
 
 /// The record counts of one key.
@@ -145,6 +169,8 @@ impl MoveCounter {
             partitioner_origin: PartitionerOrigin::Given,
             custom_formula: None,
             hashed_form: HashedForm::WholeKey,
+            inferred_sides: None,
+            overflow: None,
         }
     }
 
@@ -202,13 +228,67 @@ impl MoveCounter {
             return;
         };
 
-        self.keys.update(key, |key_records| {
+        if let Some(overflow) = &mut self.overflow {
+            overflow.totals.add(key, partition, records);
+            if let Some(partition) = partition {
+                overflow.observed.add_key(Some(key), partition, records, RecordMetadata::default());
+            }
+        }
+        self.keys.update_without_shrinking(key, |key_records| {
             key_records.total = key_records.total.saturating_add(records);
             if let Some(partition) = partition {
                 let count = key_records.by_partition.entry(partition).or_default();
                 *count = count.saturating_add(records);
             }
         });
+
+        if self.keys.is_over_limit() {
+            if self.overflow.is_none() {
+                self.start_overflow();
+            }
+            self.keys.shrink_sample();
+        }
+    }
+
+    /// Counts the records of all keys so far, before the first of them is dropped.
+    #[cold]
+    fn start_overflow(&mut self) {
+        let observed = self.to_observed_topic();
+        let mut provisional = Self::new(self.from, self.to);
+        if let Some(sides) = self.inferred_sides {
+            provisional.apply_inference(&infer(&observed), sides == InferredSides::Both);
+        }
+
+        let mut totals = provisional.new_totals();
+        for (key, KeyRecords { total, by_partition }) in self.keys.iter() {
+            for (&partition, &records) in by_partition {
+                totals.add(key, Some(partition), records);
+            }
+            let without_partition = total.saturating_sub(by_partition.values().sum());
+            if without_partition > 0 {
+                totals.add(key, None, without_partition);
+            }
+        }
+        self.overflow = Some(Box::new(Overflow { observed, totals }));
+    }
+
+    fn new_totals(&self) -> RecordTotals {
+        RecordTotals::new([self.from, self.to], self.hashed_form)
+    }
+
+    /// Returns the totals of all records if the keys are sampled, and whether they are estimates.
+    /// They are if the later records changed which partitioner was inferred.
+    pub(super) fn overflow_totals(&self) -> Option<(RecordTotals, bool)> {
+        let overflow = self.overflow.as_ref()?;
+        let mut totals = self.new_totals();
+        if totals.has_same_change(&overflow.totals) {
+            return Some((overflow.totals, false));
+        }
+
+        for (key, occurrence) in overflow.observed.representatives_with_empty_key() {
+            totals.add(key, Some(occurrence.partition), occurrence.records);
+        }
+        Some((totals, overflow.observed.is_sampled()))
     }
 
     /// Returns whether there were too many keys, so that only a sample was kept.
@@ -223,7 +303,15 @@ impl MoveCounter {
     /// the change is replaced too. If several partitioners wrote the records, this picks the one
     /// with the most records among those that the change affects.
     pub fn infer_current_partitioner(&mut self, keeps_partitioner: bool) {
-        let inference = infer(&self.to_observed_topic());
+        let inference = match &self.overflow {
+            Some(overflow) => infer(&overflow.observed),
+            None => infer(&self.to_observed_topic()),
+        };
+        self.apply_inference(&inference, keeps_partitioner);
+    }
+
+    /// Takes the current partitioner and the hashed bytes from an inference.
+    fn apply_inference(&mut self, inference: &Inference, keeps_partitioner: bool) {
         // `OtherBytes` means that a rule fits if it hashes something other than the whole key. A
         // component is the set of records that one rule explains. Kafka's internal topics hash
         // only an inner key, such as the key without its window.
@@ -235,7 +323,7 @@ impl MoveCounter {
         }
         self.custom_formula = inference.sole_custom_formula().map(|custom| custom.formula.clone());
 
-        let candidates: Vec<Partitioning> = find_writing_partitioners(&inference, self.hashed_form)
+        let candidates: Vec<Partitioning> = find_writing_partitioners(inference, self.hashed_form)
             .into_iter()
             .map(|resolved| Partitioning { resolved, ..self.from })
             .collect();
@@ -258,8 +346,11 @@ impl MoveCounter {
 
     /// Returns the records with a known partition, in the form that inference takes.
     fn to_observed_topic(&self) -> ObservedTopic {
-        let mut observed =
-            ObservedTopic::new(self.from.partition_count, ObservedTopic::MAX_INFERENCE_KEYS);
+        let mut observed = new_checked_topic(
+            self.from.partition_count,
+            ObservedTopic::MAX_INFERENCE_KEYS,
+            INFERENCE_KEY_MEMORY,
+        );
         for (key, key_records) in self.keys.iter() {
             for (&partition, &records) in &key_records.by_partition {
                 observed.add_key(Some(key), partition, records, RecordMetadata::default());
@@ -343,11 +434,6 @@ impl MoveCounter {
             });
             old_route.into_iter().chain(other_route)
         })
-    }
-
-    /// Counts the records of all keys that were kept.
-    pub(super) fn count_keyed_records(&self) -> u64 {
-        self.keys.iter().fold(0, |sum, (_, key_records)| sum.saturating_add(key_records.total))
     }
 
     /// Counts the records that are neither where the old partitioner puts them nor, if the rule

@@ -318,23 +318,26 @@ pub(super) fn format_headline(
     if counts.is_mostly_misplaced() {
         return format!("{}: cannot tell which keys move", counts.describe_misplaced(partitioner));
     }
+    let sample_note = if sampled { " in a sample" } else { "" };
+    let about = if counts.records_estimated { "about " } else { "" };
     if moved_keys == 0 && counts.elsewhere_records > 0 {
-        return format!("no key moves, but {}", counts.describe_misplaced(partitioner));
+        return format!(
+            "no key{sample_note} moves, but {}",
+            counts.describe_misplaced(partitioner)
+        );
     }
 
-    let (sample_note, records_owner) =
-        if sampled { (" in a sample", "their") } else { ("", "the keyed") };
     let verb = if moved_keys == 1 { "moves" } else { "move" };
     let key_percent = format_percent(moved_keys as f64 / keys as f64);
     let record_percent = format_percent(moved_records as f64 / keyed_records.max(1) as f64);
     format!(
         "{moved_keys} of {keys} keys{sample_note} {verb} ({key_percent}), affecting \
-         {record_percent} of {records_owner} records"
+         {about}{record_percent} of the keyed records"
     )
 }
 
 impl PlanCounts {
-    /// Returns whether more than half of the counted keys' records are misplaced. The assumed
+    /// Returns whether more than half of the keyed records are misplaced. The assumed
     /// partitioner then did not write this topic, so the counts of moved keys are meaningless.
     fn is_mostly_misplaced(&self) -> bool {
         self.elsewhere_records > self.keyed_records / 2
@@ -343,8 +346,9 @@ impl PlanCounts {
     /// Says how many records are not on the partition that `partitioner` gives them.
     fn describe_misplaced(&self, partitioner: &str) -> String {
         let misplaced = self.elsewhere_records;
-        let total = if self.sampled { self.keyed_records } else { self.records };
-        format!("{misplaced} of {total} records are not where {partitioner} puts them")
+        let total = self.records;
+        let about = if self.records_estimated { "about " } else { "" };
+        format!("{about}{misplaced} of {total} records are not where {partitioner} puts them")
     }
 }
 

@@ -124,10 +124,13 @@ pub struct PlanCounts {
     /// The number of records that are neither where the old partitioner puts them, nor where a new
     /// partitioner does. They were written with another partitioner or partition count.
     pub elsewhere_records: u64,
-    /// Whether there were too many keys, so that only a sample was counted. If so, keys,
-    /// moved_keys, moved_records and elsewhere_records describe the sample.
+    /// Whether there were too many keys, so that only a sample was kept. If so, keys, moved_keys, the
+    /// flows and the list of moved keys describe the sample.
     pub sampled: bool,
-    /// The number of records of the keys that were counted.
+    /// True if moved_records and elsewhere_records are estimates; otherwise absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub records_estimated: bool,
+    /// The number of records that have a key.
     #[serde(skip)]
     pub(super) keyed_records: u64,
 }

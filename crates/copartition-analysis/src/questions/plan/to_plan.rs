@@ -24,7 +24,7 @@ impl MoveCounter {
         }
 
         let moved = self.find_moved_keys(key_display);
-        let counts = PlanCounts {
+        let mut counts = PlanCounts {
             keys: self.keys.len(),
             moved_keys: moved.len(),
             records: self.record_count,
@@ -32,8 +32,14 @@ impl MoveCounter {
             null_key_records: self.null_key_record_count,
             elsewhere_records: self.count_misplaced_records(),
             sampled: self.is_sampled(),
-            keyed_records: self.count_keyed_records(),
+            records_estimated: false,
+            keyed_records: self.record_count - self.null_key_record_count,
         };
+        if let Some((totals, is_estimate)) = self.overflow_totals() {
+            counts.moved_records = totals.moved;
+            counts.elsewhere_records = totals.misplaced;
+            counts.records_estimated = is_estimate;
+        }
 
         let totals = &mut plan.totals;
         totals.sentence = format_headline(Some(&counts), totals.expected_share, self.from);

@@ -1,32 +1,30 @@
 //! The `split-keys` question: finds the keys of a topic that are on more than one partition.
 //!
-//! This needs no partitioner. If the keys do not fit in memory, only a sample is kept, which cannot
-//! prove that no key is split. So every record is then also checked against a rule that fits the
-//! first keys: a rule gives each key one partition, so if no record deviates, no key is split.
+//! This needs no partitioner. If the keys do not fit in memory, their digests still show each split.
+//! If those do not fit either, the topic passes only if one rule explains every record: a rule gives
+//! each key one partition.
 //!
 //! An *occurrence* summarizes a key's records on one partition. In the result, `lies_on` lists a
 //! key's partitions, and `undead` marks a key whose tombstone is newer than a value on another
 //! partition, and so did not delete it. The keys of events that TiCDC sends to every partition on
-//! purpose do not count as split (`is_split_key`).
+//! purpose do not count as split.
 
 mod report;
 mod result;
 
-use copartition::{PartitionCount, RULES, Rule};
+use copartition::PartitionCount;
 
 pub use self::result::{KeyPlace, SplitKey, SplitKeys, SplitTotals};
 use crate::advice::{Advice, describe_notices};
 use crate::analysis::Analysis;
 use crate::answer::SCHEMA_VERSION;
 use crate::error::Error;
-use crate::forms::InternalKeyLayout;
-use crate::health::{CheckCommand, FindingKind, Health, is_split_key};
-use crate::inference::infer_from_sample;
-use crate::key::{HashedForm, KeyDisplay, ShownKey};
+use crate::health::{CheckCommand, FindingKind, Health};
+use crate::inference::{Inference, infer_from_sample, new_checked_topic};
+use crate::key::{KeyDisplay, ShownKey};
 use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::{KeyOccurrence, ObservedTopic};
 use crate::records::{Coverage, RecordSource};
-use crate::sampling::sample_one_in;
 
 /// The options of `split-keys`, which finds the keys that are on more than one partition.
 #[derive(Clone, Debug, Default)]
@@ -42,18 +40,13 @@ pub struct SplitKeysOptions {
 impl SplitKeysOptions {
     /// Starts an analysis of a topic with this many partitions.
     ///
-    /// If the keys do not fit in memory, all records are also compared with the rule that placed
-    /// the first ones. So a healthy topic of any size can get a definite result, if a known rule
-    /// fits its keys.
-    ///
     /// # Errors
     ///
     /// Never fails, because all values of these options are valid.
     pub fn start(self, partitions: PartitionCount) -> Result<SplitKeysAnalysis, Error> {
         let key_memory = self.key_memory.unwrap_or(DEFAULT_KEY_MEMORY);
         let max_keys = self.max_keys.unwrap_or(usize::MAX);
-        let observed = ObservedTopic::with_memory_limit(partitions, max_keys, key_memory)
-            .with_outlier_tracking(find_dominant_rule);
+        let observed = new_checked_topic(partitions, max_keys, key_memory);
         Ok(SplitKeysAnalysis { options: self, observed })
     }
 }
@@ -76,36 +69,6 @@ impl Analysis for SplitKeysAnalysis {
     }
 }
 
-/// Finds a rule that explains nearly all keys read so far, so that later records can be checked
-/// against it.
-///
-/// It need not be the producers' own rule. A topic that Java wrote gets murmur2, even with a few
-/// misplaced keys. A topic in which Java and librdkafka each wrote half of the keys gets `None`.
-fn find_dominant_rule(observed: &ObservedTopic) -> Option<(&'static Rule, HashedForm)> {
-    /// At most this many keys are tried. More would cost time for every rule.
-    const MAX_TRIED_KEYS: usize = 200;
-    /// Longer keys are not tried, which bounds the time for hashing.
-    const MAX_KEY_BYTES: usize = 4096;
-    /// A rule must explain more than this percentage of the tried keys. With a lower value, a rule
-    /// is accepted although more records deviate from it.
-    const MIN_EXPLAINED_PERCENT: usize = 90;
-
-    let interval = observed.key_count() / MAX_TRIED_KEYS + 1;
-    let tried: Vec<_> = sample_one_in(interval, observed.unsorted_keys())
-        .filter(|(key, _)| key.len() <= MAX_KEY_BYTES)
-        .collect();
-    let form = InternalKeyLayout::detect_hashed_form(observed);
-
-    let rule = RULES.iter().copied().find(|rule| {
-        let explained = tried.iter().filter(|(key, occurrences)| {
-            let partition = form.partition(rule, key, observed.partition_count());
-            occurrences.iter().any(|occurrence| Some(occurrence.partition) == partition)
-        });
-        explained.count() * 100 > tried.len() * MIN_EXPLAINED_PERCENT
-    })?;
-    Some((rule, form))
-}
-
 /// Finds the keys that are on more than one partition. It needs no partitioner.
 ///
 /// ```
@@ -123,36 +86,50 @@ fn find_dominant_rule(observed: &ObservedTopic) -> Option<(&'static Rule, Hashed
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn find_split_keys(observed: &ObservedTopic, key_display: &KeyDisplay) -> SplitKeys {
-    let keys = observed.sorted_keys_where(|occurrences| occurrences.len() > 1);
+    let mut keys: Vec<_> = observed.split_keys().collect();
+    if observed.is_empty_key_split() {
+        keys.push((b"", observed.empty_key_occurrences()));
+    }
+    keys.sort_unstable_by_key(|(key, _)| *key);
     let split: Vec<SplitKey> = keys
         .iter()
-        .filter_map(|(key, occurrences)| describe_split_key(key, occurrences, key_display))
+        .map(|(key, occurrences)| describe_split_key(key, occurrences, observed, key_display))
         .collect();
 
-    // Inferring the partitioners takes time, so do it only if there is something to explain: a
-    // fault, or heartbeat keys, which are sent to every partition about equally.
+    // Inferring the partitioners takes time, so do it only if keys were dropped, or if there is
+    // something to explain: a fault, or heartbeat keys, which are sent to every partition.
     let mut health = Health::from_keys(observed, Some(key_display));
+    let needs_causes = health.has_fault() || health.has_finding(FindingKind::HeartbeatKeys);
+    let inference =
+        (needs_causes || observed.census().is_some()).then(|| infer_from_sample(observed));
     let (mut advice, mut notices) = (Advice::default(), Vec::new());
-    if health.has_fault() || health.has_finding(FindingKind::HeartbeatKeys) {
-        let inference = infer_from_sample(observed);
-        health = health.with_causes(observed, &inference);
-        advice = Advice::new(observed, &inference, &health);
-        notices = describe_notices(&inference, &health);
+    if needs_causes && let Some(inference) = &inference {
+        health = health.with_causes(observed, inference);
+        advice = Advice::new(observed, inference, &health);
+        notices = describe_notices(inference, &health);
     }
 
+    let split_key_count = if observed.are_split_keys_sampled() {
+        observed.key_counts().split + usize::from(observed.is_empty_key_split())
+    } else {
+        split.len()
+    };
+    let undead_keys = split.iter().filter(|key| key.undead).count();
+    let undecided_keys =
+        keys.iter().filter(|(_, occurrences)| has_undecided_tombstone(occurrences)).count();
     let mut totals = SplitTotals {
         partitions: observed.partition_count().get(),
         records: observed.record_count(),
         null_key_records: observed.null_key_records(),
         sampled: observed.is_sampled(),
-        misplaced_records: count_misplaced_records(observed),
-        keys: observed.key_count(),
-        split_keys: split.len(),
-        undead_keys: split.iter().filter(|key| key.undead).count(),
-        undecided_keys: keys
-            .iter()
-            .filter(|(key, occurrences)| has_undecided_tombstone(key, occurrences))
-            .count(),
+        misplaced_records: inference
+            .and_then(|inference| count_misplaced_records(observed, &inference)),
+        keys: observed.distinct_key_count(),
+        split_keys: split_key_count,
+        keys_estimated: observed.are_key_counts_estimated(),
+        split_sampled: observed.are_split_keys_sampled() && split_key_count > 0,
+        undead_keys: observed.extrapolate_split_keys(undead_keys),
+        undecided_keys: observed.extrapolate_split_keys(undecided_keys),
         two_encodings: health.key_forms.two_encodings.clone(),
         two_spellings: health.key_forms.two_spellings.clone(),
         split_inner_keys: health.key_forms.split_inner_keys,
@@ -160,7 +137,12 @@ pub fn find_split_keys(observed: &ObservedTopic, key_display: &KeyDisplay) -> Sp
     };
 
     // A sample without split keys proves nothing, unless no record at all is misplaced.
-    let is_missing_keys = totals.sampled && split.is_empty() && totals.misplaced_records != Some(0);
+    let has_all_keys = !observed.is_source_sampled()
+        && observed.is_every_key_tracked()
+        && !health.key_forms.are_inner_keys_sampled;
+    let may_have_split_keys = !has_all_keys && totals.misplaced_records != Some(0);
+    let is_missing_keys =
+        totals.split_keys == 0 && (may_have_split_keys || health.key_forms.has_unchecked_ids);
     let coverage = Coverage { is_missing_keys, ..observed.metadata().coverage };
     if !coverage.is_complete() {
         health.add_finding(FindingKind::NotChecked);
@@ -174,55 +156,57 @@ pub fn find_split_keys(observed: &ObservedTopic, key_display: &KeyDisplay) -> Sp
         totals,
         split,
         partition_records: observed.partition_records().to_vec(),
+        is_missing_keys,
         is_memory_full: observed.is_memory_full(),
         key_display: *key_display,
     }
 }
 
 /// Counts the records, inside and outside the sample, that deviate from the dominant rule.
-/// Returns `None` unless the keys exceeded their memory limit. Also returns `None` if a count of 0
-/// would not prove that no key is split: no rule was tracked, the source itself skipped keys, or
+///
+/// Returns `None` unless keys were dropped and one rule explains nearly all records. Also returns
+/// `None` if a count of 0 would not prove that no key is split: the source itself skipped keys, or
 /// the empty key is split.
-fn count_misplaced_records(observed: &ObservedTopic) -> Option<u64> {
-    if !observed.is_memory_full() || observed.is_source_sampled() || observed.is_empty_key_split() {
+fn count_misplaced_records(observed: &ObservedTopic, inference: &Inference) -> Option<u64> {
+    /// A rule is dominant if at most one record in this many deviates from it.
+    const MIN_RECORDS_PER_MISPLACED: u64 = 10;
+
+    if observed.census().is_none() || observed.is_source_sampled() || observed.is_empty_key_split()
+    {
         return None;
     }
-    let (_rule, outliers) = observed.outliers()?;
-    Some(outliers.record_count())
+    let max_misplaced = observed.keyed_record_count() / MIN_RECORDS_PER_MISPLACED;
+    inference.misplaced_records.filter(|misplaced| *misplaced <= max_misplaced)
 }
 
 /// Returns whether a split key has a tombstone and a value whose timestamps do not show which is
 /// newer.
-fn has_undecided_tombstone(key: &[u8], occurrences: &[KeyOccurrence]) -> bool {
-    if !is_split_key(key, occurrences) {
-        return false;
-    }
+fn has_undecided_tombstone(occurrences: &[KeyOccurrence]) -> bool {
     let per_partition = KeyOccurrence::merge_by_partition(occurrences);
     KeyOccurrence::compare_tombstone_to_value(&per_partition).is_some_and(|order| order.is_eq())
 }
 
-/// Describes a key's records on each partition; `None` if the key does not count as split.
+/// Describes a split key's records on each partition.
 fn describe_split_key(
     key: &[u8],
     occurrences: &[KeyOccurrence],
+    observed: &ObservedTopic,
     key_display: &KeyDisplay,
-) -> Option<SplitKey> {
-    if !is_split_key(key, occurrences) {
-        return None;
-    }
-
+) -> SplitKey {
+    let partly_known = observed.partly_known_partition(key);
     let per_partition = KeyOccurrence::merge_by_partition(occurrences);
     let to_key_place = |occurrence: &KeyOccurrence| KeyPlace {
         partition: occurrence.partition,
         records: occurrence.records,
+        partial: partly_known == Some(occurrence.partition),
         last_offset: occurrence.last().offset,
         last_timestamp: occurrence.last().timestamp,
         last_is_tombstone: occurrence.last().tombstone,
     };
-    Some(SplitKey {
+    SplitKey {
         key: ShownKey::new(Some(key), key_display),
         undead: KeyOccurrence::compare_tombstone_to_value(&per_partition)
             .is_some_and(|order| order.is_gt()),
         lies_on: per_partition.iter().map(to_key_place).collect(),
-    })
+    }
 }

@@ -7,8 +7,9 @@
 use super::{KeyPlace, SplitKey, SplitKeys, SplitTotals};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::health::{CheckCommand, FindingKind};
+use crate::observed::KeyEstimate;
 use crate::report::{
-    MAX_SHOWN_KEYS, Report, Severity, TableColumn, TableRow, add_partition_chart, format_key_count,
+    MAX_SHOWN_KEYS, Report, Severity, TableColumn, TableRow, add_partition_chart,
     format_optional_number, format_time, truncate_for_display,
 };
 use crate::status::Status;
@@ -87,37 +88,49 @@ impl SplitKeys {
     /// Says in one sentence how many keys are split, or why that is not known.
     fn headline(&self) -> String {
         let SplitTotals { records, keys, split_keys, sampled, .. } = self.totals;
-        let sample_suffix = if sampled { " in a sample" } else { "" };
-        let all_keys = format!("{keys} {}{sample_suffix}", if keys == 1 { "key" } else { "keys" });
+        let sample_suffix = if self.health.is_only_sample_counted { " in a sample" } else { "" };
+        let all_keys = self.to_estimate(keys).describe() + sample_suffix;
 
         let mut headline = match (keys, split_keys) {
             (0, _) if records == 0 => "cannot tell: there are no records".into(),
             // One rule explains every record, so even keys outside the sample cannot be split.
-            _ if self.totals.misplaced_records == Some(0) => {
+            _ if self.totals.misplaced_records == Some(0) && !self.is_missing_keys => {
                 format!("each key is on one partition ({records} records checked)")
             }
             (0, _) if sampled => "cannot tell: the sample has no keys".into(),
             (0, _) => "cannot tell: no record has a key".into(),
-            (_, 0) if sampled => {
+            (_, 0) if self.is_missing_keys => {
                 "cannot tell: none of the keys in the sample is on more than one partition".into()
             }
             (_, 0) => format!("each key is on one partition ({all_keys} checked)"),
             (_, 1) => format!("1 of {all_keys} is on more than one partition"),
-            _ => format!("{split_keys} of {all_keys} are on more than one partition"),
+            _ => format!(
+                "{} of {all_keys} are on more than one partition",
+                self.to_estimate(split_keys)
+            ),
         };
 
         headline += &self.health.key_forms.headline_suffix();
         if self.totals.undecided_keys > 0 {
             headline += "; the timestamps do not show whether a tombstone missed the value of ";
-            headline += &format_key_count(self.totals.undecided_keys);
+            headline += &KeyEstimate {
+                count: self.totals.undecided_keys,
+                is_estimate: self.totals.split_sampled,
+            }
+            .describe();
         }
         headline
+    }
+
+    /// Marks the number of all keys, or of the split keys, if it is an estimate.
+    const fn to_estimate(&self, count: usize) -> KeyEstimate {
+        KeyEstimate { count, is_estimate: self.totals.keys_estimated }
     }
 
     /// Warns of misplaced records outside the sample, and explains split keys that may be harmless.
     fn add_explanations(&self, report: &mut Report) {
         let SplitTotals { records, split_keys, misplaced_records, .. } = self.totals;
-        if split_keys == 0
+        if self.is_missing_keys
             && let Some(misplaced @ 1..) = misplaced_records
         {
             let warning = format!("{misplaced} of {records} records; their keys may be split");
@@ -140,8 +153,14 @@ impl SplitKeys {
     }
 
     fn add_totals(&self, report: &mut Report) {
-        let SplitTotals { records, keys, split_keys, undead_keys, sampled, .. } = self.totals;
-        let sample = if sampled { " (a sample, each key with all its records)" } else { "" };
+        let SplitTotals { records, keys, split_keys, undead_keys, split_sampled, .. } = self.totals;
+        let [keys, split_keys] = [keys, split_keys].map(|count| self.to_estimate(count));
+        let undead_keys = KeyEstimate { count: undead_keys, is_estimate: split_sampled };
+        let sample = if self.health.is_only_sample_counted {
+            " (a sample, each key with all its records)"
+        } else {
+            ""
+        };
         report.add_heading("Totals");
         report.add_facts([
             ("records", records.to_string()),
@@ -199,7 +218,7 @@ fn partition_row(key: &SplitKey, place: &KeyPlace) -> TableRow {
     };
     TableRow::Cells(vec![
         place.partition.to_string(),
-        place.records.to_string(),
+        format!("{}{}", place.records, if place.partial { "+" } else { "" }),
         format_optional_number(place.last_offset),
         format_time(place.last_timestamp) + tombstone_suffix,
     ])

@@ -26,6 +26,9 @@ pub struct SplitKeys {
     /// Whether the keys exceeded the memory limit, so that only a sample was kept.
     #[serde(skip)]
     pub(super) is_memory_full: bool,
+    /// Whether no split key was found, but one may be among the keys that were not checked.
+    #[serde(skip)]
+    pub(super) is_missing_keys: bool,
     #[serde(skip)]
     pub(super) health: Health,
     #[serde(skip)]
@@ -49,7 +52,8 @@ pub struct SplitTotals {
     #[serde(flatten, serialize_with = "deprecated::null_key_records")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
-    /// Whether only a sample of the keys was checked, because there were too many.
+    /// Whether only a sample of the keys was read or stored. Every record that was read is still
+    /// counted.
     pub sampled: bool,
     /// If keys were sampled: the number of all records that deviate from the rule that fits the
     /// others. If it is 0, no key is split. Null if it is not known.
@@ -58,6 +62,14 @@ pub struct SplitTotals {
     pub keys: usize,
     /// The number of keys on more than one partition.
     pub split_keys: usize,
+    /// True if `keys` and `split_keys` are estimates, because there were too many keys; otherwise
+    /// absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub keys_estimated: bool,
+    /// True if `split` lists only a sample of the split keys, from which `undead_keys` and
+    /// `undecided_keys` are estimated; otherwise absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub split_sampled: bool,
     /// The number of split keys that have a tombstone on one partition, but still an older value on
     /// another.
     pub undead_keys: usize,
@@ -99,6 +111,10 @@ pub struct KeyPlace {
     pub partition: u32,
     /// The key's records there.
     pub records: u64,
+    /// True if the key was stored only once it was split. `records` is then a lower bound, and the
+    /// offset may be null. Otherwise absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub partial: bool,
     /// The offset of the last of them; null if the input does not provide it.
     pub last_offset: Option<i64>,
     /// The time of the last of them in milliseconds since 1970; null if the input does not provide
@@ -111,6 +127,6 @@ pub struct KeyPlace {
 impl SplitKeys {
     /// Returns whether split keys may be missing because the keys did not fit in memory.
     pub fn needs_more_memory(&self) -> bool {
-        self.is_memory_full && self.totals.misplaced_records != Some(0)
+        self.is_memory_full && (self.is_missing_keys || self.totals.split_sampled)
     }
 }

@@ -1,6 +1,6 @@
 //! Turns the final counts of `verify` into its result: the verdict, the cause and the advice.
 //!
-//! Two analyses feed it. The *diagnosis* covers a sample of all records. The *misplaced inference*
+//! Two analyses feed it. The *diagnosis* covers all records. The *misplaced inference*
 //! covers only the wrong records, and finds the partitioner that wrote them.
 //!
 //! A *component* (`Part`) is a group of records that one rule explains with one partition count. It
@@ -38,8 +38,14 @@ impl VerifyAnalysis {
     /// several partition counts.
     pub(super) fn conclude(mut self, diagnosis: Option<Diagnosis>) -> Verified {
         let diagnosis = diagnosis.as_ref();
-        // The digests carry no value, and all of them count.
-        self.totals.keys = self.keys.estimate_count(|()| true);
+        if let Some(keys) = &self.keys {
+            // The digests carry no value, and all of them count.
+            self.totals.keys = keys.estimate_count(|()| true);
+            self.totals.keys_estimated = keys.sampling_interval() > 1;
+        } else if let Some(sample) = &self.sample {
+            self.totals.keys = sample.distinct_key_count();
+            self.totals.keys_estimated = sample.are_key_counts_estimated();
+        }
         self.misplaced = self.misplaced.take().filter(|misplaced| misplaced.record_count() > 0);
 
         let mut health = match (diagnosis, &self.sample) {
@@ -78,7 +84,6 @@ impl VerifyAnalysis {
             health,
             advice: repair.advice,
             allows_stale_count: allowed_stale.is_some(),
-            is_sampled: self.sample.as_ref().is_some_and(ObservedTopic::is_sampled),
             suggested_history: repair.suggested_history,
             optional_change_note: repair.optional_change_note,
             inconclusive_reason,
@@ -237,15 +242,13 @@ impl VerifyAnalysis {
     /// just after the stated time qualifies. A record of another partitioner does not.
     fn has_inexact_change_time(&self, topic_inference: &Inference) -> bool {
         let expected_rule = self.resolved.partitioner.rule().map(|rule| rule.name());
-        let mut misplaced_keys = self.misplaced.iter().flat_map(ObservedTopic::unsorted_keys);
+        let mut misplaced =
+            self.misplaced.iter().flat_map(ObservedTopic::representatives_with_empty_key);
         self.history.iter().any(|period| period.until.is_some())
             && topic_inference.partition_counts() == self.totals.partitions
             && topic_inference.whole_key_rules().iter().map(|rule| rule.name()).eq(expected_rule)
-            && misplaced_keys.all(|(key, occurrences)| {
-                occurrences
-                    .iter()
-                    .all(|occurrence| topic_inference.explains(key, occurrence.partition))
-            })
+            && misplaced
+                .all(|(key, occurrence)| topic_inference.explains(key, occurrence.partition))
     }
 
     /// If the expected rule explains wrong records with partition counts that are not in the

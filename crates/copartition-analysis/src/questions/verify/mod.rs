@@ -12,7 +12,7 @@
 //! The work has four phases:
 //!
 //! 1. Records are buffered until there are `HashedFormVotes::MAX_VOTES` of them, their keys fill
-//!    `MAX_SAMPLE_BYTES`, or `finish` is called. Then they are classified.
+//!    `MAX_BUFFER_BYTES`, or `finish` is called. Then they are classified.
 //! 2. Later records are classified at once. Null keys, and keys that fit both whole and in an
 //!    internal form, do not vote. So the vote can outlast the buffer and still change
 //!    `totals.hashed`. Records that are already counted are not classified again.
@@ -41,19 +41,23 @@ use crate::defaults;
 use crate::error::Error;
 use crate::forms::HashedFormVotes;
 use crate::health::DeadLetterSources;
-use crate::inference::Inference;
+use crate::inference::{Inference, new_checked_topic};
 use crate::key::{
     HashedForm, HashedInputEvidence, KeyDisplay, RuleInput, ShownKey, assigned_partition,
 };
-use crate::limits::{MAX_DIGESTS, MAX_LISTED_BYTES};
+use crate::limits::{IDENTIFY_KEY_MEMORY, MAX_DIGESTS, MAX_LISTED_BYTES};
 use crate::observed::ObservedTopic;
 use crate::records::{
-    Batch, BatchPlacements, Coverage, KeyDigestMap, Record, RecordSource, checked_add_records,
-    partition_range_error,
+    Batch, BatchPlacements, Coverage, KeyDigestMap, LineError, Record, RecordSource,
+    checked_add_records, for_each_batch, partition_range_error,
 };
 
-/// The memory limit in bytes for the keys of the buffered records, and again for the sample's keys.
-const MAX_SAMPLE_BYTES: usize = 8 << 20;
+/// The memory limit in bytes for the keys of the buffered records.
+const MAX_BUFFER_BYTES: usize = 8 << 20;
+
+/// The memory for the digests of keys, in bytes, unless the user sets a limit. It is enough for
+/// [`MAX_DIGESTS`] keys.
+const DEFAULT_DIGEST_MEMORY: usize = 20 << 20;
 
 /// The number of wrong records that are listed for a possible dead-letter topic, even if `top` is
 /// smaller. Many of them turn out to be right at the end, and the list should not be empty then.
@@ -106,6 +110,8 @@ pub struct VerifyOptions {
     pub min_keys: Option<usize>,
     /// How many wrong records to list; [`defaults::TOP`] by default.
     pub top: Option<usize>,
+    /// The memory limit for keys, in bytes; [`IDENTIFY_KEY_MEMORY`] by default.
+    pub key_memory: Option<usize>,
     /// How keys are shown.
     pub key_display: KeyDisplay,
 }
@@ -130,15 +136,16 @@ pub struct VerifyAnalysis {
     resolved: Resolved,
     /// The topic's partition counts, the oldest first. The last is the current count.
     history: Vec<PartitionCountPeriod>,
-    /// The digests of the checked keys, to count the distinct ones.
-    keys: KeyDigestMap<()>,
+    /// The digests of the checked keys, if the topic once had more partitions than now. `sample`
+    /// cannot count the keys then, because it lacks the records on those partitions.
+    keys: Option<KeyDigestMap<()>>,
     totals: VerifiedTotals,
     /// The first wrong records, for the result's list.
     mismatches: Vec<Mismatch>,
     /// The wrong records, to infer which partitioner wrote them. It may be empty or `None` if no
     /// record is wrong.
     misplaced: Option<ObservedTopic>,
-    /// A sample of the keys, each with its right and wrong records, to diagnose the whole topic.
+    /// The right and the wrong records, to diagnose the whole topic.
     /// The diagnosis needs the right records too: their number and times show which producer is the
     /// main one.
     ///
@@ -179,18 +186,17 @@ struct BufferedRecord {
 
 impl VerifyAnalysis {
     fn new(resolved: Resolved, history: Vec<PartitionCountPeriod>, options: VerifyOptions) -> Self {
-        let misplaced = history.last().map(|current| {
-            ObservedTopic::new(current.partition_count, ObservedTopic::MAX_INFERENCE_KEYS)
-        });
-        let sample = |current: &PartitionCountPeriod| {
-            ObservedTopic::with_memory_limit(
-                current.partition_count,
-                ObservedTopic::MAX_INFERENCE_KEYS,
-                MAX_SAMPLE_BYTES,
-            )
+        let current_count = history.last().map(|current| current.partition_count);
+        let has_shrunk = history.iter().any(|period| Some(period.partition_count) > current_count);
+        let key_memory = options.key_memory.unwrap_or(IDENTIFY_KEY_MEMORY);
+        let digest_memory = options.key_memory.unwrap_or(DEFAULT_DIGEST_MEMORY);
+        let new_topic = |digest_memory| {
+            let topic =
+                new_checked_topic(current_count?, ObservedTopic::MAX_INFERENCE_KEYS, key_memory);
+            Some(topic.with_digest_memory(digest_memory))
         };
         Self {
-            sample: history.last().map(sample),
+            sample: new_topic(digest_memory),
             form_votes: HashedFormVotes::default(),
             input_evidence: HashedInputEvidence::default(),
             buffer: Some(RecordBuffer::default()),
@@ -210,16 +216,46 @@ impl VerifyAnalysis {
                 wrong_records: 0,
                 unassigned_records: 0,
                 keys: 0,
+                keys_estimated: false,
                 passed: None,
                 hashed: HashedForm::WholeKey,
                 forwarded_records: 0,
                 null_key_records: 0,
             },
             history,
-            keys: KeyDigestMap::new(MAX_DIGESTS),
+            keys: has_shrunk.then(|| KeyDigestMap::new(MAX_DIGESTS)),
             mismatches: Vec::new(),
-            misplaced,
+            misplaced: new_topic(digest_memory / 2),
         }
+    }
+
+    /// Adds the records of a batch. `placements` is a buffer that is reused for each batch.
+    fn add_batch(
+        &mut self,
+        source: &str,
+        batch: &Batch,
+        placements: &mut BatchPlacements,
+    ) -> Result<(), LineError> {
+        if let Some(sample) = &mut self.sample {
+            sample.count_dead_letters(batch);
+        }
+        if let [current] = self.history.as_slice() {
+            placements.compute(batch, self.resolved.partitioner, current.partition_count);
+        }
+
+        for (row, record) in batch.records().enumerate() {
+            if let Some(sample) = &self.sample {
+                sample.prefetch(batch, row);
+            }
+            self.add_record(
+                source,
+                &record,
+                placements.get(row),
+                batch.is_on_source_partition(row),
+            )
+            .map_err(LineError::at_line(record.line))?;
+        }
+        Ok(())
     }
 
     /// Filters and validates a record, and then classifies or buffers it.
@@ -287,7 +323,7 @@ impl VerifyAnalysis {
         });
         buffer.key_bytes += key.map_or(0, <[u8]>::len);
         if buffer.records.len() >= HashedFormVotes::MAX_VOTES
-            || buffer.key_bytes >= MAX_SAMPLE_BYTES
+            || buffer.key_bytes >= MAX_BUFFER_BYTES
         {
             self.classify_buffered();
         }
@@ -338,8 +374,10 @@ impl VerifyAnalysis {
             }
         }
 
-        if let Some(key) = record.key {
-            self.keys.insert(key);
+        if let Some(key) = record.key
+            && let Some(keys) = &mut self.keys
+        {
+            keys.insert(key);
         }
         let add_record_to = |topic: &mut Option<ObservedTopic>| {
             if let Some(topic) = topic
@@ -424,29 +462,30 @@ impl VerifyAnalysis {
         let mut still_wrong =
             ObservedTopic::new(misplaced.partition_count(), ObservedTopic::MAX_INFERENCE_KEYS);
         let mut explained_records = 0;
-        for (key, occurrences) in misplaced.unsorted_keys() {
+        for (key, occurrence) in misplaced.representatives_with_empty_key() {
             if is_discounted(key) {
                 continue;
             }
-            for occurrence in occurrences {
-                if is_explained(key, occurrence.partition) {
-                    explained_records += occurrence.records;
-                } else {
-                    still_wrong.add_key(
-                        Some(key),
-                        occurrence.partition,
-                        occurrence.records,
-                        occurrence.first(),
-                    );
-                }
+            if is_explained(key, occurrence.partition) {
+                explained_records += occurrence.records;
+            } else {
+                still_wrong.add_key(
+                    Some(key),
+                    occurrence.partition,
+                    occurrence.records,
+                    occurrence.first(),
+                );
             }
         }
 
-        // If only a sample of the wrong records was kept, scale up those that remain wrong.
-        if misplaced.is_sampled() {
-            let estimated_wrong =
-                (still_wrong.record_count() as f64 / misplaced.sampling_rate()) as u64;
-            explained_records = self.totals.wrong_records.saturating_sub(estimated_wrong);
+        // The representatives of a large topic can miss its few split keys.
+        if still_wrong.record_count() == 0 && misplaced.census().is_some() {
+            for (key, _) in sample.split_keys().filter(|(key, _)| !is_discounted(key)) {
+                if let Some(location) = misplaced.locate(key) {
+                    still_wrong.add_occurrence(key, &location.to_occurrence());
+                }
+            }
+            explained_records = explained_records.saturating_sub(still_wrong.record_count());
         }
 
         *misplaced = still_wrong;
@@ -472,24 +511,14 @@ impl Analysis for VerifyAnalysis {
                 sample.read_metadata(source);
                 self.may_have_dead_letters = sample.metadata().dead_letter_evidence().is_some();
             }
-            if let Some(sample) = &mut self.sample {
-                sample.count_dead_letters(&batch);
-            }
+            self.add_batch(source.name(), &batch, &mut placements)
+                .map_err(|error| error.into_located_error(source))?;
 
-            if let [current] = self.history.as_slice() {
-                placements.compute(&batch, self.resolved.partitioner, current.partition_count);
-            }
-            for (row, record) in batch.records().enumerate() {
-                if let Some(keys) = batch.keys_to_prefetch(row) {
-                    self.keys.prefetch(keys);
-                }
-                self.add_record(
-                    source.name(),
-                    &record,
-                    placements.get(row),
-                    batch.is_on_source_partition(row),
-                )
-                .map_err(|error| error.with_context(&source.location(record.line)))?;
+            // From then on, the source can read the next batch while one is being checked.
+            if self.buffer.is_none() {
+                let name = source.name().to_string();
+                for_each_batch(source, |batch| self.add_batch(&name, batch, &mut placements))?;
+                break;
             }
         }
 

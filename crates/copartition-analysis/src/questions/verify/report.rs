@@ -11,10 +11,11 @@ use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::health::{CheckCommand, FindingKind};
 use crate::inference::Verdict;
 use crate::key::HashedForm;
+use crate::observed::KeyEstimate;
 use crate::questions::identify::Identification;
 use crate::report::{
-    MAX_SHOWN_KEYS, Report, ReportBlock, Severity, Table, TableColumn, TableRow, format_key_count,
-    format_percent, format_time, shell_quote, truncate_for_display,
+    MAX_SHOWN_KEYS, Report, ReportBlock, Severity, Table, TableColumn, TableRow, format_percent,
+    format_time, shell_quote, truncate_for_display,
 };
 use crate::status::Status;
 
@@ -107,12 +108,10 @@ impl Verified {
         }
         let Some(split) = self.health.finding(FindingKind::SplitKeys) else { return };
 
-        let keys = format_key_count(split.keys);
+        let keys = KeyEstimate { count: split.keys, is_estimate: split.estimated }.describe();
         let are = if split.keys == 1 { "is" } else { "are" };
-        let at_least = if self.is_sampled { "at least " } else { "" };
-        let warning = format!(
-            "{at_least}{keys} {are} split: the old and new records are on different partitions"
-        );
+        let warning =
+            format!("{keys} {are} split: the old and new records are on different partitions");
         report.add_facts([("warning", warning)]);
         report.add_next_step(
             "see the impact of the split keys, and the steps to repair them",
@@ -135,7 +134,10 @@ impl Verified {
             ("misplaced", with_share(wrong_records)),
             ("unassigned", format!("{unassigned_records} (any partition is correct)")),
             ("null key", self.totals.null_key_records.to_string()),
-            ("keys", keys.to_string()),
+            (
+                "keys",
+                KeyEstimate { count: keys, is_estimate: self.totals.keys_estimated }.to_string(),
+            ),
             (
                 "partitioner",
                 self.totals.resolved_to.clone().unwrap_or(self.totals.partitioner.into()),

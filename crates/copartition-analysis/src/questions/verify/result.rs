@@ -32,8 +32,7 @@ pub struct Verified {
     /// The other partitioner that wrote the whole topic, which is then consistent in itself; null
     /// if there is none.
     pub written_by: Option<&'static str>,
-    /// The ids that are written in two ways, among a sample of the keys. They do not fail the
-    /// check.
+    /// The ids that are written in two ways. They do not fail the check.
     pub two_encodings: Vec<TwoEncodings>,
     /// The ids that differ only in letter case or in leading zeros. That may be intentional, so it
     /// is not a fault.
@@ -45,9 +44,6 @@ pub struct Verified {
     /// Whether a history without times allows the stale partition count of a producer.
     #[serde(skip)]
     pub(super) allows_stale_count: bool,
-    /// Whether `health` knows only a sample of the keys.
-    #[serde(skip)]
-    pub(super) is_sampled: bool,
     /// A better value for `--history`, if the records show one.
     #[serde(skip)]
     pub(super) suggested_history: Option<String>,
@@ -98,8 +94,11 @@ pub struct VerifiedTotals {
     #[serde(flatten, serialize_with = "deprecated::unassigned_records")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub unassigned_records: u64,
-    /// The number of distinct keys checked; an estimate above a million.
+    /// The number of distinct keys checked.
     pub keys: usize,
+    /// True if `keys` is an estimate, because there were too many keys; otherwise absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub keys_estimated: bool,
     /// Whether the number of wrong records is within the limit. Null if too few keys were checked,
     /// if records could not be read, if a dump shows decoded keys, or if a history without times
     /// allows a stale partition count.

@@ -26,9 +26,10 @@ pub use self::result::{WatchFinding, WatchTotals, WrongRecords};
 use self::sample::{MAX_INFERENCE_KEYS, MAX_REPEATED_P_VALUE, TopicSample};
 use crate::arguments::PartitionCountPeriod;
 use crate::forms::HashedFormVotes;
-use crate::health::is_broadcast_key;
 use crate::inference::infer;
-use crate::key::{HashedForm, HashedInputEvidence, KeyDisplay, ShownKey, assigned_partition};
+use crate::key::{
+    HashedForm, HashedInputEvidence, KeyDisplay, ShownKey, assigned_partition, is_broadcast_key,
+};
 use crate::observed::{ObservedTopic, PartitionSpread};
 use crate::questions::identify::{describe_inference, describe_wrong_keyless_records};
 use crate::questions::verify::Mismatch;

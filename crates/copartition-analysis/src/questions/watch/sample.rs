@@ -1,8 +1,9 @@
 //! A bounded sample of all records of a watched topic, including the right ones.
 //!
 //! It has three uses: inferring the topic's own partitioner (`watch -P auto`), finding the source
-//! topics of dead letters, and choosing advice. The first two need a large sample. Advice needs
-//! only a small one, which matters because a cluster can have thousands of topics.
+//! topics of dead letters, and choosing advice. The first two account for every record, as
+//! `identify` does. Advice needs only a small sample, which matters because a cluster can have
+//! thousands of topics.
 //!
 //! A `Diagnosis` has three parts: the rules that placed the records (`inference`), what is wrong
 //! with the topic (`health`), and what to do about it (`advice`).
@@ -12,7 +13,7 @@ use copartition::{PartitionCount, Resolved, resolve};
 use crate::advice::Diagnosis;
 use crate::clients::common_partitioner_name;
 use crate::health::{DeadLetterSources, FindingKind};
-use crate::inference::infer;
+use crate::inference::{infer, new_checked_topic};
 use crate::observed::ObservedTopic;
 use crate::records::Batch;
 
@@ -26,7 +27,7 @@ pub(super) const MAX_REPEATED_P_VALUE: f64 = 1e-4;
 
 /// The minimum size of the small sample. Fewer keys would not show two partitioners.
 const MIN_SAMPLE_KEYS: usize = 100;
-/// The small sample's memory limit, in bytes per key on average.
+/// A sample's memory limit, in bytes per key on average.
 const MAX_BYTES_PER_KEY: usize = 1024;
 /// A failed search is repeated when the record count has grown by more than its value divided by
 /// this. A higher divisor repeats it sooner, and costs more CPU time for a topic without a known
@@ -54,7 +55,9 @@ pub(super) struct TopicSample {
 impl TopicSample {
     /// Creates an empty sample that keeps about `keys` keys while it is needed only for advice.
     pub(super) fn new(topic: &str, count: PartitionCount, keys: usize, is_searching: bool) -> Self {
-        let observed = ObservedTopic::new(count, MAX_INFERENCE_KEYS).with_name(topic);
+        let observed =
+            new_checked_topic(count, MAX_INFERENCE_KEYS, MAX_INFERENCE_KEYS * MAX_BYTES_PER_KEY)
+                .with_name(topic);
         let mut sample = Self {
             observed,
             small_sample_keys: keys.clamp(MIN_SAMPLE_KEYS, MAX_INFERENCE_KEYS),

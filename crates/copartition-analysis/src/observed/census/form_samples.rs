@@ -1,0 +1,175 @@
+//! Samples a topic's keys separately for each way in which they are serialized (stratified
+//! sampling), so that a few `long` keys are all kept among millions of text keys.
+
+use crate::key::key_form::{MAX_CLASSIFIED_KEY_BYTES, has_replacement_character, is_plain_text};
+use crate::key::spelling::find_spellings;
+use crate::key::{KeyBody, KeyForm, PrefixDetection};
+use crate::observed::occurrence::KeyOccurrence;
+use crate::observed::occurrence_list::OccurrenceList;
+use crate::observed::period::Period;
+use crate::records::{KeyTable, RecordMetadata};
+
+/// The most strata that are told apart by their schema id or JSON shape. Sequential `long`s look
+/// like hundreds of schema ids. Further keys are told apart only by their format and spelling.
+const MAX_DETAILED_STRATA: usize = 16;
+
+/// The most keys that are kept of one stratum.
+const MAX_KEYS_PER_STRATUM: usize = 4096;
+
+/// Each stratum gets the census's memory limit divided by this.
+const STRATUM_MEMORY_DIVISOR: usize = 64;
+
+/// The smallest memory limit of a stratum, in bytes.
+const MIN_STRATUM_BYTES: usize = 16 << 10;
+
+/// What the keys of one sample have in common.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Stratum {
+    form: KeyForm,
+    /// The result of [`find_spellings`].
+    spellings: u16,
+    has_replacement_character: bool,
+}
+
+impl Stratum {
+    /// Classifies a key, unless it is too long.
+    #[inline]
+    fn from_key(key: &[u8]) -> Option<Self> {
+        if key.len() > MAX_CLASSIFIED_KEY_BYTES {
+            return None;
+        }
+        if is_plain_text(key) {
+            let form = KeyForm { schema_prefix: None, body: KeyBody::Text };
+            return Some(Self { form, spellings: 0, has_replacement_character: false });
+        }
+        Some(Self {
+            form: KeyForm::detect(key, PrefixDetection::Strict),
+            spellings: find_spellings(key),
+            has_replacement_character: has_replacement_character(key),
+        })
+    }
+
+    /// Removes the properties that can have any number of values.
+    fn without_details(self) -> Self {
+        let body = match self.form.body {
+            KeyBody::Json(_) | KeyBody::Envelope(_) | KeyBody::Struct(_) => KeyBody::Json(0),
+            body => body,
+        };
+        Self { form: KeyForm { schema_prefix: None, body }, ..self }
+    }
+}
+
+/// A sample of one stratum's keys, and the totals of all its records.
+#[derive(Clone)]
+struct StratumSample {
+    stratum: Stratum,
+    keys: KeyTable<OccurrenceList>,
+    records: u64,
+    period: Option<Period>,
+}
+
+/// One sample of keys for each form and spelling. Each key has all its records.
+#[derive(Clone)]
+pub(crate) struct FormSamples {
+    samples: Vec<StratumSample>,
+    bytes_per_stratum: usize,
+}
+
+impl FormSamples {
+    pub(super) fn new(key_memory: usize) -> Self {
+        let bytes_per_stratum = (key_memory / STRATUM_MEMORY_DIVISOR).max(MIN_STRATUM_BYTES);
+        Self { samples: Vec::new(), bytes_per_stratum }
+    }
+
+    /// Adds records of a key, and returns the index of its sample, or `None` if the key is too long.
+    /// `known_index` is an earlier result for the same key.
+    #[inline]
+    pub(super) fn add(
+        &mut self,
+        key: &[u8],
+        digest: u64,
+        known_index: Option<usize>,
+        occurrences: &[KeyOccurrence],
+    ) -> Option<usize> {
+        let index = known_index.or_else(|| self.classify(key))?;
+        let sample = self.samples.get_mut(index)?;
+        for occurrence in occurrences {
+            sample.records = sample.records.saturating_add(occurrence.records);
+            if let Some(added) = Period::from_occurrences([occurrence]) {
+                sample.period = Period::spanning(sample.period.into_iter().chain([added]));
+            }
+        }
+        if sample.keys.is_digest_in_sample(digest) {
+            sample.keys.update(key, |list| list.extend(occurrences));
+        }
+        Some(index)
+    }
+
+    /// Returns the index of a key's sample, which is created if necessary.
+    #[inline]
+    fn classify(&mut self, key: &[u8]) -> Option<usize> {
+        Some(self.find(Stratum::from_key(key)?).unwrap_or_else(|stratum| {
+            let keys = KeyTable::new(MAX_KEYS_PER_STRATUM, self.bytes_per_stratum);
+            self.samples.push(StratumSample { stratum, keys, records: 0, period: None });
+            self.samples.len() - 1
+        }))
+    }
+
+    /// Returns the index of the sample for a key's stratum, or else the stratum of the sample that
+    /// is missing.
+    #[inline]
+    fn find(&self, stratum: Stratum) -> Result<usize, Stratum> {
+        let position = |wanted: Stratum| {
+            self.samples.iter().position(|sample| sample.stratum == wanted).ok_or(wanted)
+        };
+        match position(stratum) {
+            Err(_) if self.samples.len() >= MAX_DETAILED_STRATA => {
+                position(stratum.without_details())
+            }
+            result => result,
+        }
+    }
+
+    /// Returns the keys of all samples.
+    pub(crate) fn keys(&self) -> impl Iterator<Item = (&[u8], &[KeyOccurrence])> {
+        let entries = self.samples.iter().flat_map(|sample| sample.keys.iter());
+        entries.map(|(key, occurrences)| (key, occurrences.as_slice()))
+    }
+
+    /// Returns the keys of the strata that have fewer than `max_keys` keys in the whole topic.
+    pub(crate) fn keys_of_small_strata(
+        &self,
+        max_keys: usize,
+    ) -> impl Iterator<Item = (&[u8], &[KeyOccurrence])> {
+        let tables = self.samples.iter().map(|sample| &sample.keys);
+        let small = tables.filter(move |keys| !keys.is_sampled() && keys.len() < max_keys);
+        small.flat_map(KeyTable::iter).map(|(key, occurrences)| (key, occurrences.as_slice()))
+    }
+
+    /// Returns the longest key of each sample.
+    pub(crate) fn examples(&self) -> impl Iterator<Item = &[u8]> {
+        self.samples.iter().filter_map(|sample| {
+            sample.keys.iter().map(|(key, _)| key).max_by_key(|key| (key.len(), *key))
+        })
+    }
+
+    /// Returns the fraction that is kept of the keys that are serialized like `key`.
+    pub(crate) fn sampling_rate(&self, key: &[u8]) -> f64 {
+        self.sample_for(key).map_or(0.0, |sample| sample.keys.sampling_rate())
+    }
+
+    /// Returns the number and the time span of all records whose keys are serialized like `key`. The
+    /// result's partition has no meaning.
+    pub(crate) fn all_records(&self, key: &[u8]) -> Option<KeyOccurrence> {
+        let StratumSample { records, period, .. } = *self.sample_for(key)?;
+        let at_time = |timestamp| RecordMetadata { timestamp, ..RecordMetadata::default() };
+        let mut summary =
+            KeyOccurrence::new(0, records, at_time(period.map(|period| period.first)));
+        summary.add(0, at_time(period.map(|period| period.last)));
+        Some(summary)
+    }
+
+    fn sample_for(&self, key: &[u8]) -> Option<&StratumSample> {
+        self.samples.get(self.find(Stratum::from_key(key)?).ok()?)
+    }
+}
