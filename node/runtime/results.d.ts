@@ -1242,7 +1242,10 @@ export interface Comparison {
   readonly advice: string[];
   /** What a comparison of keys and partitions cannot show, in sentences. */
   readonly notChecked: string[];
-  /** True if these three counts come from a sample of the keys; otherwise absent. */
+  /**
+   * True if `shared_keys`, `same_partition_keys` and `split_keys` come from a sample of the keys;
+   * otherwise absent.
+   */
   readonly keysEstimated?: boolean;
 }
 

@@ -2219,7 +2219,9 @@ class Comparison(Result):
 
     @property
     def keys_estimated(self) -> bool | None:
-        """True if these three counts come from a sample of the keys; otherwise absent."""
+        """True if `shared_keys`, `same_partition_keys` and `split_keys` come from a sample of the
+        keys; otherwise absent.
+        """
         return self._given.get("keys_estimated")
 
 

@@ -11,8 +11,8 @@ use crate::observed::{ObservedTopic, Period};
 pub(crate) struct AddedPrefix {
     /// The timestamp of the first record with the prefix.
     pub(crate) since: i64,
-    /// The number of ids that occur both with and without the prefix. It is extrapolated if the keys
-    /// are sampled.
+    /// The number of ids that occur both with and without the prefix. It is extrapolated if the
+    /// keys are sampled.
     pub(crate) id_count: usize,
 }
 

@@ -34,9 +34,9 @@ impl<'a> Respeller<'a> {
 
     /// Returns other keys that may have the same id as `key`.
     ///
-    /// With the examples `{"id":7}` and the `long` 7, the text `42` gives `{"id":42}` and the `long`
-    /// 42. With the example `{"id":7,"region":"eu"}`, it gives no JSON, because the region is
-    /// unknown.
+    /// With the examples `{"id":7}` and the `long` 7, the text `42` gives `{"id":42}` and the
+    /// `long` 42. With the example `{"id":7,"region":"eu"}`, it gives no JSON, because the region
+    /// is unknown.
     pub(super) fn respell(&self, key: &[u8]) -> Vec<Vec<u8>> {
         let spellings = SPELLINGS.iter().filter(|spelling| (spelling.matches)(key));
         let mut keys: Vec<Vec<u8>> = spellings.map(|spelling| (spelling.normalize)(key)).collect();

@@ -16,8 +16,8 @@ pub(crate) const DAMAGED_KEYS_HINT: &str = "either a producer or the dump decode
      If this is a dump, check the topic itself with -b BROKER -t TOPIC. If the topic has these keys, make \
      each producer and relay pass keys on as bytes, and fill a new topic from the original source";
 
-/// Returns the number of damaged keys, or `None` if there are no replacement characters or they have
-/// another explanation.
+/// Returns the number of damaged keys, or `None` if there are no replacement characters or they
+/// have another explanation.
 ///
 /// `00 00 03 ef bf bd` among keys of four bytes is damaged. The `int` `00 ef bf bd` among them is
 /// not, and neither is a name with U+FFFD among text keys.

@@ -2,8 +2,8 @@
 //!
 //! For most topics, these are all keys. A sample of one key in 100, however, has both keys of only
 //! one duplicate id in 10,000. So the sample of a large topic gets two additions from its census:
-//! the keys of each rare form, and the *counterparts*. A counterpart is a stored key's id in another
-//! form, for which the census has a digest.
+//! the keys of each rare form, and the *counterparts*. A counterpart is a stored key's id in
+//! another form, for which the census has a digest.
 
 use std::collections::BTreeMap;
 
@@ -52,8 +52,9 @@ impl<'a> KeySet<'a> {
         Self { respeller: Some(respeller), ..set }
     }
 
-    /// Adds the plausible counterparts that cannot be looked up, for the forms with so few keys that
-    /// a sample of the digests may have none of their counterparts. Returns `None` if there are none.
+    /// Adds the plausible counterparts that cannot be looked up, for the forms with so few keys
+    /// that a sample of the digests may have none of their counterparts. Returns `None` if there
+    /// are none.
     ///
     /// Among the texts `100` to `999`, the counterpart of the `long` 500 is plausible, and that of
     /// the `long` 7 is not.

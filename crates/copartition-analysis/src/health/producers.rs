@@ -241,8 +241,8 @@ impl Health {
             };
         }
 
-        // A sample cannot show that no key repeats, unless `TooManyKeys` will add that doubt. Nor can
-        // distinct keys whose inner keys may repeat.
+        // A sample cannot show that no key repeats, unless `TooManyKeys` will add that doubt. Nor
+        // can distinct keys whose inner keys may repeat.
         let are_keys_unique = self.repeated_key_count == 0
             && !observed.is_only_sample_counted()
             && inference
@@ -418,8 +418,8 @@ fn combined_activity<'a>(components: impl Iterator<Item = &'a Part>) -> Option<A
 /// Counts the keys with a misplaced tombstone in a topic that has too many keys to see whether they
 /// have values elsewhere. Returns 0 for any other topic.
 ///
-/// If all misplaced records are tombstones, their producer writes no values, so it must be trying to
-/// delete those of another producer. If any is a value, this returns 0.
+/// If all misplaced records are tombstones, their producer writes no values, so it must be trying
+/// to delete those of another producer. If any is a value, this returns 0.
 fn count_misplaced_tombstones(observed: &ObservedTopic, inference: &Inference) -> usize {
     let Some(main) = inference.components.first() else { return 0 };
     if !observed.are_key_counts_estimated() {

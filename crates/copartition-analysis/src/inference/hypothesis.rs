@@ -38,8 +38,9 @@ impl Hypothesis {
         Self { partition_count, ..self }
     }
 
-    /// Returns the hypothesis in the form in which a large topic's records are checked against it. A
-    /// Kafka Streams rule becomes murmur2 of the inner key, so that the two count as one proposal.
+    /// Returns the hypothesis in the form in which a large topic's records are checked against it.
+    /// A Kafka Streams rule becomes murmur2 of the inner key, so that the two count as one
+    /// proposal.
     pub(super) fn to_proposal(self) -> Proposal {
         let (form, rule) =
             window_form(self.rule).zip(Rule::named("murmur2")).unwrap_or((self.form, self.rule));

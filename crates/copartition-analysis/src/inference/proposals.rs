@@ -1,8 +1,8 @@
 //! Proposes the rules against which every record of a large topic is checked while it is read.
 //!
-//! This test is quicker and more generous than the inference, because a needless proposal costs only
-//! time. It must also work on the start of an input that is sorted by partition, where all keys are
-//! on one partition.
+//! This test is quicker and more generous than the inference, because a needless proposal costs
+//! only time. It must also work on the start of an input that is sorted by partition, where all
+//! keys are on one partition.
 
 use copartition::PartitionCount;
 

@@ -178,8 +178,8 @@ pub(crate) fn is_text(bytes: &[u8]) -> bool {
         || std::str::from_utf8(bytes).is_ok_and(|text| text.chars().all(is_allowed))
 }
 
-/// Returns whether a key is certainly [`KeyBody::Text`] without a special spelling, as `user-42` is.
-/// This is a shortcut for the usual keys, and is false for `User-42`, `007` and `{"id":42}`.
+/// Returns whether a key is certainly [`KeyBody::Text`] without a special spelling, as `user-42`
+/// is. This is a shortcut for the usual keys, and is false for `User-42`, `007` and `{"id":42}`.
 #[inline]
 pub(crate) fn is_plain_text(key: &[u8]) -> bool {
     // Groups of eight bytes without an early exit let the compiler use SIMD instructions.

@@ -61,8 +61,8 @@ impl ObservedTopic {
         self.census().is_some() && !self.is_every_key_tracked()
     }
 
-    /// Returns whether the counts of keys and records describe only a sample of the keys: the source
-    /// skipped the others, or they were dropped without a census.
+    /// Returns whether the counts of keys and records describe only a sample of the keys: the
+    /// source skipped the others, or they were dropped without a census.
     pub(crate) fn is_only_sample_counted(&self) -> bool {
         self.is_source_sampled() || (self.is_sampled() && self.census().is_none())
     }
@@ -136,8 +136,8 @@ impl ObservedTopic {
             || self.census().is_some_and(|census| census.split_keys.is_sampled())
     }
 
-    /// Converts a count among the results of [`split_keys`](Self::split_keys) to one among all split
-    /// keys.
+    /// Converts a count among the results of [`split_keys`](Self::split_keys) to one among all
+    /// split keys.
     pub(crate) fn extrapolate_split_keys(&self, count: usize) -> usize {
         if count == 0 || !self.are_split_keys_sampled() {
             return count;
@@ -187,7 +187,8 @@ impl ObservedTopic {
             return KeyEstimate { count: in_sample, is_estimate: false };
         }
 
-        // The sample has too few keys of a rare producer, but the representatives have most of them.
+        // The sample has too few keys of a rare producer, but the representatives have most of
+        // them.
         let known_keys: HashSet<&[u8]> = self
             .representatives()
             .filter(|(key, occurrence)| predicate(key, occurrence.partition))

@@ -131,6 +131,11 @@ impl ObservedTopic {
         self
     }
 
+    /// Discards the census, so that all counts describe the sample of the keys.
+    pub(crate) fn without_census(self) -> Self {
+        Self { census: None, census_options: None, ..self }
+    }
+
     /// Sets the topic's name, for records that are added without a source.
     pub(crate) fn with_name(mut self, name: &str) -> Self {
         self.metadata.name = name.into();
@@ -185,8 +190,8 @@ impl ObservedTopic {
         Ok(())
     }
 
-    /// Loads what is stored about the keys from `row` on into the CPU cache. Call this before adding
-    /// each row of a batch.
+    /// Loads what is stored about the keys from `row` on into the CPU cache. Call this before
+    /// adding each row of a batch.
     #[inline]
     pub(crate) fn prefetch(&self, batch: &Batch, row: usize) {
         let Some(keys) = batch.keys_to_prefetch(row) else { return };

@@ -68,7 +68,8 @@ impl<V: Copy + Default> KeyDigestMap<V> {
         digest.leading_zeros() >= self.min_leading_zeros
     }
 
-    /// Returns the position of the slot with this digest, or else of the free slot where it belongs.
+    /// Returns the position of the slot with this digest, or else of the free slot where it
+    /// belongs.
     #[inline]
     fn find_position(&self, digest: u64) -> usize {
         let mut position = self.first_position(digest);

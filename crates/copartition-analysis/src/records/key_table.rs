@@ -81,8 +81,8 @@ impl<V: Default + HeapBytes> KeyTable<V> {
     }
 
     /// Updates a key's value like [`update`](Self::update), but drops no key. If the table [is over
-    /// its limit](Self::is_over_limit) afterwards, the caller can still read all keys, and must then
-    /// shrink or discard the table.
+    /// its limit](Self::is_over_limit) afterwards, the caller can still read all keys, and must
+    /// then shrink or discard the table.
     #[inline]
     pub(crate) fn update_without_shrinking(&mut self, key: &[u8], modify: impl FnOnce(&mut V)) {
         if !self.is_in_sample(key) {

@@ -37,8 +37,6 @@ impl Trial<'_> {
         let kinds = |output: &CommandOutput| output.array_field("/findings", "kind");
         let is_same = kinds(&identify)? == kinds(&self.identify)?
             && have_same(&identify, &self.identify, &["/partitioner"])?;
-        if !is_same || identify.exit_code != self.identify.exit_code {
-        }
         // Rules with few keys are significant or not by a small margin, which a sample can tip.
         self.record_budgeted(1.0, "little memory: the findings are the same", true, is_same);
 

@@ -81,8 +81,8 @@ impl FormSamples {
         Self { samples: Vec::new(), bytes_per_stratum }
     }
 
-    /// Adds records of a key, and returns the index of its sample, or `None` if the key is too long.
-    /// `known_index` is an earlier result for the same key.
+    /// Adds records of a key, and returns the index of its sample, or `None` if the key is too
+    /// long. `known_index` is an earlier result for the same key.
     #[inline]
     pub(super) fn add(
         &mut self,
@@ -158,8 +158,8 @@ impl FormSamples {
         self.sample_for(key).map_or(0.0, |sample| sample.keys.sampling_rate())
     }
 
-    /// Returns the number and the time span of all records whose keys are serialized like `key`. The
-    /// result's partition has no meaning.
+    /// Returns the number and the time span of all records whose keys are serialized like `key`.
+    /// The result's partition has no meaning.
     pub(crate) fn all_records(&self, key: &[u8]) -> Option<KeyOccurrence> {
         let StratumSample { records, period, .. } = *self.sample_for(key)?;
         let at_time = |timestamp| RecordMetadata { timestamp, ..RecordMetadata::default() };

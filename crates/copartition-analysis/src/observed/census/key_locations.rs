@@ -202,8 +202,8 @@ impl KeyLocations {
         self.packed.reserve(key_count);
     }
 
-    /// Replaces the location of the key with this digest by the result of `modify`, which gets `None`
-    /// for a new key. Returns `false` without calling it if the key is outside the sample.
+    /// Replaces the location of the key with this digest by the result of `modify`, which gets
+    /// `None` for a new key. Returns `false` without calling it if the key is outside the sample.
     #[inline]
     pub(super) fn update(
         &mut self,

@@ -107,8 +107,8 @@ impl PossibleKey {
         self.has_repeating_values() && self.amount_likelihood == AmountLikelihood::Unlikely
     }
 
-    /// Returns whether the values would look like ids if later events repeated them. That is true of
-    /// `customer_id` while each customer has had one event, and not of `occurred_at`.
+    /// Returns whether the values would look like ids if later events repeated them. That is true
+    /// of `customer_id` while each customer has had one event, and not of `occurred_at`.
     pub(super) fn may_be_id_that_repeats_later(&self) -> bool {
         self.is_nearly_unique()
             && self.made_from != Some(MadeFrom::Time)

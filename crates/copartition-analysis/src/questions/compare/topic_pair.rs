@@ -154,14 +154,15 @@ impl<'a> TopicPair<'a> {
                 },
                 description,
             };
+            let total = self.to_estimate(shared);
             let description =
-                format!("{} of {shared} are on the same partition in both", self.to_estimate(same));
+                format!("{} of {total} are on the same partition in both", self.to_estimate(same));
             outcomes.push((Checked::SharedKeys, to_outcome(same == shared, description)));
 
             let description = match split_keys {
                 0 if self.comparison.has_unchecked_keys => "none in a sample".into(),
                 0 => "none".into(),
-                split => format!("{} of {shared} shared keys", self.to_estimate(split)),
+                split => format!("{} of {total} shared keys", self.to_estimate(split)),
             };
             outcomes.push((Checked::SplitKeys, to_outcome(split_keys == 0, description)));
         }
@@ -282,8 +283,9 @@ impl<'a> TopicPair<'a> {
                 match shared {
                     1 => "the one shared key is".into(),
                     _ => format!(
-                        "{} of {shared} shared keys{sample} are",
-                        self.to_estimate(shared - same)
+                        "{} of {} shared keys{sample} are",
+                        self.to_estimate(shared - same),
+                        self.to_estimate(shared)
                     ),
                 }
             ),

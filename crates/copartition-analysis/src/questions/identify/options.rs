@@ -12,7 +12,8 @@ use crate::observed::ObservedTopic;
 use crate::records::{Coverage, RecordSource};
 
 /// The memory for the digests of keys, in bytes, unless the user sets a limit. It is enough for
-/// 458,752 keys. The rules are found and counted without digests, and a larger table is much slower.
+/// 458,752 keys. The rules are found and counted without digests, and a larger table is much
+/// slower.
 const DEFAULT_DIGEST_MEMORY: usize = 8 << 20;
 
 /// The options of `identify`, which finds the partitioners that wrote a topic.

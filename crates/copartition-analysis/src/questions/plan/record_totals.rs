@@ -1,7 +1,7 @@
 //! Counts the moved and the misplaced records of a topic whose keys do not fit in memory.
 //!
-//! A sample of the keys would miss a busy key or a rare producer. So each record is counted as it is
-//! read, with the partitioners that are known by then.
+//! A sample of the keys would miss a busy key or a rare producer. So each record is counted as it
+//! is read, with the partitioners that are known by then.
 
 use copartition::Placement;
 

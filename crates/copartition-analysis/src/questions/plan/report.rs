@@ -319,7 +319,7 @@ pub(super) fn format_headline(
         return format!("{}: cannot tell which keys move", counts.describe_misplaced(partitioner));
     }
     let sample_note = if sampled { " in a sample" } else { "" };
-    let about = if counts.records_estimated { "about " } else { "" };
+    let estimate_note = if counts.records_estimated { " (estimated)" } else { "" };
     if moved_keys == 0 && counts.elsewhere_records > 0 {
         return format!(
             "no key{sample_note} moves, but {}",
@@ -332,7 +332,7 @@ pub(super) fn format_headline(
     let record_percent = format_percent(moved_records as f64 / keyed_records.max(1) as f64);
     format!(
         "{moved_keys} of {keys} keys{sample_note} {verb} ({key_percent}), affecting \
-         {about}{record_percent} of the keyed records"
+         {record_percent} of the keyed records{estimate_note}"
     )
 }
 

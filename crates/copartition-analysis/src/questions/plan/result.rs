@@ -124,8 +124,8 @@ pub struct PlanCounts {
     /// The number of records that are neither where the old partitioner puts them, nor where a new
     /// partitioner does. They were written with another partitioner or partition count.
     pub elsewhere_records: u64,
-    /// Whether there were too many keys, so that only a sample was kept. If so, keys, moved_keys, the
-    /// flows and the list of moved keys describe the sample.
+    /// Whether there were too many keys, so that only a sample was kept. If so, keys, moved_keys,
+    /// the flows and the list of moved keys describe the sample.
     pub sampled: bool,
     /// True if moved_records and elsewhere_records are estimates; otherwise absent.
     #[serde(skip_serializing_if = "std::ops::Not::not")]

@@ -1,8 +1,8 @@
 //! The `split-keys` question: finds the keys of a topic that are on more than one partition.
 //!
-//! This needs no partitioner. If the keys do not fit in memory, their digests still show each split.
-//! If those do not fit either, the topic passes only if one rule explains every record: a rule gives
-//! each key one partition.
+//! This needs no partitioner. If the keys do not fit in memory, their digests still show each
+//! split. If those do not fit either, the topic passes only if one rule explains every record: a
+//! rule gives each key one partition.
 //!
 //! An *occurrence* summarizes a key's records on one partition. In the result, `lies_on` lists a
 //! key's partitions, and `undead` marks a key whose tombstone is newer than a value on another
@@ -31,7 +31,7 @@ use crate::records::{Coverage, RecordSource};
 pub struct SplitKeysOptions {
     /// The memory limit for keys, in bytes; [`DEFAULT_KEY_MEMORY`] by default.
     pub key_memory: Option<usize>,
-    /// The maximum number of keys to keep; by default all that fit in `key_memory`.
+    /// The maximum number of keys to count and list, for the deprecated `--most-keys`.
     pub max_keys: Option<usize>,
     /// How keys are shown.
     pub key_display: KeyDisplay,
@@ -65,7 +65,20 @@ impl Analysis for SplitKeysAnalysis {
     }
 
     fn finish(self) -> Result<SplitKeys, Error> {
-        Ok(find_split_keys(&self.observed, &self.options.key_display))
+        let Self { options, observed } = self;
+        let mut whole = find_split_keys(&observed, &options.key_display);
+        if options.max_keys.is_none_or(|max_keys| whole.totals.keys <= max_keys) {
+            return Ok(whole);
+        }
+
+        // With `max_keys`, the counts describe the sample. It passes only if the whole topic does.
+        if whole.totals.passed == Some(true) && whole.totals.misplaced_records == Some(0) {
+            whole.totals.keys = observed.key_count();
+            return Ok(whole);
+        }
+        let mut sample = find_split_keys(&observed.without_census(), &options.key_display);
+        sample.totals.misplaced_records = whole.totals.misplaced_records;
+        Ok(sample)
     }
 }
 

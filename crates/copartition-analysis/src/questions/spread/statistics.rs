@@ -58,7 +58,7 @@ fn describe_uniformity_test(test: &HashChance, partition_count: u32, total_keys:
     };
 
     let tested_keys = if test.keys < total_keys {
-        format!("{} of {total_keys} keys", test.keys)
+        format!("the {} tested keys, out of {total_keys},", test.keys)
     } else if total_keys == 1 {
         "1 key".into()
     } else {
