@@ -1,5 +1,5 @@
-//! Keeps the CLI usable under a memory limit. A failed allocation prints a hint and exits with
-//! status 2, where Rust would abort the process.
+//! Adjusts the system allocator. Large blocks get huge pages. A failed allocation prints a hint and
+//! exits with status 2, where Rust would abort the process.
 
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::io::{self, Write};
@@ -35,20 +35,20 @@ unsafe impl GlobalAlloc for ExitOnOomAllocator {
     #[inline]
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         // SAFETY: the caller guarantees that `layout` has a non-zero size.
-        exit_if_null(unsafe { System.alloc(layout) })
+        prepare(unsafe { System.alloc(layout) }, layout.size())
     }
 
     #[inline]
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
         // SAFETY: the caller guarantees that `layout` has a non-zero size.
-        exit_if_null(unsafe { System.alloc_zeroed(layout) })
+        prepare(unsafe { System.alloc_zeroed(layout) }, layout.size())
     }
 
     #[inline]
     unsafe fn realloc(&self, block: *mut u8, layout: Layout, new_size: usize) -> *mut u8 {
         // SAFETY: the caller guarantees that this allocator, and therefore `System`, allocated
         // `block` with `layout`, and that `new_size` is non-zero and does not overflow `isize`.
-        exit_if_null(unsafe { System.realloc(block, layout, new_size) })
+        prepare(unsafe { System.realloc(block, layout, new_size) }, new_size)
     }
 
     #[inline]
@@ -75,3 +75,31 @@ fn exit_out_of_memory() -> ! {
     let _ = io::stderr().write_all(message);
     std::process::exit(2)
 }
+
+/// The smallest block, in bytes, for which huge pages are requested. One such page has 2 MiB.
+const MIN_BYTES_FOR_HUGE_PAGES: usize = 4 << 20;
+
+/// Handles the system allocator's result for a block of `size` bytes, and returns the block.
+#[inline]
+fn prepare(block: *mut u8, size: usize) -> *mut u8 {
+    let block = exit_if_null(block);
+    if size >= MIN_BYTES_FOR_HUGE_PAGES {
+        request_huge_pages(block, size);
+    }
+    block
+}
+
+/// Asks Linux for transparent huge pages, which save most page faults and TLB misses in the large
+/// hash tables. It is only a hint, so a failure is ignored.
+#[cfg(all(target_os = "linux", target_env = "gnu"))]
+#[cold]
+fn request_huge_pages(block: *mut u8, size: usize) {
+    // SAFETY: `sysconf` has no preconditions.
+    let page_size = unsafe { libc::sysconf(libc::_SC_PAGESIZE) };
+    let offset = block.addr() % page_size.max(1) as usize;
+    // SAFETY: this advice changes neither the contents nor the protection of any memory.
+    unsafe { libc::madvise(block.wrapping_sub(offset).cast(), offset + size, libc::MADV_HUGEPAGE) };
+}
+
+#[cfg(not(all(target_os = "linux", target_env = "gnu")))]
+fn request_huge_pages(_block: *mut u8, _size: usize) {}
