@@ -19,8 +19,8 @@ use crate::digest::digest;
 use crate::error::Error;
 use crate::limits::{DEFAULT_KEY_MEMORY, IDENTIFY_KEY_MEMORY, MAX_COUNTED_PARTITIONS};
 use crate::records::{
-    Batch, Coverage, KeyTable, LabelInterner, LineError, Record, RecordMetadata, RecordSource,
-    checked_add_records, for_each_batch, partition_range_error,
+    Batch, Coverage, KeyTable, LabelInterner, Record, RecordMetadata, RecordSource,
+    checked_add_records, partition_range_error,
 };
 
 /// The memory limit, in bytes, for the copy that [`ObservedTopic::map_keys`] makes. The copy exists
@@ -160,14 +160,16 @@ impl ObservedTopic {
             for label in source.info().labels.iter().skip(label_indexes.len()) {
                 label_indexes.push(intern_label(&mut self.labels, label));
             }
-            self.try_add_batch(&batch, &label_indexes)
-                .map_err(|error| error.into_located_error(source))?;
+            self.count_dead_letters(&batch);
 
-            // Either all records of a source have labels, or none has. Without them, the source is
-            // not needed to process a batch, and so can read the next one meanwhile.
-            if !batch.is_empty() && label_indexes.is_empty() {
-                for_each_batch(source, |batch| self.try_add_batch(batch, &[]))?;
-                break;
+            for (row, mut record) in batch.records().enumerate() {
+                self.prefetch(&batch, row);
+                record.metadata.label = record
+                    .metadata
+                    .label
+                    .and_then(|label| label_indexes.get(label as usize).copied());
+                self.add_record(&record)
+                    .map_err(|error| error.with_context(&source.location(record.line)))?;
             }
         }
 
@@ -177,27 +179,15 @@ impl ObservedTopic {
         Ok(())
     }
 
-    /// Validates and adds the records of a batch. `label_indexes` maps their labels to indexes of
-    /// `self.labels`.
-    fn try_add_batch(&mut self, batch: &Batch, label_indexes: &[u32]) -> Result<(), LineError> {
-        self.count_dead_letters(batch);
-        for (row, mut record) in batch.records().enumerate() {
-            self.prefetch(batch, row);
-            record.metadata.label =
-                record.metadata.label.and_then(|label| label_indexes.get(label as usize).copied());
-            self.add_record(&record).map_err(LineError::at_line(record.line))?;
-        }
-        Ok(())
-    }
-
     /// Loads what is stored about the keys from `row` on into the CPU cache. Call this before
     /// adding each row of a batch.
     #[inline]
     pub(crate) fn prefetch(&self, batch: &Batch, row: usize) {
         let Some(keys) = batch.keys_to_prefetch(row) else { return };
-        self.keys.prefetch(keys.clone());
-        if let Some(census) = &self.census {
-            census.locations.prefetch(keys);
+        match &self.census {
+            // The sample beside a census is small enough to stay in the cache.
+            Some(census) => census.locations.prefetch(keys),
+            None => self.keys.prefetch(keys),
         }
     }
 

@@ -184,10 +184,7 @@ impl Batch {
     /// Rows are prefetched in groups of [`KEYS_PER_PREFETCH`]. This returns the group's keys for
     /// its first row, and `None` for its other rows.
     #[inline]
-    pub(crate) fn keys_to_prefetch(
-        &self,
-        row: usize,
-    ) -> Option<impl Iterator<Item = &[u8]> + Clone> {
+    pub(crate) fn keys_to_prefetch(&self, row: usize) -> Option<impl Iterator<Item = &[u8]>> {
         if !row.is_multiple_of(KEYS_PER_PREFETCH) {
             return None;
         }

@@ -97,23 +97,42 @@ impl<V: Copy + Default> KeyDigestMap<V> {
         }
     }
 
-    /// Makes room for `key_count` keys in total, so that at most half of the slots are used, as far
-    /// as the limit allows.
+    /// Makes room for `key_count` keys in total, so that at most two thirds of the slots are used,
+    /// as far as the limit allows.
     #[inline]
     pub(crate) fn reserve(&mut self, key_count: usize) {
+        let needed = key_count + key_count / 2;
         // The map briefly holds one key more than its limit, and still needs a free slot then.
         let max_slots = self.max_keys.saturating_add(self.max_keys / 7 + 2);
-        if key_count > self.slots.len() / 2 && self.slots.len() < max_slots {
-            let wanted = (2 * key_count).next_power_of_two();
-            // A last small step would need the memory of two almost full-sized tables at once.
-            self.resize(if wanted > max_slots / 2 { max_slots } else { wanted });
+        if needed > self.slots.len() && self.slots.len() < max_slots {
+            let wanted = needed.next_power_of_two();
+            // A last small step would move all entries for little gain.
+            self.grow(if wanted > max_slots / 2 { max_slots } else { wanted });
         }
     }
 
+    /// Enlarges the table in place, so that the old and the new one never exist together.
     #[cold]
-    fn resize(&mut self, slot_count: usize) {
-        let old_slots = std::mem::replace(&mut self.slots, vec![(FREE, V::default()); slot_count]);
-        for entry in old_slots.into_iter().filter(|(digest, _)| *digest != FREE) {
+    fn grow(&mut self, slot_count: usize) {
+        let old_count = self.slots.len();
+        self.slots.reserve_exact(slot_count - old_count);
+        self.slots.resize(slot_count, (FREE, V::default()));
+
+        // Nearly every entry moves towards the end, into slots that were already visited. The few
+        // others must wait, because their probe sequences may cross slots that are yet to be freed.
+        let mut deferred = Vec::new();
+        for position in (0..old_count).rev() {
+            if let Some((digest, value)) = self.slots.get_mut(position).map(std::mem::take)
+                && digest != FREE
+            {
+                if (position..=self.find_position(digest)).contains(&self.first_position(digest)) {
+                    self.place((digest, value));
+                } else {
+                    deferred.push((digest, value));
+                }
+            }
+        }
+        for entry in deferred {
             self.place(entry);
         }
     }
