@@ -3,6 +3,7 @@
 Consumers are assigned their partitions directly, and join no group.
 """
 
+import math
 import re
 import time
 from collections.abc import Callable, Iterable, Iterator
@@ -24,8 +25,8 @@ from confluent_kafka.admin import (  # type: ignore[attr-defined]
     OffsetSpec,
 )
 
-from copartition.copy._console import CopyError, ProgressMeter
-from copartition.copy._kafka_errors import explain_denial, is_denial
+from copartition.copy._console import CopyError, ProgressMeter, print_note
+from copartition.copy._kafka_errors import explain_denial, format_connection_problem, is_denial
 from copartition.copy._login import Login
 from copartition.copy._topic import Record, Topic
 
@@ -35,6 +36,8 @@ _EARLIEST, _LATEST = OffsetSpec.earliest(), OffsetSpec.latest()  # type: ignore[
 
 # Longest wait for one attempt of an admin request, in seconds.
 _MAX_ATTEMPT_SECONDS = 10
+# If no broker has answered after this many seconds, the probable cause is printed.
+_MAX_SILENT_SECONDS = 4
 _MAX_MESSAGES_PER_BATCH = 1000
 _CERTIFICATE_ERROR = re.compile("certificate verify failed|alert (bad )?certificate")
 # Fetches are small because librdkafka decompresses a whole response at once.
@@ -56,6 +59,7 @@ class Cluster:
         self.timeout = timeout
         # The admin client's error callback appends to this list while the client is polled.
         self._errors: list[KafkaError] = []
+        self._is_first_request = True
         self.login, properties = login, login.properties
         self._config: dict[str, Any] = {
             "client.id": "copartition-copy",
@@ -265,14 +269,22 @@ class Cluster:
         """Returns a topic's id and its partition count."""
         # A broker learns of a new topic a moment after it was created.
         must_exist_by = time.monotonic() + min(3, self.timeout)
+        explain_at = math.inf
+        if self._is_first_request:
+            self._is_first_request = False
+            explain_at = time.monotonic() + min(_MAX_SILENT_SECONDS, self.timeout / 2)
 
         def describe(wait: float) -> Any:
+            nonlocal explain_at
             pending = self._admin.describe_topics(TopicCollection([name]), request_timeout=wait)
             # If the login is refused, the request only times out.
             while futures.wait([pending[name]], 0.2).not_done:
                 self._admin.poll(0)
                 if refusal := self.find_login_error(self._errors):
                     raise CopyError(f"cannot log in: {refusal}")
+                if time.monotonic() > explain_at:
+                    explain_at = math.inf
+                    self._explain_silence()
             error = pending[name].exception()
             is_missing = error and error.args[0].code() == KafkaError.UNKNOWN_TOPIC_OR_PART
             if is_missing and time.monotonic() > must_exist_by:
@@ -283,6 +295,14 @@ class Cluster:
         with explain_denial("Read", "topic", name):
             description = self._retry(f"describe {name}", describe)
         return str(description.topic_id), len(description.partitions)
+
+    def _explain_silence(self) -> None:
+        """Prints why no broker may have answered. The run goes on, since one may be starting."""
+        problem = format_connection_problem(self._errors, self.login)
+        print_note(
+            f"no answer from {self._config['bootstrap.servers']} yet: {problem}. "
+            f"Trying for {self.timeout} s (--timeout)"
+        )
 
     def _list_offsets(
         self, name: str, partition_count: int, offset_spec: Any, *, may_be_absent: bool = False

@@ -6,6 +6,7 @@ from contextlib import contextmanager
 from confluent_kafka import KafkaError, KafkaException
 
 from copartition.copy._console import CopyError
+from copartition.copy._login import Login
 
 _RESOURCE_BY_DENIAL_CODE = {
     KafkaError.TOPIC_AUTHORIZATION_FAILED: "topic",
@@ -49,6 +50,21 @@ def format_kafka_error(error: KafkaError) -> str:
     """Returns the error's text, followed by a hint if one is known for its code."""
     text, hint = error.str().rstrip("."), _HINTS.get(error.code())
     return f"{text}. {hint}" if hint else text
+
+
+def format_connection_problem(errors: list[KafkaError], login: Login) -> str:
+    """Returns the probable cause and a hint, for the errors of a client that gets no answer."""
+    causes = [error for error in errors if error.code() != KafkaError._ALL_BROKERS_DOWN]
+    reason = causes[-1].str().partition(" (after ")[0] if causes else ""
+    protocol = login.properties.get("security.protocol")
+    # librdkafka has one code for a connection that is refused and one that is closed.
+    if causes and (causes[-1].code() == KafkaError._RESOLVE or "Connect to " in reason):
+        hint = "Check the address, and that the broker is running"
+    elif protocol:
+        hint = f"Check the address, and that security.protocol={protocol} is right for its port"
+    else:
+        hint = "If the brokers need TLS or a login, add -F FILE. Otherwise check the address"
+    return f"{login.explain_error(reason) or 'the connection is closed or silent'}. {hint}"
 
 
 def is_denial(error: KafkaError) -> bool:

@@ -185,3 +185,14 @@ def test_a_damaged_store_is_refused_or_gives_the_same_certificates(secured, tmp_
         at = draw.randrange(len(whole))
         assert read(whole[:at]) == "refused"
         assert read(whole[:at] + draw.randbytes(1) + whole[at + 1 :]) in ("refused", certificates)
+
+
+@pytest.mark.parametrize("protocol", ["SASL_SSL", "SASL_PLAINTEXT"])
+def test_a_forgotten_login_file_is_named_while_the_copy_still_waits(secured, protocol):
+    command = [sys.executable, "-m", "copartition.copy", secured.address(protocol), "old", "new"]
+    with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as copier:
+        try:
+            assert "add -F FILE" in copier.stderr.readline()
+            assert copier.poll() is None
+        finally:
+            copier.kill()
