@@ -20,6 +20,7 @@ from copartition.copy._keys import format_key, key_id
 from copartition.copy._login import Login
 from copartition.copy._options import parse_options
 from copartition.copy._progress import MAX_SKIPS, Progress, Stamp, decode, encode
+from copartition.copy._rounds import MAX_BOUNDARIES, Rounds
 from copartition.copy._sorter import ExternalSorter
 from copartition.copy._topic import KEY, OFFSET, PARTITION, Record, Topic
 
@@ -165,7 +166,98 @@ def test_progress_covers_exactly_the_added_ranges_and_survives_encoding(seed: in
 def test_max_skips_fit_into_the_metadata_that_a_broker_accepts() -> None:
     skips = {0: [(2**62 + 2 * index, 2**62 + 2 * index + 1) for index in range(MAX_SKIPS + 1)]}
     stamp = Stamp("a" * 22, "b" * 22, 9999, 9999, "p" * 80, "f" * 40)
-    assert len(encode(Progress([1], [2**62], stamp, skips))[0][1]) <= 4096
+    rounds = Rounds([2**62], 2**42, 2**62, [[2**62]] * MAX_BOUNDARIES)
+    progress = Progress([2**62], [2**62], stamp, skips, deleted=2**62, lag=2**62, rounds=rounds)
+    assert len(encode(progress)[0][1]) <= 4096
+
+
+def compare_with_rounds(
+    old: str, new: str, config: dict[str, str], rounds: Rounds, *flags: str
+) -> str:
+    """Returns the findings for two topics whose progress says that everything is copied."""
+
+    def evidence(topic: Topic, rounds: Rounds) -> TopicEvidence:
+        stamp = Stamp("", "", topic.partitions, 1)
+        progress = Progress(topic.ends, topic.ends, stamp, is_exact=True, rounds=rounds)
+        return TopicEvidence(topic, decode(encode(progress)))
+
+    old_topic, old_records = make_topic(old, config)
+    new_topic, new_records = make_topic(new, config)
+    options = parse_options(["b", "old", "new", *flags])
+    comparison = Comparison(evidence(old_topic, rounds), evidence(new_topic, Rounds()), options)
+    # The key z stands for an offset that compaction has emptied.
+    comparison.run([[record for record in old_records if record[KEY] != b"z"]], [new_records])
+    return " ".join(finding.name for finding, keys in comparison.findings.items() if keys.count)
+
+
+@pytest.mark.parametrize(
+    ("old", "boundary", "new", "uncompacted", "compacted"),
+    [
+        ("a2 | a1", [1, 0], "a2 a1", "", ""),
+        ("a2 | a1", [1, 0], "a1 a2", "SPLIT_ORDER", "SPLIT_ORDER"),
+        ("a2 | a1", [1, 1], "a2 a1", "SPLIT_ORDER", "SPLIT_ORDER"),
+        ("a2 | a1", [0, 0], "a2 a1", "SPLIT_ORDER", "SPLIT_ORDER"),
+        ("a5 | a1 a2", [1, 0], "a5 a2 a1", "REORDERED", "STALE"),
+        ("a5 a3 | a2", [1, 0], "a5 a3 a2", "SPLIT_ORDER", "SPLIT_ORDER"),
+        ("a1 | a1 a2", [0, 2], "a1 a2 a1", "", ""),
+        ("a2 | a1x", [1, 0], "a2", "MISSING", "SPLIT_ORDER"),
+        ("a2 | a1x", [1, 0], "", "MISSING", ""),
+        ("a2 | z1", [1, 0], "a2 a1x", "EXTRA", ""),
+        ("a2 | . b3", [1, 0], "a2 a1 b3", "", "STALE"),
+    ],
+)
+def test_the_check_orders_a_split_key_by_round_and_then_by_time(
+    old: str, boundary: list[int], new: str, uncompacted: str, compacted: str
+) -> None:
+    rounds = Rounds(boundaries=[boundary])
+    assert compare_with_rounds(old, new, {}, rounds) == uncompacted
+    assert compare_with_rounds(old, new, COMPACT, rounds) == compacted
+
+
+def test_without_times_repeated_values_pair_by_round() -> None:
+    rounds = Rounds(boundaries=[[2, 0]])
+    assert compare_with_rounds("a2 a3v | a1", "a9 a9v a9", {}, rounds, "--allow=times") == ""
+
+
+@pytest.mark.parametrize("config", [{}, COMPACT])
+def test_only_the_order_within_a_merged_epoch_is_not_compared(config: dict[str, str]) -> None:
+    for boundaries, expected in (
+        ([[0, 0], [1, 1]], ""),
+        ([[1, 1], [2, 2]], "SPLIT_ORDER"),
+        ([[0, 1], [1, 1]], "SPLIT_ORDER"),
+    ):
+        rounds = Rounds(boundaries=boundaries, has_merged=True)
+        assert compare_with_rounds("a2 | a1", "a2 a1", config, rounds) == expected
+
+
+@pytest.mark.parametrize(
+    ("then", "current", "elapsed", "expected"),
+    [
+        (100, 100, 49, True),
+        (100, 100, 50, False),
+        (100, 999, 50, False),
+        (999, 100, 50, False),
+        (100, 100, -1, False),
+    ],
+)
+def test_tombstones_count_as_kept_for_half_of_the_lower_retention(
+    then: int, current: int, elapsed: int, expected: bool
+) -> None:
+    topic, _ = make_topic("a1", {"delete.retention.ms": str(current)})
+    assert Rounds([1], 1000, then).keeps_new_tombstones(topic, 1000 + elapsed) == expected
+
+
+def test_version_2_without_rounds_is_read_whole() -> None:
+    stored = (
+        '{"copartition": 2, "stamp": {"old_id": "a", "new_id": "b", "old_partitions": 1, '
+        '"new_partitions": 3, "partitioner": "java", "rank": "", "has_aborted": false}, '
+        '"is_exact": true, "deleted": 4, "is_unused": false, "lag": 6, "offset": 5, "end": 5, '
+        '"skips": [[7, 9]]}'
+    )
+    stamp = Stamp("a", "b", 1, 3, "java")
+    assert decode([(5, stored)]) == Progress(
+        [5], [5], stamp, {0: [(7, 9)]}, is_exact=True, deleted=4, lag=6
+    )
 
 
 @pytest.mark.parametrize("seed", range(30))

@@ -12,7 +12,8 @@ timestamps 5, 9, 7 on one partition give the sort times 5, 7, 7. This has three 
 Records are sorted twice: first by key, to compute the sort times, and then by rank.
 
 A key is split if it is on several partitions of the old topic. A record is late if the new topic
-has a newer one of its key from another partition or producer.
+has a newer one of its key from another partition or producer. If an earlier round has read that
+one, the record is merely delayed, and belongs after it (see `_rounds.py`).
 """
 
 import marshal
@@ -54,16 +55,22 @@ _ORIGIN_SHIFT = 30
 class Origin(IntEnum):
     """Where a record came from that the new topic already has.
 
-    Only a `COPIED` record counts as being from its own partition of the old topic. The records that
-    follow it there are never late, whatever their timestamps. The other origins count as another
-    partition than that of every uncopied record.
+    A `COPIED` or `EARLIER_ROUND` record counts as being from its own partition of the old topic.
+    The records that follow it there are never late, whatever their timestamps. The other origins
+    count as another partition than that of every uncopied record.
     """
 
+    # The record is before the progress's offsets, but may have arrived after an uncopied one.
     COPIED = 0
     # The record is in the old topic, in one of the progress's skipped ranges.
     SKIPPED = 1
     # Another producer wrote the record to the new topic.
     FOREIGN = 2
+    # The record reached the old topic before every uncopied one.
+    EARLIER_ROUND = 3
+
+
+_EARLIER_ROUND_BITS = Origin.EARLIER_ROUND << _ORIGIN_SHIFT
 
 
 def sort_time(rank: bytes) -> int:
@@ -100,10 +107,11 @@ class Backlog:
         self._checkpoints = [(array("q", [start]), array("q", [-_TIME_BIAS])) for start in starts]
 
         # `sort` fills these lists: split keys that their timestamps put in order, split keys whose
-        # order is uncertain, and keys with a late record.
+        # order is uncertain, keys with a late record, and keys with a delayed one.
         self.split_keys = KeyList(top)
         self.unordered_keys = KeyList(top)
         self.late_keys = KeyList(top)
+        self.delayed_keys = KeyList(top)
         # The most milliseconds by which a record is older than an earlier record of its partition.
         self.lag = 0
 
@@ -170,7 +178,7 @@ class Backlog:
             self._remaining_keys.extend(list({key_id(record[KEY]) for record in records}))
 
     def sort(self, after: bytes, *, drop_late: bool = False) -> None:
-        """Ranks the records, and finds split and late keys.
+        """Ranks the records, and finds split, late and delayed keys.
 
         Records up to the rank `after` are dropped, since an interrupted run has copied them. With
         `drop_late`, so are late records, which would overwrite a newer value.
@@ -191,7 +199,7 @@ class Backlog:
         partition_by_time: dict[int, int] = {}
         # If the new topic already has the key, this is its last timestamp from each partition.
         last_written: dict[int, int] | None = None
-        last_late_key = b""
+        last_late_key = last_delayed_key = b""
 
         done = 0
         with ProgressMeter("sorting", self.read_count) as meter:
@@ -238,6 +246,13 @@ class Backlog:
                             self.late_keys.add(key)
                         if drop_late:
                             continue
+                    if (
+                        last_written
+                        and last_delayed_key != key
+                        and _is_delayed(last_written, partition, earliest)
+                    ):
+                        last_delayed_key = key
+                        self.delayed_keys.add(key)
                     ranked.append(rank + entry[key_bytes + header_bytes :])
 
                 self._by_rank.extend(ranked)
@@ -338,11 +353,29 @@ def _is_late(last_written: dict[int, int], partition: int, time: int, *, drop_la
     """Returns whether the new topic has a newer record of a key from another partition or producer.
 
     `partition` and `time` are the old partition and the sort time of an uncopied record.
-    `last_written` has the timestamp of the key's last written record from each partition.
+    `last_written` has the timestamp of the key's last written record from each origin and
+    partition. The records of earlier rounds do not count.
     """
     if time < 0:
         return False
     if drop_late:
         # A record replaces the value before it on its partition, so it counts as at least as new.
-        time = max(time, last_written.get(partition, -1))
-    return any(time < written for other, written in last_written.items() if other != partition)
+        earlier = last_written.get(_EARLIER_ROUND_BITS | partition, -1)
+        time = max(time, last_written.get(partition, earlier))
+    return any(
+        time < written
+        for other, written in last_written.items()
+        if other != partition and other < _EARLIER_ROUND_BITS
+    )
+
+
+def _is_delayed(last_written: dict[int, int], partition: int, time: int) -> bool:
+    """Returns whether an earlier round has a newer record of a key on another partition.
+
+    The arguments are those of `_is_late`.
+    """
+    return any(
+        time < written
+        for other, written in last_written.items()
+        if other >= _EARLIER_ROUND_BITS and other != _EARLIER_ROUND_BITS | partition
+    )

@@ -1,12 +1,16 @@
 """Implements `--check`: reads both topics, compares their records and prints the verdict.
 
-The check needs no stored progress, so it also works on a copy that another tool has made.
+The check needs no stored progress, so it also works on a copy that another tool has made. Without
+it, timestamps alone give the order of a split key.
 """
+
+import time
 
 from copartition.copy._cluster import Cluster
 from copartition.copy._comparison import Comparison, Finding
 from copartition.copy._console import CopyError, format_count, print_note
 from copartition.copy._evidence import TopicEvidence
+from copartition.copy._leftovers import check_no_leftovers
 from copartition.copy._login import Login
 from copartition.copy._options import Options
 from copartition.copy._progress import Progress
@@ -22,6 +26,8 @@ def check(options: Options) -> bool:
         Login(options.new_config, [], options.new_token_command, timeout, flag) as new_login,
     ):
         source = target = Cluster(options.bootstrap, login, timeout)
+        if options.dry_run:
+            return check_no_leftovers(source, options)
         if options.new_bootstrap:
             target = Cluster(options.new_bootstrap, new_login, timeout)
         return _check(source, target, options)
@@ -29,6 +35,7 @@ def check(options: Options) -> bool:
 
 def _check(source: Cluster, target: Cluster, options: Options) -> bool:
     """Runs the check. `source` is the old topic's cluster, and `target` is the new topic's."""
+    began = time.monotonic()
     comparison = _compare(source, target, options)
     old, new = comparison.old.topic, comparison.new.topic
     failures = {finding for finding, keys in comparison.findings.items() if keys.count}
@@ -49,7 +56,13 @@ def _check(source: Cluster, target: Cluster, options: Options) -> bool:
     else:
         print(f"PASS  {new.name} has each record of {old.name} once, and each key in order")
     _print_details(comparison)
+    print(f"the check took {time.monotonic() - began:,.1f} s")
 
+    if Finding.SPLIT_ORDER in failures and not comparison.old.progress:
+        print_note(
+            "without the copy's progress, a record that was delayed until after a run looks out of "
+            "order. To check everything else, use --allow split-order"
+        )
     if failures and new.uses_log_append_time and "times" not in options.allow:
         print_note(
             f"{new.name} has message.timestamp.type=LogAppendTime, which replaces all times. "
@@ -76,6 +89,7 @@ def _print_details(comparison: Comparison) -> None:
     for finding, keys in comparison.findings.items():
         keys.show(finding.value)
     comparison.still_split.show("keys that are split in the same way in both topics")
+    comparison.unknown_order.show("not compared: the order of split keys from too many runs ago")
     comparison.outlived.show(f"{Finding.OUTLIVED.value} (it was copied, and has expired)")
 
 

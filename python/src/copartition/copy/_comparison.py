@@ -6,7 +6,8 @@ first, followed by those that only the old topic has. `_evidence.py` decides whe
 excuses a record that only one topic has.
 
 Usually every record must be in both topics, in the same order. With compaction only each key's last
-value must match. A key is split if it is on several partitions of the old topic.
+value must match. A key is split if it is on several partitions of the old topic. Its records must
+then be in the order of their epochs (see `_rounds.py`), and within an epoch of their timestamps.
 
 A record is uncopied if the stored progress of the copy from its topic is known, and does not cover
 it. In the new topic, such a record counts as another producer's.
@@ -47,13 +48,15 @@ class Comparison:
         # These keys are reported, but do not fail the check: keys that are split in the same way in
         # both topics, and keys whose copied tombstone has since expired in the old topic.
         self.still_split, self.outlived = KeyList(options.top), KeyList(options.top)
+        # Nor do split keys that are out of the order of their times within a merged epoch.
+        self.unknown_order = KeyList(options.top)
         self.key_count = 0
 
     def run(self, old: Iterable[list[Record]], new: Iterable[list[Record]]) -> None:
         """Consumes the record batches of both topics, and fills `findings`."""
         old_input, new_input = (
             PairingInput(
-                evidence.observe(batches), evidence.is_uncopied if evidence.progress else None
+                evidence.observe(batches), evidence.pairing_order if evidence.progress else None
             )
             for evidence, batches in ((self.old, old), (self.new, new))
         )
@@ -129,10 +132,11 @@ class Comparison:
         """
         findings: dict[Finding, Pair] = {}
         # Pairs come backwards, so those seen so far are later in the new topic. For each old
-        # partition, these have the offset of the previous pair and the earliest timestamp so far.
+        # partition, these have the offset of the previous pair and the lowest epoch and timestamp.
         later_offsets: dict[int, int] = {}
-        sort_times: dict[int, int] = {}
-        earliest_time = math.inf
+        sort_times: dict[int, tuple[int, int]] = {}
+        earliest_time = (math.inf, math.inf)
+        rounds, is_order_unknown = self.old.rounds, False
         new_partitions: set[int] = set()
         # Each of these is an example: a record whose partition number has changed, a record that
         # precedes an older one from another partition, and one that the old topic has deleted.
@@ -155,20 +159,26 @@ class Comparison:
                 findings[Finding.REORDERED] = pair
             later_offsets[partition] = pair.old_offset
 
-            sort_times[partition] = min(pair.time, sort_times.get(partition, pair.time))
+            epoch = rounds.epoch(partition, pair.old_offset)
+            time = epoch, pair.time
+            sort_times[partition] = min(time, sort_times.get(partition, time))
             if sort_times[partition] > earliest_time:
-                out_of_order = pair
-            earliest_time = min(earliest_time, pair.time)
+                if rounds.is_merged(epoch) and epoch == earliest_time[0]:
+                    is_order_unknown = True
+                else:
+                    out_of_order = pair
+            earliest_time = min(earliest_time, time)
 
             new_partitions.add(pair.new_partition)
             if pair.new_partition != partition:
                 moved = pair
 
-            # An expired record cannot follow a newer one that is still there.
+            # An expired record cannot follow a newer one that is still there, even if it was from
+            # the last epoch.
             if (
                 expired
                 and expired.new_partition == pair.new_partition
-                and expired.time < sort_times[partition]
+                and self._epoch_and_time(expired) < sort_times[partition]
             ):
                 findings[Finding.EXTRA] = expired
 
@@ -180,12 +190,15 @@ class Comparison:
             self.still_split.add(key)
         elif out_of_order and not findings:
             findings[Finding.SPLIT_ORDER] = out_of_order
+        elif is_order_unknown:
+            self.unknown_order.add(key)
         return findings
 
     def _judge_last_value(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
         """Requires the same last value in both topics. A tombstone equals an absent key."""
         old_lasts, new_lasts = _find_last_per_partition(pairs)
-        old, new = _find_newest(old_lasts), _find_newest(new_lasts)
+        new = self._find_newest(new_lasts)
+        old = self._find_expected_last(key, old_lasts, new)
 
         if old is None:
             if new and not new.is_tombstone and self.judge_unpaired(new):
@@ -199,11 +212,12 @@ class Comparison:
             return {finding: old} if finding else {}
 
         if not (old.is_tombstone and new.is_tombstone):
-            if new.old_partition == ABSENT and new.time > old.time and not new.is_repeated:
+            old_time, new_time = self._epoch_and_time(old), self._epoch_and_time(new)
+            if new.old_partition == ABSENT and new_time > old_time and not new.is_repeated:
                 return self._judge_newer_value(key, old, new)
             if new not in old_lasts.values():
                 return {Finding.STALE: old}
-            if new.time < old.time:
+            if new_time < old_time:
                 # The key is split, and the new topic ends with the older partition's value. The
                 # newer value may be compacted away, but it must have been copied.
                 position = old.old_partition, old.old_offset
@@ -217,6 +231,46 @@ class Comparison:
                     return {Finding.SCATTERED: last}
             self.still_split.add(key)
         return {}
+
+    def _epoch_and_time(self, pair: Pair) -> tuple[int, int]:
+        """Returns what orders a split key. A record that the old topic lacks has the last epoch."""
+        rounds, position = self.old.rounds, (pair.old_partition, pair.old_offset)
+        last_epoch = len(rounds.boundaries)
+        if pair.old_partition == ABSENT:
+            return last_epoch, pair.time
+        if self.old.awaits_next_round(*position):
+            return last_epoch + 1, pair.time
+        return rounds.epoch(*position), pair.time
+
+    def _find_newest(self, lasts: dict[int, Pair]) -> Pair | None:
+        """Returns a key's last value: the newest of its last records on each partition.
+
+        As in the order of a copy, the higher old partition wins a tie.
+        """
+        if len(lasts) < 2:
+            return next(iter(lasts.values()), None)
+        return max(
+            lasts.values(), key=lambda pair: (self._epoch_and_time(pair), pair.old_partition)
+        )
+
+    def _find_expected_last(
+        self, key: bytes, old_lasts: dict[int, Pair], new: Pair | None
+    ) -> Pair | None:
+        """Returns a key's last value in the old topic. `new` is its last value in the new topic.
+
+        In a merged epoch, any partition can have the last value, so the one that fits is chosen.
+        """
+        rounds, newest = self.old.rounds, self._find_newest(old_lasts)
+        if not rounds.has_merged:
+            return newest
+        merged = [
+            pair for pair in old_lasts.values() if rounds.is_merged(self._epoch_and_time(pair)[0])
+        ]
+        fitting = [pair for pair in merged if pair == new or (new is None and pair.is_tombstone)]
+        if newest in merged and fitting and newest not in fitting:
+            self.unknown_order.add(key)
+            return fitting[0]
+        return newest
 
     def _judge_newer_value(self, key: bytes, old: Pair, new: Pair) -> dict[Finding, Pair]:
         """Judges a key whose last record `new` is only in the new topic, and newer than `old`."""
@@ -264,11 +318,3 @@ def _find_last_per_partition(pairs: Iterator[Pair]) -> tuple[dict[int, Pair], di
         if partition != ABSENT and pair.old_offset >= old_lasts.get(partition, pair).old_offset:
             old_lasts[partition] = pair
     return old_lasts, new_lasts
-
-
-def _find_newest(lasts: dict[int, Pair]) -> Pair | None:
-    """Returns a key's last value: the newest of its last records on each partition.
-
-    As in the order of a copy, the higher old partition wins if timestamps are equal.
-    """
-    return max(lasts.values(), key=lambda pair: (pair.time, pair.old_partition), default=None)

@@ -20,7 +20,7 @@ class CopyError(Exception):
 
 
 class CannotTellError(CopyError):
-    """Keys cannot be placed, because they do not contain what the partitioner hashes."""
+    """The topics lack something that the result depends on, such as what a partitioner hashes."""
 
 
 class ProgressMeter:

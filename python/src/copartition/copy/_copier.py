@@ -6,10 +6,12 @@ finished first. `__init__.py` defines the terms, and `_backlog.py` the order of 
 
 The progress's stamp has the partitioner's name and, if a round is unfinished, the rank of its last
 copied record. The progress's `skips` are ranges beyond its offsets that need no copy. A record is
-late if the new topic has a newer one of its key from another partition or producer.
+late if the new topic has a newer one of its key from another partition or producer, and nothing
+shows which of them arrived first. `_rounds.py` describes the case in which that is known.
 """
 
 import math
+import time
 from contextlib import closing
 from dataclasses import replace
 
@@ -29,6 +31,7 @@ from copartition.copy._placement import warn_if_default_mismatches
 from copartition.copy._progress import Progress
 from copartition.copy._resume import resume
 from copartition.copy._retention import RetentionCheck
+from copartition.copy._rounds import Rounds
 from copartition.copy._topic import OFFSET, PARTITION, Record, compares_last_values
 from copartition.copy._writer import Writer, create_producer, producer_config
 
@@ -46,6 +49,11 @@ def copy(options: Options) -> None:
         _Copier(Cluster(options.bootstrap, login, options.timeout), options).run()
 
 
+def _now() -> int:
+    """Returns the time in milliseconds, which measures how long ago the last round was."""
+    return int(time.time() * 1000)
+
+
 class _Copier:
     """One run of the copier. Creating it fences other copiers and validates the stored progress.
 
@@ -55,6 +63,7 @@ class _Copier:
 
     def __init__(self, cluster: Cluster, options: Options) -> None:
         self._cluster, self._options = cluster, options
+        self._started_at = _now()
         self._old, self._new = cluster.fetch_topic(options.old), cluster.fetch_topic(options.new)
         self._writer = None if options.dry_run else Writer(cluster, self._old, self._new)
         if self._writer:
@@ -81,7 +90,7 @@ class _Copier:
             # Ranks depend on a round's ends, so an interrupted round is finished with its own ends.
             copied = self._copy_round(progress.offsets, progress.ends)
 
-        # A dry run has not advanced the progress, so it computes where the next round would start.
+        # A dry run has not advanced the offsets, so it computes where the next round would start.
         current = self._progress if self._writer else progress.advanced_to(progress.ends)
         starts = current.offsets
         copied += self._copy_round(starts, list(map(max, starts, old.ends)))
@@ -114,11 +123,33 @@ class _Copier:
                 self._require_no_late_records(backlog)
             self._report_keys(backlog, last_values_only=last_values_only)
 
+            if backlog.delayed_keys.count:
+                self._set_rounds(self._progress.rounds.with_boundary())
+
             # The stored rank applies only to the round that was interrupted.
             self._stamp = replace(self._stamp, rank="")
             if self._writer:
                 self._write_backlog(self._writer, backlog, ends)
+            self._finish_round(ends)
             return backlog.uncopied_count
+
+    def _finish_round(self, ends: list[int]) -> None:
+        """Notes that a round has reached `ends`, and stores that unless this is a dry run."""
+        rounds = self._progress.rounds
+        if ends == self._old.ends:
+            self._set_rounds(rounds.ended_at(self._old, self._started_at))
+        elif self._reverse.is_unused:
+            # These are an interrupted run's ends, which no copy back can have moved.
+            self._set_rounds(replace(rounds, ends=ends))
+
+        # This is committed even if there were no records, because a commit restarts the expiry of
+        # the group's offsets.
+        if self._writer:
+            self._progress = replace(self._progress, ends=ends, stamp=self._stamp).advanced_to(ends)
+            self._writer.commit([], lambda: self._progress, self._reverse)
+
+    def _set_rounds(self, rounds: Rounds) -> None:
+        self._progress = replace(self._progress, rounds=rounds)
 
     def _require_no_late_records(self, backlog: Backlog) -> None:
         """Raises if the new topic has a key's newer record from another partition or producer."""
@@ -137,6 +168,7 @@ class _Copier:
         """Prints the split keys and the keys with late records that sorting has found."""
         backlog.split_keys.show("split keys, put in the order of their times")
         backlog.unordered_keys.show("split keys whose order is unknown, as their times do not tell")
+        backlog.delayed_keys.show("split keys with a delayed record, put in the order of arrival")
         if last_values_only:
             backlog.late_keys.show(f"keys that keep their newer value in {self._new.name}")
         else:
@@ -204,7 +236,10 @@ class _Copier:
         # Copied records are read from the old topic, since only it shows their original partition.
         if old.partitions > 1:
             newer_from = cluster.offsets_for_time(old, oldest_time + 1)
-            for records in cluster.read(old.name, newer_from, starts):
+            round_ends = list(map(max, newer_from, self._progress.rounds.ends or newer_from))
+            for records in cluster.read(old.name, newer_from, round_ends):
+                backlog.add_already_written(records, Origin.EARLIER_ROUND)
+            for records in cluster.read(old.name, round_ends, starts):
                 backlog.add_already_written(records, Origin.COPIED)
 
         foreign_from = list(map(max, reverse.offsets, new.starts))
@@ -220,6 +255,12 @@ class _Copier:
         """Raises if the new topic has a value of a key whose tombstone expired before its copy."""
         old, new, options = self._old, self._new, self._options
         if not any(new.ends) or "expired" in options.allow:
+            return
+        # The audit reads both topics in full. The setting may have changed during this run.
+        if all(
+            self._progress.rounds.keeps_new_tombstones(topic, _now())
+            for topic in (old, self._cluster.fetch_topic(old.name))
+        ):
             return
         reverse = self._writer.reverse_progress(self._reverse) if self._writer else self._reverse
         audit = audit_progress(self._cluster, options, self._progress, reverse)
@@ -247,8 +288,3 @@ class _Copier:
                     self._reverse,
                 )
                 meter.show(pacer.count)
-
-        # Mark the round as finished. This is committed even if there were no records, because a
-        # commit restarts the expiry of the group's offsets.
-        self._progress = progress_at(ends, "")
-        writer.commit([], lambda: self._progress, self._reverse)

@@ -18,6 +18,7 @@ from collections.abc import Iterable, Iterator
 
 from copartition.copy._pairs import Pair
 from copartition.copy._progress import Progress
+from copartition.copy._rounds import Rounds
 from copartition.copy._topic import Record, Topic
 
 
@@ -28,6 +29,7 @@ class TopicEvidence:
         """Takes the progress of the copy from this topic to the other one, if it is known."""
         self.topic = topic
         self.progress = progress
+        self.rounds = progress.rounds if progress else Rounds()
         self.record_count = 0
         self.excused_count = 0
         self._deleted_offsets = sum(topic.starts)
@@ -77,6 +79,23 @@ class TopicEvidence:
         """Returns whether a record of this topic is known to be copied to the other topic."""
         progress = self.progress
         return progress is not None and progress.is_exact and progress.covers(partition, offset)
+
+    def awaits_next_round(self, partition: int, offset: int) -> bool:
+        """Returns whether a record is known to have arrived after the last round began."""
+        progress = self.progress
+        return (
+            progress is not None
+            and progress.is_exact
+            and self.is_uncopied(partition, offset)
+            and (partition >= len(progress.ends) or offset >= progress.ends[partition])
+        )
+
+    def pairing_order(self, partition: int, offset: int) -> int:
+        """Returns a byte that sorts equal records: the last epoch first, and uncopied ones last."""
+        last_epoch = len(self.rounds.boundaries)
+        if self.is_uncopied(partition, offset):
+            return last_epoch + 1
+        return last_epoch - self.rounds.epoch(partition, offset) if last_epoch else 0
 
     def must_keep(self, partition: int, offset: int) -> bool:
         """Returns whether retention.ms still keeps a record.

@@ -46,7 +46,9 @@ def parse_options(arguments: list[str]) -> Options:
         prog="python -m copartition.copy",
         description="Copies the committed records of a topic to a new one, each key to the\n"
         "partition that a partitioner gives it. Run it again, and it continues.",
-        epilog="values of --allow:\n"
+        epilog="--check with --dry-run only checks that nothing is left to copy. Use it to find\n"
+        "a producer that still writes to OLD after the others have moved to NEW.\n\n"
+        "values of --allow:\n"
         + "".join(f"  {name:13}{meaning}\n" for name, meaning in ALLOW_CHOICES.items())
         + "\nexit status: 0 done, 1 the check failed, 2 refused or an error, 3 cannot tell",
         formatter_class=argparse.RawDescriptionHelpFormatter,
@@ -73,9 +75,8 @@ def parse_options(arguments: list[str]) -> Options:
     add_list("-F", "--config", dest="config", metavar="FILE", text="the login, for Java or kcat")
     add_list("-X", dest="properties", metavar="NAME=VALUE", text="one property")
     add("--token-command", metavar="PROGRAM", help="prints a token, a space, and its expiry")
-    mode = parser.add_mutually_exclusive_group().add_argument
-    mode("--dry-run", action="store_true", help="read-only: print what a run would do")
-    mode("--check", action="store_true", help="read-only: compare the records of both topics")
+    add("--dry-run", action="store_true", help="read-only: print what a run would do")
+    add("--check", action="store_true", help="read-only: compare the records of both topics")
     add("--new-bootstrap", metavar="BOOTSTRAP", help="for --check: NEW is in this other cluster")
     add_list("--new-config", dest="new_config", metavar="FILE", text="that cluster's properties")
     add("--new-token-command", metavar="PROGRAM", help="prints that cluster's token")
@@ -95,6 +96,8 @@ def parse_options(arguments: list[str]) -> Options:
     options = Options(**vars(parser.parse_args(arguments)))
     if options.new_bootstrap and not options.check:
         parser.error("--new-bootstrap needs --check: a transaction cannot span two clusters")
+    if options.new_bootstrap and options.dry_run:
+        parser.error("--dry-run needs the progress of a copy, so it cannot have --new-bootstrap")
     if options.partitioner and options.check:
         parser.error("--check compares the content; for the partitions, use copartition verify -P")
     if (options.new_config or options.new_token_command) and not options.new_bootstrap:

@@ -39,9 +39,9 @@ _PARTITION_BYTES = 4
 _POSITION_BYTES = 12
 _ABSENT_POSITION = struct.pack(">iq", -1, -1)
 
-# Whether the record is uncopied, its inverted sort time (or 0), its position, its timestamp, and
+# The record's pairing order, its inverted sort time (or 0), its position, its timestamp, and
 # whether it is a tombstone.
-_RECORD = struct.Struct(">?Qiqq?")
+_RECORD = struct.Struct(">BQiqq?")
 _MAX_TIME = (1 << 63) - 1
 # The first two fields of a `_RECORD` only order equal records. A pair has the rest: the payload.
 _ORDER_BYTES = 9
@@ -67,10 +67,13 @@ class Pair(NamedTuple):
 
 
 class PairingInput(NamedTuple):
-    """The records of a topic, and a test of whether a partition and offset are still uncopied."""
+    """The records of a topic, and a function that gives a byte for a partition and an offset.
+
+    Among equal records, those with a lower byte are paired first.
+    """
 
     batches: Iterable[list[Record]]
-    is_uncopied: Callable[[int, int], bool] | None
+    pairing_order: Callable[[int, int], int] | None
 
 
 def pairs_by_key(
@@ -112,7 +115,7 @@ def _pack_records(side: PairingInput, options: Options) -> Iterator[list[bytes]]
     """Yields for each record the key's id, a digest of the content, and a `_RECORD`."""
     with_headers = "headers" not in options.allow
     with_times = "times" not in options.allow
-    is_uncopied, pack = side.is_uncopied, _RECORD.pack
+    pairing_order, pack = side.pairing_order, _RECORD.pack
     for records in side.batches:
         entries = []
         for key, value, headers, time, partition, offset in records:
@@ -120,10 +123,8 @@ def _pack_records(side: PairingInput, options: Options) -> Iterator[list[bytes]]
             # Version 2 of the marshal format has no object references, so equal values give equal
             # bytes.
             digest = blake2b(marshal.dumps(content, 2), digest_size=_DIGEST_BYTES).digest()
-            # Among equal records, uncopied ones sort last, so that the copied ones are paired
-            # first.
-            sorts_last = is_uncopied and is_uncopied(partition, offset)
-            record = pack(sorts_last, 0, _MAX_PARTITION - partition, ~offset, time, value is None)
+            order = pairing_order(partition, offset) if pairing_order else 0
+            record = pack(order, 0, _MAX_PARTITION - partition, ~offset, time, value is None)
             entries.append(key_id(key) + digest + record)
         yield entries
 
@@ -167,23 +168,23 @@ def _with_sort_times(tagged: Iterator[bytes]) -> Iterator[bytes]:
     """
     for key, entries in groupby(tagged, _extract_key_id):
         new_partitions = set()
-        current_partition, earliest = -1, 0
+        current_group, earliest = (-1, 0), 0
         for entry in entries:
             if entry[len(key)] == _NEW_TAG:
                 new_partitions.add(entry)
                 continue
 
             record = _RECORD.unpack(entry[-_RECORD.size :])
-            is_uncopied, _, partition, offset, time, is_tombstone = record
-            if partition == current_partition:
+            pairing_order, _, partition, offset, time, is_tombstone = record
+            if (partition, pairing_order) == current_group:
                 earliest = min(earliest, time)
             else:
-                current_partition, earliest = partition, time
+                current_group, earliest = (partition, pairing_order), time
 
             # A key that is still split in the new topic was not merged by its timestamps.
             order = _MAX_TIME - earliest if len(new_partitions) < 2 else 0
             digest = entry[-_RECORD.size - _DIGEST_BYTES : -_RECORD.size]
-            packed = _RECORD.pack(is_uncopied, order, partition, offset, time, is_tombstone)
+            packed = _RECORD.pack(pairing_order, order, partition, offset, time, is_tombstone)
             yield key + digest + packed
 
 

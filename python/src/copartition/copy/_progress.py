@@ -13,6 +13,7 @@ from bisect import bisect_left
 from dataclasses import asdict, dataclass, field, replace
 
 from copartition.copy._console import CopyError
+from copartition.copy._rounds import Rounds, decode_rounds, join_rounds
 
 # The most skipped ranges per partition that fit into an offset's metadata, for which a broker
 # accepts 4,096 bytes by default.
@@ -68,6 +69,7 @@ class Progress:
     # This is the most milliseconds by which a copied record is older than one before it on its
     # partition. None means unknown.
     lag: int | None = None
+    rounds: Rounds = field(default_factory=Rounds)
 
     def covers(self, partition: int, offset: int) -> bool:
         """Returns whether a record is before `offsets` or in `skips`. The rank is ignored."""
@@ -122,7 +124,12 @@ def encode(progress: Progress) -> list[tuple[int, str]]:
     }
     encoded = []
     for partition, (offset, end) in enumerate(zip(progress.offsets, progress.ends, strict=True)):
-        per_partition = {"offset": offset, "end": end, "skips": progress.skips.get(partition, [])}
+        per_partition = {
+            "offset": offset,
+            "end": end,
+            "skips": progress.skips.get(partition, []),
+            "rounds": progress.rounds.encode(partition),
+        }
         encoded.append((offset, json.dumps(shared | per_partition)))
     return encoded
 
@@ -151,7 +158,10 @@ def decode(committed: list[tuple[int, str]]) -> Progress | None:
     added = [0] * (len(offsets) - count)
     ends = [decoded.ends[0] for decoded in stamped]
     skips = {number: decoded.skips[0] for number, decoded in enumerate(stamped) if decoded.skips[0]}
-    return replace(first, offsets=offsets[:count] + added, ends=ends + added, skips=skips)
+    rounds = join_rounds([decoded.rounds for decoded in stamped], len(added))
+    return replace(
+        first, offsets=offsets[:count] + added, ends=ends + added, skips=skips, rounds=rounds
+    )
 
 
 def _decode_partition(offset: int, text: str) -> Progress | None:
@@ -172,6 +182,7 @@ def _decode_partition(offset: int, text: str) -> Progress | None:
         # records, so such offsets must be verified.
         is_exact, deleted = stored.get("is_exact", not is_unused), stored.get("deleted", 0)
         ends, lag = [stored["end"]], stored.get("lag")
-        return Progress([offset], ends, stamp, skips, is_exact, deleted, is_unused, lag)
+        rounds = decode_rounds(stored["rounds"]) if "rounds" in stored else Rounds()
+        return Progress([offset], ends, stamp, skips, is_exact, deleted, is_unused, lag, rounds)
     except (ValueError, KeyError, TypeError):
         return None

@@ -42,8 +42,22 @@ def resume(cluster: Cluster, old: Topic, new: Topic, options: Options) -> tuple[
             )
             progress, reverse = correct_start(old, new, start, audit, options.allow)
 
+    rounds = progress.rounds
+    if not progress.is_exact:
+        # Unverified offsets do not show which records had arrived at one moment.
+        rounds = replace(rounds, ends=[], time=0, delete_retention_ms=0)
+    elif not rounds.ends and not start.stamp.rank and reverse.is_unused:
+        # Earlier releases stored no rounds. Their offsets are the ends of a finished round, unless
+        # a copy back has moved them.
+        rounds = replace(rounds, ends=progress.offsets)
+
     verified = replace(
-        progress, stamp=start.stamp, is_exact=True, deleted=sum(new.starts), is_unused=False
+        progress,
+        stamp=start.stamp,
+        is_exact=True,
+        deleted=sum(new.starts),
+        is_unused=False,
+        rounds=rounds,
     )
     return verified, reverse
 

@@ -40,6 +40,11 @@ class Topic:
         """Whether the broker replaces each record's timestamp by the time of its arrival."""
         return self.config.get("message.timestamp.type") == "LogAppendTime"
 
+    @property
+    def delete_retention_ms(self) -> int:
+        """How long compaction keeps a tombstone, or 0 if the broker does not say."""
+        return int(self.config.get("delete.retention.ms", 0))
+
     def limit(self, name: str) -> float:
         """Returns a numeric setting, or infinity if the setting is absent or negative."""
         value = int(self.config.get(name, -1))

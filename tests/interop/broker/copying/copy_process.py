@@ -4,6 +4,7 @@ import contextlib
 import io
 import multiprocessing
 
+from copartition.copy import _copier
 from copartition.copy.__main__ import main
 from copartition.copy._cluster import Cluster
 from copartition.copy._writer import Writer
@@ -13,14 +14,14 @@ _PROCESSES = multiprocessing.get_context("forkserver")
 _PROCESSES.set_forkserver_preload(["copartition.copy._check", "copartition.copy._copier"])
 
 
-def run(arguments, at_event=lambda event: False):
+def run(arguments, at_event=lambda event: False, days_later=0):
     """Returns the exit status and the output. If `at_event` returns True, it kills the process.
 
     The events are `read TOPIC` before a topic is read, `flushed` inside of a transaction, and
-    `committed` after it.
+    `committed` after it. `days_later` advances the clock that tells how old the last run is.
     """
     ours, theirs = _PROCESSES.Pipe()
-    process = _PROCESSES.Process(target=_run, args=(arguments, theirs))
+    process = _PROCESSES.Process(target=_run, args=(arguments, theirs, days_later))
     process.start()
     theirs.close()
     try:
@@ -35,7 +36,9 @@ def run(arguments, at_event=lambda event: False):
         ours.close()
 
 
-def _run(arguments, parent):
+def _run(arguments, parent, days_later):
+    now = _copier._now
+    _copier._now = lambda: now() + days_later * 86_400_000
     read, send_offsets, commit = Cluster.read, Writer._send_offsets, Writer.commit
 
     def wait(event):

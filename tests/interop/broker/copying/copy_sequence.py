@@ -36,6 +36,9 @@ class Sequence:
         self.producer = Producer(self.lab.config | {"enable.idempotence": True, "linger.ms": 1})
         self.truth = Truth(self.lab, self.kind, self._side(4, "librdkafka"), self._side(3, "java"))
         self.delayed, self.is_in_transaction = [], False
+        self.days = 0
+        # The new topic had these keys when their delayed record arrived.
+        self.in_arrival_order = set()
         # These say what has happened to the progress.
         self.has_lost_progress = self.has_set_offsets = self.was_killed = False
         self.trimmed, self.lasting = set(), set()
@@ -94,7 +97,10 @@ class Sequence:
             partition = java(key, side.partitions) if is_other else None
             self._send(side, key, draw.choice(values), partition)
         while self.delayed and side is self.truth.old:
-            self._send(side, *self.delayed.pop())
+            key, *record = self.delayed.pop()
+            if key in self.truth.new.lasts():
+                self.in_arrival_order.add(key)
+            self._send(side, key, *record)
         self._flush()
 
     def write_all(self, side):
@@ -142,6 +148,8 @@ class Sequence:
             return is_compact and not (has_tombstones and "delete.retention.ms" in settings)
 
         wait_until(is_clean)
+        # The lowered setting stands for a day of waiting.
+        self.days += "delete.retention.ms" in settings
         # The cleaner fixes a tombstone's expiry when it first sees it.
         self.lasting.update(it for it in side.records if it.write.value is None)
         for name, (_, value) in settings.items():
@@ -187,6 +195,8 @@ class Sequence:
             self._read_and_accept(source, target, allow)
             if status == 0:
                 truth.require_copied(source, target)
+                if target is truth.new:
+                    assert all(target.value(key) == b"older" for key in self._surely_delayed())
                 return
             assert status == 2
             if re.search("Name the partitioner|Use -P|began with", printed) and partitioner:
@@ -239,8 +249,13 @@ class Sequence:
         is_trusted = self.has_lost_progress and allow & {"retention", "expired"}
         if status == 0 and not is_trusted:
             assert not truth.differences(allow), f"false PASS: {truth.differences(allow)}"
-        if status == 1 and not (self.has_lost_progress and self.kind == "compacted"):
+        needs_progress = self.kind == "compacted" or truth.overtaken
+        if status == 1 and not (self.has_lost_progress and needs_progress):
             assert not truth.is_surely_equal(), "false FAIL"
+
+    def _surely_delayed(self):
+        """Returns the keys that must end with their delayed record, without any --allow."""
+        return set() if self.has_lost_progress or self.trimmed else self.in_arrival_order
 
     def _follow(self, printed, source, target):
         """Does what a refusal says, and returns what to allow. A refusal must have a cause."""
@@ -279,7 +294,9 @@ class Sequence:
             if has_own or target is truth.old:
                 return {"retention"}
             self._start_again()
-        elif says("has newer records", because=truth.late_keys(source, target)):
+        elif says(
+            "has newer records", because=truth.late_keys(source, target) - self._surely_delayed()
+        ):
             if has_own or target is truth.old or self.draw.random() < 0.5:
                 return {"split-order"}
             self._start_again()
@@ -319,6 +336,7 @@ class Sequence:
             _, printed = self._run(truth.old, truth.new, ["--check", "--top=1000"], ())
             self._send_tombstones(truth.old, _listed("tombstone is missing", printed))
         self.story.append("  starts again")
+        self.in_arrival_order.clear()
         truth.origin, truth.new = truth.old, self._side(3, "java")
         truth.new.given_up = truth.old.seen - truth.old.writes
 
@@ -360,9 +378,13 @@ class Sequence:
         self._read_and_accept(source, self._other(source), allow)
 
     def _run(self, source, target, arguments, allow, *at_event):
+        if source is self.truth.old and "--check" not in arguments:
+            self.truth.overtaken.update(key for key, *_ in self.delayed)
         arguments = [*arguments, *(f"--allow={it}" for it in sorted(allow))]
         status, printed = copy_process.run(
-            [self.lab.bootstrap, source.name, target.name, *arguments], *at_event
+            [self.lab.bootstrap, source.name, target.name, *arguments],
+            *at_event,
+            days_later=self.days,
         )
         told = printed.replace(self.truth.old.name, "OLD").replace(self.truth.new.name, "NEW")
         self.story.append(f"  {' '.join(arguments)}: {status} {' '.join(told.split())[:500]}")

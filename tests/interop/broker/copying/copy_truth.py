@@ -79,6 +79,9 @@ class Truth:
         self.last = {}
         # The user has accepted that these keys are out of order.
         self.disordered = set()
+        # A run came between the two writes of these keys, and the older one arrived last. Their
+        # order depends on whether that run's progress has lasted, so `Sequence` checks it.
+        self.overtaken = set()
         self._consumer = KafkaConsumer(
             bootstrap_servers=lab.bootstrap,
             isolation_level="read_committed",
@@ -183,6 +186,7 @@ class Truth:
         lasts = side.lasts()
         values = {key: it.value for key, it in lasts.items()}
         wrong = {key for key, last in self.last.items() if values.get(key) != last.value}
+        wrong -= self.overtaken & values.keys()
         if side is self.old:
             # A split key's older value outlives its tombstone, whatever a copy does.
             wrong -= {key for key in self.undeleted_keys(side) if self.last[key] in side.seen}
@@ -194,7 +198,7 @@ class Truth:
             times[it.write.key, it.partition].append(it.write.time)
         return {
             key for (key, _), it in times.items() if key and any(a > b for a, b in pairwise(it))
-        }
+        } - self.overtaken
 
     def _with_true_times(self, records):
         waiting = defaultdict(list)

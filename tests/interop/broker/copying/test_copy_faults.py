@@ -133,6 +133,20 @@ def test_compaction_does_not_disturb_a_copy_but_an_expired_tombstone_stops_it(la
     assert "PASS" in lab.run(old, new, "--check")
 
 
+def test_the_check_finds_a_delete_that_a_briefly_lowered_setting_has_lost(lab):
+    config = CLEANED_AT_ONCE | {"delete.retention.ms": str(WEEK)}
+    old, new = lab.topic(1, [Record(b"k", b"v")], config), lab.topic(1, config=COMPACT)
+    lab.run(old, new)
+    lab.configure(old, "delete.retention.ms", 1)
+    expire(lab, old, b"k")
+    assert "may have expired" in lab.refusal(old, new)
+    lab.configure(old, "delete.retention.ms", WEEK)
+    cluster = Cluster(lab.bootstrap, Login(), 60)
+    wait_until(lambda: cluster.fetch_topic(old).delete_retention_ms == WEEK)
+    lab.run(old, new)
+    assert "never there: 1\n  k" in lab.run(old, new, "--check", status=1)
+
+
 def after_first_read(monkeypatch, topic, action):
     """Runs `action` when a copy has read a topic. Without -P, that would be only a sample."""
     read, actions = Cluster.read, [action]

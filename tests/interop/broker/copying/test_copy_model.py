@@ -21,6 +21,8 @@ KNOWN = {
         "plain",
         "copy old, write new, write old, copy old, copy new",
     ),
+    "a delayed record": ("plain", "delay old, copy old, write old, copy old, check old"),
+    "a delayed value": ("compacted", "delay old, copy old, write old, copy old, check old"),
     "old event times": ("retention", "write_old_times old, copy old, check old"),
     "a wrong partitioner on the way back": ("plain", "copy old, write_all new, copy_wrongly new"),
     "an expired tombstone of a split key": (

@@ -1,0 +1,195 @@
+"""The cutover: records that a run has just missed, a short second copy, and forgotten producers."""
+
+import json
+import re
+import signal
+import socket
+from unittest import mock
+
+import pytest
+from confluent_kafka import Producer
+from copy_lab import COMPACT, START, Lab, Record, after_first_transaction, numbered
+from waiting import wait_until
+
+from copartition.copy import _rounds
+from copartition.copy._cluster import Cluster
+from copartition.copy._login import Login
+
+LEFTOVERS = ("--check", "--dry-run")
+NEWER, DELAYED = Record(b"k", b"newer", 0, START + 50), Record(b"k", b"delayed", 1, START + 40)
+both_policies = pytest.mark.parametrize("config", [{}, COMPACT], ids=["plain", "compacted"])
+
+
+@pytest.fixture(scope="module")
+def lab(broker):
+    return Lab(broker.bootstrap_servers)
+
+
+def copied_topics(lab, config=None):
+    old, new = lab.topic(2, [NEWER], config), lab.topic(1, config=config)
+    lab.run(old, new, "-P", "java")
+    return old, new
+
+
+def values(lab, name):
+    return [it.value for it in lab.read(name) if it.key == b"k"]
+
+
+@both_policies
+def test_a_buffered_tombstone_follows_the_first_copy_and_going_back_works(lab, config):
+    old, new = lab.topic(2, [NEWER], config), lab.topic(1, config=config)
+    slow = Producer(lab.config | {"linger.ms": 200_000})
+    slow.produce(old, **DELAYED._replace(value=None)._asdict())
+    assert "copied 1 record" in lab.run(old, new, "-P", "java")
+    assert slow.flush(120) == 0
+    assert re.search(r"the check took \d+\.\d s", lab.run(old, new, "--check", status=1))
+    assert "would copy 1 record" in lab.run(old, new, "--dry-run")
+    assert "order of arrival: 1\n  k\n" in lab.run(old, new)
+    assert values(lab, new) == [b"newer", None]
+    lab.run(old, new, "--check")
+
+    lab.send(new, [Record(b"k", b"newest", 0, START + 60)])
+    assert "copied 1 record" in lab.run(new, old, "-P", "java")
+    lab.run(old, new, "--check")
+    lab.run(old, new, *LEFTOVERS)
+
+    # A second attempt at the migration can miss a record too.
+    lab.run(old, new)
+    lab.send(old, [DELAYED, DELAYED._replace(partition=0, timestamp=START + 41)])
+    assert "copied 2 records" in lab.run(old, new)
+    lab.run(old, new, "--check")
+
+
+def test_a_transaction_that_is_open_at_the_first_copy_is_divided_at_its_end_offsets(lab):
+    old, new = lab.topic(2, [NEWER]), lab.topic(1)
+    producer = lab.send(old, [Record(b"k", b"open", 1)], transaction=old)
+    read, pending = Cluster.read, [DELAYED]
+
+    def commit_and_read(cluster, name, *arguments, **options):
+        if name == old and pending:
+            producer.produce(old, **pending.pop()._asdict())
+            producer.commit_transaction(120)
+        return read(cluster, name, *arguments, **options)
+
+    with mock.patch.object(Cluster, "read", commit_and_read):
+        assert "copied 2 records" in lab.run(old, new, "-P", "java")
+    lab.run(old, new)
+    assert values(lab, new) == [b"open", b"newer", b"delayed"]
+    lab.run(old, new, "--check")
+
+    lab.forget(old, new)
+    assert "use --allow split-order" in lab.run(old, new, "--check", status=1)
+    lab.run(old, new, "--check", "--allow", "split-order")
+
+
+def test_records_are_delayed_past_two_interrupted_runs_and_a_new_partition(lab):
+    def interrupt():
+        with after_first_transaction(lambda: signal.raise_signal(signal.SIGINT)):
+            lab.run(old, new, "-P", "java", "--transaction-records=2", status=130)
+
+    old, new = lab.topic(2, [*numbered(0, 4), NEWER]), lab.topic(1)
+    interrupt()
+    assert "is unfinished" in lab.run(old, new, *LEFTOVERS, status=1)
+    lab.send(old, [DELAYED])
+    assert "would copy 4 records" in lab.run(old, new, "--dry-run")
+    lab.run(old, new)
+    lab.send(old, [*numbered(4, 8), Record(b"k", b"third", 0, START + 30)])
+    interrupt()
+    lab.grow(old, 3)
+    lab.send(old, [Record(b"k", b"fourth", 2, START + 20)])
+    lab.run(old, new)
+    assert values(lab, new) == [b"newer", b"delayed", b"third", b"fourth"]
+    lab.run(old, new, "--check")
+
+
+def test_more_runs_than_the_progress_has_room_for(lab, monkeypatch):
+    monkeypatch.setattr(_rounds, "MAX_BOUNDARIES", 2)
+    old, new = copied_topics(lab)
+    for run in (1, 2, 3):
+        lab.send(old, [Record(b"k", b"%d" % run, run % 2, START - run)])
+        lab.run(old, new)
+        assert ("not compared" in lab.run(old, new, "--check")) == (run == 3)
+    assert values(lab, new) == [b"newer", b"1", b"2", b"3"]
+
+
+@pytest.mark.parametrize("version", [1, 2])
+def test_a_progress_without_rounds_accepts_a_delayed_record(lab, version):
+    old, new = copied_topics(lab)
+    cluster = Cluster(lab.bootstrap, Login(), 60)
+    for source, target in ((old, new), (new, old)):
+        committed = cluster.fetch_committed(
+            f"copy-{source}-to-{target}", cluster.fetch_topic(source)
+        )
+        stored = [json.loads(text) | {"copartition": version} for _, text in committed]
+        for partition in stored:
+            del partition["rounds"]
+        lab.set_offsets(
+            source, target, [it["offset"] for it in stored], list(map(json.dumps, stored))
+        )
+    lab.send(old, [DELAYED])
+    lab.run(old, new)
+    assert values(lab, new) == [b"newer", b"delayed"]
+    lab.run(old, new, "--check")
+
+
+def test_bare_offsets_do_not_show_that_a_record_arrived_later(lab):
+    old, new = lab.topic(2, [DELAYED, NEWER]), lab.topic(1, [NEWER])
+    lab.set_offsets(old, new, [1, 0])
+    assert "--allow split-order" in lab.refusal(old, new)
+    lab.run(old, new, "--allow=split-order")
+    assert "not in the order of their times" in lab.run(old, new, "--check", status=1)
+
+
+def test_a_forgotten_record_does_not_replace_a_newer_value_that_was_copied_back(lab):
+    old, new = copied_topics(lab, COMPACT)
+    lab.send(old, [DELAYED])
+    lab.send(new, [Record(b"k", b"newest", 0, START + 60)])
+    lab.run(new, old, "-P", "java", "--allow=differences")
+    assert [it.partition for it in lab.read(old) if it.value == b"newest"] == [0]
+    assert "keep their newer value" in lab.run(old, new)
+    assert values(lab, new) == [b"newer", b"newest"]
+    lab.run(old, new, "--check")
+
+
+def test_a_forgotten_producer_is_noticed_until_its_records_are_copied(lab):
+    old, new = copied_topics(lab)
+    lab.send(new, [Record(b"moved", b"")])
+    assert lab.run(old, new, *LEFTOVERS).startswith("PASS")
+
+    producer = lab.send(old, [Record(b"forgotten", b"", 1)], transaction=old)
+    printed = lab.run(old, new, *LEFTOVERS, status=1)
+    assert "1 new record since the last copy\n  forgotten  (partition 1, offset 0)" in printed
+    assert "--allow differences" in printed
+    producer.commit_transaction(120)
+    wait_until(lambda: lab.ends(old) == [1, 2])
+    assert "copied 1 record" in lab.run(old, new, "--allow", "differences")
+    lab.run(old, new, *LEFTOVERS)
+
+    lab.send(old, [NEWER])
+    lab.delete_before(old, 0, 2)
+    assert "has deleted those records" in lab.run(old, new, *LEFTOVERS, status=1)
+    lab.forget(old, new)
+    assert "cannot tell" in lab.run(old, new, *LEFTOVERS, status=3)
+
+
+@pytest.mark.parametrize(("retention", "reads_all"), [(86_400_000, False), (1, True)])
+def test_a_second_copy_reads_everything_only_if_a_tombstone_can_have_expired(
+    lab, retention, reads_all
+):
+    old, new = copied_topics(lab, COMPACT | {"delete.retention.ms": str(retention)})
+    lab.configure(old, "delete.retention.ms", 86_400_000)
+    # The commit marker leaves an offset without a record, as the cleaner does.
+    lab.send(old, numbered(60, 61), transaction=old).commit_transaction(120)
+    wait_until(lambda: lab.ends(old) == [3, 0])
+    with mock.patch.object(Cluster, "read", autospec=True, side_effect=Cluster.read) as read:
+        assert "copied 1 record" in lab.run(old, new)
+    assert any(call.args[2][0] == 0 for call in read.call_args_list) == reads_all
+
+
+def test_a_wrong_address_is_named_before_the_timeout():
+    # A socket that does not listen keeps the port from others, and refuses connections.
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        lab = Lab(f"127.0.0.1:{closed.getsockname()[1]}")
+        first, _ = lab.run("old", "new", "--timeout=2", status=2).splitlines()
+    assert f"no answer from {lab.bootstrap}" in first and "Check the address" in first
