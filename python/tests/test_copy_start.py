@@ -11,6 +11,7 @@ from copartition.copy._correction import correct_start
 from copartition.copy._evidence import TopicEvidence
 from copartition.copy._options import Options, parse_options
 from copartition.copy._progress import MAX_SKIPS, Progress, Stamp
+from copartition.copy._rounds import Rounds
 from copartition.copy._start import ClusterState, StartPoint, decide_start
 from copartition.copy._topic import Record, Topic
 
@@ -114,3 +115,29 @@ def test_offsets_from_another_program_must_fit_the_records(offset: int, message:
             [10],
             [11],
         ]
+
+
+@pytest.mark.parametrize("value", [b"delayed", None])
+@pytest.mark.parametrize(
+    ("rounds", "undeleted"),
+    [
+        (Rounds(boundaries=[[1, 0]]), 0),
+        (Rounds(boundaries=[[0, 0], [1, 1]], has_merged=True), 0),
+        (Rounds(boundaries=[[1, 1]]), 1),
+    ],
+)
+def test_going_back_does_not_take_a_value_that_a_delayed_record_replaced_for_a_lost_delete(
+    rounds: Rounds, undeleted: int, value: bytes | None
+) -> None:
+    config = {"cleanup.policy": "compact"}
+    source, split = Topic("new", "2", config, [0], [2]), Topic("old", "1", config, [0, 0], [1, 1])
+    forward = Progress(split.ends, split.ends, STAMP, is_exact=True, rounds=rounds)
+    audit = ProgressAudit(
+        TopicEvidence(source, BACK), TopicEvidence(split, forward), make_options(), None
+    )
+    # Compaction has left only the delayed value in the copy, or nothing after a tombstone.
+    audit.run(
+        [[(b"k", value, None, 1, 0, 1)] if value else []],
+        [[(b"k", b"newer", None, 2, 0, 0), (b"k", value, None, 1, 1, 0)]],
+    )
+    assert audit.undeleted.count == undeleted

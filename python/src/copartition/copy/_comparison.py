@@ -197,8 +197,8 @@ class Comparison:
     def _judge_last_value(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
         """Requires the same last value in both topics. A tombstone equals an absent key."""
         old_lasts, new_lasts = _find_last_per_partition(pairs)
-        new = self._find_newest(new_lasts)
-        old = self._find_expected_last(key, old_lasts, new)
+        old = self._find_last_value(key, self.old, old_lasts, new_lasts)
+        new = self._find_last_value(key, self.new, new_lasts, old_lasts)
 
         if old is None:
             if new and not new.is_tombstone and self.judge_unpaired(new):
@@ -242,31 +242,28 @@ class Comparison:
             return last_epoch + 1, pair.time
         return rounds.epoch(*position), pair.time
 
-    def _find_newest(self, lasts: dict[int, Pair]) -> Pair | None:
-        """Returns a key's last value: the newest of its last records on each partition.
+    def _new_epoch_and_time(self, pair: Pair) -> tuple[int, int]:
+        """Returns what orders a key that is split in the new topic, as it is on the way back."""
+        return self.new.rounds.epoch(pair.new_partition, pair.new_offset), pair.time
 
-        As in the order of a copy, the higher old partition wins a tie.
+    def _find_last_value(
+        self, key: bytes, side: TopicEvidence, lasts: dict[int, Pair], other_lasts: dict[int, Pair]
+    ) -> Pair | None:
+        """Returns a key's last value in one topic: the newest of its last records per partition.
+
+        As in the order of a copy, the higher old partition wins a tie. In a merged epoch, any
+        partition can have the last value, so the one that fits the other topic is chosen.
         """
         if len(lasts) < 2:
             return next(iter(lasts.values()), None)
-        return max(
-            lasts.values(), key=lambda pair: (self._epoch_and_time(pair), pair.old_partition)
-        )
-
-    def _find_expected_last(
-        self, key: bytes, old_lasts: dict[int, Pair], new: Pair | None
-    ) -> Pair | None:
-        """Returns a key's last value in the old topic. `new` is its last value in the new topic.
-
-        In a merged epoch, any partition can have the last value, so the one that fits is chosen.
-        """
-        rounds, newest = self.old.rounds, self._find_newest(old_lasts)
-        if not rounds.has_merged:
-            return newest
-        merged = [
-            pair for pair in old_lasts.values() if rounds.is_merged(self._epoch_and_time(pair)[0])
+        order = self._epoch_and_time if side is self.old else self._new_epoch_and_time
+        newest = max(lasts.values(), key=lambda pair: (order(pair), pair.old_partition))
+        merged = [pair for pair in lasts.values() if side.rounds.is_merged(order(pair)[0])]
+        fitting = [
+            pair
+            for pair in merged
+            if pair in other_lasts.values() or (pair.is_tombstone and not other_lasts)
         ]
-        fitting = [pair for pair in merged if pair == new or (new is None and pair.is_tombstone)]
         if newest in merged and fitting and newest not in fitting:
             self.unknown_order.add(key)
             return fitting[0]
