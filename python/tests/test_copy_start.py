@@ -141,3 +141,16 @@ def test_going_back_does_not_take_a_value_that_a_delayed_record_replaced_for_a_l
         [[(b"k", b"newer", None, 2, 0, 0), (b"k", value, None, 1, 1, 0)]],
     )
     assert audit.undeleted.count == undeleted
+
+
+def test_going_back_without_the_rounds_does_not_copy_a_delayed_value_again() -> None:
+    config = {"cleanup.policy": "compact"}
+    source, split = Topic("new", "2", config, [0], [2]), Topic("old", "1", config, [0, 0], [1, 1])
+    audit = ProgressAudit(
+        TopicEvidence(source, BACK), TopicEvidence(split, None), make_options(), None
+    )
+    newer: Record = (b"k", b"newer", None, 2, 0, 0)
+    audit.run(
+        [[newer, (b"k", b"delayed", None, 1, 0, 1)]], [[newer, (b"k", b"delayed", None, 1, 1, 0)]]
+    )
+    assert audit.missing.count == 0

@@ -216,7 +216,9 @@ class Comparison:
             if new.old_partition == ABSENT and new_time > old_time and not new.is_repeated:
                 return self._judge_newer_value(key, old, new)
             if new not in old_lasts.values():
-                return {Finding.STALE: old}
+                # If the right value ends another partition, copying it again would double it.
+                is_scattered = new.old_partition != ABSENT and old in new_lasts.values()
+                return {Finding.SCATTERED: new} if is_scattered else {Finding.STALE: old}
             if new_time < old_time:
                 # The key is split, and the new topic ends with the older partition's value. The
                 # newer value may be compacted away, but it must have been copied.
