@@ -180,6 +180,7 @@ pub use questions::watch::{
 pub use questions::where_key::{
     KeyThen, ReadCommands, WhereKey, WhereOptions, build_read_commands, locate_key,
 };
+pub use report::{InputContext, KeyOrigin, ScriptLogin, TopicConfig, TopicSettings};
 #[cfg(feature = "schema")]
 pub use schemas::schemas;
 pub use secret::{Secret, may_be_base64_fragment};

@@ -142,6 +142,9 @@ const EXAMPLES: &str = r"Examples:
 
     'partitioner': 'murmur2_random'
 
+  note  a producer's partitioner applies to all its topics: if it writes others, use a per-topic
+        partitioner (docs/drop-in/README.md) or a second producer for this topic
+
   next  see which keys this change moves (old records stay where they are)
         copartition plan -n PARTITIONS -P librdkafka:consistent --to-partitioner java
         to confirm this, generate probe keys, send them with the service, and run copartition identify

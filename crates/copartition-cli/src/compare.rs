@@ -83,6 +83,8 @@ const EXAMPLES: &str = r#"Examples:
          'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
          "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
          other clients: copartition settings CLIENT --like java
+  note   a producer's partitioner applies to all its topics: if it writes others, use a per-topic
+         partitioner (docs/drop-in/README.md) or a second producer for this topic
 
   orders.ndjson  payments.ndjson  key
               2               10  user-10

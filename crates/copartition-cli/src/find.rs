@@ -10,6 +10,7 @@ use crate::error::{CliError, CliResult};
 use crate::input::{BrokerArgs, ReadSummary};
 use crate::output::Output;
 use crate::stderr::print_note;
+use crate::tombstones;
 
 /// Find the records of a key in a live topic.
 ///
@@ -22,6 +23,7 @@ use crate::stderr::print_note;
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("top", |arg| arg.help("The maximum number of records to list in the table")))]
+#[command(mut_arg("key", |arg| arg.required_unless_present("tombstones")))]
 pub(crate) struct FindArgs {
     #[command(flatten)]
     pub(crate) key: KeyArgs,
@@ -31,6 +33,10 @@ pub(crate) struct FindArgs {
     /// Search all partitions, not only the one where the key belongs
     #[arg(long)]
     pub(crate) all_partitions: bool,
+    /// Instead of searching for KEY, print every tombstone of the topic as NDJSON, with its key in
+    /// hexadecimal. Exits with 0 if the list is complete, even if it is empty
+    #[arg(long, conflicts_with_all = ["key", "no_key", "format", "html", "redact", "sample", "top"])]
+    pub(crate) tombstones: bool,
     #[command(flatten)]
     pub(crate) broker: BrokerArgs,
     #[command(flatten)]
@@ -40,6 +46,9 @@ pub(crate) struct FindArgs {
 }
 
 pub(crate) fn run(args: &FindArgs, output: &mut Output) -> CliResult {
+    if args.tombstones {
+        return tombstones::print_all(&args.topic, &args.broker, output);
+    }
     if args.key.is_stdin() {
         return Err(CliError::Message(
             "find cannot read keys from stdin: pass one key instead of -".into(),

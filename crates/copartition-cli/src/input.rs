@@ -21,6 +21,7 @@ use std::sync::atomic::AtomicBool;
 
 use clap::Args;
 use copartition::PartitionCount;
+use copartition_analysis::InputContext;
 use copartition_analysis::records::{Coverage, LabelSource, RecordFilter, RecordSource};
 use copartition_analysis::report::{shell_quote, shell_quote_path};
 use copartition_input::ReadPurpose;
@@ -204,7 +205,7 @@ impl OpenInput<'_> {
         };
         if let Some(mut topic) = self.topic {
             consume_filtered(&mut topic)?;
-            return Ok(ReadSummary { coverage, skip_log });
+            return Ok(ReadSummary { coverage, skip_log, context: topic.fetch_context() });
         }
 
         let requirements = ReadRequirements {
@@ -214,14 +215,17 @@ impl OpenInput<'_> {
         };
         // Some dumps name their topic. All files that do must name the same one.
         let mut first_topic: Option<String> = None;
+        let mut context = InputContext::default();
         for path in &args.files {
             let mut file_topic = None;
-            args.file.read(path, &requirements, &mut |source: &mut dyn RecordSource| {
-                let result = consume_filtered(source);
-                skip_log.add(source);
-                file_topic = source.info().topic.map(String::from);
-                result
-            })?;
+            let key_origin =
+                args.file.read(path, &requirements, &mut |source: &mut dyn RecordSource| {
+                    let result = consume_filtered(source);
+                    skip_log.add(source);
+                    file_topic = source.info().topic.map(String::from);
+                    result
+                })?;
+            context.key_origin = context.key_origin.max(key_origin);
             match (&first_topic, file_topic) {
                 (Some(first), Some(other)) if *first != other => {
                     return Err(mixed_topics_error(&args.files, first, &other));
@@ -230,17 +234,19 @@ impl OpenInput<'_> {
                 _ => {}
             }
         }
-        Ok(ReadSummary { coverage, skip_log })
+        Ok(ReadSummary { coverage, skip_log, context })
     }
 }
 
-/// Describes what was left out when an input was read. The default value means that nothing was.
+/// Describes an input that was read. The default value means that nothing was left out.
 #[derive(Default)]
 pub(crate) struct ReadSummary {
     /// Which records were not read, for example because of a filter or Ctrl-C.
     pub(crate) coverage: Coverage,
     /// The lines of files that were not records.
     pub(crate) skip_log: SkipLog,
+    /// What the repair steps need to know about the input.
+    pub(crate) context: InputContext,
 }
 
 impl ReadSummary {

@@ -54,6 +54,7 @@ mod settings;
 mod split_keys;
 mod spread;
 mod stderr;
+mod tombstones;
 mod verify;
 mod watch;
 mod where_key;

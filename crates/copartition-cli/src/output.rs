@@ -41,14 +41,15 @@ impl Output {
         &mut self,
         args: &ReportArgs,
         page: Option<PageFile>,
-        result: &impl AnalysisResult,
+        mut result: impl AnalysisResult,
         input: &InputArgs,
         summary: &ReadSummary,
     ) -> CliResult {
+        result.set_context(&summary.context);
         let name = input.name();
         let arguments = input.to_cli_arguments(args.display.redact);
         let make_report = |max_rows| result.to_report(&name, max_rows).with_input(&arguments);
-        let exit_code = self.print_result_with(args, page, result, summary, &make_report)?;
+        let exit_code = self.print_result_with(args, page, &result, summary, &make_report)?;
         Ok(summary.adjust_exit_code(exit_code))
     }
 

@@ -66,7 +66,7 @@ pub(crate) fn run(args: &PlanArgs, output: &mut Output) -> CliResult {
             args.input.explicit_partition_count()?.ok_or(CliError::Message(String::new()))?;
         let result = options.run_without_records(partition_count)?;
         let summary = ReadSummary::default();
-        return output.print_input_result(&args.report, page, &result, &args.input, &summary);
+        return output.print_input_result(&args.report, page, result, &args.input, &summary);
     }
 
     let input = args.input.open()?.with_purpose(ReadPurpose::Keys);
@@ -76,7 +76,7 @@ pub(crate) fn run(args: &PlanArgs, output: &mut Output) -> CliResult {
     if result.needs_more_memory() {
         args.input.print_memory_limit_note();
     }
-    output.print_input_result(&args.report, page, &result, &args.input, &summary)
+    output.print_input_result(&args.report, page, result, &args.input, &summary)
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -48,6 +48,9 @@ const EXAMPLES: &str = r#"Examples:
   only if  each topic configuration for rd_kafka_topic_new or Topic::create has this setting too: it
            inherits nothing from the producer
 
+  note  a producer's partitioner applies to all its topics: if it writes others, use a per-topic
+        partitioner (docs/drop-in/README.md) or a second producer for this topic
+
   next  see which keys this change moves (old records stay where they are)
         copartition plan -n PARTITIONS --partitioner librdkafka --to-partitioner java
   $ copartition settings kafka-python --like sarama:hash
@@ -62,4 +65,7 @@ const EXAMPLES: &str = r#"Examples:
 
     partitioner=copartition.kafka_python.partitioner("sarama:hash")
 
-  where  as an argument of KafkaProducer"#;
+  where  as an argument of KafkaProducer
+
+  note  a producer's partitioner applies to all its topics: if it writes others, use a per-topic
+        partitioner (docs/drop-in/README.md) or a second producer for this topic"#;

@@ -68,7 +68,7 @@ pub(crate) fn run(args: &SpreadArgs, output: &mut Output) -> CliResult {
         let mut analysis = options.start_counts_only(input.partition_count())?;
         let summary = input.read(|source| analysis.read_source(source))?;
         let result = analysis.finish()?;
-        return output.print_input_result(&args.report, page, &result, &args.input, &summary);
+        return output.print_input_result(&args.report, page, result, &args.input, &summary);
     }
 
     let mut analysis = options.start(input.partition_count())?;
@@ -82,7 +82,7 @@ pub(crate) fn run(args: &SpreadArgs, output: &mut Output) -> CliResult {
         ));
     }
     let result = analysis.finish()?;
-    output.print_input_result(&args.report, page, &result, &args.input, &summary)
+    output.print_input_result(&args.report, page, result, &args.input, &summary)
 }
 
 const EXAMPLES: &str = r"Examples:

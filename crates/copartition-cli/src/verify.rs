@@ -88,7 +88,7 @@ pub(crate) fn run(args: &VerifyArgs, output: &mut Output) -> CliResult {
             result.totals.wrong_records
         ));
     }
-    output.print_input_result(&args.report, page, &result, &args.input, &summary)
+    output.print_input_result(&args.report, page, result, &args.input, &summary)
 }
 
 /// Reads the distinct keys in the file of `--keys`, such as the NDJSON that `probe-keys` prints or
@@ -147,40 +147,51 @@ const EXAMPLES: &str = r#"Examples:
   1. If the topic is compacted: Raise delete.retention.ms above the time that the migration will take.
      This protects only new tombstones.
        kafka-configs.sh --bootstrap-server BROKER --topic TOPIC --alter --add-config delete.retention.ms=MILLISECONDS
-  2. Create the topic NEW with the same settings as the old topic, especially cleanup.policy.
+  2. Create the topic NEW with the old topic's settings, especially cleanup.policy. Until the copy is
+     checked, use message.timestamp.type=CreateTime and retention.bytes=-1.
        kafka-topics.sh --bootstrap-server BROKER --create --topic NEW --partitions 12 --replication-factor REPLICAS --config NAME=VALUE
   3. Copy the records now, while the clients keep running. Compaction can remove a tombstone as soon
-     as it is older than the previous delete.retention.ms (1 day by default).
+     as it is older than the previous delete.retention.ms (1 day by default). To install the copier
+     from copartition's source: pip install "CHECKOUT/python[copy]"
        python -m copartition.copy BROKER TOPIC NEW -P java
-  4. Stop all producers.
-  5. Stop the consumers once they have read everything.
-       kafka-consumer-groups.sh --bootstrap-server BROKER --describe --group GROUP
-  6. Copy the records that arrived since the first copy.
-       python -m copartition.copy BROKER TOPIC NEW -P java
-  7. Check the copy. It must print PASS.
+  4. Measure the outage, which grows with the topic: the clients must wait for this check of both
+     topics. It prints its duration, and fails while producers write.
        python -m copartition.copy BROKER TOPIC NEW --check
-  8. Move each consumer group to the end of NEW, except the groups of Kafka Streams applications.
+  5. Stop all producers.
+  6. Stop the consumers once they have read everything.
+       kafka-consumer-groups.sh --bootstrap-server BROKER --describe --group GROUP
+  7. Copy the records that arrived since the first copy.
+       python -m copartition.copy BROKER TOPIC NEW -P java
+  8. Check the copy. It must print PASS.
+       python -m copartition.copy BROKER TOPIC NEW --check
+  9. Move each consumer group to the end of NEW, except the groups of Kafka Streams applications. If
+     keys were split, consumers with stored state must rebuild it from the start of NEW, but those
+     with side effects must not replay.
        kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW --reset-offsets --to-latest --execute
-  9. If the topic is compacted: In NEW, delete each key that no longer exists in the source system,
-     such as a database. Use a producer that matches java. Check every key, starting with the
-     misplaced ones:
+  10. If the topic is compacted: In NEW, delete each key that no longer exists in the source system,
+      such as a database. Use a producer that matches java. Check every key, starting with the
+      misplaced ones:
        copartition verify -P java --format csv examples/data/payments.ndjson -n 12
-  10. Make the librdkafka producers match java, including idle jobs and other clients that hash with
-      crc32. This also moves 36 keys that only these producers wrote. Set:
+  11. Make the librdkafka producers match java, including idle jobs and other clients that hash with
+      crc32. This also moves 36 keys that only these producers wrote. A producer's partitioner applies
+      to all its topics: if it writes others, use a per-topic partitioner (docs/drop-in/README.md) or
+      a second producer for this topic. Set:
        partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
        (this works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
        setting too: it inherits nothing from the producer)
        'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
        "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
        other clients: copartition settings CLIENT --like java
-  11. Start the consumers and then the producers, on NEW.
-  12. Check NEW after every producer and periodic job has written to it.
+  12. Start the consumers and then the producers, on NEW.
+  13. Check NEW after every producer and periodic job has written to it.
        copartition verify -P java -b BROKER -t NEW
+  14. Check that no forgotten producer still writes to the old topic.
+       python -m copartition.copy BROKER TOPIC NEW --check --dry-run
 
   note         prepare the changes before you stop the producers. docs/tasks/new-topic.md covers Kafka
-               Streams, consumer lag, authentication and rollback
+               Streams, consumer lag, ACLs, schemas and rollback
   alternative  you can keep the topic, unless it is compacted, joined or read by Kafka Streams. Do
-               only steps 4, 5 and 10, then start the clients, and check with --since TIME. Until
+               only steps 5, 6 and 11, then start the clients, and check with --since TIME. Until
                Kafka deletes the old records, a consumer that replays them gets a key's records out of
                order
 

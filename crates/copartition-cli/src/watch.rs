@@ -20,7 +20,9 @@ use std::time::{Duration, Instant};
 use clap::Args;
 use copartition::PartitionCount;
 use copartition_analysis::records::Batch;
-use copartition_analysis::{TopicWatcher, defaults, parse_timestamp_or_age};
+use copartition_analysis::{
+    InputContext, ScriptLogin, TopicWatcher, defaults, parse_timestamp_or_age,
+};
 use copartition_input::{FollowRequest, TopicFollower};
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_shutdown};
@@ -100,9 +102,11 @@ pub(crate) fn run(args: &WatchArgs, output: &mut Output) -> CliResult {
     }
 
     let since = args.since.as_deref().map(parse_timestamp_or_age).transpose()?;
+    let properties = args.connection.load_properties(None)?;
+    let script_login = args.connection.script_login(&properties, None);
     let mut follower = TopicFollower::open(FollowRequest {
         topics: args.topics.clone(),
-        properties: args.connection.load_properties(None)?,
+        properties,
         since,
         warm_up_records: if infers_partitioner { WARM_UP_RECORDS } else { 0 },
         timeout: args.connection.timeout,
@@ -119,7 +123,13 @@ pub(crate) fn run(args: &WatchArgs, output: &mut Output) -> CliResult {
     };
 
     let mut screen = Screen::new(output, args.format, &args.connection);
-    let states = watch_until_stopped(&mut follower, make_watcher, &mut screen, metrics.as_ref())?;
+    let states = watch_until_stopped(
+        &mut follower,
+        make_watcher,
+        &mut screen,
+        metrics.as_ref(),
+        &script_login,
+    )?;
     screen.print_final_status(&states)?;
 
     if states.iter().any(|state| state.watcher.inconclusive_reason().is_some()) {
@@ -134,6 +144,7 @@ fn watch_until_stopped(
     make_watcher: impl Fn(&str, PartitionCount) -> TopicWatcher,
     screen: &mut Screen<'_>,
     metrics: Option<&Metrics>,
+    script_login: &ScriptLogin,
 ) -> CliResult<Vec<TopicState>> {
     let stop_flag = register_stop_signals()?;
     // `states[i]` belongs to the follower's topic `i`. The follower only ever appends topics.
@@ -173,7 +184,12 @@ fn watch_until_stopped(
         }
 
         for (topic, state) in follower.topics_mut().iter_mut().zip(&mut states) {
-            for finding in state.evaluate(topic) {
+            for mut finding in state.evaluate(topic) {
+                finding.set_context_with(|| InputContext {
+                    settings: topic.fetch_settings(),
+                    script_login: script_login.clone(),
+                    ..InputContext::default()
+                });
                 screen.print_finding(&finding)?;
             }
         }

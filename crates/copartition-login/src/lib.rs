@@ -32,6 +32,7 @@ mod client_config;
 mod config_providers;
 mod failure_hints;
 mod jaas;
+mod java_file;
 mod login_modules;
 mod properties;
 pub mod properties_syntax;

@@ -59,6 +59,8 @@ pub struct Properties {
     /// All settings in the order in which they were added, including overridden ones.
     entries: Vec<Property>,
     unresolved_references: Vec<UnresolvedReference>,
+    /// Whether a value in a file had a reference such as `${env:NAME}` that was resolved.
+    pub(crate) has_references: bool,
     pub(crate) token_command: Option<Arc<TokenCommand>>,
 }
 
@@ -101,7 +103,10 @@ impl Properties {
         let mut providers = ConfigProviders::new(settings);
         for (entry_index, entry) in self.entries.iter_mut().enumerate().skip(first_new_index) {
             match providers.resolve_references(&entry.value) {
-                Ok(value) => entry.value = value,
+                Ok(value) => {
+                    self.has_references |= value != entry.value;
+                    entry.value = value;
+                }
                 Err(error) => {
                     let error = format!("{file_name}: {}: {error}", entry.name);
                     self.unresolved_references.push(UnresolvedReference { entry_index, error });

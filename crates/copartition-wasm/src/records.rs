@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use copartition::PartitionCount;
 use copartition_analysis::records::{Batch, Coverage};
-use copartition_analysis::{self as analysis, Analysis, ErrorKind};
+use copartition_analysis::{self as analysis, Analysis, AnalysisResult, ErrorKind, InputContext};
 use copartition_input::{DetectedInput, InputFormat, KeyField, ReadOptions, ReadPurpose, detect};
 use serde::Deserialize;
 use serde_json::Value;
@@ -53,7 +53,7 @@ impl Records {
         };
 
         let mut analysis = start_analysis(count)?;
-        let DetectedInput { mut source, note, format, .. } =
+        let DetectedInput { mut source, note, format, key_origin, .. } =
             self.open_source(&content, Some(count))?;
         analysis.read_source(source.as_mut()).map_err(|error| match (error.kind(), format) {
             (ErrorKind::MissingPartition, InputFormat::Lines) => {
@@ -65,7 +65,9 @@ impl Records {
         let info = source.info();
         let coverage = info.coverage();
         let notes = note.into_iter().chain(info.warnings).collect();
-        Ok(TopicAnalysis { result: analysis.finish()?, notes, coverage })
+        let mut result = analysis.finish()?;
+        result.set_context(&InputContext { key_origin, ..InputContext::default() });
+        Ok(TopicAnalysis { result, notes, coverage })
     }
 
     /// Detects the format of `content`, and returns a source that reads its records from the start.

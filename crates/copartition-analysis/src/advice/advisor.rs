@@ -76,6 +76,7 @@ impl Advisor<'_> {
             repair,
             moved_keys: self.count_moved_keys(&fixes),
             fixes,
+            ..Advice::default()
         }
     }
 
@@ -119,7 +120,10 @@ impl Advisor<'_> {
             }
         };
 
-        let mut repair = Repair::from_migration(&migration);
+        let mut repair = Repair::from_migration(TopicMigration {
+            has_split_keys: self.health.has_fault(),
+            ..migration
+        });
         if remedy == Remedy::Placement && self.are_keys_ignored() {
             repair.note = Some(IGNORED_KEYS_NOTE);
         }

@@ -12,10 +12,13 @@
 //! | `advisor` | decides which steps a topic needs |
 //! | `producer_changes` | words the steps that change producers |
 //! | `procedure`, `repair` | put the steps in a safe order |
+//! | `new_topic`, `key_field` | adapt the steps to the input's settings and key |
 //! | `report` | adds the advice to a report |
 
 mod advisor;
 mod history_argument;
+pub(crate) mod key_field;
+mod new_topic;
 mod procedure;
 mod producer_changes;
 mod remedies;
@@ -35,6 +38,7 @@ use crate::clients::Fix;
 use crate::health::{FindingKind, Health};
 use crate::inference::{Inference, Verdict, infer};
 use crate::observed::{KeyEstimate, ObservedTopic};
+use crate::report::InputContext;
 
 /// The complete analysis of a topic: which rules placed its records, what is wrong with it, and
 /// what to do.
@@ -54,6 +58,8 @@ pub(crate) struct Advice {
     pub(crate) fixes: Vec<Fix>,
     /// How many keys that are not split yet would move to another partition with these settings.
     pub(crate) moved_keys: KeyEstimate,
+    /// What the steps need to know about the input.
+    pub(crate) context: InputContext,
     repair: Repair,
 }
 
@@ -170,7 +176,7 @@ impl Advice {
 
     /// Returns whether the advice includes repair steps.
     pub(crate) fn has_steps(&self) -> bool {
-        !self.repair.steps.is_empty()
+        self.repair.has_steps()
     }
 }
 

@@ -12,11 +12,12 @@
 //!
 //! A *tombstone* is a record without a value, which deletes its key in a compacted topic.
 
-use crate::report::{Instruction, SuggestedCommand, shell_quote};
+use super::{key_field, new_topic};
+use crate::report::{InputContext, Instruction, KeyOrigin, SuggestedCommand, shell_quote};
 
 /// The details of a migration to a new topic that depend on the topic and on its fault.
 /// [`Self::steps`] combines them with the fixed steps.
-#[derive(Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct TopicMigration {
     /// The partitioner of the new topic; `None` if one of the `decisions` chooses it.
     pub(crate) partitioner: Option<&'static str>,
@@ -24,6 +25,8 @@ pub(crate) struct TopicMigration {
     pub(crate) partition_count: u32,
     /// Whether the old topic is compacted; `None` if that is not known.
     pub(crate) is_compacted: Option<bool>,
+    /// Whether the records show a fault that splits keys, which leaves consumers' state wrong.
+    pub(crate) has_split_keys: bool,
     /// What the user must decide before the first copy. That can take days.
     pub(crate) decisions: Vec<Instruction>,
     /// Present if the user's own program must make the copy, instead of the topic copier.
@@ -41,6 +44,7 @@ pub(crate) struct TopicMigration {
 }
 
 /// The steps that replace those of the topic copier, `python -m copartition.copy`.
+#[derive(Clone, Debug)]
 pub(crate) struct CustomCopy {
     pub(crate) copy: Instruction,
     pub(crate) check: Instruction,
@@ -48,16 +52,24 @@ pub(crate) struct CustomCopy {
 
 impl TopicMigration {
     /// Returns all steps of the migration, in the order in which the user must take them.
-    pub(crate) fn steps(&self) -> Vec<Instruction> {
-        let mut steps = Vec::new();
+    pub(crate) fn steps(&self, context: &InputContext) -> Vec<Instruction> {
+        let origin = context.key_origin;
+        let custom_copy = match origin {
+            KeyOrigin::OtherField => Some(key_field::custom_copy(&self.partitioner_name())),
+            KeyOrigin::RecordKey | KeyOrigin::Unknown => self.custom_copy.clone(),
+        };
+        let uses_copier = custom_copy.is_none();
+
+        let mut steps = Vec::from_iter(key_field::condition_step(origin));
         let may_be_compacted = self.is_compacted != Some(false);
         // Existing tombstones must be secured before they expire, in one of two ways. To *capture*
         // them is to start the first copy at once, so that it includes them. If custom code or a
         // decision delays the copy, the user must *save* them to a file and repeat them later.
-        let is_copy_delayed = self.custom_copy.is_some() || !self.decisions.is_empty();
+        let is_copy_delayed = !uses_copier || !self.decisions.is_empty();
         let must_save_tombstones = may_be_compacted && is_copy_delayed;
         let must_capture_tombstones = may_be_compacted && !is_copy_delayed;
-        let [first_copy, second_copy, check] = self.copy_steps(must_capture_tombstones);
+        let [first_copy, second_copy, check] =
+            self.copy_steps(custom_copy, must_capture_tombstones);
 
         // While the clients run: prepare the new topic and copy most records.
         if may_be_compacted {
@@ -67,39 +79,75 @@ impl TopicMigration {
             steps.push(self.save_deletes());
         }
         steps.extend_from_slice(&self.decisions);
-        steps.push(self.create_topic());
+        steps.push(new_topic::create_topic(&context.settings, self.partition_count));
         steps.push(first_copy);
         steps.extend_from_slice(&self.preparations);
+        steps.push(measure_outage(uses_copier));
 
         // While the clients are stopped: complete the copy.
         steps.push(stop_producers());
         steps.push(drain_consumers());
         steps.push(second_copy);
         steps.push(check);
-        steps.push(reset_offsets());
+        steps.push(reset_offsets(self.has_split_keys));
         if must_save_tombstones {
-            steps.push(self.repeat_saved_deletes());
+            steps.push(self.repeat_saved_deletes(origin));
         }
         if may_be_compacted {
-            steps.push(self.compare_with_source());
+            steps.push(self.compare_with_source(origin));
         }
 
         // Switch the clients to the new topic.
-        steps.extend_from_slice(&self.producer_changes);
+        steps.extend(new_topic::restore_settings(&context.settings));
+        if self.has_split_keys {
+            steps.push(rebuild_state());
+        }
+        steps.extend(self.producer_steps(origin));
         steps.push(Instruction::new("Start the consumers and then the producers, on NEW."));
-        steps.push(
-            Instruction::new("Check NEW after every producer and periodic job has written to it.")
-                .with_command(SuggestedCommand::OnNewTopic(self.final_check.clone())),
-        );
+        steps.push(self.check_new_topic(origin));
+        steps.push(check_old_topic(uses_copier));
         steps
+    }
+
+    /// Returns the steps that are enough for a user who keeps the topic. There are none if that is
+    /// not an option.
+    pub(super) fn in_place_alternative(&self, origin: KeyOrigin) -> Vec<Instruction> {
+        // Changing only the producers works if retention eventually deletes the misplaced records.
+        // A compacted topic keeps them forever.
+        let mut steps = Vec::new();
+        if self.is_compacted != Some(true) && !self.producer_changes.is_empty() {
+            steps.extend(key_field::condition_step(origin));
+            steps.extend_from_slice(&self.decisions);
+            steps.extend(in_place_steps(&self.producer_steps(origin)));
+        }
+        steps
+    }
+
+    fn producer_steps(&self, origin: KeyOrigin) -> Vec<Instruction> {
+        if origin == KeyOrigin::OtherField {
+            return vec![key_field::producer_step(&self.partitioner_name(), self.partition_count)];
+        }
+        self.producer_changes.clone()
+    }
+
+    fn check_new_topic(&self, origin: KeyOrigin) -> Instruction {
+        let text = "Check NEW after every producer and periodic job has written to it.";
+        if origin == KeyOrigin::OtherField {
+            return Instruction::new(format!("{text} {}", key_field::CHECK));
+        }
+        Instruction::new(text).with_command(SuggestedCommand::OnNewTopic(self.final_check.clone()))
     }
 
     /// Returns the first copy, the second copy and their check. With `must_capture_tombstones`, the
     /// first copy is urgent, and its step warns that tombstones expire.
-    fn copy_steps(&self, must_capture_tombstones: bool) -> [Instruction; 3] {
+    fn copy_steps(
+        &self,
+        custom_copy: Option<CustomCopy>,
+        must_capture_tombstones: bool,
+    ) -> [Instruction; 3] {
         let second = Instruction::new("Copy the records that arrived since the first copy.");
-        if let Some(CustomCopy { copy, check }) = &self.custom_copy {
-            return [copy.clone(), second, check.clone()];
+        if let Some(CustomCopy { copy, check }) = custom_copy {
+            return [copy, second, check];
         }
 
         let first = if must_capture_tombstones {
@@ -109,7 +157,7 @@ impl TopicMigration {
         };
         let command = SuggestedCommand::TopicCopier(format!("-P {}", self.partitioner_name()));
         [
-            Instruction::new(first).with_command(command.clone()),
+            Instruction::new(format!("{first} {INSTALL_COPIER}")).with_command(command.clone()),
             second.with_command(command),
             Instruction::new("Check the copy. It must print PASS.")
                 .with_command(SuggestedCommand::TopicCopier("--check".into())),
@@ -133,41 +181,36 @@ impl TopicMigration {
             .with_command(SuggestedCommand::SaveDeletes)
     }
 
-    fn create_topic(&self) -> Instruction {
-        Instruction::new(
-            "Create the topic NEW with the same settings as the old topic, especially \
-             cleanup.policy.",
-        )
-        .with_command(SuggestedCommand::KafkaTool(format!(
-            "kafka-topics.sh --bootstrap-server BROKER --create --topic NEW --partitions {} \
-                 --replication-factor REPLICAS --config NAME=VALUE",
-            self.partition_count
-        )))
-    }
-
-    fn repeat_saved_deletes(&self) -> Instruction {
+    fn repeat_saved_deletes(&self, origin: KeyOrigin) -> Instruction {
         self.if_compacted(&format!(
             "In NEW, delete each key whose tombstone in deletes.ndjson is newer than its value. \
-             Use a producer that matches {}, and the key format of NEW. The file has raw key \
-             bytes: read it as Latin-1.",
-            self.partitioner_name()
+             {}, and the key format of NEW.",
+            self.describe_delete_placement(origin)
         ))
     }
 
     /// Returns the step that deletes the keys that no longer exist in the system that the records
     /// came from. Only that system knows the deletions whose tombstones expired before the first
     /// step.
-    fn compare_with_source(&self) -> Instruction {
+    fn compare_with_source(&self, origin: KeyOrigin) -> Instruction {
         let mut step = self.if_compacted(&format!(
             "In NEW, delete each key that no longer exists in the source system, such as a \
-             database. Use a producer that matches {}.",
-            self.partitioner_name()
+             database. {}.",
+            self.describe_delete_placement(origin)
         ));
         if let Some(command) = &self.suspect_keys {
             step.text += " Check every key, starting with the misplaced ones:";
             step.command = Some(command.clone());
         }
         step
+    }
+
+    /// Says how the user gets a tombstone to the partition of the value that it must delete.
+    fn describe_delete_placement(&self, origin: KeyOrigin) -> String {
+        if origin == KeyOrigin::OtherField {
+            return "Use the partition of the key's value".into();
+        }
+        format!("Use a producer that matches {}", self.partitioner_name())
     }
 
     /// Creates a step that applies only to compacted topics. The step states that condition, unless
@@ -198,6 +241,23 @@ pub(crate) fn in_place_steps(changes: &[Instruction]) -> Vec<Instruction> {
 const DELETE_DEADLINE: &str = "Compaction can remove a tombstone as soon as it is older than the \
     previous delete.retention.ms (1 day by default).";
 
+const INSTALL_COPIER: &str =
+    "To install the copier from copartition's source: pip install \"CHECKOUT/python[copy]\"";
+
+fn measure_outage(uses_copier: bool) -> Instruction {
+    if !uses_copier {
+        return Instruction::new(
+            "Measure the outage, which grows with the topic: time the check that follows the \
+             second copy, because the clients must wait for it.",
+        );
+    }
+    Instruction::new(
+        "Measure the outage, which grows with the topic: the clients must wait for this check of \
+         both topics. It prints its duration, and fails while producers write.",
+    )
+    .with_command(SuggestedCommand::TopicCopier("--check".into()))
+}
+
 fn stop_producers() -> Instruction {
     Instruction::new("Stop all producers.")
 }
@@ -210,14 +270,47 @@ fn drain_consumers() -> Instruction {
     )
 }
 
-fn reset_offsets() -> Instruction {
-    Instruction::new(
+/// Returns the step that moves the consumers. Without `has_split_keys`, keys may still be split in
+/// records that were not read, so the step states what to do in that case.
+fn reset_offsets(has_split_keys: bool) -> Instruction {
+    let mut text = String::from(
         "Move each consumer group to the end of NEW, except the groups of Kafka Streams \
          applications.",
-    )
-    .with_command(SuggestedCommand::KafkaTool(
+    );
+    if !has_split_keys {
+        text += " If keys were split, consumers with stored state must rebuild it from the start \
+                 of NEW, but those with side effects must not replay.";
+    }
+    Instruction::new(text).with_command(SuggestedCommand::KafkaTool(
         "kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW \
              --reset-offsets --to-latest --execute"
             .into(),
     ))
+}
+
+fn rebuild_state() -> Instruction {
+    Instruction::new(
+        "Rebuild each consumer's stored state, such as a cache, because split keys leave it wrong. \
+         If NEW lacks records that the state needs, use the source system. Otherwise clear it, and \
+         replay NEW with isolation.level=read_committed. A consumer with side effects, such as \
+         payments, must not replay.",
+    )
+    .with_command(SuggestedCommand::KafkaTool(
+        "kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW \
+             --reset-offsets --to-earliest --execute"
+            .into(),
+    ))
+}
+
+/// Returns the step that notices a producer that was not moved to the new topic.
+fn check_old_topic(uses_copier: bool) -> Instruction {
+    let text = "Check that no forgotten producer still writes to the old topic.";
+    if uses_copier {
+        return Instruction::new(text)
+            .with_command(SuggestedCommand::TopicCopier("--check --dry-run".into()));
+    }
+    Instruction::new(format!("{text} Its end offsets must be those where your copy stopped."))
+        .with_command(SuggestedCommand::KafkaTool(
+            "kafka-get-offsets.sh --bootstrap-server BROKER --topic TOPIC".into(),
+        ))
 }

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use copartition::Rule;
 
-use crate::clients::Fix;
+use crate::clients::{Fix, OTHER_TOPICS_WARNING};
 use crate::inference::{Part, describe_rule};
 use crate::observed::KeyEstimate;
 use crate::report::{Instruction, SuggestedCommand, shell_quote};
@@ -98,7 +98,7 @@ pub(super) fn match_unknown_producers(clue: &ProducerClue, target: Option<&str>)
                 if *partition == 0 { " or leaves the partition field at zero" } else { "" };
             return Instruction::new(format!(
                 "{task} These records are all on partition {partition}: look for a call that sets \
-                 the partition{default_field_hint}."
+                 the partition{default_field_hint}. Leave their other topics as they are."
             ));
         }
         ProducerClue::KeysIgnored => {
@@ -117,7 +117,7 @@ pub(super) fn match_unknown_producers(clue: &ProducerClue, target: Option<&str>)
     let command = target.map(|target| {
         SuggestedCommand::WithoutInput(format!("settings CLIENT --like {}", shell_quote(target)))
     });
-    Instruction { command, ..Instruction::new(text) }
+    Instruction { command, ..Instruction::new(format!("{text} {OTHER_TOPICS_WARNING}")) }
 }
 
 /// Returns the step for producers that use, or may still use, one of the old partition counts.
@@ -143,7 +143,9 @@ pub(super) fn stop_using_old_counts(
 /// group of forms.
 pub(super) fn use_one_key_form(hints: BTreeSet<&str>) -> Instruction {
     let hints = Vec::from_iter(hints).join("; ");
-    Instruction::new(format!("Write every id in the chosen format: {hints}."))
+    Instruction::new(format!(
+        "Write every id in the chosen format: {hints}. Leave the keys of other topics as they are."
+    ))
 }
 
 /// Returns what to do about a producer that keeps using an old partition count. `stale` is the
@@ -161,13 +163,14 @@ fn with_settings(text: String, fix: &Fix) -> Instruction {
     if fix.covers_most_common_client() {
         return Instruction {
             setting_lines: fix.setting_lines(),
-            ..Instruction::new(format!("{text} Set:"))
+            ..Instruction::new(format!("{text} {OTHER_TOPICS_WARNING} Set:"))
         };
     }
     let client = fix.client_name();
     let target = shell_quote(fix.like.name());
     Instruction::new(format!(
-        "{text} This command shows how (replace {client} with your client's name):"
+        "{text} {OTHER_TOPICS_WARNING} This command shows how (replace {client} \
+         with your client's name):"
     ))
     .with_command(SuggestedCommand::WithoutInput(format!(
         "settings {} --like {target}",

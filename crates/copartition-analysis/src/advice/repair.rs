@@ -1,9 +1,8 @@
-//! [`Repair`]: the finished list of steps that repair a topic, with the shorter alternative that
-//! keeps the topic.
+//! [`Repair`]: the steps that repair a topic, which are usually those of a migration.
 
-use super::procedure::{TopicMigration, in_place_steps};
+use super::procedure::TopicMigration;
 use super::producer_changes::{OldCountCause, stop_using_old_counts};
-use crate::report::{Instruction, SuggestedCommand, shell_quote};
+use crate::report::{InputContext, Instruction, SuggestedCommand, shell_quote};
 
 /// The step for a topic whose records do not show a target partitioner.
 pub(super) const CHOOSE_PARTITIONER: &str =
@@ -11,16 +10,15 @@ pub(super) const CHOOSE_PARTITIONER: &str =
 
 /// The note below the steps of a migration.
 const MIGRATION_NOTE: &str = "prepare the changes before you stop the producers. \
-    docs/tasks/new-topic.md covers Kafka Streams, consumer lag, authentication and rollback";
+    docs/tasks/new-topic.md covers Kafka Streams, consumer lag, ACLs, schemas and rollback";
 
 /// The steps that repair a topic.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Repair {
-    /// The steps in a safe order. There are none if the topic has no fault.
-    pub(super) steps: Vec<Instruction>,
-    /// The steps for a user who keeps the topic instead of migrating it. There are none if that is
-    /// not an option.
-    pub(super) in_place_steps: Vec<Instruction>,
+    /// The migration to a new topic, if the topic needs one.
+    pub(super) migration: Option<TopicMigration>,
+    /// The steps for a faulty topic that must not be migrated.
+    other_steps: Vec<Instruction>,
     /// What the user should know before starting.
     pub(super) note: Option<&'static str>,
 }
@@ -36,24 +34,30 @@ impl Repair {
         let change = stop_using_old_counts(&[old_count], current_count, OldCountCause::Growth);
         let mut migration = TopicMigration {
             producer_changes: vec![change],
+            has_split_keys: true,
             ..basic_migration(target, current_count)
         };
         if target.is_none() {
             migration.decisions.push(Instruction::new(CHOOSE_PARTITIONER));
         }
-        Self::from_migration(&migration)
+        Self::from_migration(migration)
     }
 
     /// Returns the repair that migrates the records to a new topic.
-    pub(super) fn from_migration(migration: &TopicMigration) -> Self {
-        // Changing only the producers works if retention eventually deletes the misplaced records.
-        // A compacted topic keeps them forever.
-        let mut alternative = Vec::new();
-        if migration.is_compacted != Some(true) && !migration.producer_changes.is_empty() {
-            alternative.extend_from_slice(&migration.decisions);
-            alternative.extend(in_place_steps(&migration.producer_changes));
+    pub(super) fn from_migration(migration: TopicMigration) -> Self {
+        Self { migration: Some(migration), other_steps: Vec::new(), note: Some(MIGRATION_NOTE) }
+    }
+
+    pub(super) fn has_steps(&self) -> bool {
+        self.migration.is_some() || !self.other_steps.is_empty()
+    }
+
+    /// Returns the steps in a safe order. There are none if the topic has no fault.
+    pub(super) fn steps(&self, context: &InputContext) -> Vec<Instruction> {
+        match &self.migration {
+            Some(migration) => migration.steps(context),
+            None => self.other_steps.clone(),
         }
-        Self { steps: migration.steps(), in_place_steps: alternative, note: Some(MIGRATION_NOTE) }
     }
 
     /// Returns the repair of a topic that must not be migrated: `steps`, followed by a check.
@@ -64,7 +68,7 @@ impl Repair {
             )
             .with_command(SuggestedCommand::OnInput("identify".into())),
         );
-        Self { steps, ..Self::default() }
+        Self { other_steps: steps, ..Self::default() }
     }
 }
 

@@ -1,14 +1,14 @@
 //! Adds advice to a report: the harm of the topic's faults, the numbered steps that repair them,
 //! and the meaning of its notices.
 
-use super::Advice;
 use super::producer_changes::stale_count_hint;
 use super::remedies::{Remedy, describe_harm, remedy_for};
+use super::{Advice, key_field};
 use crate::health::{FindingKind, Health, KeyBytesDoubt, TopicFinding};
 use crate::inference::Inference;
 use crate::observed::KeyEstimate;
 use crate::report::{
-    Instruction, Report, ReportBlock, SuggestedCommand, format_duration, format_time,
+    Instruction, KeyOrigin, Report, ReportBlock, SuggestedCommand, format_duration, format_time,
 };
 
 /// Lines of a report, each a label and a text.
@@ -20,6 +20,9 @@ impl Advice {
     pub(crate) fn add_to_report(&self, health: &Health, command: &str, report: &mut Report) {
         if self.has_steps() {
             report.add_facts(describe_faults(health));
+        } else if !self.fixes.is_empty() && self.context.key_origin != KeyOrigin::RecordKey {
+            report
+                .add_facts([("note", format!("a setting helps only if {}", key_field::CONDITION))]);
         }
 
         let is_partitioner_unknown = health.has_finding(FindingKind::UnknownPartitioner)
@@ -31,12 +34,13 @@ impl Advice {
         if needs_exact_keys && let Some(doubt) = health.key_doubt {
             steps.push(reread_keys_step(doubt, command));
         }
-        steps.extend_from_slice(&self.repair.steps);
+        steps.extend(self.repair.steps(&self.context));
         if steps.is_empty() {
             return;
         }
 
         let alternative = self.in_place_alternative(&steps, health);
+        self.context.script_login.add_to_steps(&mut steps);
         report.add_heading("What to do");
         report.add_block(ReportBlock::Instructions(steps));
         let note = self.repair.note.map(|note| ("note", note.into()));
@@ -50,22 +54,27 @@ impl Advice {
         steps: &[Instruction],
         health: &Health,
     ) -> Option<(&'static str, String)> {
+        let migration = self.repair.migration.as_ref()?;
+        let in_place_steps = migration.in_place_alternative(self.context.key_origin);
         let mut numbers = Vec::new();
         for (number, step) in (1..).zip(steps) {
-            if self.repair.in_place_steps.contains(step) {
+            if in_place_steps.contains(step) {
                 numbers.push(u32::to_string(&number));
             }
         }
         let last = numbers.pop()?;
 
         let compacted = if health.is_compacted.is_none() { "compacted, " } else { "" };
-        let text = format!(
+        let mut text = format!(
             "you can keep the topic, unless it is {compacted}joined or read by Kafka Streams. Do \
              only steps {} and {last}, then start the clients, and check with --since TIME. Until \
              Kafka deletes the old records, a consumer that replays them gets a key's records out \
              of order",
             numbers.join(", ")
         );
+        if migration.has_split_keys {
+            text += ", and so cannot repair its stored state";
+        }
         Some(("alternative", text))
     }
 }

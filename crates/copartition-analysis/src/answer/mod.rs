@@ -6,7 +6,7 @@ pub(crate) mod as_json;
 use serde::Serialize;
 
 use crate::key::key_hex;
-use crate::report::Report;
+use crate::report::{InputContext, Report};
 use crate::status::Status;
 
 /// The version of the JSON format of all results. It changes when a field is removed or changes its
@@ -21,6 +21,9 @@ pub trait AnalysisResult: Serialize {
     fn status(&self) -> Status {
         Status::Passed
     }
+
+    /// Adapts the result's repair steps to its input. Most results have no such steps.
+    fn set_context(&mut self, _context: &InputContext) {}
 
     /// Returns the result as a report for people. `name` is the name of the topic or input. The
     /// report lists at most `max_items` keys and records.

@@ -10,6 +10,7 @@ use copartition::{Client, Partitioner, Rule};
 use serde::Serialize;
 
 use super::by_rule::clients_using;
+use super::other_topics_fact;
 use super::settings::{Settings, find_matching_settings};
 use crate::answer::as_json;
 use crate::report::shell_quote;
@@ -180,6 +181,10 @@ impl RemedySetting {
         let mut facts = vec![("fix".into(), introduction)];
         for line in Self::format_lines(settings, &target) {
             facts.push((String::new(), line));
+        }
+        if !settings.is_empty() {
+            let (label, warning) = other_topics_fact();
+            facts.push((label.into(), warning));
         }
         facts
     }

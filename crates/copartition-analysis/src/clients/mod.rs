@@ -41,3 +41,18 @@ pub(crate) use self::skew_causes::{
     EMPTY_KEYS_HINT, explain_constant_partition, explain_empty_key_skew, explain_null_key_skew,
 };
 pub(crate) use self::snippet::{add_declarations, add_snippets};
+
+/// The sentence that accompanies all advice to change a producer's partitioner. Such a change also
+/// moves the keys of the producer's healthy topics.
+pub(crate) const OTHER_TOPICS_WARNING: &str = "A producer's partitioner applies to all its topics: \
+    if it writes others, use a per-topic partitioner (docs/drop-in/README.md) or a second producer \
+    for this topic.";
+
+/// Returns [`OTHER_TOPICS_WARNING`] as a report's fact, which has no capital and no period.
+pub(crate) fn other_topics_fact() -> (&'static str, String) {
+    let mut text = OTHER_TOPICS_WARNING.trim_end_matches('.').to_string();
+    if let Some(initial) = text.get_mut(..1) {
+        initial.make_ascii_lowercase();
+    }
+    ("note", text)
+}

@@ -11,6 +11,7 @@ use copartition::{
 };
 use serde::Serialize;
 
+use super::other_topics_fact;
 use super::policy::{describe_policy, is_unassigned_policy};
 use super::recipe::Recipe;
 use super::snippet::{add_declarations, add_snippets};
@@ -271,6 +272,9 @@ impl Settings {
             recipe.add_to(&mut report, target);
         }
         report.add_facts(self.assumptions());
+        if self.has_code() || self.hook.is_some() {
+            report.add_facts([other_topics_fact()]);
+        }
 
         // If there is no code to paste either, it may be easier to change the target's client.
         let can_match_this_client = |other: &str| {
@@ -303,6 +307,9 @@ impl Settings {
         }
         report.add_facts(self.assumptions());
         report.add_facts(partition_key_condition(row.partitioner, target));
+        if !is_in_use || !self.possible {
+            report.add_facts([other_topics_fact()]);
+        }
 
         // If the default matches only since some version, suggest the command for older versions.
         if row.default

@@ -28,7 +28,7 @@ pub(crate) enum SuggestedCommand {
     TopicCopier(String),
     /// One of Kafka's scripts. The words BROKER and TOPIC are replaced by those of the input.
     KafkaTool(String),
-    /// A `kcat` pipeline that saves the topic's tombstones to a file.
+    /// The command that saves the topic's tombstones to a file.
     SaveDeletes,
 }
 
@@ -51,6 +51,10 @@ impl SuggestedCommand {
         let arguments = InputArguments::parse(input);
         let broker = arguments.quoted_value("-b").unwrap_or_else(|| "BROKER".into());
         let topic = arguments.quoted_value("-t").unwrap_or_else(|| "TOPIC".into());
+        let mut cluster = arguments.copy_flags(&["-b", "-F", "--token-command", "-X"]);
+        if cluster.is_empty() {
+            cluster = " -b BROKER".into();
+        }
 
         match self {
             Self::WithoutInput(command) => format!("copartition {command}"),
@@ -58,12 +62,7 @@ impl SuggestedCommand {
                 format!("copartition {command} -b BROKER -t TOPIC")
             }
             Self::OnInput(command) => format!("copartition {command} {input}"),
-            Self::OnNewTopic(command) => {
-                match arguments.copy_flags(&["-b", "-F", "--token-command", "-X"]).as_str() {
-                    "" => format!("copartition {command} -b BROKER -t NEW"),
-                    cluster => format!("copartition {command}{cluster} -t NEW"),
-                }
-            }
+            Self::OnNewTopic(command) => format!("copartition {command}{cluster} -t NEW"),
             Self::TopicCopier(options) => format!(
                 "python -m copartition.copy {broker} {topic} NEW {options}{}",
                 arguments.copy_flags(&["-F", "--token-command", "-X"])
@@ -76,11 +75,9 @@ impl SuggestedCommand {
                 });
                 words.collect::<Vec<_>>().join(" ")
             }
-            Self::SaveDeletes => format!(
-                "kcat -C -J -e -b {broker} -t {topic}{} | grep -a '\"payload\":null' > \
-                 deletes.ndjson",
-                arguments.copy_flags(&["-F", "-X"])
-            ),
+            Self::SaveDeletes => {
+                format!("copartition find --tombstones{cluster} -t {topic} > deletes.ndjson")
+            }
         }
     }
 }

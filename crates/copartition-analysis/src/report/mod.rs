@@ -12,6 +12,7 @@ mod escape;
 mod flow_chart;
 mod format;
 mod html;
+mod input_context;
 mod instruction;
 mod key_versions;
 mod text;
@@ -26,6 +27,7 @@ pub(crate) use self::format::{
     format_duration, format_key_count, format_optional_number, format_partitions, format_percent,
     format_time, format_time_to_minute, truncate_chars, truncate_for_display,
 };
+pub use self::input_context::{InputContext, KeyOrigin, ScriptLogin, TopicConfig, TopicSettings};
 pub(crate) use self::instruction::{Instruction, SuggestedCommand};
 pub use self::text::TerminalOptions;
 use crate::limits::MAX_COUNTED_PARTITIONS;

@@ -2,7 +2,7 @@
 //!
 //! A simulated [`User`] who follows the repair steps must end with a healthy topic. No record is
 //! lost, no key is reordered, no deleted key is back, and the keys of each tenant are still
-//! together.
+//! together. The consumer's table is right, and the producers' other topics are unharmed.
 //!
 //! A `Trial` holds a history, its topic, and the outputs of `scan`, `identify`, `verify` and
 //! `split-keys`. `record_invariant` takes a promise's name, whether it applies, and whether it is
@@ -122,6 +122,8 @@ impl Trial<'_> {
             has_deletes,
             !user.has_kept_deleted_value,
         );
+        self.record_always("steps: no healthy topic is damaged", !user.has_damaged_second_topic);
+        self.record_always("steps: the consumer's table is right", !user.has_wrong_table);
         self.record_always("steps: no record is lost", !user.has_lost_record);
         self.record_always(
             "steps: no key that was in order is reordered",

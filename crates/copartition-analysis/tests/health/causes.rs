@@ -72,8 +72,10 @@ fn steps_preserve_ineffective_tombstones_first_even_if_keys_are_sampled() -> Tes
                 steps.iter().filter_map(|step| step.text.split(' ').next()).collect();
             let preserves_tombstones_first =
                 matches!(verbs.as_slice(), ["Raise", "Create", "Copy", ..] | ["Raise", "Save", ..]);
-            let deletes_before_restart =
-                matches!(verbs.as_slice(), [.., "In", "Make" | "Change", "Start", "Check"]);
+            let deletes_before_restart = matches!(
+                verbs.as_slice(),
+                [.., "In", "Rebuild", "Make" | "Change", "Start", "Check", "Check"]
+            );
             assert!(preserves_tombstones_first && deletes_before_restart, "{}", output.report);
         }
     }
@@ -260,7 +262,10 @@ fn a_heartbeat_changes_neither_the_dates_of_a_fault_nor_the_final_check() -> Tes
             partition_by_rule("murmur2", record.key.as_deref().unwrap_or_default(), 12)?;
     }
     add_heartbeats(&mut topic, TODAY..TODAY + 2)?;
-    let check = parse_steps(&identified.report).pop().ok_or("no steps")?;
+    let check = parse_steps(&identified.report)
+        .into_iter()
+        .find(|step| step.text.starts_with("Check NEW"))
+        .ok_or("no steps")?;
     assert_eq!(commands::run(check.command, &topic)?.exit_code, 0);
     Ok(())
 }

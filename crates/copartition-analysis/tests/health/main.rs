@@ -40,6 +40,7 @@ mod promises;
 mod sampling_promises;
 #[path = "../scale.rs"]
 mod scale;
+mod second_topic;
 mod simulation;
 mod step;
 mod support;

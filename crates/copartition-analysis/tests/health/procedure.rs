@@ -62,9 +62,28 @@ fn changing_a_running_producer_reorders_keys() -> TestResult {
 }
 
 #[test]
+fn a_setting_for_the_whole_producer_damages_its_second_topic() -> TestResult {
+    let history = ineffective_tombstones(LIBRDKAFKA);
+    let report = commands::identify(&history.to_topic()?)?.report;
+    assert!(!follow(&history, &report)?.has_damaged_second_topic);
+    let unlimited = report.replace("or a second producer for this topic", "");
+    assert!(follow(&history, &unlimited)?.has_damaged_second_topic);
+    Ok(())
+}
+
+#[test]
+fn a_table_that_is_not_rebuilt_stays_wrong() -> TestResult {
+    let history = ineffective_tombstones(LIBRDKAFKA);
+    let report = commands::identify(&history.to_topic()?)?.report;
+    assert!(!follow(&history, &report)?.has_wrong_table);
+    assert!(follow(&history, &report.replace("--to-earliest", "--to-latest"))?.has_wrong_table);
+    Ok(())
+}
+
+#[test]
 fn a_slow_step_before_the_tombstones_are_saved_revives_deleted_keys() -> TestResult {
     for (deleter, slow_step, saving_step) in [
-        (LIBRDKAFKA, "Stop all producers", "Copy the records now"),
+        (LIBRDKAFKA, "Measure the outage", "Copy the records now"),
         (Producer::new(Custom), "Find out", "Save the tombstones"),
         (JAVA.form(Json), "Choose one format", "Save the tombstones"),
     ] {
@@ -102,7 +121,7 @@ fn the_report_says_when_the_tombstones_may_expire() -> TestResult {
 fn a_topic_that_is_not_compacted_gets_no_steps_for_deletes() -> TestResult {
     let topic = History { is_compacted: false, ..ineffective_tombstones(LIBRDKAFKA) }.to_topic()?;
     let report = commands::identify(&topic)?.report;
-    assert_eq!(parse_steps(&report).len(), 10, "{report}");
+    assert_eq!(parse_steps(&report).len(), 13, "{report}");
 
     for Step { text, .. } in parse_steps(&report) {
         let text = text.to_lowercase();
@@ -121,9 +140,14 @@ fn the_reports_have_their_steps_in_the_order_of_the_manual() -> TestResult {
         [commands::identify(&topic)?, commands::split_keys(&topic)?, commands::verify(&topic)?]
     {
         let (_, mut rest) = page.split_once("<!-- steps").ok_or("the page has no steps")?;
-        assert_eq!(parse_steps(&output.report).len(), 12);
+        assert_eq!(parse_steps(&output.report).len(), 15);
 
         for Step { text, .. } in parse_steps(&output.report) {
+            // The manual's steps are those of `plan`, which makes the rebuild a condition.
+            if text.starts_with("Rebuild") {
+                assert_contains(&page, "stored state must rebuild it");
+                continue;
+            }
             // A report names the producers, and can add details after the first clause.
             let text = text.replace("the librdkafka producers", "all producers");
             let clause = text.split([',', '.']).next().unwrap_or_default();

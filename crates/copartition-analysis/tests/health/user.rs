@@ -19,7 +19,7 @@ use crate::history::{DAY, History, Placement, TODAY, partition_by_rule};
 use crate::key_form::{Entity, KeyForm};
 use crate::step::{Step, parse_steps};
 use crate::topic::{Record, Topic, sort_and_assign_offsets};
-use crate::{TestResult, commands, harm};
+use crate::{TestResult, commands, harm, second_topic};
 
 /// The rule that the user takes if a step leaves the choice open.
 const DEFAULT_RULE: &str = "murmur2";
@@ -31,6 +31,7 @@ const QUICK_STEPS: [&str; 4] =
     ["Raise", "Save the tombstones now", "Create", "Copy the records now"];
 /// The topic copier's command line, up to its options.
 const COPY_COMMAND: &str = "python -m copartition.copy kafka:9092 orders NEW ";
+const SAVE_COMMAND: &str = "copartition find --tombstones -b kafka:9092 -t orders > deletes.ndjson";
 
 /// The prefix of a step that applies only to compacted topics.
 const IF_COMPACTED: &str = "If the topic is compacted: ";
@@ -71,6 +72,12 @@ pub(crate) struct User {
     pub(crate) has_lost_record: bool,
     /// Whether the new topic has a value for a key that was deleted.
     pub(crate) has_kept_deleted_value: bool,
+    /// Whether the consumer will rebuild its table from the new topic.
+    rebuilds_table: bool,
+    /// Whether the consumer's table differed from the producers' last values after a switch.
+    pub(crate) has_wrong_table: bool,
+    /// Whether a step has moved the keys of a producer's other, healthy topic.
+    pub(crate) has_damaged_second_topic: bool,
 }
 
 impl User {
@@ -105,27 +112,32 @@ impl User {
             are_producers_stopped: false,
             has_lost_record: false,
             has_kept_deleted_value: false,
+            rebuilds_table: false,
+            has_wrong_table: false,
+            has_damaged_second_topic: false,
         }
     }
 
-    /// Follows all steps of a report, and returns the output of the last step, which checks the new
-    /// topic.
+    /// Follows all steps of a report, and returns the output of the step that checks the new topic.
     pub(crate) fn follow(&mut self, report: &str) -> TestResult<commands::CommandOutput> {
         self.follow_steps(&parse_steps(report))
     }
 
     /// Follows steps that move to a new topic, and returns the output of their final check. The
-    /// last two steps must start the clients and check the new topic.
+    /// last three steps must start the clients, check the new topic and check the old one.
     pub(crate) fn follow_steps(
         &mut self,
         steps: &[Step<'_>],
     ) -> TestResult<commands::CommandOutput> {
-        let [preparation @ .., start, check] = steps else {
+        let [preparation @ .., start, check, last] = steps else {
             return Err("the report has no steps".into());
         };
         if !start.text.ends_with("the producers, on NEW.") || !check.text.starts_with("Check NEW") {
             let ending = format!("{} {}", start.text, check.text);
             return Err(format!("the steps do not end with a start and a check: {ending}").into());
+        }
+        if !last.text.contains("still writes to the old topic") {
+            return Err("the last step does not look for a forgotten producer".into());
         }
 
         self.take_steps(preparation)?;
@@ -195,8 +207,16 @@ impl User {
             return self.check_converted_copy(command);
         }
 
+        if text.starts_with("Measure the outage") {
+            return if self.are_producers_stopped {
+                Err("the outage has begun".into())
+            } else {
+                Ok(())
+            };
+        }
+
         // These commands change nothing, but they must be valid.
-        if command.starts_with("copartition") {
+        if command.starts_with("copartition") && command != SAVE_COMMAND {
             commands::run(command, &self.topic)?;
         }
 
@@ -204,7 +224,7 @@ impl User {
             format!("--create --topic NEW --partitions {} ", self.history.partition_count);
         if command.contains("--add-config delete.retention.ms=") {
             self.cleaner.retention_days = 365;
-        } else if command.ends_with("> deletes.ndjson") {
+        } else if command == SAVE_COMMAND {
             self.saved_tombstones = self.topic.records.clone();
             self.saved_tombstones.retain(|record| record.is_tombstone);
         } else if text.contains("its partitioner") {
@@ -234,12 +254,19 @@ impl User {
             self.consumer.read_everything();
         } else if command.contains("--topic NEW --reset-offsets --to-latest") {
             self.are_offsets_reset = true;
+            self.rebuilds_table = text.contains("If keys were split, consumers with stored state")
+                && self.count_splits() > 0;
+        } else if command.contains("--topic NEW --reset-offsets --to-earliest") {
+            self.rebuilds_table = true;
         } else if text.contains("whose tombstone in deletes.ndjson is newer") {
             self.apply_saved_tombstones();
         } else if text.contains("no longer exists in the source system") {
             self.delete_keys_missing_from_source();
         } else {
+            let before = self.history.clone();
             self.change_producers(text)?;
+            self.has_damaged_second_topic |=
+                second_topic::is_damaged(text, &before, &self.history, &self.reported_records)?;
         }
         Ok(())
     }
@@ -399,6 +426,12 @@ impl User {
         let skips_unread_records = !self.consumer.has_read_everything();
         self.has_lost_record |= lacks_newest_value || lacks_older_record || skips_unread_records;
         self.has_kept_deleted_value |= copied.keys().any(|key| !sent.contains_key(key));
+
+        if self.rebuilds_table {
+            self.consumer.rebuild_table(&self.copied);
+        }
+        let expected = sent.iter().filter_map(|(key, timestamp)| Some((key.as_ref()?, timestamp)));
+        self.has_wrong_table |= !expected.eq(&self.consumer.table);
 
         // Without reset offsets, the consumer reads old records again after newer ones.
         self.consumer.has_reordered |= !self.are_offsets_reset;

@@ -11,6 +11,7 @@ use clap::Args;
 use copartition::PartitionCount;
 use copartition::key::KeyFormat;
 use copartition_analysis::ErrorKind;
+use copartition_analysis::KeyOrigin;
 use copartition_analysis::records::{KEY_SEPARATOR, LabelSource, RecordSource};
 use copartition_analysis::report::shell_quote_option;
 use copartition_input::{
@@ -157,17 +158,18 @@ impl FileArgs {
     }
 
     /// Opens the file at `path`, and passes its records to `consume`. Prints on stderr which format
-    /// was detected, and after a successful read any warnings about the file.
+    /// was detected, and after a successful read any warnings about the file. Returns whether the
+    /// keys were the records' keys.
     pub(crate) fn read<E>(
         &self,
         path: &OsString,
         requirements: &ReadRequirements,
         consume: &mut impl FnMut(&mut dyn RecordSource) -> Result<(), E>,
-    ) -> CliResult<()>
+    ) -> CliResult<KeyOrigin>
     where
         CliError: From<E>,
     {
-        let DetectedInput { mut source, note, partition_hint, .. } =
+        let DetectedInput { mut source, note, partition_hint, key_origin, .. } =
             self.open(path, requirements)?;
         if let Some(note) = note {
             print_note(&note);
@@ -192,7 +194,7 @@ impl FileArgs {
             error => error,
         })?;
         print_warnings();
-        Ok(())
+        Ok(key_origin)
     }
 
     /// Opens a file, or stdin for `-`, and detects its format.

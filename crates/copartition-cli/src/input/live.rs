@@ -17,10 +17,10 @@ use std::time::Duration;
 use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, ValueEnum};
 use copartition::PartitionCount;
-use copartition_analysis::Error;
 use copartition_analysis::parse_unsigned;
 use copartition_analysis::records::{Batch, LabelSource, RecordFilter, RecordSource, SourceInfo};
 use copartition_analysis::report::shell_quote_option;
+use copartition_analysis::{Error, InputContext, ScriptLogin};
 use copartition_input::{OffsetRange, Properties, TokenCommand, TopicReader, TopicRequest};
 
 use super::properties::read_properties;
@@ -183,6 +183,7 @@ impl BrokerArgs {
         let offsets = OffsetRange::parse(&self.offset)?;
         offsets.check_period(filter.since, filter.until)?;
 
+        let script_login = self.connection.script_login(&properties, cluster_config);
         let reader = TopicReader::open(TopicRequest {
             topic: name.into(),
             properties,
@@ -192,7 +193,7 @@ impl BrokerArgs {
             timeout: self.connection.timeout,
         })?;
         self.print_topic_notes(name, &reader, explicit_count);
-        Ok(LiveTopic::new(reader))
+        Ok(LiveTopic::new(reader, script_login))
     }
 
     /// Prints a newly opened topic's partition count, and anything that limits what is read.
@@ -287,6 +288,21 @@ impl ConnectionArgs {
         Ok(properties)
     }
 
+    /// Returns how Kafka's scripts can connect to the cluster for which `properties` were loaded.
+    pub(crate) fn script_login(
+        &self,
+        properties: &Properties,
+        cluster_config: Option<&OsString>,
+    ) -> ScriptLogin {
+        match cluster_config.or(self.command_config.as_ref()) {
+            Some(file) if !file.is_empty() && properties.is_java_login_file() => {
+                ScriptLogin::File(file.to_string_lossy().into())
+            }
+            _ if properties.is_secured() => ScriptLogin::NeedsJavaFile,
+            _ => ScriptLogin::None,
+        }
+    }
+
     /// Returns the value of `--token-command` if it applies to the cluster. A cluster with its own
     /// properties file gets the token only if its authentication settings need one.
     fn token_command_for(&self, cluster_config: Option<&OsString>) -> Option<&str> {
@@ -312,13 +328,23 @@ pub(crate) struct LiveTopic {
     /// The number of offsets that remained to be read when `progress` was started.
     total_offsets: u64,
     progress: Progress,
+    script_login: ScriptLogin,
 }
 
 impl LiveTopic {
-    fn new(reader: TopicReader) -> Self {
+    fn new(reader: TopicReader, script_login: ScriptLogin) -> Self {
         let total_offsets = reader.remaining_offsets();
         let progress = Progress::new(reader.name(), total_offsets);
-        Self { reader, total_offsets, progress }
+        Self { reader, total_offsets, progress, script_login }
+    }
+
+    /// Asks the broker for what the repair steps need to know about the topic.
+    pub(super) fn fetch_context(&self) -> InputContext {
+        InputContext {
+            settings: self.reader.fetch_settings(),
+            script_login: self.script_login.clone(),
+            ..InputContext::default()
+        }
     }
 
     pub(crate) fn partition_count(&self) -> PartitionCount {

@@ -300,7 +300,9 @@ impl ComparedInput<'_> {
         let mut consume_filtered =
             |source: &mut dyn RecordSource| filter.apply(source, &mut consume);
         match self.source {
-            InputSource::File(path, args) => args.read(path, &requirements, &mut consume_filtered),
+            InputSource::File(path, args) => {
+                args.read(path, &requirements, &mut consume_filtered).map(drop)
+            }
             InputSource::Topic(mut topic) => Ok(consume_filtered(topic.as_mut())?),
         }
     }

@@ -16,6 +16,7 @@ mod completions;
 mod corpus;
 mod escaping;
 mod help;
+mod key_field;
 mod manual;
 #[cfg(target_os = "linux")]
 mod memory;

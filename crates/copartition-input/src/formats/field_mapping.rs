@@ -8,8 +8,8 @@
 
 use copartition::key::KeyFormat;
 
-use copartition_analysis::Error;
 use copartition_analysis::records::{KeyFidelity, LabelInterner, LabelSource};
+use copartition_analysis::{Error, KeyOrigin};
 
 use super::dump_tools::{self, DumpTool, KeyHandling};
 use super::field_names;
@@ -31,6 +31,7 @@ pub(super) struct FieldMapping {
     /// index is the slot: first the `FIXED_SLOT_COUNT` fixed slots, then the key fields, if any.
     pub(super) slot_names: Vec<Option<String>>,
     pub(super) key_source: KeySource,
+    pub(super) key_origin: KeyOrigin,
     pub(super) key_encoding: KeyEncoding,
     /// Whether the spaces around a key are padding, and no part of it.
     pub(super) has_padded_keys: bool,
@@ -134,6 +135,7 @@ impl FieldMapping {
         slot_names.extend(key.key_fields.into_iter().map(Some));
 
         let mut mapping = Self::new(options, tool, slot_names, key.source);
+        mapping.key_origin = resolver.key_origin(key.field.as_deref());
         mapping.is_table = row_kind == RowKind::Table;
         // A table's cells are all text, so null must be recognized by its spelling. A known tool
         // has its own `null_token`, if any; the name is empty for unknown tools and printed tables.
@@ -214,11 +216,16 @@ impl FieldMapping {
         key_source: KeySource,
     ) -> Self {
         let null_token = options.null_token.clone().or(tool.null_token.map(Into::into));
+        let key_origin = match key_source {
+            KeySource::JoinedMessageFields(..) => KeyOrigin::OtherField,
+            _ => KeyOrigin::RecordKey,
+        };
         Self {
             options: options.clone(),
             tool,
             slot_names,
             key_source,
+            key_origin,
             key_encoding: KeyEncoding::Format(options.key_format),
             has_padded_keys: false,
             null_tokens: null_token.into_iter().collect(),
@@ -385,6 +392,25 @@ impl FieldResolver<'_> {
         };
         let is_tool_key = field.is_some() && field.as_deref() == self.tool.field_name(KEY_SLOT);
         Ok(ResolvedKey { source, field, key_fields, is_tool_key })
+    }
+
+    /// Returns whether `field` is the record's key. It is `None` for a key of several fields.
+    ///
+    /// Next to a field `key`, `customer` is another field, but `key_hex` may be the same key in
+    /// another notation.
+    fn key_origin(&self, field: Option<&str>) -> KeyOrigin {
+        let is_record_key = |name: &str| {
+            Some(name) == self.tool.field_name(KEY_SLOT)
+                || field_names::is_conventional(name, KEY_SLOT)
+        };
+        if self.options.key_field.is_none() || field.is_some_and(is_record_key) {
+            return KeyOrigin::RecordKey;
+        }
+
+        let has_record_key = self.names.iter().any(|name| is_record_key(name));
+        let may_be_same_key =
+            field.is_some_and(|name| name.to_ascii_lowercase().starts_with("key"));
+        if has_record_key && !may_be_same_key { KeyOrigin::OtherField } else { KeyOrigin::Unknown }
     }
 
     /// Returns the field that fills one of the fixed slots. `key_tool` is the tool whose handling

@@ -66,8 +66,8 @@ mod worker_pool;
 use std::fs::File;
 use std::io::Read;
 
-use copartition_analysis::Error;
 use copartition_analysis::records::RecordSource;
+use copartition_analysis::{Error, KeyOrigin};
 
 use self::chunked_source::ChunkedSource;
 use self::detect::key_list::LINE_FORMAT_HINT;
@@ -91,6 +91,8 @@ pub struct DetectedInput {
     /// The hint to append to the error if a record turns out to have no partition. It starts with
     /// its own separator.
     pub partition_hint: String,
+    /// Whether the keys that `source` returns are the records' keys.
+    pub key_origin: KeyOrigin,
 }
 
 /// Opens an input, and detects what `format` and `options` leave open: its compression, its text
@@ -128,11 +130,18 @@ pub fn detect(
         let source = Box::new(key_lines::KeyLineSource::new(head, options, format_warning)?);
         let partition_hint =
             format!("; the input was read as one key per line. {LINE_FORMAT_HINT}. {DUMP_HINT}");
-        return Ok(DetectedInput { source, format: InputFormat::Lines, note, partition_hint });
+        return Ok(DetectedInput {
+            source,
+            format: InputFormat::Lines,
+            note,
+            partition_hint,
+            key_origin: KeyOrigin::RecordKey,
+        });
     };
 
     let partition_hint = detect::partition_hint(&mut head, format, &candidate);
     let parser = (candidate.make_parser)();
+    let key_origin = candidate.mapping.key_origin;
     let mut builder = RecordBuilder::new(candidate.mapping);
     let preamble = head.text().get(..candidate.preamble_bytes).unwrap_or_default();
     builder
@@ -145,7 +154,13 @@ pub fn detect(
         builder,
         !is_interactive,
     );
-    Ok(DetectedInput { source: Box::new(source), format: candidate.format, note, partition_hint })
+    Ok(DetectedInput {
+        source: Box::new(source),
+        format: candidate.format,
+        note,
+        partition_hint,
+        key_origin,
+    })
 }
 
 /// Opens an input of a known format, like [`detect()`], and returns only its records.
@@ -176,5 +191,6 @@ pub fn open_parquet(name: &str, file: File, options: &ReadOptions) -> Result<Det
     let partition_hint =
         format!("; if a column has the partition, name it with --partition-field. {DUMP_HINT}");
     let (note, format) = (source.detection_note(), InputFormat::Parquet);
-    Ok(DetectedInput { source: Box::new(source), format, note, partition_hint })
+    let key_origin = source.key_origin();
+    Ok(DetectedInput { source: Box::new(source), format, note, partition_hint, key_origin })
 }

@@ -4,8 +4,8 @@
 use std::convert::Infallible;
 use std::fs::File;
 
-use copartition_analysis::Error;
 use copartition_analysis::records::{Batch, RecordSource};
+use copartition_analysis::{Error, KeyOrigin};
 
 use super::read_options::ReadOptions;
 
@@ -19,6 +19,10 @@ impl ParquetSource {
     }
 
     pub(super) fn detection_note(&self) -> Option<String> {
+        match self.0 {}
+    }
+
+    pub(super) fn key_origin(&self) -> KeyOrigin {
         match self.0 {}
     }
 }

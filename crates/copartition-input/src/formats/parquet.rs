@@ -9,8 +9,8 @@ use parquet::column::reader::get_column_reader;
 use parquet::errors::ParquetError;
 use parquet::file::reader::{FileReader, SerializedFileReader};
 
-use copartition_analysis::Error;
 use copartition_analysis::records::{Batch, RecordSource, SourceInfo};
+use copartition_analysis::{Error, KeyOrigin};
 
 use super::dump_tools;
 use super::field_mapping::{FieldMapping, RowKind};
@@ -31,6 +31,7 @@ pub(super) struct ParquetSource {
     builder: RecordBuilder,
     /// Describes the fields that were detected rather than named by an option.
     detected_fields: Vec<String>,
+    key_origin: KeyOrigin,
     /// The index of the next row group.
     next_group: usize,
     rows_left_in_group: usize,
@@ -88,6 +89,7 @@ impl ParquetSource {
             name: name.into(),
             reader,
             columns,
+            key_origin: mapping.key_origin,
             detected_fields: mapping.describe_detected_fields(),
             builder: RecordBuilder::new(mapping),
             next_group: 0,
@@ -106,6 +108,10 @@ impl ParquetSource {
     pub(super) fn detection_note(&self) -> Option<String> {
         let fields = self.detected_fields.join(", ");
         (!fields.is_empty()).then(|| format!("{}: read as Parquet; fields: {fields}", self.name))
+    }
+
+    pub(super) fn key_origin(&self) -> KeyOrigin {
+        self.key_origin
     }
 
     /// Starts the next row group. Returns `false` if there is none.

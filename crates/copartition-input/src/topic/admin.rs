@@ -5,12 +5,15 @@
 //! block, and none changes the cluster. The file also has the wrappers that own librdkafka's
 //! partition lists and admin responses.
 
+use std::collections::BTreeMap;
 use std::ffi::{CStr, CString, c_int};
 use std::ptr::NonNull;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
+use copartition_analysis::{TopicConfig, TopicSettings};
 use rdkafka_sys as librdkafka;
+use rdkafka_sys::rd_kafka_ConfigSource_t::RD_KAFKA_CONFIG_SOURCE_DYNAMIC_TOPIC_CONFIG;
 use rdkafka_sys::rd_kafka_resp_err_t::*;
 
 use super::client::{
@@ -114,6 +117,21 @@ impl Consumer {
     pub(super) fn fetch_cleanup_policy(&self, timeout: Duration) -> Option<String> {
         let name = self.topic_name.to_string_lossy();
         self.client.fetch_cleanup_policies(&[&name], timeout)?.pop()?
+    }
+
+    /// Returns the topic's replication factor and settings, as far as the broker returns them
+    /// within `timeout`.
+    pub(super) fn fetch_settings(&self, timeout: Duration) -> TopicSettings {
+        let deadline = Instant::now() + timeout;
+        let name = self.topic_name.to_string_lossy();
+        let metadata = self.fetch_metadata(timeout).ok();
+        let response = self.client.describe_configs(&[&name], time_until(deadline));
+        TopicSettings {
+            replication_factor: metadata.and_then(|metadata| metadata.replication_factor()),
+            configs: response
+                .and_then(|response| response.topic_configs(&name))
+                .unwrap_or_default(),
+        }
     }
 
     /// Returns the offset that a consumer group has committed for each partition, or `None` for a
@@ -256,6 +274,14 @@ impl Client {
         topics: &[&str],
         timeout: Duration,
     ) -> Option<Vec<Option<String>>> {
+        let response = self.describe_configs(topics, timeout)?;
+        let find_policy =
+            |topic: &&str| Some(response.topic_configs(topic)?.remove("cleanup.policy")?.value);
+        Some(topics.iter().map(find_policy).collect())
+    }
+
+    /// Requests the settings of topics. Returns `None` if the request fails.
+    fn describe_configs(&self, topics: &[&str], timeout: Duration) -> Option<AdminResponse> {
         let names: Vec<CString> =
             topics.iter().map(|name| CString::new(*name).ok()).collect::<Option<_>>()?;
         let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_DESCRIBECONFIGS;
@@ -273,13 +299,7 @@ impl Client {
                 librdkafka::rd_kafka_ConfigResource_destroy_array(start, count);
             }
         });
-        let response = response.ok()?;
-        Some(
-            topics
-                .iter()
-                .map(|topic| response.find_topic_config(topic, "cleanup.policy"))
-                .collect(),
-        )
+        response.ok()
     }
 
     /// Sends a request of the admin API and waits for its response.
@@ -459,8 +479,8 @@ impl AdminResponse {
         }
     }
 
-    /// Returns the value of a topic's setting `name` from a `DescribeConfigs` response.
-    fn find_topic_config(&self, topic: &str, name: &str) -> Option<String> {
+    /// Returns a topic's settings from a `DescribeConfigs` response.
+    fn topic_configs(&self, topic: &str) -> Option<BTreeMap<String, TopicConfig>> {
         // SAFETY: each pointer must be live and not null. All point into the event that `self`
         // owns, the result is checked for null, and indices are below librdkafka's counts. The
         // count of entries is 0 for a topic with an error.
@@ -476,11 +496,19 @@ impl AdminResponse {
                 string_from_ptr(librdkafka::rd_kafka_ConfigResource_name(*resource)) == topic
             })?;
             let entries = librdkafka::rd_kafka_ConfigResource_configs(topic, &mut count);
-            let mut entries = (0..count).map(|index| *entries.add(index));
-            let entry = entries.find(|entry| {
-                string_from_ptr(librdkafka::rd_kafka_ConfigEntry_name(*entry)) == name
-            })?;
-            Some(string_from_ptr(librdkafka::rd_kafka_ConfigEntry_value(entry)))
+            let mut configs = BTreeMap::new();
+            for entry in (0..count).map(|index| *entries.add(index)) {
+                // The broker omits the value of a sensitive setting.
+                let value = librdkafka::rd_kafka_ConfigEntry_value(entry);
+                if !value.is_null() {
+                    let name = string_from_ptr(librdkafka::rd_kafka_ConfigEntry_name(entry));
+                    let is_override = librdkafka::rd_kafka_ConfigEntry_source(entry)
+                        == RD_KAFKA_CONFIG_SOURCE_DYNAMIC_TOPIC_CONFIG;
+                    configs
+                        .insert(name, TopicConfig { value: string_from_ptr(value), is_override });
+                }
+            }
+            Some(configs)
         }
     }
 

@@ -320,6 +320,18 @@ impl Metadata {
         leaders
     }
 
+    /// Returns the fewest replicas that a partition has, from a response about one topic. A
+    /// partition has more while it is being reassigned.
+    pub(super) fn replication_factor(&self) -> Option<u32> {
+        let count = usize::try_from(self.partition_count().ok()?).ok()?;
+        let replica_counts = (0..count).map(|index| {
+            // SAFETY: the topic and the partition must exist. `partition_count` found exactly one
+            // topic, and `index` is below its count.
+            unsafe { (*(*self.0.as_ref().topics).partitions.add(index)).replica_cnt }
+        });
+        u32::try_from(replica_counts.min()?).ok().filter(|replicas| *replicas > 0)
+    }
+
     /// Returns each topic's name, and its partition count unless the topic has an error.
     fn topics(&self) -> Vec<(String, Option<i32>)> {
         // SAFETY: the metadata must be live, and `self` owns it.

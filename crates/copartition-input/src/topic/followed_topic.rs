@@ -10,10 +10,12 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use copartition::PartitionCount;
+use copartition_analysis::TopicSettings;
 use copartition_analysis::records::Batch;
 
 use super::connection::UNKNOWN_TOPIC_MESSAGE;
 use super::consumer::{Client, Consumer, ConsumerEvent, EARLIEST_OFFSET};
+use super::reader::MAX_CONFIG_TIMEOUT;
 use super::reader::push_message;
 use super::topic_description::TopicDescription;
 
@@ -88,6 +90,14 @@ impl FollowedTopic {
     /// Returns the partition count that was last seen.
     pub fn partition_count(&self) -> PartitionCount {
         self.partition_count
+    }
+
+    /// Asks the broker for the topic's settings. Those that the user may not read are left out.
+    pub fn fetch_settings(&self) -> TopicSettings {
+        self.consumer
+            .as_ref()
+            .map(|consumer| consumer.fetch_settings(MAX_CONFIG_TIMEOUT))
+            .unwrap_or_default()
     }
 
     /// Replaces the contents of `batch` with the records that have arrived, if any. Warm-up

@@ -13,6 +13,7 @@ use std::ops::ControlFlow;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 
+use copartition_analysis::TopicSettings;
 use copartition_login::ClientConfig;
 
 use super::connection::{CONSUMER_OFFSETS_TOPIC, RequestError};
@@ -160,6 +161,10 @@ impl Consumer {
     }
 
     pub(super) fn fetch_cleanup_policy(&self, _: Duration) -> Option<String> {
+        match self.0 {}
+    }
+
+    pub(super) fn fetch_settings(&self, _: Duration) -> TopicSettings {
         match self.0 {}
     }
 

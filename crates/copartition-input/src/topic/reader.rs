@@ -9,12 +9,12 @@ use std::ops::{ControlFlow, Range};
 use std::time::{Duration, Instant};
 
 use copartition::PartitionCount;
-use copartition_analysis::Error;
 use copartition_analysis::SOURCE_PARTITION_HEADERS;
 use copartition_analysis::records::{
     Batch, FirstValues, HiddenOffsets, LabelInterner, LabelSource, RecordMetadata, RecordSource,
     SourceInfo,
 };
+use copartition_analysis::{Error, TopicSettings};
 use copartition_login::Properties;
 
 use super::connection::{
@@ -92,8 +92,8 @@ pub(super) const MAX_RECORDS_FOR_HEADER_NAMES: usize = 100;
 /// How long one call of `read` waits for a record.
 const POLL_TIMEOUT: Duration = Duration::from_millis(100);
 
-/// The longest wait for the cleanup policy, which only improves the advice.
-const MAX_CLEANUP_POLICY_TIMEOUT: Duration = Duration::from_secs(3);
+/// The longest wait for a topic's settings, which only improve the advice.
+pub(super) const MAX_CONFIG_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The progress of reading one partition.
 #[derive(Default)]
@@ -186,6 +186,11 @@ impl TopicReader {
     /// Returns the number of partitions that the topic had when it was opened.
     pub fn partition_count(&self) -> PartitionCount {
         self.partition_count
+    }
+
+    /// Asks the broker for the topic's settings. Those that the user may not read are left out.
+    pub fn fetch_settings(&self) -> TopicSettings {
+        self.consumer.fetch_settings(self.timeout.min(MAX_CONFIG_TIMEOUT))
     }
 
     /// Reads only the partitions for which `is_wanted` is true from now on. A partition that is
@@ -447,8 +452,7 @@ impl RecordSource for TopicReader {
     }
 
     fn is_compacted(&self) -> Option<bool> {
-        let policy =
-            self.consumer.fetch_cleanup_policy(self.timeout.min(MAX_CLEANUP_POLICY_TIMEOUT))?;
+        let policy = self.consumer.fetch_cleanup_policy(self.timeout.min(MAX_CONFIG_TIMEOUT))?;
         Some(policy.contains("compact"))
     }
 

@@ -2,17 +2,14 @@
 
 import csv
 import json
-import os
 import re
-import subprocess
-import sys
 import uuid
-from pathlib import Path
 
 import pytest
 import staged
 from copy_lab import START, Lab, Record, cleaning_broker, java
-from installed import kcat_program
+from printed_steps import paste, printed_steps
+from secured import MODULES, SECRET
 from shop import CUSTOMERS, JAVA, LIBRDKAFKA, Shop
 from waiting import wait_until
 
@@ -24,24 +21,6 @@ WEEK = 7 * 86_400_000
 def lab():
     with cleaning_broker() as broker:
         yield Lab(broker.bootstrap_servers)
-
-
-def paste(report, start, new, folder=None):
-    """Runs the command of a step, with the name of the new topic in place of NEW."""
-    [line] = re.findall(rf"^ {{5}}({start}.*)", report, re.MULTILINE)
-    folders = [Path(staged.CLI).parent, Path(sys.executable).parent, os.environ["PATH"]]
-    environment = os.environ | {"PATH": os.pathsep.join(map(str, folders))}
-    shell = ["sh", "-c", line.replace("NEW", new)]
-    return subprocess.run(
-        shell, env=environment, cwd=folder, capture_output=True, text=True, check=False
-    )
-
-
-def printed_steps(lab, command, topic):
-    """Returns the numbered steps of a report, each with its command."""
-    report = staged.run(command, "-b", lab.bootstrap, "-t", topic, exits=1).stdout
-    section = report.partition("What to do")[2].partition("\n\n")[0]
-    return re.split(r"\n\d+\. ", section)[1:]
 
 
 class Service:
@@ -83,6 +62,11 @@ class Service:
         elif step.startswith(("Copy", "Check")):
             done = paste(step, "", self.new)
             assert done.returncode == 0, done.stdout + done.stderr
+        elif step.startswith("Measure the outage"):
+            assert "the check took" in paste(step, "", self.new).stdout
+        elif step.startswith("Rebuild each consumer's stored state"):
+            # This consumer stands for one with side effects. test_cutover.py has one with a table.
+            assert "must not replay" in " ".join(step.split())
         elif step == "Stop all producers.":
             self.is_running = False
         elif step.startswith("Stop the consumers once they have read everything"):
@@ -102,7 +86,7 @@ class Service:
 def test_keys_stay_in_order_unless_a_running_producer_is_changed(lab, changes_first):
     service = Service(lab, lab.topic(6), CUSTOMERS, LIBRDKAFKA)
     service.produce()
-    steps = printed_steps(lab, "verify", service.topic)
+    steps = printed_steps(lab.bootstrap, "verify", service.topic)
     if changes_first:
         steps.sort(key=lambda step: not step.startswith("Make"))
 
@@ -146,7 +130,9 @@ def expire_deletes(service):
 )
 def test_deletes_are_kept_by_the_first_copy_and_not_by_the_retention(lab, command, copies_late):
     service = Service(lab, topic_with_expiring_deletes(lab), CUSTOMERS[20:-1], JAVA)
-    raise_retention, create, first_copy, *later_steps = printed_steps(lab, command, service.topic)
+    raise_retention, create, first_copy, *later_steps = printed_steps(
+        lab.bootstrap, command, service.topic
+    )
 
     service.take(raise_retention)
     service.take(create)
@@ -161,18 +147,81 @@ def test_deletes_are_kept_by_the_first_copy_and_not_by_the_retention(lab, comman
     assert any(table.get(key) for key in ERASED) == copies_late
 
 
-def test_the_deletes_are_saved_if_the_keys_must_be_converted(lab, tmp_path):
-    kcat_program()
+JAAS = f'sasl.jaas.config={MODULES}.plain.PlainLoginModule required username="app" password="%s";'
+PROVIDER = (
+    "config.providers=dir\n"
+    "config.providers.dir.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider\n"
+)
+
+
+@pytest.mark.parametrize(
+    ("login", "options", "suits_java"),
+    [
+        (JAAS % SECRET + "\nmax.poll.records=500", [], True),
+        (JAAS % SECRET, ["-X", "sasl.mechanism=PLAIN"], False),
+        (f"sasl.username=app\nsasl.password={SECRET}", [], False),
+        (JAAS % "${dir:FOLDER:password}", [], False),
+        (PROVIDER + JAAS % "${dir:FOLDER:password}", [], True),
+    ],
+    ids=["java", "option", "librdkafka", "undeclared-provider", "declared-provider"],
+)
+def test_the_deletes_are_saved_if_the_keys_must_be_converted(
+    secured, tmp_path, login, options, suits_java
+):
+    lab, file = secured.lab, tmp_path / "client.properties"
+    (tmp_path / "password").write_text(SECRET)
+    login = login.replace("FOLDER", str(tmp_path))
+    file.write_text(f"security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n{login}\n")
     topic, shop = lab.topic(6, config={"cleanup.policy": "compact"}), Shop(lab.bootstrap)
     deleted = [number.to_bytes(8) for number in range(1000, 1080)]
-    shop.send(topic, map(str, range(1000, 1100)), value='{"payload":null}')
-    shop.send(topic, deleted, value=None)
+    shop.send(topic, map(str, range(1000, 1100)), value="")
+    shop.send(topic, deleted, value=None, more=lambda _: {"timestamp": START})
 
-    paste(printed_steps(lab, "identify", topic)[1], "kcat", "", tmp_path)
+    steps = printed_steps(
+        secured.address("SASL_PLAINTEXT"), "identify", topic, "-F", file, *options
+    )
+    done = paste(steps[1], "", "", tmp_path)
 
-    saved = (tmp_path / "deletes.ndjson").read_bytes().splitlines()
-    keys = [json.loads(line.decode("latin-1"))["key"].encode("latin-1") for line in saved]
-    assert sorted(keys) == deleted
+    assert done.returncode == 0 and f"{topic}: 80 tombstones" in done.stderr
+    saved = list(map(json.loads, (tmp_path / "deletes.ndjson").read_text().splitlines()))
+    assert sorted(bytes.fromhex(row["key_hex"]) for row in saved) == deleted
+    assert {row["timestamp"] for row in saved} == {START}
+    configs = {step.partition(" --command-config ")[2] for step in steps if ".sh --" in step}
+    assert configs == {str(file) if suits_java else "JAVA_PROPERTIES"}
+
+
+def test_tombstones_behind_an_open_transaction_make_the_list_incomplete(lab):
+    topic = lab.topic(1, [Record(b"first", None)])
+    command = ["find", "--tombstones", "-b", lab.bootstrap, "-t", topic]
+    producer = lab.send(topic, [Record(b"second", None)], transaction=topic)
+    assert "1 tombstone so far" in staged.run(*command, exits=3).stderr
+    producer.commit_transaction(120)
+    assert "2 tombstones" in staged.run(*command).stderr
+
+
+@pytest.mark.parametrize(
+    ("config", "restored"),
+    [
+        ({"cleanup.policy": "compact,delete", "retention.ms": str(WEEK)}, False),
+        ({"cleanup.policy": "compact", "retention.bytes": "100"}, False),
+        ({"message.timestamp.type": "LogAppendTime"}, True),
+        ({"message.timestamp.before.max.ms": "3600000"}, True),
+        ({"retention.bytes": "100000"}, True),
+    ],
+)
+def test_the_copier_accepts_the_printed_settings(lab, config, restored):
+    # The broker compresses the records, so they exceed retention.bytes only for the copier.
+    config = config | {"compression.type": "gzip"}
+    old = lab.topic(6, config=config)
+    Shop(lab.bootstrap).send(old, CUSTOMERS, LIBRDKAFKA, "v" * 10_000)
+    steps = "\n".join(printed_steps(lab.bootstrap, "verify", old))
+
+    assert "--replication-factor 1 " in steps and "--command-config" not in steps
+    created = dict(re.findall(r"--config '?([\w.]+)=([^\s']+)", steps))
+    lab.run(old, lab.topic(6, config=created), "-P", "java")
+    altered = dict(re.findall(r"--topic NEW --alter --add-config '?([\w.]+)=([^\s']+)", steps))
+    assert created | altered == config
+    assert ("Restore" in steps) == restored
 
 
 def test_the_values_whose_deletes_have_expired_are_listed(broker):

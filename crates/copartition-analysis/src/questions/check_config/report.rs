@@ -15,7 +15,7 @@ use super::result::{CheckedConfig, ClientLikeness, Effect, ProducerScope, Settin
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::clients::{
     add_declarations, add_snippets, describe_policy, format_for_pasting, format_since_version,
-    partition_key_condition,
+    other_topics_fact, partition_key_condition,
 };
 use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, shell_quote};
 use crate::status::Status;
@@ -218,7 +218,9 @@ impl CheckedConfig {
             ));
         } else {
             report.add_paragraph(format!("This client cannot be made to match {target}."));
+            return;
         }
+        report.add_facts([other_topics_fact()]);
     }
 
     /// Returns the sentence before a remedy that needs at least client version `since`.

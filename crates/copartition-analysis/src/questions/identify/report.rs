@@ -29,7 +29,7 @@ use crate::inference::{
 };
 use crate::observed::KeyEstimate;
 use crate::report::{
-    Report, ReportBlock, Severity, Table, TableColumn, TableRow, add_partition_chart,
+    InputContext, Report, ReportBlock, Severity, Table, TableColumn, TableRow, add_partition_chart,
     format_percent, format_time, shell_quote, truncate_for_display,
 };
 use crate::status::Status;
@@ -43,6 +43,10 @@ pub(crate) fn partition_count_hint(stated_count: u32, fitting_count: u32, topic:
 }
 
 impl AnalysisResult for Identified {
+    fn set_context(&mut self, context: &InputContext) {
+        self.advice.context = context.clone();
+    }
+
     fn status(&self) -> Status {
         self.health.status(CheckCommand::Identify)
     }

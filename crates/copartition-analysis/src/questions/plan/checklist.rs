@@ -7,9 +7,10 @@
 use serde::Serialize;
 
 use super::partitioning::Partitioning;
-use crate::advice::{TopicMigration, in_place_steps};
+use crate::advice::{TopicMigration, in_place_steps, key_field};
+use crate::clients::OTHER_TOPICS_WARNING;
 use crate::deprecated::HasDeprecatedForm;
-use crate::report::{Instruction, SuggestedCommand, shell_quote};
+use crate::report::{InputContext, Instruction, KeyOrigin, SuggestedCommand, shell_quote};
 
 /// The steps for making the change to one kind of topic.
 #[derive(Clone, Debug, Serialize)]
@@ -22,12 +23,36 @@ pub struct Checklist {
     /// The steps in structured form, so that a report can fill in the user's input in each command.
     #[serde(skip)]
     pub(super) instructions: Vec<Instruction>,
+    #[serde(skip)]
+    procedure: Procedure,
+}
+
+/// The change from which a checklist's steps are built.
+#[derive(Clone, Debug)]
+enum Procedure {
+    Migration(Box<TopicMigration>),
+    InPlace(Box<[Partitioning; 2]>),
 }
 
 impl Checklist {
-    fn new(topic: &'static str, instructions: Vec<Instruction>) -> Self {
-        let steps = instructions.iter().map(format_step).collect();
-        Self { topic, steps, instructions }
+    fn new(topic: &'static str, procedure: Procedure) -> Self {
+        let mut checklist = Self { topic, steps: Vec::new(), instructions: Vec::new(), procedure };
+        checklist.set_context(&InputContext::default());
+        checklist
+    }
+
+    /// Builds the steps for an input.
+    pub(super) fn set_context(&mut self, context: &InputContext) {
+        self.instructions = match &self.procedure {
+            Procedure::Migration(migration) => migration.steps(context),
+            Procedure::InPlace(change) => {
+                let [from, to] = **change;
+                build_in_place_steps(from, to, context.key_origin)
+            }
+        };
+        // The plain steps name no cluster, so they get no login either.
+        self.steps = self.instructions.iter().map(format_step).collect();
+        context.script_login.add_to_steps(&mut self.instructions);
     }
 }
 
@@ -56,24 +81,24 @@ pub(super) fn build_checklists(
     to: Partitioning,
     is_compacted: Option<bool>,
 ) -> Vec<Checklist> {
-    let migration = build_migration_steps(from, to, is_compacted);
+    let migration = Procedure::Migration(Box::new(build_migration(from, to, is_compacted)));
     if to.partition_count < from.partition_count {
         return vec![Checklist::new("Any topic", migration)];
     }
     vec![
         Checklist::new("A topic that is joined, compacted or read by Kafka Streams", migration),
-        Checklist::new("Any other topic", build_in_place_steps(from, to)),
+        Checklist::new("Any other topic", Procedure::InPlace(Box::new([from, to]))),
     ]
 }
 
-/// Returns the steps that copy the records to a new topic, so that none stays on its old partition.
-fn build_migration_steps(
+/// Returns the migration to a new topic, with which no record stays on its old partition.
+fn build_migration(
     from: Partitioning,
     to: Partitioning,
     is_compacted: Option<bool>,
-) -> Vec<Instruction> {
+) -> TopicMigration {
     let partitioner = to.partitioner().name();
-    let migration = TopicMigration {
+    TopicMigration {
         partitioner: Some(partitioner),
         partition_count: to.partition_count.get(),
         is_compacted,
@@ -90,12 +115,15 @@ fn build_migration_steps(
         producer_changes: vec![build_producer_step(from, to)],
         final_check: format!("verify -P {}", shell_quote(partitioner)),
         ..TopicMigration::default()
-    };
-    migration.steps()
+    }
 }
 
 /// Returns the steps that change the existing topic, and leave its old records where they are.
-fn build_in_place_steps(from: Partitioning, to: Partitioning) -> Vec<Instruction> {
+fn build_in_place_steps(
+    from: Partitioning,
+    to: Partitioning,
+    origin: KeyOrigin,
+) -> Vec<Instruction> {
     let mut changes = Vec::new();
     if from.partition_count != to.partition_count {
         changes.push(Instruction::new(
@@ -111,10 +139,13 @@ fn build_in_place_steps(from: Partitioning, to: Partitioning) -> Vec<Instruction
                 .with_command(SuggestedCommand::KafkaTool(command)),
         );
     }
-    if !from.has_same_rule(to) {
+    if origin == KeyOrigin::OtherField {
+        let partitioner = shell_quote(to.partitioner().name());
+        changes.push(key_field::producer_step(&partitioner, to.partition_count.get()));
+    } else if !from.has_same_rule(to) {
         changes.push(build_producer_step(from, to));
     }
-    in_place_steps(&changes)
+    key_field::condition_step(origin).into_iter().chain(in_place_steps(&changes)).collect()
 }
 
 /// Returns the step that makes all producers use the partitioner of `to`. Its command names the
@@ -125,6 +156,8 @@ fn build_producer_step(from: Partitioning, to: Partitioning) -> Instruction {
         _ => "CLIENT".into(),
     };
     let target = shell_quote(to.partitioner().name());
-    Instruction::new(format!("Make all producers match {target}, including idle jobs."))
-        .with_command(SuggestedCommand::WithoutInput(format!("settings {client} --like {target}")))
+    Instruction::new(format!(
+        "Make all producers match {target}, including idle jobs. {OTHER_TOPICS_WARNING}"
+    ))
+    .with_command(SuggestedCommand::WithoutInput(format!("settings {client} --like {target}")))
 }

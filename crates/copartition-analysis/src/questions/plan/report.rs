@@ -16,8 +16,8 @@ use crate::defaults;
 use crate::inference::UNNAMED_FORMULA_HINT;
 use crate::order;
 use crate::report::{
-    MAX_SHOWN_KEYS, MAX_SHOWN_PARTITIONS, PartitionFlow, Report, ReportBlock, Severity,
-    TableColumn, TableRow, format_optional_number, format_percent, shell_quote,
+    InputContext, MAX_SHOWN_KEYS, MAX_SHOWN_PARTITIONS, PartitionFlow, Report, ReportBlock,
+    Severity, TableColumn, TableRow, format_optional_number, format_percent, shell_quote,
     truncate_for_display,
 };
 use crate::status::Status;
@@ -32,6 +32,12 @@ const MAX_LISTED_FLOWS: usize = 40;
 type Fact = (&'static str, String);
 
 impl AnalysisResult for Plan {
+    fn set_context(&mut self, context: &InputContext) {
+        for checklist in &mut self.totals.checklists {
+            checklist.set_context(context);
+        }
+    }
+
     fn status(&self) -> Status {
         // Moving keys is the expected outcome of a change, so it never fails the check.
         match &self.totals.counted {

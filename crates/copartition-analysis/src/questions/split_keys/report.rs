@@ -9,7 +9,7 @@ use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::health::{CheckCommand, FindingKind};
 use crate::observed::KeyEstimate;
 use crate::report::{
-    MAX_SHOWN_KEYS, Report, Severity, TableColumn, TableRow, add_partition_chart,
+    InputContext, MAX_SHOWN_KEYS, Report, Severity, TableColumn, TableRow, add_partition_chart,
     format_optional_number, format_time, truncate_for_display,
 };
 use crate::status::Status;
@@ -19,6 +19,10 @@ use crate::status::Status;
 const MAX_SHOWN_PARTITIONS_PER_KEY: usize = 12;
 
 impl AnalysisResult for SplitKeys {
+    fn set_context(&mut self, context: &InputContext) {
+        self.advice.context = context.clone();
+    }
+
     fn status(&self) -> Status {
         self.health.status(CheckCommand::SplitKeys)
     }

@@ -14,12 +14,16 @@ use crate::key::HashedForm;
 use crate::observed::KeyEstimate;
 use crate::questions::identify::Identification;
 use crate::report::{
-    MAX_SHOWN_KEYS, Report, ReportBlock, Severity, Table, TableColumn, TableRow, format_percent,
-    format_time, shell_quote, truncate_for_display,
+    InputContext, MAX_SHOWN_KEYS, Report, ReportBlock, Severity, Table, TableColumn, TableRow,
+    format_percent, format_time, shell_quote, truncate_for_display,
 };
 use crate::status::Status;
 
 impl AnalysisResult for Verified {
+    fn set_context(&mut self, context: &InputContext) {
+        self.advice.context = context.clone();
+    }
+
     fn status(&self) -> Status {
         self.health.status(CheckCommand::Verify)
     }

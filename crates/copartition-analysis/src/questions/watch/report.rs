@@ -12,7 +12,9 @@ use crate::answer::SCHEMA_VERSION;
 use crate::health::{CheckCommand, FindingKind};
 use crate::inference::{Inference, Part};
 use crate::questions::verify::Mismatch;
-use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, format_time};
+use crate::report::{
+    InputContext, Report, ReportBlock, Severity, TableColumn, TableRow, format_time,
+};
 use crate::status::Status;
 
 impl WatchFinding {
@@ -146,6 +148,14 @@ impl WatchFinding {
             note: None,
             guidance: Guidance::default(),
             facts: Vec::new(),
+        }
+    }
+
+    /// Adapts the finding's repair steps to its topic. `fetch_context` may ask a broker, so it is
+    /// called only if there are steps.
+    pub fn set_context_with(&mut self, fetch_context: impl FnOnce() -> InputContext) {
+        if self.guidance.advice.has_steps() {
+            self.guidance.advice.context = fetch_context();
         }
     }
 

@@ -1,0 +1,53 @@
+//! Checks that the repair steps hash the record's key only if that is what was analyzed.
+
+use crate::{copartition, transcript};
+
+const COMMANDS: [&str; 4] =
+    ["identify", "verify", "split-keys", "plan --to-partitioner sarama --details"];
+
+/// Returns each command's report, on one line, about a dump whose keys are all split. In `row`,
+/// `ID` and `PART` stand for a number and a partition.
+fn reports(header: &str, row: &str, key_field: &str) -> [String; 4] {
+    let mut dump = String::from(header);
+    for number in 0..600 {
+        dump += &row
+            .replace("ID", &(number / 10).to_string())
+            .replace("PART", &(number % 12).to_string());
+        dump.push('\n');
+    }
+    COMMANDS.map(|command| {
+        let line = format!("{command} - -n 12 --key-field {key_field}");
+        let arguments: Vec<&str> = line.split(' ').collect();
+        let output = transcript::run(&mut copartition(&arguments), &dump);
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        text.split_whitespace().collect::<Vec<_>>().join(" ")
+    })
+}
+
+#[test]
+fn another_field_gets_no_command_that_hashes_the_key() {
+    let kcat = r#"{"topic":"t","partition":PART,"offset":1,"key":"o","payload":"{\"c\":\"cID\"}"}"#;
+    for (header, row, field) in [
+        ("", kcat, "payload.c"),
+        ("key,customer,partition\n", "o,cID,PART", "customer"),
+        ("key,customer,partition\n", "o,cID,PART", "key --key-field customer"),
+        ("", "Partition:PART\to\t{\"c\":\"cID\"}", "value.c"),
+    ] {
+        for report in reports(header, row, field) {
+            assert!(report.contains("Make all producers set each record's partition"), "{report}");
+            for command in ["copartition.copy", "-t NEW", "--like"] {
+                assert!(!report.contains(command), "{report}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_condition_is_stated_only_if_the_field_may_not_be_the_key() {
+    for (field, is_stated) in [("customer", true), ("key", false), ("message_key", false)] {
+        for report in reports(&format!("{field},partition\n"), "cID,PART", field) {
+            assert!(report.contains("copartition.copy"), "{report}");
+            assert_eq!(report.contains("Continue only if --key-field"), is_stated, "{report}");
+        }
+    }
+}
