@@ -59,7 +59,7 @@ pub(crate) struct Advice {
     /// How many keys that are not split yet would move to another partition with these settings.
     pub(crate) moved_keys: KeyEstimate,
     /// What the steps need to know about the input.
-    pub(crate) context: InputContext,
+    context: InputContext,
     repair: Repair,
 }
 
@@ -172,6 +172,16 @@ impl Advice {
     ) -> Self {
         let repair = Repair::after_growth(old_count, current_count, target);
         Self { target_partitioner: target, repair, ..Self::default() }
+    }
+
+    /// Adapts the steps to the input. `watch` learns only here whether its topic is compacted.
+    pub(crate) fn set_context(&mut self, context: InputContext) {
+        if let Some(migration) = &mut self.repair.migration
+            && let Some(policy) = context.settings.configs.get("cleanup.policy")
+        {
+            migration.is_compacted.get_or_insert(policy.value.contains("compact"));
+        }
+        self.context = context;
     }
 
     /// Returns whether the advice includes repair steps.

@@ -39,7 +39,7 @@ impl Advice {
             return;
         }
 
-        let alternative = self.in_place_alternative(&steps, health);
+        let alternative = self.in_place_alternative(&steps);
         self.context.script_login.add_to_steps(&mut steps);
         report.add_heading("What to do");
         report.add_block(ReportBlock::Instructions(steps));
@@ -49,11 +49,7 @@ impl Advice {
 
     /// Returns the fact that lists the numbers of the `steps` that are enough if the user keeps the
     /// topic. Returns `None` if keeping it is not an option.
-    fn in_place_alternative(
-        &self,
-        steps: &[Instruction],
-        health: &Health,
-    ) -> Option<(&'static str, String)> {
+    fn in_place_alternative(&self, steps: &[Instruction]) -> Option<(&'static str, String)> {
         let migration = self.repair.migration.as_ref()?;
         let in_place_steps = migration.in_place_alternative(self.context.key_origin);
         let mut numbers = Vec::new();
@@ -64,7 +60,7 @@ impl Advice {
         }
         let last = numbers.pop()?;
 
-        let compacted = if health.is_compacted.is_none() { "compacted, " } else { "" };
+        let compacted = if migration.is_compacted.is_none() { "compacted, " } else { "" };
         let mut text = format!(
             "you can keep the topic, unless it is {compacted}joined or read by Kafka Streams. Do \
              only steps {} and {last}, then start the clients, and check with --since TIME. Until \

@@ -44,7 +44,7 @@ pub(crate) fn partition_count_hint(stated_count: u32, fitting_count: u32, topic:
 
 impl AnalysisResult for Identified {
     fn set_context(&mut self, context: &InputContext) {
-        self.advice.context = context.clone();
+        self.advice.set_context(context.clone());
     }
 
     fn status(&self) -> Status {

@@ -20,7 +20,7 @@ const MAX_SHOWN_PARTITIONS_PER_KEY: usize = 12;
 
 impl AnalysisResult for SplitKeys {
     fn set_context(&mut self, context: &InputContext) {
-        self.advice.context = context.clone();
+        self.advice.set_context(context.clone());
     }
 
     fn status(&self) -> Status {

@@ -21,7 +21,7 @@ use crate::status::Status;
 
 impl AnalysisResult for Verified {
     fn set_context(&mut self, context: &InputContext) {
-        self.advice.context = context.clone();
+        self.advice.set_context(context.clone());
     }
 
     fn status(&self) -> Status {

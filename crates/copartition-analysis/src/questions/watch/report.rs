@@ -155,7 +155,7 @@ impl WatchFinding {
     /// called only if there are steps.
     pub fn set_context_with(&mut self, fetch_context: impl FnOnce() -> InputContext) {
         if self.guidance.advice.has_steps() {
-            self.guidance.advice.context = fetch_context();
+            self.guidance.advice.set_context(fetch_context());
         }
     }
 
