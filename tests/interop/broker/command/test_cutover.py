@@ -38,6 +38,8 @@ CONFIGS = {
 # The number is odd, so that the two services take turns with each key.
 KEYS = [b"customer-%d" % number for number in range(501)]
 ERASED = [b"erased-%d" % number for number in range(100)]
+# These keys are written only once, so a cleared table gets them back only from a replay.
+QUIET = [b"quiet-%d" % number for number in range(100)]
 
 
 class Services:
@@ -174,6 +176,8 @@ def test_a_busy_system_moves_without_damage(secured, tmp_path, class_path, kind)
     shop.send(old, ERASED, more=lambda _: {"timestamp": earlier})
     shop.send(old, ERASED, LIBRDKAFKA, value=None)
     services = Services(login, old, lab.topic(6))
+    shop.send(old, QUIET, value="once")
+    services.sent += [(key, b"once") for key in QUIET]
     operator = Operator(tmp_path, services)
 
     try:
