@@ -47,19 +47,21 @@ pub(crate) fn run(args: &CompareArgs, output: &mut Output) -> CliResult {
             cli_arguments: input.cli_arguments.clone(),
             ..options.new_topic(input.name.clone(), input.partition_count())
         };
-        input.read(|source| {
+        let key_origin = input.read(|source| {
             topic.read_source(source)?;
             summary.skip_log.add(source);
             summary.coverage.merge(source.info().coverage());
             Ok(())
         })?;
+        summary.context.key_origin = summary.context.key_origin.max(key_origin);
         if topic.needs_more_memory() {
             args.inputs.print_memory_limit_note(&topic.name);
         }
         topics.push(topic);
     }
 
-    let result = options.run(&topics)?;
+    let mut result = options.run(&topics)?;
+    result.set_context(&summary.context);
     // The report needs no input name or arguments, because each topic carries its own.
     let make_report = |max_rows| result.to_report("", max_rows);
     output.print_result_with(&args.report, page, &result, &summary, &make_report)

@@ -8,7 +8,7 @@ use super::procedure::CustomCopy;
 use crate::report::{Instruction, KeyOrigin};
 
 /// What must be true for a partitioner setting or the topic copier to help.
-pub(super) const CONDITION: &str = "--key-field names the record's key, because partitioners and \
+const CONDITION: &str = "--key-field names the record's key, because partitioners and \
     the topic copier hash only that. Otherwise your own code must compute each record's partition \
     from the field";
 
@@ -19,6 +19,12 @@ pub(super) const CHECK: &str = "Dump it, and run split-keys with the same --key-
 pub(crate) fn condition_step(origin: KeyOrigin) -> Option<Instruction> {
     (origin == KeyOrigin::Unknown)
         .then(|| Instruction::new(format!("Continue only if {CONDITION}.")))
+}
+
+/// Returns the fact that states [`CONDITION`] beside a setting, unless it is known to hold.
+pub(crate) fn condition_fact(origin: KeyOrigin) -> Option<(&'static str, String)> {
+    (origin != KeyOrigin::RecordKey)
+        .then(|| ("note", format!("a setting helps only if {CONDITION}")))
 }
 
 /// Returns the steps that replace those of the topic copier.

@@ -8,7 +8,7 @@ use crate::health::{FindingKind, Health, KeyBytesDoubt, TopicFinding};
 use crate::inference::Inference;
 use crate::observed::KeyEstimate;
 use crate::report::{
-    Instruction, KeyOrigin, Report, ReportBlock, SuggestedCommand, format_duration, format_time,
+    Instruction, Report, ReportBlock, SuggestedCommand, format_duration, format_time,
 };
 
 /// Lines of a report, each a label and a text.
@@ -20,9 +20,8 @@ impl Advice {
     pub(crate) fn add_to_report(&self, health: &Health, command: &str, report: &mut Report) {
         if self.has_steps() {
             report.add_facts(describe_faults(health));
-        } else if !self.fixes.is_empty() && self.context.key_origin != KeyOrigin::RecordKey {
-            report
-                .add_facts([("note", format!("a setting helps only if {}", key_field::CONDITION))]);
+        } else if !self.fixes.is_empty() {
+            report.add_facts(key_field::condition_fact(self.context.key_origin));
         }
 
         let is_partitioner_unknown = health.has_finding(FindingKind::UnknownPartitioner)

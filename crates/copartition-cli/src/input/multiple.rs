@@ -286,11 +286,12 @@ impl ComparedInput<'_> {
         self.partition_count
     }
 
-    /// Passes the selected records to `consume`, and prints any warnings about a file.
+    /// Passes the selected records to `consume`, and prints any warnings about a file. Returns
+    /// whether the keys were the records' keys.
     pub(crate) fn read(
         self,
         mut consume: impl FnMut(&mut dyn RecordSource) -> Result<(), analysis::Error>,
-    ) -> CliResult<()> {
+    ) -> CliResult<analysis::KeyOrigin> {
         let requirements = ReadRequirements {
             purpose: ReadPurpose::KeysAndPartitions,
             partition_count: Some(self.partition_count),
@@ -300,10 +301,11 @@ impl ComparedInput<'_> {
         let mut consume_filtered =
             |source: &mut dyn RecordSource| filter.apply(source, &mut consume);
         match self.source {
-            InputSource::File(path, args) => {
-                args.read(path, &requirements, &mut consume_filtered).map(drop)
+            InputSource::File(path, args) => args.read(path, &requirements, &mut consume_filtered),
+            InputSource::Topic(mut topic) => {
+                consume_filtered(topic.as_mut())?;
+                Ok(analysis::KeyOrigin::RecordKey)
             }
-            InputSource::Topic(mut topic) => Ok(consume_filtered(topic.as_mut())?),
         }
     }
 }

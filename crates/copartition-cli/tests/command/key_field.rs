@@ -1,6 +1,6 @@
 //! Checks that the repair steps hash the record's key only if that is what was analyzed.
 
-use crate::{copartition, transcript};
+use crate::{copartition, scratch_dir, transcript};
 
 const COMMANDS: [&str; 4] =
     ["identify", "verify", "split-keys", "plan --to-partitioner sarama --details"];
@@ -49,5 +49,24 @@ fn the_condition_is_stated_only_if_the_field_may_not_be_the_key() {
             assert!(report.contains("copartition.copy"), "{report}");
             assert_eq!(report.contains("Continue only if --key-field"), is_stated, "{report}");
         }
+    }
+}
+
+#[test]
+fn compare_states_the_condition_beside_its_advice() {
+    let directory = scratch_dir("compare-key-field");
+    let [one, other] = [0, 1].map(|shift| {
+        let rows: String =
+            (0..60).map(|id| format!("o{id},c{id},{}\n", (id + shift) % 12)).collect();
+        let file = directory.join(format!("{shift}.csv"));
+        std::fs::write(&file, format!("key,customer,partition\n{rows}")).unwrap();
+        file.to_str().unwrap().to_string()
+    });
+    for (field, is_stated) in [("customer", true), ("key", false)] {
+        let arguments = ["compare", &one, &other, "-n", "12", "--key-field", field];
+        let report = transcript::run(&mut copartition(&arguments), "").stdout;
+        let report = String::from_utf8(report).unwrap();
+        assert!(report.contains("not co-partitioned"), "{report}");
+        assert_eq!(report.contains("a setting helps only if"), is_stated, "{report}");
     }
 }

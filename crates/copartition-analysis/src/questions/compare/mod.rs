@@ -32,6 +32,7 @@ use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::ObservedTopic;
 use crate::questions::identify::Identified;
 use crate::records::RecordSource;
+use crate::report::KeyOrigin;
 
 /// The options of `compare`, which checks whether topics are co-partitioned.
 #[derive(Clone, Debug, Default)]
@@ -147,7 +148,13 @@ pub fn compare(topics: &[TopicToCompare], key_display: &KeyDisplay, top: usize) 
     }
 
     let topics = diagnosed.into_iter().map(ComparedTopic::new).collect();
-    Compared { schema: SCHEMA_VERSION, topics, comparisons, key_display: *key_display }
+    Compared {
+        schema: SCHEMA_VERSION,
+        topics,
+        comparisons,
+        key_display: *key_display,
+        key_origin: KeyOrigin::default(),
+    }
 }
 
 /// Compares two topics and adds the advice. Lists the first `top` keys whose partitions differ.

@@ -11,18 +11,23 @@ use super::{
     Checked, CoPartitioned, Compared, ComparedTopic, Comparison, ComparisonCheck, DifferentKey,
     Remedy,
 };
+use crate::advice::key_field;
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::health::{CheckCommand, FindingKind, ScanState, TopicFinding};
 use crate::inference::Verdict;
 use crate::observed::KeyEstimate;
 use crate::questions::identify::Identified;
 use crate::report::{
-    CheckItem, MAX_SHOWN_KEYS, Report, ReportBlock, Severity, TableColumn, TableRow,
+    CheckItem, InputContext, MAX_SHOWN_KEYS, Report, ReportBlock, Severity, TableColumn, TableRow,
     format_partitions, truncate_chars, truncate_for_display,
 };
 use crate::status::Status;
 
 impl AnalysisResult for Compared {
+    fn set_context(&mut self, context: &InputContext) {
+        self.key_origin = context.key_origin;
+    }
+
     fn status(&self) -> Status {
         let findings =
             self.comparisons.iter().filter_map(|comparison| match comparison.copartitioned {
@@ -51,6 +56,9 @@ impl AnalysisResult for Compared {
                 report.add_heading(&comparison.sentence);
             }
             comparison.add_causes_and_advice(&mut report);
+            if comparison.copartitioned == CoPartitioned::No {
+                report.add_facts(key_field::condition_fact(self.key_origin));
+            }
             comparison.add_key_table(&mut report, max_rows);
 
             // After a pass, the limits of the check matter most. Otherwise they go to the details.

@@ -7,6 +7,7 @@ use crate::deprecated;
 use crate::health::TopicFinding;
 use crate::inference::Verdict;
 use crate::key::{KeyDisplay, ShownKey};
+use crate::report::KeyOrigin;
 
 /// Whether topics are co-partitioned: whether each shared key is on the same partition of both.
 /// Joins, merges and mirrors need this.
@@ -21,6 +22,8 @@ pub struct Compared {
     pub comparisons: Vec<Comparison>,
     #[serde(skip)]
     pub(super) key_display: KeyDisplay,
+    #[serde(skip)]
+    pub(super) key_origin: KeyOrigin,
 }
 
 /// A summary of one compared topic.
