@@ -47,8 +47,12 @@ pub(super) fn create_topic(settings: &TopicSettings, partition_count: u32) -> In
     }
 
     let exception = if temporary.is_empty() { "" } else { ", except those that obstruct a copy" };
-    Instruction::new(format!("Create the topic NEW with the old topic's settings{exception}."))
-        .with_command(SuggestedCommand::KafkaTool(command))
+    let mut text = format!("Create the topic NEW with the old topic's settings{exception}.");
+    if settings.configs.get("cleanup.policy").is_some_and(|policy| policy.value.contains("compact"))
+    {
+        text += " Give it a longer delete.retention.ms if you may need more time for a rollback.";
+    }
+    Instruction::new(text).with_command(SuggestedCommand::KafkaTool(command))
 }
 
 /// Returns the step that replaces the temporary values, or `None` if there are none.

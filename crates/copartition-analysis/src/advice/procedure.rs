@@ -13,7 +13,10 @@
 //! A *tombstone* is a record without a value, which deletes its key in a compacted topic.
 
 use super::{key_field, new_topic};
-use crate::report::{InputContext, Instruction, KeyOrigin, SuggestedCommand, shell_quote};
+use crate::report::{
+    InputContext, Instruction, KeyOrigin, SuggestedCommand, TopicSettings, format_duration,
+    shell_quote,
+};
 
 /// The details of a migration to a new topic that depend on the topic and on its fault.
 /// [`Self::steps`] combines them with the fixed steps.
@@ -68,15 +71,16 @@ impl TopicMigration {
         let is_copy_delayed = !uses_copier || !self.decisions.is_empty();
         let must_save_tombstones = may_be_compacted && is_copy_delayed;
         let must_capture_tombstones = may_be_compacted && !is_copy_delayed;
+        let deadline = describe_delete_deadline(&context.settings);
         let [first_copy, second_copy, check] =
-            self.copy_steps(custom_copy, must_capture_tombstones);
+            self.copy_steps(custom_copy, must_capture_tombstones.then_some(&deadline));
 
         // While the clients run: prepare the new topic and copy most records.
         if may_be_compacted {
             steps.push(self.raise_delete_retention());
         }
         if must_save_tombstones {
-            steps.push(self.save_deletes());
+            steps.push(self.save_deletes(&deadline));
         }
         steps.extend_from_slice(&self.decisions);
         steps.push(new_topic::create_topic(&context.settings, self.partition_count));
@@ -138,20 +142,20 @@ impl TopicMigration {
         Instruction::new(text).with_command(SuggestedCommand::OnNewTopic(self.final_check.clone()))
     }
 
-    /// Returns the first copy, the second copy and their check. With `must_capture_tombstones`, the
-    /// first copy is urgent, and its step warns that tombstones expire.
+    /// Returns the first copy, the second copy and their check. With a `deadline` for the
+    /// tombstones, the first copy is urgent, and its step says so.
     fn copy_steps(
         &self,
         custom_copy: Option<CustomCopy>,
-        must_capture_tombstones: bool,
+        deadline: Option<&str>,
     ) -> [Instruction; 3] {
         let second = Instruction::new("Copy the records that arrived since the first copy.");
         if let Some(CustomCopy { copy, check }) = custom_copy {
             return [copy, second, check];
         }
 
-        let first = if must_capture_tombstones {
-            format!("Copy the records now, while the clients keep running. {DELETE_DEADLINE}")
+        let first = if let Some(deadline) = deadline {
+            format!("Copy the records now, while the clients keep running. {deadline}")
         } else {
             "Copy the records while the clients keep running.".into()
         };
@@ -176,8 +180,8 @@ impl TopicMigration {
         ))
     }
 
-    fn save_deletes(&self) -> Instruction {
-        self.if_compacted(&format!("Save the tombstones now. {DELETE_DEADLINE}"))
+    fn save_deletes(&self, deadline: &str) -> Instruction {
+        self.if_compacted(&format!("Save the tombstones now. {deadline}"))
             .with_command(SuggestedCommand::SaveDeletes)
     }
 
@@ -198,7 +202,10 @@ impl TopicMigration {
              database. {}.",
             self.describe_delete_placement(origin)
         ));
-        if let Some(command) = &self.suspect_keys {
+        // For another field, the command would list that field's values instead of keys.
+        if let Some(command) = &self.suspect_keys
+            && origin != KeyOrigin::OtherField
+        {
             step.text += " Check every key, starting with the misplaced ones:";
             step.command = Some(command.clone());
         }
@@ -237,9 +244,16 @@ pub(crate) fn in_place_steps(changes: &[Instruction]) -> Vec<Instruction> {
     steps
 }
 
-/// The warning about how long the user has to capture the tombstones that already exist.
-const DELETE_DEADLINE: &str = "Compaction can remove a tombstone as soon as it is older than the \
-    previous delete.retention.ms (1 day by default).";
+/// Says how long the user has to capture the tombstones that already exist.
+fn describe_delete_deadline(settings: &TopicSettings) -> String {
+    let config = settings.configs.get("delete.retention.ms");
+    let milliseconds = config.and_then(|config| config.value.parse().ok());
+    let retention = milliseconds.map_or("1 day by default".into(), format_duration);
+    format!(
+        "Compaction can remove a tombstone as soon as it is older than the previous \
+         delete.retention.ms ({retention})."
+    )
+}
 
 const INSTALL_COPIER: &str =
     "To install the copier from copartition's source: pip install \"CHECKOUT/python[copy]\"";

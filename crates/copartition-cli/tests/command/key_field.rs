@@ -35,7 +35,7 @@ fn another_field_gets_no_command_that_hashes_the_key() {
     ] {
         for report in reports(header, row, field) {
             assert!(report.contains("Make all producers set each record's partition"), "{report}");
-            for command in ["copartition.copy", "-t NEW", "--like"] {
+            for command in ["copartition.copy", "-t NEW", "--like", "the misplaced ones"] {
                 assert!(!report.contains(command), "{report}");
             }
         }

@@ -11,6 +11,8 @@ from copartition.copy._progress import Progress, group_id
 from copartition.copy._resume import load_progress
 from copartition.copy._topic import Topic
 
+_UNLIMITED_MS = 2**63 - 1
+
 
 def check_no_leftovers(cluster: Cluster, options: Options) -> bool:
     """Prints the verdict, and returns whether nothing is left to copy."""
@@ -45,7 +47,18 @@ def check_no_leftovers(cluster: Cluster, options: Options) -> bool:
         f"find the producer that still writes to {old.name}. Stop it and the producers of "
         f"{new.name}, copy again with --allow differences, and start them all on {new.name}"
     )
+    if settings := _suggest_timestamp_settings(new):
+        print_note(f"for that copy, set {','.join(settings)} in {new.name}. Undo that afterwards")
     return False
+
+
+def _suggest_timestamp_settings(topic: Topic) -> list[str]:
+    """Returns the changes that a topic needs to accept and keep old timestamps."""
+    settings = ["message.timestamp.type=CreateTime"] if topic.uses_log_append_time else []
+    for name in ("message.timestamp.before.max.ms", "message.timestamp.difference.max.ms"):
+        if topic.limit(name) < _UNLIMITED_MS:
+            settings.append(f"{name}={_UNLIMITED_MS}")
+    return settings
 
 
 def _read_leftovers(

@@ -224,6 +224,14 @@ def test_the_copier_accepts_the_printed_settings(lab, config, restored):
     assert ("Restore" in steps) == restored
 
 
+def test_the_deadline_for_tombstones_is_that_of_the_topic(lab):
+    topic = lab.topic(6, config={"cleanup.policy": "compact", "delete.retention.ms": "600000"})
+    Shop(lab.bootstrap).send(topic, CUSTOMERS, LIBRDKAFKA)
+    _, create, first_copy, *_ = printed_steps(lab.bootstrap, "verify", topic)
+    assert "rollback" in create
+    assert "delete.retention.ms (10 min)" in " ".join(first_copy.split())
+
+
 def test_the_values_whose_deletes_have_expired_are_listed(broker):
     shop = Shop(broker.bootstrap_servers)
     old = f"steps-{uuid.uuid4().hex}"

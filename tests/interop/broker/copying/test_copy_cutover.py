@@ -159,7 +159,7 @@ def test_a_forgotten_producer_is_noticed_until_its_records_are_copied(lab):
     producer = lab.send(old, [Record(b"forgotten", b"", 1)], transaction=old)
     printed = lab.run(old, new, *LEFTOVERS, status=1)
     assert "1 new record since the last copy\n  forgotten  (partition 1, offset 0)" in printed
-    assert "--allow differences" in printed
+    assert "--allow differences" in printed and "for that copy" not in printed
     producer.commit_transaction(120)
     wait_until(lambda: lab.ends(old) == [1, 2])
     assert "copied 1 record" in lab.run(old, new, "--allow", "differences")
@@ -170,6 +170,18 @@ def test_a_forgotten_producer_is_noticed_until_its_records_are_copied(lab):
     assert "has deleted those records" in lab.run(old, new, *LEFTOVERS, status=1)
     lab.forget(old, new)
     assert "cannot tell" in lab.run(old, new, *LEFTOVERS, status=3)
+
+
+def test_the_advice_for_a_forgotten_producer_names_the_restored_settings(lab):
+    old, new = copied_topics(lab)
+    lab.configure(new, "message.timestamp.type", "LogAppendTime")
+    lab.configure(new, "message.timestamp.before.max.ms", "1")
+    lab.send(old, [Record(b"forgotten", b"", 1)])
+
+    printed = lab.run(old, new, *LEFTOVERS, status=1)
+    for setting in printed.partition("for that copy, set ")[2].split()[0].split(","):
+        lab.configure(new, *setting.split("="))
+    assert "copied 1 record" in lab.run(old, new, "--allow", "differences")
 
 
 @pytest.mark.parametrize(("retention", "reads_all"), [(86_400_000, False), (1, True)])
