@@ -148,12 +148,12 @@ class MSKAuthTokenProvider:
     program = ["--token-command", shlex.join([sys.executable, "msk_token.py"])]
     report = run(secured, [*verify, *program, "--html", "report.html"], 1)
     assert secured.token[:30] not in (folder / "report.html").read_text()
-    *copier_runs, check = (
+    *copier_runs, check, old_topic_check = (
         shlex.split(it.replace("NEW", new))
         for it in re.findall(r"(?m)^ +((?:python|copartition) .* NEW.*)", report)
     )
-    assert len(copier_runs) == 3
-    for copy in copier_runs:
+    assert len(copier_runs) == 4
+    for copy in [*copier_runs, old_topic_check]:
         run(secured, [sys.executable, *copy[1:], "-X", "debug=all"], 0)
     assert "20 records" in run(secured, [CLI, *check[1:]], 0)
 
