@@ -81,6 +81,10 @@ impl ObservedTopic {
             // An estimate must not contradict what is known for certain.
             let max_keys = usize::try_from(self.keyed_record_count()).unwrap_or(usize::MAX);
             counts.distinct = counts.distinct.min(max_keys);
+            // Whatever the rule is, each split key has a record that the rule does not explain.
+            let explained = census.placements.max_explained_records();
+            let unexplained = self.keyed_record_count().saturating_sub(explained);
+            counts.split = counts.split.min(usize::try_from(unexplained).unwrap_or(usize::MAX));
             counts.split = counts.split.max(self.split_keys().count()).min(counts.distinct);
             counts.repeated = counts.repeated.clamp(counts.split, counts.distinct);
         }

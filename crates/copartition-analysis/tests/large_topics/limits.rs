@@ -66,6 +66,18 @@ fn healthy_topic_passes_on_both_sides_of_the_digest_limit() -> TestResult {
 }
 
 #[test]
+fn estimate_of_split_keys_is_at_most_the_misplaced_records() -> TestResult {
+    let scale = Scale { keys: MAX_DIGESTS + 1, key_memory: LITTLE_MEMORY };
+    let mut counts = Vec::new();
+    for key in (0..10).map(user_key) {
+        let topic = Topic::new(scale.healthy_records().chain([stray_record(key)]));
+        counts.push(scale.split_keys(&topic)?.totals.split_keys);
+    }
+    assert_eq!(counts.iter().max(), Some(&1), "{counts:?}");
+    Ok(())
+}
+
+#[test]
 fn split_key_without_a_digest_gives_cannot_tell_until_there_is_more_memory() -> TestResult {
     let scale = Scale { keys: 3 * MAX_DIGESTS, key_memory: LITTLE_MEMORY };
     let healthy = Topic::new(scale.healthy_records());

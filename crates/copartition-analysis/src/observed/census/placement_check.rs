@@ -243,6 +243,19 @@ impl PlacementCheck {
         classified.chain(waiting).chain(evidence)
     }
 
+    /// Returns the most records that a single proposal is known to explain.
+    pub(crate) fn max_explained_records(&self) -> u64 {
+        let count_explained = |index: usize| -> u64 {
+            self.classes
+                .iter()
+                .filter(|(outcome, _)| outcome.explanations & (1 << index) != 0)
+                .flat_map(|(_, class)| class.representatives())
+                .map(|(_, occurrence)| occurrence.records)
+                .sum()
+        };
+        (0..self.proposals.len()).map(count_explained).max().unwrap_or(0)
+    }
+
     /// Returns whether each record is itself a representative, or is known to be explained by one
     /// of `rules`. The representatives then include every record that those rules do not explain.
     pub(crate) fn has_all_exceptions_to(&self, rules: &[Proposal]) -> bool {
