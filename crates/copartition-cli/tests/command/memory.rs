@@ -14,10 +14,6 @@ use crate::{copartition, scratch_dir, transcript};
 /// `spread` has to estimate.
 const KEY_COUNT: u64 = 1_200_000;
 
-/// How much more address space the code of an unoptimized build takes, in MiB. A limit to which
-/// this is added is a limit for the optimized build.
-const UNOPTIMIZED_CODE_MIB: u32 = if cfg!(debug_assertions) { 26 } else { 0 };
-
 /// The path of a CSV file with one record per key. The keys start with pseudo-random digits, and
 /// their partitions do not follow any hash.
 static KEY_FILE: LazyLock<String> = LazyLock::new(|| {
@@ -40,16 +36,13 @@ fn spread_of_many_keys_fits_in_128_mib() {
 #[test]
 #[ignore = "is slow: `cargo xtask test --all` runs it"]
 fn identify_of_many_keys_fits_in_64_mib() {
-    assert_eq!(
-        run_on_keys(64 + UNOPTIMIZED_CODE_MIB, &["identify", &KEY_FILE])["records"],
-        KEY_COUNT
-    );
+    assert_eq!(run_on_keys(64, &["identify", &KEY_FILE])["records"], KEY_COUNT);
 }
 
 #[test]
 #[ignore = "is slow: `cargo xtask test --all` runs it"]
 fn split_keys_fits_in_its_key_memory_plus_at_most_80_mib() {
-    for (limit_mib, key_memory) in [(96, "16M"), (128 + UNOPTIMIZED_CODE_MIB, "64M")] {
+    for (limit_mib, key_memory) in [(96, "16M"), (128, "64M")] {
         let result = run_on_keys(limit_mib, &["split-keys", &KEY_FILE, "--key-memory", key_memory]);
         assert_eq!(result["records"], KEY_COUNT);
     }
