@@ -17,11 +17,11 @@ import kafka_broker
 import pytest
 from drop_in_programs import (
     DROP_INS,
+    Program,
     Record,
     each_drop_in,
     lies_of,
     read_by_java,
-    run,
     went_through,
 )
 from installed import installed
@@ -77,7 +77,16 @@ def sent(broker, new_topic):
 
     def send_by(name, program):
         records = [record._replace(value=value_of(record, program)) for record in RECORDS]
-        return name, program["name"], run(program, topics[name][0], records, name)
+        # A client discovers the partitions' leaders one by one, and keeps unassigned records away
+        # from the others meanwhile. So keyed records go first, until they have reached every leader.
+        first = [record for record in records[:300] if record.value.endswith("-keyed")]
+        with Program(program, topics[name][0], name) as running:
+            running.send(first)
+            running.wait_for(lambda fates: len(fates) == len(first), f"{len(first)} answers")
+            running.send([record for record in records if record not in first])
+            fates = running.end()
+        assert sorted(fates) == sorted(record.value for record in records), program["name"]
+        return name, program["name"], fates
 
     def send_by_own(name):
         own = installed(PARTITIONERS[name][0])
