@@ -67,12 +67,13 @@ const EMULATED_TARGETS: [EmulatedTarget; 2] = [
 const LIBRARY_CRATES: [&str; 2] = ["copartition", "copartition-capi"];
 
 /// The ignored tests of `copartition-analysis` that are too slow even for `--full`.
-const STATISTICAL_TESTS: [&str; 5] = [
+const STATISTICAL_TESTS: [&str; 6] = [
     "::with_2_million_keys",
     "choose_key::a_million_events_have_the_same_answer_as_a_few_thousand",
     "identify::a_verdict_is_wrong_no_more_often_than_the_chance_that_it_states",
     "limits::choose_key::",
     "limits::questions::verify_estimates_more_keys_than_it_has_digests_for",
+    "limits::searches::a_split_inner_key_is_found_beyond_256_keys_and_16_mib",
 ];
 
 /// Runs the tests of a plain `cargo test`, starting with the libraries, and returns how many

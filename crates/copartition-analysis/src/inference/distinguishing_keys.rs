@@ -129,3 +129,16 @@ fn mutate_key(keys: &[&[u8]], seed: usize) -> Option<Vec<u8>> {
         if is_binary_byte { *donor.get(target_index)? } else { donor_byte };
     Some(key)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_search_ends_after_two_keys_for_each_of_10000_probe_numbers() {
+        const PARTITIONS: PartitionCount = PartitionCount::new(6).expect("a valid count");
+        for (wanted, found) in [(19_999, 19_999), (100_000, 20_000)] {
+            assert_eq!(find_distinguishing_keys(&[], PARTITIONS, wanted).len(), found);
+        }
+    }
+}

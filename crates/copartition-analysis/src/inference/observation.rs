@@ -36,7 +36,7 @@ pub(super) struct Observation<'a> {
 impl<'a> Observation<'a> {
     /// Returns the observations of some distinct keys, sorted by key and then by partition.
     pub(super) fn from_keys(keys: &[(&'a [u8], &'a [KeyOccurrence])]) -> Vec<Self> {
-        let mut observations: Vec<Self> = Vec::new();
+        let mut observations: Vec<Self> = Vec::with_capacity(keys.len());
         let mut index_by_partition: HashMap<u32, usize> = HashMap::new();
         for &(key, occurrences) in keys {
             index_by_partition.clear();
@@ -65,12 +65,13 @@ impl<'a> Observation<'a> {
 
     /// Returns the observations of records whose keys may repeat, sorted by key and then by
     /// partition.
-    pub(super) fn from_records(records: &'a [(&'a [u8], KeyOccurrence)]) -> Vec<Self> {
-        let mut sorted: Vec<_> =
-            records.iter().map(|(key, occurrence)| (*key, occurrence)).collect();
+    pub(super) fn from_records(
+        records: impl Iterator<Item = (&'a [u8], &'a KeyOccurrence)>,
+    ) -> Vec<Self> {
+        let mut sorted: Vec<_> = records.collect();
         sorted.sort_by_key(|(key, occurrence)| (*key, occurrence.partition));
 
-        let mut observations: Vec<Self> = Vec::new();
+        let mut observations: Vec<Self> = Vec::with_capacity(sorted.len());
         for (key, occurrence) in sorted {
             let &KeyOccurrence { partition, records, .. } = occurrence;
             match observations.last_mut() {

@@ -31,11 +31,13 @@ pub(crate) fn new_checked_topic(
 
 /// Finds the rules that explain which partitions a topic's keys are on.
 pub(crate) fn infer(observed: &ObservedTopic) -> Inference {
-    let all_keys = HashedKeys::select(observed, usize::MAX);
-    if observed.census().is_some() || all_keys.is_sample {
-        return infer_from_sample(observed);
+    if observed.census().is_none() {
+        let all_keys = HashedKeys::select(observed, usize::MAX);
+        if !all_keys.is_sample {
+            return infer_from_keys(observed, &all_keys);
+        }
     }
-    infer_from_keys(observed, &all_keys)
+    infer_from_sample(observed)
 }
 
 /// Works like [`infer`], but searches for rules among at most about
@@ -67,8 +69,9 @@ fn infer_from_check(
     sample: &[Observation<'_>],
     check: &PlacementCheck,
 ) -> Inference {
-    let records = collect_weighted_records(observed, sample, check);
-    let observations = Observation::from_records(&records);
+    let evidence = collect_further_evidence(observed, sample);
+    let evidence = evidence.iter().map(|(key, occurrence)| (*key, occurrence));
+    let observations = Observation::from_records(check.representatives().chain(evidence));
     let mut inference = run_steps(observed, &observations, Some(sample));
 
     // The check skips the keys that are too long to hash.
@@ -83,6 +86,11 @@ fn infer_from_check(
     inference.has_all_exceptions = check.has_all_exceptions_to(&rules);
     inference.are_shares_sampled |= !inference.has_all_exceptions
         && !rules.iter().all(|rule| check.has_checked_all_against(rule));
+    // Records that fit several rules are divided among them by an estimate.
+    inference.are_shares_sampled |= inference.verdict == Verdict::Mixture
+        && inference.components.iter().any(|component| {
+            component.records + count_unexplained_by(component, &observations) != checked_records
+        });
     if let Some(main) = rules.first()
         && (check.has_checked_all_against(main) || check.has_all_exceptions_to(&[*main]))
     {
@@ -91,15 +99,13 @@ fn infer_from_check(
     inference
 }
 
-/// Returns the representatives of all records. The sampled keys and some split keys are added as
-/// further evidence, with the weight 0.
-fn collect_weighted_records<'a>(
+/// Returns the records of the sampled keys and of some split keys. They have the weight 0, because
+/// the representatives already stand for them.
+fn collect_further_evidence<'a>(
     observed: &'a ObservedTopic,
     sample: &[Observation<'a>],
-    check: &'a PlacementCheck,
 ) -> Vec<(&'a [u8], KeyOccurrence)> {
-    let mut records: Vec<_> =
-        check.representatives().map(|(key, occurrence)| (key, *occurrence)).collect();
+    let mut records = Vec::with_capacity(sample.len() + MAX_SAMPLE_SIZE);
     for Observation { key, occurrences, .. } in sample {
         records.extend(occurrences.iter().map(|occurrence| (*key, occurrence.without_weight())));
     }
@@ -154,11 +160,14 @@ fn run_steps(
 
 /// Counts the records that the largest component does not explain, if there is a component.
 fn count_misplaced_records(inference: &Inference, observations: &[Observation<'_>]) -> Option<u64> {
-    let main = inference.components.first()?;
-    let misplaced = observations
+    Some(count_unexplained_by(inference.components.first()?, observations))
+}
+
+fn count_unexplained_by(component: &Part, observations: &[Observation<'_>]) -> u64 {
+    let unexplained = observations
         .iter()
-        .filter(|observation| !main.explains(observation.key, observation.partition));
-    Some(misplaced.map(|observation| observation.records).sum())
+        .filter(|observation| !component.explains(observation.key, observation.partition));
+    unexplained.map(|observation| observation.records).sum()
 }
 
 /// Returns an inference that has the topic's counts, but no explanation yet. Its verdict `NoKeys`

@@ -69,8 +69,8 @@ pub(crate) struct Inference {
     pub(crate) only_partition: Option<u32>,
     /// Whether all counts describe only a sample of the keys.
     pub(crate) is_sampled: bool,
-    /// Whether the shares come from a sample, because not every record was checked against the
-    /// components.
+    /// Whether the shares of a large topic are estimates, because not every record was checked
+    /// against the components, or because some records fit several.
     pub(crate) are_shares_sampled: bool,
     /// The description and the share of a client that explains too few records to be a component.
     pub(crate) partial_fit: Option<(String, f64)>,

@@ -27,10 +27,6 @@ use crate::records::{
 /// in addition to the original keys.
 const MAX_MAPPED_KEY_MEMORY: usize = 16 << 20;
 
-/// The memory limit, in bytes, for the sample of keys once there is a census. The census makes
-/// better use of the remaining memory.
-const MAX_SAMPLE_MEMORY_BESIDE_CENSUS: usize = 4 << 20;
-
 /// The most partitions on which the records with an empty key are summarized outside the sample.
 const MAX_EMPTY_KEY_PARTITIONS: usize = 1 << 16;
 
@@ -287,9 +283,12 @@ impl ObservedTopic {
         if let Some(options) = self.census_options
             && self.census.is_none()
         {
-            let census = Census::from_keys(self.nonempty_keys(), self.partition_count, options);
+            let census = self.keys.shrink_to(options.sample_memory(), |entries| {
+                let keys = entries.iter().map(|(key, list)| (key.bytes(), list.as_slice()));
+                let nonempty_keys = keys.filter(|(key, _)| !key.is_empty());
+                Census::from_keys(nonempty_keys, self.partition_count, options)
+            });
             self.census = Some(Box::new(census));
-            self.keys.shrink_to(MAX_SAMPLE_MEMORY_BESIDE_CENSUS);
         } else {
             self.keys.shrink_sample();
         }

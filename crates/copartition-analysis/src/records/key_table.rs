@@ -145,8 +145,19 @@ impl<V: Default + HeapBytes> KeyTable<V> {
         let key = TableKey::from(key);
         self.used_bytes += Self::BYTES_PER_ENTRY + allocation_size(key.heap_bytes());
         self.index.push(hash);
+        if self.entries.len() == self.entries.capacity() {
+            self.grow_entries();
+        }
         self.entries.push((key, V::default()));
         self.entries.len() - 1
+    }
+
+    /// Doubles the room for entries, but not beyond the first entry that exceeds the limits.
+    #[cold]
+    fn grow_entries(&mut self) {
+        let len = self.entries.len();
+        let max_len = self.max_keys.min(self.max_bytes / Self::BYTES_PER_ENTRY);
+        self.entries.reserve_exact(len.min(max_len.saturating_sub(len)) + 1);
     }
 
     /// Returns whether the table has too many keys, or uses too much memory.
@@ -178,14 +189,24 @@ impl<V: Default + HeapBytes> KeyTable<V> {
     }
 
     /// Lowers the memory limit to `max_bytes`, and frees the memory of the keys that no longer fit.
-    pub(crate) fn shrink_to(&mut self, max_bytes: usize) {
+    ///
+    /// Before that, it calls `summarize` with all entries, and returns the result. The index is
+    /// already freed then, which makes room for the summary.
+    pub(crate) fn shrink_to<T>(
+        &mut self,
+        max_bytes: usize,
+        summarize: impl FnOnce(&[(TableKey, V)]) -> T,
+    ) -> T {
+        self.index = KeyIndex::default();
+        let summary = summarize(&self.entries);
+
         let has_exceeded_max_bytes =
             self.has_exceeded_max_bytes || self.used_bytes > self.max_bytes;
         self.max_bytes = self.max_bytes.min(max_bytes);
-        self.index = KeyIndex::default();
         self.shrink_sample();
         self.entries.shrink_to_fit();
         self.has_exceeded_max_bytes = has_exceeded_max_bytes;
+        summary
     }
 
     /// Returns whether the table keeps only a sample of the keys.

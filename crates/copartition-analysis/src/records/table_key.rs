@@ -13,7 +13,7 @@ pub(crate) enum TableKey {
 }
 
 impl TableKey {
-    pub(super) fn bytes(&self) -> &[u8] {
+    pub(crate) fn bytes(&self) -> &[u8] {
         match self {
             Self::Inline { len, bytes } => bytes.get(..usize::from(*len)).unwrap_or_default(),
             Self::Heap(bytes) => bytes,

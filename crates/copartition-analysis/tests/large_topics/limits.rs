@@ -219,7 +219,7 @@ fn long_keys_are_all_checked_on_both_sides_of_the_hashing_limit() -> TestResult 
 #[test]
 #[ignore = "takes a minute: `cargo xtask test --all` runs it"]
 fn with_2_million_keys_the_default_limits_forget_no_misplaced_record() -> TestResult {
-    for (keys, is_estimated) in [(458_752, false), (2_000_000, true)] {
+    for (keys, is_estimated) in [(229_376, false), (2_000_000, true)] {
         let scale = Scale { keys, key_memory: None };
         let topic = Topic::new(scale.healthy_records().chain([stray_record("user-1")]));
         let identified = scale.identify(&topic)?;
@@ -230,6 +230,32 @@ fn with_2_million_keys_the_default_limits_forget_no_misplaced_record() -> TestRe
             Some(keys as u64)
         );
         assert_eq!(scale.split_keys(&topic)?.totals.split_keys, 1);
+    }
+    Ok(())
+}
+
+#[test]
+fn shares_are_marked_as_estimates_if_records_fit_two_rules() -> TestResult {
+    let others = (0..1000).map(|number| Record::new(LIBRDKAFKA, user_key(number)));
+    let identified = SMALL.identify(&Topic::new(SMALL.healthy_records().chain(others)))?;
+    assert!(identified.identification.shares_estimated);
+    assert!(report_text(&identified).contains("estimated share"));
+    Ok(())
+}
+
+/// Each earlier count is one proposed rule, and the topic's own count is another.
+#[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
+fn a_producer_that_comes_after_8_proposed_rules_is_found() -> TestResult {
+    for earlier_counts in [6..12, 2..12] {
+        let write = |producer, keys| (0..keys).map(move |id| Record::new(producer, user_key(id)));
+        let earlier = earlier_counts.flat_map(|count| write(("murmur2", count), 300));
+        let records = SMALL.healthy_records().chain(earlier).chain(write(LIBRDKAFKA, 30_000));
+        let identification = SMALL.identify(&Topic::new(records))?.identification;
+        let main = identification.parts.first().ok_or("no rule")?;
+        assert!(main.candidates.iter().any(|candidate| candidate.rule.name() == LIBRDKAFKA.0));
+        assert!(main.records.abs_diff(30_000) < 1500, "{}", main.records);
+        assert!(identification.shares_estimated);
     }
     Ok(())
 }

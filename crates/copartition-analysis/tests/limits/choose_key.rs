@@ -185,3 +185,16 @@ fn more_than_10000_partitions_are_an_error() -> TestResult {
     }
     Ok(())
 }
+
+/// With three candidates, 16 MiB hold about 190,000 ids that look unique in the sample.
+#[test]
+#[ignore = "is slow: `cargo xtask test --all` runs it"]
+fn an_entity_is_guessed_from_more_ids_than_fit_in_16_mib() -> TestResult {
+    for (customers, is_sampled) in [(150_000, false), (400_000, true)] {
+        let customer = |index| [("customer", format!("c{}", index % customers))];
+        let choice = search((0..2 * customers).map(|index| event(index, 2, &customer(index))))?;
+        assert_eq!(choice.entity.as_deref(), Some("customer"));
+        assert_eq!(choice.sampled_entities.is_some(), is_sampled);
+    }
+    Ok(())
+}

@@ -6,6 +6,7 @@ mod choose_key;
 mod forms;
 mod inference;
 mod questions;
+mod searches;
 mod spread;
 
 use copartition::{PartitionCount, Rule};

@@ -26,6 +26,10 @@ use super::occurrence_list::OccurrenceList;
 use crate::digest::digest;
 use crate::records::{KEYS_PER_PREFETCH, KeyTable, RecordMetadata};
 
+/// The digests start with room for this many keys, as far as their limit allows. Growing from a
+/// smaller table would take time, and leave its memory unused.
+const MIN_RESERVED_KEYS: usize = 1 << 17;
+
 /// What a [`Census`] needs besides the records.
 #[derive(Clone, Copy)]
 pub(crate) struct CensusOptions {
@@ -36,6 +40,14 @@ pub(crate) struct CensusOptions {
     /// The most split keys whose bytes are kept.
     pub(crate) max_split_keys: usize,
     pub(crate) propose_rules: ProposeRules,
+}
+
+impl CensusOptions {
+    /// Returns the memory limit, in bytes, for the sample of keys beside the census. It is small,
+    /// because the census makes better use of the memory.
+    pub(super) fn sample_memory(&self) -> usize {
+        (self.digest_memory / 4).clamp(1 << 20, 4 << 20)
+    }
 }
 
 /// A bounded summary of all records with a non-empty key.
@@ -69,7 +81,7 @@ impl Census {
             split_keys: KeyTable::new(max_split_keys, key_memory / 2),
         };
 
-        census.locations.reserve(keys.clone().count());
+        census.locations.reserve(keys.clone().count().max(MIN_RESERVED_KEYS));
         let mut upcoming = keys.clone().map(|(key, _)| key);
         for (index, (key, occurrences)) in keys.enumerate() {
             if index.is_multiple_of(KEYS_PER_PREFETCH) {

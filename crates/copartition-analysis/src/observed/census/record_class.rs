@@ -212,3 +212,26 @@ impl Bounds {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_last_record_of_each_partition_is_kept_while_the_bounds_fit() {
+        const PARTITIONS: PartitionCount = PartitionCount::new(1024).expect("a valid count");
+        for (key_bytes, has_all_bounds) in [(2048 - BYTES_PER_RECORD, true), (8192, false)] {
+            let (mut class, key) = (RecordClass::new(PARTITIONS, 64 << 10), vec![0; key_bytes]);
+            for index in 0..4096 {
+                let offset = Some(i64::from(index / 1024));
+                let metadata = RecordMetadata { offset, ..RecordMetadata::default() };
+                class.add(&key, &KeyOccurrence::new(index % 1024, 1, metadata));
+            }
+
+            let records = || class.representatives().map(|(_, occurrence)| occurrence);
+            assert_eq!(records().map(|occurrence| occurrence.records).sum::<u64>(), 4096);
+            let last_records = records().filter(|occurrence| occurrence.last().offset == Some(3));
+            assert_eq!(last_records.count() >= 1024, has_all_bounds);
+        }
+    }
+}

@@ -33,7 +33,8 @@ pub struct Identification {
     /// absent.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub keys_estimated: bool,
-    /// True if the records and shares of the parts come from a sample; otherwise absent.
+    /// True if keys were sampled, and the records, shares and times of the parts are estimates, for
+    /// example because some records fit several parts; otherwise absent.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub shares_estimated: bool,
     /// The p-value, from 0 to 1: the probability that keys fit a known partitioner this well by

@@ -12,9 +12,9 @@ use crate::observed::ObservedTopic;
 use crate::records::{Coverage, RecordSource};
 
 /// The memory for the digests of keys, in bytes, unless the user sets a limit. It is enough for
-/// 458,752 keys. The rules are found and counted without digests, and a larger table is much
+/// 229,376 keys. The rules are found and counted without digests, and a larger table is much
 /// slower.
-const DEFAULT_DIGEST_MEMORY: usize = 8 << 20;
+const DEFAULT_DIGEST_MEMORY: usize = 4 << 20;
 
 /// The options of `identify`, which finds the partitioners that wrote a topic.
 #[derive(Clone, Debug, Default)]
