@@ -30,10 +30,26 @@ impl LoginModule {
     }
 }
 
-/// Parses the first login module of a JAAS configuration, which is the one that Java uses. Returns
-/// `None` if the syntax is invalid.
+/// What a slash or a quote means in an unquoted word.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Syntax {
+    /// As in Kafka's `JaasConfig`, a quote starts a string, and even one slash starts a comment.
+    Kafka,
+    /// Both are part of the word, as in `scope=api://a/b`, which Kafka rejects.
+    Lenient,
+}
+
+/// Parses the login module of a JAAS configuration. Returns `None` if the syntax is invalid.
+///
+/// Two forms that Kafka rejects are accepted for backward compatibility: [`Syntax::Lenient`], and
+/// several login modules, of which this function returns the first.
 pub(crate) fn parse_login_module(jaas_config: &str) -> Option<LoginModule> {
-    let mut tokens = tokenize(jaas_config)?.into_iter();
+    parse_with_syntax(jaas_config, Syntax::Kafka)
+        .or_else(|| parse_with_syntax(jaas_config, Syntax::Lenient))
+}
+
+fn parse_with_syntax(jaas_config: &str, syntax: Syntax) -> Option<LoginModule> {
+    let mut tokens = tokenize(jaas_config, syntax)?.into_iter();
     let class = tokens.next()?;
     let control_flag = tokens.next()?.to_ascii_lowercase();
     if !CONTROL_FLAGS.contains(&control_flag.as_str()) {
@@ -62,35 +78,35 @@ fn keep_last_of_each_name(options: &mut Vec<(String, String)>) {
     options.reverse();
 }
 
-/// Splits a JAAS configuration into tokens, and skips comments that start where a token could.
-/// Outside quotes, `=` and `;` are tokens of their own. Returns `None` if a quoted string or a
-/// `/* */` comment does not end.
-fn tokenize(jaas_config: &str) -> Option<Vec<String>> {
+/// Splits a JAAS configuration into tokens, and skips comments. Outside quotes, `=` and `;` are
+/// tokens of their own. Returns `None` if a quoted string does not end.
+fn tokenize(jaas_config: &str, syntax: Syntax) -> Option<Vec<String>> {
     let mut tokens = Vec::new();
     let mut chars = jaas_config.chars().peekable();
     while let Some(first) = chars.next() {
         match first {
             _ if first.is_whitespace() => {}
             '/' if chars.next_if_eq(&'/').is_some() => skip_line_comment(&mut chars),
-            '/' if chars.next_if_eq(&'*').is_some() => skip_block_comment(&mut chars)?,
+            '/' if chars.next_if_eq(&'*').is_some() => skip_block_comment(&mut chars),
+            '/' if syntax == Syntax::Kafka => skip_line_comment(&mut chars),
             '=' | ';' => tokens.push(first.to_string()),
             '"' | '\'' => tokens.push(read_quoted_string(first, &mut chars)?),
-            _ => tokens.push(read_bare_word(first, &mut chars)),
+            _ => tokens.push(read_bare_word(first, &mut chars, syntax)),
         }
     }
     Some(tokens)
 }
 
-/// Skips the rest of a `//` comment, up to the line feed.
+/// Skips a comment up to the end of its line.
 fn skip_line_comment(chars: &mut Peekable<Chars<'_>>) {
-    while chars.next_if(|c| *c != '\n').is_some() {}
+    while chars.next_if(|c| !['\n', '\r'].contains(c)).is_some() {}
 }
 
-/// Skips the rest of a `/*` comment, including its `*/`. Returns `None` if there is no `*/`.
-fn skip_block_comment(chars: &mut Peekable<Chars<'_>>) -> Option<()> {
-    loop {
-        if chars.next()? == '*' && chars.next_if_eq(&'/').is_some() {
-            return Some(());
+/// Skips the rest of a `/*` comment, which ends after `*/` or with the text.
+fn skip_block_comment(chars: &mut Peekable<Chars<'_>>) {
+    while let Some(c) = chars.next() {
+        if c == '*' && chars.next_if_eq(&'/').is_some() {
+            return;
         }
     }
 }
@@ -113,12 +129,54 @@ fn read_quoted_string(quote: char, chars: &mut Peekable<Chars<'_>>) -> Option<St
     }
 }
 
-/// Reads an unquoted word that starts with `first`, up to white space, `=` or `;`.
-fn read_bare_word(first: char, chars: &mut Peekable<Chars<'_>>) -> String {
-    let is_delimiter = |c: &char| c.is_whitespace() || ['=', ';'].contains(c);
+/// Reads an unquoted word that starts with `first`.
+fn read_bare_word(first: char, chars: &mut Peekable<Chars<'_>>, syntax: Syntax) -> String {
+    let is_delimiter = |c: &char| match c {
+        '=' | ';' => true,
+        '/' | '"' | '\'' => syntax == Syntax::Kafka,
+        _ => c.is_whitespace(),
+    };
     let mut word = first.to_string();
     while let Some(c) = chars.next_if(|c| !is_delimiter(c)) {
         word.push(c);
     }
     word
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn assert_option(jaas_config: &str, value: &str) {
+        let module = parse_login_module(jaas_config).unwrap_or_default();
+        assert_eq!(module.class, "M", "{jaas_config:?}");
+        assert_eq!(module.options, [("a".into(), value.into())], "{jaas_config:?}");
+    }
+
+    /// The expected values are those of `JaasContext.loadClientContext` in kafka-clients 4.4.0.
+    #[test]
+    fn comments_are_read_as_in_kafka() {
+        for jaas_config in [
+            "M/* c */required/* c */a/* c */=/* c */b/* c */;",
+            "M required// c\na=b// c\n;",
+            "M required // c\ra=b;",
+            "M required / c\na=b;",
+            "M required a=b/ c\n;",
+            "M required a=b/**/;",
+            "M required a=b;/* c",
+            "M required a=b; / it's",
+            "M required\"a\"=b;",
+        ] {
+            assert_option(jaas_config, "b");
+        }
+        assert_option("M required a=\"b/*c*/d//e\";", "b/*c*/d//e");
+    }
+
+    #[test]
+    fn unquoted_slashes_and_further_modules_are_accepted_unlike_in_kafka() {
+        for value in ["b/c", "/b/c", "https://h/p", "b/*c", "b'c"] {
+            assert_option(&format!("M required a={value};"), value);
+        }
+        assert_option("M required a=b; N required a=c;", "b");
+    }
 }
