@@ -1,0 +1,38 @@
+"""Tests the topic copier's help and usage errors."""
+
+import pytest
+
+from copartition.copy._options import parse_options
+
+
+def run(line, status, capsys):
+    with pytest.raises(SystemExit) as stopped:
+        parse_options(line.split())
+    assert stopped.value.code == status
+    return "".join(capsys.readouterr())
+
+
+@pytest.mark.parametrize("secret", ["zqxjv", "zqxjv!", "-zqxjv", "--zqxjv", "zqxjv=="])
+@pytest.mark.parametrize("start", ["-X sasl.password=", "-Xsasl.password=", "-X sasl.password ="])
+@pytest.mark.parametrize("line", ["{} b old new", "b {} old new", "b old {} new", "b old new {}"])
+def test_usage_error_hides_a_detached_password(line, start, secret, capsys):
+    assert "zqxjv" not in run(line.format(f"{start} {secret}"), 2, capsys)
+
+
+def test_usage_error_names_unknown_flags_without_their_values(capsys):
+    error = run("b old new --password=zqxjv -x sasl.password=zqxjv", 2, capsys)
+    assert "unrecognized arguments: --password -x ...\n" in error
+
+
+def test_property_may_be_empty():
+    assert parse_options(["-X", "a.password=", "b", "old", "new"]).properties == ["a.password="]
+
+
+def test_help_fits_the_screen_and_has_valid_examples(capsys, monkeypatch):
+    monkeypatch.setenv("COLUMNS", "80")
+    short, long = run("-h", 0, capsys), run("--help", 0, capsys)
+    assert max(map(len, (short + long).splitlines())) <= 80
+    assert len(short.splitlines()) <= 24
+    assert "--temp-dir" in long
+    examples = short.partition("examples:\n")[2].splitlines()
+    assert [parse_options(line.split()[3:]).check for line in examples] == [False, True]
