@@ -135,6 +135,10 @@ pub(crate) struct PartitionerArg {
 }
 
 impl PartitionerArg {
+    pub(crate) const fn is_specified(&self) -> bool {
+        self.name.is_some()
+    }
+
     /// Looks up the partitioner of `-P`, or the default partitioner if the flag is absent.
     pub(crate) fn resolve(&self) -> Result<Resolved, Error> {
         resolve_with_note(self.name.as_deref().unwrap_or(defaults::PARTITIONER))

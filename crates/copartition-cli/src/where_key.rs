@@ -149,6 +149,13 @@ pub(crate) fn run(args: &WhereArgs, output: &mut Output) -> CliResult {
         None => options.run(key, partition_count)?,
     };
 
+    if args.topic.is_some() && !args.partitioner.is_specified() {
+        print_note(&format!(
+            "this assumes the partitioner {} (change it with -P), and does not read the topic. \
+             To see where the key's records are, use `copartition find --all-partitions`",
+            defaults::PARTITIONER
+        ));
+    }
     if args.topic.is_some() && result.commands.is_empty() {
         print_note("no read commands are printed, because this record can be on any partition");
     }
@@ -198,14 +205,9 @@ fn place_stdin_keys(args: &WhereArgs, placer: &KeyPlacer, output: &mut Output) -
         let has_more = source.read(&mut batch);
         for record in batch.records() {
             let key = record.key;
-            let placement = match key {
-                Some(_) => placer
-                    .place(key)
-                    .map_err(|error| error.with_context(&source.location(record.line)))?,
-                // A null key is passed to the partitioner as it is, even if that partitioner would
-                // extract its input from a record's key.
-                None => placer.partitioner().place(None, placer.partition_count),
-            };
+            let placement = placer
+                .place(key)
+                .map_err(|error| error.with_context(&source.location(record.line)))?;
             if placement == Placement::Refused && first_refused.is_none() {
                 first_refused =
                     Some(RefusedKey { line: record.line, key: key.map(<[u8]>::to_vec) });

@@ -31,8 +31,15 @@ fn where_prints_the_placement_of_each_real_client() {
                 if !is_full_run() && count_index != quick_run_index {
                     continue;
                 }
-                let placements = recorded_placements(&file, partitioner, count_index);
+                let mut placements = recorded_placements(&file, partitioner, count_index);
                 placement_count += placements.len();
+                if hashes_other_input(partitioner) {
+                    let nulls = placements.extract_if(.., |placement| placement.key == "null");
+                    cases.extend(nulls.map(|null| Case {
+                        expected: "exit Some(3)\n".into(),
+                        ..placement_case(partitioner, partition_count, &[null])
+                    }));
+                }
                 cases.push(placement_case(partitioner, partition_count, &placements));
             }
         }
@@ -41,6 +48,13 @@ fn where_prints_the_placement_of_each_real_client() {
     let (min_cases, min_placements) = if is_full_run() { (1_222, 196_529) } else { (80, 12_000) };
     assert_cases(min_cases, cases);
     assert!(placement_count >= min_placements, "only {placement_count} placements were compared");
+}
+
+/// Returns whether a partitioner hashes something other than the key. In its vectors, `null` stands
+/// for that input. For the CLI it is a null key, from which it cannot tell the partition.
+fn hashes_other_input(name: &str) -> bool {
+    let partitioner = Partitioner::named(name).unwrap();
+    partitioner.hashed_input() != HashedInput::Key && partitioner.rule().is_some()
 }
 
 /// What a real client did with one key.
