@@ -131,21 +131,23 @@ fn selects_partitioner(setting: &str, row: &Client) -> bool {
 
 const EXAMPLES: &str = r"Examples:
   $ copartition check-config confluent-kafka partitioner=consistent sticky.partitioning.linger.ms=50 acks=all
-  confluent-kafka: keys go to other partitions than with java; sticky.partitioning.linger.ms is
-  ignored
+  confluent-kafka: keys go to other partitions than with java;
+  sticky.partitioning.linger.ms is ignored
 
   used     partitioner
-  ignored  sticky.partitioning.linger.ms: no effect with consistent, murmur2 and fnv1a: records
-           without a key all go to one partition
+  ignored  sticky.partitioning.linger.ms: no effect with consistent, murmur2 and
+           fnv1a: records without a key all go to one partition
 
   To match java, use:
 
     'partitioner': 'murmur2_random'
 
-  note  a producer's partitioner applies to all its topics: if it writes others, use a per-topic
-        partitioner (docs/drop-in/README.md) or a second producer for this topic
+  note  a producer's partitioner applies to all its topics: if it writes others,
+        use a per-topic partitioner (docs/drop-in/README.md) or a second
+        producer for this topic
 
   next  see which keys this change moves (old records stay where they are)
         copartition plan -n PARTITIONS -P librdkafka:consistent --to-partitioner java
-        to confirm this, generate probe keys, send them with the service, and run copartition identify
+        to confirm this, generate probe keys, send them with the service, and
+        run copartition identify
         copartition probe-keys -n PARTITIONS";

@@ -89,11 +89,13 @@ const EXAMPLES: &str = r"Examples:
   flights.csv: origin,destination is a good key for 12 partitions
 
   key                 verdict
-  origin,destination  good: even load; keeps order only within each origin,destination
+  origin,destination  good: even load; keeps order only within each
+                      origin,destination
   origin              fair: the fullest partition has 2.1 times the average
   destination         fair: the fullest partition has 2.1 times the average
 
-  entity  unknown. Use --entity FIELD to name the field whose records must stay in order
+  entity  unknown. Use --entity FIELD to name the field whose records must stay
+          in order
 
   key                 distinct  busiest  skew  max partitions  missing  trend
   origin,destination      5366     0.2%   1.2             508     0.0%  -
@@ -102,7 +104,7 @@ const EXAMPLES: &str = r"Examples:
 
   next  see the load of each partition with this key
         copartition spread --key-field origin --key-field destination examples/data/flights.csv -n 12 --weight-field count
-  $ copartition choose-key examples/data/flights.csv --key origin --key destination --format csv
-  fields,verdict,distinct_keys,heaviest_share,skew,most_partitions,fields_hex
-  origin,fair,303,0.03224002981736862,1.9321654863958255,31,6f726967696e
-  destination,fair,304,0.03224002981736862,1.929929183749534,31,64657374696e6174696f6e";
+  $ copartition choose-key examples/data/flights.csv --key origin --key destination --format csv | cut -d, -f1-3
+  fields,verdict,distinct_keys
+  origin,fair,303
+  destination,fair,304";

@@ -26,9 +26,9 @@ pub(crate) fn run(args: &ClientsArgs, output: &mut Output) -> CliResult {
 const EXAMPLES: &str = r"Examples:
   $ copartition clients | grep -A 3 ^kafka-go
   kafka-go
-  * kafka-go:round_robin         Balancer: &kafka.RoundRobin{} (ignored, round robin)
+  * kafka-go:round_robin         Balancer: &kafka.RoundRobin{} (ignored, round
+                                 robin)
     kafka-go:hash                Balancer: &kafka.Hash{} (fnv1a-abs)
-    kafka-go:reference_hash      Balancer: &kafka.ReferenceHash{} (fnv1a-mask)
   $ copartition clients --details | grep -A 5 '^Partitioner librdkafka:consistent$'
   Partitioner librdkafka:consistent
   keys       crc32

@@ -15,6 +15,7 @@ use crate::completions::CompletionsArgs;
 use crate::explain::ExplainArgs;
 use crate::find::FindArgs;
 use crate::group::GroupArgs;
+use crate::help::short_about;
 use crate::identify::IdentifyArgs;
 use crate::key_forms::KeyFormsArgs;
 use crate::keys_for::{KeysForArgs, ProbeKeysArgs};
@@ -160,7 +161,6 @@ const SYMPTOMS: [(&str, &str); 5] = [
 /// Builds the template of the top-level help. clap cannot group subcommands under headings, so the
 /// template lists them itself.
 fn help_template() -> String {
-    let commands = Command::augment_subcommands(clap::Command::new("copartition"));
     // `{header}` switches the style on, and `{header:#}` switches it off.
     let header = *Styles::styled().get_header();
     let literal = *Styles::styled().get_literal();
@@ -174,8 +174,7 @@ fn help_template() -> String {
     for (group, names) in GROUPS {
         let _ = writeln!(help, "\n{header}{group}:{header:#}");
         for name in names {
-            let about = commands.find_subcommand(name).and_then(clap::Command::get_about);
-            let about = about.map(ToString::to_string).unwrap_or_default();
+            let about = short_about(name);
             let _ = writeln!(help, "  {literal}{name:12}{literal:#}  {about}");
         }
     }

@@ -5,6 +5,7 @@ use copartition_analysis::{AnalysisResult, CompareOptions, TopicToCompare};
 
 use crate::args::ReportArgs;
 use crate::error::CliResult;
+use crate::help::REPAIR_DETAILS_HELP;
 use crate::input::{MultipleInputArgs, ReadSummary};
 use crate::output::Output;
 
@@ -19,6 +20,7 @@ use crate::output::Output;
 /// no keys, or so few that their partitions could match by chance.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
+#[command(mut_arg("details", |arg| arg.help(REPAIR_DETAILS_HELP)))]
 pub(crate) struct CompareArgs {
     #[command(flatten)]
     pub(crate) inputs: MultipleInputArgs,
@@ -67,32 +69,8 @@ pub(crate) fn run(args: &CompareArgs, output: &mut Output) -> CliResult {
     output.print_result_with(&args.report, page, &result, &summary, &make_report)
 }
 
-const EXAMPLES: &str = r#"Examples:
-  $ copartition compare examples/data/orders.ndjson examples/data/payments.ndjson -n 12 --top 2
-  orders.ndjson and payments.ndjson are not co-partitioned: 36 of 40 shared keys are on different
-  partitions
-
-  cause  different partitioners: murmur2 (java) in orders.ndjson, crc32 (librdkafka) in
-         payments.ndjson
-  fix    first copy payments.ndjson into a new topic with a producer that matches java, because
-         changing the producers does not move old records
-  how    follow the steps in docs/tasks/new-topic.md, and change the producers only while they are
-         stopped. If the topic is compacted, start now, because its tombstones expire
-  then   at the cutover, set this in the producers of payments.ndjson to match java:
-         partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
-         (this works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
-         setting too: it inherits nothing from the producer)
-         'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
-         "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
-         other clients: copartition settings CLIENT --like java
-  note   a producer's partitioner applies to all its topics: if it writes others, use a per-topic
-         partitioner (docs/drop-in/README.md) or a second producer for this topic
-
-  orders.ndjson  payments.ndjson  key
-              2               10  user-10
-             10                4  user-11
-
-  34 more keys are not shown.
-
-  next  see which keys of payments.ndjson move, and the migration steps
-        copartition plan examples/data/payments.ndjson -n 12 --to-partitioner java --details"#;
+const EXAMPLES: &str = r"Examples:
+  $ copartition compare examples/data/orders.ndjson examples/data/payments.ndjson -n 12
+  orders.ndjson and payments.ndjson are not co-partitioned: 36 of 40 shared keys
+  are on different partitions
+  ...";

@@ -69,16 +69,19 @@ const EXAMPLES: &str = r"Examples:
           5  java, kafka-python, aiokafka, kafkajs and 22 more  murmur2
           0  librdkafka, confluent-kafka, kcat and 21 more      crc32
           2  sarama, telegraf, cockroachdb, goka and 2 more     fnv1a-abs
-          -  kafka-go                                           none: round robin
+          -  kafka-go
+    none: round robin
 
-  also partition 0  flink-cdc (differs from librdkafka for 83% of all keys), beats (83%)
-  also partition 5  materialize (differs from java for 83% of all keys), platformatic (50%), kaffe
-                    (83%)
+  also partition 0  flink-cdc (differs from librdkafka for 83% of all keys),
+                    beats (83%)
+  also partition 5  materialize (differs from java for 83% of all keys),
+                    platformatic (50%), kaffe (83%)
   partition 1       kafka-rust
   unassigned        mirrormaker, brod
-  other hash input  maxwell (partition 1 if this is the database's name), spring-cloud-stream
-                    (partition 1 if this is the partition key), event-hubs (partition 1 if this is the
-                    partition key), canal (hashes the database's name and chosen columns), ticdc
+  other hash input  maxwell (partition 1 if this is the database's name),
+                    spring-cloud-stream (partition 1 if this is the partition
+                    key), event-hubs (partition 1 if this is the partition key),
+                    canal (hashes the database's name and chosen columns), ticdc
                     (hashes the database and table names)
 
   next  see every setting and version, and how empty and null keys are handled

@@ -39,6 +39,13 @@ pub(crate) use self::skipped::SkipLog;
 use crate::args::parse_partition_count;
 use crate::error::{CliError, CliResult, EXIT_INTERRUPTED};
 
+/// The ids of the flags that only a live topic can have. With any of them, `-n` is not required.
+pub(crate) const LIVE_TOPIC_IDS: [&str; 6] =
+    ["topic", "bootstrap_server", "token_command", "offset", "isolation", "sample"];
+
+/// The ids of `-X` and `-F`, which imply a live topic unless there is a Schema Registry.
+pub(crate) const PROPERTY_IDS: [&str; 2] = ["property", "command_config"];
+
 /// The arguments that name the records of one topic, in files or on a broker.
 #[derive(Args)]
 pub(crate) struct InputArgs {
@@ -48,7 +55,7 @@ pub(crate) struct InputArgs {
     /// The number of partitions in the topic. Required for files; for a live topic, the default
     /// comes from the broker
     #[arg(short = 'n', long, value_name = "N", allow_negative_numbers = true)]
-    #[arg(required_unless_present = "topic")]
+    #[arg(required_unless_present_any = LIVE_TOPIC_IDS.iter().chain(&PROPERTY_IDS))]
     partitions: Option<String>,
     #[command(flatten)]
     file: FileArgs,

@@ -135,15 +135,20 @@ const EXAMPLES: &str = r"Examples:
   42 as utf8 is 2 bytes, on partition 4
 
   partition  as                    bytes             written by
-          4  utf8, kafkajs-number  3432              a string or raw bytes, from any client; a number,
-                                                     as kafkajs hashes it
-          0  int                   0000002a          IntegerSerializer of Java and confluent_kafka
+          4  utf8, kafkajs-number  3432              a string or raw bytes, from
+                                                     any client; a number, as
+                                                     kafkajs hashes it
+          0  int                   0000002a          IntegerSerializer of Java
+                                                     and confluent_kafka
           0  long                  000000000000002a  Java's LongSerializer
           6  short                 002a              Java's ShortSerializer
           3  float                 42280000          Java's FloatSerializer
-          4  double                4045000000000000  DoubleSerializer of Java and confluent_kafka
-          4  json                  22343222          a string as JSON: JSON.stringify,
-                                                     confluent_kafka's JSONSerializer since 2.11
+          4  double                4045000000000000  DoubleSerializer of Java
+                                                     and confluent_kafka
+          4  json                  22343222          a string as JSON:
+                                                     JSON.stringify,
+                                                     confluent_kafka's
+                                                     JSONSerializer since 2.11
   $ copartition key 0000002a --as hex
   0000002a as hex is 4 bytes; several serializers write such bytes
 

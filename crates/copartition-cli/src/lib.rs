@@ -10,7 +10,7 @@
 //! 4. `output` prints the result on stdout, and `html_page` writes the page of `--html`.
 //!
 //! The doc comments on a command's arguments struct and on its fields are its `--help` text. Tests
-//! run the examples in its `EXAMPLES` constant.
+//! run the examples in its `EXAMPLES` constant. The text of `-h` is in `help`.
 //!
 //! # Glossary
 //!
@@ -31,10 +31,12 @@ mod compare;
 mod completions;
 mod csv_cell;
 mod deprecated;
+mod detached_value;
 mod error;
 mod explain;
 mod find;
 mod group;
+mod help;
 mod html_page;
 mod identify;
 mod input;
@@ -100,7 +102,7 @@ pub fn run(argv: &[OsString], stdout: Box<dyn Write>, has_color: bool) -> ExitCo
     };
     // Flush first, so that the error appears after any output that was written before it.
     let _ = output.flush();
-    print_note(&message);
+    print_note(&detached_value::replacement_error(argv).unwrap_or(message));
     ExitCode::from(exit_code)
 }
 

@@ -9,13 +9,14 @@ use std::process::ExitCode;
 
 use clap::builder::{Resettable, StyledStr};
 use clap::error::{ContextKind, ContextValue, ErrorKind};
-use clap::{Arg, ArgMatches, CommandFactory};
+use clap::{ArgMatches, Args, Command, CommandFactory};
 use copartition_analysis::escape_invisible;
 
 use crate::commands::Cli;
 use crate::deprecated;
 use crate::error::EXIT_ERROR;
-use crate::input::has_default_broker;
+use crate::help;
+use crate::input::{InputArgs, LIVE_TOPIC_IDS, PROPERTY_IDS, has_default_broker};
 use crate::secret::redact_clap_error;
 use crate::stderr::print_note;
 
@@ -53,16 +54,25 @@ pub(crate) fn parse_command_line(argv: &[OsString]) -> Result<(Cli, ArgMatches),
 
 /// Parses `argv` once, without trying to correct it.
 fn parse_exactly(argv: &[OsString]) -> Result<(Cli, ArgMatches), clap::Error> {
-    let mut parser = Cli::command();
+    let mut parser = help::configure(Cli::command(), argv);
     // `-X` and `-F` normally require a topic, but they can also configure a Schema Registry.
     if argv.iter().any(|argument| argument.as_encoded_bytes().starts_with(b"--schema-registry")) {
-        let clear_requirement = |arg: Arg| match arg.get_id().as_str() {
-            "property" | "command_config" => arg.requires(Resettable::Reset),
-            _ => arg,
-        };
-        parser = parser.mut_subcommands(|command| command.mut_args(clear_requirement));
+        parser = parser.mut_subcommands(allow_properties_without_topic);
     }
     deprecated::parse(parser, argv)
+}
+
+/// Changes `command` so that `-X` and `-F` neither require `-t` nor make `-n` optional.
+fn allow_properties_without_topic(command: Command) -> Command {
+    let has_input_args =
+        command.get_groups().any(|group| Some(group.get_id()) == InputArgs::group_id().as_ref());
+    command.mut_args(|arg| match arg.get_id().as_str() {
+        id if PROPERTY_IDS.contains(&id) => arg.requires(Resettable::Reset),
+        "partitions" if has_input_args => arg
+            .required_unless_present(Resettable::Reset)
+            .required_unless_present_any(LIVE_TOPIC_IDS),
+        _ => arg,
+    })
 }
 
 /// Returns whether adding `-t` could fix `error`.
@@ -91,7 +101,7 @@ fn may_be_topic_name(argument: &str) -> bool {
 /// sequence. So the message is redacted or escaped as needed.
 pub(crate) fn print_help_or_usage_error(mut error: clap::Error, argv: &[OsString]) -> ExitCode {
     improve_tips(&mut error, argv);
-    let error = redact_clap_error(error);
+    let error = redact_clap_error(error, argv);
 
     let arguments = || argv.iter().map(|argument| argument.to_string_lossy());
     let is_help = !error.use_stderr();
@@ -114,7 +124,7 @@ pub(crate) fn print_help_or_usage_error(mut error: clap::Error, argv: &[OsString
 /// Adds, replaces or removes the tips in a usage error.
 fn improve_tips(error: &mut clap::Error, argv: &[OsString]) {
     let tips = match error.get(ContextKind::InvalidArg).cloned() {
-        Some(ContextValue::Strings(missing)) => tips_for_missing_flags(&missing),
+        Some(ContextValue::Strings(missing)) => tips_for_missing_flags(&missing, argv),
         Some(ContextValue::String(argument)) if error.kind() == ErrorKind::UnknownArgument => {
             // clap suggests passing an unknown argument as a value. That helps with a key such as
             // `-x`, but an unknown long flag is a typo.
@@ -131,10 +141,14 @@ fn improve_tips(error: &mut clap::Error, argv: &[OsString]) {
 }
 
 /// Returns the tips for missing flags, which clap lists in the form `--partitions <N>`.
-fn tips_for_missing_flags(missing: &[String]) -> Vec<StyledStr> {
+fn tips_for_missing_flags(missing: &[String], argv: &[OsString]) -> Vec<StyledStr> {
     let is_missing = |flag: &str| missing.iter().any(|usage| usage.split(' ').next() == Some(flag));
     let tips = MISSING_FLAG_TIPS.into_iter().filter(|(flag, _)| is_missing(flag));
-    tips.map(|(_, tip)| tip.into()).collect()
+    let mut tips: Vec<StyledStr> = tips.map(|(_, tip)| tip.into()).collect();
+    if is_missing("--partitions") && argv.get(1).is_some_and(|command| command == "where") {
+        tips.push("`where` connects to no broker; `copartition find` searches a live topic".into());
+    }
+    tips
 }
 
 /// Suggests `-n` for an unexpected integer, as in `where user-3 6`, if the command has that flag.

@@ -83,10 +83,11 @@ const EXAMPLES: &str = r"Examples:
   $ copartition plan -n 12 --to 20
   80.0% of all keys are expected to move
 
-  tip      fewer keys move with 24 partitions (50.0%), 18 partitions (66.7%), 16 partitions (75.0%)
-  warning  old records stay where they are, so a key's records can be read out of order. Do not change
-           a topic that is joined, compacted or read by Kafka Streams: copy it to a new one. Add
-           --details to see the steps
+  tip      fewer keys move with 24 partitions (50.0%), 18 partitions (66.7%), 16
+           partitions (75.0%)
+  warning  old records stay where they are, so a key's records can be read out
+           of order. Do not change a topic that is joined, compacted or read by
+           Kafka Streams: copy it to a new one. Add --details to see the steps
 
   next  see which keys of a topic move
         copartition plan -b localhost:9092 -t TOPIC --to 20 -n 12
@@ -95,10 +96,13 @@ const EXAMPLES: &str = r"Examples:
   user-1,757365722d31,8,20,1
   user-5,757365722d35,10,22,1
   $ copartition plan examples/data/payments.ndjson -n 12 --to-partitioner java
-  payments.ndjson: 36 of 40 keys move (90.0%), affecting 90.0% of the keyed records
+  payments.ndjson: 36 of 40 keys move (90.0%), affecting 90.0% of the keyed
+  records
 
-  partitioner  librdkafka:consistent_random, detected in these records (override it with -P)
+  partitioner  librdkafka:consistent_random, detected in these records (override
+               it with -P)
   empty key    before: sticky; after: partition 9
-  warning      old records stay where they are, so a key's records can be read out of order. Do not
-               change a topic that is joined, compacted or read by Kafka Streams: copy it to a new
-               one. Add --details to see the steps";
+  warning      old records stay where they are, so a key's records can be read
+               out of order. Do not change a topic that is joined, compacted or
+               read by Kafka Streams: copy it to a new one. Add --details to see
+               the steps";

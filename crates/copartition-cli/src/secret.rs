@@ -3,7 +3,7 @@
 //! Arguments are repeated in three places: an HTML page shows the command line, reports suggest
 //! further commands, and errors quote invalid arguments. Passwords in properties, URLs and token
 //! commands are removed there, and keys are removed under `--redact`. A password that is an
-//! argument of its own is in general not recognized.
+//! argument of its own is recognized only by its position after a property.
 
 use std::ffi::{OsStr, OsString};
 use std::path::Path;
@@ -15,6 +15,7 @@ use copartition_analysis::may_be_base64_fragment;
 use copartition_analysis::report::{shell_quote, shell_quote_option};
 use copartition_input::{TokenCommand, split_credentials};
 
+use crate::detached_value;
 use crate::error::{CliError, CliResult};
 use crate::html_page::is_input_file_arg;
 
@@ -148,8 +149,21 @@ fn hide_value(property: &str) -> String {
 }
 
 /// Removes passwords from a usage error. clap quotes an argument that it does not expect, and that
-/// may be a URL with credentials or a property whose `-X` was forgotten.
-pub(crate) fn redact_clap_error(mut error: clap::Error) -> clap::Error {
+/// may be a URL with credentials or a property whose `-X` was forgotten, or the rest of a
+/// property that a space has split.
+pub(crate) fn redact_clap_error(mut error: clap::Error, argv: &[OsString]) -> clap::Error {
+    if error.kind() == ErrorKind::UnknownArgument
+        && let Some(ContextValue::String(argument)) = error.get(ContextKind::InvalidArg)
+        && detached_value::may_continue_secret(argument, argv)
+    {
+        error.insert(ContextKind::InvalidArg, ContextValue::String("...".into()));
+        error.remove(ContextKind::SuggestedArg);
+        // The usual tips repeat the argument, so they are replaced.
+        let tips = ["the argument is hidden, because it may be a password", detached_value::HINT];
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(tips.map(Into::into).into()));
+        return error;
+    }
+
     let context_kind = match error.kind() {
         ErrorKind::UnknownArgument => ContextKind::InvalidArg,
         ErrorKind::InvalidSubcommand => ContextKind::InvalidSubcommand,

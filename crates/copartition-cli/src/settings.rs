@@ -45,19 +45,20 @@ const EXAMPLES: &str = r#"Examples:
 
     partitioner=murmur2_random
 
-  only if  each topic configuration for rd_kafka_topic_new or Topic::create has this setting too: it
-           inherits nothing from the producer
+  only if  each topic configuration for rd_kafka_topic_new or Topic::create has
+           this setting too: it inherits nothing from the producer
 
-  note  a producer's partitioner applies to all its topics: if it writes others, use a per-topic
-        partitioner (docs/drop-in/README.md) or a second producer for this topic
+  note  a producer's partitioner applies to all its topics: if it writes others,
+        use a per-topic partitioner (docs/drop-in/README.md) or a second
+        producer for this topic
 
   next  see which keys this change moves (old records stay where they are)
         copartition plan -n PARTITIONS --partitioner librdkafka --to-partitioner java
   $ copartition settings kafka-python --like sarama:hash
   no setting makes kafka-python match sarama:hash
 
-  To choose the partition in code, use a callable (2.x) or a Partitioner (3.x) in the partitioner=
-  argument.
+  To choose the partition in code, use a callable (2.x) or a Partitioner (3.x)
+  in the partitioner= argument.
 
   With copartition installed, you can use its partitioner:
 
@@ -67,5 +68,6 @@ const EXAMPLES: &str = r#"Examples:
 
   where  as an argument of KafkaProducer
 
-  note  a producer's partitioner applies to all its topics: if it writes others, use a per-topic
-        partitioner (docs/drop-in/README.md) or a second producer for this topic"#;
+  note  a producer's partitioner applies to all its topics: if it writes others,
+        use a per-topic partitioner (docs/drop-in/README.md) or a second
+        producer for this topic"#;

@@ -90,16 +90,17 @@ const EXAMPLES: &str = r"Examples:
   stdin: partition 0 has 50.5% of the records, 3.0 times the average
 
   cause  one key has 40.0% of the records: hot
-  fix    add a second field to this key (then only records with the same value in both stay in order),
-         or send it to its own topic. More partitions do not help
+  fix    add a second field to this key (then only records with the same value
+         in both stay in order), or send it to its own topic. More partitions do
+         not help
 
   partition  records  share
-          0      757  50.5%  ████████████████████████████████████████████████████████████
-          1      141   9.4%  ███████████▏
-          2      141   9.4%  ███████████▏
-          3      167  11.1%  █████████████▎
-          4      158  10.5%  ████████████▌
-          5      136   9.1%  ██████████▊
+          0      757  50.5%  ███████████████████████████████████████████████████
+          1      141   9.4%  █████████▌
+          2      141   9.4%  █████████▌
+          3      167  11.1%  ███████████▎
+          4      158  10.5%  ██████████▋
+          5      136   9.1%  █████████▏
 
   records  share  hot key (partition)
       600  40.0%  hot  (0)

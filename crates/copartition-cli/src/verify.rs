@@ -13,6 +13,7 @@ use copartition_input::{DetectedInput, InputFormat, ReadOptions, ReadPurpose, de
 
 use crate::args::{OutputFormat, PartitionerArg, ReportArgs, parse_non_negative};
 use crate::error::{CliError, CliResult};
+use crate::help::REPAIR_DETAILS_HELP;
 use crate::input::InputArgs;
 use crate::output::Output;
 use crate::stderr::print_note;
@@ -28,6 +29,7 @@ const KEY_OVERHEAD_BYTES: usize = 64;
 /// (cannot tell) if too few keys could be checked (see --min-keys).
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
+#[command(mut_arg("details", |arg| arg.help(REPAIR_DETAILS_HELP)))]
 #[command(mut_arg("top", |arg| arg
     .help("The maximum number of misplaced records to list. With --format csv or ndjson, the \
            default is 1000000")
@@ -131,69 +133,7 @@ fn read_key_set(path: &OsStr) -> CliResult<HashSet<Vec<u8>>> {
     Ok(keys)
 }
 
-const EXAMPLES: &str = r#"Examples:
+const EXAMPLES: &str = r"Examples:
   $ copartition verify examples/data/payments.ndjson -n 12 -P java
   FAIL payments.ndjson: 36 of 40 records are on the wrong partition
-
-  expected  java (murmur2)
-  found     librdkafka (crc32)
-  example   user-3 is on 0, belongs on 11 (examples/data/payments.ndjson:1, 2026-11-30 02:46:06.463Z)
-  note      one partitioner wrote the whole topic: librdkafka:consistent_random. Follow the steps only
-            if the topic must match java, for example for a join
-
-  impact  joins and lookups that expect this partitioner miss the misplaced records
-
-  What to do
-  1. If the topic is compacted: Raise delete.retention.ms above the time that the migration will take.
-     This protects only new tombstones.
-       kafka-configs.sh --bootstrap-server BROKER --topic TOPIC --alter --add-config delete.retention.ms=MILLISECONDS
-  2. Create the topic NEW with the old topic's settings, especially cleanup.policy. Until the copy is
-     checked, use message.timestamp.type=CreateTime and retention.bytes=-1.
-       kafka-topics.sh --bootstrap-server BROKER --create --topic NEW --partitions 12 --replication-factor REPLICAS --config NAME=VALUE
-  3. Copy the records now, while the clients keep running. Compaction can remove a tombstone as soon
-     as it is older than the previous delete.retention.ms (1 day by default). To install the copier
-     from copartition's source: pip install "CHECKOUT/python[copy]"
-       python -m copartition.copy BROKER TOPIC NEW -P java
-  4. Measure the outage, which grows with the topic: the clients must wait for this check of both
-     topics. It prints its duration, and fails while producers write.
-       python -m copartition.copy BROKER TOPIC NEW --check
-  5. Stop all producers.
-  6. Stop the consumers once they have read everything.
-       kafka-consumer-groups.sh --bootstrap-server BROKER --describe --group GROUP
-  7. Copy the records that arrived since the first copy.
-       python -m copartition.copy BROKER TOPIC NEW -P java
-  8. Check the copy. It must print PASS.
-       python -m copartition.copy BROKER TOPIC NEW --check
-  9. Move each consumer group to the end of NEW, except the groups of Kafka Streams applications. If
-     keys were split, consumers with stored state must rebuild it from the start of NEW, but those
-     with side effects must not replay.
-       kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW --reset-offsets --to-latest --execute
-  10. If the topic is compacted: In NEW, delete each key that no longer exists in the source system,
-      such as a database. Use a producer that matches java. Check every key, starting with the
-      misplaced ones:
-       copartition verify -P java --format csv examples/data/payments.ndjson -n 12
-  11. Make the librdkafka producers match java, including idle jobs and other clients that hash with
-      crc32. This also moves 36 keys that only these producers wrote. A producer's partitioner applies
-      to all its topics: if it writes others, use a per-topic partitioner (docs/drop-in/README.md) or
-      a second producer for this topic. Set:
-       partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
-       (this works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
-       setting too: it inherits nothing from the producer)
-       'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
-       "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
-       other clients: copartition settings CLIENT --like java
-  12. Start the consumers and then the producers, on NEW.
-  13. Check NEW after every producer and periodic job has written to it.
-       copartition verify -P java -b BROKER -t NEW
-  14. Check that no forgotten producer still writes to the old topic.
-       python -m copartition.copy BROKER TOPIC NEW --check --dry-run
-
-  note         prepare the changes before you stop the producers. docs/tasks/new-topic.md covers Kafka
-               Streams, consumer lag, ACLs, schemas and rollback
-  alternative  you can keep the topic, unless it is compacted, joined or read by Kafka Streams. Do
-               only steps 5, 6 and 11, then start the clients, and check with --since TIME. Until
-               Kafka deletes the old records, a consumer that replays them gets a key's records out of
-               order
-
-  next  check the topic against the partitioner that wrote it
-        copartition verify -P librdkafka:consistent_random examples/data/payments.ndjson -n 12"#;
+  ...";

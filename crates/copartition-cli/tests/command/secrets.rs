@@ -154,6 +154,40 @@ fn password_in_place_of_a_name_or_file_is_rejected_without_being_shown() {
 }
 
 #[test]
+fn no_error_shows_a_password_after_a_stray_space() {
+    let directory = scratch_dir("secrets-detached");
+    fs::write(directory.join("keys.csv"), "key,partition\na,0\n").unwrap();
+    let server = start_rejecting_server();
+    let split = |line: &str| -> CommandLine {
+        let line = line.replace("MARK", MARKER).replace("SERVER", &server);
+        line.split(' ').map(String::from).collect()
+    };
+
+    let mut runs = Vec::from(
+        [
+            "scan -Xsasl.password= MARK",
+            "scan -X sasl.password MARK",
+            "scan -X sasl.password=a MARK",
+            "scan --token-command echo MARK",
+            "find -X sasl.password = MARK",
+            "where sasl.password= MARK",
+            "check-config java sasl.password= --MARK",
+            // Here the password is taken for a topic or a file.
+            "identify -b SERVER --timeout 1 -X sasl.password= MARK",
+            "compare -b SERVER --timeout 1 -t a -Xsasl.password= MARK",
+            "verify keys.csv -n 3 --schema-registry http://SERVER -X basic.auth.user.info= MARK",
+        ]
+        .map(split),
+    );
+    for command in copartition_cli::parser().get_subcommands() {
+        for flags in ["-X sasl.password= MARK", "-X sasl.password= --MARK"] {
+            runs.push([required_arguments(command, "keys.csv"), split(flags)].concat());
+        }
+    }
+    assert_eq!(assert_no_leak(&directory, &runs), 0);
+}
+
+#[test]
 fn no_command_shows_a_password() {
     let directory = scratch_dir("secrets-passwords");
     let files = configuration_files();
