@@ -60,7 +60,7 @@ impl FieldPaths {
         scanner.scan_object(|scanner, name| {
             let mut fields = self.fields.iter().zip(0..);
             let found = fields.find(|(field, _)| bytes_equal(&field.name, name));
-            scanner.names_hash = hash_name(scanner.names_hash, name, found.is_some());
+            scanner.names_hash = hash_name(scanner.names_hash, name);
             let Some((field, index)) = found else {
                 return scanner.scan_value(1).map(drop);
             };
@@ -98,6 +98,8 @@ impl FieldPaths {
         if scanner.peek()? == b'{' {
             let start = scanner.position;
             self.parse_object(scanner, row, embedded_cells)?;
+            // A field after the nested object must not hash like one inside it.
+            scanner.names_hash = hash_name(scanner.names_hash, b"}");
             return Ok(Cell::NestedJson(scanner.text_since(start)));
         }
 
@@ -132,13 +134,20 @@ impl FieldPaths {
     }
 }
 
-/// Mixes a field name into a hash. Only its length, its first and last byte and `is_wanted` are
-/// used, so two names that agree in these have the same hash.
+/// Mixes every byte of a field name into a hash, and then its length.
 #[inline(always)]
-fn hash_name(hash: u64, name: &[u8], is_wanted: bool) -> u64 {
-    let [first, last] = [name.first(), name.last()].map(|byte| byte.copied().unwrap_or(0));
-    let word = u32::from_le_bytes([first, last, name.len() as u8, is_wanted.into()]);
-    (hash.rotate_left(5) ^ u64::from(word)).wrapping_mul(0x9e37_79b9_7f4a_7c15)
+fn hash_name(hash: u64, name: &[u8]) -> u64 {
+    let (words, rest) = name.as_chunks();
+    let hash = words.iter().fold(hash, |hash, word| mix(hash, u64::from_le_bytes(*word)));
+    let last_word = rest.iter().fold(0, |word, byte| word << 8 | u64::from(*byte));
+    mix(hash, last_word << 8 | u64::from(name.len() as u8))
+}
+
+/// Mixes a word into a hash with a folded multiplication, in which each bit affects all others.
+#[inline(always)]
+fn mix(hash: u64, word: u64) -> u64 {
+    let product = u128::from(!(hash ^ word)) * 0x9e37_79b9_7f4a_7c15;
+    product as u64 ^ (product >> 64) as u64
 }
 
 /// Compares two names byte by byte. Names are so short that calling `memcmp` would take longer.
