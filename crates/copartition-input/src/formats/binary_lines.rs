@@ -95,11 +95,17 @@ impl RecordParser for BinaryLineParser {
         let line = lines.next().unwrap_or_default();
         let rest = lines.next().unwrap_or_default();
         let Some(next_line) = peek_line(rest, is_end) else { return Ok(None) };
-        if is_tool_message(line) {
+        // Blank lines at the end of the input belong to no key, unless keys end their lines.
+        let is_blank_end =
+            |text: &[u8]| !self.line_parser.ends_with_key() && is_few_line_endings(text);
+        if is_blank_end(rest) && !is_end {
+            return Ok(None);
+        }
+        if is_tool_message(line) || is_blank_end(text) {
             return self.line_parser.parse_next(text, is_end, line_number, sink);
         }
 
-        let next_line = (!rest.is_empty()).then_some(next_line);
+        let next_line = (!rest.is_empty() && !is_blank_end(rest)).then_some(next_line);
         let row = self.split(line);
         let is_complete = row.as_ref().is_some_and(|row| !self.is_cut(line, row, next_line));
         self.follows_fragment = row.is_none();
@@ -109,6 +115,12 @@ impl RecordParser for BinaryLineParser {
             parse_next_line(text, is_end, |_, _| Ok(SpanKind::Skipped(SkippedKind::CutKey)))
         }
     }
+}
+
+/// Returns whether a text has only line endings. The limit on its length bounds the lookahead.
+fn is_few_line_endings(text: &[u8]) -> bool {
+    const MAX_BYTES: usize = 64;
+    text.len() <= MAX_BYTES && text.iter().all(|byte| b"\r\n".contains(byte))
 }
 
 /// Returns the field in a slot (a cell's index in a row); empty if the line format has no such

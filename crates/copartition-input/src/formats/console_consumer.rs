@@ -79,6 +79,9 @@ struct PendingRecord {
     /// The value's text. It is only kept if the key is built from its fields.
     value: Vec<u8>,
     value_bytes: u64,
+    /// How many of `value_bytes` are blank lines at the value's end.
+    trailing_blank_bytes: u64,
+    /// Whether the value is the null token. Later lines never continue such a value.
     is_null: bool,
     /// Whether the value is indented JSON that has not ended yet.
     is_in_json: bool,
@@ -147,6 +150,10 @@ impl RecordParser for ConsoleConsumerParser {
     }
 
     fn finish(&mut self, _line: u64, sink: &mut dyn RowSink) -> Result<(), LineError> {
+        // Editors and shells add blank lines to the end of a file.
+        if let Some(pending) = &mut self.pending {
+            pending.value_bytes -= pending.trailing_blank_bytes;
+        }
         self.flush_record(sink)
     }
 
@@ -268,6 +275,11 @@ fn take_labelled_digits(rest: &mut &[u8], name: &[u8]) -> Option<Vec<u8>> {
     parse_unsigned::<u64>(digits).map(|_| digits.into())
 }
 
+/// Returns whether a line has nothing but spaces. A tab would separate an empty key from its value.
+fn is_blank(line: &[u8]) -> bool {
+    line.iter().all(|byte| *byte == b' ')
+}
+
 /// Returns the text before and after the first tab.
 fn split_at_tab(line: &[u8]) -> Option<(&[u8], &[u8])> {
     let index = memchr::memchr(b'\t', line)?;
@@ -284,6 +296,10 @@ impl ConsoleConsumerParser {
     ) -> Result<SpanKind, LineError> {
         if is_tool_message(line) {
             return Ok(SpanKind::Skipped(SkippedKind::Message));
+        }
+        // Without labelled columns, a blank line may be the start of a binary key.
+        if self.binary_keys.is_none() && is_blank(line) {
+            return Ok(self.continue_value(line));
         }
         let Some((mut record, rest)) = self.parse_labelled_columns(line, line_number) else {
             return Ok(self.continue_value(line));
@@ -422,14 +438,18 @@ impl ConsoleConsumerParser {
             pending.value.push(b'\n');
             pending.value.extend_from_slice(line);
         }
-        pending.is_null = false;
+        if is_blank(line) {
+            pending.trailing_blank_bytes += 1 + line.len() as u64;
+        } else {
+            pending.trailing_blank_bytes = 0;
+        }
 
         // The lines of indented JSON start with white space, until the closing bracket ends it.
         let is_in_json = pending.is_in_json && matches!(line, [b' ' | b'\t' | b'}' | b']', ..]);
         pending.is_in_json = is_in_json && matches!(line, [b' ' | b'\t', ..]);
         match line {
             _ if is_in_json => SpanKind::Record,
-            [] => SpanKind::Skipped(SkippedKind::Blank),
+            _ if is_blank(line) => SpanKind::Skipped(SkippedKind::Blank),
             _ => SpanKind::Skipped(SkippedKind::Continuation),
         }
     }
