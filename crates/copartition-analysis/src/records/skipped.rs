@@ -101,7 +101,7 @@ impl fmt::Display for SkippedLines {
             SkippedKind::LostKey => "records whose key is lost",
             SkippedKind::CutLine => "a last line that may be truncated",
             SkippedKind::CutKey => "lines with part of a binary key",
-            SkippedKind::Unknown => "other lines without records",
+            SkippedKind::Unknown => "lines that were not understood",
             SkippedKind::PossibleRecord => "titles or totals that may be records",
             SkippedKind::OmittedRows => "marks where the printed table leaves out rows",
         };

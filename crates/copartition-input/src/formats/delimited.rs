@@ -220,12 +220,18 @@ impl DelimitedParser {
             return Ok(SpanKind::Record);
         };
 
+        // A log line such as `key a partition #2` has the names of the columns too.
+        let may_be_log_line = self.is_below_header || splitter.dialect().separator == b' ';
         let header: Vec<_> = fields().map(<[u8]>::to_vec).collect();
         self.columns = TableColumns { count: header.len(), header, slot_columns };
         self.partition_column = self.columns.column(PARTITION_SLOT);
         self.is_below_header = true;
         self.header_changes += 1;
-        Ok(SpanKind::Structure)
+        Ok(if may_be_log_line {
+            SpanKind::Skipped(SkippedKind::Unknown)
+        } else {
+            SpanKind::Structure
+        })
     }
 
     /// Returns whether a row of a CSV file is really a JSON object, such as `{"a":1,"b":2}`.

@@ -253,7 +253,11 @@ impl LineFormatParser {
     /// Returns why a line that is not a record is skipped, or an error if it must not be skipped.
     fn classify_other_line(&self, line: &[u8]) -> Result<SpanKind, Error> {
         let kind = if let Some(kind) = classify_filler_line(line) {
-            kind
+            let may_be_record = self.is_log
+                && kind == SkippedKind::Message
+                && has_key_label(line)
+                && memmem::find(&line.to_ascii_lowercase(), b"partition").is_some();
+            if may_be_record { SkippedKind::Unknown } else { kind }
         } else if self.marker.is_some_and(|marker| memmem::find(line, marker.as_bytes()).is_none())
         {
             SkippedKind::Continuation
@@ -261,7 +265,12 @@ impl LineFormatParser {
             SkippedKind::Unknown
         } else {
             let requirement = format!("line must have the format '{}'", self.format);
-            return Err(Error::invalid_value(requirement, excerpt(line)));
+            let hint = if self.is_log {
+                "; remove such lines, or read them separately with their own --line-format"
+            } else {
+                ""
+            };
+            return Err(Error::invalid_value(requirement, excerpt(line)).with_hint(hint));
         };
         Ok(SpanKind::Skipped(kind))
     }

@@ -89,10 +89,28 @@ impl HeaderRow {
         let rows = rows.filter(|row| {
             let is_perfect = row.has_key_and_partition()
                 && row.position.rows_above == 0
-                && row.matches_next_rows;
+                && row.matches_next_rows
+                && !row.is_log_line(head);
             row.dialect.separator != b' ' || declared_separator.is_some() || is_perfect
         });
         rows.reduce(|best, next| if next.rank() > best.rank() { next } else { best })
+    }
+
+    /// Returns whether a row with spaces between its cells is a sentence that labels its values. It
+    /// then has a number, or the next line has the same word for the partition among other words.
+    ///
+    /// `sent key a to partition #2` is such a sentence, and `key partition crc32` is not.
+    fn is_log_line(&self, head: &InputHead) -> bool {
+        let is_number = |name: &String| {
+            name.contains(|c: char| c.is_ascii_digit()) && !name.contains(char::is_alphabetic)
+        };
+        let next_line = head.lines().nth(self.position.line as usize).unwrap_or_default();
+        let pairs = || self.names.iter().zip(next_line.split(|byte| *byte == b' '));
+        let repeats_label = pairs().any(|(name, below)| {
+            name.as_bytes() == below && field_names::is_conventional(name, PARTITION_SLOT)
+        });
+        let differs = pairs().any(|(name, below)| name.as_bytes() != below);
+        self.names.iter().any(is_number) || (repeats_label && differs)
     }
 
     /// Returns a value that is greater for a more convincing header.
