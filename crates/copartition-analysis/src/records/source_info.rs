@@ -23,6 +23,8 @@ pub struct SourceInfo<'a> {
     pub header_names: &'a [String],
     /// The values of the first records, as [`FirstValues`](super::FirstValues) keeps them.
     pub first_values: &'a [Vec<u8>],
+    /// The name of the field that the keys are read from, if there is exactly one.
+    pub key_field: Option<&'a str>,
     /// The name of a field that probably has the records' timestamps, if none are being read.
     pub time_field: Option<&'a str>,
     /// Warnings about suspicious records, one line each.

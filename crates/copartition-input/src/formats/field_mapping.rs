@@ -44,6 +44,9 @@ pub(super) struct FieldMapping {
     /// The exceptions to `has_null_words`: words whose sampled records are all on the partition
     /// that the text hashes to, each with that partition. There, the word is read as a real key.
     pub(super) hashed_null_words: Vec<(Vec<u8>, u32)>,
+    /// Whether the format prints a null value as some text that a real value may have too, such as
+    /// an empty field or `NULL`.
+    pub(super) has_nulls_as_text: bool,
     /// The flags that would make a guessed key position explicit, for error messages.
     pub(super) confirming_flags: Option<String>,
     /// Whether keys that look like JSON count as lost, because the tool may have decoded them.
@@ -137,6 +140,7 @@ impl FieldMapping {
         let mut mapping = Self::new(options, tool, slot_names, key.source);
         mapping.key_origin = resolver.key_origin(key.field.as_deref());
         mapping.is_table = row_kind == RowKind::Table;
+        mapping.has_nulls_as_text |= mapping.is_table;
         // A table's cells are all text, so null must be recognized by its spelling. A known tool
         // has its own `null_token`, if any; the name is empty for unknown tools and printed tables.
         // A column that `--key-field` names is taken literally, so `NULL` is a key there, except in
@@ -231,6 +235,7 @@ impl FieldMapping {
             null_tokens: null_token.into_iter().collect(),
             has_null_words: false,
             hashed_null_words: Vec::new(),
+            has_nulls_as_text: tool.null_token == Some(""),
             confirming_flags: None,
             may_have_decoded_json: false,
             is_table: false,
@@ -462,6 +467,8 @@ impl FieldResolver<'_> {
         match slot {
             _ if self.options.key_field.is_none() => true,
             PARTITION_SLOT => self.options.purpose == ReadPurpose::KeysAndPartitions,
+            // The records' times show which numbers of a dump are times.
+            TIMESTAMP_SLOT if matches!(key.source, KeySource::AllMessageFields) => true,
             // Rows without partitions are not a dump, so their field `topic` may mean anything.
             TOPIC_SLOT => {
                 self.options.partition_field.is_some()

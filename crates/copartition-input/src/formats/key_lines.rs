@@ -11,6 +11,7 @@ use copartition_analysis::records::{
 
 use super::field_mapping::format_has_no_fields_error;
 use super::input_head::InputHead;
+use super::key_literals::LiteralDetector;
 use super::read_options::{KeyField, ReadOptions};
 use super::skip_tracker::SkipTracker;
 use super::text_bytes::{BYTE_ORDER_MARK, strip_carriage_return};
@@ -136,21 +137,13 @@ fn literal_warning(head: &InputHead, options: &ReadOptions) -> Option<String> {
         return None;
     }
 
-    let find_decoration = |line: &[u8]| match line.strip_prefix(b"-").unwrap_or(line) {
-        [b'"', .., b'"'] | [b'\'', .., b'\''] => Some("is in quotes"),
-        [b'b', b'"', .., b'"'] | [b'b', b'\'', .., b'\''] => Some("is wrapped in b'...'"),
-        [digits @ .., b'.', b'0'] if digits.iter().all(u8::is_ascii_digit) => Some("ends in .0"),
-        _ => None,
-    };
-    let is_key = |line: &&[u8]| !line.is_empty() && options.null_token.as_deref() != Some(line);
-    let mut decorations = head.lines().map(<[u8]>::trim_ascii).filter(is_key).map(find_decoration);
-    let first = decorations.next()??;
-    decorations.all(|decoration| decoration == Some(first)).then(|| {
-        format!(
-            "each of the first keys {first}, and those characters are hashed as part of the key; \
-             remove them, or add --key-format utf8 if the producer really sent them"
-        )
-    })
+    let mut detector = LiteralDetector::default();
+    for line in head.lines() {
+        if options.null_token.as_deref() != Some(line.trim_ascii()) {
+            detector.add(line);
+        }
+    }
+    Some(detector.shared_decoration?.warning(None))
 }
 
 impl RecordSource for KeyLineSource {

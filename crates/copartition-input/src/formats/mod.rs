@@ -36,6 +36,7 @@ mod json_shapes;
 mod json_string;
 mod key_encoding;
 mod key_lines;
+mod key_literals;
 mod key_notation;
 mod key_writer;
 mod ksql;

@@ -14,15 +14,17 @@ use copartition::key::KeyFormat;
 
 use copartition_analysis::Error;
 use copartition_analysis::records::{
-    Batch, FirstValues, LabelInterner, LabelSource, LostKeys, RecordMetadata, SkippedKind,
-    SourceInfo,
+    Batch, FirstValues, KeyFidelity, LabelInterner, LabelSource, LostKeys, RecordMetadata,
+    SkippedKind, SourceInfo,
 };
 
 use super::dump_tools::{self, KeyHandling};
-use super::field_mapping::FieldMapping;
+use super::field_mapping::{FieldMapping, KeySource};
 use super::first_records::FirstRecords;
 use super::key_encoding::KeyEncoding;
+use super::key_literals::{Decoration, LiteralDetector};
 use super::key_writer::{self, KeyOutcome};
+use super::null_words::may_be_null;
 use super::parser::{
     LineError, RecordParser, RowSink, classify_filler_line, excerpt, inconsistent_records_message,
 };
@@ -52,6 +54,8 @@ pub(super) struct RecordBuilder {
     skip_tracker: SkipTracker,
     /// The first keys with their partitions, against which doubtful records are checked.
     first_records: FirstRecords,
+    /// Examines the keys of the first records, with one entry for each field of the key.
+    literals: Vec<LiteralDetector>,
     /// The slots of the key and of explicitly named fields that no row has filled so far.
     unseen_slots: Vec<usize>,
     /// Scratch space for the text of a key.
@@ -99,6 +103,7 @@ impl RecordBuilder {
             counts: RecordCounts::default(),
             skip_tracker: SkipTracker::new(partition_count),
             first_records: FirstRecords::new(partition_count),
+            literals: Vec::new(),
             unseen_slots,
             key_text: Vec::new(),
         }
@@ -180,12 +185,20 @@ impl RecordBuilder {
         let skipped = self.skip_tracker.skipped();
         // Lost keys have their own sentence, with the cause.
         let reported = skipped.iter().filter(|lines| lines.kind != SkippedKind::LostKey);
-        let warnings =
-            warnings.into_iter().chain(self.warnings()).chain(reported.map(ToString::to_string));
+        let reported = reported.map(|lines| {
+            let is_dump_log = self.mapping.tool.name == dump_tools::DUMP_LOG.name;
+            if lines.kind == SkippedKind::Unknown && !is_dump_log {
+                format!("{lines}; if they are records, describe them with --line-format")
+            } else {
+                lines.to_string()
+            }
+        });
+        let warnings = warnings.into_iter().chain(self.warnings()).chain(reported);
         SourceInfo {
             topic: self.topic.as_deref(),
             labels: self.labels.texts(),
             first_values: self.first_values.values(),
+            key_field: self.mapping.field_name(KEY_SLOT),
             time_field: self.mapping.likely_timestamp_field.as_deref(),
             warnings: warnings.map(|warning| format!("{name}: {warning}")).collect(),
             skipped: skipped.into(),
@@ -213,10 +226,45 @@ impl RecordBuilder {
         }
 
         let mut warnings = counts.warnings(mapping, self.keeps_lost_keys());
+        warnings.extend(self.literal_warnings());
         let unseen_fields = self.unseen_slots.iter().filter_map(|slot| mapping.field_name(*slot));
         warnings.extend(unseen_fields.map(|field| format!("no record has a field {field}")));
         if mapping.has_slot(HEADERS_SLOT) {
             warnings.extend(self.headers.missing_header_warning(self.labels.label_source()));
+        }
+        warnings
+    }
+
+    /// Checks whether one of the first keys, or each of its fields, looks like a printed literal.
+    #[cold]
+    fn detect_literals(&mut self, row: &Row<'_>, key: &[u8]) {
+        let cells = match self.mapping.key_source {
+            KeySource::KeySlot | KeySource::JoinedMessageFields(..) => &[Cell::Text(key)],
+            KeySource::JoinedFields(_) => row.key_fields.as_slice(),
+            _ => return,
+        };
+        self.literals.resize(cells.len(), LiteralDetector::default());
+        for (detector, cell) in self.literals.iter_mut().zip(cells) {
+            detector.add(&cell.text().unwrap_or_default());
+        }
+    }
+
+    /// Returns a warning for each field of the key whose first values look like printed literals.
+    fn literal_warnings(&self) -> Vec<String> {
+        let mapping = &self.mapping;
+        if mapping.key_fidelity() == KeyFidelity::Exact {
+            return Vec::new();
+        }
+
+        // In a dump of a topic, quotes are usually those of a JSON serializer.
+        let may_be_dump = !mapping.is_table || mapping.has_slot(PARTITION_SLOT);
+        let mut warnings = Vec::new();
+        for (detector, slot) in self.literals.iter().zip(FIXED_SLOT_COUNT..) {
+            if let Some(decoration) = detector.shared_decoration
+                && !(may_be_dump && decoration == Decoration::Quotes)
+            {
+                warnings.push(decoration.warning(mapping.field_name(slot)));
+            }
         }
         warnings
     }
@@ -261,6 +309,11 @@ impl RecordBuilder {
         {
             let is_known = has_key && !matches!(outcome, KeyOutcome::Lost(_));
             let key = batch.key_buffer().get(key_start..).filter(|key| is_known && !key.is_empty());
+            if self.first_records.wants_more()
+                && let Some(key) = key
+            {
+                self.detect_literals(row, key);
+            }
             skipped = self.compare_with_first(row, key.zip(partition))?.or(skipped);
         }
         if let Some(kind) = skipped {
@@ -567,7 +620,7 @@ impl RecordBuilder {
     /// Returns the length of a value, and whether it is a tombstone. Each is `None` if it is
     /// unknown.
     #[inline]
-    fn measure_value(&self, cell: Cell<'_>) -> (Option<u64>, Option<bool>) {
+    fn measure_value(&mut self, cell: Cell<'_>) -> (Option<u64>, Option<bool>) {
         let FieldMapping { options, tool, key_encoding, .. } = &*self.mapping;
         let null_token = || {
             options
@@ -579,6 +632,14 @@ impl RecordBuilder {
             _ if !self.mapping.has_slot(VALUE_SLOT) => return (None, None),
             Cell::Absent | Cell::Null => return (Some(0), Some(true)),
             Cell::Text(value) if Some(value) == null_token() => return (Some(0), Some(true)),
+            Cell::Text(value)
+                if self.mapping.has_nulls_as_text
+                    && options.null_token.is_none()
+                    && may_be_null(value.trim_ascii()) =>
+            {
+                self.counts.possible_tombstones += 1;
+                return (Some(value.len() as u64), None);
+            }
             // A tool that writes keys in base64 by default, such as Spark or AWS Lambda, does that
             // to values too. Four characters stand for three bytes.
             Cell::Text(value)

@@ -4,6 +4,11 @@
 use super::dump_tools::{self, DumpTool};
 use super::field_mapping::FieldMapping;
 use super::key_writer;
+use super::read_options::ReadPurpose;
+
+const POSSIBLE_TOMBSTONES_WARNING: &str = "values that are empty or a word such as NULL, and may \
+    be tombstones (to find failed deletes, specify the text that means null, as in \
+    --null-token '' or --null-token NULL)";
 
 /// How many rows of an input were read, and how many of them were suspicious in each way.
 #[derive(Default)]
@@ -16,6 +21,8 @@ pub(super) struct RecordCounts {
     pub(super) first_loss_reason: Option<&'static str>,
     /// The keys that were read as null because their text is a null token.
     pub(super) null_tokens: u64,
+    /// The values whose text may stand for null.
+    pub(super) possible_tombstones: u64,
     /// The keys that start or end with a space.
     pub(super) padded_keys: u64,
     pub(super) keys_not_utf8: u64,
@@ -37,6 +44,7 @@ impl RecordCounts {
         self.lost_keys += later.lost_keys;
         self.first_loss_reason = self.first_loss_reason.or(later.first_loss_reason);
         self.null_tokens += later.null_tokens;
+        self.possible_tombstones += later.possible_tombstones;
         self.padded_keys += later.padded_keys;
         self.keys_not_utf8 += later.keys_not_utf8;
         self.unreadable_fields += later.unreadable_fields;
@@ -56,9 +64,12 @@ impl RecordCounts {
         );
         let guessed_nulls = if mapping.options.null_token.is_none() { self.null_tokens } else { 0 };
         let kept_lost_keys = if keeps_lost_keys { self.lost_keys } else { 0 };
+        let uses_tombstones = mapping.options.purpose == ReadPurpose::KeysAndPartitions;
+        let possible_tombstones = if uses_tombstones { self.possible_tombstones } else { 0 };
         let counted = [
             (&*doubtful, self.doubtful_records),
             (null_token_warning(mapping.tool), guessed_nulls),
+            (POSSIBLE_TOMBSTONES_WARNING, possible_tombstones),
             (&self.kept_lost_keys_warning(), kept_lost_keys),
             ("keys with leading or trailing spaces (hashed as part of the key)", self.padded_keys),
             ("keys that are not valid UTF-8 (hashed unchanged)", self.keys_not_utf8),

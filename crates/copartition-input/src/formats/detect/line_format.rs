@@ -35,6 +35,7 @@ pub(super) fn candidate_from_line_format(
     };
 
     let mut candidate = candidate_from_parser(head, options, (tool, description), parser)?;
+    candidate.mapping.has_nulls_as_text = true;
     // The key's size (`%K`) shows which keys are null. Without it, null tokens (texts such as
     // `NULL`) must do that.
     if !has_key_size {

@@ -1,0 +1,66 @@
+//! Notices keys that look like literals that a program printed, such as `"user-1"`, `b'user-1'`, or
+//! the `7.0` that pandas writes for an integer in a column with a missing value.
+
+use super::null_words::may_be_null;
+
+/// The characters that a program has added to a key.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Decoration {
+    Quotes,
+    PythonBytes,
+    /// A zero after this decimal separator.
+    ZeroFraction(u8),
+}
+
+impl Decoration {
+    fn detect(key: &[u8]) -> Option<Self> {
+        match key.strip_prefix(b"-").unwrap_or(key) {
+            [b'"', .., b'"'] | [b'\'', .., b'\''] => Some(Self::Quotes),
+            [b'b', b'"', .., b'"'] | [b'b', b'\'', .., b'\''] => Some(Self::PythonBytes),
+            [digits @ .., separator @ (b'.' | b','), b'0']
+                if digits.iter().all(u8::is_ascii_digit) =>
+            {
+                Some(Self::ZeroFraction(*separator))
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the warning for keys with this decoration. `field` names the decorated field of a
+    /// key that has several.
+    pub(super) fn warning(self, field: Option<&str>) -> String {
+        let description = match self {
+            Self::Quotes => "is in quotes",
+            Self::PythonBytes => "is wrapped in b'...'",
+            Self::ZeroFraction(b',') => "ends in ,0",
+            Self::ZeroFraction(_) => "ends in .0",
+        };
+        let field = field.map(|name| format!("the field {name} of ")).unwrap_or_default();
+        format!(
+            "{field}each of the first keys {description}, and those characters are hashed as part \
+             of the key; remove them, or add --key-format utf8 if the producer really sent them"
+        )
+    }
+}
+
+/// Finds the decoration that all keys share. `7.0` and `8.0` share one, but `7.0` and `7.5` do not.
+#[derive(Clone, Copy, Default)]
+pub(super) struct LiteralDetector {
+    has_keys: bool,
+    pub(super) shared_decoration: Option<Decoration>,
+}
+
+impl LiteralDetector {
+    /// Examines a key, unless its text may stand for a missing value.
+    pub(super) fn add(&mut self, key: &[u8]) {
+        let key = key.trim_ascii();
+        // pandas writes `""` for a missing value in a table with one column.
+        if may_be_null(key) || key == b"\"\"" {
+            return;
+        }
+        let decoration = Decoration::detect(key);
+        let is_shared = !self.has_keys || decoration == self.shared_decoration;
+        self.shared_decoration = if is_shared { decoration } else { None };
+        self.has_keys = true;
+    }
+}
