@@ -39,6 +39,7 @@ pub(crate) use self::settings::{
 };
 pub(crate) use self::skew_causes::{
     EMPTY_KEYS_HINT, explain_constant_partition, explain_empty_key_skew, explain_null_key_skew,
+    explain_sticky_skew,
 };
 pub(crate) use self::snippet::{add_declarations, add_snippets};
 

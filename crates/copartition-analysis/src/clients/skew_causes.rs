@@ -69,6 +69,17 @@ pub(crate) fn explain_null_key_skew(
     Some(explanation(cause, hints.join(", or ")))
 }
 
+/// Explains how a client that does not hash null keys can still spread them unevenly. None of the
+/// suggested settings moves a key, so they are safe for the producer's other topics.
+pub(crate) fn explain_sticky_skew() -> SkewExplanation {
+    explanation(
+        "possibly sticky partitioning: most clients send a burst of records without a key to one \
+         partition",
+        "set sticky.partitioning.linger.ms=0 (librdkafka), or lower batch.size (Java). Batches get \
+         smaller, and no key moves",
+    )
+}
+
 /// Returns whether a row is a default or setting of a current client that hashes a null key to
 /// `partition`.
 fn hashes_null_key_to(row: &Client, partition: u32, partition_count: PartitionCount) -> bool {

@@ -318,7 +318,7 @@ fn check_null_keys(stats: &KeyStatistics<'_>) -> Outcome {
     if stats.null_key_records == stats.records {
         return Outcome::poor(
             "no record has a key",
-            "send a key if order, joins or compaction matter; otherwise this is fine",
+            "send a key if order, joins or compaction matter",
         );
     }
     Outcome::poor(

@@ -15,7 +15,9 @@ use super::key_health::KeyAspect;
 use super::record_counts::{MIN_RECORDS_TO_JUDGE, is_even_load};
 use super::result::{FullestPartition, HotKey, PartitionLoad, Spread};
 use super::uniformity_test::{ChanceVerdict, HashChance};
-use crate::clients::{explain_constant_partition, explain_empty_key_skew, explain_null_key_skew};
+use crate::clients::{
+    explain_constant_partition, explain_empty_key_skew, explain_null_key_skew, explain_sticky_skew,
+};
 use crate::key::{NULL_LIKE_TEXTS, input_description};
 use crate::report::format_percent;
 
@@ -194,8 +196,15 @@ fn explain_null_keys(spread: &Spread) -> Option<Vec<Fact>> {
             explain_null_key_skew(fullest.partition, partition_count, may_be_producer)
     {
         facts.extend(suspects);
-    } else {
+    } else if totals.explicit_records == 0 {
         facts.extend(key_health_hint(spread, KeyAspect::Missing));
+    } else if totals.null_key_records == totals.records {
+        facts.extend(explain_sticky_skew());
+    } else {
+        // Beside keyed records, a missing key is more likely the mistake.
+        let [(_, reason), (_, hint)] = explain_sticky_skew();
+        facts.extend(key_health_hint(spread, KeyAspect::Missing));
+        facts.push(("note", format!("{reason}. If they need no key, {hint}")));
     }
     Some(facts)
 }
