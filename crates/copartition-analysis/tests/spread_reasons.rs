@@ -705,11 +705,11 @@ fn each_kind_of_bad_key_is_found() -> TestResult {
         (
             KeyAspect::Stability,
             "are timestamps",
-            (0..500).map(|i| (1_764_460_800 + i / 9).to_string()).collect(),
+            (0..500).map(|i| format!("2025-11-30 00:00:{:02}", i / 9)).collect(),
         ),
         (
             KeyAspect::Stability,
-            "are timestamps",
+            "have only one record",
             (0..500)
                 .map(|_| (1_764_460_800_000 + random_for_timestamps() % 99_999).to_string())
                 .collect(),

@@ -29,7 +29,7 @@ use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
 use crate::error::Error;
 use crate::key::{KeyDisplay, ShownKey};
-use crate::questions::spread::Spread;
+use crate::questions::spread::{Spread, TimeRangeTracker, TimestampDetector};
 use crate::records::{Batch, RecordSource};
 
 /// The sample is complete once it has this many events. A larger sample picks candidates more
@@ -113,6 +113,7 @@ impl ChooseKeyOptions {
             sample: Vec::new(),
             sample_events: 0,
             sample_bytes: 0,
+            sample_times: TimeRangeTracker::default(),
             counters: None,
             source_name: String::new(),
         })
@@ -133,6 +134,7 @@ pub struct ChooseKeyAnalysis {
     sample: Vec<EventTable>,
     sample_events: usize,
     sample_bytes: usize,
+    sample_times: TimeRangeTracker,
     /// The counters of the candidates, or `None` while the sample is still being collected.
     counters: Option<CandidateCounters>,
     /// The name of the most recent source, for error messages.
@@ -149,7 +151,12 @@ impl Analysis for ChooseKeyAnalysis {
             let events = EventTable::from_batch(&batch, &mut self.field_names);
             match &mut self.counters {
                 Some(counters) => counters.add_events(&events, &self.source_name)?,
-                None => self.add_to_sample(events)?,
+                None => {
+                    for record in batch.records() {
+                        self.sample_times.add(&record.metadata);
+                    }
+                    self.add_to_sample(events)?;
+                }
             }
         }
         Ok(())
@@ -210,9 +217,12 @@ impl ChooseKeyAnalysis {
     /// Determines the value shapes and the display name of each field from the sample.
     fn inspect_fields(&mut self, sample: &[EventTable]) {
         let names = self.field_names.all();
-        self.value_shapes = (0..names.len())
-            .map(|column| {
-                ValueShapes::count(sample.iter().filter_map(|events| events.column(column)))
+        self.value_shapes = names
+            .iter()
+            .enumerate()
+            .map(|(column, name)| {
+                let batches = sample.iter().filter_map(|events| events.column(column));
+                ValueShapes::count(batches, &TimestampDetector::new(name, &self.sample_times))
             })
             .collect();
 

@@ -8,7 +8,7 @@
 use serde::Serialize;
 
 use crate::arguments::parse_unsigned;
-use crate::questions::spread::looks_like_timestamp;
+use crate::questions::spread::{TimestampDetector, parse_unix_seconds};
 use crate::records::Batch;
 
 /// The fraction of a field's values that must have a shape, such as "timestamp", for the field to
@@ -84,23 +84,24 @@ pub(super) struct ValueShapes {
 
 impl ValueShapes {
     /// Counts the values of one field, which are the keys of `batches`.
-    pub(super) fn count<'a>(batches: impl Iterator<Item = &'a Batch>) -> Self {
+    pub(super) fn count<'a>(
+        batches: impl Iterator<Item = &'a Batch>,
+        detector: &TimestampDetector,
+    ) -> Self {
         let mut shapes = Self::default();
         for batch in batches {
             let values = (0..batch.len()).filter_map(|row| batch.key(row));
             for value in values.filter(|value| !value.is_empty()) {
-                shapes.add_value(value);
+                shapes.add_value(value, detector);
             }
         }
         shapes
     }
 
-    fn add_value(&mut self, value: &[u8]) {
+    fn add_value(&mut self, value: &[u8], detector: &TimestampDetector) {
         self.total += 1;
 
-        // Ids often count up from 1000000000, which is also a Unix time in 2001. So a value that
-        // starts with `10` never counts as a timestamp.
-        self.timestamps += u64::from(looks_like_timestamp(value) && !value.starts_with(b"10"));
+        self.timestamps += u64::from(detector.is_timestamp(value));
         self.time_uuids += u64::from(is_time_uuid(value));
         self.ulids += u64::from(is_ulid(value));
 
@@ -114,7 +115,7 @@ impl ValueShapes {
         self.previous_integer = integer;
     }
 
-    /// Returns how the values depend on time, if they do. Values such as `1796006766324` are times,
+    /// Returns how the values depend on time, if they do. Values such as `2026-11-30` are times,
     /// and `0, 1, 2, ...` is a sequence. Random (version 4) UUIDs have no pattern.
     pub(super) fn time_pattern(&self) -> Option<MadeFrom> {
         let patterns = [
@@ -181,7 +182,7 @@ fn is_ulid(value: &[u8]) -> bool {
     random.len() == RANDOM_DIGITS
         && random.iter().all(|&byte| decode_base32_digit(byte).is_some())
         && milliseconds
-            .is_some_and(|milliseconds| looks_like_timestamp(&milliseconds.to_be_bytes()))
+            .is_some_and(|milliseconds| parse_unix_seconds(&milliseconds.to_be_bytes()).is_some())
 }
 
 /// Returns the value of a digit of Crockford's base 32, in either case.

@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 use copartition::key::{Candidate, candidates};
 
 use super::record_counts::fraction;
-use super::timestamp_key::looks_like_timestamp;
+use super::timestamp_key::TimestampDetector;
 use crate::forms::NumberRanges;
 use crate::key::{KeyBody, KeyForm, PrefixDetection, uuid_version};
 
@@ -58,10 +58,15 @@ impl FormCounts {
 
     /// Classifies and counts one distinct key. `number_ranges` describes the topic's binary
     /// numbers, so that a number whose bytes happen to be printable is not counted as text.
-    pub(super) fn add(&mut self, key: &[u8], number_ranges: &NumberRanges) {
+    pub(super) fn add(
+        &mut self,
+        key: &[u8],
+        number_ranges: &NumberRanges,
+        detector: &TimestampDetector,
+    ) {
         self.total += 1;
         self.count_encoding(key, number_ranges);
-        self.timestamps += u64::from(looks_like_timestamp(key));
+        self.timestamps += u64::from(detector.is_timestamp(key));
         self.count_uuid_version(key);
     }
 

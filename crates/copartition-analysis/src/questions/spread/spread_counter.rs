@@ -21,6 +21,7 @@ use super::record_counts::{RecordTotals, fraction};
 use super::result::{FullestPartition, HotKey, KeyTotals, KeylessLoad, PartitionLoad, Spread};
 use super::simulated_assigner::SimulatedAssigner;
 use super::time_range::TimeRangeTracker;
+use super::timestamp_key::TimestampDetector;
 use super::uniformity_test::HashChance;
 use crate::answer::SCHEMA_VERSION;
 use crate::error::Error;
@@ -79,6 +80,8 @@ pub struct SpreadCounter {
     keys: KeySketch,
     offset_gaps: OffsetGaps,
     timestamps: TimeRangeTracker,
+    /// The name of the field that the keys were read from; empty if there is none.
+    key_field: String,
     /// The record count of each of the [`NULL_LIKE_TEXTS`], which the sample of keys may lack.
     null_like_records: [u64; NULL_LIKE_TEXTS.len()],
     /// The number of placed rows for which the input does not have the value's size.
@@ -125,6 +128,7 @@ impl SpreadCounter {
             keys: KeySketch::new(Self::MAX_KEYS, DEFAULT_KEY_MEMORY),
             offset_gaps: OffsetGaps::default(),
             timestamps: TimeRangeTracker::default(),
+            key_field: String::new(),
             null_like_records: [0; NULL_LIKE_TEXTS.len()],
             rows_without_value_size: 0,
         }
@@ -187,7 +191,9 @@ impl SpreadCounter {
                 }
             }
             Ok(())
-        })
+        })?;
+        self.key_field = source.info().key_field.unwrap_or_default().into();
+        Ok(())
     }
 
     /// Counts one row. `key_placement` is the placement of its key, if the caller has computed it.
@@ -473,10 +479,11 @@ impl SpreadCounter {
         };
 
         let number_ranges = NumberRanges::from_keys(hashed_keys());
+        let detector = TimestampDetector::new(&self.key_field, &self.timestamps);
         let mut forms = FormCounts::default();
         forms.is_sample = interval > 1 || !self.keys.is_exact();
         for key in hashed_keys() {
-            forms.add(key, &number_ranges);
+            forms.add(key, &number_ranges, &detector);
         }
         forms
     }

@@ -20,7 +20,7 @@ impl TimeRange {
 
 /// Builds a [`TimeRange`] from records in any order.
 #[derive(Default)]
-pub(super) struct TimeRangeTracker {
+pub(crate) struct TimeRangeTracker {
     range: Option<TimeRange>,
     has_record_without_timestamp: bool,
 }
@@ -28,7 +28,7 @@ pub(super) struct TimeRangeTracker {
 impl TimeRangeTracker {
     /// Extends the range to include a record's timestamp.
     #[inline]
-    pub(super) fn add(&mut self, metadata: &RecordMetadata) {
+    pub(crate) fn add(&mut self, metadata: &RecordMetadata) {
         let Some(timestamp) = metadata.timestamp else {
             self.has_record_without_timestamp = true;
             return;
@@ -36,6 +36,11 @@ impl TimeRangeTracker {
         let range = self.range.get_or_insert(TimeRange { first: timestamp, last: timestamp });
         range.first = range.first.min(timestamp);
         range.last = range.last.max(timestamp);
+    }
+
+    /// Returns the range of the records that have a timestamp.
+    pub(super) const fn known_range(&self) -> Option<TimeRange> {
+        self.range
     }
 
     /// Returns the range, or `None` if no rate can be computed from it: a record has no timestamp,
