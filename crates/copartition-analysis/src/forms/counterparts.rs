@@ -8,7 +8,7 @@ use std::ops::Range;
 
 use copartition::key::KeyFormat;
 
-use crate::key::entity::EntityCandidates;
+use crate::key::entity::{EntityCandidates, decode_little_endian};
 use crate::key::spelling::SPELLINGS;
 use crate::key::{KeyBody, KeyForm, PrefixDetection};
 
@@ -45,9 +45,14 @@ impl<'a> Respeller<'a> {
         let values = decode_values(key, form);
         // A large `long` starts like a schema id.
         let number = key.try_into().ok().map(|bytes| i64::from_be_bytes(bytes).to_string());
+        let is_number = matches!(form.body, KeyBody::Int | KeyBody::Long);
+        let little_endian = if is_number { decode_little_endian(key) } else { None };
         for template in &self.templates {
             keys.push([template.schema_prefix(), form.payload(key)].concat());
             template.write(&values, &mut keys);
+            if let Some(number) = &little_endian {
+                template.write(std::slice::from_ref(number), &mut keys);
+            }
             if form.schema_prefix.is_some()
                 && let Some(number) = &number
             {

@@ -10,7 +10,9 @@
 use serde::Serialize;
 
 use super::damaged_keys::{DAMAGED_KEYS_HINT, count_damaged_keys};
-use super::duplicate_ids::{DuplicateIds, FormGroup, find_duplicates_in_sets};
+use super::duplicate_ids::{
+    DuplicateIds, FormGroup, find_duplicates_in_sets, has_unchecked_schemas,
+};
 use super::internal_layout::InternalKeyLayout;
 use super::key_set::KeySet;
 use crate::key::key_form::has_replacement_character;
@@ -173,8 +175,11 @@ pub(crate) struct KeyFormFindings {
     pub(crate) damaged_keys: usize,
     /// Whether `damaged_keys` is extrapolated from a sample.
     pub(crate) is_damage_estimated: bool,
-    /// Whether a few keys of a rare form may duplicate ids that did not fit in memory.
+    /// Whether a few keys of a rare form may duplicate ids that did not fit in memory, or
+    /// `has_unchecked_schemas` is set.
     pub(crate) has_unchecked_ids: bool,
+    /// Whether there are too many schema ids to compare the keys of each with all others.
+    has_unchecked_schemas: bool,
     /// Whether the inner keys were counted among a sample of the keys.
     pub(crate) are_inner_keys_sampled: bool,
 }
@@ -219,7 +224,10 @@ impl KeyFormFindings {
             }
         }
 
-        if findings.two_encodings.is_empty()
+        if findings.two_encodings.is_empty() && has_unchecked_schemas(&entities) {
+            findings.has_unchecked_schemas = true;
+            findings.has_unchecked_ids = true;
+        } else if findings.two_encodings.is_empty()
             && let Some(assumed) = entities.with_assumed_counterparts()
         {
             findings.has_unchecked_ids = find_duplicates_in_sets(&[assumed])
@@ -288,7 +296,8 @@ impl KeyFormFindings {
         fault_facts.into_iter().chain(self.notice_facts())
     }
 
-    /// Returns the report's labels and texts for the duplicate ids that may be intentional.
+    /// Returns the report's labels and texts for the duplicate ids that may be intentional, or that
+    /// were not checked.
     pub(crate) fn notice_facts(&self) -> impl Iterator<Item = (&'static str, String)> {
         let schema_notice = self.ambiguous_schemas.iter().take(1).map(|pair| {
             format!(
@@ -301,6 +310,11 @@ impl KeyFormFindings {
             let summary = pair.summarize();
             format!("{summary}. That is fine if they are different ids. If not, {}", pair.hint)
         });
-        schema_notice.chain(spelling_notices).map(|text| ("check", text))
+        let limit_notice = self.has_unchecked_schemas.then(|| {
+            "there are too many schema ids to check whether an id is written with two of them. \
+             Check a period with fewer schemas, with --since and --until"
+                .to_string()
+        });
+        schema_notice.chain(spelling_notices).chain(limit_notice).map(|text| ("check", text))
     }
 }

@@ -130,6 +130,11 @@ impl<'a> KeySet<'a> {
         self.observed.sampling_rate().max(self.form_sampling_rate(key))
     }
 
+    /// Returns whether the topic has a census that had no room for a sample of this key's form.
+    pub(super) fn is_sampled_with_other_forms(&self, key: &[u8]) -> bool {
+        self.observed.census().is_some_and(|census| census.forms.is_in_shared_sample(key))
+    }
+
     fn form_sampling_rate(&self, key: &[u8]) -> f64 {
         self.observed.census().map_or(0.0, |census| census.forms.sampling_rate(key))
     }

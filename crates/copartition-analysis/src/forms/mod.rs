@@ -9,6 +9,7 @@
 //! | Is this an internal topic, which hashes only an inner key? | `internal_layout` |
 //! | Which different keys name the same entity? | `duplicate_ids` |
 //! | Which printable keys are really binary numbers? | `number_ranges` |
+//! | Which binary numbers are little-endian? | `byte_order` |
 //! | Were binary keys damaged by decoding them as text? | `damaged_keys` |
 //! | Did the keys gain a prefix at some time? | `added_prefix` |
 //!
@@ -16,6 +17,7 @@
 //! The exception is `added_prefix`, which the `health` module calls itself.
 
 mod added_prefix;
+mod byte_order;
 mod counterparts;
 mod damaged_keys;
 mod duplicate_ids;

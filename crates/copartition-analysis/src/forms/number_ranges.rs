@@ -9,6 +9,7 @@
 
 use std::cmp::Ordering;
 
+use super::byte_order::ByteOrders;
 use crate::key::key_form::is_text;
 
 /// The width of the widest number, in bytes.
@@ -28,6 +29,7 @@ const MAX_KEYS_PER_BINARY_KEY: u64 = 10;
 pub(crate) struct NumberRanges {
     /// For each width, the histograms of the keys read as big-endian and as little-endian.
     by_width: [[Histogram; 2]; MAX_WIDTH + 1],
+    pub(crate) byte_orders: ByteOrders,
 }
 
 /// The keys of one width, counted by their four most significant bits.
@@ -53,8 +55,12 @@ impl NumberRanges {
         for (key, weight) in keys {
             let weight = u64::from(weight);
             let Some(histograms) = ranges.by_width.get_mut(key.len()) else { continue };
+            let is_printable = is_text(key);
+            if !is_printable {
+                ranges.byte_orders.add(key, weight);
+            }
             // NUL bytes prove nothing, because C strings and UTF-16 have them too.
-            let is_binary = !is_text(key) && !key.split(|byte| *byte == 0).all(is_text);
+            let is_binary = !is_printable && !key.split(|byte| *byte == 0).all(is_text);
             for (histogram, index) in histograms.iter_mut().zip(range_indexes(key)) {
                 if let Some(count) = histogram.get_mut(index) {
                     count.keys += weight;

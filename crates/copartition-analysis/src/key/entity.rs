@@ -48,6 +48,8 @@ pub(crate) struct Entity {
     pub(crate) is_distinctive: bool,
     /// Whether the value was decoded from Avro or Protobuf without knowing the schema.
     pub(crate) is_guess: bool,
+    /// Whether the value was decoded from a little-endian number.
+    pub(crate) is_little_endian: bool,
 }
 
 impl Entity {
@@ -60,7 +62,13 @@ impl Entity {
             field_name: None,
             is_distinctive: value.len() >= MIN_DISTINCTIVE_BYTES,
             is_guess: false,
+            is_little_endian: false,
         }
+    }
+
+    /// Creates the entity for a little-endian `int` or `long`, if the key has such a width.
+    pub(crate) fn from_little_endian(key: &[u8]) -> Option<Self> {
+        Some(Self { is_little_endian: true, ..Self::from_value(&decode_little_endian(key)?) })
     }
 
     /// Creates the entity for binary data that is compared as it is.
@@ -305,6 +313,15 @@ impl EntityCandidates {
             }
         }
     }
+}
+
+/// Returns the digits of a little-endian `int` or `long`, if the key has such a width.
+pub(crate) fn decode_little_endian(key: &[u8]) -> Option<Vec<u8>> {
+    let number = match key.try_into() {
+        Ok(bytes) => i32::from_le_bytes(bytes).into(),
+        Err(_) => i64::from_le_bytes(key.try_into().ok()?),
+    };
+    Some(number.to_string().into())
 }
 
 /// Formats a JSON value for comparison: a string without quotes, and objects with sorted fields.

@@ -249,7 +249,7 @@ fn trim_trailing_nuls(key: &[u8]) -> &[u8] {
 ///
 /// Ids tend to be small, so the byte order that gives the smaller number is taken to be the real
 /// one. This accepts `2a 00 00 00` and rejects `00 00 00 2a`.
-fn is_little_endian_number(key: &[u8]) -> bool {
+pub(crate) fn is_little_endian_number(key: &[u8]) -> bool {
     matches!(key.len(), 4 | 8) && key.iter().rev().lt(key) && !is_text(key)
 }
 

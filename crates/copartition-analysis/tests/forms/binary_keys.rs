@@ -182,3 +182,61 @@ fn the_bytes_of_a_replacement_character_are_fine_in_a_number_or_a_name() -> Test
     }
     Ok(())
 }
+
+fn text_ids(ids: std::ops::Range<u64>) -> impl Iterator<Item = Vec<u8>> {
+    ids.map(|id| id.to_string().into())
+}
+
+fn little_endian_ids(ids: std::ops::Range<u64>, width: usize) -> impl Iterator<Item = Vec<u8>> {
+    ids.map(move |id| id.to_le_bytes().into_iter().take(width).collect())
+}
+
+#[test]
+fn little_endian_ids_are_found_beside_text() -> TestResult {
+    let cases = [(4, 0), (4, 4470), (4, 65_500), (4, 100_000_000), (8, 1), (8, 4470)];
+    for (width, first) in cases {
+        let ids = first..first + 300;
+        let keys = little_endian_ids(ids.clone(), width).chain(text_ids(ids));
+        assert_eq!(key_form_faults(keys)?, [("little-endian", 300)], "{width} bytes from {first}");
+    }
+    let one_id = little_endian_ids(4470..4471, 4).chain(text_ids(4000..5000));
+    assert_eq!(key_form_faults(one_id)?, [("little-endian", 1)]);
+    Ok(())
+}
+
+#[test]
+fn little_endian_ids_are_found_in_another_topic() -> TestResult {
+    let mut numbers = java_topic(little_endian_ids(4470..4770, 4))?;
+    let mut texts = java_topic(text_ids(4470..4770))?;
+    assert_eq!(numbers.compare(&texts)?.copartitioned, CoPartitioned::No);
+    assert_eq!(numbers.compare(&numbers)?.copartitioned, CoPartitioned::Yes);
+
+    let mut scan = ScanOptions::default().start(2);
+    scan.add_topic(&mut numbers);
+    scan.add_topic(&mut texts);
+    assert_eq!(scan.finish().hints.len(), 1);
+    Ok(())
+}
+
+#[test]
+fn ids_do_not_match_in_the_wrong_byte_order() -> TestResult {
+    // Reversed, 65,536 is 256. The little-endian 12,337 looks like the text `10` with two NULs.
+    let big_endian = (65_000..66_000_u32).map(|id| id.to_be_bytes().to_vec());
+    assert_eq!(key_form_faults(big_endian.chain(text_ids(1..1000)))?, []);
+    for ids in [65_000..66_000, 12_330..12_430] {
+        assert_eq!(key_form_faults(little_endian_ids(ids, 4).chain(text_ids(1..1000)))?, []);
+    }
+    Ok(())
+}
+
+#[test]
+fn composite_keys_are_not_taken_for_many_schema_ids() -> TestResult {
+    let tenants = (1..40_u32).flat_map(|tenant| {
+        (0..20).map(move |id| [&tenant.to_be_bytes(), format!("order-{id:05}").as_bytes()].concat())
+    });
+    assert_eq!(key_form_faults(tenants)?, []);
+
+    let times = (0..5000_u64).map(|step| 1_790_000_000_000 + (step << 16) * 3);
+    assert_eq!(key_form_faults(times.map(|time| [time.to_be_bytes(), *b"sensor-1"].concat()))?, []);
+    Ok(())
+}

@@ -14,6 +14,7 @@ const DUPLICATE_IDS: usize = 7;
 const TEXT: Serializer = |id| id.to_string().into();
 const LONG: Serializer = |id| id.to_be_bytes().into();
 const INT: Serializer = |id| (id as u32).to_be_bytes().into();
+const LITTLE_ENDIAN_INT: Serializer = |id| (id as u32).to_le_bytes().into();
 const JSON: Serializer = |id| format!(r#"{{"id":{id}}}"#).into();
 const UUID_BYTES: Serializer = |id| uuid_bytes(id).into();
 const UUID: Serializer = |id| uuid(uuid_bytes(id)).into();
@@ -62,7 +63,10 @@ pub(super) fn one_form_with_lookalikes_passes(scale: Scale) -> TestResult {
 
 #[test]
 fn either_form_of_a_pair_may_be_the_rare_one() -> TestResult {
-    let pairs: [[Serializer; 2]; 10] = [
+    let pairs: [[Serializer; 2]; 13] = [
+        [TEXT, LITTLE_ENDIAN_INT],
+        [JSON, LITTLE_ENDIAN_INT],
+        [TEXT, |id| id.to_le_bytes().into()],
         [TEXT, LONG],
         [INT, LONG],
         [TEXT, JSON],
@@ -115,5 +119,47 @@ fn few_damaged_keys_are_counted() -> TestResult {
     let identified = SMALL.identify(&build_topic(SMALL, INT, damaged))?;
     let finding = identified.findings.first().map(|finding| (finding.kind, finding.keys));
     assert_eq!(finding, Some((FindingKind::DamagedKeys, DUPLICATE_IDS)));
+    Ok(())
+}
+
+#[test]
+fn little_endian_ids_beside_other_ids_as_text_pass() -> TestResult {
+    let topic = build_topic(SMALL, LITTLE_ENDIAN_INT, |id| TEXT(id + FIRST_ID));
+    assert_eq!(SMALL.identify(&topic)?.status(), Status::Passed);
+    Ok(())
+}
+
+/// Returns the status of a topic whose last schema id has only one key. With `has_duplicate`, that
+/// key's id also occurs with the schema id before it.
+fn check_schemas(scale: Scale, schemas: u32, has_duplicate: bool) -> TestResult<Status> {
+    let schema_ids = (1..schemas).cycle();
+    let keys = schema_ids.zip(FIRST_ID..).take(scale.keys).map(|(schema, id)| avro(schema, id));
+    let last_id = if has_duplicate { FIRST_ID + u64::from(schemas) - 2 } else { 2 * FIRST_ID };
+    let records = keys.chain([avro(schemas, last_id)]).map(|key| Record::new(JAVA, key));
+    let topic = Topic::shuffled(records, &mut new_rng());
+
+    let status = scale.split_keys(&topic)?.status();
+    assert_eq!(scale.identify(&topic)?.status(), status);
+    Ok(status)
+}
+
+#[test]
+fn up_to_64_schema_ids_are_compared_if_the_keys_fit_in_memory() -> TestResult {
+    let scale = Scale { keys: 600, key_memory: None };
+    for schemas in [16, 17, 64] {
+        assert_eq!(check_schemas(scale, schemas, true)?, Status::Failed, "{schemas}");
+        assert_eq!(check_schemas(scale, schemas, false)?, Status::Passed, "{schemas}");
+    }
+    assert_eq!(check_schemas(scale, 65, true)?, Status::Unknown);
+    Ok(())
+}
+
+#[test]
+fn a_large_topic_does_not_pass_with_more_than_16_schema_ids() -> TestResult {
+    assert_eq!(check_schemas(SMALL, 16, true)?, Status::Failed);
+    assert_eq!(check_schemas(SMALL, 16, false)?, Status::Passed);
+    assert_eq!(check_schemas(SMALL, 17, true)?, Status::Failed);
+    assert_eq!(check_schemas(SMALL, 17, false)?, Status::Unknown);
+    assert_ne!(check_schemas(SMALL, 40, true)?, Status::Passed);
     Ok(())
 }

@@ -45,12 +45,12 @@ fn an_added_field_is_found_only_in_keys_of_up_to_8_fields() -> TestResult {
 }
 
 #[test]
-fn more_than_16_schema_ids_are_taken_for_binary_keys() -> TestResult {
-    for (schema_ids, is_found) in [(16_u8, true), (40, false)] {
-        // The payload is an Avro string of 8 bytes.
+fn more_than_16_schema_ids_are_taken_for_binary_keys_unless_the_payloads_are_valid() -> TestResult {
+    for (schema_ids, length, is_found) in [(16_u8, 17, true), (17, 17, false), (40, 16, true)] {
+        // The payload is an Avro string of 8 bytes if it starts with 16. No string starts with 17.
         let keys = (1..=schema_ids).flat_map(|schema_id| {
             user_keys(100..120)
-                .map(move |id| [&[0, 0, 0, 0, schema_id, 16], id.as_bytes()].concat())
+                .map(move |id| [&[0, 0, 0, 0, schema_id, length], id.as_bytes()].concat())
         });
         let totals = split_totals(keys)?;
         assert_eq!(!totals.two_encodings.is_empty(), is_found);

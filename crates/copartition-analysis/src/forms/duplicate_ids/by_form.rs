@@ -56,10 +56,15 @@ pub(super) fn find_form_duplicates(
             KeySet::pair_sampling_rate([(indexed_set, indexed_key), (other_set, other_key)]);
         let scale = sampling_interval(indexed, groups.len()) as f64 / sampling_rate;
 
+        let mut matched_groups = [indexed.clone(), other.clone()];
+        for (group, is_little_endian) in matched_groups.iter_mut().zip(pair.are_little_endian) {
+            group.is_little_endian = is_little_endian;
+        }
+
         // `has_added_field` means that the keys of `other` match only after one of their fields is
         // dropped, as if a schema change had added it. Such matches need more evidence.
         if let Some(mut duplicates) =
-            matches.into_duplicate_ids([indexed, other], pair.has_added_field(), scale)
+            matches.into_duplicate_ids(matched_groups.each_ref(), pair.has_added_field(), scale)
         {
             duplicates.both_topics_have_both_forms =
                 is_in_every_topic(indexed) && is_in_every_topic(other);
@@ -69,6 +74,22 @@ pub(super) fn find_form_duplicates(
 
     keep_best_per_group_pair(&mut all_duplicates);
     all_duplicates
+}
+
+/// Returns whether a topic has so many schema ids that the search may miss the keys of some: more
+/// than [`MAX_GROUPS`], or more than its census samples separately.
+pub(in crate::forms) fn has_unchecked_schemas(topic: &KeySet<'_>) -> bool {
+    let classifier = FormClassifier::new(topic);
+    if !classifier.has_clear_schema_ids() {
+        return false;
+    }
+
+    let mut forms = HashSet::new();
+    classifier.classify_keys().any(|(form, key)| {
+        forms.insert(form);
+        forms.len() > MAX_GROUPS
+            || (form.schema_prefix.is_some() && topic.is_sampled_with_other_forms(key.bytes))
+    })
 }
 
 /// Returns one group per topic and form, the smallest first, or `None` if there is only one form.

@@ -247,6 +247,13 @@ impl<'a> SpellingSearch<'a> {
             {
                 continue;
             }
+            // The little-endian 49 is not the text `1` with NUL bytes after it.
+            if spelling.needs_text
+                && source.number_ranges.contains(key)
+                && source.number_ranges.byte_orders.is_small_little_endian(key)
+            {
+                continue;
+            }
             // The bytes of some GUIDs are a valid UUID in both byte orders. Such a pair does not
             // show which key belongs to which group. It can be found from both keys, but must count
             // once.

@@ -45,6 +45,8 @@ pub(super) struct GroupPair {
     pub(super) other_group: usize,
     /// The position, from 1, of the field that only `other_group` has, or [`NO_ADDED_FIELD`].
     added_field: usize,
+    /// Whether the keys of `indexed_group`, and those of `other_group`, match as little-endian.
+    pub(super) are_little_endian: [bool; 2],
 }
 
 impl GroupPair {
@@ -103,7 +105,7 @@ impl<'a> EntityIndex<'a> {
 
             if is_index_sampled(*visited, sampling_interval(group, group_count)) {
                 // No payload lengths are passed, because only lookups try to remove an added field.
-                let candidates = EntityCandidates::from_key(key.bytes, group.form, &[]);
+                let candidates = decode_key(key.bytes, group, number_ranges, &[]);
                 entities.extend(candidates.current.into_iter().map(|entity| (entity, keys.len())));
                 keys.push(GroupedKey { group_index, key });
                 if group.form.schema_prefix.is_some() {
@@ -131,7 +133,7 @@ impl<'a> EntityIndex<'a> {
         let GroupedKey { group_index, key } = query;
         let Some(group) = groups.get(group_index) else { return };
         let EntityCandidates { current, before_added_field, .. } =
-            EntityCandidates::from_key(key.bytes, group.form, &self.payload_lengths);
+            decode_key(key.bytes, group, self.number_ranges, &self.payload_lengths);
         let interpretations =
             current.into_iter().map(|entity| (NO_ADDED_FIELD, entity)).chain(before_added_field);
 
@@ -162,6 +164,7 @@ impl<'a> EntityIndex<'a> {
                     indexed_group: hit.group_index,
                     other_group: group_index,
                     added_field,
+                    are_little_endian: [hit_entity.is_little_endian, entity.is_little_endian],
                 };
                 if pair.has_added_field() || hit.group_index < group_index {
                     matches.entry(pair).or_default().add(
@@ -187,6 +190,12 @@ impl<'a> EntityIndex<'a> {
     /// not.
     fn is_same_entity(&self, hit: DecodedKey<'_>, query: DecodedKey<'_>) -> bool {
         if hit.group.form == query.group.form || hit.bytes == query.bytes {
+            return false;
+        }
+        // One number in both byte orders is a matter of spelling, which has its own search.
+        if (hit.entity.is_little_endian || query.entity.is_little_endian)
+            && hit.bytes.iter().rev().eq(query.bytes)
+        {
             return false;
         }
         // Types are compared only within a topic. Two topics have different types anyway, and a
@@ -219,6 +228,27 @@ impl<'a> EntityIndex<'a> {
             && is_text(query.bytes)
             && are_numbers([(hit.bytes, hit_ranges), (query.bytes, query_ranges)])
     }
+}
+
+/// Lists the entities that a key may name, in the byte orders that its topic's other keys allow.
+fn decode_key(
+    key: &[u8],
+    group: &FormGroup,
+    number_ranges: &[NumberRanges],
+    payload_lengths: &[usize],
+) -> EntityCandidates {
+    let mut candidates = EntityCandidates::from_key(key, group.form, payload_lengths);
+    if matches!(group.form.body, KeyBody::Int | KeyBody::Long)
+        && let Some(ranges) = number_ranges.get(group.topic_index)
+        && ranges.byte_orders.may_be_little_endian(key)
+    {
+        // Read as big-endian, the little-endian 65,536 would match the unrelated id 256.
+        if key.starts_with(&[0]) && ranges.byte_orders.is_small_little_endian(key) {
+            candidates.current.clear();
+        }
+        candidates.current.extend(Entity::from_little_endian(key));
+    }
+    candidates
 }
 
 /// Returns whether two binary payloads with schema ids match only through a guess at a short value.

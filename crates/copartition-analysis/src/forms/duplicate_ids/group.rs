@@ -28,6 +28,8 @@ pub(crate) struct FormGroup {
     pub(crate) form: KeyForm,
     /// How the keys depart from the plain spelling, or `None` if they have the plain spelling.
     pub(super) spelling: Option<&'static Spelling>,
+    /// Whether the keys match those of another form when they are read as little-endian numbers.
+    pub(super) is_little_endian: bool,
     /// The number of distinct keys. In a search by spelling, both groups get the number of spelled
     /// keys in the topic whose keys are looked up.
     pub(super) key_count: usize,
@@ -47,6 +49,7 @@ impl FormGroup {
             topic_index,
             form,
             spelling: None,
+            is_little_endian: false,
             key_count,
             records: 0,
             activity: ActivityBuilder::default(),

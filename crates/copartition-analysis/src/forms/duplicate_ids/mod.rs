@@ -26,6 +26,7 @@ use std::cmp::Reverse;
 use hashbrown::HashSet;
 
 use self::by_form::find_form_duplicates;
+pub(super) use self::by_form::has_unchecked_schemas;
 use self::by_spelling::find_spelling_duplicates;
 pub(crate) use self::group::FormGroup;
 pub(crate) use self::result::DuplicateIds;

@@ -37,6 +37,7 @@ impl FormGroup {
         // This relies on the upper-case UUID being the first entry of `SPELLINGS`.
         let [upper_case_uuid, ..] = &SPELLINGS;
         match (self.form.name(), self.spelling) {
+            _ if self.is_little_endian => "little-endian",
             ("text" | "uuid-bytes" | "int" | "long", Some(spelling)) => spelling.name,
             ("text", None) if has_upper_uuid(key) => upper_case_uuid.name,
             (form_name, _) => form_name,
@@ -61,6 +62,9 @@ impl FormGroup {
             (None, Some(spelling)) => {
                 let [_, without_spelling] = spelling.descriptions;
                 without_spelling.into()
+            }
+            (None, None) if self.is_little_endian => {
+                format!("as {}-byte little-endian numbers", own_key.len())
             }
             (None, None) => self.form.describe_difference(other.form, examples),
         }

@@ -169,6 +169,13 @@ impl FormSamples {
         Some(summary)
     }
 
+    /// Returns whether a key's stratum came after the first [`MAX_DETAILED_STRATA`], so that it
+    /// shares a sample with other schema ids or JSON shapes.
+    pub(crate) fn is_in_shared_sample(&self, key: &[u8]) -> bool {
+        self.samples.len() >= MAX_DETAILED_STRATA
+            && self.sample_for(key).map(|sample| sample.stratum) != Stratum::from_key(key)
+    }
+
     fn sample_for(&self, key: &[u8]) -> Option<&StratumSample> {
         self.samples.get(self.find(Stratum::from_key(key)?).ok()?)
     }

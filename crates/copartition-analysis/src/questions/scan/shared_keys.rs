@@ -19,6 +19,7 @@ use hashbrown::HashMap;
 
 use super::result::ScanHint;
 use crate::forms::NumberRanges;
+use crate::key::entity::Entity;
 use crate::key::{KeyDisplay, entity_digest};
 use crate::observed::ObservedTopic;
 use crate::questions::compare::{Checked, CoPartitioned, CompareOptions, Comparison, compare};
@@ -63,7 +64,12 @@ impl KeySample {
             !key.is_empty() && !number_ranges.is_binary_number_resembling_digits(key)
         });
         let keys = keys.filter_map(|(key, occurrences)| {
-            Some((entity_digest(key), key, occurrences.first()?.partition))
+            let entity = if number_ranges.byte_orders.is_small_little_endian(key) {
+                Entity::from_little_endian(key)?.digest
+            } else {
+                entity_digest(key)
+            };
+            Some((entity, key, occurrences.first()?.partition))
         });
         let mut keys: Vec<(u64, &[u8], u32)> = keys.collect();
         keys.sort_unstable();
