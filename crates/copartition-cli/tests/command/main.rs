@@ -20,6 +20,7 @@ mod key_field;
 mod manual;
 #[cfg(target_os = "linux")]
 mod memory;
+mod ordinary_input;
 mod pages;
 mod pipes;
 #[path = "../../../copartition-analysis/tests/scale.rs"]
