@@ -70,3 +70,24 @@ def test_an_error_that_is_rebuilt_from_its_args_has_a_code(call: Any, code: str)
         copartition.partition(*call)
     rebuilt: Any = caught.type(*caught.value.args)
     assert (rebuilt.code, str(rebuilt)) == (code, str(caught.value))
+
+
+def test_the_setting_for_a_burst_without_keys_spreads_it() -> None:
+    def send_burst(conf: dict[str, Any]) -> list[int]:
+        # The long linger keeps the burst on one partition on a slow machine too.
+        producer = confluent_kafka.Producer(
+            MOCK | {"sticky.partitioning.linger.ms": 900_000} | conf
+        )
+        # librdkafka stays only on a partition whose leader it knows.
+        for partition in range(4):
+            producer.produce("t", partition=partition)
+        assert producer.flush(30) == 0
+
+        messages: list[Any] = []
+        for _ in range(400):
+            producer.produce("t", on_delivery=lambda _, message: messages.append(message))
+        assert producer.flush(30) == 0
+        return [message.partition() for message in messages]
+
+    assert len(set(send_burst({}))) == 1
+    assert len(set(send_burst({"sticky.partitioning.linger.ms": 0}))) == 4
