@@ -785,7 +785,10 @@ export interface Identified {
    * absent.
    */
   readonly keysEstimated?: boolean;
-  /** True if the records and shares of the parts come from a sample; otherwise absent. */
+  /**
+   * True if keys were sampled, and the records, shares and times of the parts are estimates, for
+   * example because some records fit several parts; otherwise absent.
+   */
   readonly sharesEstimated?: boolean;
   /**
    * The tool whose records look like these, if no rule explains the keys themselves; otherwise
@@ -1000,7 +1003,10 @@ export interface Identification {
    * absent.
    */
   readonly keysEstimated?: boolean;
-  /** True if the records and shares of the parts come from a sample; otherwise absent. */
+  /**
+   * True if keys were sampled, and the records, shares and times of the parts are estimates, for
+   * example because some records fit several parts; otherwise absent.
+   */
   readonly sharesEstimated?: boolean;
   /**
    * The tool whose records look like these, if no rule explains the keys themselves; otherwise

@@ -1392,7 +1392,9 @@ class Identified(Answer):
 
     @property
     def shares_estimated(self) -> bool | None:
-        """True if the records and shares of the parts come from a sample; otherwise absent."""
+        """True if keys were sampled, and the records, shares and times of the parts are estimates,
+        for example because some records fit several parts; otherwise absent.
+        """
         return self._given.get("shares_estimated")
 
     @property
@@ -1756,7 +1758,9 @@ class Identification(Result):
 
     @property
     def shares_estimated(self) -> bool | None:
-        """True if the records and shares of the parts come from a sample; otherwise absent."""
+        """True if keys were sampled, and the records, shares and times of the parts are estimates,
+        for example because some records fit several parts; otherwise absent.
+        """
         return self._given.get("shares_estimated")
 
     @property
