@@ -204,6 +204,7 @@ def test_an_answer_prints_as_its_sentence_and_has_its_report(tmp_path: Path) -> 
     found = copartition.split_keys(["user-1"] * 2, [0, 1], 6)
     assert str(found) == "1 of 1 key is on more than one partition"
     assert found.report.startswith(f"the topic: {found}\n")
+    assert "Stop all producers." in found.report and "--details" not in found.report
     page = tmp_path / "split.html"
     found.to_html(page)
     text = page.read_text("utf-8")

@@ -243,12 +243,12 @@ pub(crate) struct FormatArg {
 pub(crate) struct ReportArgs {
     #[command(flatten)]
     format: FormatArg,
-    /// Print more details, such as the totals
+    /// Print more details, such as the repair steps and the totals
     #[arg(long)]
     pub(crate) details: bool,
-    /// The maximum number of keys to list
-    #[arg(long, value_name = "N", default_value_t = defaults::TOP, value_parser = parse_non_negative)]
-    pub(crate) top: usize,
+    /// The maximum number of keys to list [default: 10, or one example]
+    #[arg(long, value_name = "N", value_parser = parse_non_negative)]
+    pub(crate) top: Option<usize>,
     #[command(flatten)]
     pub(crate) html: HtmlArg,
     #[command(flatten)]
@@ -256,6 +256,11 @@ pub(crate) struct ReportArgs {
 }
 
 impl ReportArgs {
+    /// Returns the maximum length of a list in the report.
+    pub(crate) fn max_rows(&self) -> usize {
+        self.top.unwrap_or(defaults::TOP)
+    }
+
     /// Builds the print settings of a command that has no list to shorten, and so has neither
     /// `--top` nor `--details`.
     pub(crate) fn without_list(
@@ -266,7 +271,7 @@ impl ReportArgs {
         Self {
             format: *format,
             details: false,
-            top: usize::MAX,
+            top: Some(usize::MAX),
             html: html.clone(),
             display: display.clone(),
         }
@@ -295,7 +300,7 @@ impl BasicReportArgs {
         ReportArgs {
             format: self.format,
             details: self.details,
-            top: usize::MAX,
+            top: Some(usize::MAX),
             html: self.html.clone(),
             display: KeyDisplayArgs::default(),
         }

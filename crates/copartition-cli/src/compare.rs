@@ -34,7 +34,7 @@ pub(crate) struct CompareArgs {
 pub(crate) fn run(args: &CompareArgs, output: &mut Output) -> CliResult {
     let page = args.report.html.open()?;
     let options = CompareOptions {
-        top: Some(args.report.top),
+        top: args.report.top,
         key_memory: Some(args.inputs.key_memory()),
         max_keys: args.max_keys,
         key_display: args.report.display.to_key_display(),

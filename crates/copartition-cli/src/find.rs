@@ -68,7 +68,7 @@ pub(crate) fn run(args: &FindArgs, output: &mut Output) -> CliResult {
     let top = if is_streaming {
         Some(0)
     } else if format == OutputFormat::Table && page.is_none() {
-        Some(args.report.top)
+        Some(args.report.max_rows())
     } else {
         None
     };

@@ -93,7 +93,10 @@ impl Output {
         make_report: &dyn Fn(usize) -> Report,
     ) -> CliResult {
         let coverage = &summary.coverage;
-        let report = make_report(args.top).with_coverage(coverage);
+        let mut report = make_report(args.max_rows()).with_coverage(coverage);
+        if args.top.is_some() {
+            report = report.with_full_lists();
+        }
 
         // Both outputs are attempted before an error is returned. Reading may have taken a long
         // time, and a full disk should not lose the result twice.

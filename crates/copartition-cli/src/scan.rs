@@ -30,7 +30,7 @@ use crate::stderr::print_note;
 #[command(mut_args(clear_requirements))]
 #[command(mut_arg("top", |arg| arg
     .help("The maximum number of unread topics, notices and hints to list. Faults are always \
-           listed")))]
+           listed [default: 10]")))]
 pub(crate) struct ScanArgs {
     /// The topic to scan: a name, or a regular expression that matches whole names, such as
     /// 'payments.*'. Can be repeated [default: all topics]

@@ -59,7 +59,7 @@ pub(crate) fn run(args: &SpreadArgs, output: &mut Output) -> CliResult {
         partitioner: Some(resolved),
         unassigned: Some(args.unassigned),
         seed: Some(args.seed),
-        top: Some(args.report.top),
+        top: args.report.top,
         key_memory: Some(args.input.key_memory()),
         key_display: args.report.display.to_key_display(),
     };

@@ -72,7 +72,7 @@ pub(crate) fn run(args: &VerifyArgs, output: &mut Output) -> CliResult {
         only_keys,
         max_mismatch: Some(args.max_mismatch),
         min_keys: args.min_keys,
-        top: Some(args.report.top),
+        top: args.report.top,
         key_memory: args.input.explicit_key_memory(),
         key_display: args.report.display.to_key_display(),
     };

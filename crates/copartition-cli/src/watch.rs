@@ -86,6 +86,9 @@ pub(crate) struct WatchArgs {
     /// The output format for findings
     #[arg(long, value_enum, default_value_t = WatchFormat::Table)]
     format: WatchFormat,
+    /// Print the repair steps with each finding
+    #[arg(long)]
+    details: bool,
     #[command(flatten)]
     connection: ConnectionArgs,
     #[command(flatten)]
@@ -122,7 +125,7 @@ pub(crate) fn run(args: &WatchArgs, output: &mut Output) -> CliResult {
         if infers_partitioner { watcher.with_inferred_partitioner() } else { watcher }
     };
 
-    let mut screen = Screen::new(output, args.format, &args.connection);
+    let mut screen = Screen::new(output, args.format, args.details, &args.connection);
     let states = watch_until_stopped(
         &mut follower,
         make_watcher,

@@ -63,7 +63,7 @@ class Answer(Result):
 
     @property
     def report(self) -> str:
-        """The report as text, as the command prints it.
+        """The report as text, with the numbered repair steps if there is a fault.
 
         >>> print(copartition.split_keys(['a', 'b'], [0, 1], 6).report)
         the topic: each key is on one partition (2 keys checked)

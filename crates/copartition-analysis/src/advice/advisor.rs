@@ -23,7 +23,7 @@ use crate::inference::{
 };
 use crate::key::HashedForm;
 use crate::observed::{KeyEstimate, KeyStatus, ObservedTopic};
-use crate::report::{Instruction, SuggestedCommand, shell_quote};
+use crate::report::{Instruction, SuggestedCommand, SummaryRole, shell_quote};
 
 /// The note below the steps for a topic whose producers ignore the keys, which may be intentional.
 const IGNORED_KEYS_NOTE: &str = "if no consumer needs all records of a key on one partition, you \
@@ -104,11 +104,23 @@ impl Advisor<'_> {
                     Instruction::new(
                         "Stop every other producer: only Kafka or Kafka Streams may write this \
                          topic, and no setting makes another producer match it.",
+                    )
+                    .with_summary(
+                        SummaryRole::Fix,
+                        "stop every producer other than Kafka or Kafka Streams",
                     ),
                     Instruction::new(
                         "If this is a Kafka Streams topic, reset the application so that it \
                          rebuilds the topic. Do not copy it with a plain producer, which would \
                          hash the whole keys.",
+                    )
+                    .with_summary(
+                        SummaryRole::Fix,
+                        "for a Kafka Streams topic, then reset the application",
+                    )
+                    .with_summary(
+                        SummaryRole::Caution,
+                        "do not copy the topic with a plain producer",
                     ),
                 ]);
             }
@@ -116,6 +128,10 @@ impl Advisor<'_> {
                 return Repair::without_migration(in_place_steps(&[Instruction::new(
                     "Find the producer whose records are not on their source partition, and make \
                      it keep that partition.",
+                )
+                .with_summary(
+                    SummaryRole::Fix,
+                    "make every producer keep each record's source partition",
                 )]));
             }
         };
@@ -126,6 +142,7 @@ impl Advisor<'_> {
         });
         if remedy == Remedy::Placement && self.are_keys_ignored() {
             repair.note = Some(IGNORED_KEYS_NOTE);
+            repair.is_optional = true;
         }
         repair
     }
@@ -184,7 +201,7 @@ impl Advisor<'_> {
         let common_form = target::choose_key_form(self.health).unwrap_or_default();
         migration.decisions.push(Instruction::new(format!(
             "Choose one format for all keys. Most current records have their keys {common_form}."
-        )));
+        )).with_summary(SummaryRole::Fix, format!("choose one format; most current keys are written {common_form}")));
         let hints = self.health.key_forms.two_encodings.iter().map(|forms| forms.hint).collect();
         migration.producer_changes.push(producer_changes::use_one_key_form(hints));
 
@@ -212,6 +229,10 @@ impl Advisor<'_> {
             "Copy the original topic again, and give each record its old partition. A plain \
              producer hashes the whole key with its window; Kafka Streams hashes only the key \
              inside.",
+        )
+        .with_summary(
+            SummaryRole::Fix,
+            "copy the original topic again, and keep each record's partition",
         );
         let final_check = self.key_only_check();
         let check = Instruction::new("Check that each inner key has one partition in NEW.")
@@ -251,9 +272,13 @@ impl Advisor<'_> {
                 None => format!("choose its partitioner for all producers. {CHOOSE_PARTITIONER}"),
             };
             let possibility = describe_possible_key_part(rule);
-            return Some(Instruction::new(format!(
-                "Find out whether {possibility}. If one does, {choice}"
-            )));
+            return Some(
+                Instruction::new(format!("Find out whether {possibility}. If one does, {choice}"))
+                    .with_summary(
+                        SummaryRole::Check,
+                        format!("keep the partitioner if {possibility}"),
+                    ),
+            );
         }
 
         let text = match self.target_or_default() {
@@ -268,7 +293,10 @@ impl Advisor<'_> {
             ),
             Some(_) => return None,
         };
-        Some(Instruction::new(text))
+        Some(Instruction::new(text).with_summary(
+            SummaryRole::Check,
+            "if a producer groups related keys on purpose, keep its partitioner",
+        ))
     }
 
     /// Returns a clue for each group of producers that no client setting can fix.

@@ -5,7 +5,8 @@
 //! records that share a value of the field. The user's own code must compute each partition.
 
 use super::procedure::CustomCopy;
-use crate::report::{Instruction, KeyOrigin};
+use crate::clients::RemedySetting;
+use crate::report::{Instruction, KeyOrigin, SummaryRole};
 
 /// What must be true for a partitioner setting or the topic copier to help.
 const CONDITION: &str = "--key-field names the record's key, because partitioners and \
@@ -17,14 +18,29 @@ pub(super) const CHECK: &str = "Dump it, and run split-keys with the same --key-
 
 /// Returns the step that states [`CONDITION`], if the input does not show whether it holds.
 pub(crate) fn condition_step(origin: KeyOrigin) -> Option<Instruction> {
-    (origin == KeyOrigin::Unknown)
-        .then(|| Instruction::new(format!("Continue only if {CONDITION}.")))
+    (origin == KeyOrigin::Unknown).then(|| {
+        Instruction::new(format!("Continue only if {CONDITION}."))
+            .with_summary(SummaryRole::Check, "continue only if --key-field names the record's key")
+    })
 }
 
 /// Returns the fact that states [`CONDITION`] beside a setting, unless it is known to hold.
 pub(crate) fn condition_fact(origin: KeyOrigin) -> Option<(&'static str, String)> {
     (origin != KeyOrigin::RecordKey)
         .then(|| ("note", format!("a setting helps only if {CONDITION}")))
+}
+
+/// Adds [`CONDITION`] to the settings of a JSON result, unless it is known to hold.
+pub(crate) fn add_condition(settings: &mut [RemedySetting], origin: KeyOrigin) {
+    if origin == KeyOrigin::RecordKey {
+        return;
+    }
+    for setting in settings {
+        setting.condition = Some(match setting.client_condition {
+            Some(condition) => format!("{condition}; and only if {CONDITION}"),
+            None => CONDITION.into(),
+        });
+    }
 }
 
 /// Returns the steps that replace those of the topic copier.
@@ -48,4 +64,11 @@ pub(crate) fn producer_step(partitioner: &str, partition_count: u32) -> Instruct
          with {partitioner} and {partition_count} partitions. A setting that hashes the record's \
          key does not help."
     ))
+    .with_summary(
+        SummaryRole::Fix,
+        format!(
+            "make all producers compute each partition from the field, with {partitioner} and \
+             {partition_count} partitions. A setting does not help"
+        ),
+    )
 }

@@ -14,6 +14,7 @@
 //! | `procedure`, `repair` | put the steps in a safe order |
 //! | `new_topic`, `key_field` | adapt the steps to the input's settings and key |
 //! | `report` | adds the advice to a report |
+//! | `summary` | shortens the advice to a few lines |
 
 mod advisor;
 mod history_argument;
@@ -24,6 +25,7 @@ mod producer_changes;
 mod remedies;
 mod repair;
 mod report;
+mod summary;
 mod target;
 
 use copartition::{Partitioner, Rule, resolve};

@@ -14,8 +14,8 @@
 
 use super::{key_field, new_topic};
 use crate::report::{
-    InputContext, Instruction, KeyOrigin, SuggestedCommand, TopicSettings, format_duration,
-    shell_quote,
+    InputContext, Instruction, KeyOrigin, SuggestedCommand, SummaryRole, TopicSettings,
+    format_duration, shell_quote,
 };
 
 /// The details of a migration to a new topic that depend on the topic and on its fault.
@@ -77,7 +77,7 @@ impl TopicMigration {
 
         // While the clients run: prepare the new topic and copy most records.
         if may_be_compacted {
-            steps.push(self.raise_delete_retention());
+            steps.push(self.raise_delete_retention(&context.settings));
         }
         if must_save_tombstones {
             steps.push(self.save_deletes(&deadline));
@@ -163,16 +163,20 @@ impl TopicMigration {
         [
             Instruction::new(format!("{first} {INSTALL_COPIER}")).with_command(command.clone()),
             second.with_command(command),
-            Instruction::new("Check the copy. It must print PASS.")
+            Instruction::new("Check the copy. It must exit with status 0.")
                 .with_command(SuggestedCommand::TopicCopier("--check".into())),
         ]
     }
 
-    fn raise_delete_retention(&self) -> Instruction {
+    fn raise_delete_retention(&self, settings: &TopicSettings) -> Instruction {
+        let condition = if self.is_compacted.is_none() { "if compacted, " } else { "" };
+        let retention = describe_delete_retention(settings);
+        let warning = format!("{condition}start now: tombstones expire after {retention}");
         self.if_compacted(
             "Raise delete.retention.ms above the time that the migration will take. This protects \
              only new tombstones.",
         )
+        .with_summary(SummaryRole::Caution, warning)
         .with_command(SuggestedCommand::KafkaTool(
             "kafka-configs.sh --bootstrap-server BROKER --topic TOPIC --alter --add-config \
                  delete.retention.ms=MILLISECONDS"
@@ -244,11 +248,16 @@ pub(crate) fn in_place_steps(changes: &[Instruction]) -> Vec<Instruction> {
     steps
 }
 
-/// Says how long the user has to capture the tombstones that already exist.
-fn describe_delete_deadline(settings: &TopicSettings) -> String {
+/// Formats the topic's `delete.retention.ms`, or Kafka's default if it is not known.
+fn describe_delete_retention(settings: &TopicSettings) -> String {
     let config = settings.configs.get("delete.retention.ms");
     let milliseconds = config.and_then(|config| config.value.parse().ok());
-    let retention = milliseconds.map_or("1 day by default".into(), format_duration);
+    milliseconds.map_or("1 day by default".into(), format_duration)
+}
+
+/// Says how long the user has to capture the tombstones that already exist.
+fn describe_delete_deadline(settings: &TopicSettings) -> String {
+    let retention = describe_delete_retention(settings);
     format!(
         "Compaction can remove a tombstone as soon as it is older than the previous \
          delete.retention.ms ({retention})."
@@ -273,7 +282,10 @@ fn measure_outage(uses_copier: bool) -> Instruction {
 }
 
 fn stop_producers() -> Instruction {
-    Instruction::new("Stop all producers.")
+    Instruction::new("Stop all producers.").with_summary(
+        SummaryRole::Caution,
+        "before the fix, stop all producers and let the consumers catch up",
+    )
 }
 
 fn drain_consumers() -> Instruction {

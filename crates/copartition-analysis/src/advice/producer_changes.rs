@@ -8,10 +8,10 @@ use std::collections::BTreeSet;
 
 use copartition::Rule;
 
-use crate::clients::{Fix, OTHER_TOPICS_WARNING};
+use crate::clients::{Fix, OTHER_TOPICS_SUMMARY, OTHER_TOPICS_WARNING};
 use crate::inference::{Part, describe_rule};
 use crate::observed::KeyEstimate;
-use crate::report::{Instruction, SuggestedCommand, shell_quote};
+use crate::report::{Instruction, SuggestedCommand, SummaryRole, shell_quote};
 
 /// What the records show about producers whose partitioner is not known. It tells the user what to
 /// look for in their code.
@@ -66,7 +66,7 @@ pub(super) fn match_partitioner(fix: &Fix, moved_keys: KeyEstimate) -> Instructi
         text +=
             &format!(" This also moves {} that only these producers wrote.", moved_keys.describe());
     }
-    with_settings(text, fix)
+    with_settings(text, &format!("make the {client} producers match {target}"), fix)
 }
 
 /// Returns the step for producers without a known partitioner. `target` is the partitioner to
@@ -82,14 +82,17 @@ pub(super) fn match_unknown_producers(clue: &ProducerClue, target: Option<&str>)
     };
     let target_name = target.map_or("PARTITIONER".into(), shell_quote);
     let task = format!("Change {producers} to match {target_name}.");
+    let short_task =
+        format!("make {producers} match {}", target.map_or("one partitioner".into(), shell_quote));
 
-    let text = match clue {
+    let hint = match clue {
         ProducerClue::ProbableClient(fix) => {
             return with_settings(
                 format!(
                     "{task} They probably use {}, but there are too few records to be sure.",
                     fix.client_name()
                 ),
+                &format!("{short_task}; they probably use {}", fix.client_name()),
                 fix,
             );
         }
@@ -99,25 +102,27 @@ pub(super) fn match_unknown_producers(clue: &ProducerClue, target: Option<&str>)
             return Instruction::new(format!(
                 "{task} These records are all on partition {partition}: look for a call that sets \
                  the partition{default_field_hint}. Leave their other topics as they are."
-            ));
+            )).with_summary(SummaryRole::Fix, format!("{short_task}: look for a call that sets partition {partition}{default_field_hint}"));
         }
         ProducerClue::KeysIgnored => {
-            format!("{task} Look for a random, sticky or round-robin partitioner.")
+            " Look for a random, sticky or round-robin partitioner.".into()
         }
-        ProducerClue::KeyPart(_) | ProducerClue::EmptyKeys => task,
+        ProducerClue::KeyPart(_) | ProducerClue::EmptyKeys => String::new(),
         ProducerClue::Tool(setting) => {
-            format!("{task} A tool seems to have written the records: {setting}.")
+            format!(" A tool seems to have written the records: {setting}.")
         }
-        ProducerClue::Nothing => format!(
-            "{task} Look for an explicit partition, Flink's fixed partitions, another partition \
-             count, or a custom partitioner."
+        ProducerClue::Nothing => String::from(
+            " Look for an explicit partition, Flink's fixed partitions, another partition \
+             count, or a custom partitioner.",
         ),
     };
 
     let command = target.map(|target| {
         SuggestedCommand::WithoutInput(format!("settings CLIENT --like {}", shell_quote(target)))
     });
-    Instruction { command, ..Instruction::new(format!("{text} {OTHER_TOPICS_WARNING}")) }
+    Instruction { command, ..Instruction::new(format!("{task}{hint} {OTHER_TOPICS_WARNING}")) }
+        .with_summary(SummaryRole::Fix, format!("{short_task}.{hint}").trim_end_matches('.'))
+        .with_summary(SummaryRole::Caution, OTHER_TOPICS_SUMMARY)
 }
 
 /// Returns the step for producers that use, or may still use, one of the old partition counts.
@@ -127,6 +132,14 @@ pub(super) fn stop_using_old_counts(
     cause: OldCountCause,
 ) -> Instruction {
     let counts = old_counts.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or ");
+    let summary = match cause {
+        OldCountCause::StaleProducer => {
+            format!("make each producer that assumes {counts} partitions use {current_count}")
+        }
+        OldCountCause::Growth => {
+            format!("make sure that no producer still assumes {counts} partitions")
+        }
+    };
     // A few records fit several counts, so the producer may use a count that is not listed.
     let counts = format!("{counts} partitions, or any count other than {current_count}");
     Instruction::new(if cause == OldCountCause::StaleProducer {
@@ -137,6 +150,7 @@ pub(super) fn stop_using_old_counts(
              count."
         )
     })
+    .with_summary(SummaryRole::Fix, summary)
 }
 
 /// Returns the step for producers that write one id in several forms. `hints` say how to unify each
@@ -146,6 +160,8 @@ pub(super) fn use_one_key_form(hints: BTreeSet<&str>) -> Instruction {
     Instruction::new(format!(
         "Write every id in the chosen format: {hints}. Leave the keys of other topics as they are."
     ))
+    .with_summary(SummaryRole::Fix, hints)
+    .with_summary(SummaryRole::Caution, "leave the keys of other topics as they are")
 }
 
 /// Returns what to do about a producer that keeps using an old partition count. `stale` is the
@@ -158,8 +174,16 @@ pub(crate) fn stale_count_hint(stale: &Part) -> String {
 }
 
 /// Returns a step with the settings to paste. If the rule's most common client has no such setting,
-/// the step has the command that prints the alternatives instead.
-fn with_settings(text: String, fix: &Fix) -> Instruction {
+/// the step has the command that prints the alternatives instead. `task` begins its summary.
+fn with_settings(text: String, task: &str, fix: &Fix) -> Instruction {
+    let mut step = build_settings_step(text, fix);
+    for text in fix.summarize(task) {
+        step = step.with_summary(SummaryRole::Fix, text);
+    }
+    step.with_summary(SummaryRole::Caution, OTHER_TOPICS_SUMMARY)
+}
+
+fn build_settings_step(text: String, fix: &Fix) -> Instruction {
     if fix.covers_most_common_client() {
         return Instruction {
             setting_lines: fix.setting_lines(),

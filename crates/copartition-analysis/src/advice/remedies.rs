@@ -29,6 +29,21 @@ pub(super) fn describe_harm(kind: FindingKind) -> Option<&'static str> {
     remedy_and_harm(kind).map(|(_, harm)| harm)
 }
 
+/// Returns a fault's harm in one line of a terminal, or `None` for a finding that has no repair.
+pub(super) fn summarize_harm(kind: FindingKind) -> Option<&'static str> {
+    Some(match (remedy_for(kind)?, kind) {
+        (Remedy::KeyForms, _) => {
+            "joins and compaction treat the two formats of an id as different keys"
+        }
+        (Remedy::CopiedWindows, _) => "Kafka Streams misses the records on other partitions",
+        (_, FindingKind::Grown) => {
+            "joins and tombstones miss the old records of a key that has moved"
+        }
+        (_, FindingKind::WrongPartition) => "joins and lookups miss the misplaced records",
+        _ => "split keys are read out of order, and joins miss their records",
+    })
+}
+
 const fn remedy_and_harm(kind: FindingKind) -> Option<(Remedy, &'static str)> {
     use FindingKind::*;
     Some(match kind {

@@ -21,6 +21,8 @@ pub(super) struct Repair {
     other_steps: Vec<Instruction>,
     /// What the user should know before starting.
     pub(super) note: Option<&'static str>,
+    /// Whether the producers ignore the keys, which needs no repair if it is intended.
+    pub(super) is_optional: bool,
 }
 
 impl Repair {
@@ -45,7 +47,7 @@ impl Repair {
 
     /// Returns the repair that migrates the records to a new topic.
     pub(super) fn from_migration(migration: TopicMigration) -> Self {
-        Self { migration: Some(migration), other_steps: Vec::new(), note: Some(MIGRATION_NOTE) }
+        Self { migration: Some(migration), note: Some(MIGRATION_NOTE), ..Self::default() }
     }
 
     pub(super) fn has_steps(&self) -> bool {

@@ -8,22 +8,17 @@ use crate::health::{FindingKind, Health, KeyBytesDoubt, TopicFinding};
 use crate::inference::Inference;
 use crate::observed::KeyEstimate;
 use crate::report::{
-    Instruction, Report, ReportBlock, SuggestedCommand, format_duration, format_time,
+    Instruction, Report, ReportBlock, SuggestedCommand, SummaryRole, format_duration, format_time,
 };
 
 /// Lines of a report, each a label and a text.
-type Facts = Vec<(&'static str, String)>;
+pub(super) type Facts = Vec<(&'static str, String)>;
 
 impl Advice {
-    /// Adds the harm of each fault, when its cause was last seen, and the numbered steps. `command`
-    /// is the subcommand that produced the report, without its input arguments.
+    /// Adds the harm of each fault, when its cause was last seen, and the numbered steps. A terminal
+    /// prints their summary instead. `command` is the subcommand that produced the report, without
+    /// its input arguments.
     pub(crate) fn add_to_report(&self, health: &Health, command: &str, report: &mut Report) {
-        if self.has_steps() {
-            report.add_facts(describe_faults(health));
-        } else if !self.fixes.is_empty() {
-            report.add_facts(key_field::condition_fact(self.context.key_origin));
-        }
-
         let is_partitioner_unknown = health.has_finding(FindingKind::UnknownPartitioner)
             || health.has_finding(FindingKind::OwnPartitioner);
         let needs_exact_keys = self.has_steps()
@@ -34,11 +29,56 @@ impl Advice {
             steps.push(reread_keys_step(doubt, command));
         }
         steps.extend(self.repair.steps(&self.context));
-        if steps.is_empty() {
+
+        if self.has_steps() {
+            let summary = self.summarize(health, &steps);
+            report.add_abridged(
+                |short| short.add_facts(summary),
+                |full| {
+                    full.add_facts(describe_faults(health));
+                    self.add_steps(steps, full);
+                },
+            );
+            report.abridge_next_steps();
             return;
         }
+        if !self.fixes.is_empty() {
+            report.add_facts(key_field::condition_fact(self.context.key_origin));
+        }
+        if !steps.is_empty() {
+            self.add_steps(steps, report);
+        }
+    }
 
-        let alternative = self.in_place_alternative(&steps);
+    /// Adds the settings for a topic that has no fault, and therefore no steps.
+    pub(crate) fn add_optional_fixes(&self, report: &mut Report) {
+        if self.has_steps() {
+            return;
+        }
+        report.add_abridged(
+            |short| short.add_facts(self.summarize_fixes()),
+            |full| {
+                for fix in &self.fixes {
+                    full.add_block(ReportBlock::Facts(fix.to_facts()));
+                }
+            },
+        );
+    }
+
+    /// Adds the numbered steps. The repair in place comes before them if the topic is known not to
+    /// be compacted, because it is then usually enough.
+    fn add_steps(&self, mut steps: Vec<Instruction>, report: &mut Report) {
+        let mut in_place = self.in_place_alternative(&steps);
+        if self
+            .repair
+            .migration
+            .as_ref()
+            .is_some_and(|migration| migration.is_compacted == Some(false))
+        {
+            report.add_facts(in_place.take().map(|text| ("in place", text)));
+        }
+        let alternative = in_place.map(|text| ("alternative", text));
+
         self.context.script_login.add_to_steps(&mut steps);
         report.add_heading("What to do");
         report.add_block(ReportBlock::Instructions(steps));
@@ -46,9 +86,9 @@ impl Advice {
         report.add_facts(note.into_iter().chain(alternative));
     }
 
-    /// Returns the fact that lists the numbers of the `steps` that are enough if the user keeps the
+    /// Returns the text that lists the numbers of the `steps` that are enough if the user keeps the
     /// topic. Returns `None` if keeping it is not an option.
-    fn in_place_alternative(&self, steps: &[Instruction]) -> Option<(&'static str, String)> {
+    fn in_place_alternative(&self, steps: &[Instruction]) -> Option<String> {
         let migration = self.repair.migration.as_ref()?;
         let in_place_steps = migration.in_place_alternative(self.context.key_origin);
         let mut numbers = Vec::new();
@@ -70,7 +110,7 @@ impl Advice {
         if migration.has_split_keys {
             text += ", and so cannot repair its stored state";
         }
-        Some(("alternative", text))
+        Some(text)
     }
 }
 
@@ -79,18 +119,26 @@ impl Advice {
 fn reread_keys_step(doubt: KeyBytesDoubt, command: &str) -> Instruction {
     let KeyBytesDoubt::OtherBytes { key_format: Some(format), .. } = doubt else {
         return Instruction::new(EXACT_KEYS_HINT)
+            .with_summary(
+                SummaryRole::Check,
+                "the export may have changed the keys: before you change anything, read the topic \
+                 directly, with -b BROKER -t TOPIC",
+            )
             .with_command(SuggestedCommand::WithoutInput(format!("{command} -b BROKER -t TOPIC")));
     };
     Instruction::new(format!(
         "Read the keys with --key-format {format}, because the dump probably shows them decoded. \
          If they were really sent as this text, use --key-format utf8."
     ))
+    .with_summary(
+        SummaryRole::Check,
+        format!("the dump probably shows decoded keys: first try --key-format {format}"),
+    )
     .with_command(SuggestedCommand::OnInput(format!("{command} --key-format {format}")))
 }
 
-/// Describes the harm of the topic's faults, its ineffective tombstones, and when each cause was
-/// last seen.
-fn describe_faults(health: &Health) -> Facts {
+/// Returns the topic's faults, the most urgent first, without those that only result from another.
+pub(super) fn distinct_faults(health: &Health) -> Vec<&TopicFinding> {
     let mut faults: Vec<&TopicFinding> =
         health.findings().iter().filter(|finding| finding.is_fault()).collect();
     // Split keys result from any other placement fault, and have its times, so they would only
@@ -100,7 +148,13 @@ fn describe_faults(health: &Health) -> Facts {
     if faults.iter().filter(|fault| is_placement_fault(fault)).count() > 1 {
         faults.retain(|fault| fault.kind != FindingKind::SplitKeys);
     }
+    faults
+}
 
+/// Describes the harm of the topic's faults, its ineffective tombstones, and when each cause was
+/// last seen.
+fn describe_faults(health: &Health) -> Facts {
+    let faults = distinct_faults(health);
     let mut kinds: Vec<FindingKind> = faults.iter().map(|fault| fault.kind).collect();
     if kinds.is_empty() {
         // A topic without faults gets steps only if it does not match the expected partitioner.
@@ -126,17 +180,39 @@ fn describe_faults(health: &Health) -> Facts {
 /// Describes the tombstones that missed their values, or may have, because the value is on another
 /// partition or under another key form.
 fn describe_tombstones(health: &Health) -> Facts {
+    let mut facts = Facts::new();
+    for (outcome, scope) in missed_deletes(health) {
+        facts.push(("tombstones", format!("{outcome}, because a tombstone deletes only {scope}")));
+    }
+    if health.unordered_tombstones > 0 {
+        let keys = KeyEstimate {
+            count: health.unordered_tombstones,
+            is_estimate: health.are_split_keys_sampled,
+        }
+        .describe();
+        let text = format!(
+            "for {keys}, the timestamps do not show whether the tombstone or the value is newer: \
+             check the source system"
+        );
+        facts.push(("tombstones", text));
+    }
+    facts
+}
+
+/// Returns two texts for each reason why deletes failed: how many keys still have a value, and what
+/// a tombstone is limited to.
+pub(super) fn missed_deletes(health: &Health) -> Vec<(String, String)> {
     let describe_missed = |count: String, scope: &str| {
         let outcome = if count == "1" {
             "deleted key still has a value"
         } else {
             "deleted keys still have a value"
         };
-        ("tombstones", format!("{count} {outcome}, because a tombstone deletes only {scope}"))
+        (format!("{count} {outcome}"), scope.to_string())
     };
 
     let to_estimate = |count| KeyEstimate { count, is_estimate: health.are_split_keys_sampled };
-    let mut facts = Facts::new();
+    let mut facts = Vec::new();
     if health.ineffective_tombstones > 0 {
         let mut scope = String::from("on its own partition");
         if health.oldest_ineffective_tombstone.is_some() && health.is_compacted != Some(false) {
@@ -145,15 +221,6 @@ fn describe_tombstones(health: &Health) -> Facts {
             scope += &format!(". The oldest such tombstone{sample} was written at {time}");
         }
         facts.push(describe_missed(to_estimate(health.ineffective_tombstones).to_string(), &scope));
-    }
-
-    if health.unordered_tombstones > 0 {
-        let keys = to_estimate(health.unordered_tombstones).describe();
-        let text = format!(
-            "for {keys}, the timestamps do not show whether the tombstone or the value is newer: \
-             check the source system"
-        );
-        facts.push(("tombstones", text));
     }
 
     // `two_encodings` has the ids that occur under two keys. `undead_ids` counts those that are
@@ -170,23 +237,31 @@ fn describe_tombstones(health: &Health) -> Facts {
     facts
 }
 
-/// Describes when a fault's cause was last seen, relative to the topic's newest record. Returns
-/// `None` if that is not known.
-fn describe_last_seen(fault: &TopicFinding, health: &Health) -> Option<String> {
-    let cause = match fault.kind {
+/// Names what the records of a fault show.
+pub(super) fn describe_cause(kind: FindingKind) -> &'static str {
+    match kind {
         FindingKind::TwoPartitioners => "conflicting partitioners",
         FindingKind::TwoKeyForms => "a second key format",
         FindingKind::StalePartitionCount | FindingKind::Grown => "a smaller partition count",
         FindingKind::SplitKeys => "split keys",
         _ => "a misplaced record",
-    };
+    }
+}
+
+/// Says how long before the topic's newest record a fault's cause was last seen, if that is known.
+pub(super) fn describe_silence(fault: &TopicFinding, health: &Health) -> Option<String> {
     let silence = health.observation_window?.period.last.saturating_sub(fault.last_seen?);
-    let relative_time = if silence > 0 {
+    Some(if silence > 0 {
         format!("{} before the newest record", format_duration(silence))
     } else {
         "the newest record".into()
-    };
+    })
+}
 
+/// Describes when a fault's cause was last seen. Returns `None` if that is not known.
+fn describe_last_seen(fault: &TopicFinding, health: &Health) -> Option<String> {
+    let cause = describe_cause(fault.kind);
+    let relative_time = describe_silence(fault, health)?;
     let mut text = format!("{cause} at {}, {relative_time}", format_time(fault.last_seen));
     // The longest pause helps the user judge whether the cause will return. Growth is a one-time
     // event, so its pauses say nothing.

@@ -43,7 +43,10 @@ pub struct RemedySetting {
     pub since: Option<&'static str>,
     /// What else must be true for the client to match, as the words after "only if"; null if the
     /// setting is enough.
-    pub condition: Option<&'static str>,
+    pub condition: Option<String>,
+    /// The part of `condition` that is about the client. A report states the rest only once.
+    #[serde(skip)]
+    pub(crate) client_condition: Option<&'static str>,
     /// The clients that take it.
     pub clients: Vec<&'static str>,
 }
@@ -64,7 +67,8 @@ impl Fix {
             };
 
             let existing = settings.iter_mut().find(|setting| {
-                (setting.written, setting.since, setting.condition) == (written, since, condition)
+                (setting.written, setting.since, setting.client_condition)
+                    == (written, since, condition)
             });
             match existing {
                 Some(setting) if setting.clients.contains(&client) => {}
@@ -72,7 +76,8 @@ impl Fix {
                 None => settings.push(RemedySetting {
                     written,
                     since,
-                    condition,
+                    condition: condition.map(String::from),
+                    client_condition: condition,
                     clients: vec![client],
                 }),
             }
@@ -121,6 +126,26 @@ impl Fix {
         RemedySetting::format_lines(&self.settings, &shell_quote(self.like.name()))
     }
 
+    /// Returns `task` with one client's setting, and then the command for the other clients. It
+    /// prefers a setting that works without a condition. The first text can have several lines.
+    pub(crate) fn summarize(&self, task: &str) -> [String; 2] {
+        let command =
+            format!("copartition settings CLIENT --like {}", shell_quote(self.like.name()));
+        let simplest =
+            self.settings.iter().min_by_key(|setting| setting.client_condition.is_some());
+        if self.covers_most_common_client()
+            && let Some(setting) = simplest
+            && let Some(client) = setting.clients.first()
+        {
+            let since =
+                setting.since.map(|since| format!(" {since} and later")).unwrap_or_default();
+            let mut text = format!("{task}. In {client}{since}:\n  {}", setting.written);
+            text.extend(setting.describe_condition().map(|condition| format!("\n({condition})")));
+            return [text, format!("other clients: {command}")];
+        }
+        [task.into(), format!("to see how: {command}")]
+    }
+
     /// Returns the settings to paste as report facts, each a label and a text.
     pub(crate) fn to_facts(&self) -> Vec<(String, String)> {
         let client = self.client_name();
@@ -142,7 +167,7 @@ impl RemedySetting {
 
     /// Describes what else must be true for the setting to work, if anything.
     pub(crate) fn describe_condition(&self) -> Option<String> {
-        self.condition.map(|condition| format!("this works only if {condition}"))
+        self.client_condition.map(|condition| format!("this works only if {condition}"))
     }
 
     /// Formats the first [`MAX_LISTED_SETTINGS`] settings with their clients and conditions. If

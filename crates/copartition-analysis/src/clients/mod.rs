@@ -49,6 +49,10 @@ pub(crate) const OTHER_TOPICS_WARNING: &str = "A producer's partitioner applies 
     if it writes others, use a per-topic partitioner (docs/drop-in/README.md) or a second producer \
     for this topic.";
 
+/// The short form of [`OTHER_TOPICS_WARNING`].
+pub(crate) const OTHER_TOPICS_SUMMARY: &str = "the fix also moves the keys of a producer's other \
+    topics: if it has any, use a per-topic partitioner or a second producer";
+
 /// Returns [`OTHER_TOPICS_WARNING`] as a report's fact, which has no capital and no period.
 pub(crate) fn other_topics_fact() -> (&'static str, String) {
     let mut text = OTHER_TOPICS_WARNING.trim_end_matches('.').to_string();

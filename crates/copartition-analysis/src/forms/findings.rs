@@ -237,10 +237,10 @@ impl KeyFormFindings {
         findings
     }
 
-    /// Returns the text to append to a report's headline: one clause per fault, each after `; `.
-    pub(crate) fn headline_suffix(&self) -> String {
+    /// Returns the faults as the start of a headline. Each clause ends with a semicolon and a space.
+    pub(crate) fn headline_prefix(&self) -> String {
         // The note is empty, because the headline does not name the two forms.
-        self.describe_faults("").iter().flat_map(|clause| ["; ", clause]).collect()
+        self.describe_faults("").iter().flat_map(|clause| [clause, "; "]).collect()
     }
 
     /// Returns the faults in one line, for a report about something else, or `None` if there are no

@@ -1,6 +1,7 @@
 //! The blocks that a [`Report`](super::Report) consists of. They hold plain, unescaped data, which
 //! the `text` and `html` modules render.
 
+use super::abridged::AbridgedPart;
 use super::{Instruction, Severity};
 
 /// One element of a report's body.
@@ -24,6 +25,7 @@ pub(crate) enum ReportBlock {
     Flows(Vec<PartitionFlow>),
     /// Commands or settings, ready to be pasted.
     Code(String),
+    Abridged(AbridgedPart),
 }
 
 /// One line of a checklist: what was checked, whether it passed, and what was found.

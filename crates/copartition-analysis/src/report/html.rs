@@ -127,6 +127,9 @@ fn render_block(block: &ReportBlock, input: &str) -> String {
         ),
         ReportBlock::Flows(flows) => flow_chart::render_flows(flows),
         ReportBlock::Code(text) => render_code(text),
+        ReportBlock::Abridged(part) => {
+            part.full.iter().map(|block| render_block(block, input)).collect()
+        }
     }
 }
 

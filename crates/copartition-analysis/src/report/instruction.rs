@@ -12,6 +12,19 @@ pub(crate) struct Instruction {
     /// Client settings, one per line, of which the user applies the one for their client.
     pub(crate) setting_lines: Vec<String>,
     pub(crate) command: Option<SuggestedCommand>,
+    /// What the short form of a report says about this step. It is empty for a routine step.
+    pub(crate) summary: Vec<(SummaryRole, String)>,
+}
+
+/// The purpose of a text in the summary of a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SummaryRole {
+    /// Something to find out or decide before any change.
+    Check,
+    /// The change that removes the fault's cause.
+    Fix,
+    /// A warning that prevents harm.
+    Caution,
 }
 
 /// A template of a shell command, to be completed with the report's input arguments. Words in
@@ -34,7 +47,13 @@ pub(crate) enum SuggestedCommand {
 
 impl Instruction {
     pub(crate) fn new(text: impl Into<String>) -> Self {
-        Self { text: text.into(), setting_lines: Vec::new(), command: None }
+        Self { text: text.into(), setting_lines: Vec::new(), command: None, summary: Vec::new() }
+    }
+
+    /// Adds a text to the step's summary. A line feed in it starts a new line.
+    pub(crate) fn with_summary(mut self, role: SummaryRole, text: impl Into<String>) -> Self {
+        self.summary.push((role, text.into()));
+        self
     }
 
     pub(crate) fn with_command(self, command: SuggestedCommand) -> Self {

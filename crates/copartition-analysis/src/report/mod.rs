@@ -6,6 +6,7 @@
 //!
 //! A report stores plain text. The renderers escape all of it, since keys are untrusted input.
 
+mod abridged;
 mod block;
 mod charts;
 mod escape;
@@ -28,7 +29,7 @@ pub(crate) use self::format::{
     format_time, format_time_to_minute, truncate_chars, truncate_for_display,
 };
 pub use self::input_context::{InputContext, KeyOrigin, ScriptLogin, TopicConfig, TopicSettings};
-pub(crate) use self::instruction::{Instruction, SuggestedCommand};
+pub(crate) use self::instruction::{Instruction, SuggestedCommand, SummaryRole};
 pub use self::text::TerminalOptions;
 use crate::limits::MAX_COUNTED_PARTITIONS;
 use crate::records::Coverage;
@@ -68,6 +69,8 @@ pub struct Report {
     /// The index of the first block that a terminal prints only with `--details`.
     details_start: Option<usize>,
     next_steps: Vec<NextStep>,
+    /// Whether a terminal prints the next steps after the first only with `--details`.
+    has_abridged_next_steps: bool,
     /// The CLI arguments that select the input, such as `-b localhost:9092 -t orders`.
     input: String,
     /// The sentences in the footer of the HTML page.
@@ -189,6 +192,7 @@ impl Report {
             blocks: Vec::new(),
             details_start: None,
             next_steps: Vec::new(),
+            has_abridged_next_steps: false,
             input: String::new(),
             notes: Vec::new(),
             command: String::new(),
@@ -316,6 +320,16 @@ pub(crate) const MAX_SHOWN_KEYS: usize = 25;
 /// Adds a bar chart of the records per partition. `records` is indexed by partition, and may omit
 /// trailing partitions that are empty.
 pub(crate) fn add_partition_chart(report: &mut Report, records: &[u64], partition_count: u64) {
+    add_busiest_partitions(report, records, partition_count, usize::MAX);
+}
+
+/// Adds the chart of [`add_partition_chart`] for only the `max_bars` partitions with most records.
+pub(crate) fn add_busiest_partitions(
+    report: &mut Report,
+    records: &[u64],
+    partition_count: u64,
+    max_bars: usize,
+) {
     if partition_count > MAX_COUNTED_PARTITIONS.into() {
         report.add_paragraph(format!(
             "not counted for more than {MAX_COUNTED_PARTITIONS} partitions"
@@ -330,11 +344,16 @@ pub(crate) fn add_partition_chart(report: &mut Report, records: &[u64], partitio
         value: records,
         note: format_percent(records as f64 / total.max(1) as f64),
     });
+    let mut bars: Vec<Bar> = bars.collect();
+    if bars.len() > max_bars {
+        bars.sort_by_key(|bar| std::cmp::Reverse(bar.value));
+        bars.truncate(max_bars);
+    }
     report.add_block(ReportBlock::BarChart(BarChart {
         label_heading: "partition",
         value_heading: "records",
         note_heading: "share",
-        bars: bars.collect(),
+        bars,
         expected_range: None,
         mean: Some(total as f64 / partition_count.max(1) as f64),
         has_long_labels: false,

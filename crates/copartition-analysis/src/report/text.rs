@@ -38,7 +38,7 @@ const GAP: &str = "  ";
 
 /// Renders the headline, the blocks and the suggested next commands.
 pub(super) fn render(report: &Report, options: TerminalOptions) -> String {
-    let mut writer = TextWriter { output: String::new(), options };
+    let mut writer = TextWriter { output: String::new(), options, follows_heading: false };
     if report.subject.is_empty() {
         writer.write_bold(&report.headline);
     } else {
@@ -49,14 +49,8 @@ pub(super) fn render(report: &Report, options: TerminalOptions) -> String {
         Some(details_start) if !options.show_details => details_start,
         _ => report.blocks.len(),
     };
-    let mut follows_heading = false;
     for block in report.blocks.iter().take(shown_blocks) {
-        // An empty line separates blocks, but not a heading from its text.
-        if !follows_heading {
-            writer.output.push('\n');
-        }
         writer.write_block(block, &report.input);
-        follows_heading = matches!(block, ReportBlock::Heading(_) | ReportBlock::Subheading(_));
     }
 
     if !report.next_steps.is_empty() {
@@ -70,12 +64,29 @@ pub(super) fn render(report: &Report, options: TerminalOptions) -> String {
 struct TextWriter {
     output: String,
     options: TerminalOptions,
+    /// Whether the last block was a heading.
+    follows_heading: bool,
 }
 
 impl TextWriter {
     /// Writes one block. `input` has the CLI arguments that complete suggested commands.
     fn write_block(&mut self, block: &ReportBlock, input: &str) {
+        // An empty line separates blocks, but not a heading from its text.
+        if !matches!(block, ReportBlock::Abridged(_)) {
+            if !self.follows_heading {
+                self.output.push('\n');
+            }
+            self.follows_heading =
+                matches!(block, ReportBlock::Heading(_) | ReportBlock::Subheading(_));
+        }
+
         match block {
+            ReportBlock::Abridged(part) => {
+                let blocks = if self.options.show_details { &part.full } else { &part.short };
+                for block in blocks {
+                    self.write_block(block, input);
+                }
+            }
             ReportBlock::Heading(text) | ReportBlock::Subheading(text) => self.write_bold(text),
             ReportBlock::Paragraph(text) => self.write_wrapped("", text),
             ReportBlock::List(items) => {
@@ -145,13 +156,8 @@ impl TextWriter {
 
     /// Writes a prefix and then text on one line, and truncates the text at the terminal's edge.
     fn write_truncated(&mut self, prefix: &str, text: &str) {
-        let available =
-            self.options.width.saturating_sub(display_width(prefix)).max(MIN_TRUNCATED_WIDTH);
-        let mut text = escape_invisible(text).into_owned();
-        if display_width(text.trim_end()) > available {
-            text = text.chars().take(available - 1).collect::<String>() + "…";
-        }
-        self.write_line(&format!("{prefix}{text}"));
+        let available = self.options.width.saturating_sub(display_width(prefix));
+        self.write_line(&format!("{prefix}{}", truncate(text, available)));
     }
 
     fn write_instructions(&mut self, steps: &[Instruction], input: &str) {
@@ -167,7 +173,9 @@ impl TextWriter {
     }
 
     fn write_next_steps(&mut self, report: &Report) {
-        for (index, step) in report.next_steps.iter().enumerate() {
+        let is_abridged = report.has_abridged_next_steps && !self.options.show_details;
+        let count = if is_abridged { 1 } else { report.next_steps.len() };
+        for (index, step) in report.next_steps.iter().take(count).enumerate() {
             let prefix = if index == 0 { "next  " } else { "      " };
             self.write_wrapped(prefix, &step.description);
             self.write_line(&format!("      {}", report.command_line(&step.command)));
@@ -293,9 +301,12 @@ impl TextWriter {
                 .is_some_and(|name| short_names.iter().filter(|other| **other == name).count() > 1)
         };
 
-        let headings: Vec<String> =
+        let mut headings: Vec<String> =
             table.columns.iter().map(|column| column.heading().into()).collect();
-        self.write_bold(layout.align(&headings).trim_end());
+        if layout.folded_heading.is_some() {
+            headings.pop();
+        }
+        self.write_bold(&truncate(&layout.align(&headings), self.options.width));
         for row in &table.rows {
             match row {
                 // Without the prefix, a numeric key would look like a value of the first column.
@@ -325,17 +336,18 @@ impl TextWriter {
         let ends_with_text = cells.len() == layout.columns.len()
             && matches!(layout.columns.last(), Some(TableColumn::Text(_)));
 
-        if is_too_wide
+        if (is_too_wide || layout.folded_heading.is_some())
             && ends_with_text
             && let Some((text, leading_cells)) = cells.split_last()
         {
             let leading = layout.align(&escape_all(leading_cells));
-            if layout.last_column_start() + MIN_TEXT_WIDTH <= self.options.width {
-                self.write_wrapped(&(leading + GAP), text);
-            } else {
-                // The other cells leave too little room, so the text starts on the next line.
+            if let Some(heading) = layout.folded_heading {
                 self.write_truncated("", &leading);
-                self.write_wrapped("  ", text);
+                if !text.is_empty() {
+                    self.write_wrapped(&format!("  {heading}: "), text);
+                }
+            } else {
+                self.write_wrapped(&(leading + GAP), text);
             }
         } else {
             self.write_truncated("", &line);
@@ -347,6 +359,9 @@ impl TextWriter {
 struct TableLayout<'a> {
     columns: &'a [TableColumn],
     widths: Vec<usize>,
+    /// The heading of a last column of text for which the others leave too little room. Each of its
+    /// cells goes below its row, with the heading as a label.
+    folded_heading: Option<&'a str>,
 }
 
 impl<'a> TableLayout<'a> {
@@ -368,7 +383,15 @@ impl<'a> TableLayout<'a> {
         {
             *width = width.saturating_sub(excess).max(MIN_TEXT_WIDTH).min(*width);
         }
-        Self { columns: &table.columns, widths }
+
+        let mut layout = Self { columns: &table.columns, widths, folded_heading: None };
+        if let Some((TableColumn::Text(heading), &width)) =
+            table.columns.last().zip(layout.widths.last())
+            && layout.last_column_start() + width.min(MIN_TEXT_WIDTH) > terminal_width
+        {
+            layout.folded_heading = Some(heading);
+        }
+        layout
     }
 
     /// Pads each cell to the width of its column, and joins the cells into a line.
@@ -409,6 +432,16 @@ fn cell_rows(table: &Table) -> impl Iterator<Item = &[String]> {
 /// Returns how many terminal columns text occupies. A Chinese or Japanese character takes two.
 fn display_width(text: &str) -> usize {
     UnicodeWidthStr::width(text)
+}
+
+/// Escapes text, and ends it with `…` if it is wider than `width`.
+fn truncate(text: &str, width: usize) -> String {
+    let width = width.max(MIN_TRUNCATED_WIDTH);
+    let text = escape_invisible(text);
+    if display_width(text.trim_end()) <= width {
+        return text.trim_end().into();
+    }
+    text.chars().take(width - 1).collect::<String>() + "…"
 }
 
 /// Shortens a name to `width` characters by replacing its middle with `…`. Both ends are kept,

@@ -10,7 +10,7 @@ use copartition_analysis::records::Batch;
 use copartition_analysis::report::{Report, TerminalOptions};
 use copartition_analysis::{
     Analysis, AnalysisResult, CompareOptions, IdentifyOptions, KeyDisplay, ScanOptions,
-    SplitKeysOptions, TopicWatcher, VerifyOptions, find_matching_settings, set_clock,
+    SplitKeysOptions, TopicWatcher, VerifyOptions, defaults, find_matching_settings, set_clock,
 };
 use serde_json::{Value, json};
 
@@ -27,16 +27,28 @@ const MAX_WATCHED_KEYS: usize = 10_000;
 pub(crate) struct CommandOutput {
     pub(crate) exit_code: u8,
     document: Value,
+    /// The unabridged report, in which no sentence is wrapped.
     pub(crate) report: String,
+    /// The default report at 80 columns.
+    pub(crate) screen: String,
+    /// The report with `--details` at 80 columns.
+    pub(crate) details: String,
 }
 
 impl CommandOutput {
     fn from_result(result: &impl AnalysisResult) -> TestResult<Self> {
         let status = result.status().exit_code();
+        let report =
+            result.to_report("orders", defaults::TOP).with_input("-b kafka:9092 -t orders");
+        let [screen, details] = [false, true].map(|show_details| {
+            report.to_text(TerminalOptions { width: 80, has_color: false, show_details })
+        });
         Ok(Self {
             exit_code: status,
             document: serde_json::to_value(result)?,
             report: render(result.to_report("orders", 1)),
+            screen,
+            details,
         })
     }
 
@@ -143,7 +155,9 @@ pub(crate) fn run(line: &str, topic: &Topic) -> TestResult<CommandOutput> {
             match command {
                 ["identify"] => identify(topic),
                 ["scan"] => scan(topic),
-                ["split-keys"] | ["split-keys", "--format", "csv"] => split_keys(topic),
+                ["split-keys"] | ["split-keys", "--top", _] | ["split-keys", "--format", "csv"] => {
+                    split_keys(topic)
+                }
                 ["verify", "-P", name] | ["verify", "-P", name, "--format", "csv"] => {
                     verify(name, None)
                 }
@@ -200,7 +214,7 @@ pub(crate) fn scan_text(topic: &Topic) -> String {
 /// Renders a report for a terminal that is so wide that no sentence is wrapped.
 fn render(report: Report) -> String {
     let terminal = TerminalOptions { width: 1000, has_color: false, show_details: false };
-    report.with_input("-b kafka:9092 -t orders").to_text(terminal)
+    report.with_input("-b kafka:9092 -t orders").unabridged().to_text(terminal)
 }
 
 /// Joins the words of `text` with single spaces, so that tests do not depend on the layout.
@@ -266,6 +280,8 @@ pub(crate) fn watch(
         exit_code: if watcher.inconclusive_reason().is_some() { 3 } else { 0 },
         document,
         report: String::new(),
+        screen: String::new(),
+        details: String::new(),
     })
 }
 

@@ -26,7 +26,7 @@ use crate::{TestResult, commands};
 /// Renders a report on one line.
 fn report_text(report: &Report) -> String {
     let terminal = TerminalOptions { width: 200, has_color: false, show_details: false };
-    commands::collapse_whitespace(&report.to_text(terminal))
+    commands::collapse_whitespace(&report.clone().unabridged().to_text(terminal))
 }
 
 /// Runs `watch -P partitioner` on the entire topic as one batch, and returns its first finding and
@@ -266,6 +266,7 @@ fn scan_has_one_line_per_topic_and_counts_its_hints() -> TestResult {
     assert_eq!(rows.len(), 2, "{text}");
     assert!(rows.iter().all(|row| row.chars().count() <= 100 && row.ends_with(" ago")), "{text}");
     assert!(text.contains("1 hint") && !text.contains("copartition compare"), "{text}");
+    assert!(text.contains("see --details") && !details.contains("--details"), "{details}");
     assert!(details.contains(long_name) && details.contains("copartition compare"), "{details}");
     Ok(())
 }

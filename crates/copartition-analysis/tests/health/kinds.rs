@@ -13,6 +13,7 @@ use std::collections::BTreeSet;
 
 use crate::TestResult;
 use crate::commands::{self, CommandOutput};
+use crate::first_screen;
 use crate::history::Placement::{Always, Coordinator, Custom, InnerKey, Modulo, Random};
 use crate::history::{Growth, History, Producer, TODAY};
 use crate::key_form::KeyForm::{self, *};
@@ -36,9 +37,11 @@ fn each_kind_of_topic_gets_its_pinned_results() -> TestResult {
     commands::stop_the_clock();
     let kinds = [one_producer(), partitioners(), growth(), key_forms(), internal_topics(), joins()];
     let mut rows = vec![COLUMNS.map(String::from).to_vec()];
+    let mut screen_problems = Vec::new();
     for kind in kinds.iter().flatten() {
-        rows.push(kind.to_row()?);
+        rows.push(kind.to_row(&mut screen_problems)?);
     }
+    assert!(screen_problems.is_empty(), "{}", screen_problems.join("\n"));
 
     let lines = include_str!("kinds.txt").lines();
     let pinned: Vec<Vec<&str>> = lines
@@ -76,7 +79,8 @@ struct TopicKind {
 
 impl TopicKind {
     /// Runs the table's commands, and returns the cells in the order of [`COLUMNS`].
-    fn to_row(&self) -> TestResult<Vec<String>> {
+    /// Adds what is wrong with their first screens to `screen_problems`.
+    fn to_row(&self, screen_problems: &mut Vec<String>) -> TestResult<Vec<String>> {
         let (history, topic) = (&self.history, self.history.to_topic()?);
         let joined = History {
             name: "customers",
@@ -86,13 +90,19 @@ impl TopicKind {
         };
         let identified = commands::identify(&topic)?;
         let compared = commands::compare(&joined.to_topic()?, &topic)?;
+        let scanned = commands::scan(&topic)?;
+        let verified = commands::verify(&topic)?;
+        let split = commands::split_keys(&topic)?;
+
+        let outputs = [&scanned, &identified, &verified, &split, &compared];
+        screen_problems.extend(first_screen::find_problems(&outputs, scanned.exit_code == 1));
         Ok(vec![
             self.name.into(),
-            cell(&commands::scan(&topic)?, &["/topics/0/state", "/topics/0/finding"])?,
+            cell(&scanned, &["/topics/0/state", "/topics/0/finding"])?,
             cell(&identified, &["/verdict"])?,
             fixes_cell(&identified)?,
-            cell(&commands::verify(&topic)?, &["/passed"])?,
-            split_keys_cell(&commands::split_keys(&topic)?)?,
+            cell(&verified, &["/passed"])?,
+            split_keys_cell(&split)?,
             cell(&compared, &["/comparisons/0/copartitioned"])?,
             watch_cell(&commands::watch(history, &topic, "java")?)?,
             watch_cell(&commands::watch(history, &topic, "auto")?)?,
@@ -155,7 +165,7 @@ fn written_by(name: &'static str, producers: impl Into<Vec<Producer>>) -> TopicK
     kind(name, History::new(producers))
 }
 
-fn compacted(history: History) -> History {
+pub(crate) fn compacted(history: History) -> History {
     History { is_compacted: true, ..history }
 }
 

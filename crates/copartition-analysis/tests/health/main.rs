@@ -19,6 +19,7 @@
 //! - `kinds` pins each command's result for well-known histories.
 //! - `simulation` checks the `promises`, `advice_promises` and `sampling_promises` for random
 //!   histories.
+//! - `first_screen` checks the short form of the reports.
 //! - `procedure` checks the order of the repair steps.
 //! - `advice`, `causes`, `details`, `expected_partitioner` and `tenants` check single scenarios.
 
@@ -31,6 +32,7 @@ mod consumer;
 mod details;
 mod draw;
 mod expected_partitioner;
+mod first_screen;
 mod harm;
 mod history;
 mod key_form;

@@ -76,6 +76,7 @@ impl<'a> Trial<'a> {
         trial.check_sample()?;
         trial.check_with_little_memory()?;
         trial.check_steps()?;
+        trial.check_first_screen();
         trial.check_next_commands()?;
         trial.check_kept_partitioner()?;
         Ok(trial)

@@ -397,7 +397,7 @@ fn an_id_as_text_and_as_a_long_is_two_keys() -> TestResult {
     assert_eq!(
         (found.headline(), found.severity()),
         (
-            "matches java (murmur2) for all 400 keys; 100 ids are written in two ways",
+            "100 ids are written in two ways; matches java (murmur2) for all 400 keys",
             Severity::Failure
         )
     );
@@ -406,7 +406,7 @@ fn an_id_as_text_and_as_a_long_is_two_keys() -> TestResult {
     assert_eq!(
         (found.headline(), found.severity()),
         (
-            "each key is on one partition (400 keys checked); 100 ids are written in two ways",
+            "100 ids are written in two ways; each key is on one partition (400 keys checked)",
             Severity::Failure
         )
     );

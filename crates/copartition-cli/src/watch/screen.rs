@@ -25,6 +25,7 @@ pub(super) enum WatchFormat {
 pub(super) struct Screen<'a> {
     output: &'a mut Output,
     format: WatchFormat,
+    show_details: bool,
     /// The connection flags, for the commands that a finding suggests.
     connection: &'a ConnectionArgs,
     is_terminal: bool,
@@ -36,10 +37,11 @@ impl<'a> Screen<'a> {
     pub(super) fn new(
         output: &'a mut Output,
         format: WatchFormat,
+        show_details: bool,
         connection: &'a ConnectionArgs,
     ) -> Self {
         let is_terminal = io::stdout().is_terminal();
-        Self { output, format, connection, is_terminal, status_lines: 0 }
+        Self { output, format, show_details, connection, is_terminal, status_lines: 0 }
     }
 
     /// Prints a finding in place of the status table, which returns at the next redraw.
@@ -50,7 +52,7 @@ impl<'a> Screen<'a> {
             WatchFormat::Table => {
                 let arguments = self.connection.to_cli_arguments(Some(&finding.topic), None);
                 let report = finding.to_report().with_input(arguments.join(" "));
-                self.output.write_report(&report, false)?;
+                self.output.write_report(&report, self.show_details)?;
                 self.output.write_line("")?;
             }
         }

@@ -2,8 +2,7 @@
 
 use crate::{copartition, scratch_dir, transcript};
 
-const COMMANDS: [&str; 4] =
-    ["identify", "verify", "split-keys", "plan --to-partitioner sarama --details"];
+const COMMANDS: [&str; 4] = ["identify", "verify", "split-keys", "plan --to-partitioner sarama"];
 
 /// Returns each command's report, on one line, about a dump whose keys are all split. In `row`,
 /// `ID` and `PART` stand for a number and a partition.
@@ -16,7 +15,7 @@ fn reports(header: &str, row: &str, key_field: &str) -> [String; 4] {
         dump.push('\n');
     }
     COMMANDS.map(|command| {
-        let line = format!("{command} - -n 12 --key-field {key_field}");
+        let line = format!("{command} - -n 12 --details --key-field {key_field}");
         let arguments: Vec<&str> = line.split(' ').collect();
         let output = transcript::run(&mut copartition(&arguments), &dump);
         let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
@@ -48,6 +47,30 @@ fn the_condition_is_stated_only_if_the_field_may_not_be_the_key() {
         for report in reports(&format!("{field},partition\n"), "cID,PART", field) {
             assert!(report.contains("copartition.copy"), "{report}");
             assert_eq!(report.contains("Continue only if --key-field"), is_stated, "{report}");
+        }
+    }
+}
+
+#[test]
+fn the_first_screen_and_the_json_settings_state_the_condition() {
+    let dump = include_str!("../../../../examples/data/purchases.ndjson");
+    for (field, is_stated) in [("customer", true), ("key", false)] {
+        let dump = dump.replace("\"key\"", &format!("\"{field}\""));
+        for command in ["identify", "verify"] {
+            let [text, json] = ["table", "json"].map(|format| {
+                let arguments =
+                    [command, "-", "-n", "12", "--key-field", field, "--format", format];
+                String::from_utf8(transcript::run(&mut copartition(&arguments), &dump).stdout)
+                    .unwrap()
+            });
+            assert_eq!(text.contains("only if --key-field"), is_stated, "{text}");
+
+            let document: serde_json::Value = serde_json::from_str(&json).unwrap();
+            let settings = document["fixes"][0]["settings"].as_array().unwrap();
+            assert!(settings[0]["condition"].to_string().contains("rd_kafka_topic_new"));
+            for setting in settings {
+                assert_eq!(setting["condition"].to_string().contains("--key-field"), is_stated);
+            }
         }
     }
 }

@@ -324,7 +324,7 @@ fn render_report(result: &impl AnalysisResult, input_name: &str) -> RenderedRepo
     let full_report = result.to_report(input_name, usize::MAX).without_next_steps();
     RenderedReport {
         headline: full_report.headline().to_string(),
-        text: short_report.to_text(TEXT_OPTIONS),
+        text: short_report.unabridged().to_text(TEXT_OPTIONS),
         html_fragment: full_report.to_html_fragment(),
         html_page: full_report.to_html_page(),
     }

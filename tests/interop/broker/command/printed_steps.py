@@ -11,7 +11,7 @@ import staged
 
 def printed_steps(servers, command, topic, *options):
     """Returns the numbered steps of a report, each with its command."""
-    report = staged.run(command, "-b", servers, "-t", topic, *options, exits=1).stdout
+    report = staged.run(command, "-b", servers, "-t", topic, "--details", *options, exits=1).stdout
     section = report.partition("What to do")[2].partition("\n\n")[0]
     return re.split(r"\n\d+\. ", section)[1:]
 

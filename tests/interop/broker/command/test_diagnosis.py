@@ -27,7 +27,7 @@ SECONDS = 150
 HOUR = 3_600_000
 KEYS = [f"user-{n}" for n in range(300)]
 INSTALLED = {client["name"].split("@")[0]: client for client in CLIENTS if not client["settings"]}
-GREW = "; the topic grew: first 6, then 8 partitions"
+GREW = "the topic grew: first 6, then 8 partitions"
 # The mailer has the wrong partitioner.
 SERVICES = {"orders": "java", "billing": "kafka-python", "mailer": "confluent-kafka"}
 

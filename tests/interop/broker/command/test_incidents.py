@@ -91,8 +91,8 @@ def grown_from(before):
             r"; 3000 records without a key are all on partition \d+ .* why probably a producer that hashes",
         ),
         (empty_keys_of_kcat, "spread", 0, r"cause 60.0% of the records have an empty key"),
-        (an_id_as_text_and_as_a_long, "identify", 1, r"; 1000 ids are written in two ways "),
-        (an_id_as_text_and_as_a_long, "split-keys", 1, r"; 1000 ids are written in two ways "),
+        (an_id_as_text_and_as_a_long, "identify", 1, r": 1000 ids are written in two ways; "),
+        (an_id_as_text_and_as_a_long, "split-keys", 1, r": 1000 ids are written in two ways; "),
         (
             twenty_wrong_records_in_three_million,
             "identify",
@@ -101,9 +101,9 @@ def grown_from(before):
         ),
         (twenty_wrong_records_in_three_million, "verify", 1, r"FAIL \S+: \d\d of 3000020 records are"),
         (grown_from(6), "spread", 0, r"why partitions were probably added when the topic had 6:"),
-        (grown_from(6), "identify", 1, r"; the topic grew: first 6, then 12 partitions"),
+        (grown_from(6), "identify", 1, r": the topic grew: first 6, then 12 partitions"),
         (grown_from(1), "spread", 0, r"why partitions were probably added when the topic had 1:"),
-        (grown_from(1), "identify", 1, r"; the topic grew: first 1, then 12 partitions"),
+        (grown_from(1), "identify", 1, r": the topic grew: first 1, then 12 partitions"),
     ],
 )
 def test_an_incident_is_told_by_its_cause(written, incident, command, exits, told):
@@ -134,7 +134,7 @@ def test_one_wrong_service_of_three_is_named_with_the_second_when_it_began(new_t
     right_services()
     began = min(it.timestamp for it in topic.read() if it.headers == [("service", b"refunds")])
 
-    status, printed = ask(topic, "identify", "--by", "header:service")
+    status, printed = ask(topic, "identify", "--by", "header:service", "--details")
     since = re.search(r"crc32 \d+ \S+ (?:since |at )?([\d-]+ [\d:.]+)Z", printed)
     assert since, printed
     assert abs(datetime.fromisoformat(since[1]).replace(tzinfo=UTC).timestamp() - began / 1000) < 1
@@ -165,7 +165,23 @@ def test_the_repair_depends_on_the_cleanup_policy(broker, admin, policy, advice)
     topic.wait_until_led()
     for partition in (0, 1):
         kcat(topic, b"user-1:0\n", "-K:", "-p", str(partition))
-    assert advice in ask(topic, "split-keys")[1]
+    assert advice in ask(topic, "split-keys", "--details")[1]
+
+
+@pytest.mark.parametrize("options", [[], ["--details"]])
+def test_watch_prints_the_steps_only_with_details(new_topic, tmp_path, options):
+    topic, log = new_topic(12), tmp_path / "log"
+    kcat(topic, b"".join(b"%s:0\n" % user for user in USERS), "-K:")
+    command = [CLI, "watch", "-b", topic.bootstrap_servers, "-t", topic.name, "--since", "1h"]
+    environment = os.environ | {"KCAT_CONFIG": ""}
+    with log.open("w") as out, subprocess.Popen(command + options, stdout=out, env=environment) as watch:
+        try:
+            wait_until(lambda: "\nnext " in log.read_text(), "watch has printed a finding")
+        finally:
+            watch.terminate()
+    report = log.read_text()
+    assert "murmur2_random" in report
+    assert ("What to do" in report, "add --details" in report) == (bool(options), not options)
 
 
 def test_dead_letters_are_checked_by_their_header(new_topic):

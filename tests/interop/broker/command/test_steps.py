@@ -239,7 +239,7 @@ def test_the_values_whose_deletes_have_expired_are_listed(broker):
     shop.send(old, CUSTOMERS, LIBRDKAFKA)
     shop.send(old, CUSTOMERS[20:])
     # The topic is now as if Java's deletes of the other keys had expired.
-    report = staged.run("identify", "-b", shop.servers, "-t", old, exits=1).stdout
+    report = staged.run("identify", "-b", shop.servers, "-t", old, "--details", exits=1).stdout
     listed = paste(report, "copartition verify -P java --format csv", "").stdout
 
     shop.send(old, ERASED, value=None)

@@ -79,7 +79,7 @@ def copy(old, new, options=""):
 @pytest.mark.parametrize("keys", [KEYS[:45:3], KEYS * 5], ids=["quiet", "busy"])
 def test_the_steps_change_the_producer_without_the_cut(topic, new_topic, belongs, command, keys):
     topic.send(keys)
-    report = staged.run(command, *live(topic), exits=1).stdout
+    report = staged.run(command, *live(topic), "--details", exits=1).stdout
     [line] = re.findall(r"copartition (settings java --like \S+)", report)
     assert f"copartition.partitioner={NAME}" in staged.run(*shlex.split(line), exits=1).stdout
     [options] = set(re.findall("copartition.copy .* NEW (-P .*)", report))

@@ -146,7 +146,7 @@ class MSKAuthTokenProvider:
     (folder / "aws_msk_iam_sasl_signer.py").write_text(signer)
 
     program = ["--token-command", shlex.join([sys.executable, "msk_token.py"])]
-    report = run(secured, [*verify, *program, "--html", "report.html"], 1)
+    report = run(secured, [*verify, *program, "--details", "--html", "report.html"], 1)
     assert secured.token[:30] not in (folder / "report.html").read_text()
     *copier_runs, check, old_topic_check = (
         shlex.split(it.replace("NEW", new))

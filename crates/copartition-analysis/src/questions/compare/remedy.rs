@@ -3,10 +3,10 @@
 //! The public field `like` is the target partitioner. "The cutover" in the messages is the moment
 //! when producers move to a new copy of the topic.
 
-use copartition::Rule;
+use copartition::{Partitioner, Rule};
 use serde::Serialize;
 
-use crate::clients::{Fix, RemedySetting, clients_using, likely_client_name};
+use crate::clients::{Fix, OTHER_TOPICS_SUMMARY, RemedySetting, clients_using, likely_client_name};
 use crate::report::{Report, ReportBlock};
 
 /// Settings with which the producers of a topic match another partitioner.
@@ -39,7 +39,22 @@ impl Remedy {
         self.settings.iter().map(|setting| setting.clients.len()).sum()
     }
 
-    /// Returns the report's summary: the first settings, and how to find those of other clients.
+    /// Returns the short form of [`Self::to_facts`], with one client's setting.
+    pub(super) fn summarize(&self) -> Vec<(String, String)> {
+        let (Some(rule), Ok(like), [_, ..]) =
+            (Rule::named(self.rule), Partitioner::named(self.like), self.settings.as_slice())
+        else {
+            return self.to_facts();
+        };
+        let task =
+            format!("at the cutover, make the producers of {} match {}", self.topic, self.like);
+        let text = Fix::new(rule, like).summarize(&task).join("\n");
+        let labels = std::iter::once("then").chain(std::iter::repeat(""));
+        let facts = labels.zip(text.lines()).chain([("note", OTHER_TOPICS_SUMMARY)]);
+        facts.map(|(label, line)| (label.into(), line.into())).collect()
+    }
+
+    /// Returns the first settings, and how to find those of other clients.
     pub(super) fn to_facts(&self) -> Vec<(String, String)> {
         let producers = format!("the producers of {}", self.topic);
         let client = Rule::named(self.rule).map_or_else(|| "CLIENT".into(), likely_client_name);

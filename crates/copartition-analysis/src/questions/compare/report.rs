@@ -13,6 +13,7 @@ use super::{
 };
 use crate::advice::key_field;
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
+use crate::defaults;
 use crate::health::{CheckCommand, FindingKind, ScanState, TopicFinding};
 use crate::inference::Verdict;
 use crate::observed::KeyEstimate;
@@ -26,6 +27,9 @@ use crate::status::Status;
 impl AnalysisResult for Compared {
     fn set_context(&mut self, context: &InputContext) {
         self.key_origin = context.key_origin;
+        for remedy in self.comparisons.iter_mut().flat_map(|comparison| &mut comparison.remedies) {
+            key_field::add_condition(&mut remedy.settings, context.key_origin);
+        }
     }
 
     fn status(&self) -> Status {
@@ -55,11 +59,16 @@ impl AnalysisResult for Compared {
             if self.comparisons.len() > 1 {
                 report.add_heading(&comparison.sentence);
             }
-            comparison.add_causes_and_advice(&mut report);
+            report.add_abridged(
+                |short| comparison.add_causes_and_advice(short, Remedy::summarize),
+                |full| comparison.add_causes_and_advice(full, Remedy::to_facts),
+            );
             if comparison.copartitioned == CoPartitioned::No {
                 report.add_facts(key_field::condition_fact(self.key_origin));
             }
-            comparison.add_key_table(&mut report, max_rows);
+            report.add_abridged_list(comparison.describe_example(), |list| {
+                comparison.add_key_table(list, max_rows)
+            });
 
             // After a pass, the limits of the check matter most. Otherwise they go to the details.
             if has_passed {
@@ -72,6 +81,9 @@ impl AnalysisResult for Compared {
             );
         }
         self.add_next_steps(&mut report);
+        if severity == Severity::Failure && self.comparisons.len() == 1 {
+            report.abridge_next_steps();
+        }
 
         report.start_details();
         for topic in &self.topics {
@@ -189,9 +201,9 @@ impl Compared {
     fn add_next_steps(&self, report: &mut Report) {
         let Some((one, others)) = self.topics.split_first() else { return };
         for (other, comparison) in others.iter().zip(&self.comparisons) {
+            comparison.add_remedy_step(report, one, other);
             comparison.add_topic_steps(report, one, other, |key| &key.one_lies_on);
             comparison.add_topic_steps(report, other, one, |key| &key.other_lies_on);
-            comparison.add_remedy_step(report, one, other);
             comparison.add_probe_step(report, one, other);
         }
     }
@@ -208,13 +220,16 @@ impl Comparison {
         partitions_in_topic: fn(&DifferentKey) -> &[u32],
     ) {
         let ComparedTopic { name, cli_arguments, .. } = topic;
-        if self.all_different_keys().any(|key| partitions_in_topic(key).len() > 1) {
-            let purpose = format!("list the keys of {name} that are on more than one partition");
-            report.add_next_step(purpose, format!("split-keys {cli_arguments}"));
-        }
         if topic.verdict == Verdict::Mixture || !topic.remarks.is_empty() {
             let purpose = format!("find out which partitioners wrote {name}");
             report.add_next_step(purpose, format!("identify {cli_arguments}"));
+        }
+        if self.all_different_keys().any(|key| partitions_in_topic(key).len() > 1) {
+            let purpose = format!("list the keys of {name} that are on more than one partition");
+            report.add_next_step(
+                purpose,
+                format!("split-keys {cli_arguments} --top {}", defaults::TOP),
+            );
         }
 
         // With a remedy, the step of `add_remedy_step` already includes the new partition count.
@@ -258,7 +273,11 @@ impl Comparison {
     }
 
     /// Adds the reasons why the topics are not co-partitioned, and the steps that repair them.
-    fn add_causes_and_advice(&self, report: &mut Report) {
+    fn add_causes_and_advice(
+        &self,
+        report: &mut Report,
+        describe_remedy: fn(&Remedy) -> Vec<(String, String)>,
+    ) {
         // Shared keys on different partitions are the consequence of the other checks, not a cause.
         let causes = self.failed_checks().filter(|check| check.check != Checked::SharedKeys);
         let mut facts: Vec<(String, String)> =
@@ -286,10 +305,19 @@ impl Comparison {
 
         // The settings come last. A user who applied them before copying would send a key's new
         // records to another partition than its old ones.
-        facts.extend(self.easiest_remedy().into_iter().flat_map(Remedy::to_facts));
+        facts.extend(self.easiest_remedy().into_iter().flat_map(describe_remedy));
         if !facts.is_empty() {
             report.add_block(ReportBlock::Facts(facts));
         }
+    }
+
+    /// Says where the first of the keys whose partitions differ is in each topic.
+    fn describe_example(&self) -> Option<String> {
+        let DifferentKey { key, one_lies_on, other_lies_on, .. } =
+            self.all_different_keys().next()?;
+        let key = truncate_for_display(key.to_text());
+        let [one, other] = [one_lies_on, other_lies_on].map(|list| format_partitions(list));
+        Some(format!("{key} is on {one} in {}, but on {other} in {}", self.one, self.other))
     }
 
     /// Adds a table of the keys whose partitions differ, with a column for each topic.

@@ -15,7 +15,7 @@ use super::component_tables::{
 };
 use super::summary::format_odds;
 use super::{Identified, RecordCounts};
-use crate::advice::{describe_notices, format_history_argument};
+use crate::advice::{describe_notices, format_history_argument, key_field};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::clients::{
     clients_using, common_client_names, explain_constant_partition, explain_empty_key_skew,
@@ -45,6 +45,9 @@ pub(crate) fn partition_count_hint(stated_count: u32, fitting_count: u32, topic:
 impl AnalysisResult for Identified {
     fn set_context(&mut self, context: &InputContext) {
         self.advice.set_context(context.clone());
+        for fix in &mut self.identification.fixes {
+            key_field::add_condition(&mut fix.settings, context.key_origin);
+        }
     }
 
     fn status(&self) -> Status {
@@ -64,7 +67,12 @@ impl AnalysisResult for Identified {
                 value that was sent as text";
             report.add_facts([("check", check.into())]);
         }
-        if !is_table_a_detail {
+        if (self.advice.has_steps() || !self.advice.fixes.is_empty()) && !self.lists_all {
+            report.add_abridged(
+                |short| self.add_short_component_table(short),
+                |full| self.add_component_table(full),
+            );
+        } else if !is_table_a_detail {
             self.add_component_table(&mut report);
         }
 
@@ -77,11 +85,7 @@ impl AnalysisResult for Identified {
         add_label_chart(&mut report, inference);
 
         self.advice.add_to_report(health, "identify", &mut report);
-        if !self.advice.has_steps() {
-            for fix in &self.advice.fixes {
-                report.add_block(ReportBlock::Facts(fix.to_facts()));
-            }
-        }
+        self.advice.add_optional_fixes(&mut report);
         add_distinguishing_keys(&mut report, inference);
         if self.shows_offsets_first {
             add_count_changes(&mut report, inference);
@@ -188,7 +192,7 @@ impl Identified {
         } else if self.is_growth_harmless() {
             headline += "; no key has two records, so none is split";
         }
-        headline += &health.key_forms.headline_suffix();
+        headline.insert_str(0, &self.fault_prefix());
         if let Some(finding) = health.finding(FindingKind::KeysStopped) {
             headline += &format!("; no record has had a key since {}", format_time(finding.since));
         }
@@ -211,6 +215,24 @@ impl Identified {
             }
         }
         headline
+    }
+
+    /// Returns the start of the headline for a faulty topic whose verdict alone sounds healthy.
+    fn fault_prefix(&self) -> String {
+        let key_faults = self.health.key_forms.headline_prefix();
+        let inference = &self.inference;
+        let is_verdict_a_fault = inference.tool.is_none()
+            && self.health.dead_letter_topic.is_none()
+            && matches!(
+                inference.verdict,
+                Verdict::Mixture | Verdict::KeysIgnored | Verdict::RoundRobin | Verdict::None
+            );
+        match self.health.findings().iter().find(|finding| finding.is_fault()) {
+            Some(fault) if key_faults.is_empty() && !is_verdict_a_fault => {
+                format!("fault: {}; ", fault.kind.to_scan_finding().label())
+            }
+            _ => key_faults,
+        }
     }
 
     /// Returns whether the topic deserves attention even if it passes.
@@ -335,13 +357,27 @@ impl Identified {
         }
     }
 
-    /// Adds a table with a row for each rule that explains a component, and one for the residual.
-    fn add_component_table(&self, report: &mut Report) {
-        let inference = &self.inference;
-        if inference.components.is_empty() {
+    /// Adds the table of components without their clients. It is left out if the headline names the
+    /// only component, or if the chart of labels shows who wrote what.
+    fn add_short_component_table(&self, report: &mut Report) {
+        let mut table = self.build_component_table();
+        if table.rows.len() < 2 || self.inference.records_by_label.values().any(|count| *count > 0)
+        {
             return;
         }
+        table.columns.pop();
+        for row in &mut table.rows {
+            if let TableRow::Cells(cells) = row {
+                cells.pop();
+            }
+        }
+        report.add_block(ReportBlock::Table(table));
+    }
 
+    /// Returns a table with a row for each rule that explains a component, and one for the residual.
+    /// Its last column has the clients.
+    fn build_component_table(&self) -> Table {
+        let inference = &self.inference;
         let has_residual = inference.unexplained_share > 0.0;
         let mut spans = inference.components.iter().flat_map(|component| &component.spans);
         let shows_times = (inference.components.len() > 1 || has_residual)
@@ -359,16 +395,25 @@ impl Identified {
         columns.push(TableColumn::text("clients"));
 
         let mut rows = self.component_rows(shows_times);
-        let candidate_count: usize =
-            inference.components.iter().map(|component| component.candidates.len()).sum();
-        let hidden = candidate_count - rows.len();
         if has_residual {
             let mut cells = self.residual_cells(shows_times);
             cells.resize(columns.len(), String::new());
             rows.push(TableRow::Cells(cells));
         }
-        report.add_block(ReportBlock::Table(Table { columns, rows }));
+        Table { columns, rows }
+    }
 
+    /// Adds the table of components, and says which other rules match.
+    fn add_component_table(&self, report: &mut Report) {
+        let inference = &self.inference;
+        if inference.components.is_empty() {
+            return;
+        }
+        report.add_block(ReportBlock::Table(self.build_component_table()));
+
+        let count_hidden =
+            |component: &Part| component.candidates.len() - self.listed_candidates(component).len();
+        let hidden: usize = inference.components.iter().map(count_hidden).sum();
         if hidden > 0 {
             report.add_paragraph(format!(
                 "Rules of old clients or custom code also match ({hidden} more): add --all to see \
@@ -491,7 +536,7 @@ impl Identified {
         report.add_facts(std::iter::once(skew).chain(explanation.into_iter().flatten()));
     }
 
-    /// Suggests follow-up commands.
+    /// Suggests follow-up commands, the most useful first.
     fn add_next_steps(&self, report: &mut Report) {
         let inference = &self.inference;
         // `two_encodings` lists the ids that are serialized in two forms.
@@ -501,9 +546,6 @@ impl Identified {
         // A dead-letter topic keeps the partitions of its sources, so its producers need no change.
         if self.keeps_source_partitions {
             return;
-        }
-        if inference.split_key_count > 0 {
-            report.add_next_step("list the keys that are on more than one partition", "split-keys");
         }
         if inference.sole_custom_formula().is_some() {
             report.add_next_step(UNNAMED_FORMULA_HINT, "split-keys");
@@ -536,6 +578,12 @@ impl Identified {
         let has_harmless_heartbeats = inference.residual.are_heartbeats && !self.advice.has_steps();
         if !producers_agree && !has_harmless_heartbeats {
             self.add_steps_for_conflict(report);
+        }
+        if inference.split_key_count > 0 {
+            report.add_next_step(
+                "list the keys that are on more than one partition",
+                format!("split-keys --top {}", defaults::TOP),
+            );
         }
     }
 

@@ -332,10 +332,16 @@ impl Inference {
         // The second value says whether there is a residual.
         let mut text = match (groups.as_slice(), self.unexplained_share > 0.0) {
             ([only], false) => {
-                format!(
-                    "matches {}",
-                    only.first().map(|component| component.describe_clients()).unwrap_or_default()
-                )
+                // The partitioner comes last, so that the sentence does not open like a healthy one.
+                let clients =
+                    only.first().map(|component| component.describe_clients()).unwrap_or_default();
+                let counts = self
+                    .describe_partition_counts()
+                    .unwrap_or_else(|| "the records were placed in several ways".into());
+                return format!(
+                    "{counts}{}; the partitioner is {clients}",
+                    self.split_keys_suffix()
+                );
             }
             ([_], true) => format!("one partitioner was identified: {shares}"),
             _ => {
@@ -352,11 +358,12 @@ impl Inference {
             text +=
                 &format!("; an upgrade of {client} to {version} or later would also explain this");
         }
-        text + &self.partition_count_suffix() + &self.split_keys_suffix()
+        text.extend(self.describe_partition_counts().map(|counts| format!("; {counts}")));
+        text + &self.split_keys_suffix()
     }
 
     /// Describes the partition counts of a mixture's components, unless all use the current count.
-    fn partition_count_suffix(&self) -> String {
+    fn describe_partition_counts(&self) -> Option<String> {
         let partition_count = self.partition_count.get();
         // A stale component comes from a producer that used an old count long after others used a
         // larger one.
@@ -370,35 +377,36 @@ impl Inference {
                 format!(" ({})", format_percent(stale.share))
             };
             let used = if stale.since.is_some() { "began to use" } else { "kept using" };
-            return format!(
-                "; a producer{share} {used} {old} partitions instead of {partition_count}"
-            );
+            return Some(format!(
+                "a producer{share} {used} {old} partitions instead of {partition_count}"
+            ));
         }
 
         let counts = self.partition_counts();
         match counts.as_slice() {
-            [count] if *count == partition_count => return String::new(),
+            [count] if *count == partition_count => return None,
             [count] => {
-                return format!(
-                    "; keys are hashed over {count} of the {partition_count} partitions"
-                );
+                return Some(format!(
+                    "keys are hashed over {count} of the {partition_count} partitions"
+                ));
             }
             _ => {}
         }
 
         let counts: Vec<String> = counts.iter().map(ToString::to_string).collect();
         if !self.is_growth_confirmed() {
-            return format!(
-                ", with {} partitions; cannot tell whether the topic grew or a producer has an old count",
+            return Some(format!(
+                "keys were placed with {} partitions; cannot tell whether the topic grew or \
+                 a producer has an old count",
                 counts.join(" and ")
-            );
+            ));
         }
-        let mut text = format!("; the topic grew: first {} partitions", counts.join(", then "));
+        let mut text = format!("the topic grew: first {} partitions", counts.join(", then "));
         if self.components.iter().all(|component| component.partition_count != self.partition_count)
         {
             text += &format!(", now {partition_count}");
         }
-        text
+        Some(text)
     }
 
     fn split_keys_suffix(&self) -> String {

@@ -57,7 +57,11 @@ impl AnalysisResult for Plan {
         let severity = Severity::from_status(self.status(), has_notice);
 
         let mut report = Report::new(title, sentence.clone(), severity).with_subject(name);
-        report.add_facts(self.summary_facts().into_iter().chain(self.caution_fact()));
+        let facts = |suffix| self.summary_facts().into_iter().chain(self.caution_fact(suffix));
+        report.add_abridged(
+            |short| short.add_facts(facts(". Add --details to see the steps")),
+            |full| full.add_facts(facts("")),
+        );
 
         report.start_details();
         for Checklist { topic, instructions, .. } in checklists {
@@ -190,7 +194,7 @@ impl Plan {
     }
 
     /// Returns the warning that a reader who skips the checklists must still see.
-    fn caution_fact(&self) -> Option<Fact> {
+    fn caution_fact(&self, suffix: &str) -> Option<Fact> {
         let PlanTotals { from, to, checklists, .. } = &self.totals;
         if checklists.is_empty() {
             return None;
@@ -203,7 +207,7 @@ impl Plan {
              change a topic that is joined, compacted or read by Kafka Streams: copy it to a new \
              one"
         };
-        Some(("warning", format!("{risk}. Add --details to see the steps")))
+        Some(("warning", format!("{risk}{suffix}")))
     }
 
     /// Suggests the command that answers what this plan leaves open.

@@ -51,7 +51,10 @@ impl AnalysisResult for Scan {
         let listed = [faults, notices].concat();
         add_problem_notes(&mut report, &listed);
         self.add_unread_table(&mut report, max_rows);
-        report.add_facts(self.summary_facts());
+        report.add_abridged(
+            |short| short.add_facts(self.summary_facts(": see --details")),
+            |full| full.add_facts(self.summary_facts("")),
+        );
         if let Some(command) = listed.first().and_then(|worst| worst.next.clone()) {
             report.add_paragraph("To see the cause and the repair steps for the first topic, run:");
             report.add_block(ReportBlock::Code(command));
@@ -198,7 +201,8 @@ impl Scan {
     }
 
     /// Returns labeled lines that count the topics that are not listed, and say what was read.
-    fn summary_facts(&self) -> Vec<(&'static str, String)> {
+    /// `hints_suffix` says where to find the hints about joins.
+    fn summary_facts(&self, hints_suffix: &str) -> Vec<(&'static str, String)> {
         let ScanTotals { healthy, undecided, .. } = self.totals;
         if self.topics.len() == self.totals.unread {
             return Vec::new();
@@ -220,7 +224,7 @@ impl Scan {
             facts.push((
                 "joins",
                 format!(
-                    "{hints} on topics that share keys but are not co-partitioned: see --details"
+                    "{hints} on topics that share keys but are not co-partitioned{hints_suffix}"
                 ),
             ));
         }

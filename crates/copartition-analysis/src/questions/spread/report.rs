@@ -20,8 +20,8 @@ use super::{skew_cause, statistics};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::report::{
     Bar, BarChart, CheckItem, MAX_SHOWN_KEYS, MAX_SHOWN_PARTITIONS, Report, ReportBlock, Severity,
-    TableColumn, TableRow, add_partition_chart, format_partitions, format_percent, shell_quote,
-    truncate_chars,
+    TableColumn, TableRow, add_busiest_partitions, add_partition_chart, format_partitions,
+    format_percent, shell_quote, truncate_chars,
 };
 use crate::status::Status;
 
@@ -56,7 +56,7 @@ impl AnalysisResult for Spread {
         if !self.is_partial {
             report.add_facts(skew_cause::explain_skew(self));
         }
-        add_partition_chart(&mut report, &records, self.totals.partitions.into());
+        add_load_chart(&mut report, &records, self.totals.partitions.into());
         self.add_hot_key_chart(&mut report);
         self.add_next_step(&mut report);
 
@@ -95,6 +95,26 @@ impl AnalysisResult for Spread {
         });
         CsvTable::new(["partition", "records", "share", "keys"], rows)
     }
+}
+
+/// Adds the records per partition. If all bars would push a problem off the screen, a terminal
+/// prints only the longest.
+fn add_load_chart(report: &mut Report, records: &[u64], partition_count: u64) {
+    const MAX_UNABRIDGED_BARS: usize = 12;
+    const ABRIDGED_BARS: usize = 6;
+
+    let add_all = |report: &mut Report| add_partition_chart(report, records, partition_count);
+    let has_problem = matches!(report.severity(), Severity::Notice | Severity::Failure);
+    if !has_problem || records.len() <= MAX_UNABRIDGED_BARS {
+        return add_all(report);
+    }
+    let add_busiest = |report: &mut Report| {
+        add_busiest_partitions(report, records, partition_count, ABRIDGED_BARS);
+        report.add_paragraph(format!(
+            "These are the busiest of {partition_count} partitions. Add --details to see all."
+        ));
+    };
+    report.add_abridged(add_busiest, add_all);
 }
 
 impl Spread {

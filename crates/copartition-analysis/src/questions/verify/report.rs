@@ -7,6 +7,7 @@
 //! partitions. `forwarded_records` counts the dead letters on their source partition.
 
 use super::{Mismatch, Verified, VerifiedTotals};
+use crate::advice::key_field;
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::health::{CheckCommand, FindingKind};
 use crate::inference::Verdict;
@@ -22,6 +23,10 @@ use crate::status::Status;
 impl AnalysisResult for Verified {
     fn set_context(&mut self, context: &InputContext) {
         self.advice.set_context(context.clone());
+        let other_fixes = self.elsewhere.iter_mut().flat_map(|elsewhere| &mut elsewhere.fixes);
+        for fix in self.fixes.iter_mut().chain(other_fixes) {
+            key_field::add_condition(&mut fix.settings, context.key_origin);
+        }
     }
 
     fn status(&self) -> Status {
