@@ -22,7 +22,8 @@ use crate::tombstones;
 /// found.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-#[command(mut_arg("top", |arg| arg.help("The maximum number of records to list in the table")))]
+#[command(mut_arg("top", |arg| arg
+    .help("The maximum number of records to list in the table [default: 10]")))]
 #[command(mut_arg("key", |arg| arg.required_unless_present("tombstones")))]
 pub(crate) struct FindArgs {
     #[command(flatten)]

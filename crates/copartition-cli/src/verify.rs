@@ -31,8 +31,8 @@ const KEY_OVERHEAD_BYTES: usize = 64;
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("details", |arg| arg.help(REPAIR_DETAILS_HELP)))]
 #[command(mut_arg("top", |arg| arg
-    .help("The maximum number of misplaced records to list. With --format csv or ndjson, the \
-           default is 1000000")
+    .help("The maximum number of misplaced records to list \
+           [default: 10, or 1000000 with --format csv or ndjson]")
     .default_value_ifs(["csv", "ndjson"].map(|format| ("format", format, "1000000")))))]
 pub(crate) struct VerifyArgs {
     #[command(flatten)]
