@@ -346,8 +346,12 @@ impl TextWriter {
                 if !text.is_empty() {
                     self.write_wrapped(&format!("  {heading}: "), text);
                 }
-            } else {
+            } else if layout.last_column_start() + MIN_TEXT_WIDTH <= self.options.width {
                 self.write_wrapped(&(leading + GAP), text);
+            } else {
+                // The other cells leave too little room, so the text starts on the next line.
+                self.write_truncated("", &leading);
+                self.write_wrapped("  ", text);
             }
         } else {
             self.write_truncated("", &line);
@@ -359,7 +363,7 @@ impl TextWriter {
 struct TableLayout<'a> {
     columns: &'a [TableColumn],
     widths: Vec<usize>,
-    /// The heading of a last column of text for which the others leave too little room. Each of its
+    /// The heading of a last column of text, if the header has no room for it. Each of the column's
     /// cells goes below its row, with the heading as a label.
     folded_heading: Option<&'a str>,
 }
@@ -385,9 +389,8 @@ impl<'a> TableLayout<'a> {
         }
 
         let mut layout = Self { columns: &table.columns, widths, folded_heading: None };
-        if let Some((TableColumn::Text(heading), &width)) =
-            table.columns.last().zip(layout.widths.last())
-            && layout.last_column_start() + width.min(MIN_TEXT_WIDTH) > terminal_width
+        if let Some(TableColumn::Text(heading)) = table.columns.last()
+            && layout.last_column_start() + display_width(heading) > terminal_width
         {
             layout.folded_heading = Some(heading);
         }
