@@ -179,7 +179,7 @@ pub(crate) struct KeyFormFindings {
     /// `has_unchecked_schemas` is set.
     pub(crate) has_unchecked_ids: bool,
     /// Whether there are too many schema ids to compare the keys of each with all others.
-    has_unchecked_schemas: bool,
+    pub(crate) has_unchecked_schemas: bool,
     /// Whether the inner keys were counted among a sample of the keys.
     pub(crate) are_inner_keys_sampled: bool,
 }

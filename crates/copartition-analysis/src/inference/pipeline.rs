@@ -78,16 +78,16 @@ fn infer_from_check(
     let checked_records: u64 = observations.iter().map(|observation| observation.records).sum();
     if checked_records < observed.keyed_record_count() {
         inference.has_all_exceptions = false;
-        inference.are_shares_sampled = true;
+        inference.are_shares_estimated = true;
         return inference;
     }
 
     let rules: Vec<_> = inference.components.iter().filter_map(Part::to_proposal).collect();
     inference.has_all_exceptions = check.has_all_exceptions_to(&rules);
-    inference.are_shares_sampled |= !inference.has_all_exceptions
+    inference.are_shares_estimated |= !inference.has_all_exceptions
         && !rules.iter().all(|rule| check.has_checked_all_against(rule));
     // Records that fit several rules are divided among them by an estimate.
-    inference.are_shares_sampled |= inference.verdict == Verdict::Mixture
+    inference.are_shares_estimated |= inference.verdict == Verdict::Mixture
         && inference.components.iter().any(|component| {
             component.records + count_unexplained_by(component, &observations) != checked_records
         });
@@ -196,7 +196,7 @@ fn new_inference(observed: &ObservedTopic, observations: &[&Observation<'_>]) ->
         custom_formula: None,
         tool: None,
         is_sampled: observed.is_only_sample_counted(),
-        are_shares_sampled: observed.is_only_sample_counted(),
+        are_shares_estimated: observed.is_only_sample_counted(),
         partial_fit: None,
         observation_window: observed.observation_window(),
         residual: Residual::default(),

@@ -71,7 +71,7 @@ pub(crate) struct Inference {
     pub(crate) is_sampled: bool,
     /// Whether the shares of a large topic are estimates, because not every record was checked
     /// against the components, or because some records fit several.
-    pub(crate) are_shares_sampled: bool,
+    pub(crate) are_shares_estimated: bool,
     /// The description and the share of a client that explains too few records to be a component.
     pub(crate) partial_fit: Option<(String, f64)>,
     /// The time that the keyed records cover, or `None` if they have no timestamps.

@@ -366,7 +366,8 @@ fn twenty_wrong_records_among_100_000_keys_are_found() -> TestResult {
     let found = analysis.finish()?.identification;
     assert_eq!(
         found.sentence,
-        "two partitioners wrote this topic: java (murmur2) over 99.9%, librdkafka (crc32) under 0.1%"
+        "two partitioners wrote this topic: java (murmur2) over 99.9%, librdkafka (crc32) under \
+         0.1% (estimated)"
     );
 
     // Both rules agree on some of the 20 keys, so those count for the majority.

@@ -83,7 +83,7 @@ impl Identification {
             keys: inference.key_count,
             split_keys: inference.split_key_count,
             keys_estimated: inference.are_key_counts_estimated,
-            shares_estimated: inference.are_shares_sampled,
+            shares_estimated: inference.are_shares_estimated,
             chance: inference.p_value,
             unexplained_share: inference.unexplained_share,
             parts: inference.components,

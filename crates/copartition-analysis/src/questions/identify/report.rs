@@ -383,7 +383,8 @@ impl Identified {
         let shows_times = (inference.components.len() > 1 || has_residual)
             && spans.any(|span| span.first.timestamp.is_some());
 
-        let share_heading = if inference.are_shares_sampled { "estimated share" } else { "share" };
+        let share_heading =
+            if inference.are_shares_estimated { "estimated share" } else { "share" };
         let mut columns = vec![
             TableColumn::text("rule"),
             TableColumn::number("records"),

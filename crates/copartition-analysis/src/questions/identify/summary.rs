@@ -328,7 +328,7 @@ impl Inference {
             ))
         });
         let shares = shares.collect::<Vec<_>>().join(", ")
-            + if self.are_shares_sampled { " in a sample" } else { "" };
+            + if self.are_shares_estimated { " (estimated)" } else { "" };
         // The second value says whether there is a residual.
         let mut text = match (groups.as_slice(), self.unexplained_share > 0.0) {
             ([only], false) => {
