@@ -331,7 +331,9 @@ impl Advisor<'_> {
     /// Returns the most specific clue about the producers whose partitioner is unknown.
     fn best_clue(&self) -> ProducerClue {
         let Inference { residual, tool, .. } = self.inference;
-        if self.producers.verdict == Verdict::NoKeys && !self.producers.is_sampled {
+        // Keys that are too long to hash give the verdict `NoKeys` too.
+        let has_seen_all_keys = !self.producers.is_sampled && self.producers.has_all_exceptions;
+        if self.producers.verdict == Verdict::NoKeys && has_seen_all_keys {
             ProducerClue::EmptyKeys
         } else if let Some(hint) = tool.as_ref().and_then(Tool::setting_hint) {
             ProducerClue::Tool(hint)
