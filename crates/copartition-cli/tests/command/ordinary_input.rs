@@ -49,6 +49,12 @@ fn ids_that_became_floats_get_a_warning() {
 }
 
 #[test]
+fn a_missing_id_does_not_hide_the_notation_of_the_others() {
+    let table = format!("id,partition\n,3\n{}", orders("b'KEY',PART"));
+    assert_says("identify - -n 12 --key-field id", &table, "matches java (murmur2) for all", true);
+}
+
+#[test]
 fn a_number_is_a_time_in_a_field_that_is_named_like_one() {
     for (name, first, is_time) in [
         ("account", 1_200_000_000_u64, false),

@@ -133,6 +133,10 @@ impl KeyNotation {
         text: &[u8],
         key: &mut Vec<u8>,
     ) -> Result<(), copartition::Error> {
+        // A table has an empty field for a missing value, whatever the notation of the others.
+        if text.is_empty() {
+            return Ok(());
+        }
         let inner = self.delimiters.iter().find_map(|(before, after)| {
             text.strip_prefix(before.as_bytes())?.strip_suffix(after.as_bytes())
         });
