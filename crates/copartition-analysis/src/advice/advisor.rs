@@ -71,9 +71,11 @@ impl Advisor<'_> {
             Some(remedy) => self.build_repair(special_remedy.unwrap_or(remedy), &fixes),
             None => Repair::default(),
         };
+        let activities = fixes.iter().filter_map(|fix| self.inference.rule_activity(fix.rule));
         Advice {
             target_partitioner: self.target,
             repair,
+            last_misplaced: activities.map(|activity| activity.period.last).max(),
             moved_keys: self.count_moved_keys(&fixes),
             fixes,
             ..Advice::default()

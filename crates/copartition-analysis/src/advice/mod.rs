@@ -60,6 +60,8 @@ pub(crate) struct Advice {
     pub(crate) fixes: Vec<Fix>,
     /// How many keys that are not split yet would move to another partition with these settings.
     pub(crate) moved_keys: KeyEstimate,
+    /// The time of the newest record of the producers that `fixes` change, if it is known.
+    last_misplaced: Option<i64>,
     /// What the steps need to know about the input.
     context: InputContext,
     repair: Repair,

@@ -171,7 +171,7 @@ impl TopicMigration {
     fn raise_delete_retention(&self, settings: &TopicSettings) -> Instruction {
         let condition = if self.is_compacted.is_none() { "if compacted, " } else { "" };
         let retention = describe_delete_retention(settings);
-        let warning = format!("{condition}start now: tombstones expire after {retention}");
+        let warning = format!("{condition}copy now: tombstones expire after {retention}");
         self.if_compacted(
             "Raise delete.retention.ms above the time that the migration will take. This protects \
              only new tombstones.",

@@ -113,7 +113,7 @@ pub(super) fn match_unknown_producers(clue: &ProducerClue, target: Option<&str>)
         }
         ProducerClue::Nothing => String::from(
             " Look for an explicit partition, Flink's fixed partitions, another partition \
-             count, or a custom partitioner.",
+             count, or a random or custom partitioner.",
         ),
     };
 

@@ -14,7 +14,7 @@ impl Advice {
     /// Says what is wrong and since when, what to change, whether the topic must be moved, and
     /// what can do harm.
     pub(super) fn summarize(&self, health: &Health, steps: &[Instruction]) -> Facts {
-        let mut facts = summarize_faults(health);
+        let mut facts = summarize_faults(health, self.last_misplaced);
         if self.repair.is_optional {
             facts.push((
                 "note",
@@ -69,7 +69,7 @@ fn collect_lines(steps: &[Instruction], role: SummaryRole, label: &'static str) 
 }
 
 /// Describes the harm and the period of the most urgent fault, and the deletes that failed.
-fn summarize_faults(health: &Health) -> Facts {
+fn summarize_faults(health: &Health, last_misplaced: Option<i64>) -> Facts {
     let faults = distinct_faults(health);
     let Some(worst) = faults.first() else {
         // A topic without faults gets steps only if it does not match the expected partitioner.
@@ -79,7 +79,13 @@ fn summarize_faults(health: &Health) -> Facts {
 
     let mut facts = Facts::from_iter(summarize_harm(worst.kind).map(|harm| ("fault", harm.into())));
     facts.extend(missed_deletes(health).into_iter().map(|(outcome, _)| ("", outcome)));
-    if let Some(mut period) = describe_period(worst, health) {
+
+    // A conflict ends when either side pauses, but the user asks about the side that must change.
+    let mut worst = **worst;
+    if worst.kind == FindingKind::TwoPartitioners {
+        worst.last_seen = worst.last_seen.max(last_misplaced);
+    }
+    if let Some(mut period) = describe_period(&worst, health) {
         if faults.len() > 1 {
             period = format!("{} {period}", describe_cause(worst.kind));
         }

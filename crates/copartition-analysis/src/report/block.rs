@@ -100,6 +100,21 @@ pub(crate) struct Table {
     pub(crate) rows: Vec<TableRow>,
 }
 
+impl Table {
+    /// Returns a copy with only the columns whose index is selected.
+    pub(super) fn select_columns(&self, is_selected: impl Fn(usize) -> bool) -> Self {
+        let indexes = || (0..self.columns.len()).filter(|index| is_selected(*index));
+        let mut rows = self.rows.clone();
+        for row in &mut rows {
+            if let TableRow::Cells(cells) = row {
+                *cells = indexes().filter_map(|index| cells.get(index).cloned()).collect();
+            }
+        }
+        let columns = indexes().filter_map(|index| self.columns.get(index).cloned()).collect();
+        Self { columns, rows }
+    }
+}
+
 /// A column's heading. The variant determines how its cells are laid out.
 #[derive(Clone, Debug)]
 pub(crate) enum TableColumn {

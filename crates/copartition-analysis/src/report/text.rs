@@ -291,6 +291,13 @@ impl TextWriter {
 
     fn write_table(&mut self, table: &Table) {
         let layout = TableLayout::new(table, self.options.width);
+        if let Some(index) = layout.first_overflowing_column(self.options.width) {
+            self.write_table(&table.select_columns(|column| column < index));
+            self.output.push('\n');
+            self.write_table(&table.select_columns(|column| column == 0 || column >= index));
+            return;
+        }
+
         // If two topic names would be shortened to the same text, each is printed in full, on a
         // line above the other cells of its row.
         let short_names: Vec<String> =
@@ -395,6 +402,21 @@ impl<'a> TableLayout<'a> {
             layout.folded_heading = Some(heading);
         }
         layout
+    }
+
+    /// Returns the first column that does not fit, if the table has a name and then figures in each
+    /// row. Figures can neither wrap nor be cut, so they continue in a second table.
+    fn first_overflowing_column(&self, terminal_width: usize) -> Option<usize> {
+        let [TableColumn::Text(_) | TableColumn::Key(_), .., TableColumn::Number(_)] = self.columns
+        else {
+            return None;
+        };
+        let mut end = 0;
+        let index = self.widths.iter().position(|width| {
+            end += width + GAP.len();
+            end - GAP.len() > terminal_width
+        })?;
+        (index > 1).then_some(index)
     }
 
     /// Pads each cell to the width of its column, and joins the cells into a line.

@@ -100,6 +100,16 @@ fn the_first_screen_says_who_since_when_and_what_to_set() -> TestResult {
 }
 
 #[test]
+fn a_wrong_producer_that_wrote_last_is_not_called_silent() -> TestResult {
+    let history = History::new([JAVA.days(0..20), LIBRDKAFKA.days(20..TODAY)]);
+    let screen = collapse_whitespace(&commands::verify(&history.to_topic()?)?.screen);
+    assert_contains(&screen, "make the librdkafka producers match java");
+    assert_contains(&screen, "last seen: ");
+    assert_not_contains(&screen, "days before the newest record");
+    Ok(())
+}
+
+#[test]
 fn the_repair_in_place_comes_first_unless_the_topic_is_compacted() -> TestResult {
     let history = History::new([JAVA, LIBRDKAFKA]);
     let plain = identify(&history)?;

@@ -406,10 +406,7 @@ fn an_id_as_text_and_as_a_long_is_two_keys() -> TestResult {
     let found = find_split_keys(&observed, &KeyDisplay::default()).to_report("orders", 10);
     assert_eq!(
         (found.headline(), found.severity()),
-        (
-            "100 ids are written in two ways; each key is on one partition (400 keys checked)",
-            Severity::Failure
-        )
+        ("100 ids are written in two ways; 400 keys checked", Severity::Failure)
     );
     Ok(())
 }

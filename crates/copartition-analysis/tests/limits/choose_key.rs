@@ -1,7 +1,8 @@
 //! Tests the limits of `choose-key`.
 
 use copartition_analysis::records::push_event_field;
-use copartition_analysis::{ChooseKeyOptions, KeyChoice, KeyVerdict, PossibleKey};
+use copartition_analysis::report::TerminalOptions;
+use copartition_analysis::{AnalysisResult, ChooseKeyOptions, KeyChoice, KeyVerdict, PossibleKey};
 
 use super::{Row, TestResult, analyze, count, report_text};
 
@@ -195,6 +196,19 @@ fn an_entity_is_guessed_from_more_ids_than_fit_in_16_mib() -> TestResult {
         let choice = search((0..2 * customers).map(|index| event(index, 2, &customer(index))))?;
         assert_eq!(choice.entity.as_deref(), Some("customer"));
         assert_eq!(choice.sampled_entities.is_some(), is_sampled);
+    }
+    Ok(())
+}
+
+#[test]
+fn figures_beyond_the_width_of_the_terminal_continue_in_a_second_table() -> TestResult {
+    let customer = |index| [("paying_customer_id", format!("c{}", index % 200))];
+    let choice = search((0..1000).map(|index| event(index, 2, &customer(index))))?;
+    for (width, tables) in [(120, 2), (80, 3)] {
+        let terminal = TerminalOptions { width, has_color: false, show_details: false };
+        let text = choice.to_report("events", 10).to_text(terminal);
+        assert!(text.contains("splits paying_customer_id") && !text.contains('…'), "{text}");
+        assert_eq!(text.matches("\nkey ").count(), tables, "{text}");
     }
     Ok(())
 }

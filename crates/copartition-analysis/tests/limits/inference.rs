@@ -1,9 +1,10 @@
 //! Tests the limits of `identify`'s search for partitioners, other than its sample of the keys.
 
 use copartition_analysis::limits::MAX_HASHED_KEY_BYTES;
+use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{AnalysisResult, Identified, Status};
 
-use super::{Row, TestResult, identify, place, user_keys};
+use super::{Row, TestResult, identify, place, report_text, user_keys};
 
 /// Returns the partition count of each explanation, in ascending order.
 fn explained_counts(identified: &Identified) -> Vec<u32> {
@@ -79,6 +80,27 @@ fn labels_beyond_the_first_1000_keep_their_records() -> TestResult {
         let records_by_label = identify(12, rows)?.identification.labels;
         assert_eq!(records_by_label.values().sum::<u64>(), labels);
         assert_eq!(records_by_label.get("(others)"), others);
+    }
+    Ok(())
+}
+
+#[test]
+fn a_small_wrong_service_is_charted_among_more_than_48_labels() -> TestResult {
+    for services in [3, 47, 100] {
+        let mut rows = Vec::new();
+        for service in 0..=services {
+            let (rule, keys) = if service == services { ("crc32", 30) } else { ("murmur2", 40) };
+            let label = Some(format!("{rule}-service-{service}"));
+            let placed = place(rule, 12, user_keys(0..keys))?;
+            rows.extend(placed.into_iter().map(|row| Row { label: label.clone(), ..row }));
+        }
+        let identified = identify(12, rows)?;
+        assert!(report_text(&identified).contains("crc32-service"));
+
+        let terminal = TerminalOptions { width: 80, has_color: false, show_details: false };
+        let screen = identified.to_report("records", 10).to_text(terminal);
+        assert!(screen.contains("crc32-service"), "{screen}");
+        assert_eq!(screen.contains("murmur2-service"), services == 3, "{screen}");
     }
     Ok(())
 }

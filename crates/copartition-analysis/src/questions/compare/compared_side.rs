@@ -154,7 +154,12 @@ impl<'a> ComparedSide<'a> {
                     .components
                     .iter()
                     .map(|component| describe_component(component, inference));
-                components.collect::<Vec<_>>().join(" and ")
+                let has_residual =
+                    inference.verdict == Verdict::Mixture && inference.unexplained_share > 0.0;
+                let residual = has_residual.then(|| {
+                    format!("an unknown one {}", format_percent(inference.unexplained_share))
+                });
+                components.chain(residual).collect::<Vec<_>>().join(" and ")
             }
         }
     }

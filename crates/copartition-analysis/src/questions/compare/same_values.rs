@@ -68,8 +68,8 @@ impl SameValues {
     /// Suggests how to give both topics the same key form.
     pub(super) fn advice(&self) -> Suggestion {
         Suggestion::CopyTopic(format!(
-            "copy one of the topics into a new one with the other topic's key format. After the \
-             cutover, for both topics, {}",
+            "copy one of the topics into a new one with the other topic's key format (a topic \
+             with both formats must be copied). After the cutover, for both topics, {}",
             self.0.hint()
         ))
     }

@@ -23,6 +23,9 @@ use crate::report::{
 /// The maximum number of labels, such as hours or services, in the chart. JSON has all of them.
 const MAX_SHOWN_LABELS: usize = 48;
 
+/// If more labels than this have only the main partitioner, a terminal counts them in one line.
+const MAX_UNABRIDGED_LABELS: usize = 3;
+
 /// The report's name for the records that no rule explains.
 pub(super) const NO_RULE: &str = "no known partitioner";
 
@@ -174,14 +177,7 @@ pub(super) fn add_label_chart(report: &mut Report, inference: &Inference) {
     let series = inference.components.iter().map(|component| component_name(component, inference));
     let series: Vec<String> = series.chain([NO_RULE.into()]).collect();
 
-    // Keep the labels with the most records, and show them in their natural order.
-    let mut labels: Vec<(&String, u64)> =
-        inference.records_by_label.iter().map(|(label, records)| (label, *records)).collect();
-    labels.sort_by_key(|(_, records)| Reverse(*records));
-    labels.truncate(MAX_SHOWN_LABELS);
-    labels.sort_unstable();
-
-    let rows = labels.into_iter().map(|(label, records)| {
+    let rows = inference.records_by_label.iter().map(|(label, records)| {
         let component_records = inference
             .components
             .iter()
@@ -192,9 +188,36 @@ pub(super) fn add_label_chart(report: &mut Report, inference: &Inference) {
         series_records.push(records.saturating_sub(series_records.iter().sum()));
         (truncate_for_display(label.clone()), series_records)
     });
-    report
-        .add_block(ReportBlock::StackedBarChart(StackedBarChart { series, rows: rows.collect() }));
-    report.add_omitted_count(inference.records_by_label.len(), MAX_SHOWN_LABELS, "labels");
+    let mut rows: Vec<(String, Vec<u64>)> = rows.collect();
+
+    // A small service with another partitioner matters more than a large one with the main one.
+    let count_deviating = |records: &[u64]| records.iter().skip(1).sum::<u64>();
+    rows.sort_by_key(|(_, records)| Reverse((count_deviating(records), records.first().copied())));
+    let add_first_rows = |report: &mut Report, count: usize| {
+        let mut rows: Vec<_> = rows.iter().take(count).cloned().collect();
+        rows.sort_unstable();
+        let series = series.clone();
+        report.add_block(ReportBlock::StackedBarChart(StackedBarChart { series, rows }));
+    };
+    let add_full_chart = |report: &mut Report| {
+        add_first_rows(report, MAX_SHOWN_LABELS);
+        report.add_omitted_count(rows.len(), MAX_SHOWN_LABELS, "labels");
+    };
+
+    let deviating = rows.iter().filter(|(_, records)| count_deviating(records) > 0).count();
+    let others = rows.len() - deviating;
+    if (1..=MAX_SHOWN_LABELS).contains(&deviating)
+        && others > MAX_UNABRIDGED_LABELS
+        && let Some(main) = series.first()
+    {
+        let add_short_chart = |report: &mut Report| {
+            add_first_rows(report, deviating);
+            report.add_paragraph(format!("The other {others} labels have only {main}."));
+        };
+        report.add_abridged(add_short_chart, add_full_chart);
+    } else {
+        add_full_chart(report);
+    }
 }
 
 /// Adds, for each change of the partition count, the offsets just before and after it.

@@ -343,7 +343,7 @@ impl Inference {
                     self.split_keys_suffix()
                 );
             }
-            ([_], true) => format!("one partitioner was identified: {shares}"),
+            ([_], true) => format!("only some records match a partitioner: {shares}"),
             _ => {
                 // A mixture has at least one group, and the arms above handle exactly one.
                 let words_from_two = ["two", "three", "four", "five", "six"];

@@ -98,6 +98,9 @@ impl SplitKeys {
 
         let mut headline = match (keys, split_keys) {
             (0, _) if records == 0 => "cannot tell: there are no records".into(),
+            (_, 0) if !self.health.key_forms.two_encodings.is_empty() => {
+                format!("{all_keys} checked")
+            }
             // One rule explains every record, so even keys outside the sample cannot be split.
             _ if self.totals.misplaced_records == Some(0) && !self.is_missing_keys => {
                 format!("each key is on one partition ({records} records checked)")
