@@ -6,7 +6,7 @@ use crate::error::Result;
 use crate::files::{read, write};
 use crate::process::{capture_stdout, run};
 use crate::workspace::Workspace;
-use crate::{node, npm, tools};
+use crate::{npm, tools};
 
 const GENERATED_FILE: &str = "node/runtime/binding.d.ts";
 
@@ -19,13 +19,15 @@ const GENERATOR_SCRIPT: &str = "
     process.stdout.write((await generateTypeDef(options)).dts)";
 
 /// Writes the declarations. With `check`, writes nothing and fails if the file is out of date.
-pub fn generate(workspace: &Workspace, check: bool) -> Result {
+///
+/// `build_options` are the options with which cargo builds the native module.
+pub fn generate(workspace: &Workspace, build_options: &[&str], check: bool) -> Result {
     // napi's macros record the types in this directory as they expand, so force a recompilation.
     let type_directory = workspace.target_path("napi-types");
     write(&type_directory.join("copartition-node"), "")?;
     run(workspace
         .cargo_build()
-        .args(node::native_module_options(workspace))
+        .args(build_options)
         .env("NAPI_TYPE_DEF_TMP_FOLDER", &type_directory)
         .env("NAPI_FORCE_BUILD_COPARTITION_NODE", format!("{:?}", SystemTime::now())))?;
 

@@ -4,13 +4,12 @@
 //! Java embeds the core as a WebAssembly module, and Go as source code that wasm2go translates from
 //! that module. Both files are committed, so that their users do not need Rust.
 
-use std::path::{Path, PathBuf};
-use std::sync::OnceLock;
+use std::path::Path;
 
 use crate::error::{Error, Result};
 use crate::files::{read, write};
 use crate::go;
-use crate::process::{capture_stdout, run};
+use crate::process::run;
 use crate::steps::run_step;
 use crate::tool_versions::ToolVersions;
 use crate::wasm::{self, WASM_TARGET};
@@ -34,9 +33,6 @@ func WithMemory(memory []byte) Module {
 \treturn Module{wasmMemory: wasmMemory{memory}}
 }
 ";
-
-/// The environment variable that passes [`write_native_results`]'s file to the Java and Go tests.
-pub const NATIVE_RESULTS_VARIABLE: &str = "COPARTITION_ANSWERS";
 
 /// Regenerates both files. `toolchain` is a directory with `cargo` and `rustc`, for a machine whose
 /// default toolchain lacks the WebAssembly target.
@@ -70,20 +66,4 @@ pub fn regenerate(workspace: &Workspace, toolchain: Option<&Path>) -> Result {
         let source = workspace.path(GO_SOURCE);
         write(&source, read(&source)? + GO_CONSTRUCTOR)
     })
-}
-
-/// Writes results of the natively compiled core to a file, once per run, and returns its path.
-///
-/// The Java and Go tests compare with that file, so they fail if their embedded core is out of
-/// date.
-pub fn write_native_results(workspace: &Workspace) -> Result<PathBuf> {
-    static RESULTS_FILE: OnceLock<Result<PathBuf>> = OnceLock::new();
-    let write_results = || {
-        workspace.build(&["--package", "copartition-embed", "--example", "answers"])?;
-        let mut example = workspace.command(workspace.artifact_path("examples/answers"));
-        let path = workspace.target_path("embed/answers.tsv");
-        write(&path, capture_stdout(&mut example)?)?;
-        Ok(path)
-    };
-    RESULTS_FILE.get_or_init(write_results).clone()
 }

@@ -8,7 +8,7 @@ use crate::error::{Failures, Result};
 use crate::process::run_tests;
 use crate::steps::run_step;
 use crate::workspace::Workspace;
-use crate::{binding_types, c, cli, notices, surface, virtualenv};
+use crate::{binding_types, c, cli, node, notices, surface, virtualenv};
 
 /// A description of each group of snapshot tests, with the `cargo test` arguments that select it.
 const SNAPSHOT_TESTS: [(&str, &str); 4] = [
@@ -36,7 +36,7 @@ pub fn run(workspace: &Workspace, check: bool) -> Result {
     }
     failures.record(run_step("the license notices", || notices::generate(workspace, check)));
     failures.record(run_step("the types of the native module for Node.js", || {
-        binding_types::generate(workspace, check)
+        binding_types::generate(workspace, node::native_module_options(workspace), check)
     }));
     failures.record(run_step("the CLI's output in the docs", || {
         cli::stage(workspace)?;

@@ -9,11 +9,12 @@ use std::process::Command;
 
 use crate::error::{Error, Failures, Result};
 use crate::files::copy;
+use crate::native_results::{NATIVE_RESULTS_VARIABLE, write_native_results};
 use crate::process::{capture_output, run};
 use crate::scope::Scope;
 use crate::tool_versions::ToolVersions;
+use crate::tools;
 use crate::workspace::Workspace;
-use crate::{embed, tools};
 
 /// An adapter module. Its `go.mod` requires the oldest client version that works, so that it does
 /// not force applications to upgrade.
@@ -99,11 +100,11 @@ pub fn download_module(workspace: &Workspace, module: &str, checksum: &str) -> R
 /// `--all` adds two steps that compile clients again: the oldest Go with the oldest clients, and
 /// the race detector for kafka-go, which is the only client that calls its adapter concurrently.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
-    let native_results = embed::write_native_results(workspace)?;
+    let native_results = write_native_results(workspace)?;
     let go_in = |module: &str, arguments: &[&str]| -> Result<Command> {
         let mut go = command(workspace)?;
         go.current_dir(workspace.path(module)).args(arguments);
-        go.env(embed::NATIVE_RESULTS_VARIABLE, &native_results);
+        go.env(NATIVE_RESULTS_VARIABLE, &native_results);
         Ok(go)
     };
 
@@ -125,7 +126,7 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     if scope == Scope::All {
         for module in ADAPTERS.iter().map(|adapter| adapter.directory).chain(["go"]) {
             let mut go = oldest_go_command(workspace, module, "test")?;
-            go.env(embed::NATIVE_RESULTS_VARIABLE, &native_results);
+            go.env(NATIVE_RESULTS_VARIABLE, &native_results);
             passed += run_go_tests(go.arg("."))?;
         }
         let mut go = go_in(EXAMPLES_MODULE, &RACE_TEST_ARGUMENTS)?;

@@ -6,9 +6,10 @@ use std::sync::OnceLock;
 
 use crate::error::Result;
 use crate::files::{copy, lock_directory, remove_directory};
+use crate::native_results::{NATIVE_RESULTS_VARIABLE, write_native_results};
 use crate::process::{capture_output, run};
 use crate::workspace::Workspace;
-use crate::{embed, maven, tools};
+use crate::{maven, tools};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -32,11 +33,11 @@ pub fn stage(workspace: &Workspace) -> Result<PathBuf> {
 
 /// Runs `mvn verify` with the linters, and returns how many tests passed.
 pub fn test(workspace: &Workspace) -> Result<usize> {
-    let native_results = embed::write_native_results(workspace)?;
+    let native_results = write_native_results(workspace)?;
     let _lock = lock_directory(&workspace.target_path(maven::REPOSITORY))?;
     let mut maven = prepare_maven(workspace, &workspace.target_path("java/verify"))?;
     maven.args(["--activate-profiles=lint", "verify"]);
-    let output = capture_output(maven.env(embed::NATIVE_RESULTS_VARIABLE, native_results))?;
+    let output = capture_output(maven.env(NATIVE_RESULTS_VARIABLE, native_results))?;
 
     let class_summaries = output.lines().filter(|line| line.contains("Time elapsed"));
     match class_summaries.filter_map(parse_passed_count).sum() {

@@ -33,6 +33,7 @@ mod java;
 mod lean;
 mod lint;
 mod maven;
+mod native_results;
 mod node;
 mod notices;
 mod npm;

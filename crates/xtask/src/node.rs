@@ -88,7 +88,7 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
         bundlers.env("TOOLS", npm::install_tools(workspace, "bundlers")?);
         passed += run_tests(bundlers.arg("test/bundlers.mjs"))?;
         passed += test_development_build(workspace)?;
-        binding_types::generate(workspace, true)?;
+        binding_types::generate(workspace, native_module_options(workspace), true)?;
     }
     if scope == Scope::All {
         let mut next = test_command(workspace, &tools::find_node()?, &project);
