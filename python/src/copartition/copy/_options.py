@@ -28,7 +28,8 @@ _DETAILS = (
     "values of --allow:\n"
     + "".join(f"  {name:13}{meaning}\n" for name, meaning in ALLOW_CHOICES.items())
     + "\nexit status: 0 done, 1 the check failed, 2 refused or an error, 3 cannot tell\n\n"
-    "docs/tasks/new-topic.md has the steps of a migration."
+    "docs/tasks/new-topic.md has the steps of a migration, and docs/copier.md the\n"
+    "permissions and limits."
 )
 
 

@@ -108,7 +108,7 @@ def to_check(old, new):
 
 
 def to_copy(old, new):
-    """Returns the permissions of docs/tasks/new-topic.md."""
+    """Returns the permissions of docs/copier.md."""
     return to_check(old, new) | {
         ("Write", "topic", new),
         ("Read", "group", f"copy-{old}-to-{new}"),
