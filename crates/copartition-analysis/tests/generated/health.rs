@@ -4,6 +4,10 @@ use copartition_analysis::{CheckCommand, FindingKind};
 
 use super::page::table;
 
+/// The findings that `scan` does not look for.
+const NOT_SCANNED: [FindingKind; 3] =
+    [FindingKind::WrongPartition, FindingKind::NotCopartitioned, FindingKind::NotChecked];
+
 /// Returns a Markdown table with a row for each finding: its meaning, how `scan` labels it, and the
 /// exit code that it causes in each other command. An exit code of 0 is left blank.
 pub(crate) fn findings_table() -> String {
@@ -11,6 +15,7 @@ pub(crate) fn findings_table() -> String {
         let name = serde_json::to_value(kind).unwrap();
         let scan_finding = kind.to_scan_finding();
         let scan = match scan_finding.state().name() {
+            _ if NOT_SCANNED.contains(&kind) => "does not check".into(),
             state if state == scan_finding.label() => state.into(),
             state => format!("{state}: {}", scan_finding.label()),
         };
