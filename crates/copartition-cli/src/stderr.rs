@@ -12,7 +12,7 @@ const MAX_NOTE_CHARS: usize = 2000;
 /// the line is dropped.
 pub(crate) fn print_note(text: &str) {
     let (text, ellipsis) = match text.char_indices().nth(MAX_NOTE_CHARS) {
-        Some((end, _)) => (text.get(..end).unwrap_or_default(), "…"),
+        Some((end, _)) => (&text[..end], "…"),
         None => (text, ""),
     };
     let _ = writeln!(io::stderr(), "copartition: {}{ellipsis}", escape_invisible(text));

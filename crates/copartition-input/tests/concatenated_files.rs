@@ -173,6 +173,14 @@ fn text_that_is_not_a_record_is_counted_by_kind() {
 }
 
 #[test]
+fn the_key_total_is_read_before_a_row_with_a_quoted_line_break() {
+    // The line after `total` is tested for being a header, but is not a complete row.
+    let text = "key,partition,value\ntotal,4,a\nuser-3,11,\"b\nc\"\n";
+    let result = read(text, &default_options()).unwrap();
+    assert_eq!((result.records.len(), result.skipped), (2, vec![]));
+}
+
+#[test]
 fn an_unterminated_last_line_is_read_only_if_its_key_fits_its_partition() {
     for (pattern, complete, truncated) in [
         ("partition,key\n§$P,$K\n§", "11,user-3", "11,user-"),

@@ -547,13 +547,12 @@ fn a_truncated_dump_log_is_accepted_only_at_the_end_of_a_batch() -> Result<()> {
     // size reveals it.
     let mut accepted = 0;
     for end in 1..input.len() {
-        let truncated = input.get(..end).unwrap_or_default();
+        let (truncated, next) = input.split_at(end);
         if let Ok(result) = read(
             InputFormat::DumpLog,
             truncated,
             &ReadOptions { exact_bytes: true, ..ReadOptions::default() },
         ) {
-            let next = input.get(end..).unwrap_or_default();
             let batch_starts = [&b"baseOffset: "[..], b"\nbaseOffset: ", b"Dumping", b"\nDumping"];
             let count = result.records.len();
             let is_at_batch_end = batch_starts.iter().any(|start| next.starts_with(start))
@@ -697,7 +696,7 @@ fn compressed_files_are_read_completely_or_rejected() -> Result<()> {
         let last = result.records.last().and_then(|(record, _)| record.key.clone());
         assert_eq!(last.as_deref(), Some(&b"key-4999"[..]));
         for length in [5, 20, input.len() / 2, input.len() - 9, input.len() - 1] {
-            let truncated = input.get(..length).unwrap_or_default();
+            let (truncated, _) = input.split_at(length);
             assert_eq!(
                 read(name, truncated).err(),
                 Some(format!("{name}: the compressed data is truncated"))
@@ -1045,7 +1044,8 @@ mod parquet {
         for compression in COMPRESSIONS {
             let intact = fs::read(path(compression))?;
             for length in [0, 3, 4, 100, intact.len() / 2, intact.len() - 5, intact.len() - 1] {
-                fs::write(&damaged, intact.get(..length).unwrap_or_default())?;
+                let (truncated, _) = intact.split_at(length);
+                fs::write(&damaged, truncated)?;
                 assert!(
                     read(&damaged.to_string_lossy(), &options).is_err(),
                     "{compression} cut at {length}"

@@ -99,6 +99,7 @@ fn handle_request(stream: &mut TcpStream, registry: &Registry) -> io::Result<()>
 
 /// Reads a request up to the blank line after its headers. Returns `None` or a timeout error if the
 /// request is too large, too slow or incomplete.
+#[expect(clippy::indexing_slicing, reason = "a read returns at most the buffer's length")]
 fn read_request_head(stream: &mut TcpStream) -> io::Result<Option<Vec<u8>>> {
     let started = Instant::now();
     let mut head = Vec::new();
@@ -113,7 +114,7 @@ fn read_request_head(stream: &mut TcpStream) -> io::Result<Option<Vec<u8>>> {
         if bytes_read == 0 {
             return Ok(None);
         }
-        head.extend_from_slice(buffer.get(..bytes_read).unwrap_or_default());
+        head.extend_from_slice(&buffer[..bytes_read]);
     }
     Ok(Some(head))
 }

@@ -98,13 +98,14 @@ impl ChunkedSource {
     }
 
     /// Reads until there are `min_bytes` unread bytes, or the input ends or fails.
+    #[expect(clippy::indexing_slicing, reason = "the buffer has at least `end` bytes")]
     fn fill(&mut self, min_bytes: usize) {
         let Buffer { bytes, start, end } = &mut self.unread;
         bytes.copy_within(*start..*end, 0);
         (*start, *end) = (0, *end - *start);
         bytes.resize(min_bytes.max(CHUNK_BYTES).max(*end), 0);
         while *end < min_bytes && !self.is_end && self.pending_error.is_none() {
-            match self.input.read(bytes.get_mut(*end..).unwrap_or_default()) {
+            match self.input.read(&mut bytes[*end..]) {
                 Ok(0) => self.is_end = true,
                 Ok(length) => *end += length,
                 Err(error) if error.kind() == ErrorKind::Interrupted => {}
@@ -285,17 +286,17 @@ impl Job {
 }
 
 impl Buffer {
+    #[expect(clippy::indexing_slicing, reason = "`start <= end <= bytes.len()` always holds")]
     fn text(&self) -> &[u8] {
-        self.bytes.get(self.start..self.end).unwrap_or_default()
+        &self.bytes[self.start..self.end]
     }
 
     /// Replaces the content with `text`. The allocation keeps its length, so that it need not be
     /// filled with zeros again.
+    #[expect(clippy::indexing_slicing, reason = "the buffer is first resized to fit the text")]
     fn set(&mut self, text: &[u8]) {
         self.bytes.resize(self.bytes.len().max(text.len()), 0);
-        if let Some(start) = self.bytes.get_mut(..text.len()) {
-            start.copy_from_slice(text);
-        }
+        self.bytes[..text.len()].copy_from_slice(text);
         (self.start, self.end) = (0, text.len());
     }
 }

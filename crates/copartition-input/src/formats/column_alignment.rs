@@ -220,7 +220,8 @@ fn has_index_column(
 ) -> bool {
     let first_name_end = names.first().map_or(0, |name| name.end);
     let starts_with_index = |row: &&[u8]| {
-        let cell = row.get(..byte_index(row, first_name_end)).unwrap_or_default().trim_ascii_end();
+        let (cell, _) = row.split_at(byte_index(row, first_name_end));
+        let cell = cell.trim_ascii_end();
         let digits = cell.iter().take_while(|byte| byte.is_ascii_digit()).count();
         !cell.starts_with(b" ")
             && (has_gap(cell) || !is_key_first && cell.get(digits) == Some(&b' '))
@@ -266,11 +267,12 @@ fn widest_gap(blank: &[Range<usize>], between_names: &Range<usize>) -> Option<Ra
 }
 
 /// Returns the ranges of positions that are blank in every line.
+#[expect(clippy::indexing_slicing, reason = "the vector is first resized to fit the word")]
 fn blank_runs<'a>(lines: impl Iterator<Item = &'a [u8]>) -> Vec<Range<usize>> {
     let mut is_blank = Vec::new();
     for word in lines.flat_map(word_ranges) {
         is_blank.resize(is_blank.len().max(word.end), true);
-        is_blank.get_mut(word).unwrap_or_default().fill(false);
+        is_blank[word].fill(false);
     }
     true_runs(is_blank.into_iter())
 }

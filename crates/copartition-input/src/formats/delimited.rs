@@ -303,6 +303,7 @@ impl DelimitedParser {
 
         // A separator at the end of the header or of a row adds an empty field.
         let is_acceptable = if actual < expected {
+            // A table without a header has no names, so none of its fields may be missing.
             let missing = columns.header.get(actual..).unwrap_or_default();
             !missing.is_empty() && missing.iter().all(Vec::is_empty)
         } else {
@@ -337,22 +338,26 @@ impl RecordParser for DelimitedParser {
             Some(SpanKind::Record)
         };
         if kind == Some(SpanKind::Record) {
-            self.emit_row(text.get(..length).unwrap_or_default(), line, sink).map_err(at_line)?;
+            let (row, _) = text.split_at(length);
+            self.emit_row(row, line, sink).map_err(at_line)?;
         }
         Ok(kind.map(|kind| Span { kind, length, line_count }))
     }
 
     fn is_header(&self, line: &[u8]) -> bool {
         let line = line.strip_prefix(BYTE_ORDER_MARK).unwrap_or(line);
+        if is_separator_directive(line) {
+            return true;
+        }
         let mut splitter = RowSplitter::new(self.splitter.dialect());
-        let is_row = matches!(splitter.split(line, true), Ok(Some(_)));
+        let Ok(Some(_)) = splitter.split(line, true) else { return false };
+
         let row: Vec<_> = splitter.fields(line).collect();
         let TableColumns { header, slot_columns, .. } = &self.columns;
         let is_new_header = || {
             !matches!(special_rows::map_slots_to_new_header(&row, header, slot_columns), Ok(None))
         };
-        is_separator_directive(line)
-            || is_row && !header.is_empty() && (row == *header || is_new_header())
+        !header.is_empty() && (row == *header || is_new_header())
     }
 
     fn partition_if_record(&self, line: &[u8]) -> Option<u64> {

@@ -380,7 +380,7 @@ impl PendingRecord {
                 }
             };
             let (name, after) = rest.split_at_checked(colon).ok_or_else(invalid)?;
-            let after = after.get(2..).unwrap_or_default();
+            let after = after.strip_prefix(b": ").ok_or_else(invalid)?;
             match name {
                 b"key" => break RecordTail::Key(after),
                 b"payload" => break RecordTail::Payload(after),
@@ -393,7 +393,7 @@ impl PendingRecord {
             }
             let space = memchr::memchr(b' ', after).unwrap_or(after.len());
             let (value, after) = after.split_at_checked(space).ok_or_else(invalid)?;
-            rest = after.get(1..).unwrap_or_default();
+            rest = after.strip_prefix(b" ").unwrap_or(after);
             match name {
                 b"offset" => {
                     record.offset = Some(parse_unsigned(value).ok_or_else(invalid)?);
@@ -468,10 +468,9 @@ impl PendingRecord {
     fn find_value_start(&mut self, format: KeyFormat) -> Result<(), Error> {
         const VALUE_LABEL: &[u8] = b" payload: ";
         let min_key_bytes = self.min_key_text_bytes(format);
-        let Some(after) = self.text.get(min_key_bytes..) else {
+        let Some((key, after)) = self.text.split_at_checked(min_key_bytes) else {
             return Ok(());
         };
-        let key = self.text.get(..min_key_bytes).unwrap_or_default();
         let is_exact =
             *self.is_exact.get_or_insert_with(|| format == KeyFormat::Utf8 && !is_lossy(key));
         // The label has no line feed, so it cannot start in a line that was already searched.
@@ -489,11 +488,13 @@ impl PendingRecord {
             return Ok(());
         }
 
-        let unsearched = self.text.get(search_start..).unwrap_or_default();
+        let (_, unsearched) = self.text.split_at(search_start);
         match memchr::memmem::find(unsearched, VALUE_LABEL) {
             Some(index) if index == 0 || !is_exact => {
-                let value = self.text.split_off(search_start + index);
-                self.start_value(value.get(VALUE_LABEL.len()..).unwrap_or_default());
+                let key_end = search_start + index;
+                let value = self.text.split_off(key_end + VALUE_LABEL.len());
+                self.text.truncate(key_end);
+                self.start_value(&value);
                 Ok(())
             }
             // The key may continue on the next line.

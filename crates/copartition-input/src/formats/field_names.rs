@@ -102,7 +102,7 @@ pub(super) fn find_schema_id_field(names: &[String], key: &str, is_json: bool) -
     if !normalize(key).ends_with("key") {
         return None;
     }
-    let parent = key.rfind('.').and_then(|dot| key.get(..=dot)).unwrap_or_default();
+    let parent = key.trim_end_matches(|character| character != '.');
     let conventional =
         // kafkactl, which writes `Key`, has the id in camel case.
         format!("{parent}{}", if key == "Key" { "keySchemaId" } else { "key_schema_id" });

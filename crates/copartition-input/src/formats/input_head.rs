@@ -83,6 +83,12 @@ impl InputHead {
         &self.bytes
     }
 
+    /// Returns the text after a preamble that was found in this head.
+    #[expect(clippy::indexing_slicing, reason = "the preamble is a part of the head")]
+    pub(super) fn text_after(&self, preamble_bytes: usize) -> &[u8] {
+        &self.bytes[preamble_bytes..]
+    }
+
     /// Returns the complete lines of the head, without their line endings.
     pub(super) fn lines(&self) -> impl Iterator<Item = &[u8]> + Clone {
         let lines = self.bytes.split_inclusive(|byte| *byte == b'\n');
@@ -178,14 +184,14 @@ impl InputHead {
 
     /// Reads until the head has `max_bytes` or the input ends. An interactive input is read only up
     /// to the first line feed or pause.
+    #[expect(clippy::indexing_slicing, reason = "the loop's condition has checked `end`")]
     fn fill(&mut self, max_bytes: usize) -> Result<(), Error> {
         let mut end = self.bytes.len();
         self.bytes.resize(max_bytes, 0);
         while let Some(free @ [_, ..]) = self.bytes.get_mut(end..) {
             let read = match self.rest.read(free) {
                 Err(error) if is_pause(&error) => {
-                    self.is_interactive |=
-                        may_await_response(self.bytes.get(..end).unwrap_or_default());
+                    self.is_interactive |= may_await_response(&self.bytes[..end]);
                     if self.is_interactive && end > 0 {
                         break;
                     }
@@ -284,9 +290,10 @@ impl Read for Utf16Decoder {
 struct LineEndingSwapper(Box<dyn Read>);
 
 impl Read for LineEndingSwapper {
+    #[expect(clippy::indexing_slicing, reason = "a read returns at most the buffer's length")]
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let read = self.0.read(buffer)?;
-        swap_line_endings(buffer.get_mut(..read).unwrap_or_default());
+        swap_line_endings(&mut buffer[..read]);
         Ok(read)
     }
 }

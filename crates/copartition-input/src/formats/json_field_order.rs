@@ -54,7 +54,8 @@ impl FieldOrder {
             }
         }
         let is_closed = scanner.rest().first() == Some(&b'}');
-        (scanner.position, scanner.names_hash) = (scanner.position + 1, self.names_hash);
+        scanner.position += usize::from(is_closed);
+        scanner.names_hash = self.names_hash;
         is_closed
     }
 

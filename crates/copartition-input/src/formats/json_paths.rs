@@ -33,8 +33,8 @@ impl FieldPaths {
         let dots = path.match_indices('.');
         let max_splits = if dots.clone().count() > MAX_AMBIGUOUS_DOTS { 1 } else { usize::MAX };
         for (dot, _) in dots.take(max_splits) {
-            let (name, rest) = path.split_at(dot);
-            self.find_or_add(name, slot).nested.add(rest.get(1..).unwrap_or_default(), slot);
+            let (name, rest) = (&path[..dot], &path[dot + 1..]);
+            self.find_or_add(name, slot).nested.add(rest, slot);
         }
     }
 

@@ -37,14 +37,16 @@ impl<'a> JsonScanner<'a> {
     }
 
     /// Returns the text that has not been scanned yet.
+    #[expect(clippy::indexing_slicing, reason = "the position only moves past bytes that exist")]
     pub(super) fn rest(&self) -> &'a [u8] {
-        self.text.get(self.position..).unwrap_or_default()
+        &self.text[self.position..]
     }
 
     /// Returns the text from `start` to the scanner's position.
     #[inline]
+    #[expect(clippy::indexing_slicing, reason = "`start` is an earlier position of the scanner")]
     pub(super) fn text_since(&self, start: usize) -> &'a [u8] {
-        self.text.get(start..self.position).unwrap_or_default()
+        &self.text[start..self.position]
     }
 
     /// Skips white space, and returns the next byte.
@@ -156,6 +158,7 @@ impl<'a> JsonScanner<'a> {
     }
 
     #[inline(always)]
+    #[expect(clippy::indexing_slicing, reason = "the closing quote was found at `end`")]
     fn scan_string(&mut self) -> Result<Cell<'a>, ScanError> {
         let start = self.position + 1;
         let end = byte_search::find_byte(self.text, start, [b'"', b'\\'], b' ');
@@ -163,7 +166,7 @@ impl<'a> JsonScanner<'a> {
             return self.scan_escaped_string(start, end);
         }
         self.position = end + 1;
-        Ok(Cell::Text(self.text.get(start..end).unwrap_or_default()))
+        Ok(Cell::Text(&self.text[start..end]))
     }
 
     /// Continues the string that began at `start`, from the first byte that is not plain text.

@@ -9,7 +9,7 @@ pub(super) fn decode(mut rest: &[u8], bytes: &mut Vec<u8>) {
         bytes.extend_from_slice(plain);
         let (character, length) = decode_escape(escape);
         bytes.extend_from_slice(character.encode_utf8(&mut [0; 4]).as_bytes());
-        rest = escape.get(length..).unwrap_or_default();
+        (_, rest) = escape.split_at(length);
     }
     bytes.extend_from_slice(rest);
 }
@@ -17,10 +17,11 @@ pub(super) fn decode(mut rest: &[u8], bytes: &mut Vec<u8>) {
 /// Returns whether a text between quotes was certainly escaped as JSON. It must be valid, and have
 /// an escaped quote, an escaped backslash or a `\u` escape. `a\"b` qualifies, but `CORP\tom` does
 /// not.
+#[expect(clippy::indexing_slicing, reason = "the index was found in the same text")]
 pub(super) fn is_escaped(mut rest: &[u8]) -> bool {
     let mut is_certain = false;
     while let Some(index) = memchr::memchr2(b'\\', b'"', rest) {
-        match rest.get(index..).unwrap_or_default() {
+        match &rest[index..] {
             escape @ [b'\\', letter, after @ ..] if decode_escape(escape).1 > 1 => {
                 is_certain |= b"\"\\u".contains(letter);
                 rest = after;

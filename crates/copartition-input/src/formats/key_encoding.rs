@@ -52,7 +52,7 @@ impl KeyEncoding {
         let start = key.len();
         let is_decoded =
             text.len().is_multiple_of(4) && KeyFormat::Base64.encode(text, key).is_ok();
-        let decoded = key.get(start..).unwrap_or_default();
+        let (_, decoded) = key.split_at(start);
         let is_binary = is_decoded && std::str::from_utf8(decoded).is_err();
         // Small numbers and schema ids start with zeros.
         let is_certain = decoded.starts_with(&[0, 0]) && decoded.len() >= 4;

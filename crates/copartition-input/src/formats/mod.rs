@@ -144,7 +144,7 @@ pub fn detect(
     let parser = (candidate.make_parser)();
     let key_origin = candidate.mapping.key_origin;
     let mut builder = RecordBuilder::new(candidate.mapping);
-    let preamble = head.text().get(..candidate.preamble_bytes).unwrap_or_default();
+    let (preamble, _) = head.text().split_at(candidate.preamble_bytes);
     builder
         .skip_preamble(preamble, &*parser)
         .map_err(|(line, error)| Error::at_line(name, line, error))?;

@@ -168,7 +168,8 @@ pub(super) fn parse_next_line(
 ) -> Result<Option<Span>, LineError> {
     let end = memchr::memchr(b'\n', text);
     let Some(length) = end.or(is_end.then_some(text.len())) else { return Ok(None) };
-    let kind = parse_line(text.get(..length).unwrap_or_default(), end.is_some())?;
+    let (line, _) = text.split_at(length);
+    let kind = parse_line(line, end.is_some())?;
     Ok(Some(Span { kind, length: length + usize::from(end.is_some()), line_count: 1 }))
 }
 

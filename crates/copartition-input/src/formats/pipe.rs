@@ -37,6 +37,7 @@ impl PipeReader {
     /// # Errors
     ///
     /// Fails if the thread cannot be started.
+    #[expect(clippy::indexing_slicing, reason = "a read returns at most the buffer's length")]
     pub fn new(mut input: impl Read + Send + 'static) -> io::Result<Self> {
         let (sender, blocks) = sync_channel(2);
         thread::Builder::new().spawn(move || {
@@ -44,7 +45,7 @@ impl PipeReader {
             loop {
                 let block = match input.read(&mut buffer) {
                     Ok(0) => return,
-                    read => read.map(|length| buffer.get(..length).unwrap_or_default().to_vec()),
+                    read => read.map(|length| buffer[..length].to_vec()),
                 };
                 if sender.send(block).is_err() {
                     return;

@@ -71,7 +71,7 @@ pub(super) fn is_border(line: &[u8]) -> bool {
 pub(super) fn is_row_count(text: &[u8]) -> bool {
     let text = text.strip_prefix(b"(").or(text.strip_prefix(b"[")).unwrap_or(text);
     let digits = text.iter().take_while(|byte| byte.is_ascii_digit() || **byte == b'?').count();
-    let rest = text.get(digits..).unwrap_or_default();
+    let (_, rest) = text.split_at(digits);
     digits > 0 && [&b" row"[..], b" shown)"].iter().any(|word| rest.starts_with(word))
 }
 
@@ -161,6 +161,7 @@ impl TableFrame {
     }
 
     /// Splits a row at each bar for whose position in characters `is_separator` returns `true`.
+    #[expect(clippy::indexing_slicing, reason = "the indices are those of bars in the line")]
     fn split<'a>(&self, line: &'a [u8], is_separator: impl Fn(usize) -> bool) -> Vec<&'a [u8]> {
         let mut fields = Vec::with_capacity(self.column_names.len() + 2);
         let mut field_start = 0;
@@ -169,7 +170,7 @@ impl TableFrame {
             if !matches!(*byte, b'|' | BOX_DRAWING_START) {
                 continue;
             }
-            let rest = line.get(index..).unwrap_or_default();
+            let rest = &line[index..];
             if let Some(bar) = self.bars.iter().find(|bar| rest.starts_with(bar.as_bytes()))
                 && is_separator(position)
             {
@@ -181,7 +182,7 @@ impl TableFrame {
             }
         }
 
-        let last = line.get(field_start..).unwrap_or_default();
+        let last = &line[field_start..];
         if !self.has_edges || !last.trim_ascii().is_empty() {
             fields.push(last);
         }

@@ -251,6 +251,7 @@ fn parse_lenient_integer(text: &[u8]) -> Result<Option<u64>, ()> {
 
     let point = text.iter().position(|byte| b".,".contains(byte)).unwrap_or(text.len());
     let (integer, fraction) = text.split_at(point);
+    // Without a decimal point, the fraction is empty.
     let zeros = fraction.get(1..).unwrap_or_default();
     // `1.000` is one in some countries, and a thousand in others.
     let is_integer =

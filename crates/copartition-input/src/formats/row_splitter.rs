@@ -64,14 +64,17 @@ impl RowSplitter {
         self.ends.len()
     }
 
-    /// Returns a field of the last row, which is at the start of `text`.
+    /// Returns a field of the last row, which is at the start of `text`. A field that the row
+    /// does not have is empty. The last call of [`Self::split`] must have returned a row.
     #[inline]
+    #[expect(clippy::indexing_slicing, reason = "`ends` has ascending positions within the row")]
     pub(super) fn field<'a>(&'a self, text: &'a [u8], index: usize) -> &'a [u8] {
+        let Some(&end) = self.ends.get(index) else { return &[] };
         // In `unquoted`, no separators are left between the fields.
         let (text, separator_bytes) =
             if self.has_quotes { (&*self.unquoted, 0) } else { (text, 1) };
         let start = self.ends.get(index.wrapping_sub(1)).map_or(0, |end| end + separator_bytes);
-        text.get(start..self.ends.get(index).copied().unwrap_or(0)).unwrap_or_default()
+        &text[start..end]
     }
 
     /// Returns all fields of the last row, which is at the start of `text`.
@@ -134,7 +137,8 @@ impl RowSplitter {
         };
         self.ends.push(position);
         let line_count = if self.has_quotes {
-            self.unquote(text.get(..position).unwrap_or_default())
+            let (row, _) = text.split_at(position);
+            self.unquote(row)
         } else {
             1
         };
@@ -175,6 +179,7 @@ impl RowSplitter {
     }
 
     /// Copies the fields of a row with quotes to `unquoted`, and returns the row's number of lines.
+    #[expect(clippy::indexing_slicing, reason = "the reader writes no more than the buffers hold")]
     fn unquote(&mut self, row: &[u8]) -> u64 {
         let Self { dialect, ends, unquoted, csv, .. } = self;
         let csv = csv.get_or_insert_with(|| {
@@ -188,8 +193,7 @@ impl RowSplitter {
         unquoted.resize(row.len() + 1, 0);
         let first_line = csv.line();
         let (_, _, written, field_count) = csv.read_record(row, unquoted, ends);
-        let (free_bytes, free_ends) = (unquoted.get_mut(written..), ends.get_mut(field_count..));
-        csv.read_record(b"\n", free_bytes.unwrap_or_default(), free_ends.unwrap_or_default());
+        csv.read_record(b"\n", &mut unquoted[written..], &mut ends[field_count..]);
         if dialect.has_swapped_line_endings {
             swap_line_endings(unquoted);
         }
@@ -212,4 +216,33 @@ pub(super) fn separator_name(separator: u8) -> String {
 fn lone_carriage_return_message(next: u8) -> String {
     let next = next.escape_ascii();
     format!("a carriage return outside quotes must be followed by a line feed, got '{next}'")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// `split` and the CSV reader each find the fields of a quoted row, and must agree on them.
+    #[test]
+    fn the_fields_of_every_short_row_hold_all_its_letters() {
+        let mut texts = vec![Vec::new()];
+        for _ in 0..6 {
+            let extend = |text: &Vec<u8>| b"a,\"\r\n".map(|byte| [text, &[byte][..]].concat());
+            texts = texts.iter().flat_map(extend).collect();
+        }
+        let count_letters = |text: &[u8]| text.iter().filter(|byte| **byte == b'a').count();
+
+        // A `sep=` line can name an unusual separator.
+        for separator in *b",\"\r" {
+            let dialect = Dialect { separator, has_quotes: true, has_swapped_line_endings: false };
+            let mut splitter = RowSplitter::new(dialect);
+            for text in &texts {
+                let Ok(Some((length, _))) = splitter.split(text, true) else { continue };
+                let (row, _) = text.split_at(length);
+                let letters: usize = splitter.fields(row).map(count_letters).sum();
+                assert_eq!(letters, count_letters(row), "{}", text.escape_ascii());
+                assert_eq!(splitter.field(row, splitter.field_count()), b"");
+            }
+        }
+    }
 }

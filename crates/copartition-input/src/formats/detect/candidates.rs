@@ -48,7 +48,7 @@ pub(super) fn list_candidates(
             return Ok(candidates);
         }
 
-        let text = head.text().get(preamble_bytes..).unwrap_or_default();
+        let text = head.text_after(preamble_bytes);
         let may_be_json = explicit_format.is_some() || json::looks_like_json(text);
         if may_be_json
             && let Some(mut candidates) =

@@ -363,7 +363,7 @@ fn split_line(mut line: &[u8], separator: &[u8]) -> Cells {
     {
         let (cell, rest) = line.split_at(position);
         cells.push(cell.to_vec());
-        line = rest.get(separator.len()..).unwrap_or_default();
+        (_, line) = rest.split_at(separator.len());
     }
     cells.push(line.to_vec());
     cells

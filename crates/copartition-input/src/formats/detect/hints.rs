@@ -170,7 +170,7 @@ impl HintFinder<'_> {
     fn yields_valid_records(&self, candidate: &CandidateFormat) -> bool {
         let mut builder = RecordBuilder::new(candidate.mapping.clone());
         let mut batch = Batch::new();
-        let text = self.head.text().get(candidate.preamble_bytes..).unwrap_or_default();
+        let text = self.head.text_after(candidate.preamble_bytes);
         // `false` lifts the batch's size limit, so that the entire head is checked.
         let mut sink = builder.sink(&mut batch, false);
         let result = (candidate.make_parser)().parse_chunk(

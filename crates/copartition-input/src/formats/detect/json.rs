@@ -61,7 +61,8 @@ fn skip_comments(text: &[u8]) -> &[u8] {
     let mut rest = text.trim_ascii_start();
     while let [b'#' | b'%', ..] | [b'/', b'/', ..] = rest {
         let end = memchr::memchr(b'\n', rest).unwrap_or(rest.len());
-        rest = rest.get(end..).unwrap_or_default().trim_ascii_start();
+        let (_, after_comment) = rest.split_at(end);
+        rest = after_comment.trim_ascii_start();
     }
     rest
 }
@@ -78,11 +79,8 @@ pub(super) fn find_object_candidates(
 ) -> Result<Option<Candidates>, Error> {
     let mut objects = ObjectSample::default();
     sample::grow_head(head, |head| {
-        objects = find_record_objects(
-            head.text().get(preamble_bytes..).unwrap_or_default(),
-            head.is_entire_input,
-            options,
-        );
+        objects =
+            find_record_objects(head.text_after(preamble_bytes), head.is_entire_input, options);
         (!objects.is_malformed).then_some(objects.record_count)
     })?;
     let ObjectSample { wrapper, mut names, record_count, is_malformed } = objects;

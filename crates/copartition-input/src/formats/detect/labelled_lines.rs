@@ -162,7 +162,7 @@ fn list_key_endings(
     key: &LabelledField<'_>,
     is_in_most_lines: impl Fn(&str) -> bool,
 ) -> Vec<String> {
-    let tail = key.text.get(enclosed_length(key.text)..).unwrap_or_default();
+    let (_, tail) = key.text.split_at(enclosed_length(key.text));
     let mut endings = Vec::new();
 
     // A bracket that the key did not open closes the entire record.

@@ -112,7 +112,7 @@ impl RecordSample {
     /// Parses the head with a candidate's parser. The head of an interactive input is treated as
     /// complete, because more lines may never come.
     pub(super) fn from_candidate(candidate: &CandidateFormat, head: &InputHead) -> Self {
-        let text = head.text().get(candidate.preamble_bytes..).unwrap_or_default();
+        let text = head.text_after(candidate.preamble_bytes);
         Self::parse(
             &mut *(candidate.make_parser)(),
             text,
