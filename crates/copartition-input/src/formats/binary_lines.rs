@@ -123,8 +123,7 @@ fn is_few_line_endings(text: &[u8]) -> bool {
     text.len() <= MAX_BYTES && text.iter().all(|byte| b"\r\n".contains(byte))
 }
 
-/// Returns the field in a slot (a cell's index in a row); empty if the line format has no such
-/// field.
+/// Returns the field in a [slot](crate#glossary); empty if the line format has no such field.
 fn field_text<'a>(row: &Row<'a>, slot: usize) -> &'a [u8] {
     match row.get(slot) {
         Cell::Text(text) => text,

@@ -3,8 +3,8 @@
 //! [`RowSplitter`] splits the text into fields. [`DelimitedParser`] decides whether a row is a
 //! record or something else, such as a repeated header, a comment or a row of totals.
 //!
-//! A *slot* is the index that a field has in a parsed `Row` because of its meaning, such as
-//! `KEY_SLOT`. The slots from `FIXED_SLOT_COUNT` on hold the fields of a key that has several.
+//! The [glossary](crate#glossary) defines *slot*. The slots from `FIXED_SLOT_COUNT` on hold the
+//! fields of a key that has several.
 
 use copartition_analysis::Error;
 use copartition_analysis::records::SkippedKind;

@@ -3,8 +3,7 @@
 //! Detection recognizes a tool by its field names or its line format. Conventional field names are
 //! found without an entry here (see `field_names`), so an entry lists only what is unusual.
 //!
-//! A *slot* is the index that a field has in a parsed row because of its meaning, such as
-//! `KEY_SLOT` (see `row`).
+//! The [glossary](crate#glossary) defines *slot*.
 
 use copartition::key::KeyFormat;
 

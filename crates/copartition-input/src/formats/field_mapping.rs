@@ -3,8 +3,8 @@
 //! An explicit option such as `--key-field` comes first, then the dump tool's own field names, then
 //! the conventional names in `field_names`.
 //!
-//! A *slot* is the index that a field has in a parsed row because of its meaning, such as
-//! `KEY_SLOT` (see `row`). A key is *lost* if the dump does not have its original bytes.
+//! The [glossary](crate#glossary) defines *slot*. A key is *lost* if the dump does not have its
+//! original bytes.
 
 use copartition::key::KeyFormat;
 

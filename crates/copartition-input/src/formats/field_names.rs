@@ -1,6 +1,6 @@
 //! Finds the fields of an input by their names. Letter case, spaces and punctuation are ignored.
 //!
-//! A *slot* stands for a field's meaning, such as `KEY_SLOT` or `PARTITION_SLOT` (see `row`).
+//! The [glossary](crate#glossary) defines *slot*.
 
 use super::row::{
     HEADERS_SLOT, KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, TIMESTAMP_SLOT, TOPIC_SLOT, VALUE_SLOT,

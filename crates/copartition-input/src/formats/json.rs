@@ -5,9 +5,9 @@
 //! fields, `json_field_order` is the fast path for that, `json_document` tracks the brackets around
 //! the records, and `json_shapes` notices when the field names change.
 //!
-//! A *span* is the piece of text that one call of the parser consumes (see `parser`). A *slot* is
-//! the index that a field has in a parsed row, such as `KEY_SLOT` (see `row`). An object's *shape*
-//! says whether it is a log line or a record, and how such records encode their keys.
+//! A *span* is the piece of text that one call of the parser consumes (see `parser`). The
+//! [glossary](crate#glossary) defines *slot*. An object's *shape* says whether it is a log line or
+//! a record, and how such records encode their keys.
 
 use std::sync::Arc;
 

@@ -10,8 +10,8 @@ use super::row::Row;
 /// The fields of an earlier object, in their order.
 #[derive(Clone, Default)]
 pub(super) struct FieldOrder {
-    /// The text before each value, such as `,"key":`, and the slot (the index in a `Row`) that gets
-    /// the value; `None` if the field is not wanted.
+    /// The text before each value, such as `,"key":`, and the [slot](crate#glossary) that gets the
+    /// value; `None` if the field is not wanted.
     fields: Vec<(ValuePrefix, Option<usize>)>,
     /// The hash of the names, as [`JsonScanner::names_hash`] has it.
     names_hash: u64,

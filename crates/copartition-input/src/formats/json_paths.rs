@@ -1,6 +1,6 @@
 //! Extracts fields from a JSON object by their dotted paths, such as `key.payload`.
 //!
-//! Each wanted field fills a *slot*: the index of a cell in a `Row`, such as `KEY_SLOT`.
+//! Each wanted field fills a [slot](crate#glossary).
 
 use super::json_scanner::{JsonScanner, ScanError};
 use super::row::{Cell, OwnedCell, Row};

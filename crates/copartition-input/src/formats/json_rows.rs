@@ -15,8 +15,8 @@ pub(super) struct ArrayRows {
     pub(super) column_names: Vec<String>,
     /// Whether the first row has the column names.
     pub(super) has_header: bool,
-    /// Each slot (a cell's index in a `Row`) that is read, with the index of its column, in
-    /// ascending order of slots.
+    /// Each [slot](crate#glossary) that is read, with the index of its column, in ascending order
+    /// of slots.
     pub(super) slot_columns: Vec<(usize, usize)>,
 }
 

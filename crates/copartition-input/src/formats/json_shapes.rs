@@ -3,9 +3,8 @@
 //! Several tools omit the key's field if the key is null, so a key under another name would go
 //! unnoticed. Each new set of field names is examined once, and recognized by its hash afterwards.
 //!
-//! A *slot* is the index that a field has in a parsed row because of its meaning, such as
-//! `KEY_SLOT` (see `row`). An object's *shape* is what its set of field names means: see
-//! `ObjectShape`.
+//! The [glossary](crate#glossary) defines *slot*. An object's *shape* is what its set of field
+//! names means: see `ObjectShape`.
 
 use copartition_analysis::Error;
 

@@ -2,9 +2,9 @@
 //!
 //! If it does not, the key is *lost*, and one of the `*_REASON` constants tells the user why.
 //!
-//! A *slot*, such as `KEY_SLOT`, is the index of a cell in a row (see `row`). `KeyFormat::encode`
-//! converts text to the key's bytes, so for base64 it decodes. `KeyHandling` says what the dump
-//! tool does to keys: `AsText` changes nothing, and `AlwaysStrings` identifies `kcat -J`.
+//! The [glossary](crate#glossary) defines *slot*. `KeyFormat::encode` converts text to the key's
+//! bytes, so for base64 it decodes. `KeyHandling` says what the dump tool does to keys: `AsText`
+//! changes nothing, and `AlwaysStrings` identifies `kcat -J`.
 
 use copartition::key::KeyFormat;
 

@@ -1,7 +1,6 @@
 //! Parses lines that follow a line format in the syntax of `kcat -f`, such as `%p\t%k`.
 //!
-//! A *slot* is the index that a field has in a parsed `Row` because of its meaning: `%k` fills
-//! `KEY_SLOT`, for example.
+//! Each placeholder that is read fills a [slot](crate#glossary): `%k` fills `KEY_SLOT`.
 
 use memchr::memmem;
 

@@ -25,8 +25,7 @@ use super::row::{Cell, FIXED_SLOT_COUNT, KEY_SLOT, Row, count_key_fields};
 pub(super) struct ParquetSource {
     name: String,
     reader: SerializedFileReader<File>,
-    /// Each slot (a cell's index in a `Row`) that is read, with its column, in ascending order of
-    /// slots.
+    /// Each [slot](crate#glossary) that is read, with its column, in ascending order of slots.
     columns: Vec<(usize, ParquetColumn)>,
     builder: RecordBuilder,
     /// Describes the fields that were detected rather than named by an option.

@@ -20,8 +20,8 @@ use super::text_bytes::strip_carriage_return;
 #[derive(Clone)]
 pub(super) struct PrintedTableParser {
     frame: TableFrame,
-    /// Each slot (a cell's index in a `Row`) that is read, with the index of its column, in
-    /// ascending order of slots.
+    /// Each [slot](crate#glossary) that is read, with the index of its column, in ascending order
+    /// of slots.
     slot_columns: Vec<(usize, usize)>,
     /// Whether the header of a later table was read, and rows of types may follow before its
     /// border.

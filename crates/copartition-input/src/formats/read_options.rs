@@ -1,8 +1,7 @@
 //! What the user has specified about an input, mostly through the CLI's flags.
 //!
 //! A key is *lost* if the dump does not have its original bytes, for example because the dump tool
-//! replaced those that are not UTF-8 with U+FFFD. A *slot* is the index that a field has in a
-//! parsed row because of its meaning, such as `PARTITION_SLOT` (see `row`).
+//! replaced those that are not UTF-8 with U+FFFD. The [glossary](crate#glossary) defines *slot*.
 
 use copartition::PartitionCount;
 use copartition::key::KeyFormat;

@@ -3,9 +3,8 @@
 //! [`RecordBuilder`] validates the fields of each row, builds its key with `key_writer`, and
 //! appends the record to a batch. It also counts everything suspicious in [`RecordCounts`].
 //!
-//! A *row* holds the raw fields of one record, each in a *cell*. A *slot*, such as `KEY_SLOT`, is
-//! the index of a cell (see `row`). A key is *lost* if the dump does not have its original bytes. A
-//! *fork* is a builder for a worker thread, whose counts are merged back after each chunk.
+//! The [glossary](crate#glossary) defines *row*, *cell*, *slot* and *lost key*. A *fork* is a
+//! builder for a worker thread, whose counts are merged back after each chunk.
 
 use std::mem;
 use std::sync::Arc;

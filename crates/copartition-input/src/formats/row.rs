@@ -1,7 +1,7 @@
 //! [`Row`] and [`Cell`]: the raw fields of one record, as a record parser found them.
 //!
-//! A *slot* is the index of a cell in a row. It is fixed by the field's meaning, so the record
-//! builder finds the key in `KEY_SLOT` whichever column or JSON field it came from.
+//! Each cell has a fixed [slot](crate#glossary), so the record builder finds the key in `KEY_SLOT`
+//! whichever column or JSON field it came from.
 
 use std::borrow::Cow;
 use std::fmt;

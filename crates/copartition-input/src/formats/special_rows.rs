@@ -1,7 +1,6 @@
 //! Recognizes the rows of a delimited table that are not records, such as totals and later headers.
 //!
-//! A *slot* is the index that a field has in a parsed row because of its meaning, such as
-//! `KEY_SLOT` (see `row`).
+//! The [glossary](crate#glossary) defines *slot*.
 
 use copartition_analysis::Error;
 

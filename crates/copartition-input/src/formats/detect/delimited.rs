@@ -2,8 +2,8 @@
 //! the table's candidate formats.
 //!
 //! The header need not be the first line, because exports often start with a title or comments. So
-//! the first rows are parsed with each separator, and the most convincing [`HeaderRow`] wins. A
-//! *slot* is the index at which a parsed row holds one kind of field, such as `KEY_SLOT`.
+//! the first rows are parsed with each separator, and the most convincing [`HeaderRow`] wins. The
+//! [glossary](crate#glossary) defines *slot*.
 
 use copartition_analysis::Error;
 

@@ -474,8 +474,7 @@ impl ColumnSplit {
     }
 
     /// Returns the field mapping for columns with these `names`, and a `(slot, column index)` pair
-    /// for each slot that the mapping fills. A slot is the index at which a parsed row holds one
-    /// kind of field, such as `KEY_SLOT`.
+    /// for each [slot](crate#glossary) that the mapping fills.
     fn map_columns(
         &self,
         head: &InputHead,
