@@ -117,10 +117,7 @@ def test_every_page_is_tested() -> None:
     assert sum(len(links(page)) for page in PAGES) >= 100
     # Two pages have generated tables, and the release procedure cannot run in a test.
     run = {block.page for block in BLOCKS if block.fence not in SHOWN_ONLY}
-    not_run = {"docs/benchmarks.md", "docs/platforms.md", "docs/releasing.md"}
-    # The commands of these pages need a broker, so the suite `broker` tests what they describe.
-    need_a_broker = {"docs/copier.md", "docs/tasks/new-topic.md"}
-    assert PAGES.keys() - run == not_run | need_a_broker
+    assert PAGES.keys() - run == {"docs/benchmarks.md", "docs/platforms.md", "docs/releasing.md"}
 
 
 def test_the_pages_of_python_and_node_list_every_public_name() -> None:
