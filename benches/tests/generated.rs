@@ -158,9 +158,9 @@ fn format_producer_summary() -> Result<String> {
         } else if p10 > 1.0 {
             format!("{:.0}% more", (median - 1.0) * 100.0)
         } else {
-            "no clear change".into()
+            format!("no clear change ({median:.2} times)")
         };
-        table += &format!("| {} | {change} ({median:.2} times) |\n", row.keys);
+        table += &format!("| {} | {change} |\n", row.keys);
     }
     Ok(table)
 }
