@@ -10,7 +10,8 @@
 
 use copartition::{Rule, resolve};
 
-use super::procedure::{CustomCopy, TopicMigration, in_place_steps};
+use super::custom_copy::CustomCopy;
+use super::procedure::{TopicMigration, in_place_steps};
 use super::producer_changes::{self, OldCountCause, ProducerClue};
 use super::remedies::{Remedy, remedy_for};
 use super::repair::{CHOOSE_PARTITIONER, Repair, basic_migration};

@@ -4,7 +4,7 @@
 //! Partitioner settings and the topic copier hash the record's key, so they would scatter the
 //! records that share a value of the field. The user's own code must compute each partition.
 
-use super::procedure::CustomCopy;
+use super::custom_copy::CustomCopy;
 use crate::clients::RemedySetting;
 use crate::report::{Instruction, KeyOrigin, SummaryRole};
 

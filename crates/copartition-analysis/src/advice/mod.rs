@@ -12,11 +12,12 @@
 //! | `advisor` | decides which steps a topic needs |
 //! | `producer_changes` | words the steps that change producers |
 //! | `procedure`, `repair` | put the steps in a safe order |
-//! | `new_topic`, `key_field` | adapt the steps to the input's settings and key |
+//! | `new_topic`, `key_field`, `custom_copy` | adapt the steps to the input's settings and key |
 //! | `report` | adds the advice to a report |
 //! | `summary` | shortens the advice to a few lines |
 
 mod advisor;
+mod custom_copy;
 mod history_argument;
 pub(crate) mod key_field;
 mod new_topic;

@@ -12,6 +12,7 @@
 //!
 //! A *tombstone* is a record without a value, which deletes its key in a compacted topic.
 
+use super::custom_copy::CustomCopy;
 use super::{key_field, new_topic};
 use crate::report::{
     InputContext, Instruction, KeyOrigin, SuggestedCommand, SummaryRole, TopicSettings,
@@ -44,13 +45,6 @@ pub(crate) struct TopicMigration {
     pub(crate) producer_changes: Vec<Instruction>,
     /// The subcommand that checks the new topic at the end, with its options.
     pub(crate) final_check: String,
-}
-
-/// The steps that replace those of the topic copier, `python -m copartition.copy`.
-#[derive(Clone, Debug)]
-pub(crate) struct CustomCopy {
-    pub(crate) copy: Instruction,
-    pub(crate) check: Instruction,
 }
 
 impl TopicMigration {
