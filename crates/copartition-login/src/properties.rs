@@ -62,6 +62,8 @@ pub struct Properties {
     /// Whether a value in a file had a reference such as `${env:NAME}` that was resolved.
     pub(crate) has_references: bool,
     pub(crate) token_command: Option<Arc<TokenCommand>>,
+    /// The flag that supplies the token command, or `None` for the usual one.
+    token_flag: Option<String>,
 }
 
 /// One setting of a Kafka client.
@@ -85,6 +87,16 @@ struct UnresolvedReference {
 }
 
 impl Properties {
+    /// Creates empty properties whose messages name `flag` instead of `--token-command`.
+    pub fn with_token_flag(flag: &str) -> Self {
+        Self { token_flag: Some(flag.into()), ..Self::default() }
+    }
+
+    /// Returns the flag with which the user supplies a token command.
+    pub(crate) fn token_flag(&self) -> &str {
+        self.token_flag.as_deref().unwrap_or(TokenCommand::DEFAULT_FLAG)
+    }
+
     /// Reads a file and adds its settings, like [`add_file`](Self::add_file). This also resolves
     /// the references `${file:PATH:NAME}`, `${dir:PATH:FILE}` and `${env:NAME}` in its values.
     ///
@@ -180,7 +192,11 @@ impl Properties {
     /// `max.partition.fetch.bytes` for `fetch.message.max.bytes`.
     #[must_use]
     pub fn with_defaults<'a>(&self, defaults: impl Iterator<Item = (&'a str, &'a str)>) -> Self {
-        let mut merged = Self { token_command: self.token_command.clone(), ..Self::default() };
+        let mut merged = Self {
+            token_command: self.token_command.clone(),
+            token_flag: self.token_flag.clone(),
+            ..Self::default()
+        };
         for (name, value) in defaults {
             merged.add(name, value);
         }

@@ -47,7 +47,7 @@ impl Properties {
 
         config.add_pem_trust_hint(&TOKEN_ENDPOINT);
         default_to_system_certificates(config);
-        report_unused_options(&tls_options, config);
+        report_unused_options(&tls_options, self.token_flag(), config);
         Ok(())
     }
 }
@@ -64,23 +64,22 @@ fn url_encode_client_credentials(config: &mut ClientConfig) {
 
 /// Tells the user about the login module's TLS options that librdkafka has no equivalent for, which
 /// is all except those of the truststore.
-fn report_unused_options(tls_options: &Properties, config: &mut ClientConfig) {
+fn report_unused_options(tls_options: &Properties, token_flag: &str, config: &mut ClientConfig) {
     for option in tls_options.entries() {
         let display_name = format!("{} in {JAAS_CONFIG}", option.name);
 
-        let is_client_certificate = ["ssl.keystore.location ", "ssl.keystore.key "]
-            .iter()
-            .any(|name| display_name.starts_with(name));
+        let is_client_certificate =
+            matches!(option.name.as_str(), "ssl.keystore.location" | "ssl.keystore.key");
         if is_client_certificate {
             let text = format!(
                 "{display_name} was not used, since librdkafka sends no certificate to a token \
-                 endpoint. Fetch the token with --token-command"
+                 endpoint. Fetch the token with {token_flag}"
             );
             config.failure_hints.push(FailureHint { symptoms: &["OAUTHBEARER token"], text });
         }
 
         // librdkafka does not know this name, so the client lists it among the ignored properties.
-        if !display_name.starts_with("ssl.truststore.") {
+        if !option.name.starts_with("ssl.truststore.") {
             let unknown = Property { name: display_name, value: String::new(), is_from_file: true };
             config.settings.push(unknown);
         }

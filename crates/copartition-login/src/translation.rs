@@ -14,12 +14,6 @@ use crate::tls;
 use crate::tls_server::BROKER;
 use crate::token::TokenCommand;
 
-const MSK_IAM_NEEDS_TOKEN: &str = "MSK IAM needs a token: keep this file, and add --token-command \
-    PROGRAM. The manual has a program for AWS's signer, under \"Amazon MSK\" in docs/logins.md";
-const OAUTHBEARER_NEEDS_TOKEN: &str = "OAUTHBEARER needs a token: set \
-    sasl.oauthbearer.token.endpoint.url to an https address, or add --token-command PROGRAM, as \
-    docs/logins.md describes";
-
 /// The settings for consumer groups, offset commits and topic creation. Our tools choose these
 /// themselves, so the user's values are dropped.
 const TOOL_CONTROLLED_SETTINGS: [&str; 16] = [
@@ -99,9 +93,7 @@ impl Properties {
         if self.token_command.is_some() {
             replace_token_source(&mut config);
         } else if self.needs_token() {
-            let message =
-                if self.is_msk_iam() { MSK_IAM_NEEDS_TOKEN } else { OAUTHBEARER_NEEDS_TOKEN };
-            return Err(Error::new(message));
+            return Err(self.missing_token_error());
         }
 
         if self.protocol_uses("SSL") {
@@ -118,6 +110,22 @@ impl Properties {
         Ok(config)
     }
 
+    /// Returns the error for a mechanism that needs a token, but has no source of tokens.
+    fn missing_token_error(&self) -> Error {
+        let flag = self.token_flag();
+        if self.is_msk_iam() {
+            Error::new(format_args!(
+                "MSK IAM needs a token: keep this file, and add {flag} PROGRAM. The manual has a \
+                 program for AWS's signer, under \"Amazon MSK\" in docs/logins.md"
+            ))
+        } else {
+            Error::new(format_args!(
+                "OAUTHBEARER needs a token: set sasl.oauthbearer.token.endpoint.url to an https \
+                 address, or add {flag} PROGRAM, as docs/logins.md describes"
+            ))
+        }
+    }
+
     /// Makes the client authenticate with the tokens that `command` prints. The security protocol
     /// becomes `SASL_SSL`, unless one is already set.
     ///
@@ -130,10 +138,10 @@ impl Properties {
         }
 
         if !self.protocol_uses("SASL") {
-            return Err(token_command_needs("security.protocol=SASL_SSL"));
+            return Err(token_command_needs(self.token_flag(), "security.protocol=SASL_SSL"));
         }
         if !matches!(self.sasl_mechanism().as_str(), "" | "OAUTHBEARER" | "AWS_MSK_IAM") {
-            return Err(token_command_needs("sasl.mechanism=OAUTHBEARER"));
+            return Err(token_command_needs(self.token_flag(), "sasl.mechanism=OAUTHBEARER"));
         }
         self.token_command = Some(command);
         Ok(())
@@ -316,11 +324,11 @@ fn replace_token_source(config: &mut ClientConfig) {
     config.set("sasl.mechanism", "OAUTHBEARER");
 }
 
-/// Returns the error for settings that cannot use `--token-command` without `required_setting`.
-fn token_command_needs(required_setting: &str) -> Error {
+/// Returns the error for settings that cannot use a token command without `required_setting`.
+fn token_command_needs(flag: &str, required_setting: &str) -> Error {
     Error::new(format_args!(
-        "--token-command needs {required_setting}, but a different value is set; add -X \
-         {required_setting}, or remove --token-command"
+        "{flag} needs {required_setting}, but a different value is set; add -X \
+         {required_setting}, or remove {flag}"
     ))
 }
 

@@ -253,7 +253,12 @@ class KeyTypeError(TypeError):
 class Login:
     """The user's Kafka client properties, translated for librdkafka, and their OAuth token command."""
     def __new__(
-        cls, files: Sequence[str], pairs: Sequence[str], token_command: str | None, timeout: int
+        cls,
+        files: Sequence[str],
+        pairs: Sequence[str],
+        token_command: str | None,
+        timeout: int,
+        token_flag: str,
     ) -> Self: ...
     @property
     def given_names(self) -> list[str]:

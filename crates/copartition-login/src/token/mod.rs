@@ -35,6 +35,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(10);
 /// Kafka clients with the same settings share one instance, so the program does not run once per
 /// client.
 pub struct TokenCommand {
+    /// The flag that supplied the command, for error messages.
+    flag: String,
     program: String,
     arguments: Vec<String>,
     /// How long one run of the program may take.
@@ -69,6 +71,9 @@ pub struct Token {
 }
 
 impl TokenCommand {
+    /// The flag that usually supplies the command.
+    pub(crate) const DEFAULT_FLAG: &str = "--token-command";
+
     /// Parses a program with its arguments, quoted as for a shell. Each run of the program may take
     /// up to `timeout`.
     ///
@@ -77,20 +82,34 @@ impl TokenCommand {
     /// The command line is empty, has an unclosed quote, or contains the placeholder that
     /// [`redact`](Self::redact) writes.
     pub fn new(command_line: &str, timeout: Duration) -> Result<Self, Error> {
+        Self::from_flag(Self::DEFAULT_FLAG, command_line, timeout)
+    }
+
+    /// Parses a command as [`new`](Self::new) does. Its errors name `flag` as its source.
+    pub fn from_flag(flag: &str, command_line: &str, timeout: Duration) -> Result<Self, Error> {
         let mut words = split_command_line(command_line).into_iter();
-        let program = words.next().ok_or(
-            "--token-command must be a program and its arguments, but it is empty or has an \
-             unclosed quote",
-        )?;
+        let program = words.next().ok_or_else(|| {
+            format!(
+                "{flag} must be a program and its arguments, but it is empty or has an \
+                 unclosed quote"
+            )
+        })?;
         let arguments: Vec<_> = words.collect();
 
         if program == PLACEHOLDER || arguments.iter().any(|argument| argument == PLACEHOLDER) {
-            return Err(Error::new(
-                "--token-command contains the placeholder \"...\": replace it with your own \
-                 arguments, which reports hide because they may be secret",
-            ));
+            return Err(Error::new(format_args!(
+                "{flag} contains the placeholder \"...\": replace it with your own \
+                 arguments, which reports hide because they may be secret"
+            )));
         }
-        Ok(Self { program, arguments, timeout, running: Mutex::default(), state: Mutex::default() })
+        Ok(Self {
+            flag: flag.into(),
+            program,
+            arguments,
+            timeout,
+            running: Mutex::default(),
+            state: Mutex::default(),
+        })
     }
 
     /// Returns a command line as a report may show it. From the first argument that is not an
@@ -227,12 +246,12 @@ impl TokenCommand {
         state.renew_at_ms = now + (remaining_lifetime_ms / 2).max(MIN_RENEWAL_INTERVAL_MS);
     }
 
-    /// Returns the message `--token-command: PROGRAM PROBLEM`. The program's name is omitted if it
+    /// Returns the message `FLAG: PROGRAM PROBLEM`. The program's name is omitted if it
     /// may be a secret.
     fn error_message(&self, problem: &str) -> String {
         let is_name_public = Self::redact(&shell_quote(&self.program)) != PLACEHOLDER;
         let name = if is_name_public { &self.program } else { "the program" };
-        format!("--token-command: {} {problem}", escape_invisible(name))
+        format!("{}: {} {problem}", self.flag, escape_invisible(name))
     }
 
     /// Returns whether the token expires within `within_ms` milliseconds, and its renewal has

@@ -265,3 +265,27 @@ fn a_store_is_read_unless_it_is_overridden_or_the_protocol_has_no_tls() {
     );
     assert_translates_to("ssl.truststore.location=t.jks\nssl.keystore.location=k.jks\n", &[]);
 }
+
+#[test]
+fn errors_name_the_flag_that_supplies_the_token_command() -> Result<(), copartition_message::Error>
+{
+    const FLAG: &str = "--new-token-command";
+    let parse =
+        |text| crate::TokenCommand::from_flag(FLAG, text, std::time::Duration::from_secs(60));
+    let mut properties = Properties::with_token_flag(FLAG);
+    properties.add_pair("security.protocol=SASL_SSL")?;
+    properties.add_pair("sasl.mechanism=OAUTHBEARER")?;
+    let missing = properties.to_librdkafka_config().err();
+    properties.add_pair("sasl.mechanism=PLAIN")?;
+    let conflicting = properties.set_token_command(parse("false")?.into()).err();
+
+    let errors = [missing, conflicting, parse("").err(), parse("...").err()];
+    let failed = parse("false")?.wait_for_valid_token(|| false).err();
+    for message in
+        errors.map(|error| error.map(|error| error.to_string())).into_iter().chain([failed])
+    {
+        let message = message.unwrap_or_default();
+        assert!(message.contains(FLAG) && !message.contains("--token-command"), "{message}");
+    }
+    Ok(())
+}

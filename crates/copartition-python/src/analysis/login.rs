@@ -28,7 +28,7 @@ pub(crate) struct Login {
 #[pymethods]
 impl Login {
     /// Reads the property `files`, and then the `name=value` `pairs`. `timeout` is the token
-    /// command's time limit in seconds.
+    /// command's time limit in seconds, and `token_flag` is its flag in error messages.
     #[new]
     fn new(
         py: Python<'_>,
@@ -36,9 +36,10 @@ impl Login {
         pairs: Vec<String>,
         token_command: Option<&str>,
         timeout: u64,
+        token_flag: &str,
     ) -> PyResult<Self> {
         let load = || {
-            let mut properties = Properties::default();
+            let mut properties = Properties::with_token_flag(token_flag);
             for file in &files {
                 properties.read_file(file)?;
             }
@@ -46,7 +47,11 @@ impl Login {
                 properties.add_pair(pair)?;
             }
             if let Some(command_line) = token_command {
-                let command = TokenCommand::new(command_line, Duration::from_secs(timeout))?;
+                let command = TokenCommand::from_flag(
+                    token_flag,
+                    command_line,
+                    Duration::from_secs(timeout),
+                )?;
                 properties.set_token_command(Arc::new(command))?;
             }
 
@@ -83,7 +88,7 @@ impl Login {
         _config: Option<&str>,
     ) -> PyResult<(String, f64, &str, HashMap<&str, &str>)> {
         let Some(command) = &self.config.token_command else {
-            return Err(input_error(py, &"there is no --token-command"));
+            return Err(input_error(py, &"there is no token command"));
         };
 
         // This runs on a thread that never sees Ctrl-C, and a closing client waits for that thread.

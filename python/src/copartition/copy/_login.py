@@ -56,14 +56,15 @@ class Login:
         token_flag: str = "--token-command",
     ) -> None:
         self._native_login: _native.Login | None = None
-        self._token_flag = token_flag
         self.properties: dict[str, Any] = {}
         if hasattr(_native, "Login"):
             stripped = ["=".join(part.strip() for part in pair.split("=", 1)) for pair in pairs]
             try:
-                self._native_login = _native.Login(files, stripped, token_command, timeout)
+                self._native_login = _native.Login(
+                    files, stripped, token_command, timeout, token_flag
+                )
             except Error as error:
-                raise self._make_error(str(error)) from None
+                raise CopyError(str(error)) from None
             names = self._native_login.given_names
             settings = [_Setting(*fields) for fields in self._native_login.settings()]
             if token_command is not None:
@@ -87,7 +88,7 @@ class Login:
         if self._native_login:
             self._native_login.close()
             if isinstance(error, Exception) and (failure := self._native_login.token_failure()):
-                raise self._make_error(failure) from None
+                raise CopyError(failure) from None
 
     def get_int(self, name: str, default: int) -> int:
         """Returns the user's value of a property if it is a non-negative integer, or `default`."""
@@ -115,9 +116,6 @@ class Login:
     def explain_error(self, message: str) -> str:
         """Returns an error message of librdkafka with a hint added and the token removed."""
         return self._native_login.explained(message) if self._native_login else message
-
-    def _make_error(self, message: str) -> CopyError:
-        return CopyError(message.replace("--token-command", self._token_flag))
 
 
 def _select_properties(
