@@ -94,7 +94,7 @@ pub fn run(argv: &[OsString], stdout: Box<dyn Write>, has_color: bool) -> ExitCo
         Err(CliError::Message(message)) => (message, EXIT_ERROR),
         Err(CliError::Analysis(error)) => {
             let exit_code =
-                if error.kind() == ErrorKind::CannotTell { EXIT_INCONCLUSIVE } else { EXIT_ERROR };
+                if error.kind().is_inconclusive() { EXIT_INCONCLUSIVE } else { EXIT_ERROR };
             let message =
                 if cli.is_redacted() { error.redacted().into() } else { error.to_string() };
             (message, exit_code)

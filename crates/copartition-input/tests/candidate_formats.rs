@@ -98,7 +98,9 @@ fn render(header: &str, pattern: &str, records: &[(String, u32)]) -> String {
 /// Asserts that reading `text` fails with "cannot tell", and returns the message.
 fn expect_cannot_tell(text: &str) -> String {
     let error = read(text).unwrap_err();
-    assert_eq!(error.kind(), ErrorKind::CannotTell, "{error}");
+    let suggests_dump = error.to_string().contains("Dump the topic with");
+    let kind = if suggests_dump { ErrorKind::AmbiguousDump } else { ErrorKind::CannotTell };
+    assert_eq!(error.kind(), kind, "{error}");
     error.to_string()
 }
 

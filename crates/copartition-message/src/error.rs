@@ -41,6 +41,16 @@ pub enum ErrorKind {
     /// The input does not allow a verdict. For example, the partitioner hashes something that the
     /// record's key does not contain, or the input's format could not be confirmed.
     CannotTell,
+    /// The input does not allow a verdict, and the message advises dumping the topic again in an
+    /// unambiguous format.
+    AmbiguousDump,
+}
+
+impl ErrorKind {
+    /// Returns whether the error means "cannot tell", as opposed to invalid input or options.
+    pub const fn is_inconclusive(self) -> bool {
+        matches!(self, Self::CannotTell | Self::AmbiguousDump)
+    }
 }
 
 impl Error {

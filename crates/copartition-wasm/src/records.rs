@@ -108,15 +108,10 @@ impl Records {
 /// Adds a hint to an error about an ambiguous format, because such an error suggests CLI options
 /// that this module does not have.
 ///
-/// An error that suggests exporting the topic with kcat needs no further hint. Both errors have the
-/// same kind, so only the message tells them apart.
+/// An [`ErrorKind::AmbiguousDump`] needs no hint, because its advice applies here too.
 fn add_header_hint(error: analysis::Error) -> analysis::Error {
     const HINT: &str =
         ". These are options of the command; here, give the file a header such as key,partition";
 
-    if error.kind() == ErrorKind::CannotTell && !error.to_string().contains("`kcat ") {
-        error.with_hint(HINT)
-    } else {
-        error
-    }
+    if error.kind() == ErrorKind::CannotTell { error.with_hint(HINT) } else { error }
 }

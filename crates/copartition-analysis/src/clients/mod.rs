@@ -38,8 +38,8 @@ pub(crate) use self::settings::{
     format_for_pasting, format_since_version, partition_key_condition,
 };
 pub(crate) use self::skew_causes::{
-    EMPTY_KEYS_HINT, explain_constant_partition, explain_empty_key_skew, explain_null_key_skew,
-    explain_sticky_skew,
+    EMPTY_KEYS_HINT, SkewExplanation, explain_constant_partition, explain_empty_key_skew,
+    explain_null_key_skew, explain_sticky_skew,
 };
 pub(crate) use self::snippet::{add_declarations, add_snippets};
 

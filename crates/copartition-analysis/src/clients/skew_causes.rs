@@ -12,11 +12,21 @@ use copartition::{CLIENTS, Client, NullKey, PartitionCount, Placement, Rule, Usa
 pub(crate) const EMPTY_KEYS_HINT: &str = "look for an unset variable or field in the producer, and \
     send a null key instead: clients handle an empty key differently";
 
-/// Two report facts, each a label and a text: the cause of the skew, and its fix.
-type SkewExplanation = [(&'static str, String); 2];
+/// The cause of a skew, and its fix.
+pub(crate) struct SkewExplanation {
+    pub(crate) cause: String,
+    pub(crate) hint: String,
+}
+
+impl SkewExplanation {
+    /// Returns the two facts of a report, each a label and a text.
+    pub(crate) fn into_facts(self) -> [(&'static str, String); 2] {
+        [("why", self.cause), ("fix", self.hint)]
+    }
+}
 
 fn explanation(cause: impl Into<String>, hint: impl Into<String>) -> SkewExplanation {
-    [("why", cause.into()), ("fix", hint.into())]
+    SkewExplanation { cause: cause.into(), hint: hint.into() }
 }
 
 /// A client configuration that hashes null keys, and the change that spreads them.

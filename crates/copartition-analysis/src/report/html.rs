@@ -5,8 +5,8 @@
 
 use super::escape::escape_html;
 use super::{
-    CheckItem, Instruction, NextStep, Report, ReportBlock, Severity, Table, TableColumn, TableRow,
-    charts, flow_chart,
+    CheckItem, Instruction, Report, ReportBlock, Severity, Table, TableColumn, TableRow, charts,
+    flow_chart,
 };
 
 const STYLE: &str = include_str!("style.css");
@@ -63,11 +63,11 @@ fn render_body(report: &Report) -> String {
     body.extend(report.blocks.iter().map(|block| render_block(block, &report.input)));
     if !report.next_steps.is_empty() {
         body += "<h2>Next</h2>\n";
-        for NextStep { description, command } in &report.next_steps {
+        for step in &report.next_steps {
             body += &format!(
                 "<p>{}</p>\n{}",
-                escape_html(description),
-                render_code(&report.command_line(command))
+                escape_html(&step.description),
+                render_code(&report.command_line(step))
             );
         }
     }

@@ -86,6 +86,8 @@ struct NextStep {
     description: String,
     /// The subcommand and its options, without the input arguments.
     command: String,
+    /// Whether the command takes a second topic, which the user must fill in.
+    needs_other_topic: bool,
 }
 
 impl Report {
@@ -156,10 +158,7 @@ impl Report {
             self.details_start = None;
             return self.without_next_steps();
         }
-        self.prepend_fact(
-            "partial result",
-            old_headline.trim_start_matches("cannot tell: ").into(),
-        );
+        self.prepend_fact("partial result", old_headline);
         self
     }
 
@@ -218,7 +217,23 @@ impl Report {
         description: impl Into<String>,
         command: impl Into<String>,
     ) {
-        let step = NextStep { description: description.into(), command: command.into() };
+        self.push_next_step(NextStep {
+            description: description.into(),
+            command: command.into(),
+            needs_other_topic: false,
+        });
+    }
+
+    /// Suggests comparing the topic with another one.
+    pub(crate) fn add_compare_step(&mut self) {
+        self.push_next_step(NextStep {
+            description: "if you join this topic with another one, compare them".into(),
+            command: "compare".into(),
+            needs_other_topic: true,
+        });
+    }
+
+    fn push_next_step(&mut self, step: NextStep) {
         if !self.next_steps.contains(&step) {
             self.next_steps.push(step);
         }
@@ -226,10 +241,14 @@ impl Report {
 
     /// Completes a suggested subcommand with the program name and the input arguments. The
     /// placeholder `OTHER` stands for a second input, and gets `-t` if the first is a live topic.
-    fn command_line(&self, command: &str) -> String {
+    fn command_line(&self, step: &NextStep) -> String {
         let is_live = self.input.split(' ').any(|word| word == "-t" || word.starts_with("-t="));
-        let command = &command.replace("OTHER", if is_live { "-t OTHER" } else { "OTHER" });
-        let words = ["copartition", command, &self.input];
+        let other_topic = match (step.needs_other_topic, is_live) {
+            (false, _) => "",
+            (true, false) => "OTHER",
+            (true, true) => "-t OTHER",
+        };
+        let words = ["copartition", &step.command, other_topic, &self.input];
         words.into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
     }
 

@@ -178,7 +178,7 @@ impl TextWriter {
         for (index, step) in report.next_steps.iter().take(count).enumerate() {
             let prefix = if index == 0 { "next  " } else { "      " };
             self.write_wrapped(prefix, &step.description);
-            self.write_line(&format!("      {}", report.command_line(&step.command)));
+            self.write_line(&format!("      {}", report.command_line(step)));
         }
     }
 

@@ -102,7 +102,7 @@ pub struct DetectedInput {
 /// # Errors
 ///
 /// Fails if the input cannot be read, or lacks a field that is needed. If the format would be a
-/// guess that the partitions do not confirm, the error is of the kind `CannotTell`.
+/// guess that the partitions do not confirm, the error's kind is inconclusive.
 pub fn detect(
     format: Option<InputFormat>,
     name: &str,

@@ -18,8 +18,8 @@ use super::{Identified, RecordCounts};
 use crate::advice::{describe_notices, format_history_argument, key_field};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::clients::{
-    clients_using, common_client_names, explain_constant_partition, explain_empty_key_skew,
-    explain_null_key_skew,
+    SkewExplanation, clients_using, common_client_names, explain_constant_partition,
+    explain_empty_key_skew, explain_null_key_skew,
 };
 use crate::defaults;
 use crate::health::{CheckCommand, DeadLetterTopic, FindingKind, Health, MIN_RECORDS_FOR_SKEW};
@@ -81,7 +81,7 @@ impl AnalysisResult for Identified {
         report.add_facts(inference.upgrade.as_ref().map(Upgrade::to_fact));
         report.add_facts(health.key_forms.to_facts());
         report.add_facts(describe_notices(inference, health));
-        report.add_facts(self.skew_facts());
+        report.add_facts(self.explain_skew().flat_map(SkewExplanation::into_facts));
         add_label_chart(&mut report, inference);
 
         self.advice.add_to_report(health, "identify", &mut report);
@@ -298,7 +298,9 @@ impl Identified {
                 report.add_facts([("fix", hint.into())]);
             }
             Verdict::Constant => {
-                report.add_facts(explain_constant_partition(inference.only_partition.unwrap_or(0)));
+                report.add_facts(
+                    explain_constant_partition(inference.only_partition.unwrap_or(0)).into_facts(),
+                );
             }
             Verdict::NoKeys => self.add_keyless_skew(report),
             Verdict::OtherCount => self.add_other_count_explanation(report),
@@ -350,10 +352,7 @@ impl Identified {
             let note = "Java clients put these keys on different partitions. This matters if you \
                 join the topic with one that Java clients write";
             report.add_facts([("note", note.into())]);
-            report.add_next_step(
-                "if you join this topic with another one, compare them",
-                "compare OTHER",
-            );
+            report.add_compare_step();
         }
     }
 
@@ -506,14 +505,14 @@ impl Identified {
 
     /// Names the clients that put all null keys, or all empty keys, on the partition where they
     /// are.
-    pub(crate) fn skew_facts(&self) -> impl Iterator<Item = (&'static str, String)> {
+    pub(crate) fn explain_skew(&self) -> impl Iterator<Item = SkewExplanation> {
         let count = self.inference.partition_count;
         let Health { null_key_partition, empty_key_partition, .. } = self.health;
-        let null_facts = null_key_partition
+        let null_keys = null_key_partition
             .and_then(|partition| explain_null_key_skew(partition, count, |_client| true));
-        let empty_facts =
+        let empty_keys =
             empty_key_partition.map(|partition| explain_empty_key_skew(partition, count));
-        null_facts.into_iter().chain(empty_facts).flatten()
+        null_keys.into_iter().chain(empty_keys)
     }
 
     /// Explains a topic without keys whose records are all on one of several partitions.
@@ -534,7 +533,10 @@ impl Identified {
             None
         };
         let skew = ("found", format!("all {records} records are on partition {partition}"));
-        report.add_facts(std::iter::once(skew).chain(explanation.into_iter().flatten()));
+        report.add_facts(
+            std::iter::once(skew)
+                .chain(explanation.into_iter().flat_map(SkewExplanation::into_facts)),
+        );
     }
 
     /// Suggests follow-up commands, the most useful first.

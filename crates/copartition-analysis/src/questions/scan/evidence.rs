@@ -40,9 +40,7 @@ pub(super) fn describe_evidence(identified: &Identified, finding: ScanFinding) -
             format!("{headline}; no key is on two partitions")
         }
         ScanFinding::Skew => {
-            // Keep the causes, which have the label "why", and leave out the suggested fixes.
-            let causes = identified.skew_facts().filter(|(label, _)| *label == "why");
-            causes.fold(headline, |text, (_, cause)| format!("{text}; {cause}"))
+            identified.explain_skew().fold(headline, |text, skew| format!("{text}; {}", skew.cause))
         }
         ScanFinding::SplitKeys if split_key_count > 0 && verdict != Verdict::None => {
             format!("{headline}; keys on more than one partition: {split_key_count} of {key_count}")

@@ -40,10 +40,7 @@ impl AnalysisResult for SplitKeys {
         self.advice.add_to_report(&self.health, "split-keys", &mut report);
         if self.health.has_finding(FindingKind::SplitKeys) {
             report.add_next_step("find out which partitioners wrote them, and when", "identify");
-            report.add_next_step(
-                "if you join this topic with another one, compare them",
-                "compare OTHER",
-            );
+            report.add_compare_step();
         }
 
         report.start_details();

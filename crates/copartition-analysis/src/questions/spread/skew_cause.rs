@@ -16,7 +16,8 @@ use super::record_counts::{MIN_RECORDS_TO_JUDGE, is_even_load};
 use super::result::{FullestPartition, HotKey, PartitionLoad, Spread};
 use super::uniformity_test::{ChanceVerdict, HashChance};
 use crate::clients::{
-    explain_constant_partition, explain_empty_key_skew, explain_null_key_skew, explain_sticky_skew,
+    SkewExplanation, explain_constant_partition, explain_empty_key_skew, explain_null_key_skew,
+    explain_sticky_skew,
 };
 use crate::key::{NULL_LIKE_TEXTS, input_description};
 use crate::report::format_percent;
@@ -195,16 +196,16 @@ fn explain_null_keys(spread: &Spread) -> Option<Vec<Fact>> {
         && let Some(suspects) =
             explain_null_key_skew(fullest.partition, partition_count, may_be_producer)
     {
-        facts.extend(suspects);
+        facts.extend(suspects.into_facts());
     } else if totals.explicit_records == 0 {
         facts.extend(key_health_hint(spread, KeyAspect::Missing));
     } else if totals.null_key_records == totals.records {
-        facts.extend(explain_sticky_skew());
+        facts.extend(explain_sticky_skew().into_facts());
     } else {
         // Beside keyed records, a missing key is more likely the mistake.
-        let [(_, reason), (_, hint)] = explain_sticky_skew();
+        let SkewExplanation { cause, hint } = explain_sticky_skew();
         facts.extend(key_health_hint(spread, KeyAspect::Missing));
-        facts.push(("note", format!("{reason}. If they need no key, {hint}")));
+        facts.push(("note", format!("{cause}. If they need no key, {hint}")));
     }
     Some(facts)
 }
@@ -247,7 +248,7 @@ fn explain_empty_keys(spread: &Spread) -> Option<Vec<Fact>> {
         && totals.explicit_records > 0
         && let Some(partition_count) = PartitionCount::new(totals.partitions)
     {
-        facts.extend(explain_empty_key_skew(fullest.partition, partition_count));
+        facts.extend(explain_empty_key_skew(fullest.partition, partition_count).into_facts());
     } else {
         facts.extend(key_health_hint(spread, KeyAspect::Empty));
     }
@@ -429,7 +430,7 @@ fn explain_keys_on_one_partition(
     };
     let cause = format!("{how_many} keys are on partition {}", fullest.partition);
     let mut facts = vec![("cause", cause + spread.estimate_note())];
-    facts.extend(explain_constant_partition(fullest.partition));
+    facts.extend(explain_constant_partition(fullest.partition).into_facts());
     Some(facts)
 }
 

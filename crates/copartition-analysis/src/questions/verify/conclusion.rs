@@ -163,10 +163,8 @@ impl VerifyAnalysis {
         } else if let Some(reason) = missing_input_reason {
             reason
         } else if has_enough_keys && !self.coverage.is_complete() {
-            format!(
-                "cannot tell: {} of {checked} records are on the wrong partition",
-                self.totals.wrong_records
-            )
+            // `Report::with_coverage` shows this as the partial result, below its "cannot tell".
+            format!("{} of {checked} records are on the wrong partition", self.totals.wrong_records)
         } else if checked == 0 && partitioner.input_setting().is_some() {
             missing_input_error(partitioner).to_string()
         } else if min_keys <= 1 {

@@ -59,7 +59,7 @@ impl HintFinder<'_> {
             Fallback::CannotTell(_) => {
                 let error = key_list::missing_field_error(self.head, self.options)
                     .with_context("cannot tell");
-                return Error::in_source(name, error).with_kind(ErrorKind::CannotTell);
+                return Error::in_source(name, error).with_kind(ErrorKind::AmbiguousDump);
             }
             Fallback::NoKeyField(_) | Fallback::KeyList => {
                 let error = key_list::missing_field_error(self.head, self.options);

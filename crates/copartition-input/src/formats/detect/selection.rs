@@ -88,7 +88,7 @@ pub(super) fn select_candidate(head: &InputHead, candidates: Candidates) -> Sele
                 dump_tools::DUMP_HINT
             );
             return Selection::Undecided(
-                Fallback::Error(cannot_tell_error(head, &reason)),
+                Fallback::Error(ambiguous_dump_error(head, &reason)),
                 Vec::new(),
             );
         }
@@ -315,8 +315,13 @@ fn mixed_encodings_error(head: &InputHead, second_encoding: KeyEncoding, fit: &R
     cannot_tell_error(head, &reason)
 }
 
+/// Creates an error of the kind `AmbiguousDump`. `reason` must say how to dump the topic again.
+pub(super) fn ambiguous_dump_error(head: &InputHead, reason: &str) -> Error {
+    cannot_tell_error(head, reason).with_kind(ErrorKind::AmbiguousDump)
+}
+
 /// Creates an error of the kind `CannotTell` for this input.
-pub(super) fn cannot_tell_error(head: &InputHead, reason: &str) -> Error {
+fn cannot_tell_error(head: &InputHead, reason: &str) -> Error {
     Error::in_source(&head.name, format_args!("cannot tell: {reason}"))
         .with_kind(ErrorKind::CannotTell)
 }

@@ -106,7 +106,7 @@ fn list_console_consumer_candidates(
     if sample.key_cells().all(|key| key.text().is_some_and(|text| looks_like_headers(&text))) {
         candidate.basis = CandidateBasis::Guessed;
         candidate.has_unambiguous_fields = true;
-        fallback = Fallback::Error(selection::cannot_tell_error(
+        fallback = Fallback::Error(selection::ambiguous_dump_error(
             head,
             &format!(
                 "the key column looks like record headers, and no known partitioner explains the \
