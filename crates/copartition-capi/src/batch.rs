@@ -225,7 +225,8 @@ fn zero_block<T: Copy + Default>(
     first_row: usize,
     len: usize,
 ) -> &mut [T] {
-    let block = out.get_mut(first_row..first_row + len).unwrap_or_default();
+    let block =
+        out.get_mut(first_row..first_row + len).expect("the output has one element per key");
     block.fill(MaybeUninit::new(T::default()));
     // SAFETY: every element must be initialized, and `fill` has just written all of them.
     unsafe { assume_init(block) }

@@ -281,7 +281,8 @@ impl cop_keys {
                 }
             }
 
-            let block = Keys::slices(slices.get(..block_pointers.len()).unwrap_or_default());
+            let block =
+                Keys::slices(slices.get(..block_pointers.len()).expect("a block fits the buffer"));
             let block = match validity {
                 Some(validity) => block.with_validity(validity)?,
                 None => block,

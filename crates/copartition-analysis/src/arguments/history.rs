@@ -99,13 +99,14 @@ impl PartitionCountPeriod {
         };
         let has_ended = |period: &Self| period.until.is_some_and(|until| time >= until);
         let ended_count = history.iter().rposition(has_ended).map_or(0, |index| index + 1);
-        let remaining = history.get(ended_count..).unwrap_or_default();
+        let (_, remaining) = history.split_at(ended_count);
 
         // A period with an unknown end may have been followed by the next one already. The first
         // period with a known end is therefore the last candidate.
         let last_candidate = remaining.iter().position(|period| period.until.is_some());
         let candidate_count = last_candidate.map_or(remaining.len(), |index| index + 1);
-        remaining.get(..candidate_count).unwrap_or_default()
+        let (candidates, _) = remaining.split_at(candidate_count);
+        candidates
     }
 }
 

@@ -66,7 +66,8 @@ fn mix_byte(state: u64, byte: u8) -> u64 {
 /// It accepts `{"schema":{...},"payload":1}`, and rejects a text that starts with another field or
 /// has no payload.
 pub(super) fn is_envelope(json: &[u8]) -> bool {
-    let first_field = json.get(1..).unwrap_or_default().trim_ascii_start();
+    let [_opening_brace, fields @ ..] = json else { return false };
+    let first_field = fields.trim_ascii_start();
     first_field.starts_with(b"\"schema\"") && text_before_payload(json).is_some()
 }
 

@@ -232,7 +232,7 @@ fn has_trailing_whitespace(key: &[u8]) -> bool {
 }
 
 fn describe_trailing_whitespace(key: &[u8]) -> String {
-    let whitespace = key.get(key.trim_ascii_end().len()..).unwrap_or_default();
+    let (_, whitespace) = key.split_at(key.trim_ascii_end().len());
     format!("with \"{}\" at the end", whitespace.escape_ascii())
 }
 
@@ -241,8 +241,11 @@ fn has_trailing_nuls(key: &[u8]) -> bool {
     matches!(key, [1..=0xff, .., 0]) && is_text(trim_trailing_nuls(key))
 }
 
-fn trim_trailing_nuls(key: &[u8]) -> &[u8] {
-    key.iter().rposition(|byte| *byte != 0).and_then(|last| key.get(..=last)).unwrap_or_default()
+fn trim_trailing_nuls(mut key: &[u8]) -> &[u8] {
+    while let [rest @ .., 0] = key {
+        key = rest;
+    }
+    key
 }
 
 /// Returns whether a key is a binary `int` or `long` that is smaller when read as little-endian.

@@ -354,7 +354,7 @@ impl LineBlock {
     }
 
     fn bytes(&self) -> &[u8] {
-        self.buffer.get(..self.end).unwrap_or_default()
+        self.buffer.get(..self.end).expect("the block ends within its buffer")
     }
 
     #[inline]
@@ -365,7 +365,7 @@ impl LineBlock {
 
     /// Fills `separators`, using the fastest SIMD kernel that the CPU supports.
     fn find_separators(&mut self) {
-        let bytes = self.buffer.get(..self.end).unwrap_or_default();
+        let bytes = self.buffer.get(..self.end).expect("the block ends within its buffer");
         self.separators.clear();
         let kernel = Kernel::available().next().unwrap_or(Kernel::PORTABLE);
         // Positions count from 0, the start of the buffer.

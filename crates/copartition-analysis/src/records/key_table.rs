@@ -116,7 +116,7 @@ impl<V: Default + HeapBytes> KeyTable<V> {
             // A key outside the sample is overwritten by the next one, which avoids a branch.
             sampled_count += usize::from(self.is_in_sample(key));
         }
-        let hashes = hashes.get(..sampled_count).unwrap_or_default();
+        let hashes = hashes.get(..sampled_count).expect("there is at most one hash per key");
 
         // Load the index slots, and find each key's probable entry without comparing key bytes.
         self.index.prefetch(hashes);

@@ -82,7 +82,7 @@ impl LineBlockReader {
             self.buffer.resize((self.buffer.len() * 2).min(max_buffer_bytes), 0);
         }
 
-        let free_space = self.buffer.get_mut(self.data_end..).unwrap_or_default();
+        let free_space = self.buffer.get_mut(self.data_end..).expect("the data fits the buffer");
         let bytes_read = match self.input.read(free_space) {
             Ok(bytes_read) => bytes_read,
             // The caller's loop tries again.
@@ -90,7 +90,7 @@ impl LineBlockReader {
             Err(error) => return Err(Error::in_source(input_name, error)),
         };
 
-        let new_bytes = free_space.get(..bytes_read).unwrap_or_default();
+        let new_bytes = free_space.get(..bytes_read).expect("a read fits its buffer");
         if let Some(last_line_feed) = memrchr(b'\n', new_bytes) {
             self.block_end = self.data_end + last_line_feed + 1;
         }
@@ -114,7 +114,8 @@ impl LineBlockReader {
         }
         std::mem::swap(&mut self.buffer, output);
         let block_end = self.block_end;
-        let incomplete_line = output.get(block_end..self.data_end).unwrap_or_default();
+        let incomplete_line =
+            output.get(block_end..self.data_end).expect("the block ends within the data");
 
         // Replace the caller's old buffer if it is too small, or oversized after a long line.
         let needed_bytes = DEFAULT_BUFFER_BYTES.max(BLOCK_START + incomplete_line.len());
@@ -137,7 +138,7 @@ pub fn split_lines(block: &[u8]) -> impl Iterator<Item = &[u8]> {
     let unterminated_line_end = (block.last() != Some(&b'\n')).then_some(block.len());
     let mut start = 0;
     memchr_iter(b'\n', block).chain(unterminated_line_end).map(move |end| {
-        let line = block.get(start..end).unwrap_or_default();
+        let line = block.get(start..end).expect("line ends ascend within the block");
         start = end + 1;
         line
     })

@@ -15,7 +15,9 @@ pub(crate) enum TableKey {
 impl TableKey {
     pub(crate) fn bytes(&self) -> &[u8] {
         match self {
-            Self::Inline { len, bytes } => bytes.get(..usize::from(*len)).unwrap_or_default(),
+            Self::Inline { len, bytes } => {
+                bytes.get(..usize::from(*len)).expect("an inline key fits its array")
+            }
             Self::Heap(bytes) => bytes,
         }
     }

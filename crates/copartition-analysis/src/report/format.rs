@@ -12,11 +12,11 @@ pub(crate) fn truncate_for_display(text: String) -> String {
 }
 
 /// Truncates text to `max_chars` characters, and appends `…` if it was longer.
-pub(crate) fn truncate_chars(max_chars: usize, text: String) -> String {
-    match text.char_indices().nth(max_chars) {
-        Some((end, _)) => text.get(..end).unwrap_or_default().to_string() + "…",
-        None => text,
+pub(crate) fn truncate_chars(max_chars: usize, mut text: String) -> String {
+    if let Some((end, _)) = text.char_indices().nth(max_chars) {
+        text.replace_range(end.., "…");
     }
+    text
 }
 
 /// Formats partitions as `0, 3, 7`. A long list ends with the number of omitted ones: `5 more`.

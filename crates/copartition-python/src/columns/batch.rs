@@ -119,5 +119,6 @@ fn extend_zeroed<T: Copy + Default>(values: &mut Vec<T>, count: usize) -> PyResu
     let old_len = values.len();
     values.try_reserve(count).map_err(|error| PyMemoryError::new_err(error.to_string()))?;
     values.resize(old_len + count, T::default());
-    Ok(values.get_mut(old_len..).unwrap_or_default())
+    let (_, added) = values.split_at_mut(old_len);
+    Ok(added)
 }

@@ -51,7 +51,9 @@ struct Entry {
 
 impl Entry {
     fn key<'a>(&self, key_bytes: &'a [u8]) -> &'a [u8] {
-        key_bytes.get(self.key_start..self.key_start + self.key_len).unwrap_or_default()
+        key_bytes
+            .get(self.key_start..self.key_start + self.key_len)
+            .expect("the buffer has the key of every entry")
     }
 
     fn to_counted_key<'a>(&'a self, key_bytes: &'a [u8]) -> CountedKey<'a> {
