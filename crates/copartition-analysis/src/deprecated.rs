@@ -12,11 +12,18 @@ use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 
 use crate::answer::CsvTable;
+use crate::key::Policy;
 
 /// A value that its deprecated field spells or structures differently from its current field.
 pub(crate) trait HasDeprecatedForm: Serialize {
     /// Returns the value as the deprecated field has it.
     fn as_deprecated(&self) -> impl Serialize;
+}
+
+impl HasDeprecatedForm for Policy {
+    fn as_deprecated(&self) -> impl Serialize {
+        policy(&self.to_string())
+    }
 }
 
 impl HasDeprecatedForm for String {

@@ -85,6 +85,7 @@ mod health;
 mod inference;
 mod key;
 pub mod limits;
+mod names;
 mod observed;
 mod order;
 mod questions;
@@ -113,14 +114,15 @@ pub use error::{Error, ErrorKind};
 pub use forms::{KeysOfForm, TwoEncodings};
 pub use health::{CheckCommand, FindingKind, ScanFinding, ScanState, TopicFinding};
 pub use inference::{
-    ByHand, CandidateRule, CountBound, CountChange, DecidingKey, LogPosition, LogSpan, MAX_P_VALUE,
-    Part, RuleFit, SameRule, Tool, Upgrade, Verdict,
+    ByHand, CandidateRule, CountBound, CountChange, DecidingKey, FormulaInput, LogPosition,
+    LogSpan, MAX_P_VALUE, Part, RuleFit, SameRule, Tool, Upgrade, Verdict,
 };
 pub use invisible::is_invisible;
 pub use key::{
-    HashedForm, KeyDecoder, KeyDecoderRef, KeyDisplay, KeyDisplayFormat, KeyInterpretation,
-    KeyInterpretations, KeyVersion, SchemaKey, ShownKey, delivery_note, hashed_input_note,
-    interpret_key, key_hex, key_notes, place_record, placement_kind, redacted_digest,
+    Encoding, HashedForm, KeyDecoder, KeyDecoderRef, KeyDisplay, KeyDisplayFormat,
+    KeyInterpretation, KeyInterpretations, KeyVersion, PlacementKind, Policy, SchemaKey, ShownKey,
+    delivery_note, hashed_input_note, interpret_key, key_hex, key_notes, place_record,
+    redacted_digest,
 };
 pub use observed::{KeyOccurrence, ObservedTopic, SOURCE_PARTITION_HEADERS};
 pub use questions::check_config::{
@@ -136,7 +138,7 @@ pub use questions::compare::{
 };
 pub use questions::explain::{
     ClientsOnPartition, EquivalentClients, ExplainOptions, ExplainedKey, Explanation,
-    PartitionerAnswer, SameHere,
+    PartitionerAnswer, PartitionerKind, SameHere,
 };
 #[cfg(feature = "command")]
 pub use questions::find::{Elsewhere, Find, FindOptions, FoundOn, FoundRecord, WriteOrder};
@@ -167,14 +169,15 @@ pub use questions::split_keys::{
 };
 pub use questions::spread::{
     ChanceVerdict, FullestPartition, HashChance, HotKey, KeyAspect, KeyHealth, KeyState, KeyTotals,
-    KeyWeight, KeylessLoad, LoadPattern, PartitionLoad, PartitionRecords, RecordCounter,
-    RecordTotals, SimulatedAssigner, Spread, SpreadAnalysis, SpreadCounter, SpreadCounts,
-    SpreadOptions,
+    KeyWeight, KeylessLoad, LoadPattern, LoadPatternKind, PartitionLoad, PartitionRecords,
+    RecordCounter, RecordTotals, SimulatedAssigner, Spread, SpreadAnalysis, SpreadCounter,
+    SpreadCounts, SpreadOptions,
 };
 pub use questions::verify::{Mismatch, Verified, VerifiedTotals, VerifyAnalysis, VerifyOptions};
 #[cfg(feature = "command")]
 pub use questions::watch::{
-    TopicWatcher, WatchFinding, WatchTotals, WatchedTopic, WrongRecords, watch_status_report,
+    TopicWatcher, WatchFinding, WatchFindingKind, WatchTotals, WatchedTopic, WrongRecords,
+    watch_status_report,
 };
 #[cfg(feature = "command")]
 pub use questions::where_key::{

@@ -37,8 +37,8 @@ fn equal_answers_are_grouped_with_the_largest_group_and_defaults_first()
 -> Result<(), copartition::Error> {
     let explanation = explain(Some(b"user-3"), PartitionCount::try_from(6)?, ALL_PARTITIONERS);
     let clients: Vec<_> =
-        explanation.answers.iter().take_while(|answer| answer.kind == "client").collect();
-    let outcome = |answer: &PartitionerAnswer| (answer.placement, answer.partition);
+        explanation.answers.iter().take_while(|answer| answer.kind.name() == "client").collect();
+    let outcome = |answer: &PartitionerAnswer| (answer.placement.name(), answer.partition);
     let groups: Vec<_> = clients.chunk_by(|one, next| outcome(one) == outcome(next)).collect();
     let group_outcome = |group: &&[&PartitionerAnswer]| group.first().map(|answer| outcome(answer));
     let mut outcomes: Vec<_> = groups.iter().map(group_outcome).collect();
@@ -52,7 +52,7 @@ fn equal_answers_are_grouped_with_the_largest_group_and_defaults_first()
 
     // The bare rules follow the clients.
     let rules = explanation.answers.iter().skip(clients.len());
-    assert!(rules.clone().count() > 10 && rules.clone().all(|answer| answer.kind == "rule"));
+    assert!(rules.clone().count() > 10 && rules.clone().all(|answer| answer.kind.name() == "rule"));
     Ok(())
 }
 
@@ -62,7 +62,7 @@ fn a_null_key_has_no_hash_and_follows_each_clients_null_key_policy()
     let explanation = explain(None, PartitionCount::try_from(6)?, ALL_PARTITIONERS);
     let answer = |name: &str| {
         let answer = explanation.answers.iter().find(|answer| answer.partitioner.name() == name);
-        answer.map(|answer| (answer.placement, answer.partition, answer.hash))
+        answer.map(|answer| (answer.placement.name(), answer.partition, answer.hash))
     };
     assert_eq!(answer("java"), Some(("unassigned", None, None)));
     assert_eq!(answer("platformatic:compatibility"), Some(("partition", Some(0), None)));
@@ -120,7 +120,7 @@ fn only_current_clients_are_listed_by_default() -> Result<(), copartition::Error
 
     assert!(names.contains(&"java") && names.contains(&"kafkajs@1"));
     assert!(!names.contains(&"java@0.8") && !names.contains(&"pykafka:hashing"));
-    assert!(explanation.answers.iter().all(|answer| answer.kind == "client"));
+    assert!(explanation.answers.iter().all(|answer| answer.kind.name() == "client"));
     Ok(())
 }
 

@@ -279,7 +279,10 @@ fn explain_marks_partitions_whose_input_is_unknown_or_assumed() {
         (answer_for("maxwell").partition, answer_for("maxwell").is_assumed),
         (Some(SHOP_PARTITION), false)
     );
-    assert_eq!((answer_for("canal").partition, answer_for("canal").placement), (None, "unknown"));
+    assert_eq!(
+        (answer_for("canal").partition, answer_for("canal").placement.name()),
+        (None, "unknown")
+    );
     assert!(answer_for("event-hubs").is_assumed);
 }
 

@@ -242,7 +242,7 @@ fn empty_and_null_keys_are_reported_before_and_after() -> TestResult {
         let partitions = |policies: copartition_analysis::Policies| {
             [policies.from.partition, policies.to.partition]
         };
-        assert_eq!(null_key.to.policy, policy);
+        assert_eq!(null_key.to.policy.to_string(), policy);
         assert_eq!(partitions(empty_key), [Some(1), empty_key_partition], "{partitioner}");
         assert_eq!(partitions(null_key), [None, null_key_partition], "{partitioner}");
     }

@@ -15,8 +15,8 @@ use copartition::{PartitionCount, Placement, resolve};
 use copartition_analysis::limits::DEFAULT_KEY_MEMORY;
 use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{
-    AnalysisResult, ChanceVerdict, KeyAspect, KeyDisplay, KeyState, LoadPattern, SimulatedAssigner,
-    Spread, SpreadCounter,
+    AnalysisResult, ChanceVerdict, KeyAspect, KeyDisplay, KeyState, LoadPattern, LoadPatternKind,
+    SimulatedAssigner, Spread, SpreadCounter,
 };
 use copartition_input::{InputFormat, ReadOptions, open};
 
@@ -159,7 +159,7 @@ fn records_only_on_even_partitions_are_a_pattern() -> TestResult {
     for spread in [keyed, keyless] {
         assert_eq!(
             spread.keys.pattern,
-            Some(LoadPattern { name: "every_nth", first: 0, step: Some(2) })
+            Some(LoadPattern { name: LoadPatternKind::EveryNth, first: 0, step: Some(2) })
         );
         let text = render_report(&spread);
         assert!(text.contains("\ncause  only even-numbered partitions have records\n"), "{text}");

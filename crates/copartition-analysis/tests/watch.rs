@@ -80,7 +80,7 @@ fn records_read_before_a_recreation_is_noticed_are_counted_once() -> TestResult 
     // The topic is recreated with 4 partitions, and 30 records arrive before the watcher knows. It
     // then reads the new topic from the start, so the 50 records replace those 30.
     watcher.add_batch(&batch_written_by("java", 30, four)?);
-    assert_eq!(watcher.restart_after_recreation(four, 1000).finding, "topic_recreated");
+    assert_eq!(watcher.restart_after_recreation(four, 1000).finding.name(), "topic_recreated");
     watcher.add_batch(&batch_written_by("java", 50, four)?);
     assert!(watcher.evaluate(four, 2000).is_empty() && watcher.evaluate(four, 60_000).is_empty());
     assert_eq!((watcher.totals().records(), watcher.totals().wrong_records()), (150, 0));

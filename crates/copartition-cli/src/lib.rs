@@ -66,7 +66,6 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use clap::{ArgMatches, CommandFactory};
-use copartition_analysis::ErrorKind;
 use copartition_input::Properties;
 
 use crate::commands::{Cli, Command};

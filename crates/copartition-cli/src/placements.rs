@@ -5,7 +5,7 @@
 
 use copartition::{PartitionCount, Partitioner, Placement, Resolved, UNASSIGNED};
 use copartition_analysis::records::Batch;
-use copartition_analysis::{Error, KeyDisplay, WhereKey, locate_key, place_record, placement_kind};
+use copartition_analysis::{Error, KeyDisplay, PlacementKind, WhereKey, locate_key, place_record};
 
 use crate::args::OutputFormat;
 use crate::error::CliResult;
@@ -65,7 +65,7 @@ impl<'a> PlacementPrinter<'a> {
         match self.format {
             OutputFormat::Table => match placement {
                 Placement::Partition(partition) => output.write_line(partition)?,
-                placement => output.write_line(placement_kind(placement))?,
+                placement => output.write_line(PlacementKind::from(placement).name())?,
             },
             OutputFormat::Ndjson => output.write_ndjson(&self.placer.locate(key))?,
             OutputFormat::Csv => output.write_csv([self.placer.locate(key).csv_cells()])?,
@@ -99,7 +99,7 @@ impl<'a> PlacementPrinter<'a> {
         let mut digits = itoa::Buffer::new();
         for &partition in partitions {
             text.extend_from_slice(match partition {
-                UNASSIGNED => placement_kind(Placement::Unassigned).as_bytes(),
+                UNASSIGNED => PlacementKind::Unassigned.name().as_bytes(),
                 partition => digits.format(partition).as_bytes(),
             });
             text.push(b'\n');

@@ -1,8 +1,8 @@
 //! Functions for `#[serde(serialize_with)]` that serialize types of the core crate, which do not
 //! implement `Serialize`.
 
-use copartition::{PartitionCount, Partitioner, Rule};
-use serde::Serializer;
+use copartition::{HashedInput, PartitionCount, Partitioner, Rule};
+use serde::{Serialize, Serializer};
 
 /// Serializes a rule as its name, such as `"murmur2"`.
 pub(crate) fn rule<S: Serializer>(rule: &&Rule, serializer: S) -> Result<S::Ok, S::Error> {
@@ -34,4 +34,20 @@ pub(crate) fn optional_count<S: Serializer>(
         Some(count) => serializer.serialize_some(&count.get()),
         None => serializer.serialize_none(),
     }
+}
+
+/// Serializes a hashed input as its name, such as `"key"`.
+pub(crate) fn hashed_input<S: Serializer>(
+    input: &HashedInput,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(input.name())
+}
+
+/// Serializes a hashed input as its name, and `None` as null.
+pub(crate) fn optional_hashed_input<S: Serializer>(
+    input: &Option<HashedInput>,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    input.map(HashedInput::name).serialize(serializer)
 }

@@ -17,7 +17,7 @@ use super::internal_layout::InternalKeyLayout;
 use super::key_set::KeySet;
 use crate::key::key_form::has_replacement_character;
 use crate::key::schema_id_prefix::SchemaIdPrefix;
-use crate::key::{KeyDisplay, ShownKey};
+use crate::key::{Encoding, KeyDisplay, ShownKey};
 use crate::observed::{Activity, ObservedTopic};
 use crate::report::{format_key_count, format_time, truncate_for_display};
 
@@ -29,7 +29,7 @@ const MAX_REPORTED_PAIRS: usize = 3;
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TwoEncodings {
     /// The encoding of the newer form, or that of the older form if the newer form is text.
-    pub encoding: &'static str,
+    pub encoding: Encoding,
     /// The number of ids that occur in both forms.
     pub ids: usize,
     /// How many of these ids have records on more than one partition.
@@ -54,7 +54,7 @@ pub struct KeysOfForm {
     /// json-object, envelope, struct, schema-id, apicurio, glue, binary, uuid-bytes-le (.NET's byte
     /// order), trailing-space, trailing-nul, little-endian, utf-16le, utf-16be, capitals or
     /// leading-zeros.
-    pub encoding: &'static str,
+    pub encoding: Encoding,
     /// The id of the keys' schema in its registry; null if they have none, or if the id is a UUID,
     /// as in AWS Glue.
     pub schema_id: Option<u32>,
@@ -84,7 +84,7 @@ impl KeysOfForm {
         key_display: Option<&KeyDisplay>,
     ) -> Self {
         Self {
-            encoding: group.encoding_name(example),
+            encoding: group.encoding(example),
             schema_id: group.form.schema_prefix.and_then(SchemaIdPrefix::numeric_id),
             written: description,
             records: group.records,
@@ -118,7 +118,11 @@ impl TwoEncodings {
         let older = KeysOfForm::new(older_group, older_description, older_example, key_display);
         let newer = KeysOfForm::new(newer_group, newer_description, newer_example, key_display);
         Self {
-            encoding: if newer.encoding == "text" { older.encoding } else { newer.encoding },
+            encoding: if newer.encoding == Encoding::Text {
+                older.encoding
+            } else {
+                newer.encoding
+            },
             ids: duplicates.id_count,
             split_ids: duplicates.split_id_count,
             undead_ids: duplicates.ineffective_tombstone_count,

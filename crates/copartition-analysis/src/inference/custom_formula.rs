@@ -26,6 +26,7 @@ use super::p_value_limits::MAX_RARE_P_VALUE;
 use super::significance::exact_fit_p_value;
 use crate::clients::ranked_rules;
 use crate::key::HashedForm;
+use crate::names::named_enum;
 
 /// The text that introduces a `split-keys` command, which needs no partitioner name.
 pub(crate) const UNNAMED_FORMULA_HINT: &str =
@@ -37,7 +38,7 @@ pub(crate) const UNNAMED_FORMULA_HINT: &str =
 pub struct ByHand {
     /// What the formula takes from the key: number, last_number, first_number, digits, byte_sum,
     /// byte_xor, first_byte, last_byte, length, hash or part.
-    pub of: &'static str,
+    pub of: FormulaInput,
     /// The formula in words, such as `the number in the key % 6`.
     pub formula: String,
     /// The client's rule that the formula uses; null if it uses none.
@@ -45,6 +46,34 @@ pub struct ByHand {
     /// The formula's partitioner name, such as `java+before=:`, if it is the topic's only
     /// partitioner; otherwise null.
     pub partitioner: Option<&'static str>,
+}
+
+named_enum! {
+    /// What a custom formula takes from the key.
+    pub enum FormulaInput {
+        /// The only number in the key.
+        Number = "number",
+        /// The last number in the key.
+        LastNumber = "last_number",
+        /// The first number in the key.
+        FirstNumber = "first_number",
+        /// All digits as one number.
+        Digits = "digits",
+        /// The sum of the bytes.
+        ByteSum = "byte_sum",
+        /// The XOR of the bytes.
+        ByteXor = "byte_xor",
+        /// The first byte.
+        FirstByte = "first_byte",
+        /// The last byte.
+        LastByte = "last_byte",
+        /// The number of bytes.
+        Length = "length",
+        /// A hash of the whole key.
+        Hash = "hash",
+        /// A hash of a part of the key.
+        Part = "part",
+    }
 }
 
 /// A formula that explains every observation, and the probability that it does so by chance.
@@ -115,7 +144,7 @@ impl ByHand {
         }
 
         let formula = format!("{} of the key with something else around it", rule.name());
-        Some(Self { of: "hash", formula, rule: Some(rule.name()), partitioner: None })
+        Some(Self { of: FormulaInput::Hash, formula, rule: Some(rule.name()), partitioner: None })
     }
 
     /// Finds a custom hash that explains at least as many observations as `client`, which is the
@@ -134,7 +163,7 @@ impl ByHand {
 
     fn from_custom_hash(hash: &CustomHash, partition_count: PartitionCount) -> Self {
         let formula = format!("the hash {} % {}", hash.description, partition_count.get());
-        Self { of: "hash", formula, rule: None, partitioner: None }
+        Self { of: FormulaInput::Hash, formula, rule: None, partitioner: None }
     }
 }
 
@@ -196,8 +225,12 @@ fn find_key_part_formula(
         let p_value = exact_fit_p_value(tested, hashes.len(), partition_count);
         if p_value <= MAX_RARE_P_VALUE {
             let formula = format!("{} of {}", rule.name(), part.describe());
-            let formula =
-                ByHand { of: "part", formula, rule: Some(rule.name()), partitioner: None };
+            let formula = ByHand {
+                of: FormulaInput::Part,
+                formula,
+                rule: Some(rule.name()),
+                partitioner: None,
+            };
             return Some(FormulaFit { formula, p_value });
         }
     }
@@ -206,8 +239,7 @@ fn find_key_part_formula(
 
 /// A way to derive a number from a key.
 struct KeyNumber {
-    /// The value of [`ByHand::of`].
-    name: &'static str,
+    input: FormulaInput,
     description: &'static str,
     /// Returns a key's number, or `None` if the key has no such number. A number that could
     /// overflow is reduced by the second argument, which is a multiple of the partition count.
@@ -217,22 +249,22 @@ struct KeyNumber {
 /// The numbers whose remainder people use as the partition, the most common first.
 const KEY_NUMBERS: [KeyNumber; 9] = [
     KeyNumber {
-        name: "number",
+        input: FormulaInput::Number,
         description: "the number in the key",
         extract: extract_only_number,
     },
     KeyNumber {
-        name: "last_number",
+        input: FormulaInput::LastNumber,
         description: "the last number in the key",
         extract: |key, modulus| digit_runs(key).last().map(|digits| parse_modulo(digits, modulus)),
     },
     KeyNumber {
-        name: "first_number",
+        input: FormulaInput::FirstNumber,
         description: "the first number in the key",
         extract: |key, modulus| digit_runs(key).next().map(|digits| parse_modulo(digits, modulus)),
     },
     KeyNumber {
-        name: "digits",
+        input: FormulaInput::Digits,
         description: "all digits of the key as one number",
         extract: |key, modulus| {
             let digits: Vec<u8> = key.iter().copied().filter(u8::is_ascii_digit).collect();
@@ -240,27 +272,27 @@ const KEY_NUMBERS: [KeyNumber; 9] = [
         },
     },
     KeyNumber {
-        name: "byte_sum",
+        input: FormulaInput::ByteSum,
         description: "the sum of the key's bytes",
         extract: |key, _| Some(key.iter().map(|byte| u128::from(*byte)).sum()),
     },
     KeyNumber {
-        name: "byte_xor",
+        input: FormulaInput::ByteXor,
         description: "the XOR of the key's bytes",
         extract: |key, _| Some(key.iter().fold(0, |xor, byte| xor ^ u128::from(*byte))),
     },
     KeyNumber {
-        name: "first_byte",
+        input: FormulaInput::FirstByte,
         description: "the key's first byte",
         extract: |key, _| key.first().copied().map(u128::from),
     },
     KeyNumber {
-        name: "last_byte",
+        input: FormulaInput::LastByte,
         description: "the key's last byte",
         extract: |key, _| key.last().copied().map(u128::from),
     },
     KeyNumber {
-        name: "length",
+        input: FormulaInput::Length,
         description: "the key's length",
         extract: |key, _| Some(key.len() as u128),
     },
@@ -299,7 +331,7 @@ fn fit_remainder(
     observations: &[&Observation<'_>],
     partition_count: PartitionCount,
 ) -> Option<FormulaFit> {
-    let KeyNumber { name, description, extract } = *key_number;
+    let KeyNumber { input, description, extract } = *key_number;
     let count = u128::from(partition_count.get());
     // This multiple of the count preserves remainders, and is large enough to keep numbers
     // distinct.
@@ -327,7 +359,7 @@ fn fit_remainder(
     // The first key determined the shift, so that key is no evidence.
     let p_value = exact_fit_p_value(KEY_NUMBERS.len(), distinct_numbers.len() - 1, partition_count);
     Some(FormulaFit {
-        formula: ByHand { of: name, formula, rule: None, partitioner: None },
+        formula: ByHand { of: input, formula, rule: None, partitioner: None },
         p_value,
     })
 }

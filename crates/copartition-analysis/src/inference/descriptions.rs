@@ -9,7 +9,7 @@
 use copartition::{Partitioner, Rule, Usage};
 
 use super::component::Part;
-use super::custom_formula::ByHand;
+use super::custom_formula::{ByHand, FormulaInput};
 use super::hypothesis::key_part_partitioner;
 use super::key_part::CustomKeyPart;
 use super::result::Inference;
@@ -57,7 +57,7 @@ impl ByHand {
         let (base_rule, _) = rule.name().split_once('+')?;
         let part = CustomKeyPart::Named(rule.key_part()?);
         Some(Self {
-            of: "part",
+            of: FormulaInput::Part,
             formula: format!("{base_rule} of {}", part.describe()),
             rule: Some(base_rule),
             partitioner: Some(partitioner_name_for_rule(rule)),

@@ -72,8 +72,8 @@ mod verdict;
 pub use self::client_upgrade::Upgrade;
 pub use self::component::{CandidateRule, Part, SameRule};
 pub use self::count_change::{CountBound, CountChange};
-pub use self::custom_formula::ByHand;
 pub(crate) use self::custom_formula::UNNAMED_FORMULA_HINT;
+pub use self::custom_formula::{ByHand, FormulaInput};
 pub(crate) use self::descriptions::{
     describe_possible_key_part, describe_rule, partitioner_name_for_rule,
 };

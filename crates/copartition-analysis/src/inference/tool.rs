@@ -7,13 +7,14 @@
 
 use std::collections::HashSet;
 
-use copartition::{PartitionCount, Partitioner, Placement, client_rows};
+use copartition::{HashedInput, PartitionCount, Partitioner, Placement, client_rows};
 use serde::Serialize;
 use serde_json::Value;
 
 use super::observation::Observation;
 use super::p_value_limits::MAX_P_VALUE;
 use super::verdict::Verdict;
+use crate::answer::as_json;
 use crate::key::{CdcKey, RuleInput};
 use crate::observed::ObservedTopic;
 use crate::sampling::sample_one_in;
@@ -29,7 +30,9 @@ pub struct Tool {
     pub client: &'static str,
     /// What the tool hashes, such as database: with the partitioner that fits, or else with the
     /// tool's usual setting.
-    pub hashed_input: &'static str,
+    #[serde(serialize_with = "as_json::hashed_input")]
+    #[cfg_attr(feature = "schema", schemars(with = "String"))]
+    pub hashed_input: HashedInput,
     /// The tool's setting that chooses what is hashed.
     pub input_setting: Option<&'static str>,
     /// The tool's partitioner that explains every key; null if none does, or if the keys do not
@@ -133,7 +136,7 @@ impl Tool {
 
         Some(Self {
             client,
-            hashed_input: assumed_partitioner.hashed_input().name(),
+            hashed_input: assumed_partitioner.hashed_input(),
             input_setting: assumed_partitioner.input_setting(),
             partitioner: fitting.map(Partitioner::name),
             assumed_partitioner,

@@ -4,6 +4,7 @@
 //! differently. Every distinct key is classified, so detection only looks at bytes and never
 //! parses.
 
+use super::encoding::Encoding;
 use super::json_shape::{
     describe_json_difference, envelope_schema_digest, is_envelope, shape_digest,
 };
@@ -82,18 +83,18 @@ impl KeyBody {
     }
 
     /// Returns the format's name in results.
-    const fn name(self) -> &'static str {
+    const fn encoding(self) -> Encoding {
         match self {
-            Self::Text => "text",
-            Self::UuidHex => "uuid-hex",
-            Self::Quoted => "json",
-            Self::Json(_) => "json-object",
-            Self::Envelope(_) => "envelope",
-            Self::Struct(_) => "struct",
-            Self::Int => "int",
-            Self::Long => "long",
-            Self::UuidBytes => "uuid-bytes",
-            Self::Binary => "binary",
+            Self::Text => Encoding::Text,
+            Self::UuidHex => Encoding::UuidHex,
+            Self::Quoted => Encoding::Json,
+            Self::Json(_) => Encoding::JsonObject,
+            Self::Envelope(_) => Encoding::Envelope,
+            Self::Struct(_) => Encoding::Struct,
+            Self::Int => Encoding::Int,
+            Self::Long => Encoding::Long,
+            Self::UuidBytes => Encoding::UuidBytes,
+            Self::Binary => Encoding::Binary,
         }
     }
 
@@ -132,10 +133,10 @@ impl KeyForm {
     }
 
     /// Returns the form's name in results, such as `schema-id` or `text`.
-    pub(crate) fn name(self) -> &'static str {
+    pub(crate) fn encoding(self) -> Encoding {
         match self.schema_prefix {
-            Some(prefix) => prefix.format().name,
-            None => self.body.name(),
+            Some(prefix) => prefix.format().encoding,
+            None => self.body.encoding(),
         }
     }
 

@@ -261,15 +261,6 @@ fn is_json_object(key: &[u8]) -> bool {
     key.starts_with(b"{") && serde_json::from_slice::<IgnoredAny>(key).is_ok()
 }
 
-/// Returns the name of a placement's variant: `partition`, `unassigned` or `refused`.
-pub const fn placement_kind(placement: Placement) -> &'static str {
-    match placement {
-        Placement::Partition(_) => "partition",
-        Placement::Unassigned => "unassigned",
-        Placement::Refused => "refused",
-    }
-}
-
 /// Returns a placement's partition, or `None` if the record is unassigned or refused.
 pub(crate) const fn assigned_partition(placement: Placement) -> Option<u32> {
     match placement {

@@ -5,6 +5,8 @@
 
 use copartition::key::uuid;
 
+use super::encoding::Encoding;
+
 /// The layout of one registry's prefix.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct PrefixFormat {
@@ -13,13 +15,10 @@ pub(crate) struct PrefixFormat {
     /// The size of the id, which is big-endian.
     id_bytes: usize,
     /// The format's name in results.
-    pub(crate) name: &'static str,
+    pub(crate) encoding: Encoding,
     /// The words that precede the id in a sentence.
     id_label: &'static str,
 }
-
-/// The name of Confluent's format.
-const CONFLUENT_FORMAT_NAME: &str = "schema-id";
 
 /// The known formats. A key has the first one that matches.
 const PREFIX_FORMATS: [PrefixFormat; 4] = [
@@ -28,18 +27,23 @@ const PREFIX_FORMATS: [PrefixFormat; 4] = [
     PrefixFormat {
         magic: &[0; 5],
         id_bytes: 4,
-        name: "apicurio",
+        encoding: Encoding::Apicurio,
         id_label: "Apicurio's 8-byte id",
     },
     // Confluent's format, which is also the default of Apicurio 3.
-    PrefixFormat { magic: &[0], id_bytes: 4, name: CONFLUENT_FORMAT_NAME, id_label: "schema id" },
+    PrefixFormat { magic: &[0], id_bytes: 4, encoding: Encoding::SchemaId, id_label: "schema id" },
     // AWS Glue's `SerializationDataEncoder`: the header version 3, a compression byte that is 0 for
     // none or 5 for zlib, and a UUID.
-    PrefixFormat { magic: &[3, 0], id_bytes: 16, name: "glue", id_label: "Glue's schema version" },
+    PrefixFormat {
+        magic: &[3, 0],
+        id_bytes: 16,
+        encoding: Encoding::Glue,
+        id_label: "Glue's schema version",
+    },
     PrefixFormat {
         magic: &[3, 5],
         id_bytes: 16,
-        name: "glue",
+        encoding: Encoding::Glue,
         id_label: "zlib and Glue's schema version",
     },
 ];
@@ -124,7 +128,7 @@ impl SchemaIdPrefix {
 
     /// Returns the schema id if the prefix has Confluent's format.
     pub(crate) fn confluent_id(self) -> Option<u32> {
-        if self.format().name == CONFLUENT_FORMAT_NAME { self.numeric_id() } else { None }
+        if self.format().encoding == Encoding::SchemaId { self.numeric_id() } else { None }
     }
 
     /// Returns whether the id is at least [`MIN_LARGE_ID`], as nearly all random bytes are.

@@ -5,6 +5,7 @@
 //! normalizes every key that has a spelling. If the topic also has the normalized key, the id is
 //! duplicated.
 
+use super::encoding::Encoding;
 use super::key_form::{is_plain_text, is_text};
 use super::schema_id_prefix::{PrefixDetection, SchemaIdPrefix};
 use super::uuids::{
@@ -15,7 +16,7 @@ use super::uuids::{
 #[derive(Debug)]
 pub(crate) struct Spelling {
     /// The spelling's name in results.
-    pub(crate) name: &'static str,
+    pub(crate) encoding: Encoding,
     /// The suggested fix that makes the producers agree.
     pub(crate) hint: &'static str,
     /// The words for keys that have this spelling, and then for keys that do not.
@@ -46,7 +47,7 @@ type KeyPredicate = fn(&[u8]) -> bool;
 /// The defaults for the entries of [`SPELLINGS`]: a spelling of text that has no variants, is never
 /// intentional, and never matches by chance.
 const DEFAULTS: Spelling = Spelling {
-    name: "",
+    encoding: Encoding::Text,
     hint: "",
     descriptions: [""; 2],
     needs_text: true,
@@ -58,10 +59,10 @@ const DEFAULTS: Spelling = Spelling {
     is_symmetric: |_| false,
 };
 
-/// All known spellings. `forms` relies on `uuid-upper` being the first.
+/// All known spellings.
 pub(crate) static SPELLINGS: [Spelling; 10] = [
     Spelling {
-        name: "uuid-upper",
+        encoding: Encoding::UuidUpper,
         hint: "write UUIDs in the same case in all producers",
         descriptions: ["with UUIDs in upper case", "with UUIDs in lower case"],
         matches: has_upper_uuid,
@@ -69,7 +70,7 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
         ..DEFAULTS
     },
     Spelling {
-        name: "uuid-bytes-le",
+        encoding: Encoding::UuidBytesLe,
         hint: "use one byte order in all producers. The standard one is Guid.ToByteArray(true) in \
                .NET 8",
         descriptions: [
@@ -82,7 +83,7 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
         ..DEFAULTS
     },
     Spelling {
-        name: "message-indexes",
+        encoding: Encoding::MessageIndexes,
         hint: "write the message index in all producers, as Confluent's serializers do, or in none",
         descriptions: ["with Protobuf's message index", "without Protobuf's message index"],
         needs_text: false,
@@ -91,7 +92,7 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
         ..DEFAULTS
     },
     Spelling {
-        name: "trailing-space",
+        encoding: Encoding::TrailingSpace,
         hint: "trim the key in all producers",
         descriptions: ["with white space at the end", "without white space at the end"],
         matches: has_trailing_whitespace,
@@ -100,7 +101,7 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
         ..DEFAULTS
     },
     Spelling {
-        name: "trailing-nul",
+        encoding: Encoding::TrailingNul,
         hint: "send the text without NUL bytes. In C, the key's length is strlen, not strlen + 1 \
                or sizeof",
         descriptions: ["with NUL bytes at the end", "without NUL bytes at the end"],
@@ -112,7 +113,7 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
         ..DEFAULTS
     },
     Spelling {
-        name: "little-endian",
+        encoding: Encoding::LittleEndian,
         hint: "if both keys mean one id, use one byte order in all producers. Java's is \
                big-endian: in C, call htobe64 or htonl",
         descriptions: ["as little-endian numbers", "as big-endian numbers"],
@@ -130,7 +131,7 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
         ..DEFAULTS
     },
     Spelling {
-        name: "utf-16le",
+        encoding: Encoding::Utf16le,
         hint: "write text as UTF-8 in all producers. In .NET, that is Encoding.UTF8, not \
                Encoding.Unicode",
         descriptions: ["in UTF-16LE", "in UTF-8"],
@@ -139,7 +140,7 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
         ..DEFAULTS
     },
     Spelling {
-        name: "utf-16be",
+        encoding: Encoding::Utf16be,
         hint: "write text as UTF-8 in all producers. In Java, that is StandardCharsets.UTF_8",
         descriptions: ["in UTF-16BE", "in UTF-8"],
         matches: |key| utf16_to_utf8(key, u16::from_be_bytes).is_some(),
@@ -147,7 +148,7 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
         ..DEFAULTS
     },
     Spelling {
-        name: "capitals",
+        encoding: Encoding::Capitals,
         hint: "use the same case in all producers",
         descriptions: ["with capital letters", "in lower case"],
         matches: |key| has_capital(key) && is_text(key) && !has_upper_uuid(key),
@@ -156,7 +157,7 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
         ..DEFAULTS
     },
     Spelling {
-        name: "leading-zeros",
+        encoding: Encoding::LeadingZeros,
         hint: "pad the number in all producers, or in none",
         descriptions: ["with leading zeros", "without leading zeros"],
         matches: |key| matches!(key, [b'0', _, ..]) && key.iter().all(u8::is_ascii_digit),

@@ -28,7 +28,7 @@ fn key_form_faults(
     }
 
     let faults = find_split_keys(&observed, &KeyDisplay::default()).totals.two_encodings;
-    Ok(faults.iter().map(|fault| (fault.encoding, fault.ids)).collect())
+    Ok(faults.iter().map(|fault| (fault.encoding.name(), fault.ids)).collect())
 }
 
 /// Returns 600 consecutive Unix times as 4-byte keys. Their bytes start with `kb`, so many of them

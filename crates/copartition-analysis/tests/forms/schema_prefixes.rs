@@ -41,7 +41,7 @@ fn keys_of_real_serializers_with_one_payload_are_duplicates() -> TestResult {
         let forms = found
             .iter()
             .flat_map(|duplicates| &duplicates.forms)
-            .map(|form| (form.encoding, form.schema_id));
+            .map(|form| (form.encoding.name(), form.schema_id));
         assert_eq!(forms.collect::<Vec<_>>(), expected, "{keys:?}");
     }
     Ok(())

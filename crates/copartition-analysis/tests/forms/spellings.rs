@@ -27,8 +27,10 @@ fn letter_case_and_leading_zeros_are_notices_in_every_question() -> TestResult {
             (&identified.two_spellings, identified.report()),
             (&verified.two_spellings, verified.report()),
         ] {
-            let found: Vec<_> =
-                found.iter().map(|duplicates| (duplicates.encoding, duplicates.ids)).collect();
+            let found: Vec<_> = found
+                .iter()
+                .map(|duplicates| (duplicates.encoding.name(), duplicates.ids))
+                .collect();
             assert_eq!(found, [(encoding, 9)]);
             assert_eq!(report.severity(), Severity::Ok);
             assert!(html_text(&report).contains("9 ids occur"), "{encoding}");
@@ -76,7 +78,8 @@ fn a_dotnet_guid_is_a_duplicate_of_its_uuid() -> TestResult {
         .split_keys()?
         .totals
         .two_encodings;
-    let forms = found.iter().flat_map(|duplicates| &duplicates.forms).map(|form| form.encoding);
+    let forms =
+        found.iter().flat_map(|duplicates| &duplicates.forms).map(|form| form.encoding.name());
     assert_eq!(forms.collect::<Vec<_>>(), ["uuid-bytes", "uuid-bytes-le"]);
     Ok(())
 }
@@ -112,7 +115,7 @@ fn guids_that_are_valid_in_both_byte_orders_count_once_and_in_the_right_form() -
 
     let [standard, dotnet] =
         found.first().and_then(|duplicates| duplicates.forms.first_chunk()).ok_or("no forms")?;
-    assert_eq!(dotnet.encoding, "uuid-bytes-le");
+    assert_eq!(dotnet.encoding.name(), "uuid-bytes-le");
     assert!(standard.last_timestamp < Some(2_000) && dotnet.first_timestamp >= Some(2_000));
     Ok(())
 }
@@ -148,7 +151,7 @@ fn the_keys_of_a_c_producer_are_a_second_form() -> TestResult {
             let found: Vec<_> = totals
                 .two_encodings
                 .iter()
-                .map(|duplicates| (duplicates.encoding, duplicates.ids))
+                .map(|duplicates| (duplicates.encoding.name(), duplicates.ids))
                 .collect();
             assert_eq!((found, totals.passed), (vec![(encoding, ids)], Some(false)));
         }
@@ -162,7 +165,8 @@ fn a_single_long_written_in_both_byte_orders_is_found() -> TestResult {
     let found = java_topic(keys.map(Vec::from))?.split_keys()?.totals.two_encodings;
     assert_eq!(found.iter().map(|duplicates| duplicates.ids).collect::<Vec<_>>(), [1]);
 
-    let forms = found.iter().flat_map(|duplicates| &duplicates.forms).map(|form| form.encoding);
+    let forms =
+        found.iter().flat_map(|duplicates| &duplicates.forms).map(|form| form.encoding.name());
     assert_eq!(forms.collect::<Vec<_>>(), ["little-endian", "long"]);
     Ok(())
 }
@@ -202,7 +206,7 @@ fn sequential_ids_are_not_taken_for_two_byte_orders_or_c_strings() -> TestResult
         let found = java_topic((1..70_000).map(serializer))?.split_keys()?.totals.two_encodings;
         let is_c_encoding = |name| matches!(name, "little-endian" | "trailing-nul");
         assert!(
-            !found.iter().any(|duplicates| is_c_encoding(duplicates.encoding)),
+            !found.iter().any(|duplicates| is_c_encoding(duplicates.encoding.name())),
             "{row}: {found:?}"
         );
     }

@@ -45,8 +45,8 @@ impl DuplicateIds {
 
     /// Returns whether `other` has the same spelling difference, or the same two forms.
     pub(crate) fn has_same_forms(&self, other: &Self) -> bool {
-        let own_spelling = self.spelling().map(|spelling| spelling.name);
-        let other_spelling = other.spelling().map(|spelling| spelling.name);
+        let own_spelling = self.spelling().map(|spelling| spelling.encoding);
+        let other_spelling = other.spelling().map(|spelling| spelling.encoding);
         if own_spelling.is_some() || other_spelling.is_some() {
             return own_spelling == other_spelling;
         }

@@ -5,7 +5,8 @@
 
 use super::group::FormGroup;
 use super::result::DuplicateIds;
-use crate::key::spelling::{SPELLINGS, has_upper_uuid};
+use crate::key::Encoding;
+use crate::key::spelling::has_upper_uuid;
 
 impl DuplicateIds {
     /// Describes how each of the two groups is written, such as `with schema id 7`.
@@ -33,14 +34,15 @@ impl DuplicateIds {
 
 impl FormGroup {
     /// Returns the `encoding` that a result reports for `key`, which is one of this group's keys.
-    pub(crate) fn encoding_name(&self, key: &[u8]) -> &'static str {
-        // This relies on the upper-case UUID being the first entry of `SPELLINGS`.
-        let [upper_case_uuid, ..] = &SPELLINGS;
-        match (self.form.name(), self.spelling) {
-            _ if self.is_little_endian => "little-endian",
-            ("text" | "uuid-bytes" | "int" | "long", Some(spelling)) => spelling.name,
-            ("text", None) if has_upper_uuid(key) => upper_case_uuid.name,
-            (form_name, _) => form_name,
+    pub(crate) fn encoding(&self, key: &[u8]) -> Encoding {
+        match (self.form.encoding(), self.spelling) {
+            _ if self.is_little_endian => Encoding::LittleEndian,
+            (
+                Encoding::Text | Encoding::UuidBytes | Encoding::Int | Encoding::Long,
+                Some(spelling),
+            ) => spelling.encoding,
+            (Encoding::Text, None) if has_upper_uuid(key) => Encoding::UuidUpper,
+            (encoding, _) => encoding,
         }
     }
 

@@ -10,12 +10,12 @@ use std::cmp::Reverse;
 
 use copartition::{CLIENTS, PARTITIONERS, PartitionCount, Partitioner, RULES, Rule, Usage};
 
-use self::result::{CLIENT_KIND, RULE_KIND, UNKNOWN_PLACEMENT};
 pub use self::result::{
-    ClientsOnPartition, EquivalentClients, ExplainedKey, Explanation, PartitionerAnswer, SameHere,
+    ClientsOnPartition, EquivalentClients, ExplainedKey, Explanation, PartitionerAnswer,
+    PartitionerKind, SameHere,
 };
 use crate::answer::SCHEMA_VERSION;
-use crate::key::{KeyDisplay, RuleInput, ShownKey, assigned_partition, placement_kind};
+use crate::key::{KeyDisplay, PlacementKind, Policy, RuleInput, ShownKey, assigned_partition};
 
 /// The options of `explain`, which shows what every client does with a key.
 #[derive(Clone, Debug, Default)]
@@ -54,22 +54,22 @@ impl ExplainOptions {
             answers.push(PartitionerAnswer {
                 partitioner,
                 kind: if Rule::named(partitioner.name()).is_some() {
-                    RULE_KIND
+                    PartitionerKind::Rule
                 } else {
-                    CLIENT_KIND
+                    PartitionerKind::Client
                 },
                 default: usage == Some(Usage::Default),
-                keyed: partitioner.keyed().to_string(),
+                keyed: Policy::Keyed(partitioner.keyed()),
                 hash: key_display.visible_hash(input.hash(partitioner)),
                 placement: if input == RuleInput::Missing {
-                    UNKNOWN_PLACEMENT
+                    PlacementKind::Unknown
                 } else {
-                    placement_kind(placement)
+                    PlacementKind::from(placement)
                 },
                 partition: assigned_partition(placement),
-                empty_key: partitioner.empty_key().to_string(),
-                null_key: partitioner.null_key().to_string(),
-                hashed_input: partitioner.hashed_input().name(),
+                empty_key: Policy::Empty(partitioner.empty_key()),
+                null_key: Policy::Null(partitioner.null_key()),
+                hashed_input: partitioner.hashed_input(),
                 is_assumed: matches!(input, RuleInput::Assumed(_)),
             });
         }
@@ -92,11 +92,11 @@ impl ExplainOptions {
 /// with defaults first in each group. Rules keep their order.
 fn sort_by_placement(answers: &mut [PartitionerAnswer]) {
     let placement_of = |answer: &PartitionerAnswer| (answer.placement, answer.partition);
-    let clients = answers.iter().filter(|answer| answer.kind == CLIENT_KIND);
+    let clients = answers.iter().filter(|answer| answer.kind == PartitionerKind::Client);
     let client_placements: Vec<_> = clients.map(placement_of).collect();
 
     answers.sort_by_cached_key(|answer| {
-        let is_rule = answer.kind == RULE_KIND;
+        let is_rule = answer.kind == PartitionerKind::Rule;
         if is_rule {
             // All rules have the same sort key, and the sort is stable.
             return (is_rule, None);

@@ -7,13 +7,15 @@
 //! that are equivalent with this partition count, and `part_at` is a count at which a pair
 //! diverges.
 
-use copartition::{CLIENTS, PartitionCount, Partitioner, Usage, resolve};
+use copartition::{CLIENTS, EmptyKey, NullKey, PartitionCount, Partitioner, Usage, resolve};
 
-use super::result::CLIENT_KIND;
-use super::{ClientsOnPartition, EquivalentClients, Explanation, PartitionerAnswer, SameHere};
+use super::{
+    ClientsOnPartition, EquivalentClients, Explanation, PartitionerAnswer, PartitionerKind,
+    SameHere,
+};
 use crate::answer::{AnalysisResult, CsvTable, RowSink, StandaloneRow};
 use crate::deprecated;
-use crate::key::input_description;
+use crate::key::{Policy, input_description};
 use crate::order;
 use crate::questions::plan::{Partitioning, expected_moved_share};
 use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, format_optional_number};
@@ -30,7 +32,7 @@ impl AnalysisResult for Explanation {
         }
 
         // Only `--all` lists rules under their own names. Suggest it if there are none.
-        if self.answers.iter().all(|answer| answer.kind == CLIENT_KIND) {
+        if self.answers.iter().all(|answer| answer.kind == PartitionerKind::Client) {
             let purpose = "see every setting and version, and how empty and null keys are handled";
             report.add_next_step(purpose, "explain --all");
         }
@@ -70,20 +72,20 @@ impl AnalysisResult for Explanation {
         let rows = self.answers.iter().map(|answer| {
             vec![
                 answer.partitioner.name().into(),
-                answer.kind.into(),
+                answer.kind.to_string(),
                 answer.default.to_string(),
-                answer.keyed.clone(),
+                answer.keyed.to_string(),
                 CsvTable::optional_cell(answer.hash),
-                answer.placement.into(),
+                answer.placement.to_string(),
                 CsvTable::optional_cell(answer.partition),
-                answer.empty_key.clone(),
-                answer.null_key.clone(),
+                answer.empty_key.to_string(),
+                answer.null_key.to_string(),
             ]
         });
         let inputs = self
             .answers
             .iter()
-            .map(|answer| [answer.hashed_input.into(), answer.is_assumed.to_string()]);
+            .map(|answer| [answer.hashed_input.name().into(), answer.is_assumed.to_string()]);
         deprecated::with_deprecated_columns(CsvTable::new(header, rows))
             .with_columns(["hashed_input", "is_assumed"], inputs)
     }
@@ -255,7 +257,7 @@ impl Explanation {
         });
         let descriptions = changed.map(|(client, answer)| {
             let placement = answer.partition.map(|partition| format!("partition {partition}"));
-            let placement = placement.unwrap_or_else(|| answer.placement.into());
+            let placement = placement.unwrap_or_else(|| answer.placement.to_string());
             let checked = client.checked_versions().unwrap_or_default();
             format!("{} {}: {placement} (checked: {checked})", client.name, client.versions())
         });
@@ -265,19 +267,24 @@ impl Explanation {
     /// Names the rule that gives the partition, or says how the client chooses a partition.
     fn describe_reason(&self, answer: &PartitionerAnswer) -> String {
         let policy = match self.query.key.bytes() {
-            None => &answer.null_key,
-            Some([]) if answer.empty_key != "hashed" => &answer.empty_key,
-            Some(_) => &answer.keyed,
+            None => answer.null_key,
+            Some([]) if answer.empty_key != Policy::Empty(EmptyKey::Hashed) => answer.empty_key,
+            Some(_) => answer.keyed,
         };
 
-        // In a policy such as `ignored:sticky`, the word after the colon says how the client
-        // chooses a partition at send time.
-        match (answer.partition, policy.split_once(':')) {
+        match (answer.partition, policy.assigner()) {
             (Some(0), _) if answer.partitioner.rule().is_none() => "always partition 0".into(),
-            (Some(_), _) if policy == &answer.keyed => policy.clone(),
+            (Some(_), _) if policy == answer.keyed => policy.to_string(),
             (Some(_), _) => format!("{}, {}", answer.keyed, snake_case_to_words(policy)),
-            (None, None) if policy == "refused" => policy.clone(),
-            (None, Some((_, assigner))) => format!("none: {}", snake_case_to_words(assigner)),
+            (None, None)
+                if matches!(
+                    policy,
+                    Policy::Empty(EmptyKey::Refused) | Policy::Null(NullKey::Refused)
+                ) =>
+            {
+                policy.to_string()
+            }
+            (None, Some(assigner)) => format!("none: {}", snake_case_to_words(assigner.name())),
             (None, None) => format!("none: {}", snake_case_to_words(policy)),
         }
     }
@@ -428,9 +435,9 @@ impl Explanation {
                 format_optional_number(answer.partition.map(i64::from)),
                 format!("{star}{}", answer.partitioner.name()),
                 answer.hash.map_or_else(|| "-".into(), |hash| hash.to_string()),
-                snake_case_to_words(&answer.empty_key),
-                snake_case_to_words(&answer.null_key),
-                snake_case_to_words(answer.hashed_input),
+                snake_case_to_words(answer.empty_key),
+                snake_case_to_words(answer.null_key),
+                snake_case_to_words(answer.hashed_input.name()),
             ])
         });
         report.add_heading("Every partitioner (* is a client's default)");
@@ -457,8 +464,8 @@ fn append_to_fact(facts: &mut Vec<(String, String)>, label: String, text: String
 }
 
 /// Turns a snake-case name into words.
-fn snake_case_to_words(policy: &str) -> String {
-    policy.replace('_', " ")
+fn snake_case_to_words(name: impl ToString) -> String {
+    name.to_string().replace('_', " ")
 }
 
 /// Joins as many names as fit in a table cell, and counts the others.

@@ -1,11 +1,12 @@
 //! The result types of `explain`, which are serialized to JSON.
 
-use copartition::Partitioner;
+use copartition::{HashedInput, Partitioner};
 use serde::Serialize;
 
 use crate::answer::as_json;
 use crate::deprecated;
-use crate::key::ShownKey;
+use crate::key::{PlacementKind, Policy, ShownKey};
+use crate::names::named_enum;
 
 /// What partitioners do with one key.
 #[derive(Clone, Debug, Serialize)]
@@ -74,42 +75,46 @@ pub struct PartitionerAnswer {
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     pub partitioner: &'static Partitioner,
     /// `client`, or `rule` for a rule under its own name.
-    pub kind: &'static str,
+    pub kind: PartitionerKind,
     /// Whether this partitioner is the default of a current client.
     pub default: bool,
     /// What the partitioner does with a non-empty key, usually the name of a rule.
-    pub keyed: String,
+    pub keyed: Policy,
     /// The key's 32-bit hash; null without a key, where the rule has no such hash, and where keys
     /// are redacted.
     pub hash: Option<u32>,
     /// `partition`; `unassigned` where the client chooses when it sends; `refused`; or `unknown`
     /// where the key does not contain what the client hashes.
-    pub placement: &'static str,
+    pub placement: PlacementKind,
     /// The partition; null unless `placement` is `partition`.
     pub partition: Option<u32>,
     /// What the partitioner does with an empty key.
-    pub empty_key: String,
+    pub empty_key: Policy,
     /// What the partitioner does with a null key.
     #[serde(flatten, serialize_with = "deprecated::null_key")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
-    pub null_key: String,
+    pub null_key: Policy,
     /// What the partitioner hashes: key, or another input such as database.
-    pub hashed_input: &'static str,
+    #[serde(serialize_with = "as_json::hashed_input")]
+    #[cfg_attr(feature = "schema", schemars(with = "String"))]
+    pub hashed_input: HashedInput,
     /// Whether the partition is valid only if the key is that other input, such as a database name.
     pub is_assumed: bool,
 }
 
-/// The `kind` of a partitioner that is named after a client.
-pub(super) const CLIENT_KIND: &str = "client";
-/// The `kind` of a rule that is listed under its own name.
-pub(super) const RULE_KIND: &str = "rule";
-
-/// The `placement` of a key that does not contain what the client hashes.
-pub(super) const UNKNOWN_PLACEMENT: &str = "unknown";
+named_enum! {
+    /// What a partitioner is named after.
+    pub enum PartitionerKind {
+        /// A client, or a setting of a client.
+        Client = "client",
+        /// A rule that is listed under its own name.
+        Rule = "rule",
+    }
+}
 
 impl PartitionerAnswer {
     /// Returns whether the key alone is enough to say what the client does with the record.
     pub(super) fn is_decided_by_key(&self) -> bool {
-        !self.is_assumed && self.placement != UNKNOWN_PLACEMENT
+        !self.is_assumed && self.placement != PlacementKind::Unknown
     }
 }

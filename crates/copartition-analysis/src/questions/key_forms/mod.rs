@@ -19,8 +19,8 @@ use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
 use crate::error::Error;
 use crate::key::{
-    KeyDisplay, KeyInterpretation, RuleInput, SchemaKey, ShownKey, assigned_partition,
-    interpret_key, key_hex, key_notes, placement_kind,
+    KeyDisplay, KeyInterpretation, PlacementKind, RuleInput, SchemaKey, ShownKey,
+    assigned_partition, interpret_key, key_hex, key_notes,
 };
 
 /// The options of `key`, which shows the bytes that serializers write for a value, and their
@@ -191,7 +191,7 @@ impl KeyQuery {
             key: ShownKey::new(Some(key), &self.key_display),
             bytes: key.len(),
             hash: self.key_display.visible_hash(input.hash(self.partitioner)),
-            placement: placement.map(placement_kind),
+            placement: placement.map(PlacementKind::from),
             partition: placement.and_then(assigned_partition),
         }
     }

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use crate::answer::as_json;
 use crate::deprecated;
-use crate::key::{KeyDisplay, ShownKey};
+use crate::key::{KeyDisplay, PlacementKind, ShownKey};
 
 /// The bytes of keys in each of their forms, with their partitions.
 #[derive(Clone, Debug, Serialize)]
@@ -112,7 +112,7 @@ pub struct PlacedBytes {
     pub hash: Option<u32>,
     /// `partition`, or `unassigned` where the client chooses when it sends; null without a
     /// partition count.
-    pub placement: Option<&'static str>,
+    pub placement: Option<PlacementKind>,
     /// The partition; null unless `placement` is `partition`.
     pub partition: Option<u32>,
 }

@@ -14,6 +14,7 @@ use super::result::{
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::defaults;
 use crate::inference::UNNAMED_FORMULA_HINT;
+use crate::key::PlacementKind;
 use crate::order;
 use crate::report::{
     InputContext, MAX_SHOWN_KEYS, MAX_SHOWN_PARTITIONS, PartitionFlow, Report, ReportBlock,
@@ -366,7 +367,8 @@ impl Policies {
     /// Returns whether the change of policy deserves a mention. With an unchanged policy, an empty
     /// key moves like any other key. If neither side assigns a partition, nothing can move.
     fn has_notable_change(&self) -> bool {
-        let is_assigned = self.from.placement != "unassigned" || self.to.placement != "unassigned";
+        let is_assigned = self.from.placement != PlacementKind::Unassigned
+            || self.to.placement != PlacementKind::Unassigned;
         self.from.policy != self.to.policy && is_assigned
     }
 
@@ -393,9 +395,7 @@ impl PolicyMet {
     fn describe(&self) -> String {
         match self.partition {
             Some(partition) => format!("partition {partition}"),
-            // This keeps the text after the last colon, or the whole name if it has none. Only
-            // `hashed_as:HASH` has a colon, so here `round_robin` simply becomes `round robin`.
-            None => self.policy.rsplit(':').next().unwrap_or_default().replace('_', " "),
+            None => self.policy.to_string().replace('_', " "),
         }
     }
 }

@@ -1,10 +1,12 @@
 //! The result types of `plan`, which serialize to its JSON document.
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 
 use super::checklist::Checklist;
 use crate::deprecated;
-use crate::key::{KeyDisplay, ShownKey};
+use crate::key::{KeyDisplay, PlacementKind, Policy, ShownKey};
 
 /// The result of `plan`: the keys that move when a partition count or a partitioner changes.
 #[derive(Clone, Debug, Serialize)]
@@ -147,12 +149,21 @@ pub struct Policies {
 
 impl deprecated::HasDeprecatedForm for Policies {
     fn as_deprecated(&self) -> impl Serialize {
-        let [from, to] = [&self.from, &self.to].map(|side| PolicyMet {
-            policy: deprecated::policy(&side.policy),
-            placement: if side.placement == "unassigned" { "unkeyed" } else { side.placement },
-            partition: side.partition,
-        });
-        Self { from, to }
+        #[derive(Serialize)]
+        struct Side {
+            policy: String,
+            placement: &'static str,
+            partition: Option<u32>,
+        }
+
+        BTreeMap::from([("from", &self.from), ("to", &self.to)].map(|(name, side)| {
+            let policy = deprecated::policy(&side.policy.to_string());
+            let placement = match side.placement {
+                PlacementKind::Unassigned => "unkeyed",
+                placement => placement.name(),
+            };
+            (name, Side { policy, placement, partition: side.partition })
+        }))
     }
 }
 
@@ -161,9 +172,9 @@ impl deprecated::HasDeprecatedForm for Policies {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PolicyMet {
     /// The policy, such as hashed or sticky.
-    pub policy: String,
+    pub policy: Policy,
     /// The outcome: partition, unassigned or refused.
-    pub placement: &'static str,
+    pub placement: PlacementKind,
     /// The partition; null if none is assigned.
     pub partition: Option<u32>,
 }

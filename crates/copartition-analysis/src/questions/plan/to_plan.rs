@@ -12,7 +12,7 @@ use super::partitioning::Partitioning;
 use super::report::format_headline;
 use super::result::{CountShare, Plan, PlanCounts, PlanSide, PlanTotals, Policies, PolicyMet};
 use crate::answer::SCHEMA_VERSION;
-use crate::key::{KeyDisplay, assigned_partition, placement_kind};
+use crate::key::{KeyDisplay, PlacementKind, Policy, assigned_partition};
 
 impl MoveCounter {
     /// Returns the plan: the expected fraction of keys that moves and, if any input was read, the
@@ -139,17 +139,17 @@ impl PlanSide {
 
 impl PolicyMet {
     fn for_empty_key(side: Partitioning) -> Self {
-        Self::new(side.partitioner().empty_key().to_string(), side.place(Some(b"")))
+        Self::new(Policy::Empty(side.partitioner().empty_key()), side.place(Some(b"")))
     }
 
     fn for_null_key(side: Partitioning) -> Self {
-        Self::new(side.partitioner().null_key().to_string(), side.place(None))
+        Self::new(Policy::Null(side.partitioner().null_key()), side.place(None))
     }
 
-    fn new(policy: String, placement: Placement) -> Self {
+    fn new(policy: Policy, placement: Placement) -> Self {
         Self {
             policy,
-            placement: placement_kind(placement),
+            placement: PlacementKind::from(placement),
             partition: assigned_partition(placement),
         }
     }

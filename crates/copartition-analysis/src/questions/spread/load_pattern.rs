@@ -4,16 +4,28 @@
 
 use serde::Serialize;
 
+use crate::names::named_enum;
+
 /// A regular pattern in which partitions have records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct LoadPattern {
     /// The kind of pattern: one_partition or every_nth.
-    pub name: &'static str,
+    pub name: LoadPatternKind,
     /// The first partition that has records.
     pub first: u32,
     /// The distance between partitions that have records, 2 or more; null for one_partition.
     pub step: Option<u32>,
+}
+
+named_enum! {
+    /// Which partitions have records in a [`LoadPattern`].
+    pub enum LoadPatternKind {
+        /// A single partition.
+        OnePartition = "one_partition",
+        /// Partitions at a constant distance from each other.
+        EveryNth = "every_nth",
+    }
 }
 
 /// The number of non-empty partitions that is enough to treat a pattern as more than chance.
@@ -45,13 +57,17 @@ impl LoadPattern {
         let partition_count = partition_records.len() as u32;
         match *used_partitions.as_slice() {
             [first] if partition_count > 1 => {
-                Some(Self { name: "one_partition", first, step: None })
+                Some(Self { name: LoadPatternKind::OnePartition, first, step: None })
             }
             [first, second, ..] if second - first > 1 => {
                 let step = second - first;
                 let expected = (first..partition_count).step_by(step as usize);
                 let covers_topic = first < step && expected.eq(used_partitions.iter().copied());
-                covers_topic.then_some(Self { name: "every_nth", first, step: Some(step) })
+                covers_topic.then_some(Self {
+                    name: LoadPatternKind::EveryNth,
+                    first,
+                    step: Some(step),
+                })
             }
             _ => None,
         }

@@ -37,7 +37,7 @@ use copartition::{PartitionCount, Resolved};
 
 pub use self::key_health::{KeyAspect, KeyHealth, KeyState};
 pub use self::key_weight::KeyWeight;
-pub use self::load_pattern::LoadPattern;
+pub use self::load_pattern::{LoadPattern, LoadPatternKind};
 pub use self::record_counter::RecordCounter;
 pub use self::record_counts::{PartitionRecords, RecordTotals, SpreadCounts};
 pub use self::result::{FullestPartition, HotKey, KeyTotals, KeylessLoad, PartitionLoad, Spread};

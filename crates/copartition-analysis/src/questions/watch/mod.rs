@@ -22,7 +22,7 @@ use copartition::{HashedInput, PartitionCount, Placement, Resolved};
 
 use self::misplacing_producer::MisplacingProducer;
 pub use self::report::{WatchedTopic, watch_status_report};
-pub use self::result::{WatchFinding, WatchTotals, WrongRecords};
+pub use self::result::{WatchFinding, WatchFindingKind, WatchTotals, WrongRecords};
 use self::sample::{MAX_INFERENCE_KEYS, MAX_REPEATED_P_VALUE, TopicSample};
 use crate::arguments::PartitionCountPeriod;
 use crate::forms::HashedFormVotes;

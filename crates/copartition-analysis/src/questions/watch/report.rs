@@ -6,7 +6,7 @@
 use copartition::{PartitionCount, Resolved, Rule};
 
 use super::guidance::Guidance;
-use super::{TopicWatcher, WatchFinding};
+use super::{TopicWatcher, WatchFinding, WatchFindingKind};
 use crate::advice::{Advice, Diagnosis};
 use crate::answer::SCHEMA_VERSION;
 use crate::health::{CheckCommand, FindingKind};
@@ -73,7 +73,7 @@ impl WatchFinding {
         facts.extend(guidance.note.iter().map(|note| ("note".into(), note.clone())));
         Self {
             schema: SCHEMA_VERSION,
-            finding: "wrong_partition",
+            finding: WatchFindingKind::WrongPartition,
             topic: first.source.clone(),
             found_at: now,
             sentence: "records are on the wrong partition".into(),
@@ -96,7 +96,13 @@ impl WatchFinding {
         );
         Self {
             guidance: Guidance { health, advice, ..Guidance::default() },
-            ..Self::from_topic_event("split_keys", sentence, topic, inference.partition_count, now)
+            ..Self::from_topic_event(
+                WatchFindingKind::SplitKeys,
+                sentence,
+                topic,
+                inference.partition_count,
+                now,
+            )
         }
     }
 
@@ -115,7 +121,10 @@ impl WatchFinding {
             ..Guidance::default()
         };
         guidance.health.add_finding(FindingKind::Grown);
-        Self { guidance, ..Self::from_topic_event("partitions_added", sentence, topic, count, now) }
+        Self {
+            guidance,
+            ..Self::from_topic_event(WatchFindingKind::PartitionsAdded, sentence, topic, count, now)
+        }
     }
 
     /// Reports that the topic was deleted and created again.
@@ -123,13 +132,13 @@ impl WatchFinding {
         let sentence = format!("the topic was recreated with {} partitions", count.get());
         Self {
             facts: vec![("note".into(), "the new topic is read from its start".into())],
-            ..Self::from_topic_event("topic_recreated", sentence, topic, count, now)
+            ..Self::from_topic_event(WatchFindingKind::TopicRecreated, sentence, topic, count, now)
         }
     }
 
     /// Builds a finding about the topic itself, without an example record or advice.
     fn from_topic_event(
-        finding: &'static str,
+        finding: WatchFindingKind,
         sentence: String,
         topic: &str,
         count: PartitionCount,

@@ -5,7 +5,22 @@ use serde::Serialize;
 
 use super::guidance::Guidance;
 use crate::clients::Fix;
+use crate::names::named_enum;
 use crate::questions::verify::Mismatch;
+
+named_enum! {
+    /// What a [`WatchFinding`] reports.
+    pub enum WatchFindingKind {
+        /// Records are not where the expected partitioner puts them.
+        WrongPartition = "wrong_partition",
+        /// Keys are on several partitions, and no partitioner is known.
+        SplitKeys = "split_keys",
+        /// The partition count grew.
+        PartitionsAdded = "partitions_added",
+        /// The topic was deleted and created again.
+        TopicRecreated = "topic_recreated",
+    }
+}
 
 /// An event in a watched topic, such as a newly recognized producer of misplaced records.
 #[derive(Clone, Debug, Serialize)]
@@ -15,7 +30,7 @@ pub struct WatchFinding {
     pub schema: u32,
     /// What was found: wrong_partition, split_keys (only without a known partitioner),
     /// partitions_added or topic_recreated.
-    pub finding: &'static str,
+    pub finding: WatchFindingKind,
     /// The topic.
     pub topic: String,
     /// When it was found, in milliseconds since 1970.

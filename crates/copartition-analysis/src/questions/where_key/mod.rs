@@ -19,7 +19,7 @@ use crate::arguments::PartitionCountPeriod;
 use crate::defaults;
 use crate::error::Error;
 use crate::key::{
-    KeyDisplay, RuleInput, SchemaKey, ShownKey, assigned_partition, place_record, placement_kind,
+    KeyDisplay, PlacementKind, RuleInput, SchemaKey, ShownKey, assigned_partition, place_record,
 };
 
 /// The options of `where`, which computes the partition of a key.
@@ -94,7 +94,7 @@ impl WhereOptions {
                 KeyThen {
                     partitions: period.partition_count.get(),
                     until: period.until,
-                    placement: placement_kind(placement),
+                    placement: PlacementKind::from(placement),
                     partition: assigned_partition(placement),
                 }
             };
@@ -150,9 +150,9 @@ pub fn locate_key(
         partitioner,
         resolved_to: resolved.client,
         version_note: resolved.version_note.map(|note| note.to_string()),
-        hashed_input: partitioner.input_setting().map(|_| partitioner.hashed_input().name()),
+        hashed_input: partitioner.input_setting().map(|_| partitioner.hashed_input()),
         hash: key_display.visible_hash(input.hash(partitioner)),
-        placement: placement_kind(placement),
+        placement: PlacementKind::from(placement),
         partition: assigned_partition(placement),
         history: Vec::new(),
         versions: Vec::new(),

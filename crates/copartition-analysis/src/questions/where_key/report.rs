@@ -3,7 +3,7 @@
 use super::{ReadCommands, WhereKey};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::arguments::format_timestamp;
-use crate::key::{KeyDisplay, KeyVersion, RuleInput};
+use crate::key::{KeyDisplay, KeyVersion, PlacementKind, RuleInput};
 use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow};
 
 impl WhereKey {
@@ -22,7 +22,7 @@ impl WhereKey {
             self.partitions.to_string(),
             self.partitioner.name().into(),
             CsvTable::optional_cell(self.hash),
-            self.placement.into(),
+            self.placement.to_string(),
             CsvTable::optional_cell(self.partition),
         ]
     }
@@ -83,6 +83,6 @@ impl AnalysisResult for WhereKey {
 }
 
 /// Formats the partition, or the kind of placement, such as `unassigned`, if there is no partition.
-fn format_placement(partition: Option<u32>, placement: &str) -> String {
-    partition.map_or_else(|| placement.into(), |partition| partition.to_string())
+fn format_placement(partition: Option<u32>, placement: PlacementKind) -> String {
+    partition.map_or_else(|| placement.to_string(), |partition| partition.to_string())
 }

@@ -1,12 +1,12 @@
 //! The result types of `where`, which are serialized to JSON.
 
-use copartition::{Client, Partitioner};
+use copartition::{Client, HashedInput, Partitioner};
 use serde::Serialize;
 
 use super::ReadCommands;
 use crate::answer::as_json;
 use crate::deprecated;
-use crate::key::{KeyDisplay, KeyVersion, ShownKey};
+use crate::key::{KeyDisplay, KeyVersion, PlacementKind, ShownKey};
 
 /// The partition of a key with one partitioner.
 #[derive(Clone, Debug, Serialize)]
@@ -33,12 +33,14 @@ pub struct WhereKey {
     pub version_note: Option<String>,
     /// What the partitioner hashes, such as database; absent if that is the key.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub hashed_input: Option<&'static str>,
+    #[serde(serialize_with = "as_json::optional_hashed_input")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
+    pub hashed_input: Option<HashedInput>,
     /// The key's 32-bit hash, unsigned; null without a key, if the rule has no such hash, or if
     /// keys are redacted.
     pub hash: Option<u32>,
     /// `partition`; `unassigned` where the client chooses when it sends; or `refused`.
-    pub placement: &'static str,
+    pub placement: PlacementKind,
     /// The partition; null unless `placement` is `partition`.
     pub partition: Option<u32>,
     /// The key's partition with each partition count that the topic had, the oldest first.
@@ -65,7 +67,7 @@ pub struct KeyThen {
     /// count.
     pub until: Option<i64>,
     /// `partition`; `unassigned` where the client chooses when it sends; or `refused`.
-    pub placement: &'static str,
+    pub placement: PlacementKind,
     /// The partition; null unless `placement` is `partition`.
     pub partition: Option<u32>,
 }
