@@ -93,12 +93,12 @@ fn the_order_id_ranks_first_and_a_tenant_with_half_of_the_traffic_is_poor() -> T
     assert_eq!(verdicts, [vec![KeyVerdict::Good; 2], vec![KeyVerdict::Poor; 5]].concat());
 
     let tenant = find_key(&choice, "tenant")?;
-    assert!((0.45..0.55).contains(&tenant.heaviest_share), "{tenant:?}");
-    assert_eq!(tenant.heaviest.to_text(), "tenant-0");
+    assert!((0.45..0.55).contains(&tenant.busiest_key_share), "{tenant:?}");
+    assert_eq!(tenant.busiest_key.to_text(), "tenant-0");
     assert!(tenant.skew > Some(5.0));
     assert_eq!((tenant.distinct_keys, tenant.split_entities), (101, Some(0.0)));
     assert!(tenant.sentence.starts_with("tenant tenant-0 has "), "{}", tenant.sentence);
-    assert_eq!(find_key(&choice, "occurred_at")?.made_from, Some(MadeFrom::Time));
+    assert_eq!(find_key(&choice, "occurred_at")?.time_dependence, Some(MadeFrom::Time));
     Ok(())
 }
 
@@ -179,7 +179,7 @@ fn values_that_change_with_time_are_reported() -> TestResult {
     }
 
     let choice = choose_key(InputFormat::Ndjson, ndjson, &[], None)?;
-    let made_from = |name| find_key(&choice, name).map(|key| key.made_from);
+    let made_from = |name| find_key(&choice, name).map(|key| key.time_dependence);
     assert_eq!(made_from("at")?, Some(MadeFrom::Time));
     assert_eq!(made_from("uuid7")?, Some(MadeFrom::TimeUuid));
     assert_eq!(made_from("uuid4")?, None);

@@ -68,14 +68,14 @@ fn run_compare(one: &ObservedTopic, other: &ObservedTopic) -> Compared {
 
 /// Returns the checks in which the two topics differ.
 fn failed_checks(comparison: &Comparison) -> Vec<Checked> {
-    let checks = comparison.checks.iter().filter(|check| check.fine == Some(false));
+    let checks = comparison.checks.iter().filter(|check| check.passed == Some(false));
     checks.map(|check| check.check).collect()
 }
 
 /// Returns the description of the check of this `kind`, or `""` if there is no such check.
 fn check_description(comparison: &Comparison, kind: Checked) -> String {
     let check = comparison.checks.iter().find(|check| check.check == kind);
-    check.map(|check| check.found.clone()).unwrap_or_default()
+    check.map(|check| check.description.clone()).unwrap_or_default()
 }
 
 /// Returns the unsigned integers in `text`, in order.
@@ -130,7 +130,7 @@ fn topics_with_different_rules_are_not_copartitioned_and_get_remedies() -> TestR
             let rule = Rule::named(rule)?;
             Some(vec![rule.partition(different.key.bytes()?, one.partition_count())])
         });
-        let actual_partitions = [&different.one_lies_on, &different.other_lies_on];
+        let actual_partitions = [&different.first_partitions, &different.second_partitions];
         assert_eq!(
             expected_partitions,
             actual_partitions.map(|partitions| Some(partitions.clone()))
@@ -141,13 +141,13 @@ fn topics_with_different_rules_are_not_copartitioned_and_get_remedies() -> TestR
     let [remedy_for_other, remedy_for_one] = remedies.as_slice() else {
         return Err("expected two remedies".into());
     };
-    assert_eq!((remedy_for_other.topic.as_str(), remedy_for_other.like), ("other", "java"));
+    assert_eq!((remedy_for_other.topic.as_str(), remedy_for_other.target), ("other", "java"));
     let librdkafka = remedy_for_other.settings.first().ok_or("no setting")?;
     assert_eq!(librdkafka.written, "partitioner=murmur2_random");
     assert!(librdkafka.clients.contains(&"librdkafka"));
     // Java has no setting that matches librdkafka, so the remedy must not name the Java client.
     assert_eq!(
-        (remedy_for_one.topic.as_str(), remedy_for_one.like),
+        (remedy_for_one.topic.as_str(), remedy_for_one.target),
         ("one", "librdkafka:consistent_random")
     );
     assert!(remedy_for_one.settings.iter().all(|setting| !setting.clients.contains(&"java")));
@@ -173,7 +173,7 @@ fn one_shared_key_on_different_partitions_disproves_copartitioning() -> TestResu
     }
 
     let remedy = comparison.remedies.into_iter().next().ok_or("no remedy")?;
-    assert_eq!((remedy.rule, remedy.like), ("murmur2", "librdkafka:consistent_random"));
+    assert_eq!((remedy.rule, remedy.target), ("murmur2", "librdkafka:consistent_random"));
     Ok(())
 }
 
@@ -414,7 +414,7 @@ fn the_empty_key_has_its_own_check() -> TestResult {
     java.add_key(Some(b""), java_partition, 1, RecordMetadata::default());
     let empty_key_check_passed = |comparison: &Comparison| {
         let check = comparison.checks.iter().find(|check| check.check == Checked::EmptyKey);
-        check.and_then(|check| check.fine)
+        check.and_then(|check| check.passed)
     };
 
     // The check has no result while only one topic has the empty key.

@@ -132,9 +132,9 @@ fn rules_that_diverge_at_another_count_are_reported_if_both_are_listed()
         let explanation =
             explain(Some(b"user-3"), PartitionCount::try_from(partition_count)?, scope);
         let names = explanation
-            .same_here
+            .equivalent_rules
             .into_iter()
-            .map(|same| (same.rules[0], same.rules[1], same.part_at));
+            .map(|same| (same.rules[0], same.rules[1], same.diverging_count));
         Ok::<_, copartition::Error>(names.collect::<Vec<_>>())
     };
     let murmur2 = ("murmur2", "murmur2-unsigned", 24);
@@ -148,6 +148,9 @@ fn rules_that_diverge_at_another_count_are_reported_if_both_are_listed()
     for partition_count in [1, 12] {
         assert_eq!(equivalent_rules(partition_count, ALL_PARTITIONERS)?, []);
     }
-    assert_eq!(explain(None, PartitionCount::try_from(16)?, ALL_PARTITIONERS).same_here.len(), 0);
+    assert_eq!(
+        explain(None, PartitionCount::try_from(16)?, ALL_PARTITIONERS).equivalent_rules.len(),
+        0
+    );
     Ok(())
 }

@@ -45,7 +45,7 @@ fn headline(find: &Find) -> String {
 #[test]
 fn only_records_with_exactly_the_keys_bytes_are_found() -> TestResult {
     let mut user_3 = start_find("java", 6, Some(KEY))?;
-    assert_eq!(user_3.placed_on, Some(5));
+    assert_eq!(user_3.expected_partition, Some(5));
     assert_eq!(headline(&user_3), "not found on any partition");
 
     search_rows(&mut user_3, "user-33,5,1\nuser-3,5,2\n,5,3\nuser-3,5,4\nUser-3,5,5\n")?;
@@ -55,7 +55,7 @@ fn only_records_with_exactly_the_keys_bytes_are_found() -> TestResult {
     );
     assert_eq!(headline(&user_3), "2 records on partition 5, where java puts it");
     let partitions: Vec<_> =
-        user_3.lies_on.iter().map(|found| (found.partition, found.records)).collect();
+        user_3.locations.iter().map(|found| (found.partition, found.records)).collect();
     assert_eq!(partitions, [(5, 2)]);
     Ok(())
 }
@@ -63,15 +63,15 @@ fn only_records_with_exactly_the_keys_bytes_are_found() -> TestResult {
 #[test]
 fn older_records_of_a_grown_topic_are_explained_by_the_earlier_count() -> TestResult {
     let mut grown = start_find("java", 8, Some(KEY))?;
-    let current_partition = grown.placed_on.ok_or("no placement")?;
+    let current_partition = grown.expected_partition.ok_or("no placement")?;
     assert_ne!(current_partition, 5);
     search_rows(&mut grown, &format!("user-3,5,10\nuser-3,5,20\nuser-3,{current_partition},30\n"))?;
 
-    let misplaced = &grown.elsewhere;
+    let misplaced = &grown.unexpected_locations;
     assert_eq!(misplaced.len(), 1);
     for misplaced in misplaced {
         assert_eq!(misplaced.partition, 5);
-        assert_eq!(misplaced.written, WriteOrder::Before);
+        assert_eq!(misplaced.write_order, WriteOrder::Before);
         assert!(misplaced.counts.contains(&6), "{:?}", misplaced.counts);
         assert!(misplaced.counts.iter().all(|count| (6..8).contains(count)));
     }
@@ -88,12 +88,13 @@ fn smaller_counts_that_explain_the_partition_are_listed_largest_first() -> TestR
         let Placement::Partition(other_partition) = place(previous_count) else {
             return Err("java gave the key no partition".into());
         };
-        if grown.placed_on == Some(other_partition) {
+        if grown.expected_partition == Some(other_partition) {
             continue;
         }
 
         search_rows(&mut grown, &format!("user-3,{other_partition},1\n"))?;
-        let counts = &grown.elsewhere.first().ok_or("expected a misplaced record")?.counts;
+        let counts =
+            &grown.unexpected_locations.first().ok_or("expected a misplaced record")?.counts;
         assert_eq!(counts.first(), Some(&previous_count.get()), "{partition_count}");
         assert!(
             counts.is_sorted_by(|one, other| one > other) && counts.len() <= 10,
@@ -116,7 +117,7 @@ fn another_client_is_named_if_its_default_partitioner_explains_the_partition() -
     let mut split = start_find("java", 12, Some(KEY))?;
     let (partition_count, crc32) = (PartitionCount::try_from(12)?, Rule::named("crc32"));
     let other_partition = crc32.ok_or("no crc32")?.partition(KEY, partition_count);
-    let java_partition = split.placed_on.ok_or("no placement")?;
+    let java_partition = split.expected_partition.ok_or("no placement")?;
     assert_ne!(java_partition, other_partition);
     search_rows(
         &mut split,
@@ -125,10 +126,10 @@ fn another_client_is_named_if_its_default_partitioner_explains_the_partition() -
         ),
     )?;
 
-    let misplaced = &split.elsewhere;
+    let misplaced = &split.unexpected_locations;
     assert_eq!(misplaced.len(), 1);
     for misplaced in misplaced {
-        assert_eq!(misplaced.written, WriteOrder::Among);
+        assert_eq!(misplaced.write_order, WriteOrder::Among);
         let names = &misplaced.partitioners;
         assert!(names.contains(&"librdkafka:consistent_random"), "{names:?}");
         assert!(!names.contains(&"java"), "{names:?}");
@@ -147,7 +148,7 @@ fn misplaced_records_are_ordered_in_time_against_the_correct_ones() -> TestResul
         let mut user_3 = start_find("java", 6, Some(KEY))?;
         search_rows(&mut user_3, rows)?;
         assert_eq!(
-            user_3.elsewhere.first().map(|misplaced| misplaced.written),
+            user_3.unexpected_locations.first().map(|misplaced| misplaced.write_order),
             Some(expected),
             "{rows}"
         );
@@ -163,14 +164,14 @@ fn records_without_a_fixed_partition_are_never_misplaced() -> TestResult {
         ("java:ignore_keys", Some(KEY)),
     ] {
         let mut unassigned = start_find(name, 6, key)?;
-        assert_eq!(unassigned.placed_on, None);
+        assert_eq!(unassigned.expected_partition, None);
         let text = key.map_or("NULL".into(), |key| String::from_utf8_lossy(key).into_owned());
         search_rows(&mut unassigned, &format!("{text},0,1\n{text},3,2\n"))?;
 
         let found_count = unassigned.records.len();
         // An empty CSV field is an empty key. Without a null token, CSV has no null keys.
         assert_eq!(found_count, if key.is_some() { 2 } else { 0 }, "{name}");
-        assert!(unassigned.elsewhere.is_empty(), "{name}");
+        assert!(unassigned.unexpected_locations.is_empty(), "{name}");
     }
     Ok(())
 }

@@ -158,7 +158,7 @@ fn verify_checks_maxwell_records_by_their_database() {
     let one_misplaced =
         verify("maxwell", 20, &maxwell_topic(|id| Some(SHOP_PARTITION + u32::from(id == 9))));
     assert_eq!((one_misplaced.totals.passed, one_misplaced.totals.wrong_records), (Some(false), 1));
-    assert_eq!(one_misplaced.mismatches.first().unwrap().wanted, [SHOP_PARTITION]);
+    assert_eq!(one_misplaced.mismatches.first().unwrap().expected_partitions, [SHOP_PARTITION]);
 }
 
 #[test]
@@ -237,7 +237,7 @@ fn find_reads_the_partition_of_the_database() {
     let start = |key: &str| {
         let options = FindOptions { partitioner: resolve("maxwell").ok(), ..Default::default() };
         let started = options.start(Some(key.as_bytes()), to_partition_count(20));
-        started.map(|find| find.placed_on).map_err(|error| error.kind())
+        started.map(|find| find.expected_partition).map_err(|error| error.kind())
     };
     assert_eq!(start(&maxwell_key(1)), Ok(Some(SHOP_PARTITION)));
     assert_eq!(start("42"), Err(ErrorKind::CannotTell));

@@ -58,7 +58,7 @@ impl TopicWriter {
 /// Returns each component's best rule, partition count and share in percent, sorted by rule and
 /// count.
 fn component_shares(identification: &Identification) -> Vec<(&'static str, u32, f64)> {
-    let components = identification.parts.iter().filter_map(|component| {
+    let components = identification.components.iter().filter_map(|component| {
         let rule = component.candidates.first()?.rule.name();
         Some((rule, component.partition_count.get(), component.share * 100.0))
     });
@@ -126,7 +126,7 @@ fn labels_show_which_service_uses_which_partitioner() -> TestResult {
     assert!(identification.labels.values().eq(&[300, 300, 300]));
 
     let records_per_label = |rule: &str| {
-        let component = identification.parts.iter().find(|component| {
+        let component = identification.components.iter().find(|component| {
             component.candidates.first().is_some_and(|candidate| candidate.rule.name() == rule)
         });
         component.map(|component| component.labels.values().copied().collect::<Vec<_>>())
@@ -244,7 +244,7 @@ fn the_coordinator_formula_is_identified_in_the_offsets_and_transaction_topics()
     for observed in [offsets, transactions] {
         let identification = identify(&observed);
         assert_eq!(identification.verdict, Verdict::OtherBytes, "{}", identification.sentence);
-        let [component] = identification.parts.as_slice() else {
+        let [component] = identification.components.as_slice() else {
             return Err("expected one component".into());
         };
         assert_eq!(component.hashed_form, HashedForm::Coordinator);
@@ -398,7 +398,8 @@ fn a_component_has_a_start_time_only_after_an_absence_of_ten_gaps() -> TestResul
         }
 
         let identification = identify(&writer.observed);
-        let smaller_component = identification.parts.last().ok_or("expected two components")?;
+        let smaller_component =
+            identification.components.last().ok_or("expected two components")?;
         assert_eq!(
             smaller_component.candidates.first().map(|first| first.rule.name()),
             Some("crc32")
@@ -437,6 +438,6 @@ fn verify_counts_an_uncheckable_dead_letter_only_once() -> TestResult {
 
     let totals = verify.finish()?.totals;
     assert_eq!(totals.right_records + totals.wrong_records + totals.unassigned_records, 602);
-    assert!(totals.wrong_records + totals.forwarded_records <= 2);
+    assert!(totals.wrong_records + totals.dead_letters_on_source_partition <= 2);
     Ok(())
 }

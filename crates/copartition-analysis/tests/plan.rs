@@ -348,7 +348,7 @@ fn the_current_partitioner_is_inferred_unless_it_is_specified() -> TestResult {
         Ok(counter)
     };
     let moved_and_misplaced = |plan: &PlanTotals| {
-        plan.counted.as_ref().map(|counted| (counted.moved_keys, counted.elsewhere_records))
+        plan.counted.as_ref().map(|counted| (counted.moved_keys, counted.misplaced_records))
     };
 
     let mut counter = count_payments(("java", 12))?;
@@ -388,7 +388,7 @@ fn only_the_records_of_the_client_that_changes_move() -> TestResult {
     assert_eq!(plan.from.partitioner, "librdkafka:consistent_random");
     let counted = plan.counted.ok_or("expected key counts")?;
     assert_eq!((counted.keys, counted.moved_keys, counted.moved_records), (40, 28, 28));
-    assert_eq!(counted.elsewhere_records, 0);
+    assert_eq!(counted.misplaced_records, 0);
     Ok(())
 }
 
@@ -427,7 +427,7 @@ fn records_of_the_new_partitioner_move_if_the_count_changes_too() -> TestResult 
             let plan = make_plan(&counter);
 
             let counted = plan.totals.counted.as_ref().ok_or("expected key counts")?;
-            assert_eq!((plan.status(), counted.elsewhere_records), (Status::Passed, 0));
+            assert_eq!((plan.status(), counted.misplaced_records), (Status::Passed, 0));
             assert_eq!(counted.moved_keys, expected_moves.len());
 
             let moves =
@@ -497,7 +497,7 @@ fn misplaced_records_are_counted() -> TestResult {
 
     let counted = make_plan(&counter).totals.counted.ok_or("expected key counts")?;
     assert_eq!((counted.records, counted.null_key_records), (23, 7));
-    assert_eq!((counted.keys, counted.elsewhere_records), (2, 9));
+    assert_eq!((counted.keys, counted.misplaced_records), (2, 9));
     Ok(())
 }
 

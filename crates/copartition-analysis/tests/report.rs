@@ -186,8 +186,14 @@ fn the_spread_page_shows_every_partitions_load_the_hot_keys_and_the_findings() -
     spread.hot_keys.iter().take(25).for_each(|hot| assert_shows(&page, &hot.key.to_text()));
     assert!(!spread.keys.key_health.is_empty());
     spread.keys.key_health.iter().for_each(|finding| assert_shows(&page, &finding.verdict));
-    let chance = spread.keys.hash_chance.ok_or("the keys must be tested")?;
-    assert_shows(&page, &format!("{:.0} to {:.0} keys per partition", chance.fewest, chance.most));
+    let chance = spread.keys.uniformity_test.ok_or("the keys must be tested")?;
+    assert_shows(
+        &page,
+        &format!(
+            "{:.0} to {:.0} keys per partition",
+            chance.min_expected_keys, chance.max_expected_keys
+        ),
+    );
     assert_shows(&page, "500 in 500 rows");
     Ok(())
 }
@@ -200,8 +206,8 @@ fn the_identify_page_shows_every_component_and_label() -> TestResult {
     let identification = identified.identification;
 
     assert_shows(&page, &identification.sentence);
-    assert_eq!(identification.parts.len(), 2);
-    for component in &identification.parts {
+    assert_eq!(identification.components.len(), 2);
+    for component in &identification.components {
         assert_shows(&page, &component.describe_clients());
         assert_shows(&page, &component.records.to_string());
         assert_shows(&page, &format!("{:.1}%", component.share * 100.0));
@@ -285,7 +291,7 @@ fn the_compare_page_shows_every_check_the_differing_keys_and_the_remedy() -> Tes
     assert_shows(&page, &matching.sentence);
     assert_shows(&page, &differing.sentence);
     assert_eq!(differing.checks.len(), 5);
-    differing.checks.iter().for_each(|check| assert_shows(&page, &check.found));
+    differing.checks.iter().for_each(|check| assert_shows(&page, &check.description));
 
     // The page lists at most 25 keys.
     differing.different_keys.iter().take(25).for_each(|different| {

@@ -63,7 +63,7 @@ fn identify_finds_the_main_partitioner_if_every_fourth_key_is_misplaced() -> Tes
 
     let identified = identify(&observed);
     assert_eq!(identified.verdict, Verdict::Mixture);
-    let main_rule = identified.parts.first().and_then(|main| main.candidates.first());
+    let main_rule = identified.components.first().and_then(|main| main.candidates.first());
     assert_eq!(main_rule.map(|candidate| candidate.rule.name()), Some("murmur2"));
     Ok(())
 }

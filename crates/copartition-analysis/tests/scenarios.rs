@@ -24,9 +24,9 @@ fn build_topic(partition_count: i64, keys: &[(&str, u32)]) -> TestResult<Observe
 /// Returns the names of the rules that explain the keys, including rules that are equivalent to a
 /// candidate for these keys.
 fn fitting_rules(identification: &Identification) -> Vec<&'static str> {
-    let candidates = identification.parts.iter().flat_map(|part| &part.candidates);
+    let candidates = identification.components.iter().flat_map(|part| &part.candidates);
     let rules = candidates.flat_map(|candidate| {
-        let equivalent = candidate.same_here.iter().map(|equivalent| equivalent.rule);
+        let equivalent = candidate.equivalent_rules.iter().map(|equivalent| equivalent.rule);
         std::iter::once(candidate.rule).chain(equivalent)
     });
     rules.map(|rule| rule.name()).collect()
@@ -95,7 +95,8 @@ fn one_or_two_keys_are_too_few_to_identify_a_rule() -> TestResult {
         assert!(sentence.starts_with("cannot tell yet: "), "{report}: {sentence}");
 
         // If several rules fit, the result must offer a key that distinguishes them.
-        let several_rules_fit = identification.parts.iter().any(|part| part.candidates.len() > 1);
+        let several_rules_fit =
+            identification.components.iter().any(|part| part.candidates.len() > 1);
         assert_eq!(!identification.deciding_keys.is_empty(), several_rules_fit, "{report}");
     }
     Ok(())
@@ -109,7 +110,7 @@ const EXPLICITLY_PARTITIONED: [(&str, u32); 8] =
 #[test]
 fn explicit_partitions_match_no_known_rule() -> TestResult {
     let identification = identify(&build_topic(2, &EXPLICITLY_PARTITIONED)?);
-    assert_eq!((identification.verdict, identification.parts.len()), (Verdict::None, 0));
+    assert_eq!((identification.verdict, identification.components.len()), (Verdict::None, 0));
 
     let page = Identified::new(&build_topic(2, &EXPLICITLY_PARTITIONED)?)
         .to_report("orders", 10)
@@ -150,13 +151,16 @@ fn verify_lists_the_records_that_java_would_put_on_another_partition() -> TestRe
     let misplaced_keys: Vec<&[u8]> =
         verified.mismatches.iter().filter_map(|mismatch| mismatch.key.bytes()).collect();
     assert_eq!(misplaced_keys, [b"1", b"3", b"4", b"5", b"6"]);
-    let expected_partitions: Vec<&[u32]> =
-        verified.mismatches.iter().map(|mismatch| mismatch.wanted.as_slice()).collect();
+    let expected_partitions: Vec<&[u32]> = verified
+        .mismatches
+        .iter()
+        .map(|mismatch| mismatch.expected_partitions.as_slice())
+        .collect();
     assert_eq!(expected_partitions, [[1], [1], [1], [0], [0]]);
 
     let totals = &verified.totals;
     assert_eq!((totals.records, totals.right_records, totals.keys), (8, 3, 8));
-    let misplaced = verified.elsewhere.ok_or("no record is wrong")?;
+    let misplaced = verified.misplaced_identification.ok_or("no record is wrong")?;
     assert_eq!(misplaced.keys, 5);
     Ok(())
 }

@@ -104,7 +104,7 @@ fn explicit_partitions_and_weights_are_respected() -> TestResult {
         ),
         (4, 17, 7, 1)
     );
-    assert_eq!(spread.hot_keys.first().map(|hot| hot.lies_on.clone()), Some(vec![0, 5]));
+    assert_eq!(spread.hot_keys.first().map(|hot| hot.locations.clone()), Some(vec![0, 5]));
     Ok(())
 }
 
@@ -174,7 +174,7 @@ fn keys_that_a_partitioner_ignores_are_unassigned_and_still_counted() -> TestRes
         (spread.totals.assigned_records, spread.keys.keys, keys_per_partition(&spread)),
         (4, 2, vec![0, 0, 0])
     );
-    assert_eq!(spread.hot_keys.first().map(|hot| hot.lies_on.clone()), Some(vec![]));
+    assert_eq!(spread.hot_keys.first().map(|hot| hot.locations.clone()), Some(vec![]));
     Ok(())
 }
 

@@ -126,7 +126,7 @@ fn key_counts_within_random_noise_are_reported_as_even() -> TestResult {
     });
     let spread = spread_from_records(6, rows)?;
 
-    let uniformity = spread.keys.hash_chance.ok_or("no uniformity test")?;
+    let uniformity = spread.keys.uniformity_test.ok_or("no uniformity test")?;
     assert_eq!(
         (uniformity.verdict, uniformity.keys, uniformity.degrees_of_freedom),
         (ChanceVerdict::Even, 499, 5)
@@ -135,7 +135,10 @@ fn key_counts_within_random_noise_are_reported_as_even() -> TestResult {
     // The reference value comes from R: pchisq(5.5892, 5, lower.tail = FALSE)
     assert!((uniformity.p.ok_or("untested")? - 0.348).abs() < 0.001, "{:?}", uniformity.p);
     assert!((spread.totals.skew.ok_or("no skew")? - 1.166).abs() < 0.0005);
-    assert!(uniformity.fewest <= 73.0 && uniformity.most >= 97.0, "{uniformity:?}");
+    assert!(
+        uniformity.min_expected_keys <= 73.0 && uniformity.max_expected_keys >= 97.0,
+        "{uniformity:?}"
+    );
     Ok(())
 }
 
@@ -147,14 +150,14 @@ fn records_only_on_even_partitions_are_a_pattern() -> TestResult {
         8,
         even_partitions.map(|partition| (format!("key-{partition}"), partition, 0)),
     )?;
-    let uniformity = keyed.keys.hash_chance.as_ref().ok_or("no uniformity test")?;
+    let uniformity = keyed.keys.uniformity_test.as_ref().ok_or("no uniformity test")?;
     assert_eq!(
         (uniformity.verdict, uniformity.p, uniformity.used),
         (ChanceVerdict::TooFewKeys, None, 4)
     );
     let keyless =
         spread_from_records(8, even_partitions.map(|partition| ("NO KEY".into(), partition, 0)))?;
-    assert!(keyless.keys.hash_chance.is_none());
+    assert!(keyless.keys.uniformity_test.is_none());
 
     for spread in [keyed, keyless] {
         assert_eq!(
@@ -189,7 +192,7 @@ fn random_uuids_under_javas_string_hash_are_even() -> TestResult {
     });
     let spread = spread_from_records(8, rows)?;
 
-    let uniformity = spread.keys.hash_chance.ok_or("no uniformity test")?;
+    let uniformity = spread.keys.uniformity_test.ok_or("no uniformity test")?;
     assert_eq!(
         (uniformity.verdict, uniformity.keys, uniformity.degrees_of_freedom),
         (ChanceVerdict::Even, 40_000, 7)
@@ -205,10 +208,11 @@ fn the_expected_range_of_keys_holds_in_about_95_percent_of_random_topics() -> Te
     let (mut trials_in_range, trials) = (0, 400);
     for _ in 0..trials {
         let spread = spread_from_keys(12, (0..600).map(|_| format!("{:x}", random())))?;
-        let uniformity = spread.keys.hash_chance.ok_or("no uniformity test")?;
+        let uniformity = spread.keys.uniformity_test.ok_or("no uniformity test")?;
         let keys = || spread.per_partition.iter().map(|load| load.keys as f64);
-        trials_in_range +=
-            u32::from(keys().all(|keys| (uniformity.fewest..=uniformity.most).contains(&keys)));
+        trials_in_range += u32::from(keys().all(|keys| {
+            (uniformity.min_expected_keys..=uniformity.max_expected_keys).contains(&keys)
+        }));
         assert_ne!(uniformity.verdict, ChanceVerdict::Uneven);
     }
 
@@ -219,9 +223,9 @@ fn the_expected_range_of_keys_holds_in_about_95_percent_of_random_topics() -> Te
 #[test]
 fn fifty_keys_leave_a_third_of_fifty_partitions_unused_by_chance() -> TestResult {
     let spread = spread_from_keys(50, (0..50).map(|key| format!("sensor-{key}")))?;
-    let uniformity = spread.keys.hash_chance.ok_or("no uniformity test")?;
+    let uniformity = spread.keys.uniformity_test.ok_or("no uniformity test")?;
     // The expected number of used partitions is 50 * (1 - (1 - 1 / 50)^50).
-    assert!((uniformity.expected_used - 31.79).abs() < 0.01, "{uniformity:?}");
+    assert!((uniformity.expected_used_partitions - 31.79).abs() < 0.01, "{uniformity:?}");
     assert_eq!(uniformity.verdict, ChanceVerdict::TooFewKeys);
     Ok(())
 }
@@ -233,14 +237,14 @@ fn key_counts_that_are_too_uneven_or_too_even_for_a_hash_are_reported() -> TestR
     let text = render_report(&spread);
     assert!(text.contains("\nwhy    more than random variation: two partitioners"), "{text}");
     assert_eq!(
-        spread.keys.hash_chance.map(|uniformity| uniformity.verdict),
+        spread.keys.uniformity_test.map(|uniformity| uniformity.verdict),
         Some(ChanceVerdict::Uneven)
     );
 
     let rows = (0..2000).map(|key| (format!("key-{key}"), key % 6, u64::from(key)));
     let spread = spread_from_records(6, rows)?;
     assert_eq!(
-        spread.keys.hash_chance.map(|uniformity| uniformity.verdict),
+        spread.keys.uniformity_test.map(|uniformity| uniformity.verdict),
         Some(ChanceVerdict::TooEven)
     );
     Ok(())
@@ -250,7 +254,7 @@ fn key_counts_that_are_too_uneven_or_too_even_for_a_hash_are_reported() -> TestR
 fn uniformity_is_not_tested_if_keys_repeat_on_different_partitions() -> TestResult {
     let rows = (0..2000).map(|index| (format!("key-{}", index % 301), index % 6, u64::from(index)));
     let spread = spread_from_records(6, rows)?;
-    let uniformity = spread.keys.hash_chance.ok_or("no uniformity test")?;
+    let uniformity = spread.keys.uniformity_test.ok_or("no uniformity test")?;
     assert_eq!((uniformity.verdict, uniformity.p), (ChanceVerdict::NotByKey, None));
     Ok(())
 }
@@ -260,7 +264,7 @@ fn null_keys_are_counted_separately_and_have_no_p_value() -> TestResult {
     let rows = (0..1000).map(|index| ("NO KEY".to_string(), u32::from(index % 10 == 0), index));
     let spread = spread_from_records(2, rows)?;
     assert!(
-        spread.keys.hash_chance.is_none()
+        spread.keys.uniformity_test.is_none()
             && spread.keys.key_weight.is_none()
             && spread.keys.fullest.is_none()
     );
@@ -280,18 +284,20 @@ fn a_hot_key_limits_how_many_partitions_can_be_evenly_loaded() -> TestResult {
     let spread = spread_from_keys(12, keys)?;
 
     let weight = spread.keys.key_weight.as_ref().ok_or("no weight")?;
-    assert_eq!((weight.keys_above_even, weight.most_even_partitions), (1, 2));
+    assert_eq!((weight.keys_above_mean_load, weight.most_even_partitions), (1, 2));
     // The effective number of keys is the squared total over the sum of each key's squared records:
     // 1000^2 / (400^2 + 600).
     assert!((weight.effective_keys - 6.2266).abs() < 0.001, "{weight:?}");
     assert_eq!(aspect_state(&spread, KeyAspect::Evenness), Some(KeyState::Poor));
 
     let fullest = spread.keys.fullest.as_ref().ok_or("no fullest")?;
-    assert!((fullest.by_keys * fullest.by_weight - fullest.times_mean).abs() < 1e-9);
-    assert!(fullest.by_weight > 3.0 && fullest.by_keys < 1.5, "{fullest:?}");
+    assert!(
+        (fullest.key_count_ratio * fullest.records_per_key_ratio - fullest.times_mean).abs() < 1e-9
+    );
+    assert!(fullest.records_per_key_ratio > 3.0 && fullest.key_count_ratio < 1.5, "{fullest:?}");
 
     let even = spread_from_keys(12, (0..1000).map(|key| format!("key-{key}")))?;
-    assert_eq!(even.keys.key_weight.map(|weight| weight.keys_above_even), Some(0));
+    assert_eq!(even.keys.key_weight.map(|weight| weight.keys_above_mean_load), Some(0));
     Ok(())
 }
 
@@ -328,7 +334,7 @@ fn offset_gaps_with_one_record_per_key_are_reported_as_compaction() -> TestResul
     assert!(
         compacted
             .keys
-            .survivors
+            .compacted_fraction
             .is_some_and(|missing_fraction| (missing_fraction - 0.95).abs() < 0.01)
     );
     assert_eq!(aspect_state(&compacted, KeyAspect::Stability), Some(KeyState::CannotTell));
@@ -339,12 +345,12 @@ fn offset_gaps_with_one_record_per_key_are_reported_as_compaction() -> TestResul
         3,
         (0..300).map(|key| (format!("key-{key}"), key % 3, u64::from(key / 3))),
     )?;
-    assert_eq!(without_gaps.keys.survivors, None);
+    assert_eq!(without_gaps.keys.compacted_fraction, None);
     let repeated_keys = spread_from_records(
         3,
         (0..300).map(|key| (format!("key-{}", key % 90), key % 3, 7 * u64::from(key))),
     )?;
-    assert_eq!(repeated_keys.keys.survivors, None);
+    assert_eq!(repeated_keys.keys.compacted_fraction, None);
     Ok(())
 }
 
@@ -576,7 +582,7 @@ fn the_distinct_key_estimate_is_within_two_percent_beyond_the_key_limit() -> Tes
         );
 
         assert_eq!(
-            spread.keys.hash_chance.map(|uniformity| uniformity.verdict),
+            spread.keys.uniformity_test.map(|uniformity| uniformity.verdict),
             Some(ChanceVerdict::Even)
         );
         let effective = spread.keys.key_weight.map_or(0.0, |weight| weight.effective_keys);

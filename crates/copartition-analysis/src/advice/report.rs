@@ -223,14 +223,12 @@ pub(super) fn missed_deletes(health: &Health) -> Vec<(String, String)> {
         facts.push(describe_missed(to_estimate(health.ineffective_tombstones).to_string(), &scope));
     }
 
-    // `two_encodings` has the ids that occur under two keys. `undead_ids` counts those that are
-    // deleted under one key, but still have a value under the other.
     let duplicates = health.key_forms.two_encodings.iter();
-    if let Some(worst) = duplicates.max_by_key(|group| group.undead_ids)
-        && worst.undead_ids > 0
+    if let Some(worst) = duplicates.max_by_key(|group| group.ineffective_tombstones)
+        && worst.ineffective_tombstones > 0
     {
         facts.push(describe_missed(
-            worst.format_count(worst.undead_ids),
+            worst.format_count(worst.ineffective_tombstones),
             "a key with the same bytes",
         ));
     }

@@ -36,7 +36,8 @@ pub struct TwoEncodings {
     pub split_ids: usize,
     /// How many of these ids have a tombstone under one key, while the other key still has a value
     /// that is not newer than the tombstone.
-    pub undead_ids: usize,
+    #[serde(rename = "undead_ids")]
+    pub ineffective_tombstones: usize,
     /// Whether the counts are estimated from a sample of the keys.
     pub estimated: bool,
     /// The two forms, the older one first.
@@ -59,7 +60,8 @@ pub struct KeysOfForm {
     /// as in AWS Glue.
     pub schema_id: Option<u32>,
     /// A description of what distinguishes these keys from the other form.
-    pub written: String,
+    #[serde(rename = "written")]
+    pub description: String,
     /// The time of the first record in milliseconds since 1970; null if the input has no
     /// timestamps.
     pub first_timestamp: Option<i64>,
@@ -86,7 +88,7 @@ impl KeysOfForm {
         Self {
             encoding: group.encoding(example),
             schema_id: group.form.schema_prefix.and_then(SchemaIdPrefix::numeric_id),
-            written: description,
+            description,
             records: group.records,
             activity: group.activity.build(),
             first_timestamp: group.timestamps.map(|range| range.first),
@@ -97,7 +99,7 @@ impl KeysOfForm {
 
     /// Describes the form, with its time range and its example if they are known.
     fn describe(&self) -> String {
-        let mut text = self.written.clone();
+        let mut text = self.description.clone();
         if self.first_timestamp.is_some() {
             let first = format_time(self.first_timestamp);
             let last = format_time(self.last_timestamp);
@@ -125,7 +127,7 @@ impl TwoEncodings {
             },
             ids: duplicates.id_count,
             split_ids: duplicates.split_id_count,
-            undead_ids: duplicates.ineffective_tombstone_count,
+            ineffective_tombstones: duplicates.ineffective_tombstone_count,
             estimated: duplicates.is_estimate,
             forms: vec![older, newer],
             hint: duplicates.hint(),
@@ -134,7 +136,7 @@ impl TwoEncodings {
 
     /// Describes both forms, such as `with schema id 2 and with schema id 3`.
     fn describe_forms(&self) -> String {
-        self.forms.iter().map(|form| form.written.as_str()).collect::<Vec<_>>().join(" and ")
+        self.forms.iter().map(|form| form.description.as_str()).collect::<Vec<_>>().join(" and ")
     }
 
     /// Returns a clause such as `3 ids occur with leading zeros and without leading zeros`.

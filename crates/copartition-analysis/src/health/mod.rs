@@ -216,10 +216,9 @@ impl Health {
     /// Counts the tombstones that missed their values, on another partition or under another key
     /// form.
     pub(crate) fn total_ineffective_tombstones(&self) -> usize {
-        // `undead_ids` counts the ids that are deleted under one key, but not under the other. The
-        // pairs of forms are not added up, because an id with three forms is in three pairs.
+        // The pairs of forms are not added up, because an id with three forms is in three pairs.
         let under_other_form =
-            self.key_forms.two_encodings.iter().map(|duplicates| duplicates.undead_ids);
+            self.key_forms.two_encodings.iter().map(|duplicates| duplicates.ineffective_tombstones);
         self.ineffective_tombstones + under_other_form.max().unwrap_or(0)
     }
 

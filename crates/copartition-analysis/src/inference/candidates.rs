@@ -51,7 +51,7 @@ impl ComponentFit {
     /// Makes `rule` represent the first candidate, if it is one of that candidate's equivalents.
     fn promote_equivalent_rule(&mut self, rule: &'static Rule) {
         let Some(candidate) = self.candidates.first_mut() else { return };
-        let mut equivalents = candidate.same_here.iter_mut();
+        let mut equivalents = candidate.equivalent_rules.iter_mut();
         if let Some(equivalent) = equivalents.find(|other| other.rule.name() == rule.name()) {
             std::mem::swap(&mut candidate.rule, &mut equivalent.rule);
             self.hypothesis.rule = rule;
@@ -74,7 +74,10 @@ pub(super) fn align_equivalent_rules(components: &mut [ComponentFit]) {
             continue;
         }
         let is_equivalent = |rule: &&Rule| {
-            candidate.same_here.iter().any(|equivalent| equivalent.rule.name() == rule.name())
+            candidate
+                .equivalent_rules
+                .iter()
+                .any(|equivalent| equivalent.rule.name() == rule.name())
         };
         if let Some(rule) = other_rules().find(is_equivalent) {
             current.promote_equivalent_rule(rule);
@@ -97,11 +100,11 @@ fn group_equivalent_rules(
             if let Some(equivalent) =
                 check_equivalence(candidate.rule, fit, &similar_keys, partition_count)
             {
-                candidate.same_here.push(equivalent);
+                candidate.equivalent_rules.push(equivalent);
                 continue 'fits;
             }
         }
-        candidates.push(CandidateRule { rule: fit.rule, same_here: Vec::new() });
+        candidates.push(CandidateRule { rule: fit.rule, equivalent_rules: Vec::new() });
     }
     candidates
 }
@@ -119,12 +122,12 @@ fn check_equivalence(
 ) -> Option<SameRule> {
     if rule.agrees_with(fit.rule, partition_count) {
         let diverging_count = find_diverging_count(rule, fit.rule, partition_count);
-        return Some(SameRule { rule: fit.rule, part_at: Some(diverging_count) });
+        return Some(SameRule { rule: fit.rule, diverging_count: Some(diverging_count) });
     }
 
     let agree_on_similar_keys =
         similar_keys.iter().filter_map(|key| fit.form.hashed_bytes(key)).all(|bytes| {
             rule.partition(&bytes, partition_count) == fit.rule.partition(&bytes, partition_count)
         });
-    agree_on_similar_keys.then_some(SameRule { rule: fit.rule, part_at: None })
+    agree_on_similar_keys.then_some(SameRule { rule: fit.rule, diverging_count: None })
 }

@@ -102,7 +102,8 @@ pub struct CandidateRule {
     #[cfg_attr(feature = "schema", schemars(with = "crate::clients::RuleAndClients"))]
     pub rule: &'static Rule,
     /// Other rules that give the same partitions for keys like these.
-    pub same_here: Vec<SameRule>,
+    #[serde(rename = "same_here")]
+    pub equivalent_rules: Vec<SameRule>,
 }
 
 impl CandidateRule {
@@ -114,9 +115,9 @@ impl CandidateRule {
     /// Returns whether another client's default rule agrees with this rule for every possible key,
     /// but only with the current partition count.
     pub(super) fn has_equivalent_default(&self) -> bool {
-        self.same_here
+        self.equivalent_rules
             .iter()
-            .any(|equivalent| equivalent.part_at.is_some() && equivalent.is_default())
+            .any(|equivalent| equivalent.diverging_count.is_some() && equivalent.is_default())
     }
 }
 
@@ -130,9 +131,9 @@ pub struct SameRule {
     pub rule: &'static Rule,
     /// A partition count at which the two rules differ, if they agree for every possible key with
     /// the current count; null if other keys would tell them apart.
-    #[serde(serialize_with = "as_json::optional_count")]
+    #[serde(rename = "part_at", serialize_with = "as_json::optional_count")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<u32>"))]
-    pub part_at: Option<PartitionCount>,
+    pub diverging_count: Option<PartitionCount>,
 }
 
 impl SameRule {

@@ -10,8 +10,7 @@
 //! A formula must explain every observation (a key on a partition), so one misplaced key rejects
 //! it. The exception is [`ByHand::find_rival_hash`].
 //!
-//! The public name of a custom formula is `ByHand`. Its field `of` names what the formula takes
-//! from the key, where `part` means a part of the key.
+//! The public name of a custom formula is `ByHand`.
 
 use std::collections::HashSet;
 
@@ -38,7 +37,8 @@ pub(crate) const UNNAMED_FORMULA_HINT: &str =
 pub struct ByHand {
     /// What the formula takes from the key: number, last_number, first_number, digits, byte_sum,
     /// byte_xor, first_byte, last_byte, length, hash or part.
-    pub of: FormulaInput,
+    #[serde(rename = "of")]
+    pub input: FormulaInput,
     /// The formula in words, such as `the number in the key % 6`.
     pub formula: String,
     /// The client's rule that the formula uses; null if it uses none.
@@ -144,7 +144,12 @@ impl ByHand {
         }
 
         let formula = format!("{} of the key with something else around it", rule.name());
-        Some(Self { of: FormulaInput::Hash, formula, rule: Some(rule.name()), partitioner: None })
+        Some(Self {
+            input: FormulaInput::Hash,
+            formula,
+            rule: Some(rule.name()),
+            partitioner: None,
+        })
     }
 
     /// Finds a custom hash that explains at least as many observations as `client`, which is the
@@ -163,7 +168,7 @@ impl ByHand {
 
     fn from_custom_hash(hash: &CustomHash, partition_count: PartitionCount) -> Self {
         let formula = format!("the hash {} % {}", hash.description, partition_count.get());
-        Self { of: FormulaInput::Hash, formula, rule: None, partitioner: None }
+        Self { input: FormulaInput::Hash, formula, rule: None, partitioner: None }
     }
 }
 
@@ -226,7 +231,7 @@ fn find_key_part_formula(
         if p_value <= MAX_RARE_P_VALUE {
             let formula = format!("{} of {}", rule.name(), part.describe());
             let formula = ByHand {
-                of: FormulaInput::Part,
+                input: FormulaInput::Part,
                 formula,
                 rule: Some(rule.name()),
                 partitioner: None,
@@ -358,10 +363,7 @@ fn fit_remainder(
     };
     // The first key determined the shift, so that key is no evidence.
     let p_value = exact_fit_p_value(KEY_NUMBERS.len(), distinct_numbers.len() - 1, partition_count);
-    Some(FormulaFit {
-        formula: ByHand { of: input, formula, rule: None, partitioner: None },
-        p_value,
-    })
+    Some(FormulaFit { formula: ByHand { input, formula, rule: None, partitioner: None }, p_value })
 }
 
 /// Tests whether a textbook hash of the whole key gives every partition.

@@ -57,7 +57,7 @@ impl ByHand {
         let (base_rule, _) = rule.name().split_once('+')?;
         let part = CustomKeyPart::Named(rule.key_part()?);
         Some(Self {
-            of: FormulaInput::Part,
+            input: FormulaInput::Part,
             formula: format!("{base_rule} of {}", part.describe()),
             rule: Some(base_rule),
             partitioner: Some(partitioner_name_for_rule(rule)),

@@ -133,9 +133,9 @@ impl Inference {
     pub(crate) fn equivalent_defaults(&self) -> Option<(&'static Rule, &'static Rule, u32)> {
         let [component] = self.components.as_slice() else { return None };
         let [candidate] = component.candidates.as_slice() else { return None };
-        // `same_here` lists the equivalent rules, and `part_at` is the count at which one differs.
-        let equivalent = candidate.same_here.iter().find(|equivalent| equivalent.is_default())?;
-        Some((candidate.rule, equivalent.rule, equivalent.part_at?.get()))
+        let equivalent =
+            candidate.equivalent_rules.iter().find(|equivalent| equivalent.is_default())?;
+        Some((candidate.rule, equivalent.rule, equivalent.diverging_count?.get()))
     }
 
     /// Returns whether a recognized tool may have hashed something that the keys do not contain.

@@ -39,9 +39,9 @@ fn the_partitioner_of_nearly_all_records_is_kept_unless_a_join_needs_another() -
 #[test]
 fn verify_says_that_a_topic_of_one_other_partitioner_is_consistent() -> TestResult {
     let verified = mixture(100, 0)?.verify()?;
-    assert_eq!(verified.written_by, Some("librdkafka:consistent_random"));
+    assert_eq!(verified.actual_partitioner, Some("librdkafka:consistent_random"));
     assert!(html_text(&verified.report()).contains("one partitioner wrote the whole topic"));
-    assert_eq!(mixture(100, 100)?.verify()?.written_by, None);
+    assert_eq!(mixture(100, 100)?.verify()?.actual_partitioner, None);
     Ok(())
 }
 

@@ -27,7 +27,7 @@ fn key_form_faults(
         );
     }
 
-    let faults = find_split_keys(&observed, &KeyDisplay::default()).totals.two_encodings;
+    let faults = find_split_keys(&observed, &KeyDisplay::default()).totals.ids_in_two_forms;
     Ok(faults.iter().map(|fault| (fault.encoding.name(), fault.ids)).collect())
 }
 
@@ -82,7 +82,7 @@ fn integers_without_leading_zeros_have_one_form() -> TestResult {
 fn unix_seconds_are_healthy_in_every_question() -> TestResult {
     let seconds = java_topic(unix_seconds())?;
     assert_eq!(seconds.identify()?.findings, []);
-    assert_eq!(seconds.verify()?.two_encodings, []);
+    assert_eq!(seconds.verify()?.ids_in_two_forms, []);
     assert_eq!(seconds.compare(&seconds)?.copartitioned, CoPartitioned::Yes);
 
     let mut spread = SpreadOptions::default().start(seconds.partition_count)?;

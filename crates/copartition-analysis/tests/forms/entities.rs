@@ -186,7 +186,7 @@ fn an_entity_in_two_forms_is_reported_by_every_question() -> TestResult {
         // The 60 ids from 21 to 80 occur in both forms. The new form starts at timestamp 80.
         let both = java_topic((1..81).map(old).chain((21..101).map(new)))?;
         let split = both.split_keys()?;
-        let [found] = split.totals.two_encodings.as_slice() else {
+        let [found] = split.totals.ids_in_two_forms.as_slice() else {
             return Err(format!("{case}: {:?}", split.totals).into());
         };
         assert_eq!(found.ids, 60, "{case}");
@@ -201,7 +201,7 @@ fn an_entity_in_two_forms_is_reported_by_every_question() -> TestResult {
         );
 
         let newer = found.forms.last().ok_or("no form")?;
-        assert!(newer.written.starts_with(description), "{case}: {}", newer.written);
+        assert!(newer.description.starts_with(description), "{case}: {}", newer.description);
         assert_eq!(newer.first_timestamp, Some(80), "{case}");
         assert_eq!(split.report().severity(), Severity::Failure, "{case}");
         assert_eq!(both.identify()?.report().severity(), Severity::Failure, "{case}");
@@ -209,7 +209,7 @@ fn an_entity_in_two_forms_is_reported_by_every_question() -> TestResult {
         // Each key is on its correct partition, so `verify` passes, but it lists the duplicates.
         let verified = both.verify()?;
         assert_eq!(
-            (verified.totals.passed, verified.two_encodings.len()),
+            (verified.totals.passed, verified.ids_in_two_forms.len()),
             (Some(true), 1),
             "{case}"
         );
@@ -224,7 +224,7 @@ fn an_entity_in_two_forms_is_reported_by_every_question() -> TestResult {
 
 #[test]
 fn duplicates_are_found_in_recorded_avro_keys_after_the_schema_evolved() -> TestResult {
-    let found = Topic::recorded("avro-evolved")?.split_keys()?.totals.two_encodings;
+    let found = Topic::recorded("avro-evolved")?.split_keys()?.totals.ids_in_two_forms;
     let ids = found.iter().flat_map(|duplicates| &duplicates.forms).map(|form| form.schema_id);
     assert_eq!(ids.collect::<Vec<_>>(), [Some(2), Some(6)]);
     assert_eq!(found.first().map(|duplicates| duplicates.ids), Some(8));
@@ -255,7 +255,7 @@ fn keys_that_only_look_alike_are_healthy() -> TestResult {
     ];
     for (case, (first, other)) in unrelated_forms.into_iter().enumerate() {
         let both = java_topic((1..81).map(first).chain((1..81).map(other)))?;
-        assert_eq!(both.split_keys()?.totals.two_encodings, [], "{case}");
+        assert_eq!(both.split_keys()?.totals.ids_in_two_forms, [], "{case}");
         assert_eq!(both.identify()?.report().severity(), Severity::Ok, "{case}");
         assert_eq!(both.compare(&both)?.copartitioned, CoPartitioned::Yes, "{case}");
     }
@@ -283,9 +283,12 @@ fn tombstones_without_the_schema_id_prefix_are_reported_as_ineffective() -> Test
     let mut topic =
         java_topic((0..5_000).map(|id| avro_string(7, &id.to_string())).chain((1..6).map(text)))?;
     topic.records.iter_mut().skip(5_000).for_each(|record| record.metadata.tombstone = Some(true));
-    let found = topic.split_keys()?.totals.two_encodings;
+    let found = topic.split_keys()?.totals.ids_in_two_forms;
     assert_eq!(
-        found.iter().map(|duplicates| (duplicates.ids, duplicates.undead_ids)).collect::<Vec<_>>(),
+        found
+            .iter()
+            .map(|duplicates| (duplicates.ids, duplicates.ineffective_tombstones))
+            .collect::<Vec<_>>(),
         [(5, 5)]
     );
     Ok(())
@@ -296,7 +299,7 @@ fn the_number_of_duplicates_is_estimated_if_keys_are_sampled() -> TestResult {
     let both = java_topic((0..8_000).map(text).chain((0..8_000).map(|id| avro_int(7, id))))?;
     let options = SplitKeysOptions { max_keys: Some(5_000), ..SplitKeysOptions::default() };
     let result = both.analyze(options.start(both.partition_count)?)?;
-    let found = result.totals.two_encodings.first().ok_or("not found")?;
+    let found = result.totals.ids_in_two_forms.first().ok_or("not found")?;
     assert!(found.estimated && (7_000..9_000).contains(&found.ids), "{found:?}");
     assert!(result.report().headline().contains(&format!("about {} ids", found.ids)));
     Ok(())

@@ -73,7 +73,7 @@ fn recorded_internal_topics_are_healthy() -> TestResult {
     for (name, hashed_form) in INTERNAL_TOPICS {
         let topic = Topic::recorded(name)?;
         assert_eq!(severities(&topic)?, [Severity::Ok; 3], "{name}");
-        assert_eq!(topic.verify()?.totals.hashed.name(), hashed_form);
+        assert_eq!(topic.verify()?.totals.hashed_form.name(), hashed_form);
         assert_eq!(count_wrong_in_watch(&topic)?, 0, "{name}");
     }
     Ok(())
@@ -128,7 +128,7 @@ fn one_foreign_record_is_found_outside_the_sample_of_a_large_changelog() -> Test
     assert_eq!(topic.identify()?.report().severity(), Severity::Ok);
 
     let identified = topic.send("murmur2", [b"intruder".to_vec()])?.identify()?;
-    assert_eq!(identified.identification.parts.first().map(|part| part.records), Some(45_000));
+    assert_eq!(identified.identification.components.first().map(|part| part.records), Some(45_000));
     assert_eq!(identified.report().severity(), Severity::Failure);
     Ok(())
 }
@@ -142,7 +142,7 @@ fn plan_and_spread_count_inner_keys() -> TestResult {
         .iter()
         .map(|record| record.key.get(..record.key.len() - WINDOW_SUFFIX_BYTES))
         .collect();
-    assert_eq!(spread.keys.hash_chance.map(|test| test.keys), Some(customers.len() as u64));
+    assert_eq!(spread.keys.uniformity_test.map(|test| test.keys), Some(customers.len() as u64));
 
     let partitioning = |count| {
         Ok::<_, copartition::Error>(Partitioning {

@@ -37,7 +37,7 @@ fn keys_of_real_serializers_with_one_payload_are_duplicates() -> TestResult {
         let found = java_topic([decode_hex(keys[0])?, decode_hex(keys[1])?])?
             .split_keys()?
             .totals
-            .two_encodings;
+            .ids_in_two_forms;
         let forms = found
             .iter()
             .flat_map(|duplicates| &duplicates.forms)
@@ -78,7 +78,11 @@ fn random_keys_have_no_duplicate_ids() -> TestResult {
         for count in [300, 3_000] {
             let keys = (0..count).map(|_| (0..length).map(|_| rng.u8(..)).collect());
             let totals = java_topic(keys)?.split_keys()?.totals;
-            assert_eq!([totals.two_encodings, totals.two_spellings], [[], []], "{length}");
+            assert_eq!(
+                [totals.ids_in_two_forms, totals.ids_in_two_spellings],
+                [[], []],
+                "{length}"
+            );
         }
     }
     Ok(())

@@ -23,9 +23,9 @@ fn letter_case_and_leading_zeros_are_notices_in_every_question() -> TestResult {
         let both = java_topic(usual().chain((0..9).map(other).map(Vec::from)))?;
         let (split, identified, verified) = (both.split_keys()?, both.identify()?, both.verify()?);
         for (found, report) in [
-            (&split.totals.two_spellings, split.report()),
-            (&identified.two_spellings, identified.report()),
-            (&verified.two_spellings, verified.report()),
+            (&split.totals.ids_in_two_spellings, split.report()),
+            (&identified.ids_in_two_spellings, identified.report()),
+            (&verified.ids_in_two_spellings, verified.report()),
         ] {
             let found: Vec<_> = found
                 .iter()
@@ -50,7 +50,7 @@ fn letter_case_and_leading_zeros_are_notices_in_every_question() -> TestResult {
 fn five_trimmed_keys_among_very_many_are_all_found() -> TestResult {
     let padded = (0..60_000).map(|id| format!("{id:<8}").into());
     let both = java_topic(padded.chain((0..5).map(|id| id.to_string().into())))?;
-    let found = both.split_keys()?.totals.two_encodings;
+    let found = both.split_keys()?.totals.ids_in_two_forms;
     assert_eq!(
         found.iter().map(|duplicates| (duplicates.ids, duplicates.estimated)).collect::<Vec<_>>(),
         [(5, false)]
@@ -65,7 +65,7 @@ fn ids_in_base62_get_no_notice() -> TestResult {
         let keys = digits().flat_map(|first| {
             digits().map(move |second| [prefix.as_bytes(), &[first, second]].concat())
         });
-        assert_eq!(java_topic(keys)?.split_keys()?.totals.two_spellings, [], "{prefix}");
+        assert_eq!(java_topic(keys)?.split_keys()?.totals.ids_in_two_spellings, [], "{prefix}");
     }
     Ok(())
 }
@@ -77,7 +77,7 @@ fn a_dotnet_guid_is_a_duplicate_of_its_uuid() -> TestResult {
     let found = java_topic([decode_hex(keys[0])?, decode_hex(keys[1])?])?
         .split_keys()?
         .totals
-        .two_encodings;
+        .ids_in_two_forms;
     let forms =
         found.iter().flat_map(|duplicates| &duplicates.forms).map(|form| form.encoding.name());
     assert_eq!(forms.collect::<Vec<_>>(), ["uuid-bytes", "uuid-bytes-le"]);
@@ -102,15 +102,18 @@ fn guids_that_are_valid_in_both_byte_orders_count_once_and_in_the_right_form() -
         uuid
     });
     let healthy = java_topic(uuids.clone())?;
-    assert_eq!(healthy.split_keys()?.totals.two_encodings, []);
+    assert_eq!(healthy.split_keys()?.totals.ids_in_two_forms, []);
     assert_eq!(healthy.compare(&healthy)?.copartitioned, CoPartitioned::Yes);
 
     let both = java_topic(uuids.iter().cloned().chain(guids))?;
     assert!(
-        both.compare(&both)?.checks.iter().any(|check| check.found.contains("; 1000 keys have"))
+        both.compare(&both)?
+            .checks
+            .iter()
+            .any(|check| check.description.contains("; 1000 keys have"))
     );
 
-    let found = both.split_keys()?.totals.two_encodings;
+    let found = both.split_keys()?.totals.ids_in_two_forms;
     assert_eq!(found.iter().map(|duplicates| duplicates.ids).collect::<Vec<_>>(), [1_000]);
 
     let [standard, dotnet] =
@@ -149,7 +152,7 @@ fn the_keys_of_a_c_producer_are_a_second_form() -> TestResult {
                 .split_keys()?
                 .totals;
             let found: Vec<_> = totals
-                .two_encodings
+                .ids_in_two_forms
                 .iter()
                 .map(|duplicates| (duplicates.encoding.name(), duplicates.ids))
                 .collect();
@@ -162,7 +165,7 @@ fn the_keys_of_a_c_producer_are_a_second_form() -> TestResult {
 #[test]
 fn a_single_long_written_in_both_byte_orders_is_found() -> TestResult {
     let keys = (1..=750).map(u64::to_le_bytes).chain((750..1_500).map(u64::to_be_bytes));
-    let found = java_topic(keys.map(Vec::from))?.split_keys()?.totals.two_encodings;
+    let found = java_topic(keys.map(Vec::from))?.split_keys()?.totals.ids_in_two_forms;
     assert_eq!(found.iter().map(|duplicates| duplicates.ids).collect::<Vec<_>>(), [1]);
 
     let forms =
@@ -182,7 +185,7 @@ fn ids_of_a_shard_and_a_counter_are_not_taken_for_two_byte_orders() -> TestResul
             let keys = pairs.iter().map(|&(shard, counter): &(u8, u8)| {
                 [vec![shard], vec![0; zeros], vec![counter]].concat()
             });
-            let found = java_topic(keys)?.split_keys()?.totals.two_encodings;
+            let found = java_topic(keys)?.split_keys()?.totals.ids_in_two_forms;
             assert!(found.is_empty(), "{counters:?}: {found:?}");
         }
     }
@@ -203,7 +206,7 @@ fn sequential_ids_are_not_taken_for_two_byte_orders_or_c_strings() -> TestResult
         |id| id.to_be_bytes().into_iter().skip_while(|byte| *byte == 0).collect(),
     ];
     for (row, serializer) in serializers.into_iter().enumerate() {
-        let found = java_topic((1..70_000).map(serializer))?.split_keys()?.totals.two_encodings;
+        let found = java_topic((1..70_000).map(serializer))?.split_keys()?.totals.ids_in_two_forms;
         let is_c_encoding = |name| matches!(name, "little-endian" | "trailing-nul");
         assert!(
             !found.iter().any(|duplicates| is_c_encoding(duplicates.encoding.name())),

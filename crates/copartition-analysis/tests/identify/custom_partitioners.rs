@@ -185,7 +185,7 @@ fn each_custom_partitioner_gets_its_verdict_and_description() -> TestResult {
         assert!(identified.sentence.contains(phrase), "{phrase}: {}", identified.sentence);
 
         let names_a_rule = matches!(verdict, Verdict::One | Verdict::Several);
-        assert_eq!(identified.parts.is_empty(), !names_a_rule, "{phrase}");
+        assert_eq!(identified.components.is_empty(), !names_a_rule, "{phrase}");
     }
     Ok(())
 }
@@ -206,7 +206,7 @@ fn keys_on_one_partition_are_no_evidence_for_a_formula() -> TestResult {
                 (0..300).map(|index| (make_key(index, &mut rng), partition)).collect();
             let identified = identify_keys(partition_count, keys)?;
             assert_eq!(identified.verdict, Verdict::Constant, "{}", identified.sentence);
-            assert!(identified.by_hand.is_none());
+            assert!(identified.custom_formula.is_none());
         }
     }
     Ok(())
@@ -220,7 +220,7 @@ fn murmur2_of_a_key_part_is_named_even_if_all_keys_are_on_one_partition() -> Tes
         .map(|id| format!("DE{:02}{:08}{id:010}", id % 97, 10_010_010 + id % 40))
         .filter(|key| java_partition(key.get(..12), count) == 3);
     let identified = identify_keys(6, keys.map(|key| (key, 3)))?;
-    assert_eq!(identified.by_hand.and_then(|formula| formula.rule), Some("murmur2"));
+    assert_eq!(identified.custom_formula.and_then(|formula| formula.rule), Some("murmur2"));
     Ok(())
 }
 
@@ -249,7 +249,12 @@ fn two_partitioners_are_found_with_the_number_of_keys_that_the_result_asks_for()
         assert!(too_few.sentence.contains(&estimate), "{}", too_few.sentence);
 
         let found = identify_halves(enough_keys)?;
-        assert_eq!((found.verdict, found.parts.len()), (Verdict::Mixture, 2), "{}", found.sentence);
+        assert_eq!(
+            (found.verdict, found.components.len()),
+            (Verdict::Mixture, 2),
+            "{}",
+            found.sentence
+        );
     }
     Ok(())
 }

@@ -93,9 +93,9 @@ fn partition_with_rule(
 
 /// Returns every rule that a result names, including those that are equivalent for these keys.
 fn named_rules(identified: &Identification) -> Vec<&'static str> {
-    let candidates = identified.parts.iter().flat_map(|part| &part.candidates);
+    let candidates = identified.components.iter().flat_map(|part| &part.candidates);
     let rules = candidates.flat_map(|candidate| {
-        let equivalent = candidate.same_here.iter().map(|equivalent| equivalent.rule);
+        let equivalent = candidate.equivalent_rules.iter().map(|equivalent| equivalent.rule);
         std::iter::once(candidate.rule).chain(equivalent)
     });
     rules.map(Rule::name).collect()
@@ -243,8 +243,8 @@ impl TrialTotals {
                 continue;
             }
             totals.conclusive += 1;
-            totals.expected_wrong += identified.chance;
-            assert!(identified.chance <= MAX_P_VALUE, "{identified:?}");
+            totals.expected_wrong += identified.p_value;
+            assert!(identified.p_value <= MAX_P_VALUE, "{identified:?}");
 
             let is_correct =
                 chosen_rule.is_some_and(|rule| named_rules(&identified).contains(&rule.name()));
@@ -304,7 +304,7 @@ fn random_partitions_match_no_rule() -> TestResult {
     }
 
     let identified = identify(&observed);
-    assert_eq!((identified.verdict, identified.parts.len()), (Verdict::None, 0));
+    assert_eq!((identified.verdict, identified.components.len()), (Verdict::None, 0));
     Ok(())
 }
 
@@ -334,10 +334,10 @@ fn a_second_client_that_wrote_a_tenth_of_2000_records_is_found() -> TestResult {
                 "{majority} and {minority} of {partition_count}"
             );
             assert_eq!(
-                component_rules(&identified.parts),
+                component_rules(&identified.components),
                 [(majority, partition_count), (minority, partition_count)]
             );
-            assert!(identified.unexplained_share < 1e-9 && identified.chance < 1e-6);
+            assert!(identified.unexplained_share < 1e-9 && identified.p_value < 1e-6);
         }
     }
     Ok(())
@@ -371,7 +371,7 @@ fn twenty_wrong_records_among_100_000_keys_are_found() -> TestResult {
     );
 
     // Both rules agree on some of the 20 keys, so those count for the majority.
-    let records: Vec<u64> = found.parts.iter().map(|part| part.records).collect();
+    let records: Vec<u64> = found.components.iter().map(|part| part.records).collect();
     assert!(matches!(records.as_slice(), [_, 15..=20]), "{records:?}");
     assert_eq!(records.iter().sum::<u64>(), 100_000);
     Ok(())
@@ -423,7 +423,7 @@ fn a_topic_that_grew_from_6_to_8_is_found_in_2000_records() -> TestResult {
             rule.partition(key, if sent <= 1_000 { old_count } else { partition_count })
         })?;
         let identified = identify(&observed);
-        let mut components = component_rules(&identified.parts);
+        let mut components = component_rules(&identified.components);
         components.sort_unstable();
         assert_eq!(identified.verdict, Verdict::Mixture);
         assert_eq!(components, [(name, 6), (name, 8)]);
@@ -438,7 +438,7 @@ fn an_older_count_is_named() -> TestResult {
     let observed = random_topic(24, 200, &mut rng, |key, _, _| java.partition(key, twelve))?;
     let identified = identify(&observed);
     assert_eq!(identified.verdict, Verdict::OtherCount);
-    assert_eq!(component_rules(&identified.parts), [("murmur2", 12)]);
+    assert_eq!(component_rules(&identified.components), [("murmur2", 12)]);
     Ok(())
 }
 
@@ -475,7 +475,7 @@ fn a_hash_of_other_bytes_than_the_stored_key_is_recognized() -> TestResult {
 
         let identified = identify(&observed);
         assert_eq!(identified.verdict, Verdict::OtherBytes, "{form:?}: {identified:?}");
-        assert_eq!(identified.parts.first().map(|part| part.hashed_form), Some(form));
+        assert_eq!(identified.components.first().map(|part| part.hashed_form), Some(form));
     }
     Ok(())
 }
@@ -488,11 +488,11 @@ fn rules_that_agree_for_this_count_report_a_count_at_which_they_diverge() -> Tes
     })?);
     assert_eq!(identified.verdict, Verdict::Several);
 
-    let candidates = identified.parts.iter().flat_map(|part| &part.candidates);
+    let candidates = identified.components.iter().flat_map(|part| &part.candidates);
     let diverging_count = candidates
-        .flat_map(|candidate| &candidate.same_here)
+        .flat_map(|candidate| &candidate.equivalent_rules)
         .find(|equivalent| equivalent.rule.name() == "murmur2-unsigned")
-        .and_then(|equivalent| equivalent.part_at)
+        .and_then(|equivalent| equivalent.diverging_count)
         .map(PartitionCount::get);
     assert_eq!(diverging_count, Some(24));
     assert!(identified.deciding_keys.is_empty(), "no key decides at 16");

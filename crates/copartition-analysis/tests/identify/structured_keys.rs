@@ -58,7 +58,7 @@ fn names_a_client(identified: &Identification) -> bool {
             | Verdict::OtherBytes
             | Verdict::Mixture
     );
-    has_client_verdict && identified.by_hand.is_none()
+    has_client_verdict && identified.custom_formula.is_none()
 }
 
 /// The result of [`find_false_positives`].
@@ -94,7 +94,7 @@ pub(crate) fn find_false_positives(
 
             // A name such as `java+before=:` is correct if it has the real hash and explains
             // every key.
-            let mut candidates = identified.parts.iter().flat_map(|part| &part.candidates);
+            let mut candidates = identified.components.iter().flat_map(|part| &part.candidates);
             let is_correct = identified.verdict == Verdict::One
                 && candidates.all(|candidate| placement.is_hash_of_key_part(candidate.rule));
             if names_a_client(&identified) && !is_correct {

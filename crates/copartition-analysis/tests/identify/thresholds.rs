@@ -111,7 +111,7 @@ fn id_modulo_3_is_not_taken_for_a_client_even_with_a_few_misplaced_keys() -> Tes
     let records =
         (1_000..1_300).map(|index| (index.to_string(), (index + u32::from(index % 25 == 0)) % 3));
     let identified = identify_keys(3, records)?;
-    assert!(identified.parts.is_empty(), "{}", identified.sentence);
+    assert!(identified.components.is_empty(), "{}", identified.sentence);
     Ok(())
 }
 
@@ -127,7 +127,7 @@ fn a_rare_client_is_found_even_if_a_custom_hash_explains_some_of_its_keys() -> T
         (key, partition)
     });
     let identified = identify_keys(2, records)?;
-    assert_eq!(identified.parts.len(), 2, "{}", identified.sentence);
+    assert_eq!(identified.components.len(), 2, "{}", identified.sentence);
     Ok(())
 }
 
@@ -154,7 +154,7 @@ fn two_clients_in_a_topic_that_grew_twice_are_six_components() -> TestResult {
         let rule = rng.choice(rules).unwrap_or(rules[0]);
         rule.partition(key, old_count.unwrap_or(partition_count))
     })?;
-    let mut components = component_rules(&identify(&observed).parts);
+    let mut components = component_rules(&identify(&observed).components);
     components.sort_unstable();
     let expected = ["crc32", "murmur2"]
         .map(|rule| [10, 16, 25].map(|partition_count| (rule, partition_count)));

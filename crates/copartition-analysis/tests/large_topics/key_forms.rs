@@ -39,7 +39,7 @@ fn build_topic(scale: Scale, usual: Serializer, rare: Serializer) -> Topic {
 
 fn assert_duplicates_are_counted(scale: Scale, usual: Serializer, rare: Serializer) -> TestResult {
     let identified = scale.identify(&build_topic(scale, usual, rare))?;
-    let found = identified.two_encodings.first().map(|pair| (pair.ids, pair.estimated));
+    let found = identified.ids_in_two_forms.first().map(|pair| (pair.ids, pair.estimated));
     let forms = [usual, rare].map(|form| form(FIRST_ID).escape_ascii().to_string());
     assert_eq!(found, Some((DUPLICATE_IDS, false)), "{forms:?}");
     assert_eq!(identified.status(), Status::Failed);
@@ -56,7 +56,7 @@ pub(super) fn one_form_with_lookalikes_passes(scale: Scale) -> TestResult {
         [|id| INT(id - FIRST_ID + 0x6b31_6800), |id| ((id - FIRST_ID) as u32).to_le_bytes().into()];
     for form in forms {
         let identified = scale.identify(&build_topic(scale, form, form))?;
-        assert_eq!(identified.status(), Status::Passed, "{:?}", identified.two_encodings);
+        assert_eq!(identified.status(), Status::Passed, "{:?}", identified.ids_in_two_forms);
     }
     Ok(())
 }

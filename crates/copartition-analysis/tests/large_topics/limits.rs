@@ -210,7 +210,7 @@ fn long_keys_are_all_checked_on_both_sides_of_the_hashing_limit() -> TestResult 
         });
         let topic =
             Topic::new(records.filter(|record| record.fits(JAVA) != record.fits(LIBRDKAFKA)));
-        let parts = Scale { keys, key_memory: None }.identify(&topic)?.identification.parts;
+        let parts = Scale { keys, key_memory: None }.identify(&topic)?.identification.components;
         assert_eq!(parts.get(1).map(|part| part.records), Some(topic.misplaced().count() as u64));
     }
     Ok(())
@@ -226,7 +226,7 @@ fn with_2_million_keys_the_default_limits_forget_no_misplaced_record() -> TestRe
         assert_eq!(identified.status(), Status::Failed);
         assert_eq!(identified.identification.keys_estimated, is_estimated);
         assert_eq!(
-            identified.identification.parts.first().map(|main| main.records),
+            identified.identification.components.first().map(|main| main.records),
             Some(keys as u64)
         );
         assert_eq!(scale.split_keys(&topic)?.totals.split_keys, 1);
@@ -252,7 +252,7 @@ fn a_producer_that_comes_after_8_proposed_rules_is_found() -> TestResult {
         let earlier = earlier_counts.flat_map(|count| write(("murmur2", count), 300));
         let records = SMALL.healthy_records().chain(earlier).chain(write(LIBRDKAFKA, 30_000));
         let identification = SMALL.identify(&Topic::new(records))?.identification;
-        let main = identification.parts.first().ok_or("no rule")?;
+        let main = identification.components.first().ok_or("no rule")?;
         assert!(main.candidates.iter().any(|candidate| candidate.rule.name() == LIBRDKAFKA.0));
         assert!(main.records.abs_diff(30_000) < 1500, "{}", main.records);
         assert!(identification.shares_estimated);

@@ -14,7 +14,7 @@ fn find_part(identified: &Identified, (rule, count): Producer) -> TestResult<&Pa
         part.partition_count.get() == count
             && part.candidates.first().is_some_and(|first| first.rule.name() == rule)
     };
-    Ok(identification.parts.iter().find(is_match).ok_or(identification.sentence.clone())?)
+    Ok(identification.components.iter().find(is_match).ok_or(identification.sentence.clone())?)
 }
 
 fn first_finding(identified: &Identified) -> TestResult<TopicFinding> {
@@ -72,7 +72,7 @@ pub(super) fn busy_misplaced_keys_are_counted(scale: Scale) -> TestResult {
     });
     assert!(counts.sampled && !counts.records_estimated);
     assert_eq!(counts.moved_records, moved.count() as u64);
-    assert_eq!(counts.elsewhere_records, topic.misplaced().count() as u64);
+    assert_eq!(counts.misplaced_records, topic.misplaced().count() as u64);
     Ok(())
 }
 
@@ -113,7 +113,7 @@ pub(super) fn shares_count_the_records_of_busy_keys(scale: Scale) -> TestResult 
     assert_eq!(find_part(&identified, JAVA)?.records, (topic.records.len() - misplaced) as u64);
     assert!(!identified.identification.shares_estimated);
 
-    let elsewhere = scale.verify(&topic)?.elsewhere.ok_or("no record is wrong")?;
+    let elsewhere = scale.verify(&topic)?.misplaced_identification.ok_or("no record is wrong")?;
     assert_eq!(elsewhere.keys_estimated, elsewhere.keys != misplaced);
     assert!(elsewhere.keys.abs_diff(misplaced) < misplaced / 100);
     Ok(())
@@ -186,7 +186,7 @@ pub(super) fn missed_tombstones_are_counted(scale: Scale) -> TestResult {
     for topic in topic.in_both_orders() {
         let totals = scale.split_keys(&topic)?.totals;
         assert!(totals.sampled);
-        assert_eq!((totals.undead_keys, totals.undecided_keys), (split.len() - 1, 0));
+        assert_eq!((totals.undead_keys, totals.undecided_tombstones), (split.len() - 1, 0));
     }
     Ok(())
 }

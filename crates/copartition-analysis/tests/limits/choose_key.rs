@@ -88,8 +88,8 @@ fn the_busiest_value_is_found_beyond_a_fields_share_of_the_keys() -> TestResult 
             event(index, 9, &[("user", format!("u{user}"))])
         }))?;
         let user = best(&choice)?;
-        assert_eq!((user.keys_exact, user.most_partitions), (is_exact, 2000));
-        assert_eq!(user.heaviest.to_text(), "u0");
+        assert_eq!((user.keys_exact, user.max_balanced_partitions), (is_exact, 2000));
+        assert_eq!(user.busiest_key.to_text(), "u0");
         assert_eq!(report_text(&choice).contains("at least 2000"), !is_exact);
     }
     Ok(())

@@ -13,7 +13,7 @@ fn only_keys_of_up_to_4096_bytes_are_compared_by_encoding() -> TestResult {
     for (length, ids) in [(4094, Some(20)), (10_000, None)] {
         let keys =
             (0..20).flat_map(|id| [format!("{id:x>length$}"), format!("\"{id:x>length$}\"")]);
-        assert_eq!(split_totals(keys)?.two_encodings.first().map(|found| found.ids), ids);
+        assert_eq!(split_totals(keys)?.ids_in_two_forms.first().map(|found| found.ids), ids);
     }
     Ok(())
 }
@@ -23,7 +23,7 @@ fn two_padded_spellings_are_compared_only_up_to_128_bytes() -> TestResult {
     for (length, ids) in [(127, Some(20)), (500, None)] {
         let keys = (0..20).flat_map(|id| [format!("{id:x>length$} "), format!("{id:x>length$}\n")]);
         let totals = split_totals(keys.chain(user_keys(0..500)))?;
-        let found = totals.two_encodings.iter().chain(&totals.two_spellings).next();
+        let found = totals.ids_in_two_forms.iter().chain(&totals.ids_in_two_spellings).next();
         assert_eq!(found.map(|found| found.ids), ids);
     }
     Ok(())
@@ -39,7 +39,7 @@ fn an_added_field_is_found_only_in_keys_of_up_to_8_fields() -> TestResult {
         };
         let old_keys = (0..20).map(|id| key(id, fields - 1));
         let totals = split_totals(old_keys.chain((0..20).map(|id| key(id, fields))))?;
-        assert_eq!(totals.two_encodings.first().map(|found| found.ids), ids);
+        assert_eq!(totals.ids_in_two_forms.first().map(|found| found.ids), ids);
     }
     Ok(())
 }
@@ -53,7 +53,7 @@ fn more_than_16_schema_ids_are_taken_for_binary_keys_unless_the_payloads_are_val
                 .map(move |id| [&[0, 0, 0, 0, schema_id, length], id.as_bytes()].concat())
         });
         let totals = split_totals(keys)?;
-        assert_eq!(!totals.two_encodings.is_empty(), is_found);
+        assert_eq!(!totals.ids_in_two_forms.is_empty(), is_found);
     }
     Ok(())
 }
@@ -64,7 +64,7 @@ fn the_largest_forms_are_compared_among_more_than_64() -> TestResult {
         let rare = (0..rare_forms).map(|form| format!(r#"{{"f{form}":"v{form}"}}"#));
         let duplicates = user_keys(0..50).flat_map(|id| [format!("\"{id}\""), id]);
         let totals = split_totals(rare.chain(duplicates))?;
-        assert_eq!(totals.two_encodings.first().map(|found| found.ids), Some(50));
+        assert_eq!(totals.ids_in_two_forms.first().map(|found| found.ids), Some(50));
     }
     Ok(())
 }
@@ -74,7 +74,7 @@ fn the_largest_forms_are_compared_among_more_than_64() -> TestResult {
 fn duplicates_among_more_than_100000_keys_are_a_marked_estimate() -> TestResult {
     for (ids, is_estimate) in [(50_000, false), (120_000, true)] {
         let totals = split_totals(user_keys(0..ids).flat_map(|id| [format!("\"{id}\""), id]))?;
-        let found = totals.two_encodings.first().ok_or("no duplicates")?;
+        let found = totals.ids_in_two_forms.first().ok_or("no duplicates")?;
         assert_eq!(found.estimated, is_estimate);
         assert!(found.ids.abs_diff(ids) < ids / 50, "{}", found.ids);
     }

@@ -8,7 +8,7 @@ use super::{Row, TestResult, identify, place, report_text, user_keys};
 
 /// Returns the partition count of each explanation, in ascending order.
 fn explained_counts(identified: &Identified) -> Vec<u32> {
-    let parts = identified.identification.parts.iter();
+    let parts = identified.identification.components.iter();
     let mut counts: Vec<u32> = parts.map(|part| part.partition_count.get()).collect();
     counts.sort_unstable();
     counts

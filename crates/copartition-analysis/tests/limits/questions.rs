@@ -27,7 +27,7 @@ fn find_counts_the_records_that_it_does_not_list() -> TestResult {
         let rows = std::iter::repeat_n(Row::new("user-3", Some(5)), records);
         find.read_source(&mut source(rows), |_| Ok::<_, Error>(()))?;
         assert_eq!(find.records.len(), MAX_LISTED_RECORDS);
-        let found = find.lies_on.first().ok_or("not found")?;
+        let found = find.locations.first().ok_or("not found")?;
         assert_eq!((found.records, found.last_offset), (records as u64, Some(records as i64 - 1)));
     }
     Ok(())
@@ -75,7 +75,7 @@ fn split_keys_counts_a_key_on_more_than_64_partitions() -> TestResult {
     for partitions in [64, 300] {
         let rows = (0..2 * partitions).map(|index| Row::new("user-1", Some(index % partitions)));
         let result = analyze(SplitKeysOptions::default().start(count(partitions)?)?, rows)?;
-        let places = &result.split.first().ok_or("no split key")?.lies_on;
+        let places = &result.split.first().ok_or("no split key")?.locations;
         assert_eq!(places.len(), partitions as usize);
         assert!(places.iter().all(|place| place.records == 2));
     }

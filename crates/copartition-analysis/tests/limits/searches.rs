@@ -89,7 +89,7 @@ fn a_format_is_recognized_by_one_of_64_other_partition_counts() -> TestResult {
 fn a_hashed_part_is_named_up_to_12_bytes_or_4_separators() -> TestResult {
     let find_formula = |part: &dyn Fn(usize) -> String, rest: &str| -> TestResult<_> {
         let pairs = (0..200).map(|id| (part(id), format!("{}{rest}{id}", part(id)).into_bytes()));
-        let formula = identify(12, place_by_part(pairs)?)?.identification.by_hand;
+        let formula = identify(12, place_by_part(pairs)?)?.identification.custom_formula;
         Ok(formula.map(|found| found.formula))
     };
     for (bytes, is_named) in [(12, true), (30, false)] {
@@ -155,7 +155,7 @@ fn an_added_avro_field_is_found_after_the_16_shortest_payloads() -> TestResult {
         // The second schema replaces the first. Side by side, they could be two types of keys.
         rows.sort_by(|left, right| left.key.cmp(&right.key));
         let totals = analyze(SplitKeysOptions::default().start(count(12)?)?, rows)?.totals;
-        assert_eq!(totals.two_encodings.first().map(|found| found.ids), Some(ids));
+        assert_eq!(totals.ids_in_two_forms.first().map(|found| found.ids), Some(ids));
     }
     Ok(())
 }
@@ -168,7 +168,7 @@ fn the_empty_key_keeps_its_records_on_more_than_65536_partitions() -> TestResult
         let options = SplitKeysOptions { key_memory: Some(1 << 20), ..Default::default() };
         let result = analyze(options.start(count(partitions)?)?, rows)?;
         assert_eq!(result.totals.records, u64::from(partitions));
-        assert_eq!(result.split.first().map(|key| key.lies_on.len()), Some(65_536));
+        assert_eq!(result.split.first().map(|key| key.locations.len()), Some(65_536));
     }
     Ok(())
 }

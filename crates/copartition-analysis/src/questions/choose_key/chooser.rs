@@ -385,7 +385,7 @@ impl ChooseKeyAnalysis {
         let Spread { totals, keys: key_totals, hot_keys, .. } = spread;
         let distinct_keys = key_totals.keys;
         let keyed_records = (totals.records - totals.null_key_records) as f64;
-        let (heaviest, heaviest_share) = match hot_keys.into_iter().next() {
+        let (heaviest, busiest_key_share) = match hot_keys.into_iter().next() {
             Some(hot_key) => (hot_key.key, hot_key.share),
             None => (ShownKey::new(None, key_display), 0.0),
         };
@@ -402,15 +402,17 @@ impl ChooseKeyAnalysis {
             fields: columns.iter().map(|&column| self.display_name(column)).collect(),
             verdict: KeyVerdict::Poor,
             sentence: String::new(),
-            heaviest,
-            heaviest_share,
+            busiest_key: heaviest,
+            busiest_key_share,
             distinct_keys,
             keys_exact: key_totals.keys_exact,
             records_per_key: (distinct_keys > 0).then(|| keyed_records / distinct_keys as f64),
             skew: totals.skew,
-            most_partitions: key_totals.key_weight.map_or(0, |weight| weight.most_even_partitions),
+            max_balanced_partitions: key_totals
+                .key_weight
+                .map_or(0, |weight| weight.most_even_partitions),
             null_key_records: totals.null_key_records,
-            made_from: time_pattern,
+            time_dependence: time_pattern,
             split_entities: split_fraction,
             amount_likelihood: amount_likelihood.unwrap_or_default(),
             columns: columns.to_vec(),

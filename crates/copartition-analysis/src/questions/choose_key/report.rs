@@ -3,10 +3,7 @@
 //! The report names the best key, and then shows two tables: each key's verdict, and the
 //! measurements behind those verdicts.
 //!
-//! The **entity** is the thing whose records must stay in order, such as a customer. Of a key's
-//! measurements, `heaviest_share` is the fraction of the records that have its busiest value, and
-//! `most_partitions` is the largest partition count at which that value has no more records than an
-//! average partition. `made_from` says how the key's values depend on time.
+//! The **entity** is the thing whose records must stay in order, such as a customer.
 
 use super::events::MAX_FIELDS;
 use super::redaction::is_placeholder;
@@ -70,9 +67,9 @@ impl AnalysisResult for KeyChoice {
                 key.joined_fields(),
                 key.verdict.as_str().into(),
                 key.distinct_keys.to_string(),
-                key.heaviest_share.to_string(),
+                key.busiest_key_share.to_string(),
                 CsvTable::optional_cell(key.skew),
-                key.most_partitions.to_string(),
+                key.max_balanced_partitions.to_string(),
             ]
         });
         CsvTable::new(header, rows).with_hex_column("fields_hex")
@@ -145,11 +142,11 @@ impl KeyChoice {
         let mut cells = vec![
             key.joined_fields(),
             format!("{}{}", key.estimate_marker(), key.distinct_keys),
-            format_share(key.heaviest_share, key.keys_exact),
+            format_share(key.busiest_key_share, key.keys_exact),
             key.skew.map_or_else(|| "-".into(), |skew| format!("{skew:.1}")),
-            format!("{bound_marker}{}", key.most_partitions),
+            format!("{bound_marker}{}", key.max_balanced_partitions),
             format_percent(key.missing_fraction(self.records)),
-            key.made_from.map_or("-", MadeFrom::label).into(),
+            key.time_dependence.map_or("-", MadeFrom::label).into(),
         ];
         if self.entity.is_some() {
             let splits = key.split_entities.map(|fraction| self.format_split_fraction(fraction));

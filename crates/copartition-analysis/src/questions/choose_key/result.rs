@@ -48,10 +48,11 @@ pub struct PossibleKey {
     pub sentence: String,
     /// The most frequent key.
     #[serde(flatten)]
-    pub heaviest: ShownKey,
+    pub busiest_key: ShownKey,
     /// The most frequent key's share of all records, from 0 to 1; a lower bound unless keys_exact
     /// is true.
-    pub heaviest_share: f64,
+    #[serde(rename = "heaviest_share")]
+    pub busiest_key_share: f64,
     /// The number of distinct keys. It is an estimate unless keys_exact is true.
     pub distinct_keys: u64,
     /// Whether every distinct key was counted. If not, records_per_key is an estimate too, and key
@@ -64,11 +65,13 @@ pub struct PossibleKey {
     pub skew: Option<f64>,
     /// The largest partition count at which the most frequent key has no more records than an
     /// average partition; a lower bound unless keys_exact is true.
-    pub most_partitions: u64,
+    #[serde(rename = "most_partitions")]
+    pub max_balanced_partitions: u64,
     /// The number of records in which one of the fields is missing or empty.
     pub null_key_records: u64,
     /// How the values depend on time; null if they do not.
-    pub made_from: Option<MadeFrom>,
+    #[serde(rename = "made_from")]
+    pub time_dependence: Option<MadeFrom>,
     /// Of the entities that have several records, the share (from 0 to 1) that would get several
     /// keys. Null if no entity has several records. It is an estimate if the result has
     /// sampled_entities.

@@ -65,18 +65,17 @@ pub(super) fn possible_pairs(fields: &[&PossibleKey]) -> Vec<Vec<usize>> {
 pub(super) fn select_pairs(ranked: &[PossibleKey], fields: &[&PossibleKey]) -> Vec<Vec<usize>> {
     let possible_pairs = possible_pairs(fields);
     let pairs = ranked.iter().filter(|key| possible_pairs.contains(&key.columns));
-    // `most_partitions` is the largest partition count at which a candidate's busiest key has
-    // no more records than an average partition.
     let useful_pairs = pairs.filter(|pair| {
         let best_single_field_partitions = fields
             .iter()
             .filter(|field| field.columns.iter().all(|column| pair.columns.contains(column)))
-            .map(|field| field.most_partitions)
+            .map(|field| field.max_balanced_partitions)
             .max()
             .unwrap_or(0);
         pair.verdict != KeyVerdict::Poor
             && pair.keeps_entities_together()
-            && pair.most_partitions as f64 >= MIN_PAIR_GAIN * best_single_field_partitions as f64
+            && pair.max_balanced_partitions as f64
+                >= MIN_PAIR_GAIN * best_single_field_partitions as f64
     });
     useful_pairs.take(MAX_CANDIDATE_PAIRS).map(|pair| pair.columns.clone()).collect()
 }

@@ -12,10 +12,6 @@
 //!
 //! The **entity** is the thing whose records must stay in order. **Skew** is the record count of
 //! the fullest partition divided by the average.
-//!
-//! Of a candidate's measurements, `made_from` says how its values depend on time, `heaviest` is its
-//! busiest value, and `most_partitions` is the largest partition count at which that value has no
-//! more records than an average partition.
 
 use std::cmp::Reverse;
 
@@ -95,7 +91,7 @@ impl PossibleKey {
     /// Returns whether the key has several values that repeat, and is neither a time nor certainly
     /// an amount. That is true of `order_id`, and not of `event_id` or `price`.
     pub(super) fn has_repeating_values(&self) -> bool {
-        self.made_from != Some(MadeFrom::Time)
+        self.time_dependence != Some(MadeFrom::Time)
             && self.amount_likelihood != AmountLikelihood::Certain
             && self.distinct_keys > 1
             && self.records_per_key.is_some_and(|records| records >= MIN_RECORDS_PER_KEY)
@@ -111,16 +107,16 @@ impl PossibleKey {
     /// of `customer_id` while each customer has had one event, and not of `occurred_at`.
     pub(super) fn may_be_id_that_repeats_later(&self) -> bool {
         self.is_nearly_unique()
-            && self.made_from != Some(MadeFrom::Time)
+            && self.time_dependence != Some(MadeFrom::Time)
             && self.amount_likelihood == AmountLikelihood::Unlikely
     }
 
     /// Returns whether the busiest value certainly has more records than an average partition.
     pub(super) fn has_hot_value(&self, partitions: u64) -> bool {
         if self.keys_exact {
-            self.most_partitions < partitions
+            self.max_balanced_partitions < partitions
         } else {
-            self.heaviest_share * partitions as f64 > 1.0
+            self.busiest_key_share * partitions as f64 > 1.0
         }
     }
 
@@ -146,7 +142,7 @@ impl PossibleKey {
     /// Returns whether unique values may be intentional. If a topic's existing key is unique and
     /// does not depend on time, the topic may be a table, such as one with a record per customer.
     fn may_be_table_key(&self) -> bool {
-        self.is_current_key() && self.made_from.is_none()
+        self.is_current_key() && self.time_dependence.is_none()
     }
 
     fn has_skew_of_at_least(&self, min_skew: f64) -> bool {
@@ -191,7 +187,7 @@ impl PossibleKey {
         if self.distinct_keys == 1 && partitions > 1 {
             return Some("constant: one partition gets all records".into());
         }
-        if self.made_from == Some(MadeFrom::Time) {
+        if self.time_dependence == Some(MadeFrom::Time) {
             return Some("a timestamp: records that belong together go to many partitions".into());
         }
         if self.is_nearly_unique() && !self.may_be_table_key() {
@@ -281,8 +277,8 @@ impl PossibleKey {
         }
 
         let fields = self.joined_fields();
-        let busiest_key = self.heaviest.to_text();
-        let percent = format_share(self.heaviest_share, self.keys_exact);
+        let busiest_key = self.busiest_key.to_text();
+        let percent = format_share(self.busiest_key_share, self.keys_exact);
         format!("{fields} {busiest_key} has {percent} of the records: {fullest}")
     }
 }

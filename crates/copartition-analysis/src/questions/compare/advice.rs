@@ -6,8 +6,8 @@
 //! cutover" in the messages is the moment when producers move to that new topic.
 //!
 //! A *remedy* is a set of client settings that switch one topic's producers to the other topic's
-//! rule. Its field `like` names the target. A *component* is a group of a topic's records that one
-//! rule explains with one partition count.
+//! rule. A *component* is a group of a topic's records that one rule explains with one partition
+//! count.
 
 use copartition::{Partitioner, Rule};
 
@@ -104,7 +104,7 @@ impl TopicPair<'_> {
         if advice.is_empty()
             && let Some(remedy) = self.comparison.easiest_remedy()
         {
-            let copy = copy_step(&remedy.topic, remedy.like);
+            let copy = copy_step(&remedy.topic, remedy.target);
             advice.push(Suggestion::CopyTopic(format!(
                 "first {copy}, because changing the producers does not move old records"
             )));
@@ -148,7 +148,7 @@ impl TopicPair<'_> {
         if one_count == other_count {
             return None;
         }
-        if let Some(Remedy { topic, like: target, .. }) = self.comparison.easiest_remedy() {
+        if let Some(Remedy { topic, target, .. }) = self.comparison.easiest_remedy() {
             // One new topic is enough: it gets the other's partitioner and its count.
             let (other_name, count) =
                 if topic == one { (other, other_count) } else { (one, one_count) };
@@ -171,7 +171,7 @@ impl TopicPair<'_> {
     /// if neither topic has a known one.
     fn target_partitioner(&self) -> &'static str {
         if let Some(remedy) = self.comparison.easiest_remedy() {
-            return remedy.like;
+            return remedy.target;
         }
         if let Some(rule) = self.key_part_rule() {
             return partitioner_name_for_rule(rule);

@@ -124,7 +124,7 @@ impl<'a> ComparedSide<'a> {
             [component] if inference.verdict != Verdict::Mixture && inference.tool.is_none() => {
                 let candidates = component.candidates.iter();
                 let candidate_rules = candidates.clone().map(|candidate| candidate.rule);
-                let equivalent = candidates.flat_map(|candidate| candidate.same_here.iter());
+                let equivalent = candidates.flat_map(|candidate| candidate.equivalent_rules.iter());
                 candidate_rules.chain(equivalent.map(|equivalent| equivalent.rule)).collect()
             }
             _ => Vec::new(),

@@ -175,7 +175,8 @@ fn compare_pair(sides: &[ComparedSide<'_>; 2], key_display: &KeyDisplay, top: us
 
 impl ComparedTopic {
     fn new((topic, identified): (&TopicToCompare, &Identified)) -> Self {
-        let candidates = identified.identification.parts.iter().flat_map(|part| &part.candidates);
+        let candidates =
+            identified.identification.components.iter().flat_map(|part| &part.candidates);
         Self {
             name: topic.name.clone(),
             input: topic.input.clone(),

@@ -1,7 +1,6 @@
 //! Client settings that make the producers of one compared topic match the other topic's rule.
 //!
-//! The public field `like` is the target partitioner. "The cutover" in the messages is the moment
-//! when producers move to a new copy of the topic.
+//! "The cutover" in the messages is the moment when producers move to a new copy of the topic.
 
 use copartition::{Partitioner, Rule};
 use serde::Serialize;
@@ -18,7 +17,8 @@ pub struct Remedy {
     /// The rule that its producers use now.
     pub rule: &'static str,
     /// The partitioner to match.
-    pub like: &'static str,
+    #[serde(rename = "like")]
+    pub target: &'static str,
     /// The settings that switch from `rule` to `like`, the most common client first. They cover the
     /// clients that use `rule` by default, or else those that once did or that offer it as a
     /// setting. Empty if no setting can do this.
@@ -31,7 +31,7 @@ impl Remedy {
     pub(super) fn new(topic: &str, rule: &'static Rule, target: &Rule) -> Option<Self> {
         let Fix { rule, like, settings } =
             Fix::new(rule, clients_using(target).first()?.partitioner()?);
-        Some(Self { topic: topic.into(), rule: rule.name(), like: like.name(), settings })
+        Some(Self { topic: topic.into(), rule: rule.name(), target: like.name(), settings })
     }
 
     /// Returns the number of clients that have a setting for this remedy.
@@ -42,12 +42,12 @@ impl Remedy {
     /// Returns the short form of [`Self::to_facts`], with one client's setting.
     pub(super) fn summarize(&self) -> Vec<(String, String)> {
         let (Some(rule), Ok(like), [_, ..]) =
-            (Rule::named(self.rule), Partitioner::named(self.like), self.settings.as_slice())
+            (Rule::named(self.rule), Partitioner::named(self.target), self.settings.as_slice())
         else {
             return self.to_facts();
         };
         let task =
-            format!("at the cutover, make the producers of {} match {}", self.topic, self.like);
+            format!("at the cutover, make the producers of {} match {}", self.topic, self.target);
         let text = Fix::new(rule, like).summarize(&task).join("\n");
         let labels = std::iter::once("then").chain(std::iter::repeat(""));
         let facts = labels.zip(text.lines()).chain([("note", OTHER_TOPICS_SUMMARY)]);
@@ -58,7 +58,7 @@ impl Remedy {
     pub(super) fn to_facts(&self) -> Vec<(String, String)> {
         let producers = format!("the producers of {}", self.topic);
         let client = Rule::named(self.rule).map_or_else(|| "CLIENT".into(), likely_client_name);
-        let mut facts = RemedySetting::fix_facts(&self.settings, &producers, &client, self.like);
+        let mut facts = RemedySetting::fix_facts(&self.settings, &producers, &client, self.target);
 
         // These facts follow the advice to copy the topic, so word them as the next step.
         if let Some((label, text)) = facts.first_mut() {
@@ -72,7 +72,7 @@ impl Remedy {
 
     /// Adds the settings of all clients to the report, as a code block that can be pasted.
     pub(super) fn add_settings_to_report(&self, report: &mut Report) {
-        let Self { topic, rule, like, settings } = self;
+        let Self { topic, rule, target: like, settings } = self;
         report.add_block(ReportBlock::Subheading(format!("To make {topic} ({rule}) match {like}")));
         if settings.is_empty() {
             report.add_paragraph("No setting does this. It needs a custom partitioner.");

@@ -1,9 +1,4 @@
 //! Presents the result of `compare` as a report, as JSON lines and as CSV.
-//!
-//! Some public field names need a gloss. `one` and `other` are the names of the two topics, and
-//! `one_lies_on` and `other_lies_on` are a key's partitions in each. A check's `fine` says whether
-//! it passed (`None` if undecided), and `found` describes the outcome. A remedy's `like` is the
-//! target partitioner.
 
 use serde::Serialize;
 
@@ -101,7 +96,8 @@ impl AnalysisResult for Compared {
             ]);
         }
         for comparison in &self.comparisons {
-            report.add_heading(format!("{} and {}", comparison.one, comparison.other));
+            report
+                .add_heading(format!("{} and {}", comparison.first_topic, comparison.second_topic));
             report.add_block(ReportBlock::CheckItems(
                 comparison.checks.iter().map(to_check_item).collect(),
             ));
@@ -128,7 +124,7 @@ impl AnalysisResult for Compared {
             rows.write_row("topic", topic)?;
         }
         for comparison in &self.comparisons {
-            let Comparison { one, other, .. } = comparison;
+            let Comparison { first_topic: one, second_topic: other, .. } = comparison;
             for key in comparison.all_different_keys() {
                 rows.write_row("different_key", &DifferentKeyRow { one, other, key })?;
             }
@@ -149,9 +145,10 @@ impl AnalysisResult for Compared {
         let rows = self.comparisons.iter().flat_map(move |comparison| {
             comparison.all_different_keys().map(move |different| {
                 let [key, bytes] = different.key.csv_cells();
-                let [one, other] = [&comparison.one, &comparison.other].map(String::clone);
+                let [one, other] =
+                    [&comparison.first_topic, &comparison.second_topic].map(String::clone);
                 let [one_partitions, other_partitions] =
-                    [&different.one_lies_on, &different.other_lies_on];
+                    [&different.first_partitions, &different.second_partitions];
                 vec![
                     one,
                     other,
@@ -176,12 +173,12 @@ impl Compared {
         let (first, comparisons) = match self.comparisons.as_slice() {
             [] => return "cannot tell: there is nothing to compare".into(),
             [comparison] => return comparison.sentence.clone(),
-            comparisons @ [first, ..] => (&first.one, comparisons),
+            comparisons @ [first, ..] => (&first.first_topic, comparisons),
         };
         let names_with = |verdict| {
             let others =
                 comparisons.iter().filter(|comparison| comparison.copartitioned == verdict);
-            others.map(|comparison| comparison.other.as_str()).collect::<Vec<_>>().join(", ")
+            others.map(|comparison| comparison.second_topic.as_str()).collect::<Vec<_>>().join(", ")
         };
         match self.status() {
             Status::Failed => {
@@ -202,8 +199,8 @@ impl Compared {
         let Some((one, others)) = self.topics.split_first() else { return };
         for (other, comparison) in others.iter().zip(&self.comparisons) {
             comparison.add_remedy_step(report, one, other);
-            comparison.add_topic_steps(report, one, other, |key| &key.one_lies_on);
-            comparison.add_topic_steps(report, other, one, |key| &key.other_lies_on);
+            comparison.add_topic_steps(report, one, other, |key| &key.first_partitions);
+            comparison.add_topic_steps(report, other, one, |key| &key.second_partitions);
             comparison.add_probe_step(report, one, other);
         }
     }
@@ -243,7 +240,7 @@ impl Comparison {
 
     /// Suggests the `plan` command for the easiest remedy, if there is a remedy.
     fn add_remedy_step(&self, report: &mut Report, one: &ComparedTopic, other: &ComparedTopic) {
-        let Some(Remedy { topic, like, .. }) = self.easiest_remedy() else { return };
+        let Some(Remedy { topic, target: like, .. }) = self.easiest_remedy() else { return };
         let (changed, unchanged) = if *topic == one.name { (one, other) } else { (other, one) };
 
         let mut arguments = changed.cli_arguments.clone();
@@ -284,9 +281,9 @@ impl Comparison {
             causes.map(|check| ("cause".into(), check.describe_failure())).collect();
         if self.shared_keys == 0
             && let Some(check) = self.checks.iter().find(|check| check.check == Checked::KeyBytes)
-            && check.fine.is_none()
+            && check.passed.is_none()
         {
-            facts.push(("keys".into(), check.found.clone()));
+            facts.push(("keys".into(), check.description.clone()));
         }
 
         let label = match self.copartitioned {
@@ -313,11 +310,15 @@ impl Comparison {
 
     /// Says where the first of the keys whose partitions differ is in each topic.
     fn describe_example(&self) -> Option<String> {
-        let DifferentKey { key, one_lies_on, other_lies_on, .. } =
+        let DifferentKey { key, first_partitions, second_partitions, .. } =
             self.all_different_keys().next()?;
         let key = truncate_for_display(key.to_text());
-        let [one, other] = [one_lies_on, other_lies_on].map(|list| format_partitions(list));
-        Some(format!("{key} is on {one} in {}, but on {other} in {}", self.one, self.other))
+        let [one, other] =
+            [first_partitions, second_partitions].map(|list| format_partitions(list));
+        Some(format!(
+            "{key} is on {one} in {}, but on {other} in {}",
+            self.first_topic, self.second_topic
+        ))
     }
 
     /// Adds a table of the keys whose partitions differ, with a column for each topic.
@@ -333,7 +334,7 @@ impl Comparison {
 
         let row = |different: &DifferentKey| {
             let [one_partitions, other_partitions] =
-                [&different.one_lies_on, &different.other_lies_on];
+                [&different.first_partitions, &different.second_partitions];
             TableRow::Cells(vec![
                 format_partitions(one_partitions),
                 format_partitions(other_partitions),
@@ -343,7 +344,7 @@ impl Comparison {
         let column =
             |name: &String| TableColumn::number(truncate_chars(MAX_HEADING_CHARS, name.clone()));
         report.add_table(
-            [column(&self.one), column(&self.other), TableColumn::key()],
+            [column(&self.first_topic), column(&self.second_topic), TableColumn::key()],
             self.all_different_keys().take(max_rows).map(row),
         );
         report.add_omitted_count(key_count, max_rows, "keys");
@@ -353,7 +354,7 @@ impl Comparison {
 impl ComparisonCheck {
     /// Describes a failed check: its cause, and then what was found.
     pub(crate) fn describe_failure(&self) -> String {
-        format!("{}: {}", self.failure_cause, self.found)
+        format!("{}: {}", self.failure_cause, self.description)
     }
 }
 
@@ -383,7 +384,9 @@ impl Checked {
     }
 }
 
-fn to_check_item(ComparisonCheck { check, fine, found, .. }: &ComparisonCheck) -> CheckItem {
+fn to_check_item(
+    ComparisonCheck { check, passed: fine, description: found, .. }: &ComparisonCheck,
+) -> CheckItem {
     CheckItem {
         subject: check.label().into(),
         severity: match fine {

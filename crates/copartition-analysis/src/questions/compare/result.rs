@@ -72,9 +72,11 @@ pub struct ComparedTopic {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Comparison {
     /// The first topic's name.
-    pub one: String,
+    #[serde(rename = "one")]
+    pub first_topic: String,
     /// The other topic's name.
-    pub other: String,
+    #[serde(rename = "other")]
+    pub second_topic: String,
     /// Whether the two topics are co-partitioned.
     pub copartitioned: CoPartitioned,
     /// The verdict in one sentence.
@@ -138,9 +140,11 @@ pub struct ComparisonCheck {
     /// What was checked.
     pub check: Checked,
     /// Whether the check passed; null if the records cannot decide.
-    pub fine: Option<bool>,
+    #[serde(rename = "fine")]
+    pub passed: Option<bool>,
     /// A description of what the check found.
-    pub found: String,
+    #[serde(rename = "found")]
+    pub description: String,
     /// The cause that the report names if the check failed.
     #[serde(skip)]
     pub(super) failure_cause: &'static str,
@@ -175,9 +179,11 @@ pub struct DifferentKey {
     #[serde(flatten)]
     pub key: ShownKey,
     /// Its partitions in the first topic, ascending.
-    pub one_lies_on: Vec<u32>,
+    #[serde(rename = "one_lies_on")]
+    pub first_partitions: Vec<u32>,
     /// Its partitions in the other topic, ascending.
-    pub other_lies_on: Vec<u32>,
+    #[serde(rename = "other_lies_on")]
+    pub second_partitions: Vec<u32>,
 }
 
 impl Comparison {
@@ -186,7 +192,7 @@ impl Comparison {
     }
 
     pub(super) fn failed_checks(&self) -> impl Iterator<Item = &ComparisonCheck> {
-        self.checks.iter().filter(|check| check.fine == Some(false))
+        self.checks.iter().filter(|check| check.passed == Some(false))
     }
 
     /// Returns the remedy that exists for the most clients, or the first of those on a tie.

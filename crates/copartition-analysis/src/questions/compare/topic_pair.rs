@@ -5,8 +5,7 @@
 //! repair.
 //!
 //! A *shared key* is a non-empty key that both topics have. A *component* is a group of a topic's
-//! records that one rule explains with one partition count. In a finished check, `fine` says
-//! whether it passed, and `found` describes the outcome.
+//! records that one rule explains with one partition count.
 
 use copartition::Rule;
 
@@ -78,8 +77,8 @@ impl<'a> TopicPair<'a> {
             is_sampled: one.is_only_sample_counted() || other.is_only_sample_counted(),
             is_extrapolated: one.are_key_counts_estimated() || other.are_key_counts_estimated(),
             comparison: Comparison {
-                one: names[0].into(),
-                other: names[1].into(),
+                first_topic: names[0].into(),
+                second_topic: names[1].into(),
                 ..Comparison::default()
             },
         };
@@ -123,9 +122,13 @@ impl<'a> TopicPair<'a> {
             self.empty_key_is_same =
                 Some(different_keys.first().is_none_or(|(key, _)| !key.is_empty()));
         }
-        for (key, [one_lies_on, other_lies_on]) in different_keys {
+        for (key, [first_partitions, second_partitions]) in different_keys {
             let key = ShownKey::new(Some(key), key_display);
-            comparison.different_keys.push(DifferentKey { key, one_lies_on, other_lies_on });
+            comparison.different_keys.push(DifferentKey {
+                key,
+                first_partitions,
+                second_partitions,
+            });
         }
     }
 
@@ -183,8 +186,8 @@ impl<'a> TopicPair<'a> {
             };
             ComparisonCheck {
                 check,
-                fine: outcome.passed,
-                found: outcome.description,
+                passed: outcome.passed,
+                description: outcome.description,
                 failure_cause: specific_cause.unwrap_or(check.failure_cause()),
             }
         };
@@ -211,8 +214,9 @@ impl<'a> TopicPair<'a> {
     /// partitions, one shared key is too few (1 in 12), and two are enough (1 in 144).
     fn may_agree_by_chance(&self) -> bool {
         let Comparison { shared_keys, checks, .. } = &self.comparison;
-        let is_partitioner_decided =
-            checks.iter().any(|check| check.check == Checked::Partitioner && check.fine.is_some());
+        let is_partitioner_decided = checks
+            .iter()
+            .any(|check| check.check == Checked::Partitioner && check.passed.is_some());
         let is_too_few = self.random_match_probability(*shared_keys) > MAX_P_VALUE;
         *shared_keys == 0 || (is_too_few && !is_partitioner_decided)
     }

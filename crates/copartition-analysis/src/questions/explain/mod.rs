@@ -1,7 +1,4 @@
 //! The `explain` question: shows what every client does with one key, side by side.
-//!
-//! Each of the result's `answers` is one partitioner. `same_here` lists the rules that are
-//! equivalent with this partition count, and `part_at` is a count at which they diverge.
 
 mod report;
 mod result;
@@ -75,7 +72,7 @@ impl ExplainOptions {
         }
         sort_by_placement(&mut answers);
 
-        let same_here = if key.is_some() {
+        let equivalent_rules = if key.is_some() {
             find_equivalent_rules(partition_count, &answers)
         } else {
             Vec::new()
@@ -84,7 +81,7 @@ impl ExplainOptions {
             key: ShownKey::new(key, key_display),
             partitions: partition_count.get(),
         };
-        Explanation { schema: SCHEMA_VERSION, query, answers, same_here }
+        Explanation { schema: SCHEMA_VERSION, query, answers, equivalent_rules }
     }
 }
 
@@ -135,7 +132,7 @@ fn find_equivalent_rules(
         for &other in rules.iter().skip(index + 1) {
             if one.agrees_with(other, partition_count) && !one.agrees_with(other, larger_count) {
                 let rules = [one.name(), other.name()];
-                pairs.push(SameHere { rules, part_at: larger_count.get() });
+                pairs.push(SameHere { rules, diverging_count: larger_count.get() });
             }
         }
     }

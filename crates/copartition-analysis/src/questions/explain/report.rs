@@ -2,10 +2,6 @@
 //!
 //! The report groups the clients whose defaults do the same with the key. Two groups can reach the
 //! same partition by coincidence, so it also says how often their rules differ for other keys.
-//!
-//! A partitioner's `keyed` names its rule for non-empty keys. `same_here` lists the pairs of rules
-//! that are equivalent with this partition count, and `part_at` is a count at which a pair
-//! diverges.
 
 use copartition::{CLIENTS, EmptyKey, NullKey, PartitionCount, Partitioner, Usage, resolve};
 
@@ -40,11 +36,11 @@ impl AnalysisResult for Explanation {
         report.start_details();
         self.add_all_partitioners(&mut report);
         report.add_list("Defaults that depend on the version", self.list_defaults_by_version());
-        let equivalent_rules = self.same_here.iter().map(|pair| {
-            let SameHere { rules: [one, other], part_at } = pair;
+        let equivalent_rules = self.equivalent_rules.iter().map(|pair| {
+            let SameHere { rules: [one, other], diverging_count } = pair;
             format!(
                 "{one} and {other}: identical with {partition_count} partitions, but not with \
-                 {part_at}"
+                 {diverging_count}"
             )
         });
         report.add_list("Rules that agree for this partition count", equivalent_rules.collect());
@@ -392,8 +388,10 @@ impl Explanation {
     fn describe_difference(&self, first: &ClientGroup, group: &ClientGroup) -> String {
         let reference = first.clients.first().copied().unwrap_or_default();
         match self.diverging_count(first, group) {
-            Some(part_at) => {
-                format!("same as {reference} for every key, but not with {part_at} partitions")
+            Some(diverging_count) => {
+                format!(
+                    "same as {reference} for every key, but not with {diverging_count} partitions"
+                )
             }
             None => match self.differing_percent(first, group) {
                 // Such a percentage would be rounded to 0%.
@@ -407,10 +405,10 @@ impl Explanation {
     /// with which they differ.
     fn diverging_count(&self, first: &ClientGroup, group: &ClientGroup) -> Option<u32> {
         let rules = [first.reason.as_str(), group.reason.as_str()];
-        let mut equivalent_pairs = self.same_here.iter();
+        let mut equivalent_pairs = self.equivalent_rules.iter();
         equivalent_pairs
             .find(|pair| rules.iter().all(|rule| pair.rules.contains(rule)))
-            .map(|pair| pair.part_at)
+            .map(|pair| pair.diverging_count)
     }
 
     /// Returns the expected percentage of all keys that two groups put on different partitions.

@@ -22,7 +22,8 @@ pub struct Explanation {
     pub answers: Vec<PartitionerAnswer>,
     /// Rules that put every key on the same partition with this partition count, but not with
     /// another one. Empty without a key.
-    pub same_here: Vec<SameHere>,
+    #[serde(rename = "same_here")]
+    pub equivalent_rules: Vec<SameHere>,
 }
 
 /// The key and the partition count that were asked about.
@@ -43,7 +44,8 @@ pub struct SameHere {
     /// The names of both rules.
     pub rules: [&'static str; 2],
     /// A partition count with which the rules differ: 1.5 times this count, rounded down.
-    pub part_at: u32,
+    #[serde(rename = "part_at")]
+    pub diverging_count: u32,
 }
 
 /// The clients that put the key on one partition with their default settings.

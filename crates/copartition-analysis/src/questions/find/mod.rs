@@ -4,9 +4,6 @@
 //! [`read_passes`](Find::read_passes) into it. A key with a schema has different bytes, and so
 //! perhaps a different partition, under each *version* of that schema. All versions are searched.
 //!
-//! In the result, `placed_on` is the key's expected partition, `lies_on` lists the partitions that
-//! have its records, and `elsewhere` explains the unexpected ones among those.
-//!
 //! `RuleInput` says whether a key shows what the partitioner hashes. It is `Known` if the key is or
 //! contains that input, `Assumed` if the key may be the input, `Missing` if the key lacks it, and
 //! `Unassigned` if the tool sends such a record to any partition.
@@ -63,11 +60,11 @@ impl FindOptions {
             partitioner: resolved.partitioner,
             resolved_to: resolved.client,
             version_note: resolved.version_note.map(|note| note.to_string()),
-            placed_on,
+            expected_partition: placed_on,
             all_partitions: self.all_partitions,
             records: Vec::new(),
-            lies_on: Vec::new(),
-            elsewhere: Vec::new(),
+            locations: Vec::new(),
+            unexpected_locations: Vec::new(),
             versions: Vec::new(),
             version_partitions: BTreeSet::new(),
             occurrences: Vec::new(),
@@ -145,7 +142,8 @@ impl Find {
     /// records.
     pub fn read_passes(&self) -> impl Iterator<Item = impl Fn(u32) -> bool + use<>> + use<> {
         let version_partitions = self.versions.iter().filter_map(|version| version.partition);
-        let expected: Vec<u32> = self.placed_on.into_iter().chain(version_partitions).collect();
+        let expected: Vec<u32> =
+            self.expected_partition.into_iter().chain(version_partitions).collect();
         let make_filter = |accepts_expected: bool| {
             let expected = expected.clone();
             move |partition| expected.contains(&partition) == accepts_expected
@@ -153,7 +151,7 @@ impl Find {
 
         // The first pass reads the expected partitions, and the second reads all others.
         let mut passes = Vec::new();
-        if self.placed_on.is_some() {
+        if self.expected_partition.is_some() {
             passes.push(make_filter(true));
         }
         if self.all_partitions {
@@ -235,7 +233,7 @@ impl Find {
             last_timestamp: occurrence.last().timestamp,
             last_tombstone: occurrence.last().tombstone,
         };
-        self.lies_on = self.occurrences.iter().map(to_summary).collect();
+        self.locations = self.occurrences.iter().map(to_summary).collect();
 
         // The newest version that has records decides which partition is the expected one. The set
         // is ordered by version index, so that version is its last entry.
@@ -243,14 +241,14 @@ impl Find {
             && let Some(newest) = self.versions.get(*index)
         {
             self.key = newest.key.clone();
-            self.placed_on = newest.partition;
+            self.expected_partition = newest.partition;
         }
 
-        let Some(placed_on) = self.placed_on else { return };
+        let Some(placed_on) = self.expected_partition else { return };
         let expected = self.occurrences.iter().find(|occurrence| occurrence.partition == placed_on);
         let misplaced =
             self.occurrences.iter().filter(|occurrence| occurrence.partition != placed_on);
-        self.elsewhere =
+        self.unexpected_locations =
             misplaced.map(|occurrence| self.explain_misplaced(occurrence, expected)).collect();
     }
 
@@ -278,7 +276,7 @@ impl Find {
         if let Some(older) = versions.iter().find(|version| version.partition == Some(partition)) {
             return Elsewhere {
                 partition,
-                written,
+                write_order: written,
                 counts: Vec::new(),
                 partitioners: Vec::new(),
                 schema_id: Some(older.schema_id),
@@ -288,7 +286,7 @@ impl Find {
         let key = versions.first().map_or(&self.key, |version| &version.key).bytes();
         Elsewhere {
             partition,
-            written,
+            write_order: written,
             counts: self.find_explaining_counts(key, partition),
             partitioners: self.find_explaining_defaults(key, partition),
             schema_id: None,

@@ -1,8 +1,4 @@
 //! Presents the result of `find` as a report, as JSON lines and as CSV.
-//!
-//! In the result, `placed_on` is the key's expected partition, `lies_on` lists the partitions that
-//! have its records, and `elsewhere` explains the unexpected ones among those. `written` says when
-//! the misplaced records were written, relative to those on the expected partition.
 
 use serde::Serialize;
 
@@ -22,9 +18,9 @@ struct PlacedRecord<'a> {
 
 impl AnalysisResult for Find {
     fn status(&self) -> Status {
-        if self.lies_on.is_empty() {
+        if self.locations.is_empty() {
             Status::Unknown
-        } else if self.elsewhere.is_empty() {
+        } else if self.unexpected_locations.is_empty() {
             Status::Passed
         } else {
             Status::Failed
@@ -37,15 +33,15 @@ impl AnalysisResult for Find {
         let mut report =
             Report::new(title, self.headline(), Severity::from_status(self.status(), false));
         KeyVersion::add_table(&self.versions, &mut report);
-        if self.lies_on.is_empty() {
+        if self.locations.is_empty() {
             return report;
         }
 
-        for misplaced in &self.elsewhere {
+        for misplaced in &self.unexpected_locations {
             report.add_paragraph(self.describe_causes(misplaced));
         }
         self.add_record_table(&mut report, max_rows);
-        if !self.elsewhere.is_empty() {
+        if !self.unexpected_locations.is_empty() {
             report.add_next_step("find out which partitioners wrote the whole topic", "identify");
         } else if !self.all_partitions {
             report.add_paragraph(
@@ -115,7 +111,7 @@ impl Find {
 
     /// Adds a table with a row for each partition that has records of the key.
     fn add_partition_table(&self, report: &mut Report) {
-        let rows = self.lies_on.iter().map(|found| {
+        let rows = self.locations.iter().map(|found| {
             TableRow::Cells(vec![
                 found.partition.to_string(),
                 found.records.to_string(),
@@ -131,7 +127,7 @@ impl Find {
 
     /// Returns the number of the key's records, including those that are not listed.
     fn record_count(&self) -> u64 {
-        self.lies_on.iter().map(|found| found.records).sum()
+        self.locations.iter().map(|found| found.records).sum()
     }
 
     /// Returns a record's key, which depends on its schema version, and that key's expected
@@ -139,35 +135,37 @@ impl Find {
     fn key_and_partition(&self, record: &FoundRecord) -> (&ShownKey, Option<u32>) {
         let version =
             self.versions.iter().find(|version| Some(version.schema_id) == record.schema_id);
-        version.map_or((&self.key, self.placed_on), |version| (&version.key, version.partition))
+        version.map_or((&self.key, self.expected_partition), |version| {
+            (&version.key, version.partition)
+        })
     }
 
     /// Says in one sentence where the key's records are, and where they are expected.
     fn headline(&self) -> String {
         let name = self.partitioner.name();
         let records_on = |partition| {
-            let found = self.lies_on.iter().find(|found| found.partition == partition);
+            let found = self.locations.iter().find(|found| found.partition == partition);
             format_record_count(found.map_or(0, |found| found.records))
         };
 
-        match self.placed_on {
-            _ if self.lies_on.is_empty() && !self.all_partitions && self.versions.len() > 1 => {
+        match self.expected_partition {
+            _ if self.locations.is_empty() && !self.all_partitions && self.versions.len() > 1 => {
                 format!(
                     "not found where {name} puts the key with any schema version; add \
                      --all-partitions to search the other partitions"
                 )
             }
-            Some(placed_on) if self.lies_on.is_empty() && !self.all_partitions => format!(
+            Some(placed_on) if self.locations.is_empty() && !self.all_partitions => format!(
                 "not found on partition {placed_on}, where {name} puts it; add --all-partitions to \
                  search the other {}",
                 self.partitions - 1
             ),
-            _ if self.lies_on.is_empty() => "not found on any partition".into(),
-            Some(placed_on) if self.elsewhere.is_empty() => {
+            _ if self.locations.is_empty() => "not found on any partition".into(),
+            Some(placed_on) if self.unexpected_locations.is_empty() => {
                 format!("{} on partition {placed_on}, where {name} puts it", records_on(placed_on))
             }
             Some(placed_on) => {
-                let others = self.elsewhere.iter().map(|other| {
+                let others = self.unexpected_locations.iter().map(|other| {
                     format!("{} on partition {}", records_on(other.partition), other.partition)
                 });
                 format!(
@@ -179,7 +177,7 @@ impl Find {
             None => format!(
                 "{} on {} of {} partitions; {}",
                 format_record_count(self.record_count()),
-                self.lies_on.len(),
+                self.locations.len(),
                 self.partitions,
                 match self.partitioner.input_setting() {
                     Some(_) => format!("{name} hashes {}", describe_hashed_input(self.partitioner)),
@@ -191,7 +189,8 @@ impl Find {
 
     /// Describes the possible causes of the key's records on an unexpected partition.
     fn describe_causes(&self, elsewhere: &Elsewhere) -> String {
-        let Elsewhere { partition, written, counts, partitioners, schema_id } = elsewhere;
+        let Elsewhere { partition, write_order: written, counts, partitioners, schema_id } =
+            elsewhere;
         if let Some(id) = schema_id {
             return format!(
                 "Partition {partition}: written with the older schema id {id}. The id is part of \

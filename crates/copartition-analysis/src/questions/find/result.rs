@@ -19,7 +19,7 @@ use crate::observed::KeyOccurrence;
 ///
 /// let n = PartitionCount::try_from(8)?;
 /// let mut find = FindOptions::default().start(Some(b"user-1"), n)?;
-/// assert_eq!(find.placed_on, Some(4));
+/// assert_eq!(find.expected_partition, Some(4));
 /// let options = ReadOptions {
 ///     key_field: Some("key".into()),
 ///     partition_field: Some("partition".into()),
@@ -30,7 +30,7 @@ use crate::observed::KeyOccurrence;
 /// find.read_source(source.as_mut(), |_| Ok::<(), Error>(()))?;
 /// assert_eq!(find.records.len(), 1);
 /// // Six partitions would put it there: the topic may have grown.
-/// assert!(find.elsewhere[0].counts.contains(&6));
+/// assert!(find.unexpected_locations[0].counts.contains(&6));
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Clone, Debug, Serialize)]
@@ -58,15 +58,18 @@ pub struct Find {
     /// the name does not determine the tool's back end. Otherwise null.
     pub version_note: Option<String>,
     /// Where the partitioner puts the key; null where the client chooses when it sends.
-    pub placed_on: Option<u32>,
+    #[serde(rename = "placed_on")]
+    pub expected_partition: Option<u32>,
     /// Whether all partitions were read, or only the expected one.
     pub all_partitions: bool,
     /// The key's records, in the order in which they were read; only the first 100000.
     pub records: Vec<FoundRecord>,
     /// Each partition that has records of the key.
-    pub lies_on: Vec<FoundOn>,
+    #[serde(rename = "lies_on")]
+    pub locations: Vec<FoundOn>,
     /// The partitions that have records of the key, although the partitioner does not put it there.
-    pub elsewhere: Vec<Elsewhere>,
+    #[serde(rename = "elsewhere")]
+    pub unexpected_locations: Vec<Elsewhere>,
     /// For a value with a schema: its key under each version, the oldest first. The records of all
     /// are found. `key` and `placed_on` are those of the newest version that has records.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -132,8 +135,9 @@ pub struct Elsewhere {
     pub partition: u32,
     /// When the key's records on this partition were written: `before`, `after` or `among` those on
     /// the expected partition, or `not_known`.
+    #[serde(rename = "written")]
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
-    pub written: WriteOrder,
+    pub write_order: WriteOrder,
     /// The smaller partition counts with which the partitioner puts the key there, the largest
     /// first, at most ten.
     pub counts: Vec<u32>,

@@ -3,10 +3,8 @@
 //! *residual* is the records that no component explains. `report` decides which tables appear, and
 //! in which order.
 //!
-//! A component's *candidates* are the rules that fit it. A candidate's `same_here` lists the rules
-//! that are equivalent for these keys, and `part_at` is a partition count at which one diverges. A
-//! rule's `Usage` says whether it is a current client's default or setting, is retired, or is a
-//! hand-written reimplementation (`Port`).
+//! A component's *candidates* are the rules that fit it. A rule's `Usage` says whether it is a
+//! current client's default or setting, is retired, or is a hand-written reimplementation (`Port`).
 
 use std::cmp::Reverse;
 
@@ -81,14 +79,14 @@ pub(super) fn add_client_summary(report: &mut Report, inference: &Inference) {
 
         // Name only the equivalent rules that a real client has, not hand-made ports.
         let equivalent = candidate
-            .same_here
+            .equivalent_rules
             .iter()
             .filter(|equivalent| {
                 rule_usage(equivalent.rule).is_some_and(|usage| usage != Usage::Port)
             })
             .map(|equivalent| {
                 let other = describe_rule(equivalent.rule);
-                match equivalent.part_at {
+                match equivalent.diverging_count {
                     Some(differing_count) => {
                         format!(
                             "; same as {other} with {count} partitions, but not with {}",
@@ -123,14 +121,15 @@ pub(super) fn add_all_clients(report: &mut Report, inference: &Inference) {
         listed_rules.push(rule);
         let clients = clients_using(candidate.rule);
         let clients = clients.iter().map(|client| format!("{}: {client}", client.usage.name()));
-        let equivalent = candidate.same_here.iter().map(|equivalent| match equivalent.part_at {
-            Some(differing_count) => format!(
-                "same as {} with this partition count, but not with {}",
-                equivalent.rule.name(),
-                differing_count.get()
-            ),
-            None => format!("same for keys like these: {}", equivalent.rule.name()),
-        });
+        let equivalent =
+            candidate.equivalent_rules.iter().map(|equivalent| match equivalent.diverging_count {
+                Some(differing_count) => format!(
+                    "same as {} with this partition count, but not with {}",
+                    equivalent.rule.name(),
+                    differing_count.get()
+                ),
+                None => format!("same for keys like these: {}", equivalent.rule.name()),
+            });
         report.add_list(rule, clients.chain(equivalent).collect());
     }
 }

@@ -1,7 +1,4 @@
 //! The serialized form of an inference, shared by the results of `identify` and `verify`.
-//!
-//! The field names are public, so they differ from the crate's own terms: `parts` are mixture
-//! components, `chance` is the p-value, and `by_hand` is a custom formula.
 
 use std::collections::BTreeMap;
 
@@ -39,16 +36,19 @@ pub struct Identification {
     pub shares_estimated: bool,
     /// The p-value, from 0 to 1: the probability that keys fit a known partitioner this well by
     /// coincidence. It is 0 if the result names no partitioner.
-    pub chance: f64,
+    #[serde(rename = "chance")]
+    pub p_value: f64,
     /// The share of the keyed records that no part explains, from 0 to 1.
     pub unexplained_share: f64,
     /// The groups of records that one rule explains each, the largest first. A mixture has several.
     /// Empty if no known partitioner fits.
-    pub parts: Vec<Part>,
+    #[serde(rename = "parts")]
+    pub components: Vec<Part>,
     /// A custom formula that no client uses and that gives the right partitions; null if none was
     /// found. If `parts` is not empty, the formula explains as many keys as they do, and these keys
     /// cannot decide between them unless the formula has a `partitioner`.
-    pub by_hand: Option<ByHand>,
+    #[serde(rename = "by_hand")]
+    pub custom_formula: Option<ByHand>,
     /// A client whose upgrade explains two of the parts, so that it may be the only producer; null
     /// if there is none.
     pub upgrade: Option<Upgrade>,
@@ -72,7 +72,8 @@ impl Identification {
     pub(crate) fn new(inference: &Inference, sentence: String, fixes: Vec<Fix>) -> Self {
         let inference = inference.clone();
 
-        // A rule over a key part is in `parts`, but programs also read it from `by_hand`.
+        // A rule over a key part is in `components`, but programs also read it from
+        // `custom_formula`.
         let sole_key_part_rule =
             if inference.verdict == Verdict::One { inference.key_part_rule() } else { None };
         Self {
@@ -84,10 +85,10 @@ impl Identification {
             split_keys: inference.split_key_count,
             keys_estimated: inference.are_key_counts_estimated,
             shares_estimated: inference.are_shares_estimated,
-            chance: inference.p_value,
+            p_value: inference.p_value,
             unexplained_share: inference.unexplained_share,
-            parts: inference.components,
-            by_hand: inference
+            components: inference.components,
+            custom_formula: inference
                 .custom_formula
                 .or_else(|| ByHand::from_key_part_rule(sole_key_part_rule?)),
             upgrade: inference.upgrade,

@@ -38,8 +38,8 @@ use crate::observed::ObservedTopic;
 /// }
 /// let identified = identify(&observed);
 /// assert_eq!(identified.verdict, Verdict::One);
-/// assert_eq!(identified.parts[0].candidates[0].rule.name(), "crc32");
-/// assert!(identified.chance < 1e-9);
+/// assert_eq!(identified.components[0].candidates[0].rule.name(), "crc32");
+/// assert!(identified.p_value < 1e-9);
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn identify(observed: &ObservedTopic) -> Identification {

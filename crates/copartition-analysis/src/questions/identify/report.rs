@@ -542,8 +542,7 @@ impl Identified {
     /// Suggests follow-up commands, the most useful first.
     fn add_next_steps(&self, report: &mut Report) {
         let inference = &self.inference;
-        // `two_encodings` lists the ids that are serialized in two forms.
-        if !self.two_encodings.is_empty() {
+        if !self.ids_in_two_forms.is_empty() {
             report.add_next_step("list keys that occur in both formats", "split-keys");
         }
         // A dead-letter topic keeps the partitions of its sources, so its producers need no change.
@@ -678,7 +677,7 @@ impl Identified {
 fn differs_from_java(inference: &Inference) -> bool {
     let java = Partitioner::named("java").ok().and_then(Partitioner::rule).map(Rule::name);
     let matches_java = |candidate: &CandidateRule| {
-        let equivalent = candidate.same_here.iter().map(|equivalent| equivalent.rule.name());
+        let equivalent = candidate.equivalent_rules.iter().map(|equivalent| equivalent.rule.name());
         equivalent.chain([candidate.rule.name()]).any(|rule| Some(rule) == java)
     };
     let has_one_partitioner = matches!(inference.verdict, Verdict::One | Verdict::Several);

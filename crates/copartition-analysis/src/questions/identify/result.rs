@@ -31,10 +31,12 @@ pub struct Identified {
     /// moves their old records with them. It is an estimate if `sampled` is true.
     pub keys_moved_by_fixes: usize,
     /// The ids that are serialized in two ways, so that Kafka treats each as two keys.
-    pub two_encodings: Vec<TwoEncodings>,
+    #[serde(rename = "two_encodings")]
+    pub ids_in_two_forms: Vec<TwoEncodings>,
     /// The ids that differ only in letter case or in leading zeros. That may be intentional, so it
     /// is not a fault.
-    pub two_spellings: Vec<TwoEncodings>,
+    #[serde(rename = "two_spellings")]
+    pub ids_in_two_spellings: Vec<TwoEncodings>,
     /// For an internal topic, such as one with windowed keys: the number of inner keys whose
     /// records are on more than one partition.
     pub split_inner_keys: usize,
@@ -120,8 +122,8 @@ impl Identified {
         let Diagnosis { inference, health, advice } = Diagnosis::new(observed);
         Self {
             keys_moved_by_fixes: advice.moved_keys.count,
-            two_encodings: health.key_forms.two_encodings.clone(),
-            two_spellings: health.key_forms.two_spellings.clone(),
+            ids_in_two_forms: health.key_forms.two_encodings.clone(),
+            ids_in_two_spellings: health.key_forms.two_spellings.clone(),
             split_inner_keys: health.key_forms.split_inner_keys,
             keeps_source_partitions: health.dead_letter_topic.is_some(),
             findings: health.findings().to_vec(),
@@ -154,6 +156,6 @@ impl Identified {
 
     /// Returns a field that was not read, but would show when each of several partitioners wrote.
     pub fn suggested_time_field(&self) -> Option<&str> {
-        if self.identification.parts.len() > 1 { self.time_field.as_deref() } else { None }
+        if self.identification.components.len() > 1 { self.time_field.as_deref() } else { None }
     }
 }

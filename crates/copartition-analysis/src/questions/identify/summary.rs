@@ -254,7 +254,7 @@ impl Inference {
             .iter()
             .flat_map(|component| &component.candidates)
             .filter(|candidate| candidate.usage() != Some(Usage::Default))
-            .flat_map(|candidate| &candidate.same_here)
+            .flat_map(|candidate| &candidate.equivalent_rules)
             .filter(|equivalent| {
                 rule_usage(equivalent.rule).is_some_and(|usage| usage != Usage::Port)
             })

@@ -168,7 +168,7 @@ impl KeyQuery {
     }
 
     fn place_form(&self, SerializedKey { names, written_by, key }: SerializedKey) -> PlacedForm {
-        PlacedForm { bytes: self.place(&key), names, written_by }
+        PlacedForm { bytes: self.place(&key), names, serializers: written_by }
     }
 
     fn place_interpretation(&self, interpretation: &KeyInterpretation<'_>) -> PlacedReading {
@@ -180,7 +180,13 @@ impl KeyQuery {
             None => Some(value),
         };
         let (within, bytes) = (interpretation.outer_forms.clone(), self.place(interpretation.key));
-        PlacedReading { form, within, value, written_by: describe_serializer(form), bytes }
+        PlacedReading {
+            form,
+            outer_forms: within,
+            value,
+            serializer: describe_serializer(form),
+            bytes,
+        }
     }
 
     /// Computes the hash of `key`, and its partition if the partition count is known.

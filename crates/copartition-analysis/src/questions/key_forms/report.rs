@@ -1,9 +1,6 @@
 //! Presents the result of `key` as a report, as JSON lines and as CSV.
 //!
 //! A *form* is one way to serialize a value. A *reading* is a value that raw bytes could encode.
-//!
-//! A reading's `within` lists the forms that wrap it, and `written_by` names the serializer of a
-//! form or a reading.
 
 use super::{GivenKey, Keys, PlacedBytes};
 use crate::answer::{AnalysisResult, CsvTable, RowSink, StandaloneRow};
@@ -82,14 +79,14 @@ impl GivenKey {
             let value = reading.value.clone().unwrap_or_default();
             row(
                 reading.form.into(),
-                reading.within.join("; "),
+                reading.outer_forms.join("; "),
                 value,
-                reading.written_by.into(),
+                reading.serializer.into(),
                 &reading.bytes,
             )
         });
         let forms = self.forms.iter().map(move |form| {
-            let (names, written_by) = (form.names.join("; "), form.written_by.join("; "));
+            let (names, written_by) = (form.names.join("; "), form.serializers.join("; "));
             row(names, String::new(), String::new(), written_by, &form.bytes)
         });
         readings.chain(forms)
@@ -131,12 +128,12 @@ impl Keys {
         };
 
         let readings = key.readings.iter().flatten().map(|reading| {
-            let outer_forms = reading.within.iter().rev().map(|form| format!(" in {form}"));
+            let outer_forms = reading.outer_forms.iter().rev().map(|form| format!(" in {form}"));
             let form = reading.form.to_owned() + &outer_forms.collect::<String>();
             let value = reading.value.clone().unwrap_or_else(|| "-".into());
             FormRow {
                 cells: [first_cell(&reading.bytes), form, value],
-                serializers: vec![(reading.form, reading.written_by)],
+                serializers: vec![(reading.form, reading.serializer)],
             }
         });
         add_form_table(report, [first_heading, "could be", "value"], readings.collect());
@@ -146,7 +143,7 @@ impl Keys {
             let names = form.names.iter().map(String::as_str);
             FormRow {
                 cells: [first_cell(&form.bytes), form.names.join(", "), bytes],
-                serializers: names.zip(form.written_by.iter().copied()).collect(),
+                serializers: names.zip(form.serializers.iter().copied()).collect(),
             }
         });
         add_form_table(report, [first_heading, "as", "bytes"], forms.collect());

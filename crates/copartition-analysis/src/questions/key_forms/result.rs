@@ -76,7 +76,8 @@ pub struct PlacedForm {
     /// The forms that have these bytes.
     pub names: Vec<String>,
     /// The serializers that write them, one for each name.
-    pub written_by: Vec<&'static str>,
+    #[serde(rename = "written_by")]
+    pub serializers: Vec<&'static str>,
     /// The bytes.
     #[serde(flatten)]
     pub bytes: PlacedBytes,
@@ -89,11 +90,13 @@ pub struct PlacedReading {
     /// The name of the form, such as long.
     pub form: &'static str,
     /// The forms that wrap this form, the outermost first.
-    pub within: Vec<&'static str>,
+    #[serde(rename = "within")]
+    pub outer_forms: Vec<&'static str>,
     /// The value; null where keys are redacted.
     pub value: Option<String>,
     /// The serializer that writes it.
-    pub written_by: &'static str,
+    #[serde(rename = "written_by")]
+    pub serializer: &'static str,
     /// The bytes that were read.
     #[serde(flatten)]
     pub bytes: PlacedBytes,

@@ -3,8 +3,8 @@
 //! The report starts with a headline and a few **facts** (labeled lines) that matter for the
 //! decision. Its details have the checklists, the flows between partitions, the busiest keys that
 //! move, and the totals. A record is **misplaced** if neither side of the change explains its
-//! partition. The result counts such records in `elsewhere_records`. A **flow** is the keys and
-//! records that go from one old partition to one new partition.
+//! partition. A **flow** is the keys and records that go from one old partition to one new
+//! partition.
 
 use super::checklist::Checklist;
 use super::partitioning::Partitioning;
@@ -54,7 +54,7 @@ impl AnalysisResult for Plan {
             format!("Which keys move{location} from {} to {}", from.describe(), to.describe());
         let has_notice = counted
             .as_ref()
-            .is_some_and(|counts| counts.moved_keys == 0 && counts.elsewhere_records > 0);
+            .is_some_and(|counts| counts.moved_keys == 0 && counts.misplaced_records > 0);
         let severity = Severity::from_status(self.status(), has_notice);
 
         let mut report = Report::new(title, sentence.clone(), severity).with_subject(name);
@@ -143,7 +143,7 @@ impl Plan {
         const REASON: &str = "another partitioner or partition count wrote them";
 
         let PlanTotals { from, counted, partitioner_origin, .. } = &self.totals;
-        let counts = counted.as_ref().filter(|counts| counts.elsewhere_records > 0)?;
+        let counts = counted.as_ref().filter(|counts| counts.misplaced_records > 0)?;
 
         // In the first two cases, the headline already gives the number of misplaced records.
         let is_inferred = *partitioner_origin != PartitionerOrigin::Given;
@@ -218,7 +218,7 @@ impl Plan {
             report.add_next_step("see which keys of a topic move", self.format_command_for_topic());
         } else if custom_formula.is_some() {
             report.add_next_step(UNNAMED_FORMULA_HINT, "split-keys");
-        } else if counted.as_ref().is_some_and(|counts| counts.elsewhere_records > 0) {
+        } else if counted.as_ref().is_some_and(|counts| counts.misplaced_records > 0) {
             report.add_next_step("find out which partitioners wrote this topic", "identify");
         }
     }
@@ -331,7 +331,7 @@ pub(super) fn format_headline(
     }
     let sample_note = if sampled { " in a sample" } else { "" };
     let estimate_note = if counts.records_estimated { " (estimated)" } else { "" };
-    if moved_keys == 0 && counts.elsewhere_records > 0 {
+    if moved_keys == 0 && counts.misplaced_records > 0 {
         return format!(
             "no key{sample_note} moves, but {}",
             counts.describe_misplaced(partitioner)
@@ -351,12 +351,12 @@ impl PlanCounts {
     /// Returns whether more than half of the keyed records are misplaced. The assumed
     /// partitioner then did not write this topic, so the counts of moved keys are meaningless.
     fn is_mostly_misplaced(&self) -> bool {
-        self.elsewhere_records > self.keyed_records / 2
+        self.misplaced_records > self.keyed_records / 2
     }
 
     /// Says how many records are not on the partition that `partitioner` gives them.
     fn describe_misplaced(&self, partitioner: &str) -> String {
-        let misplaced = self.elsewhere_records;
+        let misplaced = self.misplaced_records;
         let total = self.records;
         let about = if self.records_estimated { "about " } else { "" };
         format!("{about}{misplaced} of {total} records are not where {partitioner} puts them")

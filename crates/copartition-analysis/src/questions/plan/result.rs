@@ -125,7 +125,8 @@ pub struct PlanCounts {
     pub null_key_records: u64,
     /// The number of records that are neither where the old partitioner puts them, nor where a new
     /// partitioner does. They were written with another partitioner or partition count.
-    pub elsewhere_records: u64,
+    #[serde(rename = "elsewhere_records")]
+    pub misplaced_records: u64,
     /// Whether there were too many keys, so that only a sample was kept. If so, keys, moved_keys,
     /// the flows and the list of moved keys describe the sample.
     pub sampled: bool,

@@ -30,14 +30,14 @@ impl MoveCounter {
             records: self.record_count,
             moved_records: moved.iter().fold(0, |sum: u64, key| sum.saturating_add(key.records)),
             null_key_records: self.null_key_record_count,
-            elsewhere_records: self.count_misplaced_records(),
+            misplaced_records: self.count_misplaced_records(),
             sampled: self.is_sampled(),
             records_estimated: false,
             keyed_records: self.record_count - self.null_key_record_count,
         };
         if let Some((totals, is_estimate)) = self.overflow_totals() {
             counts.moved_records = totals.moved;
-            counts.elsewhere_records = totals.misplaced;
+            counts.misplaced_records = totals.misplaced;
             counts.records_estimated = is_estimate;
         }
 

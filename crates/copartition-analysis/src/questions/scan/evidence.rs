@@ -2,8 +2,7 @@
 //! producers wrote when.
 //!
 //! A *component* is a group of records that one rule explains, and the *residual* is the records
-//! that no component explains. `two_encodings` lists the ids that are serialized in two forms, and
-//! `two_spellings` those that differ only in letter case or leading zeros.
+//! that no component explains.
 
 use super::TopicWriter;
 use crate::health::ScanFinding;
@@ -30,7 +29,7 @@ pub(super) fn describe_evidence(identified: &Identified, finding: ScanFinding) -
             format!("no known partitioner, but each of {key_count} keys is on one partition")
         }
         ScanFinding::TwoKeyForms => health.key_forms.fault_summary().unwrap_or(headline),
-        ScanFinding::SimilarKeys if identified.two_spellings.is_empty() => {
+        ScanFinding::SimilarKeys if identified.ids_in_two_spellings.is_empty() => {
             format!("{headline}; some keys differ only in their schema")
         }
         ScanFinding::SimilarKeys => {
@@ -68,7 +67,7 @@ pub(super) fn describe_evidence(identified: &Identified, finding: ScanFinding) -
 }
 
 /// Lists the groups of producers for the timeline: one for each component, one for the residual,
-/// and one for each of the two forms in the first entry of `two_encodings`.
+/// and one for each of the two forms in the first entry of `ids_in_two_forms`.
 pub(super) fn list_producers(identified: &Identified) -> Vec<TopicWriter> {
     let inference = &identified.inference;
     let mut producers = Vec::new();
@@ -102,11 +101,11 @@ pub(super) fn list_producers(identified: &Identified) -> Vec<TopicWriter> {
         producers.push(new_producer(name, Some(inference.unexplained_share), period));
     }
 
-    if let Some(duplicates) = identified.two_encodings.first() {
+    if let Some(duplicates) = identified.ids_in_two_forms.first() {
         for form in &duplicates.forms {
             let period = form.activity.map(|activity| activity.period);
-            // `written` describes the form, such as "as text". A form has no share of the records.
-            producers.push(new_producer(format!("keys {}", form.written), None, period));
+            // A form has no share of the records.
+            producers.push(new_producer(format!("keys {}", form.description), None, period));
         }
     }
     producers

@@ -89,10 +89,10 @@ impl ScanAnalysis {
 
         let (name, extent) = (source.name(), source.extent());
         let coverage_gap = extent.coverage().describe_gap();
-        // The result's field `newest_read` says that each partition's newest records were read. Any
-        // gap in the coverage clears it, not only a sample that is too small to reach them.
-        let newest_read = coverage_gap.is_none();
-        if !extent.is_complete() || !newest_read {
+        // Any gap in the coverage may hide the newest records, not only a sample that is too small
+        // to reach them.
+        let has_newest_records = coverage_gap.is_none();
+        if !extent.is_complete() || !has_newest_records {
             analysis.set_partial(extent.coverage());
         }
         let key_sample = KeySample::new(name, analysis.observed(), self.key_memory);
@@ -120,23 +120,23 @@ impl ScanAnalysis {
             state,
             finding,
             evidence,
-            next: finding
+            next_command: finding
                 .follow_up_command()
                 .map(|subcommand| self.options.build_command(subcommand, &[name])),
             partitions: Some(count.get()),
             partitioner: identified.partitioner,
             records: identified.record_counts.records,
             offsets: Some(extent.offsets),
-            whole: extent.is_complete(),
+            is_fully_read: extent.is_complete(),
             skipped_offsets: extent.skipped,
             offsets_behind_transaction: extent.behind_transaction,
-            newest_read,
+            has_newest_records,
             keys: identified.identification.keys,
             split_keys: identified.identification.split_keys,
-            missed_deletes: identified.health.total_ineffective_tombstones(),
+            ineffective_tombstones: identified.health.total_ineffective_tombstones(),
             compacted: identified.health.is_compacted,
             findings: findings.to_vec(),
-            writers: list_producers(&identified),
+            producers: list_producers(&identified),
         });
         Ok(())
     }
@@ -148,21 +148,21 @@ impl ScanAnalysis {
             state: ScanState::Unread,
             finding: ScanFinding::Unread,
             evidence: reason.into(),
-            next: None,
+            next_command: None,
             partitions: None,
             partitioner: None,
             records: 0,
             offsets: None,
-            whole: false,
+            is_fully_read: false,
             skipped_offsets: 0,
             offsets_behind_transaction: 0,
-            newest_read: false,
+            has_newest_records: false,
             keys: 0,
             split_keys: 0,
-            missed_deletes: 0,
+            ineffective_tombstones: 0,
             compacted: None,
             findings: Vec::new(),
-            writers: Vec::new(),
+            producers: Vec::new(),
         });
     }
 

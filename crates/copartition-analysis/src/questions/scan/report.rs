@@ -2,10 +2,6 @@
 //!
 //! The report lists faults, notices and unreadable topics. Timelines, hints about joins, and the
 //! undecided and healthy topics are details.
-//!
-//! In the public names, `missed_deletes` counts the tombstones that had no effect, `whole` says
-//! whether every record was read, `writers` are the groups of producers, and `next` is a suggested
-//! command.
 
 use super::result::{Scan, ScanHint, ScanTotals, ScannedTopic};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
@@ -55,7 +51,7 @@ impl AnalysisResult for Scan {
             |short| short.add_facts(self.summary_facts(": see --details")),
             |full| full.add_facts(self.summary_facts("")),
         );
-        if let Some(command) = listed.first().and_then(|worst| worst.next.clone()) {
+        if let Some(command) = listed.first().and_then(|worst| worst.next_command.clone()) {
             report.add_paragraph("To see the cause and the repair steps for the first topic, run:");
             report.add_block(ReportBlock::Code(command));
         }
@@ -79,11 +75,11 @@ impl AnalysisResult for Scan {
                 topic.state.name().into(),
                 CsvTable::optional_cell(finding.as_str()),
                 topic.evidence.clone(),
-                CsvTable::optional_cell(topic.next.as_ref()),
+                CsvTable::optional_cell(topic.next_command.as_ref()),
                 CsvTable::optional_cell(topic.partitions),
                 CsvTable::optional_cell(topic.partitioner),
                 topic.records.to_string(),
-                topic.whole.to_string(),
+                topic.is_fully_read.to_string(),
             ]
         });
         let header = [
@@ -115,8 +111,8 @@ fn add_problem_notes(report: &mut Report, listed: &[&ScannedTopic]) {
             "~ marks a share in a sample. In the whole topic, it can be much higher.",
         );
     }
-    report.add_facts(listed.iter().filter(|topic| topic.missed_deletes > 0).map(|topic| {
-        let keys = pluralize(topic.missed_deletes, "deleted key");
+    report.add_facts(listed.iter().filter(|topic| topic.ineffective_tombstones > 0).map(|topic| {
+        let keys = pluralize(topic.ineffective_tombstones, "deleted key");
         let sample = if topic.is_sample() { " in its sample" } else { "" };
         ("tombstones", format!("{} still has a value for {keys}{sample}", topic.topic))
     }));
@@ -295,7 +291,7 @@ impl ScannedTopic {
 
     /// Returns a chart of when each group of producers wrote.
     fn timeline(&self) -> Timeline {
-        let lanes = self.writers.iter().filter_map(|producer| {
+        let lanes = self.producers.iter().filter_map(|producer| {
             let share = producer.share.map(|share| format!(", {}", format_percent(share)));
             let (first, last) = producer.first_timestamp.zip(producer.last_timestamp)?;
             Some(TimelineLane {
@@ -317,14 +313,14 @@ impl ScannedTopic {
             } else {
                 self.evidence.clone()
             },
-            command: self.next.clone(),
+            command: self.next_command.clone(),
         }
     }
 
     /// Returns the topic's row in the table of undecided or healthy topics.
     fn detail_row(&self) -> TableRow {
         let read = match self.offsets {
-            Some(offsets) if !self.whole => format!("{} of {offsets}", self.records),
+            Some(offsets) if !self.is_fully_read => format!("{} of {offsets}", self.records),
             _ => self.records.to_string(),
         };
         TableRow::Cells(vec![self.topic.clone(), read, self.evidence.clone()])
@@ -345,7 +341,7 @@ impl ScanHint {
             self.evidence
         );
         let cells = vec![first.cloned().unwrap_or_default(), evidence];
-        [TableRow::Cells(cells), TableRow::Command(self.next.clone())]
+        [TableRow::Cells(cells), TableRow::Command(self.next_command.clone())]
     }
 }
 

@@ -58,7 +58,8 @@ pub struct ScannedTopic {
     /// What the records show, or why they could not be read, in one sentence.
     pub evidence: String,
     /// A command that gives more detail; null if there is none.
-    pub next: Option<String>,
+    #[serde(rename = "next")]
+    pub next_command: Option<String>,
     /// The topic's partition count; null if it was not read.
     pub partitions: Option<u32>,
     /// The partitioner to match, as `identify` names it; null if none is known.
@@ -69,28 +70,32 @@ pub struct ScannedTopic {
     /// records, and each transaction ends with a marker. Null if the topic was not read.
     pub offsets: Option<u64>,
     /// Whether every record of the topic was read. If not, the counts are those of the sample.
-    pub whole: bool,
+    #[serde(rename = "whole")]
+    pub is_fully_read: bool,
     /// How many of the `offsets` were left out, because of the limits on records and bytes.
     pub skipped_offsets: u64,
     /// Further offsets, which could not be read since a transaction before them stayed open.
     pub offsets_behind_transaction: u64,
     /// Whether the newest records of each partition were read. If not, the topic has a fault or is
     /// unread.
-    pub newest_read: bool,
+    #[serde(rename = "newest_read")]
+    pub has_newest_records: bool,
     /// The number of distinct non-empty keys read.
     pub keys: usize,
     /// How many of these keys are on more than one partition.
     pub split_keys: usize,
     /// The number of tombstones that had no effect, because the value is on another partition or
     /// under another key form.
-    pub missed_deletes: usize,
+    #[serde(rename = "missed_deletes")]
+    pub ineffective_tombstones: usize,
     /// Whether the topic is compacted, so that old records stay for ever; null if that is not
     /// known.
     pub compacted: Option<bool>,
     /// All findings, the most urgent first. `finding` is the name of the first.
     pub findings: Vec<TopicFinding>,
     /// The producers of the records that were read, and when they wrote.
-    pub writers: Vec<TopicWriter>,
+    #[serde(rename = "writers")]
+    pub producers: Vec<TopicWriter>,
 }
 
 /// The producers that place keys in one way, or that write them in one of two forms.
@@ -118,7 +123,8 @@ pub struct ScanHint {
     /// What differs between the first topic of each group, in one sentence.
     pub evidence: String,
     /// The command that compares those two topics.
-    pub next: String,
+    #[serde(rename = "next")]
+    pub next_command: String,
 }
 
 impl ScanTotals {
@@ -141,7 +147,7 @@ impl ScanTotals {
 impl ScannedTopic {
     /// Returns whether the topic was judged by only some of its records.
     pub(super) fn is_sample(&self) -> bool {
-        !self.whole && self.state != ScanState::Unread
+        !self.is_fully_read && self.state != ScanState::Unread
     }
 
     /// Returns the fraction of the topic's entities that the worst finding affects.
@@ -165,7 +171,7 @@ impl ScannedTopic {
                 Some(false) if is_fault => Recency::Ended,
                 _ => Recency::Unknown,
             };
-            (!is_fault, topic.missed_deletes == 0, recency, topic.finding)
+            (!is_fault, topic.ineffective_tombstones == 0, recency, topic.finding)
         };
         let by_share = other.affected_share().total_cmp(&self.affected_share());
         rank(self).cmp(&rank(other)).then(by_share).then_with(|| self.topic.cmp(&other.topic))

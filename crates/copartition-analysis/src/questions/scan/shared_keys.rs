@@ -214,10 +214,9 @@ fn make_hint(
     let (one, other) = (larger.first()?, group.first()?);
     let comparison = one.compare(other, key_display)?;
 
-    // `fine` says whether a check passed. Shared keys on different partitions are only a
-    // consequence, so any other failed check is preferred as the cause. `false` sorts first, and
-    // `min_by_key` returns the first minimum.
-    let failed = comparison.checks.iter().filter(|check| check.fine == Some(false));
+    // Shared keys on different partitions are only a consequence, so any other failed check is
+    // preferred as the cause. `false` sorts first, and `min_by_key` returns the first minimum.
+    let failed = comparison.checks.iter().filter(|check| check.passed == Some(false));
     let cause = failed.min_by_key(|check| check.check == Checked::SharedKeys)?;
     let names = |group: &Group<'_>| group.iter().map(|topic| topic.name.clone()).collect();
     Some(ScanHint {
@@ -227,6 +226,6 @@ fn make_hint(
             Checked::Count | Checked::Partitioner => cause.describe_failure(),
             _ => format!("{} (in a sample of the shared keys)", cause.describe_failure()),
         },
-        next: command([&one.name, &other.name]),
+        next_command: command([&one.name, &other.name]),
     })
 }

@@ -4,10 +4,8 @@
 //! split. If those do not fit either, the topic passes only if one rule explains every record: a
 //! rule gives each key one partition.
 //!
-//! An *occurrence* summarizes a key's records on one partition. In the result, `lies_on` lists a
-//! key's partitions, and `undead` marks a key whose tombstone is newer than a value on another
-//! partition, and so did not delete it. The keys of events that TiCDC sends to every partition on
-//! purpose do not count as split.
+//! An *occurrence* summarizes a key's records on one partition. The keys of events that TiCDC sends
+//! to every partition on purpose do not count as split.
 
 mod report;
 mod result;
@@ -127,7 +125,7 @@ pub fn find_split_keys(observed: &ObservedTopic, key_display: &KeyDisplay) -> Sp
     } else {
         split.len()
     };
-    let undead_keys = split.iter().filter(|key| key.undead).count();
+    let undead_keys = split.iter().filter(|key| key.has_ineffective_tombstone).count();
     let undecided_keys =
         keys.iter().filter(|(_, occurrences)| has_undecided_tombstone(occurrences)).count();
     let mut totals = SplitTotals {
@@ -142,9 +140,9 @@ pub fn find_split_keys(observed: &ObservedTopic, key_display: &KeyDisplay) -> Sp
         keys_estimated: observed.are_key_counts_estimated(),
         split_sampled: observed.are_split_keys_sampled() && split_key_count > 0,
         undead_keys: observed.extrapolate_split_keys(undead_keys),
-        undecided_keys: observed.extrapolate_split_keys(undecided_keys),
-        two_encodings: health.key_forms.two_encodings.clone(),
-        two_spellings: health.key_forms.two_spellings.clone(),
+        undecided_tombstones: observed.extrapolate_split_keys(undecided_keys),
+        ids_in_two_forms: health.key_forms.two_encodings.clone(),
+        ids_in_two_spellings: health.key_forms.two_spellings.clone(),
         split_inner_keys: health.key_forms.split_inner_keys,
         passed: None,
     };
@@ -218,8 +216,8 @@ fn describe_split_key(
     };
     SplitKey {
         key: ShownKey::new(Some(key), key_display),
-        undead: KeyOccurrence::compare_tombstone_to_value(&per_partition)
+        has_ineffective_tombstone: KeyOccurrence::compare_tombstone_to_value(&per_partition)
             .is_some_and(|order| order.is_gt()),
-        lies_on: per_partition.iter().map(to_key_place).collect(),
+        locations: per_partition.iter().map(to_key_place).collect(),
     }
 }

@@ -1,8 +1,4 @@
 //! Presents the result of `split-keys` as a report, as JSON lines and as CSV.
-//!
-//! In the result, `lies_on` lists a key's records per partition (`KeyPlace`). `undead` marks a key
-//! with an ineffective tombstone: another partition still has an older value. `undecided_keys`
-//! counts the keys whose timestamps do not show whether the tombstone is newer.
 
 use super::{KeyPlace, SplitKey, SplitKeys, SplitTotals};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
@@ -59,12 +55,12 @@ impl AnalysisResult for SplitKeys {
 
     fn to_csv(&self) -> CsvTable<'_> {
         let rows = self.split.iter().flat_map(|key| {
-            key.lies_on.iter().map(move |place| {
+            key.locations.iter().map(move |place| {
                 let [text, bytes] = key.key.csv_cells();
                 vec![
                     text,
                     bytes,
-                    key.undead.to_string(),
+                    key.has_ineffective_tombstone.to_string(),
                     place.partition.to_string(),
                     place.records.to_string(),
                     CsvTable::optional_cell(place.last_offset),
@@ -116,10 +112,10 @@ impl SplitKeys {
         };
 
         headline.insert_str(0, &self.health.key_forms.headline_prefix());
-        if self.totals.undecided_keys > 0 {
+        if self.totals.undecided_tombstones > 0 {
             headline += "; the timestamps do not show whether a tombstone missed the value of ";
             headline += &KeyEstimate {
-                count: self.totals.undecided_keys,
+                count: self.totals.undecided_tombstones,
                 is_estimate: self.totals.split_sampled,
             }
             .describe();
@@ -179,8 +175,8 @@ impl SplitKeys {
 
     /// Says where the first key of the table is.
     fn describe_example(&self) -> Option<String> {
-        let key = self.split.iter().min_by_key(|key| !key.undead)?;
-        let partitions: Vec<u32> = key.lies_on.iter().map(|place| place.partition).collect();
+        let key = self.split.iter().min_by_key(|key| !key.has_ineffective_tombstone)?;
+        let partitions: Vec<u32> = key.locations.iter().map(|place| place.partition).collect();
         let name = truncate_for_display(key.key.to_text());
         Some(format!("{name} is on partitions {}", format_partitions(&partitions)))
     }
@@ -189,18 +185,18 @@ impl SplitKeys {
     /// tombstone come first.
     fn add_key_table(&self, report: &mut Report, max_keys: usize) {
         let mut keys: Vec<&SplitKey> = self.split.iter().collect();
-        keys.sort_by_key(|key| !key.undead);
+        keys.sort_by_key(|key| !key.has_ineffective_tombstone);
         let max_keys = max_keys.min(MAX_SHOWN_KEYS);
         let mut rows = Vec::new();
         for key in keys.iter().take(max_keys) {
             rows.push(TableRow::KeyHeading(truncate_for_display(key.key.to_text())));
             rows.extend(
-                key.lies_on
+                key.locations
                     .iter()
                     .take(MAX_SHOWN_PARTITIONS_PER_KEY)
                     .map(|place| partition_row(key, place)),
             );
-            let more = key.lies_on.len().saturating_sub(MAX_SHOWN_PARTITIONS_PER_KEY);
+            let more = key.locations.len().saturating_sub(MAX_SHOWN_PARTITIONS_PER_KEY);
             if more > 0 {
                 rows.push(TableRow::Cells(vec![format!("and {more} more")]));
             }
@@ -226,7 +222,7 @@ impl SplitKeys {
 fn partition_row(key: &SplitKey, place: &KeyPlace) -> TableRow {
     let tombstone_suffix = match place.last_is_tombstone {
         Some(true) => ", tombstone",
-        Some(false) if key.undead => ", still has a value",
+        Some(false) if key.has_ineffective_tombstone => ", still has a value",
         _ => "",
     };
     TableRow::Cells(vec![

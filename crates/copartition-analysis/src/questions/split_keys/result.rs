@@ -75,12 +75,15 @@ pub struct SplitTotals {
     pub undead_keys: usize,
     /// The number of split keys that have a tombstone on one partition and a value on another, with
     /// timestamps that are missing or equal. The tombstone may have had no effect.
-    pub undecided_keys: usize,
+    #[serde(rename = "undecided_keys")]
+    pub undecided_tombstones: usize,
     /// The ids that are serialized in two ways, so that Kafka treats each as two keys.
-    pub two_encodings: Vec<TwoEncodings>,
+    #[serde(rename = "two_encodings")]
+    pub ids_in_two_forms: Vec<TwoEncodings>,
     /// The ids that differ only in letter case or in leading zeros. That may be intentional, so it
     /// is not a fault.
-    pub two_spellings: Vec<TwoEncodings>,
+    #[serde(rename = "two_spellings")]
+    pub ids_in_two_spellings: Vec<TwoEncodings>,
     /// For an internal topic, such as one with windowed keys: the number of inner keys whose
     /// records are on more than one partition.
     pub split_inner_keys: usize,
@@ -98,9 +101,11 @@ pub struct SplitKey {
     pub key: ShownKey,
     /// Whether its newest record is a tombstone, while another partition still has a value. False
     /// if the timestamps do not show which is newer.
-    pub undead: bool,
+    #[serde(rename = "undead")]
+    pub has_ineffective_tombstone: bool,
     /// Its records on each partition, in the order of the partitions.
-    pub lies_on: Vec<KeyPlace>,
+    #[serde(rename = "lies_on")]
+    pub locations: Vec<KeyPlace>,
 }
 
 /// The records of a split key on one partition.

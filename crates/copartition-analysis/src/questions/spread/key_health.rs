@@ -235,9 +235,8 @@ fn check_evenness(stats: &KeyStatistics<'_>) -> Outcome {
         return outcome;
     }
 
-    // `keys_above_even` counts the keys that each have more records than the average partition.
-    if stats.partition_count > 1 && weight.keys_above_even > 0 {
-        let percent = format_percent(weight.heaviest_share);
+    if stats.partition_count > 1 && weight.keys_above_mean_load > 0 {
+        let percent = format_percent(weight.busiest_key_share);
         return Outcome::poor(
             format!("one key has {percent} of the records, more than the average partition"),
             "add a second field to this key (then only records with the same value in both stay in \

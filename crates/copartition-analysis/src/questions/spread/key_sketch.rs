@@ -239,7 +239,7 @@ impl KeySketch {
                 records: counted.records,
                 share: fraction(counted.records, total_records),
                 // The partitions on which the key has records.
-                lies_on: counted.partitions.iter().collect(),
+                locations: counted.partitions.iter().collect(),
                 records_at_most: counted.max_records(),
             })
             .collect()

@@ -14,10 +14,12 @@ pub struct KeyWeight {
     pub effective_keys: f64,
     /// The busiest key's share of all records, from 0 to 1; a lower bound unless keys_exact is
     /// true.
-    pub heaviest_share: f64,
+    #[serde(rename = "heaviest_share")]
+    pub busiest_key_share: f64,
     /// The number of keys that each have more records than the average partition. Adding partitions
     /// cannot fix that. It is a lower bound unless keys_exact is true.
-    pub keys_above_even: u64,
+    #[serde(rename = "keys_above_even")]
+    pub keys_above_mean_load: u64,
     /// The largest partition count at which the busiest key has no more records than the average
     /// partition; a lower bound unless keys_exact is true.
     pub most_even_partitions: u64,

@@ -183,11 +183,11 @@ impl Spread {
             value: load.keys,
             note: format_percent(fraction(load.keys, total_keys)),
         });
-        // `hash_chance` is the test of whether the keys are spread as a good hash would spread
-        // them. With 95% probability, such a hash gives every partition `fewest` to `most` keys.
-        // That range means nothing if the key does not decide the partition (`NotByKey`).
-        let expected_range = match &self.keys.hash_chance {
-            Some(test) if test.verdict != ChanceVerdict::NotByKey => Some((test.fewest, test.most)),
+        // The expected range means nothing if the key does not decide the partition (`NotByKey`).
+        let expected_range = match &self.keys.uniformity_test {
+            Some(test) if test.verdict != ChanceVerdict::NotByKey => {
+                Some((test.min_expected_keys, test.max_expected_keys))
+            }
             _ => None,
         };
 
@@ -239,8 +239,7 @@ impl Spread {
 
 fn to_hot_key_bar(hot_key: &HotKey) -> Bar {
     let key = truncate_chars(MAX_KEY_LABEL_CHARS, hot_key.key.to_text());
-    // `lies_on` lists the partitions on which the key has records.
-    let partitions = match hot_key.lies_on.as_slice() {
+    let partitions = match hot_key.locations.as_slice() {
         [] => "no partition".into(),
         partitions => format_partitions(partitions),
     };

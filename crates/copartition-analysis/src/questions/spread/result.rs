@@ -54,7 +54,7 @@ impl Spread {
 
     /// Returns the verdict of the uniformity test of the keys, if there is one.
     pub(super) fn uniformity_verdict(&self) -> Option<ChanceVerdict> {
-        self.keys.hash_chance.as_ref().map(|test| test.verdict)
+        self.keys.uniformity_test.as_ref().map(|test| test.verdict)
     }
 
     /// Returns the partition with the most records. The lowest partition wins a tie.
@@ -75,9 +75,9 @@ pub struct KeyTotals {
     pub keys_exact: bool,
     /// Whether chance explains that some partitions have more keys than others; null if there is
     /// only one partition, or if no key is on a partition.
-    #[serde(flatten, serialize_with = "deprecated::hash_chance")]
+    #[serde(rename = "hash_chance", flatten, serialize_with = "deprecated::hash_chance")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
-    pub hash_chance: Option<HashChance>,
+    pub uniformity_test: Option<HashChance>,
     /// How concentrated the load is on a few keys; null if no record has a key.
     pub key_weight: Option<KeyWeight>,
     /// Whether the fullest partition has more keys or busier keys; null when no record with a key
@@ -90,7 +90,8 @@ pub struct KeyTotals {
     /// The share of offsets that are missing, from 0 to 1, if the topic looks compacted because
     /// nearly every key has only one record; null otherwise. The counts then describe the remaining
     /// records, not the records that were sent.
-    pub survivors: Option<f64>,
+    #[serde(rename = "survivors")]
+    pub compacted_fraction: Option<f64>,
     /// The earliest timestamp of the placed records, in milliseconds since 1970; null if a record
     /// has no timestamp, or if all timestamps are equal.
     pub first_timestamp: Option<i64>,
@@ -110,9 +111,11 @@ pub struct FullestPartition {
     /// The partition's keyed records divided by the mean per partition: by_keys times by_weight.
     pub times_mean: f64,
     /// The partition's distinct keys divided by the mean per partition.
-    pub by_keys: f64,
+    #[serde(rename = "by_keys")]
+    pub key_count_ratio: f64,
     /// The partition's records per key divided by the topic's; above 1 if its keys are busier.
-    pub by_weight: f64,
+    #[serde(rename = "by_weight")]
+    pub records_per_key_ratio: f64,
 }
 
 /// The placed records whose partition was not decided by a key: the key is null, or the partitioner
@@ -168,7 +171,8 @@ pub struct HotKey {
     /// The partitions that have the key's records, in ascending order. There can be several only if
     /// the input has partitions. The list is empty if the partitioner leaves the key unassigned.
     /// It may be incomplete if records_at_most exceeds records.
-    pub lies_on: Vec<u32>,
+    #[serde(rename = "lies_on")]
+    pub locations: Vec<u32>,
     /// An upper bound on the key's record count; equal to records if keys_exact is true.
     pub records_at_most: u64,
 }

@@ -5,9 +5,8 @@
 //!
 //! In the totals, `placed_records` are the records that are counted on a partition. Among them,
 //! `explicit_records` have their partition from the input, and `assigned_records` from the
-//! simulation that `--unassigned` selects. A hot key's `lies_on` lists the partitions that have its
-//! records. `hash_chance` is the **uniformity test**: whether the distinct keys are spread over the
-//! partitions as a good hash would spread them.
+//! simulation that `--unassigned` selects. The **uniformity test** checks whether the distinct keys
+//! are spread over the partitions as a good hash would spread them.
 
 use copartition::{Client, HashedInput, Keyed, PartitionCount, Partitioner, client_parts};
 
@@ -61,9 +60,7 @@ pub(super) fn explain_skew(spread: &Spread) -> Vec<Fact> {
     if totals.placed_records > 0 && totals.partitions > 1 && !is_acceptable {
         facts = EXPLAINERS.iter().find_map(|explain| explain(spread)).unwrap_or_default();
     }
-    // Despite its name, `survivors` is the fraction of the offsets that are missing. It is set only
-    // if the topic looks compacted.
-    if let Some(missing_fraction) = spread.keys.survivors {
+    if let Some(missing_fraction) = spread.keys.compacted_fraction {
         let note = format!(
             "this looks like a compacted topic: nearly every key occurs once, and {} of the \
              offsets are gone. The numbers describe the remaining records, not all that were sent",
@@ -229,13 +226,13 @@ fn explain_empty_keys(spread: &Spread) -> Option<Vec<Fact>> {
     let totals = &spread.totals;
     let fullest = spread.fullest_load()?;
     let hottest = spread.hottest_key.as_ref()?;
-    if hottest.key.bytes() != Some(b"") || !hottest.lies_on.contains(&fullest.partition) {
+    if hottest.key.bytes() != Some(b"") || !hottest.locations.contains(&fullest.partition) {
         return None;
     }
 
     let records = hottest.records as f64;
     let excess = fullest.records as f64 - totals.mean;
-    let is_only_on_fullest = hottest.lies_on == [fullest.partition];
+    let is_only_on_fullest = hottest.locations == [fullest.partition];
     let is_cause = records > totals.mean || (is_only_on_fullest && records * 2.0 >= excess);
     if !is_cause {
         return None;
@@ -262,7 +259,8 @@ fn explain_empty_keys(spread: &Spread) -> Option<Vec<Fact>> {
 fn explain_hot_key(spread: &Spread) -> Option<Vec<Fact>> {
     let fullest = spread.fullest_load()?;
     let hottest = spread.hottest_key.as_ref()?;
-    if hottest.records as f64 <= spread.totals.mean || !hottest.lies_on.contains(&fullest.partition)
+    if hottest.records as f64 <= spread.totals.mean
+        || !hottest.locations.contains(&fullest.partition)
     {
         return None;
     }
@@ -380,15 +378,14 @@ fn explain_many_or_busy_keys(spread: &Spread) -> Option<Vec<Fact>> {
         return Some(facts);
     }
 
-    // `by_keys` is the partition's number of distinct keys, and `by_weight` its records per key,
-    // each divided by the topic's average.
-    let has_many_keys = factors.by_keys >= MIN_NOTABLE_RATIO;
+    let has_many_keys = factors.key_count_ratio >= MIN_NOTABLE_RATIO;
     let mut excesses = Vec::new();
     if has_many_keys {
-        excesses.push(format!("{:.1} times as many keys as the average", factors.by_keys));
+        excesses.push(format!("{:.1} times as many keys as the average", factors.key_count_ratio));
     }
-    if factors.by_weight >= MIN_NOTABLE_RATIO {
-        excesses.push(format!("{:.1} times as many records per key", factors.by_weight));
+    if factors.records_per_key_ratio >= MIN_NOTABLE_RATIO {
+        excesses
+            .push(format!("{:.1} times as many records per key", factors.records_per_key_ratio));
     }
     if excesses.is_empty() {
         return None;
@@ -396,7 +393,7 @@ fn explain_many_or_busy_keys(spread: &Spread) -> Option<Vec<Fact>> {
 
     let cause = format!("partition {} has {}", fullest.partition, excesses.join(", and "));
     let mut facts = vec![("cause", cause + spread.estimate_note())];
-    if has_many_keys && let Some(test) = &spread.keys.hash_chance {
+    if has_many_keys && let Some(test) = &spread.keys.uniformity_test {
         facts.extend(explain_uneven_key_counts(spread, test));
     } else {
         facts.extend(better_key_hint(spread));
@@ -416,7 +413,8 @@ fn explain_keys_on_one_partition(
 ) -> Option<Vec<Fact>> {
     // In units of one partition's fair share of the keys, the fullest partition has `by_keys - 1`
     // too many, and the others together should have `partitions - 1`.
-    let has_most_keys = (factors.by_keys - 1.0) * 2.0 >= f64::from(spread.totals.partitions - 1);
+    let has_most_keys =
+        (factors.key_count_ratio - 1.0) * 2.0 >= f64::from(spread.totals.partitions - 1);
     let is_uneven = spread.uniformity_verdict() == Some(ChanceVerdict::Uneven);
     if spread.totals.explicit_records == 0 || !is_uneven || !has_most_keys {
         return None;
@@ -443,8 +441,8 @@ fn explain_uneven_key_counts(spread: &Spread, test: &HashChance) -> Vec<Fact> {
         ChanceVerdict::Even | ChanceVerdict::TooFewKeys => format!(
             "random variation: with {} keys, {:.0} to {:.0} per partition are normal{}",
             spread.keys.keys,
-            test.fewest,
-            test.most,
+            test.min_expected_keys,
+            test.max_expected_keys,
             spread.estimate_note()
         ),
         ChanceVerdict::Uneven if spread.totals.explicit_records == 0 => {

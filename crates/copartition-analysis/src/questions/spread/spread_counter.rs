@@ -346,13 +346,13 @@ impl SpreadCounter {
             keys: distinct_keys.round() as u64,
             keys_exact: self.keys.is_exact(),
             // The test of whether the keys are spread as a good hash would spread them.
-            hash_chance: HashChance::from_sample(sample, hashed_form, totals.partitions, scale),
+            uniformity_test: HashChance::from_sample(sample, hashed_form, totals.partitions, scale),
             key_weight,
             fullest: self.find_fullest_partition(partition_keys),
             keyless: self.keyless_load(totals.placed_records),
             pattern: LoadPattern::detect(&self.record_counter.partition_records, placements),
             // Despite its name, this field is the fraction of the offsets that are missing.
-            survivors: compacted_fraction,
+            compacted_fraction,
             first_timestamp: time_range.map(|range| range.first),
             last_timestamp: time_range.map(|range| range.last),
             key_health,
@@ -369,8 +369,8 @@ impl SpreadCounter {
         }
         KeyWeight {
             effective_keys,
-            heaviest_share: hottest_key.share,
-            keys_above_even: self.keys.count_keys_above(records_per_partition),
+            busiest_key_share: hottest_key.share,
+            keys_above_mean_load: self.keys.count_keys_above(records_per_partition),
             most_even_partitions: totals.records / self.keys.max_records_per_key(),
         }
     }
@@ -406,9 +406,14 @@ impl SpreadCounter {
         let total_records = keyed_records.iter().sum::<u64>() as f64;
         let total_keys: f64 = partition_keys.iter().sum();
         let times_mean = max_records as f64 / total_records * partition_count;
-        let by_keys = keys / total_keys * partition_count;
-        let by_weight = times_mean / by_keys;
-        Some(FullestPartition { partition: partition as u32, times_mean, by_keys, by_weight })
+        let key_count_ratio = keys / total_keys * partition_count;
+        let records_per_key_ratio = times_mean / key_count_ratio;
+        Some(FullestPartition {
+            partition: partition as u32,
+            times_mean,
+            key_count_ratio,
+            records_per_key_ratio,
+        })
     }
 
     /// Summarizes the placed records that no key placed, or returns `None` if there are none.

@@ -14,7 +14,7 @@ pub(super) fn describe_statistics(spread: &Spread) -> Vec<(&'static str, String)
     let note = spread.estimate_note();
     let mut facts = Vec::new();
 
-    if let Some(test) = &keys.hash_chance {
+    if let Some(test) = &keys.uniformity_test {
         facts.push(("keys", describe_uniformity_test(test, totals.partitions, keys.keys) + note));
     }
     // With few records, many partitions tie for the fullest, so these two would mean nothing.
@@ -41,7 +41,7 @@ pub(super) fn describe_statistics(spread: &Spread) -> Vec<(&'static str, String)
 /// Describes the chi-square test (`hash_chance` in the result) of whether the distinct keys are
 /// spread over the partitions as a good hash would spread them.
 ///
-/// With 95% probability, such a hash gives every partition `test.fewest` to `test.most` keys.
+/// With 95% probability, such a hash gives every partition a key count in the test's range.
 fn describe_uniformity_test(test: &HashChance, partition_count: u32, total_keys: u64) -> String {
     let verdict = match test.verdict {
         ChanceVerdict::Even => "are spread as evenly as expected from a hash",
@@ -72,11 +72,11 @@ fn describe_uniformity_test(test: &HashChance, partition_count: u32, total_keys:
         ),
         _ => String::new(),
     };
-    // `expected_used` is the average number of partitions to which a good hash gives any key. It is
-    // mentioned only if there are so few keys that some partitions should stay empty.
-    let expects_empty_partitions = (test.expected_used.round() as u32) < partition_count;
+    // The expected number of used partitions is mentioned only if there are so few keys that some
+    // partitions should stay empty.
+    let expects_empty_partitions = (test.expected_used_partitions.round() as u32) < partition_count;
     let used_partitions = if expects_empty_partitions {
-        format!(" on {:.1} partitions", test.expected_used)
+        format!(" on {:.1} partitions", test.expected_used_partitions)
     } else {
         String::new()
     };
@@ -84,7 +84,7 @@ fn describe_uniformity_test(test: &HashChance, partition_count: u32, total_keys:
     format!(
         "{tested_keys} {verdict}{test_values}; expected: {:.0} to {:.0} keys per partition \
          (95 %){used_partitions}",
-        test.fewest, test.most
+        test.min_expected_keys, test.max_expected_keys
     )
 }
 
@@ -96,16 +96,16 @@ fn describe_key_weight(weight: &KeyWeight) -> String {
     let concentration = format!(
         "the busiest key has {} of the records; the load is as concentrated as if there were {:.0} \
          equally busy keys",
-        format_percent(weight.heaviest_share),
+        format_percent(weight.busiest_key_share),
         weight.effective_keys
     );
-    if weight.keys_above_even == 0 {
+    if weight.keys_above_mean_load == 0 {
         return concentration;
     }
     format!(
         "{concentration}; keys with more records than the average partition: {}. More partitions \
          do not help (with more than {} partitions the load is never even)",
-        weight.keys_above_even, weight.most_even_partitions
+        weight.keys_above_mean_load, weight.most_even_partitions
     )
 }
 
@@ -116,7 +116,10 @@ fn describe_fullest_partition(fullest: &FullestPartition) -> String {
     format!(
         "partition {} has {:.2} times the mean of the keyed records: {:.2} times the keys, and \
          {:.2} times the records per key",
-        fullest.partition, fullest.times_mean, fullest.by_keys, fullest.by_weight
+        fullest.partition,
+        fullest.times_mean,
+        fullest.key_count_ratio,
+        fullest.records_per_key_ratio
     )
 }
 

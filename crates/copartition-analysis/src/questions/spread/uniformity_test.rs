@@ -32,14 +32,17 @@ pub struct HashChance {
     /// null if no test was made.
     pub p: Option<f64>,
     /// The lower end of the range that holds every partition's key count with 95% probability.
-    pub fewest: f64,
+    #[serde(rename = "fewest")]
+    pub min_expected_keys: f64,
     /// The upper end of the range that holds every partition's key count with 95% probability.
-    pub most: f64,
+    #[serde(rename = "most")]
+    pub max_expected_keys: f64,
     /// The number of partitions that have a tested key.
     pub used: u32,
     /// How many partitions get a key on average when a good hash spreads this many keys, rounded to
     /// two decimals.
-    pub expected_used: f64,
+    #[serde(rename = "expected_used")]
+    pub expected_used_partitions: f64,
 }
 
 /// The outcome of testing whether keys are spread as a good hash would spread them.
@@ -119,10 +122,10 @@ impl HashChance {
             chi_square: is_test_valid.then_some(chi_square),
             degrees_of_freedom,
             p: if is_test_valid { p_value } else { None },
-            fewest: min_expected as f64 * scale,
-            most: max_expected as f64 * scale,
+            min_expected_keys: min_expected as f64 * scale,
+            max_expected_keys: max_expected as f64 * scale,
             used: histogram.partition_keys.iter().filter(|&&keys| keys > 0).count() as u32,
-            expected_used: (expected_used * 100.0).round() / 100.0,
+            expected_used_partitions: (expected_used * 100.0).round() / 100.0,
         })
     }
 }

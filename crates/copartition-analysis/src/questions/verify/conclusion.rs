@@ -4,8 +4,7 @@
 //! covers only the wrong records, and finds the partitioner that wrote them.
 //!
 //! A *component* (`Part`) is a group of records that one rule explains with one partition count. It
-//! is *stale* if its producer kept an old count long after others used a larger one. In the result,
-//! `elsewhere` is the misplaced inference.
+//! is *stale* if its producer kept an old count long after others used a larger one.
 
 use super::{Verified, VerifyAnalysis, VerifyQuery};
 use crate::advice::{Advice, Diagnosis, format_history_argument};
@@ -76,11 +75,11 @@ impl VerifyAnalysis {
             schema: SCHEMA_VERSION,
             totals: self.totals,
             mismatches: self.mismatches,
-            elsewhere,
+            misplaced_identification: elsewhere,
             fixes: repair.advice.fixes.clone(),
-            written_by: repair.sole_partitioner,
-            two_encodings: health.key_forms.two_encodings.clone(),
-            two_spellings: health.key_forms.two_spellings.clone(),
+            actual_partitioner: repair.sole_partitioner,
+            ids_in_two_forms: health.key_forms.two_encodings.clone(),
+            ids_in_two_spellings: health.key_forms.two_spellings.clone(),
             health,
             advice: repair.advice,
             allows_stale_count: allowed_stale.is_some(),
@@ -217,7 +216,7 @@ impl VerifyAnalysis {
         let sole_partitioner = find_sole_partitioner(diagnosis, cause, self.totals.partitioner);
         // A topic of Kafka Streams follows its input topic, which is the one to change.
         let follows_input_topic =
-            sole_partitioner.is_some() && self.totals.hashed != HashedForm::WholeKey;
+            sole_partitioner.is_some() && self.totals.hashed_form != HashedForm::WholeKey;
         let advice = match &self.sample {
             Some(sample) if !follows_input_topic => {
                 diagnosis.advice_to_match(self.resolved.partitioner, cause, sample)

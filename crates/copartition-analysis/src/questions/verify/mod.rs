@@ -15,14 +15,11 @@
 //!    `MAX_BUFFER_BYTES`, or `finish` is called. Then they are classified.
 //! 2. Later records are classified at once. Null keys, and keys that fit both whole and in an
 //!    internal form, do not vote. So the vote can outlast the buffer and still change
-//!    `totals.hashed`. Records that are already counted are not classified again.
+//!    `totals.hashed_form`. Records that are already counted are not classified again.
 //! 3. `finish` moves *uncertain* records from wrong to unassigned. Their keys were only assumed to
 //!    be what the partitioner hashes (such as Maxwell's database name), and too few fit.
 //! 4. In a topic that is named like a dead-letter topic, `finish` moves the records that a source
 //!    topic's partitioner explains from wrong to right.
-//!
-//! In the result, `hashed` says which bytes of the keys are hashed, `forwarded_records` counts the
-//! dead letters on their source partition, and a mismatch's `wanted` lists its expected partitions.
 
 mod conclusion;
 mod report;
@@ -87,7 +84,7 @@ const MIN_DEAD_LETTER_CANDIDATES: usize = 1000;
 /// let result = verify.finish()?;
 /// assert_eq!((result.totals.passed, result.totals.wrong_records), (Some(false), 1));
 /// assert_eq!(result.mismatches[0].key.to_text(), "user-3");
-/// assert_eq!(result.mismatches[0].wanted, [5]);
+/// assert_eq!(result.mismatches[0].expected_partitions, [5]);
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Clone, Debug, Default)]
@@ -218,8 +215,8 @@ impl VerifyAnalysis {
                 keys: 0,
                 keys_estimated: false,
                 passed: None,
-                hashed: HashedForm::WholeKey,
-                forwarded_records: 0,
+                hashed_form: HashedForm::WholeKey,
+                dead_letters_on_source_partition: 0,
                 null_key_records: 0,
             },
             history,
@@ -304,12 +301,12 @@ impl VerifyAnalysis {
                     form.place(partitioner, record.key, period.partition_count) == actual
                 })
             });
-            self.totals.hashed = self.form_votes.winner();
+            self.totals.hashed_form = self.form_votes.winner();
         }
 
         let Some(buffer) = &mut self.buffer else {
             let precomputed =
-                if self.totals.hashed == HashedForm::WholeKey { precomputed } else { None };
+                if self.totals.hashed_form == HashedForm::WholeKey { precomputed } else { None };
             self.classify(source, record, precomputed, is_on_source_partition);
             return Ok(());
         };
@@ -350,7 +347,7 @@ impl VerifyAnalysis {
         is_on_source_partition: bool,
     ) {
         let (partition, time) = (record.partition.unwrap_or(0), record.metadata.timestamp);
-        let (partitioner, form) = (self.resolved.partitioner, self.totals.hashed);
+        let (partitioner, form) = (self.resolved.partitioner, self.totals.hashed_form);
         let periods = PartitionCountPeriod::possible_at(&self.history, time);
         let expected = periods.iter().map(|period| {
             precomputed
@@ -391,7 +388,7 @@ impl VerifyAnalysis {
         if is_right {
             self.totals.right_records += record.weight;
             if is_on_source_partition {
-                self.totals.forwarded_records += record.weight;
+                self.totals.dead_letters_on_source_partition += record.weight;
             }
             return;
         }
@@ -416,7 +413,7 @@ impl VerifyAnalysis {
                 timestamp: time,
                 key: ShownKey::new(record.key, &self.options.key_display),
                 partition,
-                wanted: expected,
+                expected_partitions: expected,
             });
         }
     }
@@ -491,7 +488,7 @@ impl VerifyAnalysis {
         *misplaced = still_wrong;
         self.totals.wrong_records -= explained_records;
         self.totals.right_records += explained_records;
-        self.totals.forwarded_records += explained_records;
+        self.totals.dead_letters_on_source_partition += explained_records;
         self.mismatches.retain(|mismatch| {
             mismatch.key.bytes().is_none_or(|key| !is_explained(key, mismatch.partition))
         });
@@ -540,11 +537,11 @@ impl Analysis for VerifyAnalysis {
         let diagnosis =
             if needs_diagnosis { self.sample.as_ref().map(Diagnosis::new) } else { None };
 
-        // So far, `forwarded_records` counts only records whose dead-letter header names the
-        // partition that they are on. If there are any, the headers are trusted, and the source
-        // topics' partitioners are not inferred from the keys.
+        // So far, `dead_letters_on_source_partition` counts only records whose dead-letter header
+        // names the partition that they are on. If there are any, the headers are trusted, and the
+        // source topics' partitioners are not inferred from the keys.
         if self.may_have_dead_letters
-            && self.totals.forwarded_records == 0
+            && self.totals.dead_letters_on_source_partition == 0
             && let Some(diagnosis) = &diagnosis
         {
             self.allow_dead_letters(&diagnosis.inference);

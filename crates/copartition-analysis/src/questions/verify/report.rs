@@ -1,10 +1,6 @@
 //! Presents the result of `verify` as a report, as JSON lines and as CSV.
 //!
 //! The headline starts with `PASS` or `FAIL`, which scripts read, or with "cannot tell".
-//!
-//! In the result, `elsewhere` identifies the partitioner of the wrong records, and `written_by`
-//! names another partitioner that wrote the whole topic. A mismatch's `wanted` lists its expected
-//! partitions. `forwarded_records` counts the dead letters on their source partition.
 
 use super::{Mismatch, Verified, VerifiedTotals};
 use crate::advice::key_field;
@@ -23,7 +19,8 @@ use crate::status::Status;
 impl AnalysisResult for Verified {
     fn set_context(&mut self, context: &InputContext) {
         self.advice.set_context(context.clone());
-        let other_fixes = self.elsewhere.iter_mut().flat_map(|elsewhere| &mut elsewhere.fixes);
+        let other_fixes =
+            self.misplaced_identification.iter_mut().flat_map(|elsewhere| &mut elsewhere.fixes);
         for fix in self.fixes.iter_mut().chain(other_fixes) {
             key_field::add_condition(&mut fix.settings, context.key_origin);
         }
@@ -53,7 +50,7 @@ impl AnalysisResult for Verified {
 
         // If the dump has decoded keys, the wrong records say nothing about their producers.
         if self.health.suspected_original_form().is_none()
-            && let Some(identification) = &self.elsewhere
+            && let Some(identification) = &self.misplaced_identification
         {
             self.add_expected_and_found(&mut report, identification);
         } else if let Some(method) = self.describe_special_check() {
@@ -79,7 +76,7 @@ impl AnalysisResult for Verified {
         for mismatch in &self.mismatches {
             rows.write_row("mismatch", mismatch)?;
         }
-        if let Some(elsewhere) = &self.elsewhere {
+        if let Some(elsewhere) = &self.misplaced_identification {
             rows.write_row("elsewhere", elsewhere)?;
         }
         for fix in &self.fixes {
@@ -182,7 +179,7 @@ impl Verified {
 
     /// Says how the records were checked, if this is an internal topic or a dead-letter topic.
     fn describe_special_check(&self) -> Option<String> {
-        match (self.totals.hashed, self.totals.forwarded_records) {
+        match (self.totals.hashed_form, self.totals.dead_letters_on_source_partition) {
             (HashedForm::WholeKey, 0) => None,
             (HashedForm::WholeKey, records) => Some(format!(
                 "as a dead-letter topic: {records} records keep their source partition"
@@ -205,10 +202,12 @@ impl Verified {
         };
         let mut facts = vec![("expected".into(), expected)];
 
-        // If a single component (group of records) explains all wrong records, and no custom
-        // formula (`by_hand`) competes with it, its clients say enough.
-        let found = match (identification.verdict, identification.parts.as_slice()) {
-            (Verdict::One | Verdict::Several, [component]) if identification.by_hand.is_none() => {
+        // If a single component explains all wrong records, and no custom formula competes with it,
+        // its clients say enough.
+        let found = match (identification.verdict, identification.components.as_slice()) {
+            (Verdict::One | Verdict::Several, [component])
+                if identification.custom_formula.is_none() =>
+            {
                 component.describe_clients()
             }
             _ => identification.sentence.clone(),
@@ -243,12 +242,12 @@ impl Verified {
                 format!("verify -P {} --history {history}", shell_quote(self.totals.partitioner)),
             );
         }
-        match self.written_by {
+        match self.actual_partitioner {
             Some(partitioner) => report.add_next_step(
                 "check the topic against the partitioner that wrote it",
                 format!("verify -P {}", shell_quote(partitioner)),
             ),
-            None if self.elsewhere.is_none() => {}
+            None if self.misplaced_identification.is_none() => {}
             None => report.add_next_step(
                 "find out when this began, and which partitioners wrote the topic",
                 "identify",
@@ -260,7 +259,7 @@ impl Verified {
         let max_rows = max_rows.min(MAX_SHOWN_KEYS);
 
         let row = |mismatch: &Mismatch| {
-            let expected = match mismatch.wanted.as_slice() {
+            let expected = match mismatch.expected_partitions.as_slice() {
                 [] => "refused".into(),
                 _ => mismatch.format_expected("|"),
             };

@@ -25,18 +25,22 @@ pub struct Verified {
     /// The first records that are on a wrong partition.
     pub mismatches: Vec<Mismatch>,
     /// The partitioners that explain the wrong records; null if no record is wrong.
-    pub elsewhere: Option<Identification>,
+    #[serde(rename = "elsewhere")]
+    pub misplaced_identification: Option<Identification>,
     /// The settings with which their producers match the partitioner; empty if no record is wrong,
     /// or if it is not known which partitioner wrote them.
     pub fixes: Vec<Fix>,
     /// The other partitioner that wrote the whole topic, which is then consistent in itself; null
     /// if there is none.
-    pub written_by: Option<&'static str>,
+    #[serde(rename = "written_by")]
+    pub actual_partitioner: Option<&'static str>,
     /// The ids that are written in two ways. They do not fail the check.
-    pub two_encodings: Vec<TwoEncodings>,
+    #[serde(rename = "two_encodings")]
+    pub ids_in_two_forms: Vec<TwoEncodings>,
     /// The ids that differ only in letter case or in leading zeros. That may be intentional, so it
     /// is not a fault.
-    pub two_spellings: Vec<TwoEncodings>,
+    #[serde(rename = "two_spellings")]
+    pub ids_in_two_spellings: Vec<TwoEncodings>,
     #[serde(skip)]
     pub(super) health: Health,
     #[serde(skip)]
@@ -104,10 +108,12 @@ pub struct VerifiedTotals {
     /// allows a stale partition count.
     pub passed: Option<bool>,
     /// Which bytes were hashed: itself for the whole key, or the form of one of Kafka's own topics.
+    #[serde(rename = "hashed")]
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
-    pub hashed: HashedForm,
+    pub hashed_form: HashedForm,
     /// The right records of a dead-letter topic that keep the partition of their source.
-    pub forwarded_records: u64,
+    #[serde(rename = "forwarded_records")]
+    pub dead_letters_on_source_partition: u64,
     /// The number of records with a null key. Most partitioners leave them unassigned.
     pub null_key_records: u64,
 }
@@ -132,7 +138,8 @@ pub struct Mismatch {
     pub partition: u32,
     /// Where it should be: one partition, or one for each partition count that the topic may have
     /// had then. Empty if the client refuses such a record.
-    pub wanted: Vec<u32>,
+    #[serde(rename = "wanted")]
+    pub expected_partitions: Vec<u32>,
 }
 
 impl VerifiedTotals {
@@ -146,7 +153,7 @@ impl Mismatch {
     /// Describes the record, such as `user-3 is on 0, belongs on 5 (orders:17, 2026-11-30
     /// 02:46:06.463Z)`.
     pub(crate) fn describe(&self) -> String {
-        let expected = match self.wanted.as_slice() {
+        let expected = match self.expected_partitions.as_slice() {
             [] => "and would be refused".into(),
             _ => format!("belongs on {}", self.format_expected(" or ")),
         };
@@ -163,7 +170,8 @@ impl Mismatch {
 
     /// Joins the partitions on which the record may be.
     pub(super) fn format_expected(&self, separator: &str) -> String {
-        let wanted: Vec<String> = self.wanted.iter().map(ToString::to_string).collect();
+        let wanted: Vec<String> =
+            self.expected_partitions.iter().map(ToString::to_string).collect();
         wanted.join(separator)
     }
 }

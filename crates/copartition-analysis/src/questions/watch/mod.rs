@@ -497,7 +497,7 @@ impl TopicWatcher {
             timestamp: suspect.metadata.timestamp,
             key: ShownKey::new(suspect.key.as_deref(), &self.key_display),
             partition: suspect.partition,
-            wanted: assigned_partition(expected).into_iter().collect(),
+            expected_partitions: assigned_partition(expected).into_iter().collect(),
         }
     }
 }
