@@ -4,9 +4,8 @@
 //! a [`TopicMigration`], a copy to a new topic, with one step for each group of producers that
 //! differs from the target partitioner.
 //!
-//! A *component* (`Part`) is the set of records that one rule explains with one partition count.
-//! The *residual* is the records that no component explains. A `Fix` is the client settings that
-//! make the producers with `Fix::rule` match the target partitioner, `Fix::like`.
+//! The [glossary](crate#glossary) defines *component* and *residual*. A `Fix` is the client
+//! settings that make the producers with `Fix::rule` match the target partitioner, `Fix::like`.
 
 use copartition::{Rule, resolve};
 

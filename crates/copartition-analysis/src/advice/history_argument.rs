@@ -11,8 +11,7 @@ use crate::inference::Inference;
 /// count, which a producer kept using after the topic grew. It gets an end time, because that
 /// producer's later records are meant to fail.
 pub(crate) fn format_history_argument(counts: &[u32], inference: &Inference) -> String {
-    // The stale count, and the first time that a larger count was used. The stale component is the
-    // set of records that were placed with the stale count.
+    // The stale count, and the first time that a larger count was used.
     let stale_end = inference.stale_component().and_then(|stale| {
         Some((stale.partition_count.get(), inference.period_with_larger_count(stale)?.first))
     });

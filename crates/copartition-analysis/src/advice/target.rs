@@ -1,8 +1,8 @@
 //! Chooses the partitioner and the key form that all producers of a topic should use after a
 //! repair.
 //!
-//! A *component* is the set of records that one rule explains with one partition count. A *key
-//! form* is one way to serialize an id, such as text or a `long`.
+//! The [glossary](crate#glossary) defines *component*. A *key form* is one way to serialize an id,
+//! such as text or a `long`.
 
 use copartition::Rule;
 

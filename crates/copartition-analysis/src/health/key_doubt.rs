@@ -44,8 +44,7 @@ impl KeyBytesDoubt {
             return None;
         }
 
-        // Each component is a set of records that one rule explains. Its hashed form says how the
-        // keys must be converted for that rule to fit.
+        // A component's hashed form says how the keys must be converted for that rule to fit.
         let inferred_forms = || inference.components.iter().map(|component| component.hashed_form);
         let is_rule_unknown = matches!(inference.verdict, Verdict::None | Verdict::TooFew);
         let original_form = ORIGINAL_FORMS.into_iter().find(|&form| {

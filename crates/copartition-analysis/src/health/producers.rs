@@ -1,11 +1,10 @@
 //! Decides whether a topic's producers conflict: by two partitioners, by records that no rule
 //! explains, or by two partition counts.
 //!
-//! The inference divides the records into *components* (whose public name is [`Part`]), each
-//! explained by one rule and one partition count, and an unexplained *residual*. Having several is
-//! a fault if they write the same keys or the same groups of related keys, or if the topic is
-//! internal to Kafka or Kafka Streams. Producers whose keys never meet, such as unique ids, get a
-//! notice.
+//! The inference divides the records into [components](crate#glossary) and an unexplained
+//! *residual*. Having several is a fault if they write the same keys or the same groups of related
+//! keys, or if the topic is internal to Kafka or Kafka Streams. Producers whose keys never meet,
+//! such as unique ids, get a notice.
 //!
 //! This runs after the checks of the keys alone, and reads their results from [`Health`]: the
 //! findings so far, `repeated_key_count`, `ineffective_tombstones`, `key_forms`,

@@ -4,9 +4,7 @@
 //! like the topic's are *equivalent*, and form one candidate, because more records would not tell
 //! them apart. If several candidates remain, more keys would decide between them.
 //!
-//! A *component* is the set of records that one rule explains with one partition count. A
-//! *hypothesis* is a rule, the bytes of the key that it hashes, and a partition count. An
-//! *observation* is one distinct key on one partition.
+//! The [glossary](crate#glossary) defines *component*, *hypothesis* and *observation*.
 
 use copartition::{PartitionCount, Rule};
 

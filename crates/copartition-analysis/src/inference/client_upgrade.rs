@@ -3,7 +3,7 @@
 //! Some clients changed their default partitioner between versions. A topic with both of those
 //! rules may then have a single application whose instances run different versions.
 //!
-//! A *component* (`Part`) is the set of records that one rule explains with one partition count.
+//! The [glossary](crate#glossary) defines *component*.
 
 use std::sync::LazyLock;
 

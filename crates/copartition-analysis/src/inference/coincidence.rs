@@ -5,9 +5,7 @@
 //! on the same few digits, so they agree far more often than chance. Such a correlated rule leaves
 //! many records unexplained, and other simple hashes do about as well.
 //!
-//! A *component* is the set of records that one rule explains with one partition count. Here, each
-//! is represented by its `Hypothesis`: the rule, the hashed bytes and the count. An *observation*
-//! is one distinct key on one partition.
+//! Here, each [component](crate#glossary) is represented by its `Hypothesis`.
 
 use copartition::PartitionCount;
 

@@ -1,8 +1,6 @@
-//! One component of an inference: the records that one hypothesis explains, and the candidate
-//! rules.
+//! One [component](crate#glossary) of an inference, with its candidate rules.
 //!
-//! A *hypothesis* is a rule, the bytes of the key that it hashes, and a partition count. For
-//! example, a topic that Java wrote with 6 partitions and later with 12 has two components.
+//! For example, a topic that Java wrote with 6 partitions and later with 12 has two components.
 //!
 //! In the public API and in JSON, a component is called a *part* (`Part`). The doc comments of the
 //! serialized types use that word, because the JSON reference is generated from them. A *key part*,

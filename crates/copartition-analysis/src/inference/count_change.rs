@@ -1,8 +1,8 @@
 //! Finds when a topic's partition count changed, as a pair of offsets on each partition.
 //!
-//! A *component* is the set of records that one rule explains with one partition count. A change
-//! shows as two components with the same rule and different counts. Only records that fit exactly
-//! one of the two counts can locate it. `growth` later discards doubtful changes.
+//! A change shows as two [components](crate#glossary) with the same rule and different counts. Only
+//! records that fit exactly one of the two counts can locate it. `growth` later discards doubtful
+//! changes.
 
 use std::collections::BTreeMap;
 

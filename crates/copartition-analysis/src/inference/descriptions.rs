@@ -3,8 +3,8 @@
 //! Users know their client, not its hash. So a rule is named after its most common client, as in
 //! `java (murmur2)`.
 //!
-//! A *component* (`Part`) is the set of records that one rule explains with one partition count.
-//! `ByHand` is the public name of a custom formula, such as `id % 6`.
+//! The [glossary](crate#glossary) defines *component*. `ByHand` is the public name of a custom
+//! formula, such as `id % 6`.
 
 use copartition::{Partitioner, Rule, Usage};
 

@@ -7,7 +7,7 @@
 //!
 //! All three give the same partitions, so only timestamps and offsets can tell them apart.
 //!
-//! A *component* (`Part`) is the set of records that one rule explains with one partition count.
+//! The [glossary](crate#glossary) defines *component*.
 
 use super::component::Part;
 use super::result::Inference;

@@ -2,9 +2,7 @@
 //!
 //! `search_space` lists the hypotheses that are tested, and `significance` computes their p-values.
 //!
-//! An *observation* is one distinct key on one partition. A hypothesis *explains* it by giving the
-//! key that partition. In a *mixture*, several hypotheses each explain a set of the records, which
-//! is called a *component*.
+//! The [glossary](crate#glossary) defines *observation*, *mixture* and *component*.
 
 use std::collections::HashSet;
 

@@ -1,10 +1,8 @@
 //! Finds the range of offsets and timestamps that a component's records cover on each partition, so
 //! that a user can look those records up.
 //!
-//! A *component* is the set of records that one rule explains with one partition count. A topic
-//! that Java and librdkafka both write has two. In the public API and in JSON, a component is
-//! called a *part* (`Part`). The doc comments of `LogSpan` use that word, because the JSON
-//! reference is generated from them.
+//! In the public API and in JSON, a [component](crate#glossary) is called a *part* (`Part`). The
+//! doc comments of `LogSpan` use that word, because the JSON reference is generated from them.
 
 use std::collections::BTreeMap;
 

@@ -7,11 +7,9 @@
 //!
 //! `mixture_weights` then estimates each component's share of the records.
 //!
-//! An *observation* is one distinct key on one partition. A *hypothesis* is a rule, the bytes of
-//! the key that it hashes, and a partition count. A *component* is the observations that one
-//! hypothesis explains, and the *residual* is those that no component explains. A rule is *common*
-//! if it is a current client's default and its hash is not weak (see `Hypothesis::is_common`), and
-//! otherwise *rare*.
+//! The [glossary](crate#glossary) defines *observation*, *hypothesis*, *component* and *residual*.
+//! A rule is *common* if it is a current client's default and its hash is not weak (see
+//! `Hypothesis::is_common`), and otherwise *rare*.
 
 use copartition::PartitionCount;
 

@@ -5,9 +5,7 @@
 //! independent trial, so a topic with a few tenants gives little evidence for the hash. But large
 //! groups that each stay on one partition are strong evidence for the key part itself.
 //!
-//! A *mixture* is a topic with several *components*: sets of records that one rule explains with
-//! one partition count. The *residual* is the records that no component explains. An *observation*
-//! is one distinct key on one partition.
+//! The [glossary](crate#glossary) defines *mixture*, *component*, *residual* and *observation*.
 
 use std::cmp::Reverse;
 

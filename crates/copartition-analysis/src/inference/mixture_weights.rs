@@ -5,9 +5,7 @@
 //! high. EM divides them in proportion to the components' sizes. If 600 records fit only Java, 200
 //! fit only librdkafka and 100 fit both, the estimates are 675 and 225.
 //!
-//! A *component* is the set of records that one rule explains with one partition count. The
-//! *residual* is the records that no component explains. An *observation* is one distinct key on
-//! one partition. A *label* is the value by which the user groups records, such as a header.
+//! The [glossary](crate#glossary) defines *component*, *residual*, *observation* and *label*.
 
 use std::collections::BTreeMap;
 

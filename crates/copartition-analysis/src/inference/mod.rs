@@ -9,9 +9,7 @@
 //! - With n partitions, a wrong hypothesis still explains one observation in n. So each fit has a
 //!   **p-value**: the probability that one of the tested hypotheses fits so well by coincidence.
 //!   `significance` computes p-values, and `p_value_limits` says which are small enough.
-//! - A **component** ([`Part`]) is the set of records that one hypothesis explains. A healthy topic
-//!   has one component. A second partitioner or an earlier partition count adds another, which
-//!   makes the topic a **mixture**. The **residual** is the records that no component explains.
+//! - The [glossary](crate#glossary) defines **component**, **mixture** and **residual**.
 //!
 //! The public API and JSON call a component a *part*. A *key part*, such as the tenant in
 //! `tenant:order`, is unrelated.

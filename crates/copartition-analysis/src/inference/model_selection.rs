@@ -9,9 +9,8 @@
 //!
 //! Each step writes its verdict, p-value and components into the [`Inference`].
 //!
-//! An *observation* is one distinct key on one partition. A *hypothesis* is a rule, the bytes of
-//! the key that it hashes, and a partition count. A *component* (`Part`) is the set of records that
-//! one hypothesis explains. `ByHand` is the public name of a custom formula.
+//! The [glossary](crate#glossary) defines *observation*, *hypothesis* and *component*. `ByHand` is
+//! the public name of a custom formula.
 
 use std::cmp::Reverse;
 

@@ -3,9 +3,8 @@
 //! They may still have a pattern that points to their producer. They may all be on one partition,
 //! be heartbeats, or fit a rule although they are too few to be a component.
 //!
-//! A *component* (`Part`) is the set of records that one rule explains with one partition count. An
-//! *observation* is one distinct key on one partition. A *heartbeat* is a key that a producer sends
-//! to every partition on purpose.
+//! The [glossary](crate#glossary) defines *component* and *observation*. A *heartbeat* is a key
+//! that a producer sends to every partition on purpose.
 
 use std::collections::HashSet;
 

@@ -2,8 +2,7 @@
 //!
 //! The queries about time are in `timeline`, and those about partition counts are in `growth`.
 //!
-//! A *component* (`Part`) is the set of records that one rule explains with one partition count. A
-//! topic with several components, or with unexplained records beside one, is a *mixture*.
+//! The [glossary](crate#glossary) defines *component* and *mixture*.
 
 use std::collections::BTreeMap;
 

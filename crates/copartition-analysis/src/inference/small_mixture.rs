@@ -5,9 +5,7 @@
 //! which together must explain every observation. The evidence is stronger still if one explains
 //! the old records and the other the new records.
 //!
-//! A *hypothesis* is a rule, the bytes of the key that it hashes, and a partition count. An
-//! *observation* is one distinct key on one partition. A *component* is the observations that one
-//! hypothesis explains.
+//! The [glossary](crate#glossary) defines *hypothesis*, *observation* and *component*.
 
 use copartition::PartitionCount;
 

@@ -3,9 +3,7 @@
 //! A component is dated only by the observations that no other component explains. A single record
 //! that matches by chance would otherwise make a stopped producer look active.
 //!
-//! A *component* (`Part`) is the set of records that one rule explains with one partition count.
-//! The *residual* is the records that no component explains. An *observation* is one distinct key
-//! on one partition.
+//! The [glossary](crate#glossary) defines *component*, *residual* and *observation*.
 
 use super::component::Part;
 use super::observation::{Observation, combined_activity, count_records};

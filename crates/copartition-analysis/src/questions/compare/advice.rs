@@ -6,8 +6,7 @@
 //! cutover" in the messages is the moment when producers move to that new topic.
 //!
 //! A *remedy* is a set of client settings that switch one topic's producers to the other topic's
-//! rule. A *component* is a group of a topic's records that one rule explains with one partition
-//! count.
+//! rule. The [glossary](crate#glossary) defines *component*.
 
 use copartition::{Partitioner, Rule};
 

@@ -4,8 +4,7 @@
 //! inner keys, because those are the keys that the other topic has. The exception is a pair of
 //! topics that both hash their whole windowed keys, which are compared as they are.
 //!
-//! A *component* (`Part`) is a group of records that one rule explains with one partition count. A
-//! topic with several components, or with unexplained records too, is a *mixture*.
+//! The [glossary](crate#glossary) defines *component* and *mixture*.
 
 use copartition::Rule;
 

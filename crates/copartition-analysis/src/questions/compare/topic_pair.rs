@@ -4,8 +4,8 @@
 //! are not co-partitioned. The `advice` module reads the finished [`TopicPair`] to suggest a
 //! repair.
 //!
-//! A *shared key* is a non-empty key that both topics have. A *component* is a group of a topic's
-//! records that one rule explains with one partition count.
+//! A *shared key* is a non-empty key that both topics have. The [glossary](crate#glossary) defines
+//! *component*.
 
 use copartition::Rule;
 

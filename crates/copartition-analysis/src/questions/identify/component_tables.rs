@@ -1,7 +1,6 @@
-//! The tables and lists of the `identify` report that need only the inference.
-//! They describe the *components* (`Part`): the groups of records that one rule explains each. The
-//! *residual* is the records that no component explains. `report` decides which tables appear, and
-//! in which order.
+//! The tables and lists of the `identify` report that need only the inference. They describe the
+//! [components](crate#glossary) and the residual. `report` decides which tables appear, and in
+//! which order.
 //!
 //! A component's *candidates* are the rules that fit it. A rule's `Usage` says whether it is a
 //! current client's default or setting, is retired, or is a hand-written reimplementation (`Port`).

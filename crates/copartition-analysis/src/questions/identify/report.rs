@@ -1,11 +1,10 @@
 //! Presents the result of `identify` as a report, as JSON lines and as CSV.
 //! The report has a headline, what the verdict means, the advice, follow-up commands and details.
 //!
-//! A *component* (`Part`) is a group of records that one rule explains, and its *candidates* are
-//! the rules that fit it. The *residual* is the records that no component explains. A *stale*
-//! component comes from a producer that still uses an old partition count. A rule's `Usage` is
-//! ordered `Default`, `Setting`, `Retired`, `Port`, and only the first two belong to current
-//! clients.
+//! The [glossary](crate#glossary) defines *component* and *residual*. A component's *candidates*
+//! are the rules that fit it. A *stale* component comes from a producer that still uses an old
+//! partition count. A rule's `Usage` is ordered `Default`, `Setting`, `Retired`, `Port`, and only
+//! the first two belong to current clients.
 
 use copartition::{Partitioner, Rule, Usage};
 

@@ -4,10 +4,9 @@
 //! partitioner wrote their misplaced records. Functions whose names end in `_suffix` return text
 //! that is appended to a sentence, or an empty string if they have nothing to add.
 //!
-//! A *component* (`Part`) is a group of records that one rule explains with one partition count.
-//! The *residual*, which the sentences call "the rest", is the records that no component explains.
-//! The *p-value* is the probability that a rule fits so well by coincidence. `ByHand` is a custom
-//! formula that no known client has.
+//! The [glossary](crate#glossary) defines *component*. The *residual*, which the sentences call
+//! "the rest", is the records that no component explains. The *p-value* is the probability that a
+//! rule fits so well by coincidence. `ByHand` is a custom formula that no known client has.
 
 use copartition::{PartitionCount, RULES, Usage};
 

@@ -312,9 +312,8 @@ impl MoveCounter {
 
     /// Takes the current partitioner and the hashed bytes from an inference.
     fn apply_inference(&mut self, inference: &Inference, keeps_partitioner: bool) {
-        // `OtherBytes` means that a rule fits if it hashes something other than the whole key. A
-        // component is the set of records that one rule explains. Kafka's internal topics hash
-        // only an inner key, such as the key without its window.
+        // `OtherBytes` means that a rule fits if it hashes something other than the whole key.
+        // Kafka's internal topics hash only an inner key, such as the key without its window.
         if inference.verdict == Verdict::OtherBytes
             && let Some(main_component) = inference.components.first()
             && main_component.hashed_form.is_internal()
@@ -502,8 +501,7 @@ impl MoveCounter {
 /// tool that inference recognized comes last. The list is empty if the records identify none.
 fn find_writing_partitioners(inference: &Inference, hashed_form: HashedForm) -> Vec<Resolved> {
     // These verdicts mean that one or several rules fit, that a rule fits with another partition
-    // count or other hashed bytes, or that different rules explain different records. Each
-    // component is the set of records that one rule explains.
+    // count or other hashed bytes, or that different rules explain different records.
     let has_identified_rule = matches!(
         inference.verdict,
         Verdict::One

@@ -1,8 +1,7 @@
 //! Turns the diagnosis of a scanned topic into one sentence of evidence, and a list of which
 //! producers wrote when.
 //!
-//! A *component* is a group of records that one rule explains, and the *residual* is the records
-//! that no component explains.
+//! The [glossary](crate#glossary) defines *component* and *residual*.
 
 use super::TopicWriter;
 use crate::health::ScanFinding;

@@ -3,8 +3,8 @@
 //! Two analyses feed it. The *diagnosis* covers all records. The *misplaced inference*
 //! covers only the wrong records, and finds the partitioner that wrote them.
 //!
-//! A *component* (`Part`) is a group of records that one rule explains with one partition count. It
-//! is *stale* if its producer kept an old count long after others used a larger one.
+//! A [component](crate#glossary) is *stale* if its producer kept an old count long after others
+//! used a larger one.
 
 use super::{Verified, VerifyAnalysis, VerifyQuery};
 use crate::advice::{Advice, Diagnosis, format_history_argument};

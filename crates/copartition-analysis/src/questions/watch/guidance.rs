@@ -3,8 +3,7 @@
 //! The advice depends on the whole topic, not only on the misplaced records, so it is based on a
 //! diagnosis of the sample of all records that were read.
 //!
-//! A *component* (`Part`) is a group of records that one rule explains with one partition count.
-//! The *residual* is the records that no component explains.
+//! The [glossary](crate#glossary) defines *component* and *residual*.
 
 use copartition::Rule;
 

@@ -20,7 +20,7 @@ impl MisplacingProducer {
         Self { rule, hashed_form: HashedForm::WholeKey, partition_count }
     }
 
-    /// Creates the producer of a component, which is a group of records that one rule explains.
+    /// Creates the producer of a [component](crate#glossary).
     /// Returns `None` if the component has no rule.
     pub(super) fn from_component(component: &Part) -> Option<Self> {
         Some(Self {

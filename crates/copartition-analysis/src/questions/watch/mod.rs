@@ -456,7 +456,6 @@ impl TopicWatcher {
         }
 
         let mut findings = Vec::new();
-        // Each component is a group of records that one rule explains.
         for component in &inference.components {
             let Some(producer) = MisplacingProducer::from_component(component) else { continue };
             let Some(first) = suspects.iter().find(|suspect| suspect.is_explained_by(&producer))

@@ -18,8 +18,8 @@ use crate::report::{
 use crate::status::Status;
 
 impl WatchFinding {
-    /// Reports a newly recognized producer of misplaced records. `component` is the group of
-    /// records in `inference` that its rule explains, and `first` is an example of them.
+    /// Reports a newly recognized producer of misplaced records. `component` is its component in
+    /// `inference`, and `first` is one of its records.
     pub(super) fn recognized_producer(
         component: &Part,
         expected: Resolved,
