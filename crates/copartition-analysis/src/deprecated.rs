@@ -26,15 +26,9 @@ impl HasDeprecatedForm for Policy {
     }
 }
 
-impl HasDeprecatedForm for String {
+impl HasDeprecatedForm for Option<Policy> {
     fn as_deprecated(&self) -> impl Serialize {
-        policy(self)
-    }
-}
-
-impl HasDeprecatedForm for Option<String> {
-    fn as_deprecated(&self) -> impl Serialize {
-        self.as_deref().map(policy)
+        self.as_ref().map(Policy::as_deprecated)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Functions for `#[serde(serialize_with)]` that serialize types of the core crate, which do not
 //! implement `Serialize`.
 
-use copartition::{HashedInput, PartitionCount, Partitioner, Rule};
+use copartition::{HashedInput, Known, PartitionCount, Partitioner, Rule, Usage};
 use serde::{Serialize, Serializer};
 
 /// Serializes a rule as its name, such as `"murmur2"`.
@@ -50,4 +50,22 @@ pub(crate) fn optional_hashed_input<S: Serializer>(
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
     input.map(HashedInput::name).serialize(serializer)
+}
+
+/// Serializes a usage as its name, such as `"default"`.
+pub(crate) fn usage<S: Serializer>(usage: &Usage, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(usage.name())
+}
+
+/// Serializes a usage as its name, and `None` as null.
+pub(crate) fn optional_usage<S: Serializer>(
+    usage: &Option<Usage>,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    usage.map(Usage::name).serialize(serializer)
+}
+
+/// Serializes the evidence for a client's behavior as its name, such as `"run"`.
+pub(crate) fn known<S: Serializer>(known: &Known, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(known.name())
 }

@@ -10,6 +10,8 @@ use copartition::{CLIENTS, Client, Partitioner, RULES, Rule, Usage};
 use hashbrown::HashMap;
 use serde::{Serialize, Serializer};
 
+use crate::answer::as_json;
+
 /// A rule, and the clients that use it.
 #[derive(Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -18,7 +20,9 @@ pub(crate) struct RuleAndClients {
     rule: &'static str,
     /// The most common way in which the rule is used: default, setting, retired or port; null if no
     /// client is known.
-    usage: Option<&'static str>,
+    #[serde(serialize_with = "as_json::optional_usage")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
+    usage: Option<Usage>,
     /// The clients that use it, the most common first.
     clients: Vec<RuleClient>,
 }
@@ -34,7 +38,9 @@ struct RuleClient {
     /// The client versions for which this is true, in words.
     versions: String,
     /// How the client uses it: default, setting, retired or port.
-    usage: &'static str,
+    #[serde(serialize_with = "as_json::usage")]
+    #[cfg_attr(feature = "schema", schemars(with = "String"))]
+    usage: Usage,
     /// The name of the partitioner that the client then has.
     partitioner: &'static str,
 }
@@ -48,11 +54,11 @@ pub(crate) fn serialize_rule_with_clients<S: Serializer>(
         client: client.name,
         setting: client.setting_name(),
         versions: client.versions(),
-        usage: client.usage.name(),
+        usage: client.usage,
         partitioner: client.partitioner,
     };
     let clients = clients_using(rule).into_iter().map(to_rule_client).collect();
-    let usage = rule_usage(rule).map(|usage| usage.name());
+    let usage = rule_usage(rule);
     RuleAndClients { rule: rule.name(), usage, clients }.serialize(serializer)
 }
 

@@ -4,13 +4,13 @@
 //! In the public names, `written` is a setting as users write it, `keyed` is the rule for non-empty
 //! keys, and `known` says how the behavior was verified.
 
-use copartition::{CLIENTS, Client, Known, PARTITIONERS, Partitioner, Usage};
+use copartition::{CLIENTS, Client, HashedInput, Known, PARTITIONERS, Partitioner, Usage};
 use serde::Serialize;
 
 use super::policy::describe_policy;
-use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
+use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION, as_json};
 use crate::deprecated;
-use crate::key::{describe_hashed_input, input_description};
+use crate::key::{Policy, describe_hashed_input, input_description};
 use crate::report::{Report, ReportBlock, Severity};
 
 /// Every client with its settings, and every partitioner with its names.
@@ -46,22 +46,28 @@ pub struct ClientSetting {
     /// The partitioner's name.
     pub partitioner: &'static str,
     /// How a non-empty key is placed, such as murmur2.
-    pub keyed: String,
+    pub keyed: Policy,
     /// How an empty key is placed, such as hashed.
-    pub empty_key: String,
+    pub empty_key: Policy,
     /// How a null key is placed; with sticky, the client chooses the partition.
     #[serde(flatten, serialize_with = "deprecated::null_key")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
-    pub null_key: String,
+    pub null_key: Policy,
     /// What is hashed: key, or another input such as database.
-    pub hashed_input: &'static str,
+    #[serde(serialize_with = "as_json::hashed_input")]
+    #[cfg_attr(feature = "schema", schemars(with = "String"))]
+    pub hashed_input: HashedInput,
     /// The client's setting that chooses another input; null if the key is hashed.
     pub input_setting: Option<&'static str>,
     /// How the setting is used today: default, setting, retired or port.
-    pub usage: &'static str,
+    #[serde(serialize_with = "as_json::usage")]
+    #[cfg_attr(feature = "schema", schemars(with = "String"))]
+    pub usage: Usage,
     /// How the behavior was verified: run if the unmodified client was run, read if its source was
     /// read.
-    pub known: &'static str,
+    #[serde(serialize_with = "as_json::known")]
+    #[cfg_attr(feature = "schema", schemars(with = "String"))]
+    pub known: Known,
     /// The versions that were run; null where none was.
     pub version: Option<&'static str>,
     /// The source that was read; null if the client was run.
@@ -85,15 +91,17 @@ pub struct PartitionerNames {
     /// The name that always means this partitioner.
     pub partitioner: &'static str,
     /// How a non-empty key is placed, such as murmur2.
-    pub keyed: String,
+    pub keyed: Policy,
     /// How an empty key is placed, such as hashed.
-    pub empty_key: String,
+    pub empty_key: Policy,
     /// How a null key is placed; with sticky, the client chooses the partition.
     #[serde(flatten, serialize_with = "deprecated::null_key")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
-    pub null_key: String,
+    pub null_key: Policy,
     /// What is hashed: key, or another input such as database.
-    pub hashed_input: &'static str,
+    #[serde(serialize_with = "as_json::hashed_input")]
+    #[cfg_attr(feature = "schema", schemars(with = "String"))]
+    pub hashed_input: HashedInput,
     /// The client's setting that chooses another input; null if the key is hashed.
     pub input_setting: Option<&'static str>,
     /// Its other names, such as settings and class names.
@@ -107,7 +115,7 @@ pub struct PartitionerNames {
 /// ```
 /// let catalogue = copartition_analysis::list_clients();
 /// let java = &catalogue.clients[0];
-/// assert_eq!((java.client, java.keyed.as_str(), java.default), ("java", "murmur2", true));
+/// assert_eq!((java.client, &*java.keyed.to_string(), java.default), ("java", "murmur2", true));
 /// assert_eq!(catalogue.partitioners[0].aliases[0], "BuiltInPartitioner");
 /// ```
 pub fn list_clients() -> Clients {
@@ -129,13 +137,13 @@ impl ClientSetting {
             written: client.written,
             default: client.default,
             partitioner: partitioner.name(),
-            keyed: partitioner.keyed().to_string(),
-            empty_key: partitioner.empty_key().to_string(),
-            null_key: partitioner.null_key().to_string(),
-            hashed_input: partitioner.hashed_input().name(),
+            keyed: Policy::Keyed(partitioner.keyed()),
+            empty_key: Policy::Empty(partitioner.empty_key()),
+            null_key: Policy::Null(partitioner.null_key()),
+            hashed_input: partitioner.hashed_input(),
             input_setting: partitioner.input_setting(),
-            usage: client.usage.name(),
-            known: client.known.name(),
+            usage: client.usage,
+            known: client.known,
             version: client.known.version(),
             source: client.known.source(),
             why_not_run: client.known.why_not_run(),
@@ -156,7 +164,7 @@ impl ClientSetting {
     /// then the setting with its rule.
     fn to_fact(&self) -> (String, String) {
         let star = if self.default { "*" } else { " " };
-        let mut behavior = describe_policy(&self.keyed);
+        let mut behavior = describe_policy(self.keyed);
         // Some tools hash another input than the key, as Maxwell does with the database name.
         if let Some(partitioner) = self.row.partitioner()
             && partitioner.input_setting().is_some()
@@ -175,7 +183,7 @@ impl ClientSetting {
             Known::Read { source, .. } => format!("read: {source}"),
         };
         let checked = self.row.checked_versions().map(|versions| format!("checked: {versions}; "));
-        format!("{} ({}): {}{evidence}", self.row, self.usage, checked.unwrap_or_default())
+        format!("{} ({}): {}{evidence}", self.row, self.usage.name(), checked.unwrap_or_default())
     }
 }
 
@@ -201,10 +209,10 @@ impl PartitionerNames {
         let clients = CLIENTS.iter().filter(|client| client.partitioner == partitioner.name());
         Self {
             partitioner: partitioner.name(),
-            keyed: partitioner.keyed().to_string(),
-            empty_key: partitioner.empty_key().to_string(),
-            null_key: partitioner.null_key().to_string(),
-            hashed_input: partitioner.hashed_input().name(),
+            keyed: Policy::Keyed(partitioner.keyed()),
+            empty_key: Policy::Empty(partitioner.empty_key()),
+            null_key: Policy::Null(partitioner.null_key()),
+            hashed_input: partitioner.hashed_input(),
             input_setting: partitioner.input_setting(),
             aliases: partitioner.aliases(),
             clients: clients.map(ToString::to_string).collect(),
@@ -219,9 +227,9 @@ impl PartitionerNames {
         {
             facts.push(("hashes", describe_hashed_input(partitioner)));
         }
-        facts.push(("keys", describe_policy(&self.keyed)));
-        facts.push(("empty key", describe_policy(&self.empty_key)));
-        facts.push(("null key", describe_policy(&self.null_key)));
+        facts.push(("keys", describe_policy(self.keyed)));
+        facts.push(("empty key", describe_policy(self.empty_key)));
+        facts.push(("null key", describe_policy(self.null_key)));
         facts.extend(self.aliases.iter().map(|alias| ("alias", (*alias).into())));
         facts.extend(self.clients.iter().map(|client| ("client", client.clone())));
 
@@ -297,11 +305,11 @@ impl AnalysisResult for Clients {
                 row.written.into(),
                 row.default.to_string(),
                 row.partitioner.into(),
-                row.keyed.clone(),
-                row.empty_key.clone(),
-                row.null_key.clone(),
-                row.usage.into(),
-                row.known.into(),
+                row.keyed.to_string(),
+                row.empty_key.to_string(),
+                row.null_key.to_string(),
+                row.usage.name().into(),
+                row.known.name().into(),
                 CsvTable::optional_cell(row.version),
                 CsvTable::optional_cell(row.source),
                 CsvTable::optional_cell(row.why_not_run),
@@ -312,10 +320,9 @@ impl AnalysisResult for Clients {
         let versions = self.clients.iter().map(|row| {
             [row.oldest_checked, row.newest_checked, row.numbering].map(CsvTable::optional_cell)
         });
-        let inputs = self
-            .clients
-            .iter()
-            .map(|row| [row.hashed_input.into(), CsvTable::optional_cell(row.input_setting)]);
+        let inputs = self.clients.iter().map(|row| {
+            [row.hashed_input.name().into(), CsvTable::optional_cell(row.input_setting)]
+        });
         deprecated::with_deprecated_columns(CsvTable::new(header, rows))
             .with_columns(["oldest_checked", "newest_checked", "numbering"], versions)
             .with_columns(["hashed_input", "input_setting"], inputs)

@@ -1,20 +1,18 @@
-//! Helpers for policy names. A *policy* is what a partitioner does with one class of keys
-//! (non-empty, empty or null), under the name that it has in JSON, such as `hashed` or
-//! `round_robin`.
+//! Words a [`Policy`] for reports.
 
-use copartition::Assigner;
+use copartition::{Assigner, EmptyKey, Keyed, NullKey};
 
-/// Returns a policy's name as reports print it, such as `round robin` for `round_robin`.
-pub(crate) fn describe_policy(policy: &str) -> String {
+use crate::key::Policy;
+
+/// Returns a policy as reports print it, such as `round robin` for `round_robin`.
+pub(crate) fn describe_policy(policy: Policy) -> String {
     match policy {
-        "caller" => "chosen by the caller".into(),
-        "hashed_as_empty" => "hashed like an empty key".into(),
-        _ => policy.replace("built_in", "built-in").replace('_', " ").replace(':', ", "),
+        Policy::Keyed(Keyed::Caller)
+        | Policy::Empty(EmptyKey::Unassigned(Assigner::Caller))
+        | Policy::Null(NullKey::Unassigned(Assigner::Caller)) => "chosen by the caller".into(),
+        Policy::Null(NullKey::HashedAsEmpty) => "hashed like an empty key".into(),
+        _ => {
+            policy.to_string().replace("built_in", "built-in").replace('_', " ").replace(':', ", ")
+        }
     }
-}
-
-/// Returns whether a policy leaves the choice of the partition to the client at send time, as
-/// `sticky` does. The partition of such a record cannot be predicted.
-pub(crate) fn is_unassigned_policy(policy: &str) -> bool {
-    Assigner::ALL.iter().any(|assigner| assigner.name() == policy)
 }

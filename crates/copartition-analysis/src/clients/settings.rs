@@ -12,12 +12,12 @@ use copartition::{
 use serde::Serialize;
 
 use super::other_topics_fact;
-use super::policy::{describe_policy, is_unassigned_policy};
+use super::policy::describe_policy;
 use super::recipe::Recipe;
 use super::snippet::{add_declarations, add_snippets};
 use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 use crate::deprecated;
-use crate::key::hashed_input_note;
+use crate::key::{Policy, hashed_input_note};
 use crate::report::{Report, ReportBlock, Severity};
 use crate::status::Status;
 
@@ -89,17 +89,24 @@ pub struct Settings {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PolicyDifference {
     /// The policy of the partitioner to match.
-    pub like: String,
+    pub like: Policy,
     /// The client's policy with the setting; null if there is no such setting.
-    pub set: Option<String>,
+    pub set: Option<Policy>,
     /// Whether the two differ; null if there is no such setting.
     pub differs: Option<bool>,
 }
 
 impl deprecated::HasDeprecatedForm for PolicyDifference {
     fn as_deprecated(&self) -> impl Serialize {
-        let set = self.set.as_deref().map(deprecated::policy);
-        Self { like: deprecated::policy(&self.like), set, differs: self.differs }
+        #[derive(Serialize)]
+        struct Deprecated<P> {
+            like: P,
+            set: Option<P>,
+            differs: Option<bool>,
+        }
+
+        let set = self.set.as_ref().map(Policy::as_deprecated);
+        Deprecated { like: self.like.as_deprecated(), set, differs: self.differs }
     }
 }
 
@@ -148,8 +155,14 @@ pub fn find_matching_settings(client: &str, like: &str) -> Result<Settings, Erro
         partitioner: configured.map(Partitioner::name),
         hook: hook(client),
         drop_in: drop_in(client, like),
-        empty_key: PolicyDifference::new(like.empty_key(), configured.map(Partitioner::empty_key)),
-        null_key: PolicyDifference::new(like.null_key(), configured.map(Partitioner::null_key)),
+        empty_key: PolicyDifference::new(
+            Policy::Empty(like.empty_key()),
+            configured.map(Partitioner::empty_key).map(Policy::Empty),
+        ),
+        null_key: PolicyDifference::new(
+            Policy::Null(like.null_key()),
+            configured.map(Partitioner::null_key).map(Policy::Null),
+        ),
         client_row: row,
         current_setting: current.and_then(Client::setting_name),
         is_set_already: current
@@ -190,26 +203,21 @@ pub(crate) fn partition_key_condition(one: &str, other: &str) -> Option<(&'stati
 }
 
 impl PolicyDifference {
-    fn new<P: PartialEq + ToString>(like: P, set: Option<P>) -> Self {
-        Self {
-            differs: set.as_ref().map(|set| *set != like),
-            like: like.to_string(),
-            set: set.map(|set| set.to_string()),
-        }
+    fn new(like: Policy, set: Option<Policy>) -> Self {
+        Self { like, set, differs: set.map(|set| set != like) }
     }
 
     /// Returns whether a consumer can see a difference between the two policies. If both choose a
     /// partition at send time, such as sticky and random, neither is predictable, so it cannot.
     fn is_observable(&self) -> bool {
-        let is_assigned = |policy: &str| !is_unassigned_policy(policy);
-        self.differs == Some(true)
-            && (is_assigned(&self.like) || self.set.as_deref().is_some_and(is_assigned))
+        let is_assigned = |policy: Policy| policy.assigner().is_none();
+        self.differs == Some(true) && (is_assigned(self.like) || self.set.is_some_and(is_assigned))
     }
 
     /// Describes both policies, or their common behavior if they are the same.
     fn describe(&self, settings: &Settings) -> String {
-        let like = describe_policy(&self.like);
-        match self.set.as_deref().map(describe_policy) {
+        let like = describe_policy(self.like);
+        match self.set.map(describe_policy) {
             Some(set) if set != like => {
                 format!("{set} with this setting, {like} with {}", settings.like)
             }
@@ -434,8 +442,8 @@ impl AnalysisResult for Settings {
         ];
         for PolicyDifference { like, set, differs } in [&self.empty_key, &self.null_key] {
             row.extend([
-                like.clone(),
-                CsvTable::optional_cell(set.as_deref()),
+                like.to_string(),
+                CsvTable::optional_cell(*set),
                 CsvTable::optional_cell(*differs),
             ]);
         }

@@ -42,6 +42,7 @@ pub use self::result::{
 use self::scopes::{Entries, Scopes};
 use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
+use crate::key::Policy;
 use crate::limits::MAX_SETTINGS;
 
 /// The text of [`CheckedConfig::confirm`].
@@ -133,9 +134,9 @@ impl CheckConfigOptions {
             like_version_note: target.version_note.map(|note| note.to_string()),
             resolved_to: merged.decision.row.map(ToString::to_string),
             partitioner: selected.map(Partitioner::name),
-            keyed: selected.map(|partitioner| partitioner.keyed().to_string()),
-            empty_key: selected.map(|partitioner| partitioner.empty_key().to_string()),
-            null_key: selected.map(|partitioner| partitioner.null_key().to_string()),
+            keyed: selected.map(|partitioner| Policy::Keyed(partitioner.keyed())),
+            empty_key: selected.map(|partitioner| Policy::Empty(partitioner.empty_key())),
+            null_key: selected.map(|partitioner| Policy::Null(partitioner.null_key())),
             settings: merged.findings,
             not_known: merged.unrelated_names,
             notes: merged.notes,

@@ -17,6 +17,7 @@ use crate::clients::{
     add_declarations, add_snippets, describe_policy, format_for_pasting, format_since_version,
     other_topics_fact, partition_key_condition,
 };
+use crate::key::Policy;
 use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, shell_quote};
 use crate::status::Status;
 
@@ -325,19 +326,19 @@ impl CheckedConfig {
         let Some(likeness) = &self.like else { return Vec::new() };
         let Some(target) = Partitioner::find(likeness.partitioner) else { return Vec::new() };
 
-        let compare = |label, is_equal: bool, policy: &Option<String>, target_policy: String| {
-            let mut text = describe_policy(policy.as_deref().unwrap_or_default());
+        let compare = |label, is_equal: bool, policy: Option<Policy>, target_policy: Policy| {
+            let mut text = policy.map(describe_policy).unwrap_or_default();
             if !is_equal {
-                let target_text = describe_policy(&target_policy);
+                let target_text = describe_policy(target_policy);
                 text = format!("{text}; with {}: {target_text}", likeness.partitioner);
             }
             PolicyComparison { label, is_equal, text }
         };
         let &ClientLikeness { same_keys, same_empty_key, same_null_key, .. } = likeness;
         vec![
-            compare("keys", same_keys, &self.keyed, target.keyed().to_string()),
-            compare("empty key", same_empty_key, &self.empty_key, target.empty_key().to_string()),
-            compare("null key", same_null_key, &self.null_key, target.null_key().to_string()),
+            compare("keys", same_keys, self.keyed, Policy::Keyed(target.keyed())),
+            compare("empty key", same_empty_key, self.empty_key, Policy::Empty(target.empty_key())),
+            compare("null key", same_null_key, self.null_key, Policy::Null(target.null_key())),
         ]
     }
 }

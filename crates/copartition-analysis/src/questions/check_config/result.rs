@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use crate::deprecated;
+use crate::key::Policy;
 
 /// The partitioner that a client's configuration selects, and the effect of each setting.
 #[derive(Clone, Debug, Serialize)]
@@ -28,13 +29,13 @@ pub struct CheckedConfig {
     /// producers differ. In that case keyed, empty_key and null_key are null too.
     pub partitioner: Option<&'static str>,
     /// How a non-empty key is partitioned, such as murmur2.
-    pub keyed: Option<String>,
+    pub keyed: Option<Policy>,
     /// How an empty key is partitioned, such as hashed.
-    pub empty_key: Option<String>,
+    pub empty_key: Option<Policy>,
     /// How a null key is partitioned. With sticky, the client chooses the partition.
     #[serde(flatten, serialize_with = "deprecated::null_key")]
     #[cfg_attr(feature = "schema", schemars(!flatten))]
-    pub null_key: Option<String>,
+    pub null_key: Option<Policy>,
     /// The settings that affect partitioning, or appear to, in input order.
     pub settings: Vec<SettingFinding>,
     /// The names of all other settings.
