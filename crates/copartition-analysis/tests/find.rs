@@ -1,8 +1,5 @@
 //! Tests `find`, which lists the records of one key, and explains why some of them are not on the
 //! partition that the partitioner chooses.
-//!
-//! In the result, `placed_on` is the expected partition, `lies_on` lists the actual partitions, and
-//! `elsewhere` describes each unexpected one.
 
 use copartition::{PartitionCount, Partitioner, Placement, Rule, resolve};
 use copartition_analysis::report::TerminalOptions;

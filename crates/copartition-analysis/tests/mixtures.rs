@@ -1,8 +1,7 @@
 //! Tests `identify` and `verify` on *mixtures*: topics that were written with more than one rule or
 //! partition count.
 //!
-//! A *component* (`parts` in the result) is the set of records that one rule and count explain. The
-//! tests check each component's share of the topic, and when the change happened.
+//! The tests check each component's share of the topic, and when the change happened.
 
 use copartition::{PartitionCount, Rule, group_partition};
 use copartition_analysis::records::RecordMetadata;

@@ -2,7 +2,7 @@
 //! keys, a pattern in the partitions, or a poor choice of key. `spread.rs` tests the counting
 //! itself.
 //!
-//! `hash_chance` in the result is a chi-square test of whether the distinct keys are uniformly
+//! `uniformity_test` in the result is a chi-square test of whether the distinct keys are uniformly
 //! distributed. `key_health` has one finding per *aspect* of the keys, such as their cardinality.
 //!
 //! The counter tracks a limited number of distinct keys exactly, and estimates beyond that limit.
@@ -326,7 +326,7 @@ fn fuller_first_partitions_are_attributed_to_added_partitions() -> TestResult {
 
 #[test]
 fn offset_gaps_with_one_record_per_key_are_reported_as_compaction() -> TestResult {
-    // Each partition has every 21st offset. Despite its name, `survivors` is the missing fraction.
+    // Each partition has every 21st offset.
     let compacted = spread_from_records(
         3,
         (0..300).map(|key| (format!("key-{key}"), key % 3, 7 * u64::from(key))),

@@ -204,7 +204,7 @@ impl Advisor<'_> {
         migration.decisions.push(Instruction::new(format!(
             "Choose one format for all keys. Most current records have their keys {common_form}."
         )).with_summary(SummaryRole::Fix, format!("choose one format; most current keys are written {common_form}")));
-        let hints = self.health.key_forms.two_encodings.iter().map(|forms| forms.hint).collect();
+        let hints = self.health.key_forms.ids_in_two_forms.iter().map(|forms| forms.hint).collect();
         migration.producer_changes.push(producer_changes::use_one_key_form(hints));
 
         let copy = Instruction::new(format!(

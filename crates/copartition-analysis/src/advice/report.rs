@@ -223,7 +223,7 @@ pub(super) fn missed_deletes(health: &Health) -> Vec<(String, String)> {
         facts.push(describe_missed(to_estimate(health.ineffective_tombstones).to_string(), &scope));
     }
 
-    let duplicates = health.key_forms.two_encodings.iter();
+    let duplicates = health.key_forms.ids_in_two_forms.iter();
     if let Some(worst) = duplicates.max_by_key(|group| group.ineffective_tombstones)
         && worst.ineffective_tombstones > 0
     {

@@ -87,7 +87,7 @@ fn choose_among_rules(inference: &Inference, health: &Health) -> Option<&'static
 /// Returns the description of the form that all keys should have, such as "as text". Of the forms
 /// that are still written, it is the one with the most records.
 pub(super) fn choose_key_form(health: &Health) -> Option<&str> {
-    let forms = health.key_forms.two_encodings.iter().flat_map(|group| &group.forms);
+    let forms = health.key_forms.ids_in_two_forms.iter().flat_map(|group| &group.forms);
     let active_forms = keep_active(forms.collect(), |form| form.activity, health);
     Some(&active_forms.into_iter().max_by_key(|form| form.records)?.description)
 }

@@ -167,10 +167,10 @@ pub(crate) struct KeyFormFindings {
     /// The layout of the keys, if they are those of an internal Kafka topic.
     pub(crate) internal_layout: Option<InternalKeyLayout>,
     /// Duplicate ids that are a fault.
-    pub(crate) two_encodings: Vec<TwoEncodings>,
+    pub(crate) ids_in_two_forms: Vec<TwoEncodings>,
     /// Ids that differ only in letter case or leading zeros. That may be intentional, so it is only
     /// a notice.
-    pub(crate) two_spellings: Vec<TwoEncodings>,
+    pub(crate) ids_in_two_spellings: Vec<TwoEncodings>,
     /// Ids in two schemas that may equally be the ids of two types. This is only a notice.
     pub(crate) ambiguous_schemas: Vec<TwoEncodings>,
     /// The number of inner keys of `internal_layout` whose records are on more than one partition.
@@ -224,16 +224,16 @@ impl KeyFormFindings {
             if duplicates.may_be_different_types {
                 findings.ambiguous_schemas.push(finding);
             } else if duplicates.may_be_intentional() {
-                findings.two_spellings.push(finding);
+                findings.ids_in_two_spellings.push(finding);
             } else {
-                findings.two_encodings.push(finding);
+                findings.ids_in_two_forms.push(finding);
             }
         }
 
-        if findings.two_encodings.is_empty() && has_unchecked_schemas(&entities) {
+        if findings.ids_in_two_forms.is_empty() && has_unchecked_schemas(&entities) {
             findings.has_unchecked_schemas = true;
             findings.has_unchecked_ids = true;
-        } else if findings.two_encodings.is_empty()
+        } else if findings.ids_in_two_forms.is_empty()
             && let Some(assumed) = entities.with_assumed_counterparts()
         {
             findings.has_unchecked_ids = find_duplicates_in_sets(&[assumed])
@@ -252,7 +252,8 @@ impl KeyFormFindings {
     /// Returns the faults in one line, for a report about something else, or `None` if there are no
     /// faults. Unlike the headline, it names the two forms of duplicate ids.
     pub(crate) fn fault_summary(&self) -> Option<String> {
-        let forms = self.two_encodings.first().map(|pair| format!(" ({})", pair.describe_forms()));
+        let forms =
+            self.ids_in_two_forms.first().map(|pair| format!(" ({})", pair.describe_forms()));
         let clauses = self.describe_faults(&forms.unwrap_or_default());
         if clauses.is_empty() { None } else { Some(clauses.join("; ")) }
     }
@@ -261,7 +262,7 @@ impl KeyFormFindings {
     fn describe_faults(&self, forms_note: &str) -> Vec<String> {
         let mut clauses = Vec::new();
         // The pairs are not added up, because an id with three forms is in three pairs.
-        if let Some(largest) = self.two_encodings.iter().max_by_key(|pair| pair.ids) {
+        if let Some(largest) = self.ids_in_two_forms.iter().max_by_key(|pair| pair.ids) {
             let subject = match largest.ids {
                 1 => "1 id is".to_string(),
                 ids => format!("{} ids are", largest.format_count(ids)),
@@ -291,7 +292,7 @@ impl KeyFormFindings {
 
     /// Returns the report's labels and texts for duplicate ids, damaged keys, and the notices.
     pub(crate) fn to_facts(&self) -> impl Iterator<Item = (&'static str, String)> {
-        let reported_pairs = self.two_encodings.iter().take(MAX_REPORTED_PAIRS);
+        let reported_pairs = self.ids_in_two_forms.iter().take(MAX_REPORTED_PAIRS);
         let mut fault_facts: Vec<_> = reported_pairs.flat_map(TwoEncodings::to_facts).collect();
         if self.damaged_keys > 0 {
             let harm = "joins miss these keys, and different ids can collapse into one key, so \
@@ -312,7 +313,7 @@ impl KeyFormFindings {
                 pair.summarize()
             )
         });
-        let spelling_notices = self.two_spellings.iter().map(|pair| {
+        let spelling_notices = self.ids_in_two_spellings.iter().map(|pair| {
             let summary = pair.summarize();
             format!("{summary}. That is fine if they are different ids. If not, {}", pair.hint)
         });

@@ -77,8 +77,7 @@ impl DeadLetterTopic {
 }
 
 /// The inferred source topics of a dead-letter topic without source partition headers. Each is a
-/// component (`Part`) of the inference: the records that one rule explains with one partition
-/// count.
+/// [component](crate#glossary) of the inference.
 ///
 /// A source may have any partitioner and any partition count, so the most that can be required of a
 /// record is that one of the components explains it.

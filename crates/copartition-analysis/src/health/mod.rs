@@ -109,8 +109,8 @@ impl Health {
         if health.has_dead_letters {
             // Equal ids need not be one entity here: two source topics may both count their ids
             // from 1, each with its own serializer.
-            health.key_forms.two_encodings.clear();
-            health.key_forms.two_spellings.clear();
+            health.key_forms.ids_in_two_forms.clear();
+            health.key_forms.ids_in_two_spellings.clear();
             health.key_forms.ambiguous_schemas.clear();
         }
         health.find_key_form_problems();
@@ -217,8 +217,11 @@ impl Health {
     /// form.
     pub(crate) fn total_ineffective_tombstones(&self) -> usize {
         // The pairs of forms are not added up, because an id with three forms is in three pairs.
-        let under_other_form =
-            self.key_forms.two_encodings.iter().map(|duplicates| duplicates.ineffective_tombstones);
+        let under_other_form = self
+            .key_forms
+            .ids_in_two_forms
+            .iter()
+            .map(|duplicates| duplicates.ineffective_tombstones);
         self.ineffective_tombstones + under_other_form.max().unwrap_or(0)
     }
 
@@ -233,9 +236,9 @@ impl Health {
         Status::from_findings(command, self.findings.iter().map(|finding| finding.kind))
     }
 
-    /// Turns the results of the key form analysis into findings. `two_encodings` are ids under two
-    /// keys. `two_spellings` and `ambiguous_schemas` look like that too, but may be different ids.
-    /// Both give `SimilarKeys`, so the spellings win if there are both.
+    /// Turns the results of the key form analysis into findings. `ids_in_two_spellings` and
+    /// `ambiguous_schemas` look like ids under two keys, but may be different ids. Both give
+    /// `SimilarKeys`, so the spellings win if there are both.
     fn find_key_form_problems(&mut self) {
         let KeyFormFindings { split_inner_keys, damaged_keys, .. } = self.key_forms;
         if damaged_keys > 0 {
@@ -247,8 +250,11 @@ impl Health {
         }
 
         let duplicate_findings = [
-            self.duplicate_ids_finding(FindingKind::TwoKeyForms, &self.key_forms.two_encodings),
-            self.duplicate_ids_finding(FindingKind::SimilarKeys, &self.key_forms.two_spellings),
+            self.duplicate_ids_finding(FindingKind::TwoKeyForms, &self.key_forms.ids_in_two_forms),
+            self.duplicate_ids_finding(
+                FindingKind::SimilarKeys,
+                &self.key_forms.ids_in_two_spellings,
+            ),
             self.duplicate_ids_finding(FindingKind::SimilarKeys, &self.key_forms.ambiguous_schemas),
         ];
         for finding in duplicate_findings.into_iter().flatten() {

@@ -18,7 +18,7 @@ pub(super) struct ComponentFit {
     /// The hypothesis that represents the component.
     pub(super) hypothesis: Hypothesis,
     /// All rules that explain the component's observations, the most common first. Each candidate
-    /// lists its equivalent rules in `same_here`.
+    /// lists its equivalent rules.
     pub(super) candidates: Vec<CandidateRule>,
 }
 
@@ -110,8 +110,8 @@ fn group_equivalent_rules(
 /// Returns the rule of `fit` as an equivalent of `rule`, if the two agree with this partition count
 /// either for every possible key, or at least for all `similar_keys`.
 ///
-/// Only in the first case does the result have a `part_at`: a partition count at which the two
-/// rules differ.
+/// Only in the first case does the result have a `diverging_count`: a partition count at which the
+/// two rules differ.
 fn check_equivalence(
     rule: &Rule,
     fit: &Hypothesis,

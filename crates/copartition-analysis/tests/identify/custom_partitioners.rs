@@ -3,8 +3,7 @@
 //! accident.
 //!
 //! The verdict `ByHand` means that a custom formula explains the keys and no client does. `One` and
-//! `Several` say how many rules explain every key, and `None` that nothing fits. The result's
-//! `parts` are the sets of records that a known rule explains.
+//! `Several` say how many rules explain every key, and `None` that nothing fits.
 
 use copartition::{PartitionCount, Rule};
 use copartition_analysis::Verdict;

@@ -1,9 +1,8 @@
 //! Tests how `identify` infers the partitioner from keys and their partitions.
 //!
 //! It must name every known rule, state an honest p-value (the probability that a rule fits by
-//! coincidence, `chance` in the result), and name no rule if the evidence is weak. The tests in
-//! this file mostly use random keys. The submodules cover realistic keys, custom partitioners and
-//! thresholds.
+//! coincidence), and name no rule if the evidence is weak. The tests in this file mostly use random
+//! keys. The submodules cover realistic keys, custom partitioners and thresholds.
 
 mod custom_partitioners;
 mod key_shapes;

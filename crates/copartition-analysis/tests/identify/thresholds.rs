@@ -4,8 +4,7 @@
 //! on each side of the threshold, so they fail if it is raised or lowered much.
 //!
 //! The verdict `TooFew` means that a rule may fit by chance, and `None` that no rule is accepted.
-//! `Mixture` means that no single rule explains all records. Each of its *components* (`parts` in
-//! the result) is the set of records that one rule and partition count explain.
+//! `Mixture` means that no single rule explains all records.
 
 use copartition::PartitionCount;
 use copartition_analysis::{Identification, Verdict, identify};

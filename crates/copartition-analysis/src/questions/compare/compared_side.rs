@@ -109,7 +109,7 @@ impl<'a> ComparedSide<'a> {
     }
 
     /// Returns every rule that explains the whole topic: the candidates, the most common first, and
-    /// then the rules that are equivalent to them for these keys (`same_here`).
+    /// then the rules that are equivalent to them for these keys.
     ///
     /// The list is empty for a mixture, and for a rule over a key part. It is also empty for a
     /// topic that a tool such as Maxwell wrote, because a rule that fits a tool's few keys does so

@@ -672,7 +672,7 @@ impl Identified {
 }
 
 /// Returns whether one partitioner wrote the whole topic, and differs from Java's for these keys. A
-/// candidate also matches Java if one of its equivalent rules (`same_here`) does.
+/// candidate also matches Java if one of its equivalent rules does.
 fn differs_from_java(inference: &Inference) -> bool {
     let java = Partitioner::named("java").ok().and_then(Partitioner::rule).map(Rule::name);
     let matches_java = |candidate: &CandidateRule| {

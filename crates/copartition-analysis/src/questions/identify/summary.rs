@@ -245,9 +245,9 @@ impl Inference {
         )
     }
 
-    /// Names the clients of equivalent rules (`same_here`), if the rule that fits is not a client's
-    /// default. Beside a default rule, such clients are too unlikely to belong in the headline.
-    /// Hand-written ports are never named.
+    /// Names the clients of equivalent rules, if the rule that fits is not a client's default.
+    /// Beside a default rule, such clients are too unlikely to belong in the headline. Hand-written
+    /// ports are never named.
     fn equivalent_clients_suffix(&self) -> String {
         self.components
             .iter()

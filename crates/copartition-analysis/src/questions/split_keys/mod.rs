@@ -141,8 +141,8 @@ pub fn find_split_keys(observed: &ObservedTopic, key_display: &KeyDisplay) -> Sp
         split_sampled: observed.are_split_keys_sampled() && split_key_count > 0,
         undead_keys: observed.extrapolate_split_keys(undead_keys),
         undecided_tombstones: observed.extrapolate_split_keys(undecided_keys),
-        ids_in_two_forms: health.key_forms.two_encodings.clone(),
-        ids_in_two_spellings: health.key_forms.two_spellings.clone(),
+        ids_in_two_forms: health.key_forms.ids_in_two_forms.clone(),
+        ids_in_two_spellings: health.key_forms.ids_in_two_spellings.clone(),
         split_inner_keys: health.key_forms.split_inner_keys,
         passed: None,
     };

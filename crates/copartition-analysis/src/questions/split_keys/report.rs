@@ -91,7 +91,7 @@ impl SplitKeys {
 
         let mut headline = match (keys, split_keys) {
             (0, _) if records == 0 => "cannot tell: there are no records".into(),
-            (_, 0) if !self.health.key_forms.two_encodings.is_empty() => {
+            (_, 0) if !self.health.key_forms.ids_in_two_forms.is_empty() => {
                 format!("{all_keys} checked")
             }
             // One rule explains every record, so even keys outside the sample cannot be split.

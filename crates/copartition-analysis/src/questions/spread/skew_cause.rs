@@ -411,8 +411,8 @@ fn explain_keys_on_one_partition(
     fullest: &PartitionLoad,
     factors: &FullestPartition,
 ) -> Option<Vec<Fact>> {
-    // In units of one partition's fair share of the keys, the fullest partition has `by_keys - 1`
-    // too many, and the others together should have `partitions - 1`.
+    // In units of one partition's fair share of the keys, the fullest partition has
+    // `key_count_ratio - 1` too many, and the others together should have `partitions - 1`.
     let has_most_keys =
         (factors.key_count_ratio - 1.0) * 2.0 >= f64::from(spread.totals.partitions - 1);
     let is_uneven = spread.uniformity_verdict() == Some(ChanceVerdict::Uneven);

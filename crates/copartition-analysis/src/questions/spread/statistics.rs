@@ -38,8 +38,8 @@ pub(super) fn describe_statistics(spread: &Spread) -> Vec<(&'static str, String)
     facts
 }
 
-/// Describes the chi-square test (`hash_chance` in the result) of whether the distinct keys are
-/// spread over the partitions as a good hash would spread them.
+/// Describes the chi-square test of whether the distinct keys are spread over the partitions as a
+/// good hash would spread them.
 ///
 /// With 95% probability, such a hash gives every partition a key count in the test's range.
 fn describe_uniformity_test(test: &HashChance, partition_count: u32, total_keys: u64) -> String {
@@ -110,8 +110,8 @@ fn describe_key_weight(weight: &KeyWeight) -> String {
 }
 
 /// Describes the partition with the most keyed records. It has `times_mean` times the average,
-/// which is the product of two ratios to the average: `by_keys` for its number of distinct keys,
-/// and `by_weight` for its records per key.
+/// which is the product of two ratios to the average: one for its number of distinct keys, and one
+/// for its records per key.
 fn describe_fullest_partition(fullest: &FullestPartition) -> String {
     format!(
         "partition {} has {:.2} times the mean of the keyed records: {:.2} times the keys, and \
