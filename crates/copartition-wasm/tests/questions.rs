@@ -101,6 +101,19 @@ fn an_invalid_request_gets_an_error_that_names_the_problem() {
     }
 }
 
+#[test]
+fn only_an_error_that_options_would_resolve_suggests_a_header() {
+    for (records, suggests_header) in
+        [("a,1\nb,1\nc,3\n", true), ("Partition:1\ta:b\tv\nPartition:2\tc:d\tv\n", false)]
+    {
+        let request = json!({ "identify": { "name": "a.txt", "partitions": 6 } });
+        let response = send_request(&request, records.as_bytes());
+        let error = response["error"].as_str().unwrap();
+        assert!(error.starts_with("a.txt: cannot tell: "), "{error}");
+        assert_eq!(error.contains("give the file a header"), suggests_header, "{error}");
+    }
+}
+
 /// Passes a request and its records to `ask`, and returns the parsed response.
 fn send_request(request: &Value, records: &[u8]) -> Value {
     let request = request.to_string();
