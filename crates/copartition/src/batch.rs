@@ -369,7 +369,7 @@ impl<'a, Op: BatchOperation> Batch<'a, Op> {
         let len = self.keys.len();
         if len <= SMALL_CHUNK_KEYS {
             let mut buffer = [Op::Output::default(); SMALL_CHUNK_KEYS];
-            let results = buffer.get_mut(..len).unwrap_or_default();
+            let (results, _) = buffer.split_at_mut(len);
             self.fill(results);
             consume(results);
             return;
@@ -379,7 +379,7 @@ impl<'a, Op: BatchOperation> Batch<'a, Op> {
         let mut buffer = [Op::Output::default(); BLOCK_KEYS];
         for row in (0..len).step_by(BLOCK_KEYS) {
             let block_len = (len - row).min(BLOCK_KEYS);
-            let results = buffer.get_mut(..block_len).unwrap_or_default();
+            let (results, _) = buffer.split_at_mut(block_len);
             self.fill_rows(&mut chunk, row, results);
             consume(results);
         }

@@ -391,14 +391,15 @@ impl<'a> Keys<'a> {
             // Two common layouts have their own loops, which avoid the per-key dispatch in `get`.
             // That matters for small batches.
             KeyLayout::Offsets32(bytes, offsets) if self.validity.is_none() => {
-                let offsets = offsets.get(row..).unwrap_or_default();
+                let (_, offsets) = offsets.split_at(row);
                 let pairs = offsets.iter().zip(offsets.iter().skip(1));
                 for (slot, (&start, &end)) in out.iter_mut().zip(pairs) {
                     *slot = compute(bytes.get(start as usize..end as usize));
                 }
             }
             KeyLayout::Slices(keys) if self.validity.is_none() => {
-                for (slot, &key) in out.iter_mut().zip(keys.get(row..).unwrap_or_default()) {
+                let (_, keys) = keys.split_at(row);
+                for (slot, &key) in out.iter_mut().zip(keys) {
                     *slot = compute(key);
                 }
             }
@@ -437,7 +438,7 @@ impl<'a> Keys<'a> {
     pub(crate) fn non_null_mask(&self, row: usize) -> u64 {
         let mut mask = self.validity.map_or(u64::MAX, |validity| validity.mask_at(row));
         if let KeyLayout::Slices(slices) = self.layout {
-            let slices = slices.get(row..).unwrap_or_default();
+            let (_, slices) = slices.split_at(row);
             for (bit, slice) in slices.iter().take(64).enumerate() {
                 mask &= !(u64::from(slice.is_none()) << bit);
             }

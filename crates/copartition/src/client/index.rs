@@ -8,7 +8,7 @@ use super::{CLIENTS, Client};
 const BUCKET_COUNT: usize = 256;
 
 /// The rows `start .. end` of [`CLIENTS`].
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy)]
 struct RowRange {
     start: u16,
     end: u16,
@@ -19,9 +19,10 @@ struct RowRange {
 static BUCKET_RANGES: [RowRange; BUCKET_COUNT] = build_bucket_ranges();
 
 /// Returns the rows of a client, in the table's order.
+#[expect(clippy::indexing_slicing, reason = "the ranges are computed from the table")]
 pub(super) fn rows(client: &str) -> impl Iterator<Item = &'static Client> {
-    let RowRange { start, end } = BUCKET_RANGES.get(bucket(client)).copied().unwrap_or_default();
-    let candidates = CLIENTS.get(start.into()..end.into()).unwrap_or_default();
+    let RowRange { start, end } = BUCKET_RANGES[bucket(client)];
+    let candidates = &CLIENTS[start.into()..end.into()];
     candidates.iter().filter(move |row| row.name == client)
 }
 

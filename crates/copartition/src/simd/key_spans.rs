@@ -38,6 +38,7 @@ impl<'a> KeySpans<'a> {
     }
 
     /// Returns the key at index `row`, or an empty slice if the row or its range is out of bounds.
+    /// That happens if another thread changes the column's offsets after their validation.
     #[inline(always)]
     pub(super) fn key(&self, row: usize) -> &'a [u8] {
         let at_row = |values: &[u32]| values.get(row).map_or(0, |&value| value as usize);

@@ -123,7 +123,8 @@ impl Entry {
         let boundary =
             path.iter().rposition(|segment| segment.enters_value() || is_document(segment));
         let name_start = boundary.map_or(0, |index| index + 1).max(usage.program_path_length);
-        let mut name = join_path(path.get(name_start..).unwrap_or_default());
+        let (_, name_path) = path.split_at(name_start);
+        let mut name = join_path(name_path);
         let mut context = Context::parse(path, usage.program_path_length..name_start, documents);
 
         // Quarkus writes the profile before the name, as in `%prod.kafka.acks`.
@@ -228,7 +229,7 @@ impl Context {
         let mut context = Self::default();
         for (index, segment) in path.iter().enumerate().take(range.end).skip(range.start) {
             if let PathSegment::Document(number) = segment {
-                let document = path.get(..=index).unwrap_or_default();
+                let (document, _) = path.split_at(index + 1);
                 if let Some(profile) = documents.profile_of(document) {
                     context.profile = Some(profile);
                 } else if documents.is_independent(document) {
@@ -260,7 +261,7 @@ impl<'a> Documents<'a> {
         let mut multi_document_files = Vec::new();
         for setting in file {
             let Some(index) = setting.path.iter().rposition(is_document) else { continue };
-            let document = setting.path.get(..=index).unwrap_or_default();
+            let (document, _) = setting.path.split_at(index + 1);
 
             if let Some(profile) = setting.value_text()
                 && SPRING_PROFILE_CONDITIONS.contains(&compact_spring_name(&setting.path).as_str())

@@ -335,7 +335,7 @@ fn to_block_name(levels: &[NameLevel]) -> String {
 /// Returns whether the level at `index` distinguishes one block from another. `orders` does, and
 /// `properties` does not, unless the user chose it as a name, as in `bindings.properties`.
 fn is_distinctive(levels: &[NameLevel], index: usize) -> bool {
-    let up_to_level = levels.get(..=index).unwrap_or_default();
+    let (up_to_level, _) = levels.split_at(index + 1);
     let Some((level, parent_levels)) = up_to_level.split_last() else { return false };
     if parent_levels.last().is_some_and(has_user_named_children) {
         return true;
