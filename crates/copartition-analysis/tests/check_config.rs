@@ -5,6 +5,7 @@
 //! tests loop over [`CLIENTS`], the *client table*, which has one row for each default or setting
 //! of a client. They feed the advice of the `settings` command back into `check-config`.
 
+use copartition::setting::Value;
 use copartition::{CLIENTS, Partitioner, Usage, drop_in_snippets};
 use copartition_analysis::{
     AnalysisResult, CheckConfigOptions, CheckedConfig, Effect, find_matching_settings,
@@ -85,6 +86,73 @@ fn check_config_understands_every_row_of_the_client_table() -> TestResult {
 
     assert!(failures.is_empty(), "\n\n{}\n", failures.join("\n"));
     assert!(checked_count > 60, "{checked_count}");
+    Ok(())
+}
+
+#[test]
+fn no_row_is_accepted_with_words_after_its_value() -> TestResult {
+    let mut checked_count = 0;
+    for row in CLIENTS.iter().filter(|row| row.is_current()) {
+        let setting = row.typed_setting();
+        let (Some(name), Value::Literal(value)) = (setting.name, setting.value) else { continue };
+        // These settings take any text: tables, fields or a block of options.
+        if ["canal.mq.partitionHash", "partition.hash.hash", "kafkaJS"].contains(&name) {
+            continue;
+        }
+        let line = format!("{name}={value} in production");
+        let checked = check_config(row.name, &[&line])?;
+        let is_accepted =
+            checked.not_known.is_empty() && !checked.cannot_tell && !has_wrong_setting(&checked);
+        assert!(!is_accepted, "{}: {line}", row.name);
+        checked_count += 1;
+    }
+
+    assert!(checked_count > 150, "{checked_count}");
+    Ok(())
+}
+
+#[test]
+fn words_for_people_are_not_part_of_a_name_or_value() -> TestResult {
+    for (client, line, expected) in [
+        ("confluent-kafka", "partitioner=murmur2_random in production", Some(Effect::Refused)),
+        ("librdkafka", "partitioner=murmur2 or fnv1a", Some(Effect::Refused)),
+        ("librdkafka", "partitioner=murmur2 _random", Some(Effect::Refused)),
+        ("java", "partitioner.ignore.keys=false in production", Some(Effect::Refused)),
+        ("logstash", "partitioner => unset", Some(Effect::Unknown)),
+        ("faust", "producer_partitioner=unset", Some(Effect::Unknown)),
+        ("faust", "producer_partitioner unset", Some(Effect::Used)),
+        ("ruby-kafka", "partition_key: beside", Some(Effect::Unknown)),
+        ("ruby-kafka", "Kafka::Partitioner.new(hash_function: :crc32)", Some(Effect::Used)),
+        ("kafka-node", "partitionerType: 2", Some(Effect::Used)),
+        ("ksqldb", "WINDOW HOPPING", Some(Effect::Used)),
+        // The client's row reads "a partition in each call".
+        ("brod", "a=1", None),
+    ] {
+        let effect = check_config(client, &[line])?.settings.first().map(|finding| finding.effect);
+        assert_eq!(effect, expected, "{client}: {line}");
+    }
+    Ok(())
+}
+
+#[test]
+fn a_location_is_accepted_only_for_a_client_that_has_it() -> TestResult {
+    for (client, location, expected) in [
+        ("node-rdkafka", "the topic configuration", Effect::Used),
+        ("confluent-kafka-javascript", "the topic configuration", Effect::Used),
+        ("quixstreams", "producer_extra_config", Effect::Used),
+        ("quixstreams", "consumer_extra_config", Effect::Refused),
+        ("node-rdkafka", "producer_extra_config", Effect::Refused),
+        ("node-rdkafka", "production in the topic configuration", Effect::Unknown),
+        ("kcat", "the topic configuration", Effect::Refused),
+    ] {
+        let line = format!("partitioner=murmur2 in {location}");
+        let checked = check_config(client, &[&line])?;
+        assert_eq!(
+            setting_effects(&checked),
+            [("partitioner", expected.name())],
+            "{client}: {line}"
+        );
+    }
     Ok(())
 }
 

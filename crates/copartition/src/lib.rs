@@ -75,7 +75,7 @@ pub use client::{
     VersionNote, client_rows, drop_in, drop_in_snippets, hook, resolve,
 };
 #[doc(hidden)]
-pub use client::{parts as client_parts, setting_declarations, version};
+pub use client::{parts as client_parts, setting, version};
 #[doc(hidden)]
 pub use deprecated::deprecated_policy;
 #[expect(deprecated, reason = "programs still import them")]

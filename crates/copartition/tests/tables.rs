@@ -6,6 +6,7 @@
 
 use std::collections::BTreeSet;
 
+use copartition::setting::Value;
 use copartition::{
     CLIENTS, Client, HOOKS, Known, PARTITIONERS, Partitioner, RULES, Usage, client_rows, resolve,
     version,
@@ -43,11 +44,40 @@ fn no_client_has_two_current_rows_for_one_setting() {
         current_rows(client).filter(move |row| !seen.insert(row.setting)).map(move |row| {
             format!(
                 "{client}: two current rows have the setting {:?}: give one another name by \
-                 `.setting(NAME, WRITTEN)`, or end the older one with `.until(VERSION)`",
+                 `.short_name(NAME)`, or end the older one with `.until(VERSION)`",
                 row.setting
             )
         })
     }));
+}
+
+#[test]
+fn every_row_has_a_setting_whose_text_shows_its_name_and_value() {
+    let is_complete = |row: &Client| {
+        let setting = row.typed_setting();
+        let value = if let Value::Literal(value) = setting.value { Some(value) } else { None };
+        !row.written.is_empty()
+            && setting.name.into_iter().chain(value).all(|part| row.written.contains(part))
+    };
+    assert_no_violations(CLIENTS.iter().filter(|row| !is_complete(row)).map(|row| {
+        format!("{row}: write `.setting(...)`, with both NAME and VALUE in any `.syntax(...)`")
+    }));
+}
+
+#[test]
+fn an_alias_resolves_to_the_first_row_that_shows_it() {
+    for partitioner in PARTITIONERS {
+        for alias in partitioner.aliases() {
+            let mut rows = CLIENTS.iter().filter(|row| row.partitioner == partitioner.name());
+            let Some(row) = rows.find(|row| row.written.contains(alias)) else { continue };
+            let resolved = resolve(alias).ok().and_then(|resolved| resolved.client);
+            assert_eq!(
+                resolved.map(Client::full_name),
+                Some(row.full_name()),
+                "add {alias} to ALIAS_ROWS in src/client/mod.rs"
+            );
+        }
+    }
 }
 
 #[test]
@@ -67,7 +97,7 @@ fn every_row_has_the_versions_that_were_checked() {
     assert_no_violations(CLIENTS.iter().filter(|row| !row.is_without_versions).filter_map(|row| {
         let Some((oldest, newest)) = row.checked else {
             return Some(format!(
-                "{row}: write `.checked(OLDEST, NEWEST)` with the versions that were run or read"
+                "{row}: write `.checked(OLDEST..=NEWEST)` with the versions that were run or read"
             ));
         };
         let is_in_row_range = |version| {

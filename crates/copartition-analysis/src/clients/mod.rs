@@ -34,14 +34,12 @@ pub(crate) use self::fix::likely_client_name;
 pub use self::fix::{Fix, RemedySetting};
 pub(crate) use self::policy::describe_policy;
 pub use self::settings::{PolicyDifference, Settings, find_matching_settings};
-pub(crate) use self::settings::{
-    format_for_pasting, format_since_version, partition_key_condition,
-};
+pub(crate) use self::settings::{format_since_version, partition_key_condition};
 pub(crate) use self::skew_causes::{
     EMPTY_KEYS_HINT, SkewExplanation, explain_constant_partition, explain_empty_key_skew,
     explain_null_key_skew, explain_sticky_skew,
 };
-pub(crate) use self::snippet::{add_declarations, add_snippets};
+pub(crate) use self::snippet::{add_setting, add_snippets};
 
 /// The sentence that accompanies all advice to change a producer's partitioner. Such a change also
 /// moves the keys of the producer's healthy topics.

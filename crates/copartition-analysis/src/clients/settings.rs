@@ -14,11 +14,11 @@ use serde::Serialize;
 use super::other_topics_fact;
 use super::policy::describe_policy;
 use super::recipe::Recipe;
-use super::snippet::{add_declarations, add_snippets};
+use super::snippet::{add_setting, add_snippets};
 use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 use crate::deprecated;
 use crate::key::{Policy, hashed_input_note};
-use crate::report::{Report, ReportBlock, Severity};
+use crate::report::{Report, Severity};
 use crate::status::Status;
 
 /// The setting that makes a client put every key where another partitioner does.
@@ -178,15 +178,6 @@ pub(crate) fn format_since_version(since: Option<&str>) -> String {
     since.map_or_else(String::new, |since| format!(" ({since} and later)"))
 }
 
-/// Formats a setting for a properties file: `a=1 or 2, b=3` becomes the lines `a=1` and `b=3`. Text
-/// that is not a list of properties, such as code, is returned unchanged.
-pub(crate) fn format_for_pasting(written: &str) -> String {
-    let is_property = |text: &str| text.contains('=') && !text.contains([' ', '(', '{']);
-    let lines = written.split(", ").map(|line| line.split(" or ").next().unwrap_or(line));
-    let lines: Vec<&str> = lines.collect();
-    if lines.iter().all(|line| is_property(line)) { lines.join("\n") } else { written.into() }
-}
-
 /// Returns the report fact that says when two partitioners with the same rule match, if exactly one
 /// of them hashes a separate partition key instead of the record's key.
 pub(crate) fn partition_key_condition(one: &str, other: &str) -> Option<(&'static str, String)> {
@@ -300,18 +291,17 @@ impl Settings {
         report
     }
 
-    /// Builds the report for a matching setting. `written` is its text, and `row` its client row.
-    fn report_with_setting(&self, title: String, written: &str, row: &'static Client) -> Report {
+    /// Builds the report for the matching setting in `row`.
+    fn report_with_setting(&self, title: String, row: &'static Client) -> Report {
         let (name, target) = (self.client_name(), self.like);
         let is_in_use = self.is_set_already || (row.default && self.current_setting.is_none());
         let (headline, severity) = self.headline_with_setting(is_in_use);
         let mut report = Report::new(title, headline, severity);
 
         if !is_in_use || !self.possible {
-            report.add_block(ReportBlock::Code(format_for_pasting(written)));
-            add_declarations(&mut report, written);
+            add_setting(&mut report, row);
         } else if !self.is_set_already {
-            report.add_facts([("default", written.into())]);
+            report.add_facts([("default", row.written.into())]);
         }
         report.add_facts(self.assumptions());
         report.add_facts(partition_key_condition(row.partitioner, target));
@@ -401,8 +391,8 @@ impl AnalysisResult for Settings {
 
     fn to_report(&self, _: &str, _: usize) -> Report {
         let title = format!("How to make {} match {}", self.client_name(), self.like);
-        match self.written.zip(self.client_row) {
-            Some((written, row)) => self.report_with_setting(title, written, row),
+        match self.client_row {
+            Some(row) => self.report_with_setting(title, row),
             None => self.report_without_setting(title),
         }
     }

@@ -1,6 +1,6 @@
 //! Adds code to a report that users can paste into their producers.
 
-use copartition::{ModuleSystem, Snippet, setting_declarations};
+use copartition::{Client, ModuleSystem, Snippet};
 
 use crate::report::{Report, ReportBlock};
 
@@ -22,9 +22,12 @@ pub(crate) fn add_snippets(report: &mut Report, snippets: &[Snippet]) {
     report.add_facts(snippets.first().map(|snippet| ("where", snippet.location.into())));
 }
 
-/// Adds the imports and functions that a client's own setting refers to, if there are any.
-pub(crate) fn add_declarations(report: &mut Report, setting: &str) {
-    if let Some(declarations) = setting_declarations(setting) {
+/// Adds the setting of `row` as code to paste, with the imports and functions that it refers to.
+pub(crate) fn add_setting(report: &mut Report, row: &Client) {
+    let setting = row.typed_setting();
+    let code = setting.to_properties().unwrap_or_else(|| row.written.into());
+    report.add_block(ReportBlock::Code(code));
+    if let Some(declarations) = setting.declarations {
         report.add_paragraph("Also add this after the file's other imports:");
         report.add_block(ReportBlock::Code(declarations.into()));
     }

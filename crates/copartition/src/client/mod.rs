@@ -38,10 +38,13 @@ mod hook;
 mod index;
 mod matching;
 mod package;
+mod row;
+pub mod setting;
 mod similar_names;
 mod snippet;
 mod suggestion;
 mod table;
+mod text_pool;
 pub mod version;
 mod version_note;
 
@@ -50,8 +53,8 @@ use version::is_within;
 
 pub use hook::{HOOKS, drop_in, hook};
 pub use matching::MatchingSetting;
-pub use snippet::{ModuleSystem, Snippet, drop_in_snippets, setting_declarations};
-pub use table::CLIENTS;
+pub use row::CLIENTS;
+pub use snippet::{ModuleSystem, Snippet, drop_in_snippets};
 pub use version_note::VersionNote;
 
 /// One row of [`CLIENTS`]: the partitioner that a client uses with one setting, over a range of its
@@ -89,6 +92,8 @@ pub struct Client {
     /// The range can be wider than the versions in [`Known::Run`], which lists only the releases
     /// that were executed.
     pub checked: Option<(&'static str, &'static str)>,
+    /// The row's position in [`CLIENTS`].
+    index: u16,
     /// Whether versions before `since` also resolve to this row, with a warning, if no other row
     /// covers them. Without this flag, such a version is an error.
     accepts_older: bool,
@@ -395,19 +400,25 @@ fn find_by_name_or_alias(name: &str) -> Option<&'static Partitioner> {
     })
 }
 
-/// Picks the row to report for a partitioner that was found by `alias`.
-///
-/// Many clients share a partitioner, and aliases are not linked to rows, so this guesses which
-/// client the user meant. The guess does not affect the partitioner.
-///
-/// 1. An alias is often a value from a client's configuration, so prefer a row whose setting
-///    contains it, as `partitioner=murmur2_random` contains `murmur2_random`.
-/// 2. Otherwise take the client that the partitioner is named after. Its name is a prefix of the
-///    partitioner's, as `sarama` is of `sarama:hash`.
+/// Picks the row to report for a partitioner that was found by `alias`. Many clients share a
+/// partitioner, so this is normally the first row of the client that it is named after, as
+/// `sarama:hash` is after `sarama`. The choice does not affect the partitioner.
 fn find_row_for_alias(partitioner: &Partitioner, alias: &str) -> Option<&'static Client> {
-    let mut rows = CLIENTS.iter().filter(|row| row.partitioner == partitioner.name());
-    let mentioning_alias = rows.clone().find(|row| row.written.contains(alias));
-    mentioning_alias.or_else(|| rows.find(|row| partitioner.name().starts_with(row.name)))
+    /// The aliases that come from the setting of another row, each with that row's name.
+    const ALIAS_ROWS: &[(&str, &str)] = &[
+        ("FlinkFixedPartitioner", "flink-cdc@3.1"),
+        ("JavaCompatiblePartitioner", "kafkajs:java_compatible"),
+        ("LegacyPartitioner", "kafkajs:legacy"),
+        ("StickyKeyPartitioner", "franz-go@1.5"),
+        ("md5", "port:md5"),
+        ("sha1", "port:sha1"),
+    ];
+
+    if let Some((_, row_name)) = ALIAS_ROWS.iter().find(|(known, _)| *known == alias) {
+        return find_client_row(row_name);
+    }
+    let name = partitioner.name();
+    CLIENTS.iter().find(|row| row.partitioner == name && name.starts_with(row.name))
 }
 
 /// Returns all rows of one client, for current and earlier versions.

@@ -1,7 +1,7 @@
 //! Complete code snippets that users can paste to select a partitioner, including the imports.
 //!
 //! [`drop_in_snippets`] covers the *drop-ins* ([`DropIn`]), which are the custom partitioners that
-//! this project ships for clients. [`setting_declarations`] covers the clients' built-in settings.
+//! this project ships for clients.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -79,35 +79,4 @@ pub fn drop_in_snippets(client: &str, partitioner: &'static Partitioner) -> Vec<
     } else {
         Vec::from([snippet(None, template.imports, code)])
     }
-}
-
-/// Pairs of a substring of a built-in setting, and the imports and helper functions that a setting
-/// with that substring needs at the top of the file. Each substring is the place where a setting
-/// refers to the declared name, so one entry serves all settings that use the name.
-const DECLARATIONS: &[(&str, &str)] = &[
-    (
-        "Hasher(fnv1a)",
-        "import \"hash/fnv\"\n\n\
-         func fnv1a(key []byte) uint32 { h := fnv.New32a(); h.Write(key); return h.Sum32() }",
-    ),
-    ("(crc32.", "import \"hash/crc32\""),
-    (
-        "createPartitioner: Partitioners.",
-        "import { Partitioners } from 'kafkajs'\n\
-         // In CommonJS: const { Partitioners } = require('kafkajs')",
-    ),
-    (
-        "partitioner: compatibilityPartitioner",
-        "import { compatibilityPartitioner } from '@platformatic/kafka'",
-    ),
-    ("partitioner=StickyPartitioner()", "from kafka.partitioner import StickyPartitioner"),
-    ("partitioner=HashingPartitioner()", "from pykafka.partitioners import HashingPartitioner"),
-];
-
-/// Returns the imports and functions that a client's own setting refers to; `None` if it needs
-/// none.
-pub fn setting_declarations(setting: &str) -> Option<&'static str> {
-    let (_, declarations) =
-        DECLARATIONS.iter().find(|(substring, _)| setting.contains(substring))?;
-    Some(declarations)
 }

@@ -10,13 +10,14 @@
 //! An **argument** is a setting that the caller passes directly, and not in a file. A **drop-in**
 //! is code that installs one of copartition's own partitioners in a client.
 
+use copartition::setting::Value;
 use copartition::version::is_within;
 use copartition::{CLIENTS, Client, Error, Partitioner, client_parts, client_rows, resolve};
 
 use super::choice::{Decision, PartitionerChoice, find_winner, remove_overridden};
 use super::facts::{FACTS, Fact, NESTJS_OPTIONS_HINT, Selection, ValuePattern, When};
 use super::result::{ClientNote, Effect, SettingFinding};
-use super::setting::{Setting, Uncertainty, row_setting_name};
+use super::setting::{Setting, Uncertainty, format_unset};
 use super::{drop_ins, frameworks, java_class, suspicion};
 
 /// The clients whose version number is also the version of the librdkafka that they contain.
@@ -171,7 +172,7 @@ impl<'a> ClientConfig<'a> {
         let mut lines = Vec::new();
         for choice in choices {
             if choice.known_name == "partitioner.class" {
-                lines.push(format!("{} unset", choice.display_name));
+                lines.push(format_unset(choice.display_name));
             }
         }
         for setting in &self.settings {
@@ -242,7 +243,8 @@ impl<'a> ClientConfig<'a> {
         };
         let choice_from_row = || {
             let row = self.find_row(setting)?;
-            Some(new_choice(row.name, row_setting_name(row), Decision::from_row(row)))
+            let known_name = row.typed_setting().name.unwrap_or_default();
+            Some(new_choice(row.name, known_name, Decision::from_row(row)))
         };
 
         if let Some(partitioner) = drop_ins::find_installed(self.client, setting) {
@@ -409,9 +411,8 @@ impl<'a> ClientConfig<'a> {
     /// Returns the row that describes `setting` and its value. A row of the client itself with
     /// exactly the setting's text is preferred.
     fn find_row(&self, setting: &Setting<'_>) -> Option<&'static Client> {
-        let exact_row = self
-            .rows_for_version()
-            .find(|row| row.name == self.client && setting.is_written_as(row.written));
+        let exact_row =
+            self.rows_for_version().find(|row| row.name == self.client && setting.is_text_of(row));
         if exact_row.is_some() {
             return exact_row;
         }
@@ -445,8 +446,8 @@ impl<'a> ClientConfig<'a> {
     /// such as `partitioner.class unset`.
     fn is_explicit_default(&self, setting: &Setting<'_>) -> bool {
         self.rows_for_version()
-            .filter(|row| row.default || row.written.ends_with(" unset"))
-            .any(|row| setting.is_written_as(row.written))
+            .filter(|row| row.default || row.typed_setting().value == Value::Unset)
+            .any(|row| setting.is_text_of(row))
     }
 
     /// Returns the first fact that matches the name and the value of `setting`.

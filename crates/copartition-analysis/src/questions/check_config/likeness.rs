@@ -1,7 +1,9 @@
 //! Compares the partitioner that a configuration selects with the target partitioner, which the
 //! user wants to match. If they differ, finds the **remedy**: the change that makes them match.
 
-use copartition::{EmptyKey, Error, Keyed, NullKey, Partitioner, client_parts, client_rows};
+use copartition::{
+    Client, EmptyKey, Error, Keyed, NullKey, Partitioner, client_parts, client_rows,
+};
 
 use super::result::ClientLikeness;
 use crate::clients::find_matching_settings;
@@ -19,13 +21,15 @@ pub(super) fn compare_with_target(
     let Some(selected) = selected else { return Ok(None) };
     let same_keys = places_keys_equally(selected, target);
     let matching_settings = find_matching_settings(client, target.name())?;
+    let input_row = find_hashed_input_row(client, selected, target);
 
     let mut likeness = ClientLikeness {
         partitioner: target.name(),
         same_keys,
         same_empty_key: treats_empty_key_equally(selected, target),
         same_null_key: treats_null_key_equally(selected, target),
-        remedy: find_hashed_input_setting(client, selected, target).map(Into::into),
+        remedy: input_row.map(|row| row.written.into()),
+        remedy_row: input_row,
         remedy_since: None,
         condition: matching_settings.condition,
         hook: None,
@@ -42,33 +46,35 @@ pub(super) fn compare_with_target(
         Partitioner::find("java").is_some_and(|java| places_keys_equally(java, target));
     if is_target_like_java && java_reset_lines.is_some() {
         likeness.remedy = java_reset_lines;
+        likeness.remedy_row = None;
     } else if likeness.remedy.is_none() {
         likeness.remedy = matching_settings.written.map(Into::into).or(matching_settings.drop_in);
+        likeness.remedy_row = matching_settings.client_row;
     }
     Ok(Some(likeness))
 }
 
-/// Returns the setting that makes the client hash the same input as `target`, if the two
+/// Returns the row whose setting makes the client hash the same input as `target`, if the two
 /// partitioners use the same rule and differ in their input.
 ///
 /// For example, Maxwell with `producer_partition_by=table` needs `producer_partition_by=database`
 /// to match Maxwell's default.
-fn find_hashed_input_setting(
+fn find_hashed_input_row(
     client: &str,
     selected: &Partitioner,
     target: &Partitioner,
-) -> Option<&'static str> {
+) -> Option<&'static Client> {
     if selected.hashed_input() == target.hashed_input() {
         return None;
     }
     let setting_name = selected.input_setting()?;
     let (client_name, _, _) = client_parts(client);
-    let target_row = client_rows(client_name)
-        .ok()?
-        .find(|row| row.partitioner == target.name() && row.written.contains(setting_name))?;
+    let target_row = client_rows(client_name).ok()?.find(|row| {
+        row.partitioner == target.name() && row.typed_setting().involves(setting_name)
+    })?;
 
     let has_same_rule = selected.rule()?.name() == target.rule()?.name();
-    has_same_rule.then_some(target_row.written)
+    has_same_rule.then_some(target_row)
 }
 
 /// Returns whether two partitioners send every non-empty key to the same partition. A partitioner

@@ -14,8 +14,8 @@ use copartition::{Partitioner, drop_in, drop_in_snippets};
 use super::result::{CheckedConfig, ClientLikeness, Effect, ProducerScope, SettingFinding};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::clients::{
-    add_declarations, add_snippets, describe_policy, format_for_pasting, format_since_version,
-    other_topics_fact, partition_key_condition,
+    add_setting, add_snippets, describe_policy, format_since_version, other_topics_fact,
+    partition_key_condition,
 };
 use crate::key::Policy;
 use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, shell_quote};
@@ -210,8 +210,10 @@ impl CheckedConfig {
             self.add_plan_step(report, target);
         } else if let Some(remedy) = &likeness.remedy {
             report.add_paragraph(self.format_remedy_introduction(target, likeness.remedy_since));
-            report.add_block(ReportBlock::Code(format_for_pasting(remedy)));
-            add_declarations(report, remedy);
+            match likeness.remedy_row {
+                Some(row) => add_setting(report, row),
+                None => report.add_block(ReportBlock::Code(remedy.clone())),
+            }
             self.add_plan_step(report, target);
         } else if let Some(hook) = likeness.hook {
             report.add_paragraph(format!(

@@ -1,5 +1,6 @@
 //! The result types of `check-config`, which serialize to its JSON document.
 
+use copartition::Client;
 use serde::Serialize;
 
 use crate::deprecated;
@@ -151,6 +152,9 @@ pub struct ClientLikeness {
     /// The setting that makes the client match the target, or the line of code that installs
     /// copartition's partitioner. Null if the client already matches, or if neither exists.
     pub remedy: Option<String>,
+    /// The row of the client table that has the remedy, if it is one of the table's settings.
+    #[serde(skip)]
+    pub(super) remedy_row: Option<&'static Client>,
     /// The first client version that supports the remedy; an older client must be updated first.
     /// Null if all known versions support it.
     pub remedy_since: Option<&'static str>,

@@ -3,10 +3,10 @@
 //! A name consists of **levels**, which are separated by dots. In `producer.partitioner.class`,
 //! `partitioner.class` is the **known name**, which the client itself defines, and `producer.` is
 //! the **prefix**. A setting comes either from a file or from an **argument**, which is a line that
-//! the caller passes directly. A **row** is an entry of the core crate's client table. Its field
-//! `written` is the setting as users write it, such as `partitioner=murmur2_random`.
+//! the caller passes directly. A **row** is an entry of the core crate's client table.
 
-use copartition::Client;
+use copartition::setting::{Location, Value};
+use copartition::{CLIENTS, Client};
 
 use super::file_setting::SettingValue;
 use super::quotes::QuoteHandling;
@@ -80,8 +80,8 @@ pub(super) struct Setting<'a> {
     is_env_variable: bool,
     /// Whether the client also accepts `a-name` and `a_name` for `aName`, as Spring does.
     has_relaxed_binding: bool,
-    /// Whether the line ends with "in the topic configuration", as some rows do.
-    is_in_topic_config: bool,
+    /// Where the setting is, if an argument says so.
+    location: Option<Location>,
     /// Whether this is [`DOTNET_PROPERTY`], whose enum spells librdkafka's values in CamelCase.
     is_dotnet_enum: bool,
     /// Whether the client receives characters as part of the value that would be syntax in code,
@@ -96,7 +96,7 @@ impl<'a> Setting<'a> {
     /// `name => value`, `name(value)`, `name value` or `name: {inner: value}`, with or without
     /// quotes. Any other text is treated as a name without a value.
     pub(super) fn parse(text: &'a str, client: &str) -> Self {
-        let text = text.trim().trim_end_matches([',', ';']).trim();
+        let text = trim_line(text);
         let (name, inner_names, value) = match split_name_and_value(text) {
             Some((name, value)) => {
                 let (inner_names, value) = unwrap_nested_maps(value);
@@ -135,10 +135,21 @@ impl<'a> Setting<'a> {
             value,
             is_env_variable,
             has_relaxed_binding: client.starts_with("spring-"),
-            is_in_topic_config: text.ends_with(" in the topic configuration"),
             is_dotnet_enum,
             ..Self::default()
         }
+    }
+
+    /// Parses an argument. Unlike a line of a file, it may end with one of `client`'s locations, as
+    /// the `settings` command prints them. Any other words are part of the value.
+    pub(super) fn parse_argument(text: &'a str, client: &str) -> Self {
+        let text = trim_line(text);
+        for location in locations(client) {
+            if let Some(line) = text.strip_suffix(&location.suffix().concat()) {
+                return Self { text, location: Some(location), ..Self::parse(line, client) };
+            }
+        }
+        Self::parse(text, client)
     }
 
     /// Marks the setting as coming from a file, and corrects its value with `file_value`, which is
@@ -301,7 +312,9 @@ impl<'a> Setting<'a> {
         if let Some(block_name) = known_name.strip_suffix(".*") {
             return self.prefix_before_block(block_name);
         }
-        if self.is_in_topic_config && known_name.strip_prefix("topic.") == Some(self.name) {
+        if self.location == Some(Location::TopicConfig)
+            && known_name.strip_prefix("topic.") == Some(self.name)
+        {
             return Some("");
         }
 
@@ -356,6 +369,12 @@ impl<'a> Setting<'a> {
         strip_code_syntax(self.text) == strip_code_syntax(line.trim_end_matches([',', ';']))
     }
 
+    /// Returns whether the entire line is the text of `row`. Only an argument may repeat the words
+    /// that the text has for people, because a file would pass them on to the client.
+    pub(super) fn is_text_of(&self, row: &Client) -> bool {
+        (self.is_argument() || row.typed_setting().is_verbatim()) && self.is_written_as(row.written)
+    }
+
     /// Returns whether the line contains `needle`, and is short enough to be the code of a drop-in.
     pub(super) fn code_contains(&self, needle: &str) -> bool {
         const MAX_CODE_BYTES: usize = 2048;
@@ -367,10 +386,17 @@ impl<'a> Setting<'a> {
         if !self.has_name_of(row) {
             return false;
         }
-        // A row without a value matches by its name alone. Other rows may list values as `a or b`.
-        let Some((_, row_values)) = split_row_setting(row) else { return true };
-        let Some(value) = self.comparable_value() else { return false };
-        row_values.split(" or ").any(|row_value| self.matches_row_value(value, row, row_value))
+        let has_value = |row_value| {
+            self.comparable_value()
+                .is_some_and(|value| self.matches_row_value(value, row, row_value))
+        };
+        match row.typed_setting().value {
+            Value::Present => true,
+            Value::Unset => self.is_argument() && self.is_written_as(&format_unset(self.name)),
+            Value::Literal(value) => has_value(value),
+            Value::Either(first, second) => has_value(first) || has_value(second),
+            Value::Described(_) => false,
+        }
     }
 
     /// Compares this setting's `value` with `row_value` as strictly as the row's client does.
@@ -397,11 +423,11 @@ impl<'a> Setting<'a> {
 
     /// Returns whether this setting has the name of the setting in `row`, whatever its value is.
     pub(super) fn has_name_of(&self, row: &Client) -> bool {
-        let Some((known_name, _)) = split_row_setting(row) else {
-            // A row without a value can name a block of settings, such as Beats' `partition.hash`.
-            let is_block = !row.written.contains(' ') && row.written.contains('.');
-            return is_block && self.prefix_before_block(row.written).is_some();
-        };
+        let row_setting = row.typed_setting();
+        let Some(known_name) = row_setting.name else { return false };
+        if row_setting.value == Value::Present {
+            return self.prefix_before_block(known_name).is_some();
+        }
 
         // For example, `Producer.Partitioner` abbreviates `config.Producer.Partitioner`.
         let is_abbreviation = self.name.to_ascii_lowercase().contains("partitioner")
@@ -460,24 +486,19 @@ fn is_same_value(value: &str, known_value: &str) -> bool {
     value == known_value || (is_boolean && value.eq_ignore_ascii_case(known_value))
 }
 
-/// Returns the known name of the setting in `row`, or `""` if the row has no name and value.
-pub(super) fn row_setting_name(row: &Client) -> &'static str {
-    split_row_setting(row).map_or("", |(name, _)| name)
+/// Removes surrounding whitespace, and a trailing comma or semicolon.
+fn trim_line(line: &str) -> &str {
+    line.trim().trim_end_matches([',', ';']).trim()
 }
 
-/// Returns the name and the value of the setting in `row`. If the row lists several settings,
-/// separated by commas, this is the last one.
-fn split_row_setting(row: &Client) -> Option<(&'static str, &'static str)> {
-    let mut line = row.written;
-    // A comma before a closing bracket separates arguments or map entries, and not settings.
-    if let Some((_, last)) = line.rsplit_once(", ")
-        && last.contains([':', '='])
-        && !last.ends_with([')', '}'])
-    {
-        line = last;
-    }
+/// Returns the places other than its main configuration where `client` takes settings.
+fn locations(client: &str) -> impl Iterator<Item = Location> {
+    let topic_config = CLIENTS_WITH_TOPIC_CONFIG.contains(&client).then_some(Location::TopicConfig);
+    let rows = CLIENTS.iter().filter(move |row| row.name == client);
+    rows.filter_map(|row| row.typed_setting().location).chain(topic_config)
+}
 
-    let (name, value) = split_name_and_value(line)?;
-    let (inner_names, value) = unwrap_nested_maps(value);
-    Some((inner_names.last().unwrap_or(&name), value))
+/// Returns the line which says that the setting `name` is absent.
+pub(super) fn format_unset(name: &str) -> String {
+    format!("{name} unset")
 }

@@ -10,7 +10,6 @@
 /// - a setter call, such as `props.put("name", "value")`
 /// - kcat's `-X name=value`
 /// - an SQL option, such as `CREATE CHANGEFEED ... WITH name = 'value'`
-/// - a trailing remark that starts with ` in `, such as `name=value in the topic configuration`
 pub(super) fn split_name_and_value(line: &str) -> Option<(&str, &str)> {
     if let Some((name, value)) = split_setter_call(line) {
         return Some((trim_quotes(name), trim_quotes(value)));
@@ -23,8 +22,7 @@ pub(super) fn split_name_and_value(line: &str) -> Option<(&str, &str)> {
     {
         text = option;
     }
-    let without_remark = text.split(" in ").next().unwrap_or(text);
-    split_at_separator(without_remark)
+    split_at_separator(text)
 }
 
 /// Returns the two arguments of a call such as `props.put("name", "value")`, with their quotes.
@@ -93,14 +91,23 @@ pub(super) fn trim_quotes(text: &str) -> &str {
 
 /// Removes what a programming language adds to a value: quotes, whitespace, a leading `new`, `&` or
 /// `:`, and empty brackets at the end. For example, `&kafka.Hash{}` becomes `kafka.Hash`.
+///
+/// One space remains between two words, because `murmur2 _random` is not `murmur2_random`.
 pub(super) fn strip_code_syntax(text: &str) -> String {
     let text = trim_quotes(text);
     let text = text.strip_prefix("new ").unwrap_or(text).trim_start_matches(['&', ':']);
     let text = text.strip_suffix("()").unwrap_or(text);
     let text = text.strip_suffix("{}").unwrap_or(text);
-    text.chars()
-        .filter(|character| !character.is_whitespace() && !matches!(character, '"' | '\''))
-        .collect()
+
+    let is_word_character = |character: char| character.is_alphanumeric() || character == '_';
+    let mut stripped = String::new();
+    for part in text.replace(['"', '\''], "").split_whitespace() {
+        if stripped.ends_with(is_word_character) && part.starts_with(is_word_character) {
+            stripped.push(' ');
+        }
+        stripped.push_str(part);
+    }
+    stripped
 }
 
 /// Returns the words of `name` in lower case, with a dot before and after each word, so that a

@@ -202,12 +202,13 @@ impl Entry {
 
     /// Parses the entry as a setting of `config`'s client.
     pub(super) fn to_setting(&self, config: &ClientConfig<'_>) -> Setting<'_> {
-        let setting = Setting::parse(&self.text, config.client);
-        let Some(names) = &self.names_in_file else { return setting };
+        let Some(names) = &self.names_in_file else {
+            return Setting::parse_argument(&self.text, config.client);
+        };
 
         let quote_handling =
             QuoteHandling::for_value(&self.file_value, config.client, config.accepts_properties());
-        setting.with_file_context(
+        Setting::parse(&self.text, config.client).with_file_context(
             names,
             &self.file_value,
             quote_handling,
