@@ -86,3 +86,11 @@ pub fn deprecated_policy(policy: &str) -> String {
     let is_assigner = Assigner::ALL.iter().any(|assigner| assigner.name() == policy);
     if is_assigner { format!("unkeyed:{policy}") } else { policy.into() }
 }
+
+/// Returns the imports and functions that the text of a client's setting refers to, if any.
+#[doc(hidden)]
+#[deprecated = "use the row's typed setting"]
+pub fn setting_declarations(setting: &str) -> Option<&'static str> {
+    let mut rows = crate::CLIENTS.iter().filter(|row| row.written == setting);
+    rows.find_map(|row| row.typed_setting().declarations)
+}

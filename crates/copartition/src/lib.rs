@@ -79,7 +79,7 @@ pub use client::{parts as client_parts, setting, version};
 #[doc(hidden)]
 pub use deprecated::deprecated_policy;
 #[expect(deprecated, reason = "programs still import them")]
-pub use deprecated::{MissingKey, UNKEYED, Unkeyed};
+pub use deprecated::{MissingKey, UNKEYED, Unkeyed, setting_declarations};
 pub use drop_in::{DropIn, Unassigned};
 pub use error::{Error, ErrorId};
 pub use group::{COORDINATOR_PARTITIONS, group_partition};

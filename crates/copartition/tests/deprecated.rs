@@ -38,3 +38,10 @@ fn deprecated_names_configure_a_drop_in_for_unkeyed_records() -> Result<(), Erro
     assert_eq!(UnkeyedTopic::starting_at(Unkeyed::RoundRobin, 3).counter, 3);
     Ok(())
 }
+
+#[test]
+fn the_text_of_a_setting_still_finds_its_imports() {
+    let imports = copartition::setting_declarations("partitioner=HashingPartitioner()");
+    assert_eq!(imports, Some("from pykafka.partitioners import HashingPartitioner"));
+    assert_eq!(copartition::setting_declarations("partitioner=murmur2"), None);
+}
