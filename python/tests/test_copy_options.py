@@ -5,7 +5,7 @@ import pytest
 from copartition.copy._options import parse_options
 
 
-def run(line, status, capsys):
+def run(line: str, status: int, capsys: pytest.CaptureFixture[str]) -> str:
     with pytest.raises(SystemExit) as stopped:
         parse_options(line.split())
     assert stopped.value.code == status
@@ -15,20 +15,26 @@ def run(line, status, capsys):
 @pytest.mark.parametrize("secret", ["zqxjv", "zqxjv!", "-zqxjv", "--zqxjv", "zqxjv=="])
 @pytest.mark.parametrize("start", ["-X sasl.password=", "-Xsasl.password=", "-X sasl.password ="])
 @pytest.mark.parametrize("line", ["{} b old new", "b {} old new", "b old {} new", "b old new {}"])
-def test_usage_error_hides_a_detached_password(line, start, secret, capsys):
+def test_usage_error_hides_a_detached_password(
+    line: str, start: str, secret: str, capsys: pytest.CaptureFixture[str]
+) -> None:
     assert "zqxjv" not in run(line.format(f"{start} {secret}"), 2, capsys)
 
 
-def test_usage_error_names_unknown_flags_without_their_values(capsys):
+def test_usage_error_names_unknown_flags_without_their_values(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
     error = run("b old new --password=zqxjv -x sasl.password=zqxjv", 2, capsys)
     assert "unrecognized arguments: --password -x ...\n" in error
 
 
-def test_property_may_be_empty():
+def test_property_may_be_empty() -> None:
     assert parse_options(["-X", "a.password=", "b", "old", "new"]).properties == ["a.password="]
 
 
-def test_help_fits_the_screen_and_has_valid_examples(capsys, monkeypatch):
+def test_help_fits_the_screen_and_has_valid_examples(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("COLUMNS", "80")
     short, long = run("-h", 0, capsys), run("--help", 0, capsys)
     assert max(map(len, (short + long).splitlines())) <= 80
