@@ -219,7 +219,8 @@ def test_keys_are_shown_decoded_or_as_bytes_if_the_registry_is_down(url, registr
     key = avro(registry, topic.name, record(ID), {"id": 4711})
     for partition in (0, 1):
         topic.send([key], lambda _, partition=partition: partition)
-    split = ("split-keys", "-t", topic.name, "-b", topic.bootstrap_servers, "--schema-registry")
+    live = ("-t", topic.name, "-b", topic.bootstrap_servers)
+    split = ("split-keys", "--top", 1, *live, "--schema-registry")
     # A broker's client must not stumble over the registry's properties.
     shown = run(*split, url, "-X", "basic.auth.user.info=a:b", exits=1).stdout
     assert f'key {{"id":4711}} (schema id {schema_id(key)})' in shown
