@@ -1,5 +1,6 @@
 //! Adds code to a report that users can paste into their producers.
 
+use copartition::setting::Setting;
 use copartition::{Client, ModuleSystem, Snippet};
 
 use crate::report::{Report, ReportBlock};
@@ -24,10 +25,10 @@ pub(crate) fn add_snippets(report: &mut Report, snippets: &[Snippet]) {
 
 /// Adds the setting of `row` as code to paste, with the imports and functions that it refers to.
 pub(crate) fn add_setting(report: &mut Report, row: &Client) {
-    let setting = row.typed_setting();
-    let code = setting.to_properties().unwrap_or_else(|| row.written.into());
+    let setting = row.compound_setting();
+    let code = setting.and_then(Setting::to_properties).unwrap_or_else(|| row.written.into());
     report.add_block(ReportBlock::Code(code));
-    if let Some(declarations) = setting.declarations {
+    if let Some(declarations) = setting.and_then(|setting| setting.declarations) {
         report.add_paragraph("Also add this after the file's other imports:");
         report.add_block(ReportBlock::Code(declarations.into()));
     }

@@ -147,6 +147,13 @@ impl Setting {
         Self { declarations: Some(code), ..self }
     }
 
+    /// Returns whether the setting has two values, a prerequisite or declarations.
+    pub(super) const fn is_compound(&self) -> bool {
+        matches!(self.value, Value::Either(..))
+            || self.prerequisite.is_some()
+            || self.declarations.is_some()
+    }
+
     /// Returns whether the setting or its prerequisite has the name `name`.
     pub fn involves(&self, name: &str) -> bool {
         self.name == Some(name) || self.prerequisite.is_some_and(|other| other.involves(name))

@@ -3,8 +3,6 @@
 mod report;
 mod result;
 
-use std::cmp::Reverse;
-
 use copartition::{CLIENTS, PARTITIONERS, PartitionCount, Partitioner, RULES, Rule, Usage};
 
 pub use self::result::{
@@ -13,6 +11,7 @@ pub use self::result::{
 };
 use crate::answer::SCHEMA_VERSION;
 use crate::key::{KeyDisplay, PlacementKind, Policy, RuleInput, ShownKey, assigned_partition};
+use crate::order;
 
 /// The options of `explain`, which shows what every client does with a key.
 #[derive(Clone, Debug, Default)]
@@ -92,17 +91,16 @@ fn sort_by_placement(answers: &mut [PartitionerAnswer]) {
     let clients = answers.iter().filter(|answer| answer.kind == PartitionerKind::Client);
     let client_placements: Vec<_> = clients.map(placement_of).collect();
 
-    answers.sort_by_cached_key(|answer| {
-        let is_rule = answer.kind == PartitionerKind::Rule;
-        if is_rule {
-            // All rules have the same sort key, and the sort is stable.
-            return (is_rule, None);
-        }
-        let placement = placement_of(answer);
-        let group_size = client_placements.iter().filter(|other| **other == placement).count();
-        // The group's first position keeps groups of equal size apart.
-        let group_position = client_placements.iter().position(|other| *other == placement);
-        (is_rule, Some((Reverse(group_size), group_position, !answer.default)))
+    // The sorts are stable, so the last one has the highest priority.
+    order::sort_ascending_by(answers, |answer| (answer.kind == PartitionerKind::Rule).into());
+    let (clients, _) = answers.split_at_mut(client_placements.len());
+    order::sort_descending_by(clients, |answer| answer.default.into());
+    // The group's first position keeps groups of equal size apart.
+    order::sort_ascending_by(clients, |answer| {
+        client_placements.iter().take_while(|other| **other != placement_of(answer)).count() as u64
+    });
+    order::sort_descending_by(clients, |answer| {
+        client_placements.iter().filter(|other| **other == placement_of(answer)).count() as u64
     });
 }
 
