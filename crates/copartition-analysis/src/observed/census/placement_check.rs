@@ -32,8 +32,9 @@ const BACKOFF_FACTOR: usize = 4;
 /// The most keys from which rules are proposed at a time.
 const MAX_EVIDENCE_KEYS: usize = 256;
 
-/// The most unexplained keys that wait with all their unexplained records.
-const MAX_WAITING_KEYS: usize = 20_000;
+/// The most unexplained keys that wait with all their unexplained records. Above 16,384, the
+/// index of their table would take twice the memory.
+const MAX_WAITING_KEYS: usize = 16_000;
 
 /// The waiting keys get the census's memory limit divided by this.
 const WAITING_MEMORY_DIVISOR: usize = 16;
