@@ -34,7 +34,7 @@ pub(crate) fn may_continue_secret(unexpected: &str, argv: &[OsString]) -> bool {
     false
 }
 
-/// Returns the message that replaces a command's error if a detached value may have been taken for
+/// Returns the message that replaces a command's error if a detached value may have been parsed as
 /// a file, a key or a topic, which errors quote.
 ///
 /// That is so if a `-X` without a value precedes an argument that is neither a flag nor an existing

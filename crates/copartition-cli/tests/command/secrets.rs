@@ -172,7 +172,7 @@ fn no_error_shows_a_password_after_a_stray_space() {
             "find -X sasl.password = MARK",
             "where sasl.password= MARK",
             "check-config java sasl.password= --MARK",
-            // Here the password is taken for a topic or a file.
+            // Here the password is parsed as a topic or a file.
             "identify -b SERVER --timeout 1 -X sasl.password= MARK",
             "compare -b SERVER --timeout 1 -t a -Xsasl.password= MARK",
             "verify keys.csv -n 3 --schema-registry http://SERVER -X basic.auth.user.info= MARK",

@@ -199,7 +199,7 @@ fn explain_null_keys(spread: &Spread) -> Option<Vec<Fact>> {
     } else if totals.null_key_records == totals.records {
         facts.extend(explain_sticky_skew().into_facts());
     } else {
-        // Beside keyed records, a missing key is more likely the mistake.
+        // Beside keyed records, a null key is more likely the mistake.
         let SkewExplanation { cause, hint } = explain_sticky_skew();
         facts.extend(key_health_hint(spread, KeyAspect::Missing));
         facts.push(("note", format!("{cause}. If they need no key, {hint}")));
