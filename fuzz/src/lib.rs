@@ -157,7 +157,8 @@ pub fn configuration(data: &[u8]) {
             let Ok(checked) = CheckConfigOptions::default().run_with_file(client, &settings) else {
                 continue;
             };
-            let agree = checked.scopes.iter().all(|scope| scope.partitioner == checked.partitioner);
+            let agree =
+                checked.producers.iter().all(|scope| scope.partitioner == checked.partitioner);
             assert!(agree || checked.cannot_tell, "one verdict for producers that differ");
             drop(checked.to_report("", 10).to_html_page());
         }

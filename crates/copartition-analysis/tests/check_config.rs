@@ -72,7 +72,7 @@ fn check_config_understands_every_row_of_the_client_table() -> TestResult {
         let is_deprecated = row.written.contains("JavaCompatiblePartitioner");
         if found != row.partitioner
             || has_wrong_setting(&checked) != is_deprecated
-            || !checked.not_known.is_empty()
+            || !checked.unrelated_names.is_empty()
         {
             failures.push(format!(
                 "{row}: expected {}, but check-config found {found} ({:?}). Another row of this \
@@ -101,8 +101,9 @@ fn no_row_is_accepted_with_words_after_its_value() -> TestResult {
         }
         let line = format!("{name}={value} in production");
         let checked = check_config(row.name, &[&line])?;
-        let is_accepted =
-            checked.not_known.is_empty() && !checked.cannot_tell && !has_wrong_setting(&checked);
+        let is_accepted = checked.unrelated_names.is_empty()
+            && !checked.cannot_tell
+            && !has_wrong_setting(&checked);
         assert!(!is_accepted, "{}: {line}", row.name);
         checked_count += 1;
     }
@@ -164,7 +165,7 @@ fn the_recommended_setting_makes_a_client_match_the_target() -> TestResult {
             let Some(row) = find_matching_settings(client.name, target)?.client_row else {
                 continue;
             };
-            let likeness = check_config_against(client.name, &[row.written], target)?.like;
+            let likeness = check_config_against(client.name, &[row.written], target)?.likeness;
             let matches_target = likeness.is_some_and(|likeness| likeness.same_keys);
             assert!(matches_target, "{} like {target}: {}", client.name, row.written);
             matched_count += 1;
@@ -190,11 +191,11 @@ fn the_setting_recommended_for_an_old_version_works_there_or_after_an_update() -
             }
             for target in ["java", "librdkafka:consistent_random", "sarama:hash"] {
                 let advice = find_matching_settings(&client, target)?;
-                let Some(setting) = advice.written else { continue };
+                let Some(setting) = advice.text else { continue };
 
                 let checked = check_config_against(&client, &[setting], target)?;
                 let matches_target =
-                    checked.like.as_ref().is_some_and(|likeness| likeness.same_keys);
+                    checked.likeness.as_ref().is_some_and(|likeness| likeness.same_keys);
                 assert_eq!(matches_target, advice.possible, "{client} like {target}: {setting}");
                 if advice.possible {
                     matched_count += 1;
@@ -203,7 +204,7 @@ fn the_setting_recommended_for_an_old_version_works_there_or_after_an_update() -
                     let updated = format!("{}@{since}", advice.client);
                     let checked = check_config_against(&updated, &[setting], target)?;
                     assert!(
-                        checked.like.is_some_and(|likeness| likeness.same_keys),
+                        checked.likeness.is_some_and(|likeness| likeness.same_keys),
                         "{updated}: {setting}"
                     );
                     needs_update_count += 1;
@@ -236,10 +237,10 @@ fn a_setting_added_in_a_later_version_is_reported_with_that_version() -> TestRes
         ("kafka-go@0.2.0", "Balancer: &kafka.Murmur2Balancer{}", "0.3.1", false),
     ] {
         let settings = find_matching_settings(client, "java")?;
-        assert_eq!(settings.written, Some(setting), "{client}");
+        assert_eq!(settings.text, Some(setting), "{client}");
         assert_eq!((settings.since, settings.possible), (Some(since), is_available), "{client}");
 
-        let likeness = check_config(client, &[])?.like;
+        let likeness = check_config(client, &[])?.likeness;
         let remedy = likeness.map(|likeness| (likeness.remedy, likeness.remedy_since));
         assert_eq!(remedy, Some((Some(setting.into()), Some(since))), "{client}");
     }
@@ -670,7 +671,7 @@ fn the_remedy_undoes_the_settings_that_cause_the_mismatch() -> TestResult {
     ];
 
     for (client, settings, expected) in cases {
-        let remedy = check_config(client, settings)?.like.and_then(|likeness| likeness.remedy);
+        let remedy = check_config(client, settings)?.likeness.and_then(|likeness| likeness.remedy);
         assert_eq!(remedy.as_deref(), Some(*expected), "{client} {settings:?}");
     }
     Ok(())
@@ -681,7 +682,7 @@ fn unknown_settings_are_reported_without_values() -> TestResult {
     let settings =
         ["sasl.password=hunter2", "acks=all", "partitoner.class=x", "sasl.jaas.config=a b=c;"];
     let checked = check_config("java", &settings)?;
-    assert_eq!(checked.not_known, ["sasl.password", "acks", "sasl.jaas.config"]);
+    assert_eq!(checked.unrelated_names, ["sasl.password", "acks", "sasl.jaas.config"]);
     assert_eq!(setting_effects(&checked), [("partitoner.class", "unknown")]);
     assert_eq!(checked.partitioner, None);
     assert!(!format!("{checked:?}").contains("hunter2"));
@@ -712,7 +713,7 @@ fn the_last_value_of_a_repeated_setting_wins() -> TestResult {
 
 #[test]
 fn a_client_is_compared_with_java_and_with_other_clients_defaults() -> TestResult {
-    let compare_with_java = |client| TestResult::Ok(check_config(client, &[])?.like);
+    let compare_with_java = |client| TestResult::Ok(check_config(client, &[])?.likeness);
     let librdkafka =
         compare_with_java("librdkafka")?.map(|likeness| (likeness.same_keys, likeness.remedy));
     assert_eq!(librdkafka, Some((false, Some("partitioner=murmur2_random".into()))));
@@ -782,10 +783,10 @@ fn filebeat_canal_maxwell_and_flink_settings_select_their_partitioners() -> Test
 #[test]
 fn the_same_hash_of_different_inputs_is_not_a_match() -> TestResult {
     let by_table = check_config_against("maxwell", &["producer_partition_by=table"], "maxwell")?;
-    let remedy = by_table.like.and_then(|likeness| likeness.remedy);
+    let remedy = by_table.likeness.and_then(|likeness| likeness.remedy);
     assert_eq!(remedy.as_deref(), Some("producer_partition_by=database"));
 
     let by_fields = check_config_against("beats", &["partition.hash.hash=[host]"], "beats")?;
-    assert!(by_fields.like.is_some_and(|likeness| !likeness.same_keys));
+    assert!(by_fields.likeness.is_some_and(|likeness| !likeness.same_keys));
     Ok(())
 }

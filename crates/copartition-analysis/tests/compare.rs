@@ -143,7 +143,7 @@ fn topics_with_different_rules_are_not_copartitioned_and_get_remedies() -> TestR
     };
     assert_eq!((remedy_for_other.topic.as_str(), remedy_for_other.target), ("other", "java"));
     let librdkafka = remedy_for_other.settings.first().ok_or("no setting")?;
-    assert_eq!(librdkafka.written, "partitioner=murmur2_random");
+    assert_eq!(librdkafka.text, "partitioner=murmur2_random");
     assert!(librdkafka.clients.contains(&"librdkafka"));
     // Java has no setting that matches librdkafka, so the remedy must not name the Java client.
     assert_eq!(

@@ -97,17 +97,13 @@ fn the_recommended_setting_depends_on_the_tools_version() {
         ("flink-cdc@3.1.0", "partition.strategy: hash-by-key", false),
     ] {
         let advice = find_matching_settings(client, "java").unwrap();
-        assert!(
-            advice.written.unwrap().contains(expected_setting),
-            "{client}: {:?}",
-            advice.written
-        );
+        assert!(advice.text.unwrap().contains(expected_setting), "{client}: {:?}", advice.text);
         assert_eq!(advice.possible, is_available, "{client}");
     }
 
     // RisingWave cannot change its partitioner, so there is nothing to recommend.
     let advice = find_matching_settings("risingwave", "java").unwrap();
-    assert_eq!((advice.written, advice.hook, advice.drop_in), (None, None, None));
+    assert_eq!((advice.text, advice.hook, advice.drop_in), (None, None, None));
     let error = resolve("risingwave:murmur2_random").unwrap_err().to_string();
     assert!(!error.contains("librdkafka:"), "{error}");
 }

@@ -58,7 +58,7 @@ pub(crate) fn run(args: &CheckConfigArgs, output: &mut Output) -> CliResult {
     // value, such as a block in a Beats configuration.
     for (position, setting) in (1..).zip(&args.settings) {
         let is_bare_name = !setting.contains(['=', ':', ' ']);
-        if is_bare_name && result.not_known.contains(setting) {
+        if is_bare_name && result.unrelated_names.contains(setting) {
             return Err(not_a_setting_error(position, setting));
         }
     }

@@ -28,9 +28,9 @@ fn check(client: &str, name: &str, text: &str, arguments: &[&str]) -> CheckedCon
 fn summary(checked: &CheckedConfig) -> String {
     let short_name =
         |name: Option<&'static str>| name.map_or("?", |name| name.rsplit(':').next().unwrap());
-    let partitioners = if checked.cannot_tell && !checked.scopes.is_empty() {
+    let partitioners = if checked.cannot_tell && !checked.producers.is_empty() {
         let scopes = checked
-            .scopes
+            .producers
             .iter()
             .map(|scope| format!("{}={}", scope.name, short_name(scope.partitioner)));
         scopes.collect::<Vec<_>>().join("; ")
@@ -444,7 +444,7 @@ fn a_spring_producer_block_and_a_streams_block_are_separate_scopes() {
                       spring.kafka.streams.properties.acks=all\n";
     for text in [&both, only_plain] {
         let checked = check("spring-kafka", "a.properties", text, &[]);
-        assert_eq!((checked.status().exit_code(), checked.scopes.len()), (3, 2), "{text}");
+        assert_eq!((checked.status().exit_code(), checked.producers.len()), (3, 2), "{text}");
     }
 }
 

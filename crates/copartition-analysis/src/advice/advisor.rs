@@ -5,7 +5,7 @@
 //! differs from the target partitioner.
 //!
 //! The [glossary](crate#glossary) defines *component* and *residual*. A `Fix` is the client
-//! settings that make the producers with `Fix::rule` match the target partitioner, `Fix::like`.
+//! settings that make the producers with `Fix::rule` match `Fix::target`.
 
 use copartition::{Rule, resolve};
 
@@ -398,11 +398,11 @@ impl Advisor<'_> {
             return KeyEstimate::default();
         }
 
-        // `fix.rule` is the producers' current rule, and `fix.like` is the target partitioner.
+        // `fix.rule` is the producers' current rule, and `fix.target` is the target partitioner.
         let is_moved = |fix: &Fix, key: &[u8], partition: u32| {
             let mut components = self.producers.components_with_rule(fix.rule);
             components.any(|component| component.explains(key, partition))
-                && fix.like.rule().is_some_and(|target_rule| {
+                && fix.target.rule().is_some_and(|target_rule| {
                     target_rule.partition(key, self.producers.partition_count) != partition
                 })
         };

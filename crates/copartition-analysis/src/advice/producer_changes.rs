@@ -2,7 +2,7 @@
 //! java". The `advisor` module decides which of them a topic needs.
 //!
 //! A `Fix` is the client settings that make the producers with `Fix::rule` match the target
-//! partitioner, `Fix::like`.
+//! partitioner, `Fix::target`.
 
 use std::collections::BTreeSet;
 
@@ -56,7 +56,7 @@ const STALE_COUNT_REMEDY: &str = "Remove that number from its code or its config
 /// `moved_keys` is the number of keys, not split so far, that this change moves.
 pub(super) fn match_partitioner(fix: &Fix, moved_keys: KeyEstimate) -> Instruction {
     let client = fix.client_name();
-    let target = shell_quote(fix.like.name());
+    let target = shell_quote(fix.target.name());
     let mut text = format!(
         "Make the {client} producers match {target}, including idle jobs and other clients that \
          hash with {}.",
@@ -191,7 +191,7 @@ fn build_settings_step(text: String, fix: &Fix) -> Instruction {
         };
     }
     let client = fix.client_name();
-    let target = shell_quote(fix.like.name());
+    let target = shell_quote(fix.target.name());
     Instruction::new(format!(
         "{text} {OTHER_TOPICS_WARNING} This command shows how (replace {client} \
          with your client's name):"

@@ -3,8 +3,7 @@
 //! The records reveal a producer's rule, but not its client. A [`Fix`] therefore lists a setting
 //! for each client that is likely to use the rule.
 //!
-//! In the public names, `like` is the target, and `written` is a setting as users write it. A *row*
-//! is one setting of one client in the core crate's table of clients.
+//! A *row* is one setting of one client in the core crate's table of clients.
 
 use copartition::{Client, Partitioner, Rule};
 use serde::Serialize;
@@ -24,9 +23,9 @@ pub struct Fix {
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     pub rule: &'static Rule,
     /// The partitioner to match.
-    #[serde(serialize_with = "as_json::partitioner")]
+    #[serde(rename = "like", serialize_with = "as_json::partitioner")]
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
-    pub like: &'static Partitioner,
+    pub target: &'static Partitioner,
     /// The settings, for the clients that have the rule by default, or else for those that had it
     /// by default or have a setting for it; the most common first. Empty if no setting does this.
     pub settings: Vec<RemedySetting>,
@@ -37,7 +36,8 @@ pub struct Fix {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct RemedySetting {
     /// The setting as it is written.
-    pub written: &'static str,
+    #[serde(rename = "written")]
+    pub text: &'static str,
     /// The first version of these clients that has it; an older one must be updated first. Null if
     /// all known versions have it.
     pub since: Option<&'static str>,
@@ -60,21 +60,20 @@ impl Fix {
     pub(crate) fn new(rule: &'static Rule, target: &'static Partitioner) -> Self {
         let mut settings: Vec<RemedySetting> = Vec::new();
         for row in likely_clients(rule) {
-            let Ok(Settings { written: Some(written), since, condition, client, .. }) =
+            let Ok(Settings { text: Some(text), since, condition, client, .. }) =
                 find_matching_settings(&row.full_name(), target.name())
             else {
                 continue;
             };
 
             let existing = settings.iter_mut().find(|setting| {
-                (setting.written, setting.since, setting.client_condition)
-                    == (written, since, condition)
+                (setting.text, setting.since, setting.client_condition) == (text, since, condition)
             });
             match existing {
                 Some(setting) if setting.clients.contains(&client) => {}
                 Some(setting) => setting.clients.push(client),
                 None => settings.push(RemedySetting {
-                    written,
+                    text,
                     since,
                     condition: condition.map(String::from),
                     client_condition: condition,
@@ -82,7 +81,7 @@ impl Fix {
                 }),
             }
         }
-        Self { rule, like: target, settings }
+        Self { rule, target, settings }
     }
 
     /// Chooses one of a topic's rules as the target, and returns a fix for each of the others.
@@ -123,14 +122,14 @@ impl Fix {
 
     /// Returns the settings to paste, one per line.
     pub(crate) fn setting_lines(&self) -> Vec<String> {
-        RemedySetting::format_lines(&self.settings, &shell_quote(self.like.name()))
+        RemedySetting::format_lines(&self.settings, &shell_quote(self.target.name()))
     }
 
     /// Returns `task` with one client's setting, and then the command for the other clients. It
     /// prefers a setting that works without a condition. The first text can have several lines.
     pub(crate) fn summarize(&self, task: &str) -> [String; 2] {
         let command =
-            format!("copartition settings CLIENT --like {}", shell_quote(self.like.name()));
+            format!("copartition settings CLIENT --like {}", shell_quote(self.target.name()));
         let simplest =
             self.settings.iter().min_by_key(|setting| setting.client_condition.is_some());
         if self.covers_most_common_client()
@@ -139,7 +138,7 @@ impl Fix {
         {
             let since =
                 setting.since.map(|since| format!(" {since} and later")).unwrap_or_default();
-            let mut text = format!("{task}. In {client}{since}:\n  {}", setting.written);
+            let mut text = format!("{task}. In {client}{since}:\n  {}", setting.text);
             text.extend(setting.describe_condition().map(|condition| format!("\n({condition})")));
             return [text, format!("other clients: {command}")];
         }
@@ -153,7 +152,7 @@ impl Fix {
             &self.settings,
             &format!("the {client} producers"),
             &client,
-            self.like.name(),
+            self.target.name(),
         )
     }
 }
@@ -175,7 +174,7 @@ impl RemedySetting {
     fn format_lines(settings: &[Self], quoted_target: &str) -> Vec<String> {
         let mut lines = Vec::new();
         for setting in settings.iter().take(MAX_LISTED_SETTINGS) {
-            lines.push(format!("{}  ({})", setting.written, setting.describe_clients()));
+            lines.push(format!("{}  ({})", setting.text, setting.describe_clients()));
             lines.extend(setting.describe_condition().map(|condition| format!("({condition})")));
         }
         if settings.len() > MAX_LISTED_SETTINGS {

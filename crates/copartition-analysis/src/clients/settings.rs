@@ -1,9 +1,7 @@
 //! The result of the `settings` command: the setting that makes a client place keys like a target
 //! partitioner, such as `partitioner=murmur2_random` for librdkafka to match Java.
 //! The core crate's [`MatchingSetting`] does the search. This module adds the JSON fields and the
-//! report. In the public names, `like` is the target, `written` is the setting as users write it,
-//! and `set` is the client's policy with that setting. A *policy* is what a partitioner does with
-//! null or empty keys.
+//! report. A *policy* is what a partitioner does with null or empty keys.
 
 use copartition::{
     Client, Error, HashedInput, MatchingSetting, Partitioner, Snippet, drop_in, drop_in_snippets,
@@ -38,12 +36,14 @@ pub struct Settings {
     /// such doubt.
     pub like_version_note: Option<String>,
     /// The partitioner to match.
-    pub like: &'static str,
+    #[serde(rename = "like")]
+    pub target: &'static str,
     /// Whether this version has a setting that matches for every non-empty key.
     pub possible: bool,
     /// The setting or the code, as the client expects it; null if no setting does this. If
     /// `possible` is false, the client must be updated first.
-    pub written: Option<&'static str>,
+    #[serde(rename = "written")]
+    pub text: Option<&'static str>,
     /// The first version of the client with which this setting matches; null if all known ones do.
     pub since: Option<&'static str>,
     /// What else must be true for the client to match, as the words after "only if"; null if the
@@ -89,9 +89,11 @@ pub struct Settings {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PolicyDifference {
     /// The policy of the partitioner to match.
-    pub like: Policy,
+    #[serde(rename = "like")]
+    pub target: Policy,
     /// The client's policy with the setting; null if there is no such setting.
-    pub set: Option<Policy>,
+    #[serde(rename = "set")]
+    pub configured: Option<Policy>,
     /// Whether the two differ; null if there is no such setting.
     pub differs: Option<bool>,
 }
@@ -105,8 +107,8 @@ impl deprecated::HasDeprecatedForm for PolicyDifference {
             differs: Option<bool>,
         }
 
-        let set = self.set.as_ref().map(Policy::as_deprecated);
-        Deprecated { like: self.like.as_deprecated(), set, differs: self.differs }
+        let set = self.configured.as_ref().map(Policy::as_deprecated);
+        Deprecated { like: self.target.as_deprecated(), set, differs: self.differs }
     }
 }
 
@@ -120,14 +122,14 @@ impl deprecated::HasDeprecatedForm for PolicyDifference {
 ///
 /// ```
 /// let settings = copartition_analysis::find_matching_settings("librdkafka", "java")?;
-/// assert_eq!(settings.written, Some("partitioner=murmur2_random"));
+/// assert_eq!(settings.text, Some("partitioner=murmur2_random"));
 /// assert_eq!(settings.empty_key.differs, Some(false));
 ///
 /// let old = copartition_analysis::find_matching_settings("sarama@1.40.0", "java")?;
 /// assert_eq!((old.possible, old.since), (false, Some("1.50.0")));
 ///
 /// let settings = copartition_analysis::find_matching_settings("java", "librdkafka")?;
-/// assert!(settings.written.is_none() && settings.hook.is_some());
+/// assert!(settings.text.is_none() && settings.hook.is_some());
 ///
 /// let settings = copartition_analysis::find_matching_settings("kafkajs", "sarama")?;
 /// let written =
@@ -146,9 +148,9 @@ pub fn find_matching_settings(client: &str, like: &str) -> Result<Settings, Erro
         version: version.map(Into::into),
         version_note: matching.version_note.map(|note| note.to_string()),
         like_version_note: matching.like_version_note.map(|note| note.to_string()),
-        like: like.name(),
+        target: like.name(),
         possible,
-        written: row.map(|row| row.written),
+        text: row.map(|row| row.written),
         since,
         condition: matching.condition(),
         like_condition: matching.like_condition,
@@ -194,23 +196,24 @@ pub(crate) fn partition_key_condition(one: &str, other: &str) -> Option<(&'stati
 }
 
 impl PolicyDifference {
-    fn new(like: Policy, set: Option<Policy>) -> Self {
-        Self { like, set, differs: set.map(|set| set != like) }
+    fn new(target: Policy, configured: Option<Policy>) -> Self {
+        Self { target, configured, differs: configured.map(|policy| policy != target) }
     }
 
     /// Returns whether a consumer can see a difference between the two policies. If both choose a
     /// partition at send time, such as sticky and random, neither is predictable, so it cannot.
     fn is_observable(&self) -> bool {
         let is_assigned = |policy: Policy| policy.assigner().is_none();
-        self.differs == Some(true) && (is_assigned(self.like) || self.set.is_some_and(is_assigned))
+        self.differs == Some(true)
+            && (is_assigned(self.target) || self.configured.is_some_and(is_assigned))
     }
 
     /// Describes both policies, or their common behavior if they are the same.
     fn describe(&self, settings: &Settings) -> String {
-        let like = describe_policy(self.like);
-        match self.set.map(describe_policy) {
+        let like = describe_policy(self.target);
+        match self.configured.map(describe_policy) {
             Some(set) if set != like => {
-                format!("{set} with this setting, {like} with {}", settings.like)
+                format!("{set} with this setting, {like} with {}", settings.target)
             }
             _ => format!("{like} with both"),
         }
@@ -239,8 +242,8 @@ impl Settings {
     /// paste, because that line moves keys to wrong partitions if an assumption is false.
     fn assumptions(&self) -> impl Iterator<Item = (&'static str, String)> {
         let describe_target_condition =
-            |condition| format!("it uses {} only if {condition}", self.like);
-        let condition = match self.written {
+            |condition| format!("it uses {} only if {condition}", self.target);
+        let condition = match self.text {
             Some(_) => self.condition,
             None => self.condition.or(self.snippet_condition()),
         };
@@ -255,7 +258,7 @@ impl Settings {
 
     /// Builds the report for a client that has no matching setting. It offers code instead.
     fn report_without_setting(&self, title: String) -> Report {
-        let (name, target) = (self.client_name(), self.like);
+        let (name, target) = (self.client_name(), self.target);
         let headline = format!("no setting makes {name} match {target}");
         let mut report = Report::new(title, headline, Severity::Failure);
         if let Some(hook) = self.hook {
@@ -293,7 +296,7 @@ impl Settings {
 
     /// Builds the report for the matching setting in `row`.
     fn report_with_setting(&self, title: String, row: &'static Client) -> Report {
-        let (name, target) = (self.client_name(), self.like);
+        let (name, target) = (self.client_name(), self.target);
         let is_in_use = self.is_set_already || (row.default && self.current_setting.is_none());
         let (headline, severity) = self.headline_with_setting(is_in_use);
         let mut report = Report::new(title, headline, severity);
@@ -359,7 +362,7 @@ impl Settings {
     /// Returns the headline for a matching setting, with its severity. `is_in_use` means that the
     /// client already has the setting, explicitly or by default.
     fn headline_with_setting(&self, is_in_use: bool) -> (String, Severity) {
-        let (name, client, target) = (self.client_name(), self.client, self.like);
+        let (name, client, target) = (self.client_name(), self.client, self.target);
         if !self.possible
             && let Some(since) = self.since
         {
@@ -384,13 +387,13 @@ impl Settings {
 
 impl AnalysisResult for Settings {
     fn status(&self) -> Status {
-        let has_setting = self.written.is_some() && self.client_row.is_some();
+        let has_setting = self.text.is_some() && self.client_row.is_some();
         let needs_update = self.since.is_some() && !self.possible;
         if has_setting && !needs_update { Status::Passed } else { Status::Failed }
     }
 
     fn to_report(&self, _: &str, _: usize) -> Report {
-        let title = format!("How to make {} match {}", self.client_name(), self.like);
+        let title = format!("How to make {} match {}", self.client_name(), self.target);
         match self.client_row {
             Some(row) => self.report_with_setting(title, row),
             None => self.report_without_setting(title),
@@ -422,18 +425,18 @@ impl AnalysisResult for Settings {
         let mut row = vec![
             self.client.into(),
             CsvTable::optional_cell(self.version.as_deref()),
-            self.like.into(),
+            self.target.into(),
             self.possible.to_string(),
-            CsvTable::optional_cell(self.written),
+            CsvTable::optional_cell(self.text),
             CsvTable::optional_cell(self.since),
             CsvTable::optional_cell(self.partitioner),
             CsvTable::optional_cell(self.hook),
             CsvTable::optional_cell(self.drop_in.as_deref()),
         ];
-        for PolicyDifference { like, set, differs } in [&self.empty_key, &self.null_key] {
+        for PolicyDifference { target, configured, differs } in [&self.empty_key, &self.null_key] {
             row.extend([
-                like.to_string(),
-                CsvTable::optional_cell(*set),
+                target.to_string(),
+                CsvTable::optional_cell(*configured),
                 CsvTable::optional_cell(*differs),
             ]);
         }

@@ -38,8 +38,8 @@ pub(super) fn compare_with_target(
         return Ok(Some(likeness));
     }
 
-    // `hook` is the client's extension point for custom code. `written` is a setting as users write
-    // it, and `drop_in` is a line of code that installs copartition's partitioner.
+    // `hook` is the client's extension point for custom code. `drop_in` is a line of code that
+    // installs copartition's partitioner.
     likeness.remedy_since = matching_settings.since;
     likeness.hook = matching_settings.hook;
     let is_target_like_java =
@@ -48,7 +48,7 @@ pub(super) fn compare_with_target(
         likeness.remedy = java_reset_lines;
         likeness.remedy_row = None;
     } else if likeness.remedy.is_none() {
-        likeness.remedy = matching_settings.written.map(Into::into).or(matching_settings.drop_in);
+        likeness.remedy = matching_settings.text.map(Into::into).or(matching_settings.drop_in);
         likeness.remedy_row = matching_settings.client_row;
     }
     Ok(Some(likeness))

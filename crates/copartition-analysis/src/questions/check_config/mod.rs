@@ -85,7 +85,7 @@ impl CheckConfigOptions {
     /// let checked = options.run("confluent-kafka")?;
     /// assert_eq!(checked.partitioner, Some("librdkafka:consistent"));
     /// assert_eq!(checked.settings[1].effect, Effect::Ignored);
-    /// assert!(!checked.like.unwrap().same_keys);
+    /// assert!(!checked.likeness.unwrap().same_keys);
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub fn run(&self, client: &str) -> Result<CheckedConfig, Error> {
@@ -138,14 +138,14 @@ impl CheckConfigOptions {
             empty_key: selected.map(|partitioner| Policy::Empty(partitioner.empty_key())),
             null_key: selected.map(|partitioner| Policy::Null(partitioner.null_key())),
             settings: merged.findings,
-            not_known: merged.unrelated_names,
+            unrelated_names: merged.unrelated_names,
             notes: merged.notes,
-            like: likeness,
+            likeness,
             same_keys_by_default: other_clients.matching,
             other_keys_by_default: other_clients.differing,
             confirm: CONFIRMATION_HINT,
             cannot_tell: selected.is_none(),
-            scopes: producer_scopes,
+            producers: producer_scopes,
             other_services: scopes.other_services,
         })
     }
@@ -167,7 +167,7 @@ fn to_producer_scopes(
         scopes.push(ProducerScope {
             name,
             partitioner: decision.partitioner_name(),
-            like: compare_with_target(client, decision.partitioner, target, java_reset_lines)?,
+            likeness: compare_with_target(client, decision.partitioner, target, java_reset_lines)?,
             settings: setting_names,
         });
     }

@@ -4,9 +4,7 @@
 //! describe the selected partitioner, the evidence, and which other clients match.
 //!
 //! The **target** is the partitioner that the user wants to match, and the **remedy** is the change
-//! that makes the client match it. In the result, `like` is the comparison with the target,
-//! `scopes` lists the producers if there are several, and `not_known` has the names of the settings
-//! that are unrelated to partitioning.
+//! that makes the client match it.
 
 use copartition::version::is_within;
 use copartition::{Partitioner, drop_in, drop_in_snippets};
@@ -49,7 +47,7 @@ impl AnalysisResult for CheckedConfig {
             report.add_paragraph(note.text);
         }
         self.add_remedy(&mut report);
-        let condition = self.like.as_ref().and_then(|likeness| likeness.condition);
+        let condition = self.likeness.as_ref().and_then(|likeness| likeness.condition);
         report.add_facts(condition.map(|condition| ("only if", condition.into())));
         self.add_confirmation_step(&mut report);
 
@@ -96,7 +94,7 @@ impl CheckedConfig {
     }
 
     fn has_differing_producers(&self) -> bool {
-        self.scopes.iter().any(|scope| scope.partitioner != self.partitioner)
+        self.producers.iter().any(|scope| scope.partitioner != self.partitioner)
     }
 
     /// Returns the report's first line: where keys go, and which settings are wrong.
@@ -125,10 +123,10 @@ impl CheckedConfig {
 
     /// Says whether keys go to the same partitions as with the target, or why that is unknown.
     fn describe_key_placement(&self) -> String {
-        if let (Some(likeness), Some(selected)) = (&self.like, self.partitioner) {
+        if let (Some(likeness), Some(selected)) = (&self.likeness, self.partitioner) {
             describe_likeness(likeness, selected)
         } else if self.has_differing_producers() {
-            format!("cannot tell where keys go: the {} producers differ", self.scopes.len())
+            format!("cannot tell where keys go: the {} producers differ", self.producers.len())
         } else if self.has_unknown_setting() {
             "cannot tell where keys go: an unrecognized setting may choose the partitioner".into()
         } else {
@@ -139,13 +137,13 @@ impl CheckedConfig {
     /// Adds a table of the producers if they differ, and otherwise says which ones were checked.
     fn add_producers(&self, report: &mut Report) {
         if self.has_differing_producers() {
-            let likeness = self.scopes.iter().find_map(|scope| scope.like.as_ref());
+            let likeness = self.producers.iter().find_map(|scope| scope.likeness.as_ref());
             let target = likeness.map_or("", |likeness| likeness.partitioner);
             let comparison_heading = format!("same as {target}");
             let columns = ["producer", "partitioner", &comparison_heading].map(TableColumn::text);
-            report.add_table(columns, self.scopes.iter().map(to_producer_row));
-        } else if !self.scopes.is_empty() && !self.cannot_tell {
-            let names: Vec<_> = self.scopes.iter().map(|scope| scope.name.as_str()).collect();
+            report.add_table(columns, self.producers.iter().map(to_producer_row));
+        } else if !self.producers.is_empty() && !self.cannot_tell {
+            let names: Vec<_> = self.producers.iter().map(|scope| scope.name.as_str()).collect();
             report.add_paragraph(format!("This is true of each producer: {}.", names.join("; ")));
         }
 
@@ -167,7 +165,7 @@ impl CheckedConfig {
     /// If non-empty keys already match the target, adds what can still differ: which value is
     /// hashed, and the treatment of empty and null keys.
     fn add_remaining_differences(&self, report: &mut Report) {
-        let Some(likeness) = &self.like else { return };
+        let Some(likeness) = &self.likeness else { return };
         if !likeness.same_keys {
             return;
         }
@@ -182,7 +180,7 @@ impl CheckedConfig {
 
     /// If keys do not match the target, adds the setting or the code that makes them match.
     fn add_remedy(&self, report: &mut Report) {
-        let Some(likeness) = &self.like else { return };
+        let Some(likeness) = &self.likeness else { return };
         if likeness.same_keys {
             return;
         }
@@ -254,7 +252,7 @@ impl CheckedConfig {
 
     /// Suggests a command that confirms the result on the running service.
     fn add_confirmation_step(&self, report: &mut Report) {
-        let target = self.like.as_ref().map(|likeness| likeness.partitioner);
+        let target = self.likeness.as_ref().map(|likeness| likeness.partitioner);
         let mut partitioners = target.into_iter().chain(self.partitioner);
 
         // The keys that `probe-keys` prints cannot test a partitioner that hashes only a part of
@@ -306,9 +304,9 @@ impl CheckedConfig {
 
     /// Adds the names of the unrelated settings, and of the clients that do and do not match.
     fn add_name_lists(&self, report: &mut Report) {
-        if !self.not_known.is_empty() {
+        if !self.unrelated_names.is_empty() {
             report.add_heading("Settings that are not known to affect partitions");
-            report.add_paragraph(self.not_known.join(", "));
+            report.add_paragraph(self.unrelated_names.join(", "));
         }
 
         let client_lists = [
@@ -325,7 +323,7 @@ impl CheckedConfig {
 
     /// Compares the selected partitioner with the target for non-empty, empty and null keys.
     fn compare_policies(&self) -> Vec<PolicyComparison> {
-        let Some(likeness) = &self.like else { return Vec::new() };
+        let Some(likeness) = &self.likeness else { return Vec::new() };
         let Some(target) = Partitioner::find(likeness.partitioner) else { return Vec::new() };
 
         let compare = |label, is_equal: bool, policy: Option<Policy>, target_policy: Policy| {
@@ -365,7 +363,7 @@ fn describe_likeness(likeness: &ClientLikeness, selected: &str) -> String {
 
 /// Returns a producer's row in the table of producers.
 fn to_producer_row(scope: &ProducerScope) -> TableRow {
-    let matches_target = match &scope.like {
+    let matches_target = match &scope.likeness {
         Some(likeness) if likeness.same_keys => "yes",
         Some(_) => "no",
         None => "-",

@@ -40,11 +40,13 @@ pub struct CheckedConfig {
     /// The settings that affect partitioning, or appear to, in input order.
     pub settings: Vec<SettingFinding>,
     /// The names of all other settings.
-    pub not_known: Vec<String>,
+    #[serde(rename = "not_known")]
+    pub unrelated_names: Vec<String>,
     /// Notes about the client with this configuration.
     pub notes: Vec<ClientNote>,
     /// The comparison with the target partitioner; null if the selected partitioner is unknown.
-    pub like: Option<ClientLikeness>,
+    #[serde(rename = "like")]
+    pub likeness: Option<ClientLikeness>,
     /// The other clients whose default partitioner sends every key to the same partition.
     pub same_keys_by_default: Vec<&'static str>,
     /// The other clients whose default partitioner sends keys to different partitions.
@@ -54,7 +56,8 @@ pub struct CheckedConfig {
     /// Whether the selected partitioner is unknown. The CLI then exits with status 3.
     pub cannot_tell: bool,
     /// The individual producers, if the settings describe more than one.
-    pub scopes: Vec<ProducerScope>,
+    #[serde(rename = "scopes")]
+    pub producers: Vec<ProducerScope>,
     /// The services and containers that are not counted as producers: servers, consumers, and
     /// services that are unrelated to Kafka.
     pub other_services: Vec<String>,
@@ -69,7 +72,8 @@ pub struct ProducerScope {
     /// The producer's partitioner; null if custom code or an unknown value decides.
     pub partitioner: Option<&'static str>,
     /// The comparison with the target partitioner; null if the producer's partitioner is unknown.
-    pub like: Option<ClientLikeness>,
+    #[serde(rename = "like")]
+    pub likeness: Option<ClientLikeness>,
     /// The names of the producer's settings that affect partitioning, or appear to.
     pub settings: Vec<String>,
 }

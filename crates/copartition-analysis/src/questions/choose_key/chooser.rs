@@ -385,7 +385,7 @@ impl ChooseKeyAnalysis {
         let Spread { totals, keys: key_totals, hot_keys, .. } = spread;
         let distinct_keys = key_totals.keys;
         let keyed_records = (totals.records - totals.null_key_records) as f64;
-        let (heaviest, busiest_key_share) = match hot_keys.into_iter().next() {
+        let (busiest_key, busiest_key_share) = match hot_keys.into_iter().next() {
             Some(hot_key) => (hot_key.key, hot_key.share),
             None => (ShownKey::new(None, key_display), 0.0),
         };
@@ -402,7 +402,7 @@ impl ChooseKeyAnalysis {
             fields: columns.iter().map(|&column| self.display_name(column)).collect(),
             verdict: KeyVerdict::Poor,
             sentence: String::new(),
-            busiest_key: heaviest,
+            busiest_key,
             busiest_key_share,
             distinct_keys,
             keys_exact: key_totals.keys_exact,

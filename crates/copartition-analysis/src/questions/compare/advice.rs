@@ -181,7 +181,7 @@ impl TopicPair<'_> {
         sides.sort_by_key(|side| side.has_conflicting_producers());
         let rules: Vec<&Rule> = sides.into_iter().filter_map(rule_to_match).collect();
         // All fixes have the same target. There is no fix if the topics have only one rule.
-        let unified = Fix::unify_rules(&rules).first().map(|fix| fix.like.name());
+        let unified = Fix::unify_rules(&rules).first().map(|fix| fix.target.name());
         unified
             .or(rules.first().map(|rule| partitioner_name_for_rule(rule)))
             .unwrap_or(defaults::PARTITIONER)

@@ -131,7 +131,7 @@ impl TopicToCompare {
 /// let compared = compare(&topics, &KeyDisplay::default(), 10);
 /// let [payments, returns] = &compared.comparisons[..] else { panic!("two comparisons") };
 /// assert_eq!(payments.copartitioned, CoPartitioned::No);
-/// assert_eq!(payments.remedies[0].settings[0].written, "partitioner=murmur2_random");
+/// assert_eq!(payments.remedies[0].settings[0].text, "partitioner=murmur2_random");
 /// assert_eq!(returns.copartitioned, CoPartitioned::Yes);
 /// # Ok::<(), copartition::Error>(())
 /// ```

@@ -29,9 +29,9 @@ impl Remedy {
     /// Finds the settings that switch the producers of `topic` from `rule` to `target`. Returns
     /// `None` if no known client uses `target`.
     pub(super) fn new(topic: &str, rule: &'static Rule, target: &Rule) -> Option<Self> {
-        let Fix { rule, like, settings } =
+        let Fix { rule, target, settings } =
             Fix::new(rule, clients_using(target).first()?.partitioner()?);
-        Some(Self { topic: topic.into(), rule: rule.name(), target: like.name(), settings })
+        Some(Self { topic: topic.into(), rule: rule.name(), target: target.name(), settings })
     }
 
     /// Returns the number of clients that have a setting for this remedy.
@@ -72,8 +72,9 @@ impl Remedy {
 
     /// Adds the settings of all clients to the report, as a code block that can be pasted.
     pub(super) fn add_settings_to_report(&self, report: &mut Report) {
-        let Self { topic, rule, target: like, settings } = self;
-        report.add_block(ReportBlock::Subheading(format!("To make {topic} ({rule}) match {like}")));
+        let Self { topic, rule, target, settings } = self;
+        report
+            .add_block(ReportBlock::Subheading(format!("To make {topic} ({rule}) match {target}")));
         if settings.is_empty() {
             report.add_paragraph("No setting does this. It needs a custom partitioner.");
             return;
@@ -86,7 +87,7 @@ impl Remedy {
                 "# {}\n{}{}\n",
                 setting.describe_clients(),
                 condition.unwrap_or_default(),
-                setting.written
+                setting.text
             )
         });
         report.add_block(ReportBlock::Code(snippets.collect()));

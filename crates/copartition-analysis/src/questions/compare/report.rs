@@ -240,7 +240,7 @@ impl Comparison {
 
     /// Suggests the `plan` command for the easiest remedy, if there is a remedy.
     fn add_remedy_step(&self, report: &mut Report, one: &ComparedTopic, other: &ComparedTopic) {
-        let Some(Remedy { topic, target: like, .. }) = self.easiest_remedy() else { return };
+        let Some(Remedy { topic, target, .. }) = self.easiest_remedy() else { return };
         let (changed, unchanged) = if *topic == one.name { (one, other) } else { (other, one) };
 
         let mut arguments = changed.cli_arguments.clone();
@@ -249,7 +249,7 @@ impl Comparison {
         }
         report.add_next_step(
             format!("see which keys of {topic} move, and the migration steps"),
-            format!("plan {arguments} --to-partitioner {like} --details"),
+            format!("plan {arguments} --to-partitioner {target} --details"),
         );
     }
 
@@ -385,16 +385,16 @@ impl Checked {
 }
 
 fn to_check_item(
-    ComparisonCheck { check, passed: fine, description: found, .. }: &ComparisonCheck,
+    ComparisonCheck { check, passed, description, .. }: &ComparisonCheck,
 ) -> CheckItem {
     CheckItem {
         subject: check.label().into(),
-        severity: match fine {
+        severity: match passed {
             Some(true) => Severity::Ok,
             Some(false) => Severity::Failure,
             None => Severity::Unknown,
         },
-        outcome: found.clone(),
+        outcome: description.clone(),
         advice: None,
     }
 }

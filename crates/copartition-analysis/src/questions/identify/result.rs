@@ -114,7 +114,7 @@ impl Identified {
     /// let Identified { identification, partitioner, .. } = Identified::new(&observed);
     /// let expected = "two partitioners wrote this topic: java (murmur2) 50.0%";
     /// assert!(identification.sentence.starts_with(expected));
-    /// assert_eq!(identification.fixes[0].settings[0].written, "partitioner=murmur2_random");
+    /// assert_eq!(identification.fixes[0].settings[0].text, "partitioner=murmur2_random");
     /// assert_eq!(partitioner, Some("java"));
     /// # Ok::<(), copartition::Error>(())
     /// ```

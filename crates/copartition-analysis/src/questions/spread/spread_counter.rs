@@ -351,7 +351,6 @@ impl SpreadCounter {
             fullest: self.find_fullest_partition(partition_keys),
             keyless: self.keyless_load(totals.placed_records),
             pattern: LoadPattern::detect(&self.record_counter.partition_records, placements),
-            // Despite its name, this field is the fraction of the offsets that are missing.
             compacted_fraction,
             first_timestamp: time_range.map(|range| range.first),
             last_timestamp: time_range.map(|range| range.last),

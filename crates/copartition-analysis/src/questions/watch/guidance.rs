@@ -71,7 +71,7 @@ impl TopicWatcher {
         // A fix switches producers from its `rule` to the target partitioner `like`.
         let applies_to_producer = |fix: &&Fix| {
             Some(fix.rule.name()) == producer_rule
-                && fix.like.rule().map(Rule::name) == expected_rule
+                && fix.target.rule().map(Rule::name) == expected_rule
         };
         Guidance {
             fixes: advice.fixes.iter().filter(applies_to_producer).cloned().collect(),
