@@ -107,6 +107,11 @@ impl InputArgs {
         self.live.is_specified() || !self.files.is_empty()
     }
 
+    /// Returns whether the input is a live topic.
+    pub(crate) fn is_live(&self) -> bool {
+        self.live.topic().is_some()
+    }
+
     /// Parses `-n`. Returns `None` if the flag is absent.
     pub(crate) fn explicit_partition_count(
         &self,

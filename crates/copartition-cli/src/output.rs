@@ -48,7 +48,12 @@ impl Output {
         result.set_context(&summary.context);
         let name = input.name();
         let arguments = input.to_cli_arguments(args.display.redact);
-        let make_report = |max_rows| result.to_report(&name, max_rows).with_input(&arguments);
+        let make_report = |max_rows| {
+            result
+                .to_report(&name, max_rows)
+                .with_input(&arguments)
+                .with_live_input(input.is_live())
+        };
         let exit_code = self.print_result_with(args, page, &result, summary, &make_report)?;
         Ok(summary.adjust_exit_code(exit_code))
     }

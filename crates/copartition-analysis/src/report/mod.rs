@@ -73,6 +73,8 @@ pub struct Report {
     has_abridged_next_steps: bool,
     /// The CLI arguments that select the input, such as `-b localhost:9092 -t orders`.
     input: String,
+    /// Whether the input is a live topic.
+    is_live: bool,
     /// The sentences in the footer of the HTML page.
     notes: Vec<String>,
     /// The command line that reproduces the report, or an empty string.
@@ -175,6 +177,12 @@ impl Report {
         self
     }
 
+    /// Sets whether the input is a live topic, so that a suggested second input is one too.
+    pub const fn with_live_input(mut self, is_live: bool) -> Self {
+        self.is_live = is_live;
+        self
+    }
+
     /// Removes the suggested next commands. They are of no use if the records came from a program's
     /// memory, which the CLI cannot read.
     pub fn without_next_steps(mut self) -> Self {
@@ -193,6 +201,7 @@ impl Report {
             next_steps: Vec::new(),
             has_abridged_next_steps: false,
             input: String::new(),
+            is_live: false,
             notes: Vec::new(),
             command: String::new(),
         }
@@ -242,8 +251,7 @@ impl Report {
     /// Completes a suggested subcommand with the program name and the input arguments. The
     /// placeholder `OTHER` stands for a second input, and gets `-t` if the first is a live topic.
     fn command_line(&self, step: &NextStep) -> String {
-        let is_live = self.input.split(' ').any(|word| word == "-t" || word.starts_with("-t="));
-        let other_topic = match (step.needs_other_topic, is_live) {
+        let other_topic = match (step.needs_other_topic, self.is_live) {
             (false, _) => "",
             (true, false) => "OTHER",
             (true, true) => "-t OTHER",

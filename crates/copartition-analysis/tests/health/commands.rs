@@ -38,8 +38,10 @@ pub(crate) struct CommandOutput {
 impl CommandOutput {
     fn from_result(result: &impl AnalysisResult) -> TestResult<Self> {
         let status = result.status().exit_code();
-        let report =
-            result.to_report("orders", defaults::TOP).with_input("-b kafka:9092 -t orders");
+        let report = result
+            .to_report("orders", defaults::TOP)
+            .with_input("-b kafka:9092 -t orders")
+            .with_live_input(true);
         let [screen, details] = [false, true].map(|show_details| {
             report.to_text(TerminalOptions { width: 80, has_color: false, show_details })
         });
@@ -214,7 +216,11 @@ pub(crate) fn scan_text(topic: &Topic) -> String {
 /// Renders a report for a terminal that is so wide that no sentence is wrapped.
 fn render(report: Report) -> String {
     let terminal = TerminalOptions { width: 1000, has_color: false, show_details: false };
-    report.with_input("-b kafka:9092 -t orders").unabridged().to_text(terminal)
+    report
+        .with_input("-b kafka:9092 -t orders")
+        .with_live_input(true)
+        .unabridged()
+        .to_text(terminal)
 }
 
 /// Joins the words of `text` with single spaces, so that tests do not depend on the layout.
