@@ -21,6 +21,14 @@ fn every_client_row_names_an_existing_partitioner() {
 }
 
 #[test]
+fn the_rows_of_a_client_are_adjacent() {
+    let mut seen = BTreeSet::new();
+    let groups = CLIENTS.chunk_by(|row, next| row.name == next.name);
+    let repeated = groups.filter_map(<[Client]>::first).filter(|row| !seen.insert(row.name));
+    assert_no_violations(repeated.map(|row| format!("{row}: move it to the client's other rows")));
+}
+
+#[test]
 fn every_client_has_one_current_default() {
     assert_no_violations(client_names().filter_map(|client| {
         let defaults = current_rows(client).filter(|row| row.default).map(|row| row.written);

@@ -404,6 +404,39 @@ pub(super) const ROWS: &[Row] = &[
         .partitioner("maxwell:murmur3")
         .checked("1.0.0"..="1.45.0")
         .run("maxwell 1.22.6"),
+    Row::client("maxwell")
+        .short_name("murmur3_table")
+        .setting(
+            Setting::named("producer_partition_by")
+                .value("table")
+                .prerequisite(&Setting::named("kafka_partition_hash").value("murmur3")),
+        )
+        .partitioner("maxwell:murmur3_table")
+        .since("1.0.0")
+        .checked("1.0.0"..="1.45.0")
+        .read("zendesk/maxwell 1.45.0 AbstractMaxwellPartitioner", SETS_PARTITION_ITSELF),
+    Row::client("maxwell")
+        .short_name("murmur3_primary_key")
+        .setting(
+            Setting::named("producer_partition_by")
+                .value("primary_key")
+                .prerequisite(&Setting::named("kafka_partition_hash").value("murmur3")),
+        )
+        .partitioner("maxwell:murmur3_primary_key")
+        .since("1.0.0")
+        .checked("1.0.0"..="1.45.0")
+        .read("zendesk/maxwell 1.45.0 AbstractMaxwellPartitioner", SETS_PARTITION_ITSELF),
+    Row::client("maxwell")
+        .short_name("murmur3_column")
+        .setting(
+            Setting::named("producer_partition_by")
+                .value("column")
+                .prerequisite(&Setting::named("kafka_partition_hash").value("murmur3")),
+        )
+        .partitioner("maxwell:murmur3_column")
+        .since("1.4.0")
+        .checked("1.4.0"..="1.45.0")
+        .read("zendesk/maxwell 1.45.0 AbstractMaxwellPartitioner", SETS_PARTITION_ITSELF),
     Row::client("flink-cdc")
         .short_name("all_to_zero")
         .setting(Setting::named("partition.strategy").value("all-to-zero").syntax("NAME: VALUE"))
@@ -478,39 +511,6 @@ pub(super) const ROWS: &[Row] = &[
         .default()
         .checked("0.12.0"..="1.1.0")
         .read("strimzi/strimzi-kafka-bridge 0.12.0, 1.1.0: the message converters, KafkaProducerConfig", DELEGATES_TO_JAVA),
-    Row::client("maxwell")
-        .short_name("murmur3_table")
-        .setting(
-            Setting::named("producer_partition_by")
-                .value("table")
-                .prerequisite(&Setting::named("kafka_partition_hash").value("murmur3")),
-        )
-        .partitioner("maxwell:murmur3_table")
-        .since("1.0.0")
-        .checked("1.0.0"..="1.45.0")
-        .read("zendesk/maxwell 1.45.0 AbstractMaxwellPartitioner", SETS_PARTITION_ITSELF),
-    Row::client("maxwell")
-        .short_name("murmur3_primary_key")
-        .setting(
-            Setting::named("producer_partition_by")
-                .value("primary_key")
-                .prerequisite(&Setting::named("kafka_partition_hash").value("murmur3")),
-        )
-        .partitioner("maxwell:murmur3_primary_key")
-        .since("1.0.0")
-        .checked("1.0.0"..="1.45.0")
-        .read("zendesk/maxwell 1.45.0 AbstractMaxwellPartitioner", SETS_PARTITION_ITSELF),
-    Row::client("maxwell")
-        .short_name("murmur3_column")
-        .setting(
-            Setting::named("producer_partition_by")
-                .value("column")
-                .prerequisite(&Setting::named("kafka_partition_hash").value("murmur3")),
-        )
-        .partitioner("maxwell:murmur3_column")
-        .since("1.4.0")
-        .checked("1.4.0"..="1.45.0")
-        .read("zendesk/maxwell 1.45.0 AbstractMaxwellPartitioner", SETS_PARTITION_ITSELF),
     Row::client("canal")
         .setting(Setting::named("canal.mq.partitionHash").value("TABLES:COLUMNS"))
         .partitioner("canal")
