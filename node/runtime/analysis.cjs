@@ -178,7 +178,10 @@ function eventToJson(event) {
 function settingsToLines(settings) {
   if (typeof settings !== 'object' || settings === null || settings[Symbol.iterator])
     return settings
-  return entries(settings).map(([name, value]) => `${name}=${value}`)
+  // Without quotes, a value's trailing whitespace would count as the end of the line.
+  return entries(settings).map(([name, value]) =>
+    /\s$/.test(`${value}`) ? `${name}="${value}"` : `${name}=${value}`,
+  )
 }
 
 module.exports = {

@@ -435,5 +435,6 @@ test('settings are texts, or an object', () => {
     expected,
   )
   assert.equal(expected.like.partitioner, 'java')
+  assert.equal(checkConfig('librdkafka', { partitioner: 'murmur2 ' }).settings[0].effect, 'refused')
   assert.deepEqual(checkConfig('librdkafka'), checkConfig('librdkafka', []))
 })

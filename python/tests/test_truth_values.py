@@ -37,6 +37,8 @@ def test_other_checks_are_true_only_if_the_partitioners_agree() -> None:
         assert not pickle.loads(pickle.dumps(check(KEYS * 2, JAVA + LIBRDKAFKA, 6)))
     assert copartition.check_config("librdkafka", ["partitioner=murmur2_random"])
     assert not copartition.check_config("librdkafka", ["partitioner=murmur3"])
+    assert copartition.check_config("librdkafka", ["partitioner=murmur2_random\n"])
+    assert not copartition.check_config("librdkafka", {"partitioner": "murmur2_random\n"})
     assert not copartition.check_config("librdkafka", like="java")
 
 

@@ -439,6 +439,9 @@ def check_config(
 
 def written(value: object) -> str:
     """Writes a value like in a properties file: Python's `True` becomes `true`."""
+    if isinstance(value, str) and value != value.rstrip():
+        # Without quotes, the whitespace would count as the end of the line.
+        return f'"{value}"'
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 

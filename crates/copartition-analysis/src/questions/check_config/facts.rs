@@ -62,8 +62,12 @@ pub(super) enum ValuePattern {
     OneOf(&'static [&'static str]),
     NoneOf(&'static [&'static str]),
     Contains(char),
+    /// The setting has a value other than an empty text or an empty list.
+    NonEmpty,
     /// The value is in quotes, and the program that reads the file keeps them.
     Quoted,
+    /// The value that the client receives ends with whitespace.
+    TrailingWhitespace,
 }
 
 /// A condition on the rest of the configuration under which a [`Fact`] holds.
@@ -365,6 +369,9 @@ pub(super) static FACTS: &[Fact] = &[
         .source("maxwell 1.22.6, run"),
     beats_fields("beats:fields").since("7.12.1"),
     beats_fields("beats@7.12.0:fields").until("7.12.1"),
+    beats_conflict("partition.random.*", "partition.hash.*"),
+    beats_conflict("partition.round_robin.*", "partition.hash.*"),
+    beats_conflict("partition.round_robin.*", "partition.random.*"),
     // Flink. Its SQL connector began to leave partitioning to the producer in an earlier version
     // than its DataStream API did.
     Fact::new("flink", "sink.partitioner", Used)
@@ -379,6 +386,7 @@ pub(super) static FACTS: &[Fact] = &[
         .text("not round robin, but the same as default: the producer decides, and hashes keys")
         .source("flink-connector-kafka 5.0.0-2.2, run"),
     // librdkafka and its bindings.
+    librdkafka_whitespace("node-rdkafka", "topic.partitioner"),
     Fact::new("node-rdkafka", "topic.partitioner", Used)
         .value(ValuePattern::OneOf(LIBRDKAFKA_PARTITIONERS))
         .source("node-rdkafka 3.6.1, run"),
@@ -392,6 +400,7 @@ pub(super) static FACTS: &[Fact] = &[
     Fact::new("node-rdkafka", "partitioner_cb", Ignored)
         .text("accepted, but never called")
         .source("node-rdkafka 3.6.1, run"),
+    librdkafka_whitespace("confluent-kafka-javascript", "topic.partitioner"),
     Fact::new("confluent-kafka-javascript", "topic.partitioner", Used)
         .value(ValuePattern::OneOf(LIBRDKAFKA_PARTITIONERS))
         .source("@confluentinc/kafka-javascript 1.10.1, run"),
@@ -466,6 +475,7 @@ pub(super) static FACTS: &[Fact] = &[
         .value(ValuePattern::Quoted)
         .text("the quotes are part of the value: remove them, or the client does not start")
         .source("kcat 1.7.1, run"),
+    librdkafka_whitespace("librdkafka", "partitioner"),
     Fact::new("librdkafka", "partitioner", Refused)
         .value(ValuePattern::NoneOf(LIBRDKAFKA_PARTITIONERS))
         .text(
@@ -541,6 +551,11 @@ pub(super) static FACTS: &[Fact] = &[
         .when(When::PartitionerIs(&["franz-go:sarama_hasher", "franz-go:sarama_hasher_crc32"]))
         .text("SaramaHasher does not match Sarama: SaramaCompatHasher (1.16.0 and later) does")
         .source("twmb/franz-go 1.22.3, pkg/kgo/partitioner.go; run"),
+    Fact::new("beats", "partition.hash.random", Used)
+        .when(When::Set(BEATS_FIELDS))
+        .modifies_other_setting()
+        .text("if it is false, an event without one of the fields gets no partition")
+        .source("elastic/beats 05989d10, libbeat/outputs/kafka/partition.go"),
     Fact::new("beats", "partition.hash.reachable_only", Used)
         .when(When::Set(BEATS_FIELDS))
         .modifies_other_setting()
@@ -771,13 +786,29 @@ const LIBRDKAFKA_PARTITIONERS: &[&str] = &[
     "fnv1a_random",
 ];
 
+/// Returns the fact that librdkafka does not trim the end of the partitioner's name in `setting`.
+const fn librdkafka_whitespace(client: &'static str, setting: &'static str) -> Fact {
+    Fact::new(client, setting, Refused)
+        .value(ValuePattern::TrailingWhitespace)
+        .text("the value ends with whitespace: remove it, or the client does not start")
+        .source("confluent-kafka 2.16.2, run")
+}
+
 /// Returns the fact that a non-empty list of fields makes Beats select `partitioner`.
 const fn beats_fields(partitioner: &'static str) -> Fact {
     Fact::new("beats", BEATS_FIELDS, Used)
-        .value(ValuePattern::NoneOf(&["", "[]"]))
+        .value(ValuePattern::NonEmpty)
         .selects(partitioner)
         .text("Beats hashes these fields, not the record's key")
         .source("beats 7.12.0 and 7.17.0, libbeat/outputs/kafka/partition.go")
+}
+
+/// Returns the fact that Beats rejects the block `strategy` beside the block `other`.
+const fn beats_conflict(strategy: &'static str, other: &'static str) -> Fact {
+    Fact::new("beats", strategy, Refused)
+        .when(When::Set(other))
+        .text("keep only one of hash, random and round_robin, or the output does not start")
+        .source("elastic/beats 05989d10, libbeat/outputs/kafka/partition.go")
 }
 
 /// Returns the fact that Maxwell selects `partitioner` if `producer_partition_by` is one of

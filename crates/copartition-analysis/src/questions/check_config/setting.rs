@@ -11,8 +11,8 @@ use copartition::{CLIENTS, Client};
 use super::file_setting::SettingValue;
 use super::quotes::QuoteHandling;
 use super::syntax::{
-    has_dotted_suffix, split_name_and_value, strip_code_syntax, strip_relaxed_suffix,
-    to_dotted_words, trim_quotes, unwrap_nested_maps,
+    ends_with_quoted_whitespace, has_dotted_suffix, split_name_and_value, strip_code_comment,
+    strip_code_syntax, strip_relaxed_suffix, to_dotted_words, trim_quotes, unwrap_nested_maps,
 };
 use crate::secret::may_be_base64_fragment;
 
@@ -87,6 +87,8 @@ pub(super) struct Setting<'a> {
     /// Whether the client receives characters as part of the value that would be syntax in code,
     /// such as quotes or a semicolon. Such a value matches no known value.
     has_literal_syntax: bool,
+    /// Whether the client receives whitespace after `value`. Some clients trim it.
+    pub(super) has_trailing_whitespace: bool,
     pub(super) uncertainty: Option<Uncertainty>,
     pub(super) precedence: Precedence,
 }
@@ -136,14 +138,16 @@ impl<'a> Setting<'a> {
             is_env_variable,
             has_relaxed_binding: client.starts_with("spring-"),
             is_dotnet_enum,
+            has_trailing_whitespace: ends_with_quoted_whitespace(text),
             ..Self::default()
         }
     }
 
     /// Parses an argument. Unlike a line of a file, it may end with one of `client`'s locations, as
-    /// the `settings` command prints them. Any other words are part of the value.
+    /// the `settings` command prints them, or with a comment after code. Any other words are part
+    /// of the value.
     pub(super) fn parse_argument(text: &'a str, client: &str) -> Self {
-        let text = trim_line(text);
+        let text = trim_line(strip_code_comment(text));
         for location in locations(client) {
             if let Some(line) = text.strip_suffix(&location.suffix().concat()) {
                 return Self { text, location: Some(location), ..Self::parse(line, client) };
@@ -167,6 +171,9 @@ impl<'a> Setting<'a> {
             return self;
         }
 
+        if let SettingValue::Exact(text) = file_value {
+            self.has_trailing_whitespace |= text.expose().ends_with(char::is_whitespace);
+        }
         match file_value {
             SettingValue::None => {}
             SettingValue::External => self.uncertainty = Some(Uncertainty::ExternalValue),

@@ -84,6 +84,36 @@ pub(super) fn unwrap_nested_maps(mut value: &str) -> (Vec<&str>, &str) {
     (names, value)
 }
 
+/// Removes a `#` or `//` comment that follows the punctuation of code, as in `name: 'a', // why`.
+///
+/// `name=a # why` stays as it is, because a properties file has no comments after values.
+pub(super) fn strip_code_comment(line: &str) -> &str {
+    let mut open_quote = None;
+    for (index, character) in line.char_indices() {
+        match (open_quote, character) {
+            (None, '"' | '\'') => open_quote = Some(character),
+            (Some(quote), _) if character == quote => open_quote = None,
+            (None, '#' | '/') => {
+                let (code, rest) = line.split_at(index);
+                if (character == '#' || rest.starts_with("//"))
+                    && code.trim_end().ends_with([',', ';', ')', '}', '"', '\''])
+                {
+                    // Code on a later line must not be lost.
+                    return if rest.trim_end().contains('\n') { line } else { code };
+                }
+            }
+            _ => {}
+        }
+    }
+    line
+}
+
+/// Returns whether a line's value has whitespace before its closing quote, as in `set("a", "b ")`.
+pub(super) fn ends_with_quoted_whitespace(line: &str) -> bool {
+    let before_quote = line.trim_end_matches([')', '}', ' ']).strip_suffix(['"', '\'']);
+    before_quote.is_some_and(|text| text.ends_with(char::is_whitespace))
+}
+
 /// Removes quotes and whitespace from both ends of `text`.
 pub(super) fn trim_quotes(text: &str) -> &str {
     text.trim().trim_matches(['"', '\'']).trim()
