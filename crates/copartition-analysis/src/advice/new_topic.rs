@@ -57,6 +57,11 @@ pub(super) fn create_topic(settings: &TopicSettings, partition_count: u32) -> In
 
 /// Returns the step that replaces the temporary values, or `None` if there are none.
 pub(super) fn restore_settings(settings: &TopicSettings) -> Option<Instruction> {
+    if settings.configs.is_empty() {
+        return Some(Instruction::new(
+            "Restore the old topic's message.timestamp.type and retention.bytes in NEW.",
+        ));
+    }
     let temporary = find_temporary_settings(settings);
     if temporary.is_empty() {
         return None;

@@ -62,6 +62,15 @@ fn changing_a_running_producer_reorders_keys() -> TestResult {
 }
 
 #[test]
+fn the_settings_for_the_copy_are_restored_even_if_the_old_ones_are_unknown() -> TestResult {
+    let history = History::new([LIBRDKAFKA]);
+    let report = commands::verify(&history.to_topic()?)?.report;
+    assert!(!follow(&history, &report)?.has_temporary_settings);
+    assert!(follow_reordered(&history, &report, "Restore", "Create")?.has_temporary_settings);
+    Ok(())
+}
+
+#[test]
 fn a_setting_for_the_whole_producer_damages_its_second_topic() -> TestResult {
     let history = ineffective_tombstones(LIBRDKAFKA);
     let report = commands::identify(&history.to_topic()?)?.report;
@@ -121,7 +130,7 @@ fn the_report_says_when_the_tombstones_may_expire() -> TestResult {
 fn a_topic_that_is_not_compacted_gets_no_steps_for_deletes() -> TestResult {
     let topic = History { is_compacted: false, ..ineffective_tombstones(LIBRDKAFKA) }.to_topic()?;
     let report = commands::identify(&topic)?.report;
-    assert_eq!(parse_steps(&report).len(), 13, "{report}");
+    assert_eq!(parse_steps(&report).len(), 14, "{report}");
 
     for Step { text, .. } in parse_steps(&report) {
         let text = text.to_lowercase();
@@ -140,7 +149,7 @@ fn the_reports_have_their_steps_in_the_order_of_the_manual() -> TestResult {
         [commands::identify(&topic)?, commands::split_keys(&topic)?, commands::verify(&topic)?]
     {
         let (_, mut rest) = page.split_once("<!-- steps").ok_or("the page has no steps")?;
-        assert_eq!(parse_steps(&output.report).len(), 15);
+        assert_eq!(parse_steps(&output.report).len(), 16);
 
         for Step { text, .. } in parse_steps(&output.report) {
             // The manual's steps are those of `plan`, which makes the rebuild a condition.

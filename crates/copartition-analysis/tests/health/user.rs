@@ -78,6 +78,8 @@ pub(crate) struct User {
     pub(crate) has_wrong_table: bool,
     /// Whether a step has moved the keys of a producer's other, healthy topic.
     pub(crate) has_damaged_second_topic: bool,
+    /// Whether the new topic still has the settings that only the copy needs.
+    pub(crate) has_temporary_settings: bool,
 }
 
 impl User {
@@ -115,6 +117,7 @@ impl User {
             rebuilds_table: false,
             has_wrong_table: false,
             has_damaged_second_topic: false,
+            has_temporary_settings: false,
         }
     }
 
@@ -233,6 +236,9 @@ impl User {
             self.chosen_form = Some(self.topic.records.last().ok_or("no record")?.form);
         } else if command.contains(&create_topic) {
             self.has_deleted_in_copy = false;
+            self.has_temporary_settings = text.contains("retention.bytes=-1");
+        } else if text.starts_with("Restore the old topic's") {
+            self.has_temporary_settings = false;
         } else if command.strip_prefix(COPY_COMMAND) == Some("--check") {
             if self.has_deleted_in_copy || !self.are_producers_stopped || self.are_keys_converted()
             {
