@@ -286,9 +286,9 @@ fn test_with_miri(workspace: &Workspace) -> Result {
     run(workspace
         .command("rustup")
         .args(["run", "nightly", "cargo", "miri", "test", "--package", "copartition"])
-        .args(["--test", "integration", "--", "kernels::", "batches::"])
         .arg("--target-dir")
-        .arg(workspace.target_path("miri")))
+        .arg(workspace.target_path("miri"))
+        .args(["--test", "integration", "--", "kernels::", "batches::"]))
 }
 
 /// Cross-compiles the core's tests for another CPU architecture, and runs them under QEMU.
