@@ -286,7 +286,9 @@ TABLE = [
     ),
     Run(
         {"GIVE_UP_MS": "10000", "NO_CLOSE": "1"},
-        [denied_topic, missing_topic, process_ends_by_itself],
+        # If kafka-python 2 knows only a denied topic, a late metadata response can fail its next
+        # send to another topic. A missing topic's error is retried, so that topic comes first.
+        [missing_topic, denied_topic, process_ends_by_itself],
     ),
     Run(
         {"GIVE_UP_MS": "10000", "TRANSACTIONAL_ID": "interop-{id}"},
