@@ -80,9 +80,11 @@ def test_the_callback_uses_the_librdkafka_that_the_client_calls(
     column = vectors["partitions"].index(12)
     # The mock broker has 4 partitions. Since 4 divides 12, the result for 12 gives that for 4.
     expected = {row["key"]: row["kafkajs@1"][column] % 4 for row in vectors["rows"] if row["key"]}
+    # A sanitizer's runtime may already be preloaded, and must stay first.
+    preloaded = f"{os.environ.get('LD_PRELOAD', '')} {second_copy}"
     process = subprocess.run(
         [sys.executable, "-c", PROGRAM, second_copy, load_mode],
-        env=os.environ | ({"LD_PRELOAD": second_copy} if load_mode == "preload" else {}),
+        env=os.environ | ({"LD_PRELOAD": preloaded} if load_mode == "preload" else {}),
         input=json.dumps([*expected]),
         stdout=subprocess.PIPE,
         text=True,

@@ -66,6 +66,8 @@ fn test_python(workspace: &Workspace) -> Result<usize> {
     pytest.args(["-P", "-m", "pytest", "--quiet", "-c", "python/pyproject.toml"]);
     // By default, pytest captures at the file descriptor level and loses the sanitizer's report.
     pytest.arg("--capture=sys");
+    // AddressSanitizer stops any process that loads a library with `RTLD_DEEPBIND`.
+    pytest.args(["-k", "not deepbind"]);
     run_tests(pytest.args(["--ignore=python/tests/test_types.py", "python/tests"]))
 }
 
