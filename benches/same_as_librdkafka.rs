@@ -68,7 +68,7 @@ fn main() -> Result<ExitCode, String> {
                 .map_err(|error| error.to_string())?;
             let bounds = offsets.iter().zip(offsets.iter().skip(1));
             for ((&start, &end), &partition) in bounds.zip(&partitions) {
-                let key = bytes.get(start as usize..end as usize).unwrap_or_default();
+                let key = bytes.get(start as usize..end as usize).ok_or("invalid offsets")?;
                 let (data, count) = (key.as_ptr().cast(), count.get().cast_signed());
                 // SAFETY: `data` points to `key.len()` readable bytes. These three functions use
                 // neither the topic nor the opaque pointers, so those may be NULL.

@@ -131,15 +131,22 @@ impl Column {
     /// Returns up to `len` rows, starting at row `first`.
     pub(crate) fn slice(&self, first: usize, len: usize) -> Result<ColumnSlice<'_>, String> {
         let end = (first + len).min(self.len());
-        let ints = self.ints.get(first..end).unwrap_or_default();
-        let longs = self.longs.get(first..end).unwrap_or_default();
-        let offsets = self.offsets.get(first..=end).unwrap_or_default();
+        let out_of_range = || format!("the column has no row {first}");
+        let (mut ints, mut longs, mut offsets): (&[i32], &[i64], &[i32]) = (&[], &[], &[]);
         let keys = match self.shape {
-            KeyShape::Int => Ok(Keys::ints(ints)),
-            KeyShape::Long => Ok(Keys::longs(longs)),
-            _ => self.to_keys(offsets, first),
+            KeyShape::Int => {
+                ints = self.ints.get(first..end).ok_or_else(out_of_range)?;
+                Keys::ints(ints)
+            }
+            KeyShape::Long => {
+                longs = self.longs.get(first..end).ok_or_else(out_of_range)?;
+                Keys::longs(longs)
+            }
+            _ => {
+                offsets = self.offsets.get(first..=end).ok_or_else(out_of_range)?;
+                self.to_keys(offsets, first).map_err(|error| error.to_string())?
+            }
         };
-        let keys = keys.map_err(|error| error.to_string())?;
         Ok(ColumnSlice { bytes: &self.bytes, offsets, ints, longs, keys })
     }
 
@@ -173,7 +180,7 @@ impl ColumnSlice<'_> {
         let (Some(&first), Some(&last)) = (self.offsets.first(), self.offsets.last()) else {
             return &[];
         };
-        self.bytes.get(first as usize..last as usize).unwrap_or_default()
+        self.bytes.get(first as usize..last as usize).expect("`keys` has validated the offsets")
     }
 }
 
@@ -217,7 +224,7 @@ fn push_user_key(mut number: usize, bytes: &mut Vec<u8>) {
         }
     }
     bytes.extend_from_slice(b"user-");
-    bytes.extend_from_slice(digits.get(6 - digit_count..).unwrap_or_default());
+    bytes.extend(digits.iter().skip(digits.len() - digit_count));
 }
 
 fn push_random_bytes(len: usize, rng: &mut Rng, bytes: &mut Vec<u8>) {

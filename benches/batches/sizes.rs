@@ -60,7 +60,7 @@ fn place_in_batches(
     let mut out = out;
     for keys in &chunk.batches {
         expect_success(partitioner.place_batch(keys, partitions, out));
-        out = out.get_mut(keys.len()..).unwrap_or_default();
+        (_, out) = out.split_at_mut(keys.len());
     }
 }
 
@@ -102,7 +102,7 @@ impl<'a> Chunk<'a> {
     ) -> Result<Self, String> {
         let bounds = slice.offsets.iter().zip(slice.offsets.iter().skip(1));
         let key = |(start, end): (&i32, &i32)| {
-            slice.bytes.get(*start as usize..*end as usize).unwrap_or_default()
+            slice.bytes.get(*start as usize..*end as usize).expect("the offsets are validated")
         };
         let starts = (first_row..first_row + slice.len()).step_by(size);
         let batches = starts.map(|start| {

@@ -23,8 +23,7 @@ struct ChunkedReader {
 
 impl Read for ChunkedReader {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let length = self.max_read_size.min(buffer.len());
-        self.data.read(buffer.get_mut(..length).unwrap_or_default())
+        self.data.by_ref().take(self.max_read_size as u64).read(buffer)
     }
 }
 

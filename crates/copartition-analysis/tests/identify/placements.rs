@@ -73,7 +73,7 @@ fn polynomial<'a>(key: impl Iterator<Item = &'a u8>, start: u32, factor: u32) ->
 /// bytes as a big-endian integer.
 fn key_as_integer(key: &[u8]) -> u64 {
     let digit_count = key.iter().rev().take_while(|byte| byte.is_ascii_digit()).take(18).count();
-    let digits = key.get(key.len() - digit_count..).unwrap_or_default();
+    let (_, digits) = key.split_at(key.len() - digit_count);
     match std::str::from_utf8(digits).ok().and_then(|digits| digits.parse().ok()) {
         Some(number) => number,
         None => key.iter().fold(0, |number, byte| number << 8 | u64::from(*byte)),
