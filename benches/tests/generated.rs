@@ -51,7 +51,7 @@ const SUMMARY: [(&str, &str, [&str; 5]); 13] = [
         ["batches", "murmur2, in cache", "avx2", "naive", "UUID"]),
     ("`kafka_partition` in DuckDB, on all cores", "DuckDB's own `hash`",
         ["columns", "text, all threads", "kafka_partition", "hash", "uuid"]),
-    ("`identify` on a file", "hashing its keys with kafka-python",
+    ("`identify` on a file that no client's rule explains", "hashing its keys with kafka-python",
         ["files", "identify", "identify", "kafka-python", "all distinct, 36 bytes"]),
 ];
 
@@ -82,8 +82,8 @@ const CHARTS: [Chart; 5] = [
     },
     Chart {
         file: "memory.svg",
-        title: "murmur2 of a column in memory: time over reading and writing alone",
-        run: "batches", keys: "murmur2, from memory", against: "floor",
+        title: "murmur2 of a column in memory: times faster than the naive loop",
+        run: "batches", keys: "murmur2, from memory", against: "naive",
     },
     Chart {
         file: "python.svg",
