@@ -108,11 +108,15 @@ fn a_host_that_was_not_measured_counts_as_neither_met_nor_missed() -> Result {
 
 #[test]
 fn every_bar_has_timings_in_the_recorded_run() -> Result {
-    for name in ["single", "batches", "columns", "hooks", "files", "live"] {
+    // Each case has a benchmark, its recorded run, and the output for a kernel that the run lacks.
+    let complete = ["single", "columns", "hooks", "files", "live"].map(|name| (name, name, ""));
+    let batches =
+        [("batches", "batches-avx512", ""), ("batches", "batches", "absent\tavx512\tno AVX-512\n")];
+    for (benchmark, name, absent) in complete.into_iter().chain(batches) {
         let path = format!("{}/results/{name}.json", env!("CARGO_MANIFEST_DIR"));
         let json = std::fs::read_to_string(path).map_err(|error| error.to_string())?;
         let recorded: Value = serde_json::from_str(&json).map_err(|error| error.to_string())?;
-        let run = Run::new(&load_bars(name)?, &to_program_output(&recorded));
+        let run = Run::new(&load_bars(benchmark)?, &(to_program_output(&recorded) + absent));
         let run = run.map_err(|error| format!("{name}: {error}"))?;
         assert_eq!(run.hosts.len(), recorded["hosts"].as_array().map_or(0, Vec::len), "{name}");
     }
