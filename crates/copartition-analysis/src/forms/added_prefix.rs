@@ -62,8 +62,9 @@ impl AddedPrefix {
             })
             .filter(|id| !id.is_empty() && observed.locate(id).is_some())
             .count();
-        let id_count =
-            (id_count as f64 / observed.sampling_rate() / observed.tracked_fraction()) as usize;
+        let id_count = (id_count as f64
+            / observed.sampling_rate()
+            / observed.tracked_sample().rate()) as usize;
         (id_count > 0).then_some(Self { since, id_count })
     }
 }

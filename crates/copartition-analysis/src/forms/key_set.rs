@@ -72,14 +72,16 @@ impl<'a> KeySet<'a> {
         };
 
         let known_count = self.counterparts.len();
-        let max_keys = MIN_LOOKUPS_PER_FORM * census.locations.sampling_interval();
+        let max_keys = census.locations.sample().extrapolate(MIN_LOOKUPS_PER_FORM);
         for (key, occurrences) in census.forms.keys_of_small_strata(max_keys) {
             // A few of many binary ids look like another form by chance.
             if numbers.contains(key) && is_plausible(key) {
                 continue;
             }
             for counterpart in respeller.respell(key) {
-                if is_plausible(&counterpart) && !census.locations.would_track(&counterpart) {
+                if is_plausible(&counterpart)
+                    && !census.locations.sample().contains_key(&counterpart)
+                {
                     self.counterparts.insert(counterpart, *occurrences.first()?);
                 }
             }
@@ -156,7 +158,7 @@ impl<'a> KeySet<'a> {
     fn lookup_rate(&self, key: &[u8], counterpart: &[u8]) -> f64 {
         match &self.respeller {
             Some(respeller) if respeller.respell(key).iter().any(|other| other == counterpart) => {
-                self.form_sampling_rate(key) * self.observed.tracked_fraction()
+                self.form_sampling_rate(key) * self.observed.tracked_sample().rate()
             }
             _ => 0.0,
         }

@@ -279,7 +279,7 @@ impl Health {
         // A shared key is split unless both producers happen to choose the same partition.
         let split_probability = 1.0 - 1.0 / f64::from(observed.partition_count().get());
         // Splits are also seen among the keys that have only a digest.
-        let tracked_per_stored_key = observed.tracked_fraction() / observed.sampling_rate();
+        let tracked_per_stored_key = observed.tracked_sample().rate() / observed.sampling_rate();
         let expected_splits = expected_shared_keys * tracked_per_stored_key * split_probability;
         self.repeated_key_count > 0 && expected_splits < MIN_EXPECTED_SPLITS
     }

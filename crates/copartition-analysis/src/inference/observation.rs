@@ -7,7 +7,6 @@
 
 use hashbrown::HashMap;
 
-use crate::digest::digest;
 use crate::limits::{MAX_HASHED_BYTES, MAX_HASHED_KEY_BYTES};
 use crate::observed::{Activity, KeyOccurrence, ObservedTopic, Period};
 use crate::sampling::offset_in_run;
@@ -118,8 +117,8 @@ impl<'a> HashedKeys<'a> {
         }
 
         // The stored keys may already be those with the smallest digests.
-        let max_digest = (u64::MAX as f64 * observed.sampling_rate()) as u64 / interval as u64;
-        Self { keys: keys.filter(|(key, _)| digest(key) <= max_digest).collect(), is_sample: true }
+        let sample = observed.stored_sample().scaled_by(1.0 / interval as f64);
+        Self { keys: keys.filter(|(key, _)| sample.contains_key(key)).collect(), is_sample: true }
     }
 }
 

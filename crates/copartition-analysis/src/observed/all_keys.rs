@@ -10,7 +10,7 @@ use super::census::{KeyCounts, KeyLocation};
 use super::occurrence::{KeyOccurrence, flatten_occurrences};
 use super::period::Period;
 use super::topic::ObservedTopic;
-use crate::digest::digest;
+use crate::digest::{DigestSample, digest};
 use crate::key::is_broadcast_key;
 use crate::report::format_key_count;
 
@@ -45,15 +45,12 @@ impl ObservedTopic {
     /// Returns whether each key that was read is stored or has a digest, so that
     /// [`key_counts`](Self::key_counts) is exact.
     pub(crate) fn is_every_key_tracked(&self) -> bool {
-        self.tracked_fraction() == 1.0
+        self.tracked_sample().is_complete()
     }
 
-    /// Returns the fraction of the keys that are stored or have a digest: 1, 1/2, 1/4 and so on.
-    pub(crate) fn tracked_fraction(&self) -> f64 {
-        match self.census() {
-            Some(census) => 1.0 / census.locations.sampling_interval() as f64,
-            None => self.sampling_rate(),
-        }
+    /// Returns which keys are stored or have a digest.
+    pub(crate) fn tracked_sample(&self) -> DigestSample {
+        self.census().map_or(self.stored_sample(), |census| census.locations.sample())
     }
 
     /// Returns whether [`key_counts`](Self::key_counts) is extrapolated from a sample.

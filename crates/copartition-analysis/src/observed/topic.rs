@@ -15,7 +15,7 @@ use super::occurrence::KeyOccurrence;
 use super::occurrence_list::OccurrenceList;
 use super::partition_spread::PartitionSpread;
 use super::period::Period;
-use crate::digest::digest;
+use crate::digest::{DigestSample, digest};
 use crate::error::Error;
 use crate::limits::{DEFAULT_KEY_MEMORY, IDENTIFY_KEY_MEMORY, MAX_COUNTED_PARTITIONS};
 use crate::records::{
@@ -266,7 +266,7 @@ impl ObservedTopic {
         } else if let Some(census) = &mut self.census {
             let digest = digest(key);
             census.add(key, digest, partition, records, metadata);
-            if !self.keys.is_digest_in_sample(digest) {
+            if !self.keys.sample().contains(digest) {
                 return;
             }
         }
@@ -501,14 +501,19 @@ impl ObservedTopic {
         self.keys.is_memory_full()
     }
 
+    /// Returns which keys are stored with all their records.
+    pub(crate) const fn stored_sample(&self) -> DigestSample {
+        self.keys.sample()
+    }
+
     /// Returns the fraction of the added keys that is kept.
     pub(crate) fn sampling_rate(&self) -> f64 {
-        self.keys.sampling_rate()
+        self.stored_sample().rate()
     }
 
     /// Returns whether a key would be kept if it were added.
     pub(crate) fn is_in_sample(&self, key: &[u8]) -> bool {
-        self.keys.is_in_sample(key)
+        self.stored_sample().contains_key(key)
     }
 }
 

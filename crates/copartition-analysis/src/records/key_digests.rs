@@ -6,7 +6,7 @@
 use std::hint::black_box;
 
 use super::key_table::{KEYS_PER_PREFETCH, MIN_KEYS_FOR_PREFETCH};
-use crate::digest::digest;
+use crate::digest::{DigestSample, digest};
 
 /// The digest of a free slot. A key with this digest is stored as if it had the next one.
 const FREE: u64 = 0;
@@ -21,16 +21,15 @@ pub(crate) struct KeyDigestMap<V> {
     len: usize,
     /// An open-addressing hash table with linear probing, which always has a free slot.
     slots: Vec<(u64, V)>,
-    /// A key is in the sample if its digest starts with at least this many zero bits. So the sample
-    /// has one key in 2^`min_leading_zeros`.
-    min_leading_zeros: u32,
+    /// The keys that are kept.
+    sample: DigestSample,
 }
 
 impl<V: Copy + Default> KeyDigestMap<V> {
     /// Creates an empty map that keeps at most `max_keys` keys, in 8 slots for every 7 of them.
     pub(crate) fn new(max_keys: usize) -> Self {
         let slots = vec![(FREE, V::default()); MIN_SLOTS];
-        Self { max_keys: max_keys.max(1), len: 0, slots, min_leading_zeros: 0 }
+        Self { max_keys: max_keys.max(1), len: 0, slots, sample: DigestSample::ALL }
     }
 
     pub(crate) fn max_keys(&self) -> usize {
@@ -46,7 +45,7 @@ impl<V: Copy + Default> KeyDigestMap<V> {
     /// Updates the value of the key with this [`digest`], as [`update`](Self::update) describes.
     #[inline]
     pub(crate) fn update_by_digest(&mut self, digest: u64, modify: impl FnOnce(&mut V)) {
-        if !self.is_in_sample(digest) {
+        if !self.sample.contains(digest) {
             return;
         }
         let digest = digest.max(FREE + 1);
@@ -62,10 +61,10 @@ impl<V: Copy + Default> KeyDigestMap<V> {
         self.reserve(self.len);
     }
 
-    /// Returns whether the map would keep a key with this [`digest`].
+    /// Returns which keys the map keeps if they are added.
     #[inline]
-    pub(crate) fn is_in_sample(&self, digest: u64) -> bool {
-        digest.leading_zeros() >= self.min_leading_zeros
+    pub(crate) const fn sample(&self) -> DigestSample {
+        self.sample
     }
 
     /// Returns the position of the slot with this digest, or else of the free slot where it
@@ -140,7 +139,7 @@ impl<V: Copy + Default> KeyDigestMap<V> {
     /// Drops about half of the keys, without allocating.
     #[cold]
     fn halve_sample(&mut self) {
-        self.min_leading_zeros += 1;
+        self.sample.halve();
         self.len = 0;
         // No probe sequence crosses a free slot. Starting at one, each entry therefore moves only
         // into slots that were already visited.
@@ -148,7 +147,7 @@ impl<V: Copy + Default> KeyDigestMap<V> {
         for position in (start..self.slots.len()).chain(0..start) {
             if let Some((digest, value)) = self.slots.get_mut(position).map(std::mem::take)
                 && digest != FREE
-                && self.is_in_sample(digest)
+                && self.sample.contains(digest)
             {
                 self.place((digest, value));
                 self.len += 1;
@@ -168,26 +167,19 @@ impl<V: Copy + Default> KeyDigestMap<V> {
         used.map(|(digest, value)| (*digest, value))
     }
 
-    /// Returns n, such that one key in n is kept.
-    pub(crate) fn sampling_interval(&self) -> usize {
-        1 << self.min_leading_zeros
-    }
-
     /// Loads the slots of up to [`KEYS_PER_PREFETCH`] keys into the CPU cache. Loading them in one
     /// tight loop lets their cache misses overlap.
     pub(crate) fn prefetch<'a>(&self, keys: impl Iterator<Item = &'a [u8]>) {
         /// In a sparser sample, hashing all keys twice costs more than the few cache misses.
-        const MAX_SAMPLING_INTERVAL: usize = 4;
+        const MIN_SAMPLING_RATE: f64 = 0.25;
 
-        if self.slots.len() < MIN_KEYS_FOR_PREFETCH
-            || self.sampling_interval() > MAX_SAMPLING_INTERVAL
-        {
+        if self.slots.len() < MIN_KEYS_FOR_PREFETCH || self.sample.rate() < MIN_SAMPLING_RATE {
             return;
         }
 
         let mut positions = [0; KEYS_PER_PREFETCH];
         for (position, digest) in positions.iter_mut().zip(keys.map(digest)) {
-            *position = self.first_position(digest) * usize::from(self.is_in_sample(digest));
+            *position = self.first_position(digest) * usize::from(self.sample.contains(digest));
         }
         // Using the slots' contents keeps the compiler from removing the loads.
         let slots = positions.iter().filter_map(|position| self.slots.get(*position));
@@ -202,7 +194,7 @@ impl<V: Copy + Default> KeyDigestMap<V> {
     /// Counts the keys whose value satisfies `predicate`. The count is exact if all keys were kept,
     /// and is otherwise extrapolated from the sample.
     pub(crate) fn estimate_count(&self, predicate: impl Fn(&V) -> bool) -> usize {
-        self.iter().filter(|(_, value)| predicate(value)).count() << self.min_leading_zeros
+        self.sample.extrapolate(self.iter().filter(|(_, value)| predicate(value)).count())
     }
 
     /// Removes all keys, and stops sampling.
@@ -237,7 +229,11 @@ mod tests {
                 map.update(&key, |updates: &mut u8| *updates += 1);
             }
             for digest in keys().map(|key| digest(&key)) {
-                assert_eq!(map.get(digest), map.is_in_sample(digest).then_some(&2), "{max_keys}");
+                assert_eq!(
+                    map.get(digest),
+                    map.sample.contains(digest).then_some(&2),
+                    "{max_keys}"
+                );
             }
         }
     }

@@ -9,13 +9,11 @@ use std::str::FromStr;
 use twox_hash::XxHash3_64;
 
 use super::Record;
+use crate::digest::DigestSample;
 
 /// The seed of the sampling digest. Tables that run out of memory also sample their keys, by the
 /// unseeded digest. A different seed keeps the two samples independent.
 const DIGEST_SEED: u64 = 0x6b65_7973;
-
-/// The number of possible digests, 2^64.
-const DIGEST_RANGE: f64 = 18_446_744_073_709_551_616.0;
 
 /// A percentage of all keys. Keys are chosen by their digest, so every input yields the same keys.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -36,7 +34,7 @@ impl KeySample {
                 XxHash3_64::oneshot_with_seed(DIGEST_SEED, location.as_flattened())
             }
         };
-        (digest as f64) < self.percent / 100.0 * DIGEST_RANGE
+        DigestSample::ALL.scaled_by(self.percent / 100.0).contains(digest)
     }
 }
 

@@ -8,7 +8,7 @@ use std::hint::black_box;
 
 use super::key_index::KeyIndex;
 use super::table_key::TableKey;
-use crate::digest::digest;
+use crate::digest::DigestSample;
 
 /// The largest number of keys that one call to [`KeyTable::prefetch`] handles.
 pub(crate) const KEYS_PER_PREFETCH: usize = 64;
@@ -19,14 +19,9 @@ pub(super) const MIN_KEYS_FOR_PREFETCH: usize = 1 << 15;
 /// The memory that is budgeted for the index per entry, including the old slots while it grows.
 const INDEX_BYTES_PER_ENTRY: usize = 32;
 
-/// The value of [`KeyTable::digest_limit`] while all keys are kept.
-const NO_DIGEST_LIMIT: u64 = u64::MAX;
-
 /// A map from record keys to values, in bounded memory.
 ///
-/// If the keys are too many or too large, only those with the smallest digests are kept. The
-/// samples of two topics are therefore comparable: a key in the table with the lower sampling rate
-/// is also in the other table, if it occurs in that topic.
+/// If the keys are too many or too large, only a [`DigestSample`] of them is kept.
 #[derive(Clone)]
 pub(crate) struct KeyTable<V> {
     /// The entries in insertion order. They are outside the index, because a plain hash table needs
@@ -37,8 +32,8 @@ pub(crate) struct KeyTable<V> {
     max_bytes: usize,
     /// The estimated memory use of all entries.
     used_bytes: usize,
-    /// Only keys whose digest is below this are kept, unless it is [`NO_DIGEST_LIMIT`].
-    digest_limit: u64,
+    /// The keys that are kept.
+    sample: DigestSample,
     /// Whether `used_bytes` has ever exceeded `max_bytes`.
     has_exceeded_max_bytes: bool,
 }
@@ -66,7 +61,7 @@ impl<V: Default + HeapBytes> KeyTable<V> {
             max_keys: max_keys.min(KeyIndex::MAX_ENTRIES),
             max_bytes,
             used_bytes: 0,
-            digest_limit: NO_DIGEST_LIMIT,
+            sample: DigestSample::ALL,
             has_exceeded_max_bytes: false,
         }
     }
@@ -85,7 +80,7 @@ impl<V: Default + HeapBytes> KeyTable<V> {
     /// then shrink or discard the table.
     #[inline]
     pub(crate) fn update_without_shrinking(&mut self, key: &[u8], modify: impl FnOnce(&mut V)) {
-        if !self.is_in_sample(key) {
+        if !self.sample.contains_key(key) {
             return;
         }
 
@@ -114,7 +109,7 @@ impl<V: Default + HeapBytes> KeyTable<V> {
                 *hash = self.index.hash(key);
             }
             // A key outside the sample is overwritten by the next one, which avoids a branch.
-            sampled_count += usize::from(self.is_in_sample(key));
+            sampled_count += usize::from(self.sample.contains_key(key));
         }
         let hashes = hashes.get(..sampled_count).expect("there is at most one hash per key");
 
@@ -175,10 +170,10 @@ impl<V: Default + HeapBytes> KeyTable<V> {
                 + allocation_size(value.heap_bytes())
         };
         while self.is_over_limit() {
-            // The first limit, 2^63, keeps half of all digests.
-            let limit = if self.is_sampled() { self.digest_limit / 2 } else { 1 << 63 };
-            self.digest_limit = limit;
-            self.entries.retain(|(key, _)| digest(key.bytes()) < limit);
+            self.sample.halve();
+            // No sample is small enough to drop a key whose digest is 0.
+            let has_keys = self.sample.rate() > 0.0;
+            self.entries.retain(|(key, _)| has_keys && self.sample.contains_key(key.bytes()));
             self.used_bytes = self.entries.iter().map(entry_bytes).sum();
         }
 
@@ -211,7 +206,7 @@ impl<V: Default + HeapBytes> KeyTable<V> {
 
     /// Returns whether the table keeps only a sample of the keys.
     pub(crate) fn is_sampled(&self) -> bool {
-        self.digest_limit != NO_DIGEST_LIMIT
+        !self.sample.is_complete()
     }
 
     /// Returns whether keys were dropped because of the memory limit, as opposed to the key limit.
@@ -219,20 +214,10 @@ impl<V: Default + HeapBytes> KeyTable<V> {
         self.has_exceeded_max_bytes
     }
 
-    /// Returns the fraction of all keys that is kept: 1, 1/2, 1/4 and so on.
-    pub(crate) fn sampling_rate(&self) -> f64 {
-        self.digest_limit as f64 / u64::MAX as f64
-    }
-
-    /// Returns whether the table would keep a key, whether or not it has the key.
-    pub(crate) fn is_in_sample(&self, key: &[u8]) -> bool {
-        !self.is_sampled() || digest(key) < self.digest_limit
-    }
-
-    /// Returns whether the table would keep a key with this [`digest`].
+    /// Returns which keys the table keeps if they are added.
     #[inline]
-    pub(crate) fn is_digest_in_sample(&self, digest: u64) -> bool {
-        digest < self.digest_limit || !self.is_sampled()
+    pub(crate) const fn sample(&self) -> DigestSample {
+        self.sample
     }
 
     /// Returns the number of keys in the table.

@@ -99,7 +99,7 @@ impl FormSamples {
                 sample.period = Period::spanning(sample.period.into_iter().chain([added]));
             }
         }
-        if sample.keys.is_digest_in_sample(digest) {
+        if sample.keys.sample().contains(digest) {
             sample.keys.update(key, |list| list.extend(occurrences));
         }
         Some(index)
@@ -155,7 +155,7 @@ impl FormSamples {
 
     /// Returns the fraction that is kept of the keys that are serialized like `key`.
     pub(crate) fn sampling_rate(&self, key: &[u8]) -> f64 {
-        self.sample_for(key).map_or(0.0, |sample| sample.keys.sampling_rate())
+        self.sample_for(key).map_or(0.0, |sample| sample.keys.sample().rate())
     }
 
     /// Returns the number and the time span of all records whose keys are serialized like `key`.

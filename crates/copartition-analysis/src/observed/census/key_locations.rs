@@ -5,7 +5,7 @@
 
 use copartition::PartitionCount;
 
-use crate::digest::digest;
+use crate::digest::DigestSample;
 use crate::key::is_broadcast_key;
 use crate::observed::occurrence::KeyOccurrence;
 use crate::records::{KeyDigestMap, RecordMetadata};
@@ -210,11 +210,11 @@ impl KeyLocations {
         digest: u64,
         modify: impl FnOnce(Option<KeyLocation>) -> KeyLocation,
     ) -> bool {
-        if !self.packed.is_in_sample(digest) {
+        let sample = self.sample();
+        if !sample.contains(digest) {
             return false;
         }
 
-        let interval = self.sampling_interval();
         self.packed.update_by_digest(digest, |packed| {
             let old = (*packed != 0).then(|| KeyLocation::unpack(*packed, self.partition_bits));
             let new = modify(old);
@@ -222,7 +222,7 @@ impl KeyLocations {
             self.counts.count_change(old.map(|old| old.status), new.status);
         });
 
-        if self.sampling_interval() != interval {
+        if self.sample() != sample {
             self.counts = KeyCounts::from_locations(self.iter().map(|(_, location)| location));
         }
         true
@@ -239,27 +239,22 @@ impl KeyLocations {
         Some(KeyLocation::unpack(*self.packed.get(digest)?, self.partition_bits))
     }
 
-    /// Returns whether a key would have a location if the topic had it.
-    pub(crate) fn would_track(&self, key: &[u8]) -> bool {
-        self.packed.is_in_sample(digest(key))
-    }
-
     /// Returns the digest and the location of each key, in no particular order.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (u64, KeyLocation)> {
         let entries = self.packed.iter();
         entries.map(|(digest, packed)| (digest, KeyLocation::unpack(*packed, self.partition_bits)))
     }
 
-    /// Returns n, such that one key in n is kept.
-    pub(crate) fn sampling_interval(&self) -> usize {
-        self.packed.sampling_interval()
+    /// Returns which keys have a location if the topic has them.
+    pub(crate) const fn sample(&self) -> DigestSample {
+        self.packed.sample()
     }
 
     /// Returns the counts of all keys. They are extrapolated if the digests are sampled.
     pub(crate) fn counts(&self) -> KeyCounts {
         let KeyCounts { distinct, repeated, split } = self.counts;
         let [distinct, repeated, split] =
-            [distinct, repeated, split].map(|count| count.saturating_mul(self.sampling_interval()));
+            [distinct, repeated, split].map(|count| self.sample().extrapolate(count));
         KeyCounts { distinct, repeated, split }
     }
 }

@@ -6,7 +6,7 @@
 
 use hashbrown::HashMap;
 
-use crate::digest::digest;
+use crate::digest::{DigestSample, digest};
 use crate::records::Batch;
 
 /// Stored in place of a key's digest when an entity has had more than one key.
@@ -29,8 +29,8 @@ pub(super) struct EntityTracker {
     /// The tracked entities, by the digest of their id.
     entities: HashMap<u64, EntityKeys>,
     max_entities: usize,
-    /// Entities with a greater digest are not in the sample. It halves whenever the sample is full.
-    max_digest: u64,
+    /// The entities that are tracked.
+    sample: DigestSample,
     candidate_count: usize,
 }
 
@@ -48,7 +48,7 @@ impl EntityTracker {
         Self {
             entities: HashMap::new(),
             max_entities: max_bytes / bytes_per_entity,
-            max_digest: u64::MAX,
+            sample: DigestSample::ALL,
             candidate_count,
         }
     }
@@ -62,7 +62,7 @@ impl EntityTracker {
     ) {
         for row in 0..entity_ids.len() {
             let Some(entity_digest) = entity_ids.key(row).map(digest) else { continue };
-            if entity_digest > self.max_digest {
+            if !self.sample.contains(entity_digest) {
                 continue;
             }
 
@@ -87,13 +87,13 @@ impl EntityTracker {
 
     /// Drops about half of the entities, and ignores their future records.
     fn halve_sample(&mut self) {
-        self.max_digest /= 2;
-        self.entities.retain(|entity_digest, _| *entity_digest <= self.max_digest);
+        self.sample.halve();
+        self.entities.retain(|entity_digest, _| self.sample.contains(*entity_digest));
     }
 
     /// Returns the number of entities in the sample, or `None` if all entities are tracked.
     pub(super) fn sample_size(&self) -> Option<usize> {
-        (self.max_digest < u64::MAX).then_some(self.entities.len())
+        (!self.sample.is_complete()).then_some(self.entities.len())
     }
 
     /// Returns the number of tracked entities that have more than one record.

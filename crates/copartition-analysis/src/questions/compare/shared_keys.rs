@@ -35,11 +35,11 @@ impl SharedKeyCounts {
         }
 
         if topics.into_iter().any(ObservedTopic::are_key_counts_estimated) {
-            let interval = (1.0 / one.tracked_fraction().min(other.tracked_fraction())) as usize;
+            let sample = one.tracked_sample().min(other.tracked_sample());
             let max_shared = one.key_counts().distinct.min(other.key_counts().distinct);
-            let shared = (counts.shared * interval).min(max_shared);
-            let different = ((counts.shared - counts.same_partition) * interval).min(shared);
-            let split = (counts.split * interval).min(different);
+            let shared = sample.extrapolate(counts.shared).min(max_shared);
+            let different = sample.extrapolate(counts.shared - counts.same_partition).min(shared);
+            let split = sample.extrapolate(counts.split).min(different);
             counts = Self { shared, same_partition: shared - different, split };
         }
         counts

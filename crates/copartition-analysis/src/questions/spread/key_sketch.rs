@@ -17,7 +17,7 @@ use super::heavy_hitters::HeavyHitters;
 use super::key_counts::{CountedKey, KeyCounts, LookupHint};
 use super::record_counts::fraction;
 use super::result::HotKey;
-use crate::digest::digest;
+use crate::digest::{DigestSample, digest};
 use crate::key::{KeyDisplay, ShownKey};
 
 /// When sampling starts, the key limit is divided by this, so that the sample nearly fits in the
@@ -50,8 +50,8 @@ pub(super) struct KeySketch {
 
 /// The state that a [`KeySketch`] needs once it no longer keeps every key.
 struct Estimators {
-    /// A key is in the sample if its digest is below this limit.
-    digest_limit: u64,
+    /// The keys that are still counted exactly.
+    sample: DigestSample,
     distinct_keys: HyperLogLog<DefaultHashBuilder>,
     heavy_hitters: HeavyHitters,
 }
@@ -102,9 +102,10 @@ impl KeySketch {
     /// Loads the keys that will be added next into the CPU cache, and fills `hints` with one hint
     /// per key. The heavy hitters are not prefetched, because their table stays in the cache.
     pub(super) fn prefetch(&self, key_hashes: &[KeyHashes], hints: &mut Vec<LookupHint>) {
-        let limit = self.estimators.as_ref().map_or(u64::MAX, |estimators| estimators.digest_limit);
+        let sample =
+            self.estimators.as_ref().map_or(DigestSample::ALL, |estimators| estimators.sample);
         let table_hashes = key_hashes.iter().map(|hashes| {
-            let is_in_sample = hashes.sample_digest.is_none_or(|digest| digest < limit);
+            let is_in_sample = hashes.sample_digest.is_none_or(|digest| sample.contains(digest));
             is_in_sample.then_some(hashes.table_hash)
         });
         self.counts.prefetch(table_hashes, hints);
@@ -126,7 +127,7 @@ impl KeySketch {
             let digest = hashes.sample_digest.unwrap_or_else(|| digest(key));
             estimators.distinct_keys.insert_hash(digest);
             estimators.heavy_hitters.add(key, hashes.table_hash, records, partition);
-            if digest >= estimators.digest_limit {
+            if !estimators.sample.contains(digest) {
                 return;
             }
         }
@@ -256,7 +257,7 @@ impl KeySketch {
         self.estimators.as_ref().map(|estimators| &estimators.heavy_hitters)
     }
 
-    /// Drops keys from the sample by lowering the digest limit.
+    /// Drops keys from the sample.
     ///
     /// The first call starts sampling, and keeps about an eighth of the keys: it divides both the
     /// key limit and the range of digests by `SAMPLE_SIZE_DIVISOR`, and then halves that range so
@@ -270,9 +271,8 @@ impl KeySketch {
             estimators
         });
 
-        estimators.digest_limit /= 2;
-        let limit = estimators.digest_limit;
-        self.counts.retain(|counted| digest(counted.key) < limit);
+        estimators.sample.halve();
+        self.counts.retain(|counted| estimators.sample.contains_key(counted.key));
     }
 }
 
@@ -286,6 +286,7 @@ impl Estimators {
         }
 
         let heavy_hitters = HeavyHitters::from_exact_counts(exact, max_heavy_hitters, max_bytes);
-        Self { digest_limit: u64::MAX / SAMPLE_SIZE_DIVISOR as u64, distinct_keys, heavy_hitters }
+        let sample = DigestSample::ALL.scaled_by(1.0 / SAMPLE_SIZE_DIVISOR as f64);
+        Self { sample, distinct_keys, heavy_hitters }
     }
 }

@@ -40,7 +40,7 @@ impl VerifyAnalysis {
         if let Some(keys) = &self.keys {
             // The digests carry no value, and all of them count.
             self.totals.keys = keys.estimate_count(|()| true);
-            self.totals.keys_estimated = keys.sampling_interval() > 1;
+            self.totals.keys_estimated = !keys.sample().is_complete();
         } else if let Some(sample) = &self.sample {
             self.totals.keys = sample.distinct_key_count();
             self.totals.keys_estimated = sample.are_key_counts_estimated();
