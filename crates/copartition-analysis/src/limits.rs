@@ -35,9 +35,6 @@ pub const MAX_LISTED_RECORDS: usize = 100_000;
 /// The maximum total size, in bytes, of the keys that `verify` stores to list misplaced records.
 pub const MAX_LISTED_BYTES: usize = 64 << 20;
 
-/// The maximum number of key digests that `verify` stores to count distinct keys.
-pub const MAX_DIGESTS: usize = 1 << 20;
-
 /// The budget, in bytes, for the keys that inference hashes with every known rule. If the keys are
 /// larger in total, a sample is hashed.
 pub const MAX_HASHED_BYTES: usize = 8 << 20;

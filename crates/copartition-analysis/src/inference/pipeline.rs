@@ -24,9 +24,8 @@ pub(crate) fn new_checked_topic(
     key_memory: usize,
 ) -> ObservedTopic {
     let max_split_keys = max_keys.max(ObservedTopic::MAX_INFERENCE_KEYS);
-    ObservedTopic::with_memory_limit(partition_count, max_keys, key_memory).with_census(
-        CensusOptions { digest_memory: key_memory, key_memory, max_split_keys, propose_rules },
-    )
+    ObservedTopic::with_memory_limit(partition_count, max_keys, key_memory)
+        .with_census(CensusOptions { key_memory, max_split_keys, propose_rules })
 }
 
 /// Finds the rules that explain which partitions a topic's keys are on.

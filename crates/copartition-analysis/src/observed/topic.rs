@@ -119,14 +119,6 @@ impl ObservedTopic {
         Self { census_options: Some(options), ..self }
     }
 
-    /// Changes the memory limit for the census's digests, in bytes.
-    pub(crate) fn with_digest_memory(mut self, digest_memory: usize) -> Self {
-        if let Some(options) = &mut self.census_options {
-            options.digest_memory = digest_memory;
-        }
-        self
-    }
-
     /// Discards the census, so that all counts describe the sample of the keys.
     pub(crate) fn without_census(self) -> Self {
         Self { census: None, census_options: None, ..self }
@@ -342,7 +334,6 @@ impl ObservedTopic {
         let mut mapped =
             Self::with_memory_limit(self.partition_count, usize::MAX, MAX_MAPPED_KEY_MEMORY);
         mapped.census_options = self.census_options.map(|options| CensusOptions {
-            digest_memory: options.digest_memory.min(IDENTIFY_KEY_MEMORY),
             key_memory: options.key_memory.min(IDENTIFY_KEY_MEMORY),
             ..options
         });

@@ -11,8 +11,8 @@ use crate::digest::{DigestSample, digest};
 /// The digest of a free slot. A key with this digest is stored as if it had the next one.
 const FREE: u64 = 0;
 
-/// The number of slots of a new map.
-const MIN_SLOTS: usize = 8;
+/// The number of slots of a new map, however small its memory limit is.
+const MIN_SLOTS: usize = 64;
 
 /// A value for each distinct key. Beyond `max_keys` keys, only a sample of the keys is kept.
 #[derive(Clone)]
@@ -30,6 +30,12 @@ impl<V: Copy + Default> KeyDigestMap<V> {
     pub(crate) fn new(max_keys: usize) -> Self {
         let slots = vec![(FREE, V::default()); MIN_SLOTS];
         Self { max_keys: max_keys.max(1), len: 0, slots, sample: DigestSample::ALL }
+    }
+
+    /// Creates an empty map that grows to about `max_bytes`.
+    pub(crate) fn with_memory_limit(max_bytes: usize) -> Self {
+        let slots = (max_bytes / size_of::<(u64, V)>()).max(MIN_SLOTS);
+        Self::new(slots / 8 * 7)
     }
 
     pub(crate) fn max_keys(&self) -> usize {

@@ -217,9 +217,9 @@ fn long_keys_are_all_checked_on_both_sides_of_the_hashing_limit() -> TestResult 
 }
 
 #[test]
-#[ignore = "takes a minute: `cargo xtask test --all` runs it"]
-fn with_2_million_keys_the_default_limits_forget_no_misplaced_record() -> TestResult {
-    for (keys, is_estimated) in [(229_376, false), (2_000_000, true)] {
+#[ignore = "takes minutes: `cargo xtask test --all` runs it"]
+fn with_2_million_keys_and_more_the_default_limits_forget_no_misplaced_record() -> TestResult {
+    for (keys, is_estimated) in [(2_000_000, false), (3_670_016, false), (3_670_017, true)] {
         let scale = Scale { keys, key_memory: None };
         let topic = Topic::new(scale.healthy_records().chain([stray_record("user-1")]));
         let identified = scale.identify(&topic)?;

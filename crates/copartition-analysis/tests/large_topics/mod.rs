@@ -1,7 +1,8 @@
 //! Compares the results for topics whose keys do not fit in memory with a brute-force count.
 //!
 //! Each scenario runs with 6,000 keys and little memory. `--full` repeats it with 200,000 keys, and
-//! `--all` with 2 million keys. `SEED=7` draws other topics.
+//! with 250,000 keys and default options. `--all` adds 2 million keys with default options, which
+//! even `split-keys` cannot store. `SEED=7` draws other topics.
 
 mod key_forms;
 mod limits;
@@ -27,7 +28,8 @@ struct Scale {
 
 const SMALL: Scale = Scale { keys: 6_000, key_memory: Some(256 << 10) };
 const LARGE: Scale = Scale { keys: 200_000, key_memory: Some(16 << 20) };
-const HUGE: Scale = Scale { keys: 2_000_000, key_memory: Some(64 << 20) };
+const DEFAULT_OPTIONS: Scale = Scale { keys: 250_000, key_memory: None };
+const HUGE: Scale = Scale { keys: 2_000_000, key_memory: None };
 
 /// Defines a test at each scale for each scenario.
 macro_rules! test_at_each_scale {
@@ -44,6 +46,12 @@ macro_rules! test_at_each_scale {
             #[ignore = "is slow: `cargo xtask test --full` runs it"]
             fn with_200000_keys() -> TestResult {
                 $module::$scenario(LARGE)
+            }
+
+            #[test]
+            #[ignore = "is slow: `cargo xtask test --full` runs it"]
+            fn with_default_options() -> TestResult {
+                $module::$scenario(DEFAULT_OPTIONS)
             }
 
             #[test]
@@ -77,6 +85,11 @@ fn user_key(number: usize) -> String {
 }
 
 impl Scale {
+    /// Returns whether the keys are too many for `split-keys` to store. `identify` stores fewer.
+    fn exceeds_key_memory(self) -> bool {
+        self.key_memory.is_some() || self.keys >= HUGE.keys
+    }
+
     /// Returns one record by Java for each key.
     fn healthy_records(self) -> impl Iterator<Item = Record> + Clone {
         (0..self.keys).map(|number| Record::new(JAVA, user_key(number)))

@@ -70,7 +70,7 @@ pub(super) fn busy_misplaced_keys_are_counted(scale: Scale) -> TestResult {
     let moved = topic.records.iter().filter(|record| {
         partition_by(JAVA, &record.key) != partition_by(("murmur2", 24), &record.key)
     });
-    assert!(counts.sampled && !counts.records_estimated);
+    assert_eq!((counts.sampled, counts.records_estimated), (scale.key_memory.is_some(), false));
     assert_eq!(counts.moved_records, moved.count() as u64);
     assert_eq!(counts.misplaced_records, topic.misplaced().count() as u64);
     Ok(())
@@ -93,7 +93,7 @@ pub(super) fn rare_producer_is_named_and_its_keys_are_listed(scale: Scale) -> Te
 
         let result = scale.split_keys(&topic)?;
         assert!(result.split.iter().filter_map(|split| split.key.bytes()).eq(split.clone()));
-        assert_eq!(result.totals.misplaced_records, Some(22));
+        assert_eq!(result.totals.misplaced_records, scale.exceeds_key_memory().then_some(22));
     }
     Ok(())
 }
@@ -185,7 +185,7 @@ pub(super) fn missed_tombstones_are_counted(scale: Scale) -> TestResult {
 
     for topic in topic.in_both_orders() {
         let totals = scale.split_keys(&topic)?.totals;
-        assert!(totals.sampled);
+        assert_eq!(totals.sampled, scale.exceeds_key_memory());
         assert_eq!((totals.undead_keys, totals.undecided_tombstones), (split.len() - 1, 0));
     }
     Ok(())

@@ -1,7 +1,7 @@
 //! Tests the limits of the questions that have only a few each.
 
 use copartition::{PartitionCount, resolve};
-use copartition_analysis::limits::{MAX_DIGESTS, MAX_LISTED_BYTES, MAX_LISTED_RECORDS};
+use copartition_analysis::limits::{MAX_LISTED_BYTES, MAX_LISTED_RECORDS};
 use copartition_analysis::records::{Batch, FirstValues, RecordSource, SourceInfo};
 use copartition_analysis::{
     CheckConfigOptions, Error, FindOptions, KeyDisplay, KeysForOptions, PlanOptions, ReadExtent,
@@ -61,9 +61,10 @@ fn verify_counts_the_records_whose_keys_it_cannot_list() -> TestResult {
 #[test]
 #[ignore = "is slow: `cargo xtask test --all` runs it"]
 fn verify_estimates_more_keys_than_it_has_digests_for() -> TestResult {
-    for (keys, max_error) in [(MAX_DIGESTS, 0), (2_000_000, 20_000)] {
+    let options = VerifyOptions { key_memory: Some(16 << 20), ..VerifyOptions::default() };
+    for (keys, max_error) in [(917_504, 0), (2_000_000, 20_000)] {
         let rows = place("murmur2", 12, user_keys(0..keys))?;
-        let verified = analyze(VerifyOptions::default().start(count(12)?)?, rows)?;
+        let verified = analyze(options.clone().start(count(12)?)?, rows)?;
         assert!(verified.totals.keys.abs_diff(keys) <= max_error);
         assert_eq!(verified.totals.passed, Some(true));
     }

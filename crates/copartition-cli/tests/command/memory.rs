@@ -35,8 +35,8 @@ fn spread_of_many_keys_fits_in_128_mib() {
 
 #[test]
 #[ignore = "is slow: `cargo xtask test --all` runs it"]
-fn identify_of_many_keys_fits_in_64_mib() {
-    assert_eq!(run_on_keys(64, &["identify", &KEY_FILE])["records"], KEY_COUNT);
+fn identify_of_many_keys_fits_in_twice_its_key_memory() {
+    assert_eq!(run_on_keys(128, &["identify", &KEY_FILE])["records"], KEY_COUNT);
 }
 
 #[test]

@@ -10,12 +10,6 @@ use crate::key::is_broadcast_key;
 use crate::observed::occurrence::KeyOccurrence;
 use crate::records::{KeyDigestMap, RecordMetadata};
 
-/// The memory of one slot of the hash table: a digest and a packed location.
-const BYTES_PER_SLOT: usize = 16;
-
-/// The fewest slots, however small the memory limit is.
-const MIN_SLOTS: usize = 64;
-
 /// The bits of a packed location below its partition: two for the status, two for the tombstone,
 /// and three for the stratum.
 const FLAG_BITS: u32 = 7;
@@ -189,9 +183,8 @@ pub(crate) struct KeyLocations {
 impl KeyLocations {
     /// Creates an empty table that grows to about `max_bytes`.
     pub(super) fn new(partition_count: PartitionCount, max_bytes: usize) -> Self {
-        let slots = (max_bytes / BYTES_PER_SLOT).max(MIN_SLOTS);
         Self {
-            packed: KeyDigestMap::new(slots / 8 * 7),
+            packed: KeyDigestMap::with_memory_limit(max_bytes),
             partition_bits: partition_count.get().next_power_of_two().ilog2(),
             counts: KeyCounts::default(),
         }

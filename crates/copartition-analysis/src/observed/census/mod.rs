@@ -33,9 +33,7 @@ const MIN_RESERVED_KEYS: usize = 1 << 17;
 /// What a [`Census`] needs besides the records.
 #[derive(Clone, Copy)]
 pub(crate) struct CensusOptions {
-    /// The memory limit, in bytes, for the keys' digests.
-    pub(crate) digest_memory: usize,
-    /// The topic's memory limit for keys, in bytes. The census's other limits are fractions of it.
+    /// The memory limit for the keys' digests, in bytes. The other limits are fractions of it.
     pub(crate) key_memory: usize,
     /// The most split keys whose bytes are kept.
     pub(crate) max_split_keys: usize,
@@ -46,7 +44,7 @@ impl CensusOptions {
     /// Returns the memory limit, in bytes, for the sample of keys beside the census. It is small,
     /// because the census makes better use of the memory.
     pub(super) fn sample_memory(&self) -> usize {
-        (self.digest_memory / 4).clamp(1 << 20, 4 << 20)
+        (self.key_memory / 64).clamp(1 << 20, 4 << 20)
     }
 }
 
@@ -68,7 +66,7 @@ impl Census {
         partition_count: PartitionCount,
         options: CensusOptions,
     ) -> Self {
-        let CensusOptions { digest_memory, key_memory, max_split_keys, propose_rules } = options;
+        let CensusOptions { key_memory, max_split_keys, propose_rules } = options;
         let mut census = Self {
             placements: PlacementCheck::from_keys(
                 keys.clone(),
@@ -76,7 +74,7 @@ impl Census {
                 key_memory,
                 propose_rules,
             ),
-            locations: KeyLocations::new(partition_count, digest_memory),
+            locations: KeyLocations::new(partition_count, key_memory),
             forms: FormSamples::new(key_memory),
             split_keys: KeyTable::new(max_split_keys, key_memory / 2),
         };

@@ -11,11 +11,6 @@ use crate::limits::IDENTIFY_KEY_MEMORY;
 use crate::observed::ObservedTopic;
 use crate::records::{Coverage, RecordSource};
 
-/// The memory for the digests of keys, in bytes, unless the user sets a limit. It is enough for
-/// 229,376 keys. The rules are found and counted without digests, and a larger table is much
-/// slower.
-const DEFAULT_DIGEST_MEMORY: usize = 4 << 20;
-
 /// The options of `identify`, which finds the partitioners that wrote a topic.
 #[derive(Clone, Debug, Default)]
 pub struct IdentifyOptions {
@@ -41,8 +36,7 @@ impl IdentifyOptions {
     pub fn start(self, partitions: PartitionCount) -> Result<IdentifyAnalysis, Error> {
         let key_memory = self.key_memory.unwrap_or(IDENTIFY_KEY_MEMORY);
         Ok(IdentifyAnalysis {
-            observed: new_checked_topic(partitions, ObservedTopic::MAX_INFERENCE_KEYS, key_memory)
-                .with_digest_memory(self.key_memory.unwrap_or(DEFAULT_DIGEST_MEMORY)),
+            observed: new_checked_topic(partitions, ObservedTopic::MAX_INFERENCE_KEYS, key_memory),
             options: self,
             header_names: Vec::new(),
             time_field: None,

@@ -42,7 +42,7 @@ use crate::inference::{Inference, new_checked_topic};
 use crate::key::{
     HashedForm, HashedInputEvidence, KeyDisplay, RuleInput, ShownKey, assigned_partition,
 };
-use crate::limits::{IDENTIFY_KEY_MEMORY, MAX_DIGESTS, MAX_LISTED_BYTES};
+use crate::limits::{IDENTIFY_KEY_MEMORY, MAX_LISTED_BYTES};
 use crate::observed::ObservedTopic;
 use crate::records::{
     Batch, BatchPlacements, Coverage, KeyDigestMap, LineError, Record, RecordSource,
@@ -52,19 +52,15 @@ use crate::records::{
 /// The memory limit in bytes for the keys of the buffered records.
 const MAX_BUFFER_BYTES: usize = 8 << 20;
 
-/// The memory for the digests of keys, in bytes, unless the user sets a limit. It is enough for
-/// [`MAX_DIGESTS`] keys.
-const DEFAULT_DIGEST_MEMORY: usize = 20 << 20;
-
 /// The number of wrong records that are listed for a possible dead-letter topic, even if `top` is
 /// smaller. Many of them turn out to be right at the end, and the list should not be empty then.
 const MIN_DEAD_LETTER_CANDIDATES: usize = 1000;
 
 /// The options of `verify`, which checks that records are where a partitioner puts them.
 ///
-/// Memory is bounded: the analysis keeps one digest per distinct key (a sample of them above a
-/// million), and a small sample of the keys themselves. Kafka's internal topics are checked by the
-/// bytes that Kafka hashes there.
+/// Memory is bounded: the analysis keeps one digest per distinct key (a sample of them beyond
+/// `key_memory`), and a small sample of the keys themselves. Kafka's internal topics are checked by
+/// the bytes that Kafka hashes there.
 ///
 /// ```
 /// use copartition::PartitionCount;
@@ -186,14 +182,11 @@ impl VerifyAnalysis {
         let current_count = history.last().map(|current| current.partition_count);
         let has_shrunk = history.iter().any(|period| Some(period.partition_count) > current_count);
         let key_memory = options.key_memory.unwrap_or(IDENTIFY_KEY_MEMORY);
-        let digest_memory = options.key_memory.unwrap_or(DEFAULT_DIGEST_MEMORY);
-        let new_topic = |digest_memory| {
-            let topic =
-                new_checked_topic(current_count?, ObservedTopic::MAX_INFERENCE_KEYS, key_memory);
-            Some(topic.with_digest_memory(digest_memory))
+        let new_topic = |key_memory| {
+            Some(new_checked_topic(current_count?, ObservedTopic::MAX_INFERENCE_KEYS, key_memory))
         };
         Self {
-            sample: new_topic(digest_memory),
+            sample: new_topic(key_memory),
             form_votes: HashedFormVotes::default(),
             input_evidence: HashedInputEvidence::default(),
             buffer: Some(RecordBuffer::default()),
@@ -220,9 +213,9 @@ impl VerifyAnalysis {
                 null_key_records: 0,
             },
             history,
-            keys: has_shrunk.then(|| KeyDigestMap::new(MAX_DIGESTS)),
+            keys: has_shrunk.then(|| KeyDigestMap::with_memory_limit(key_memory / 2)),
             mismatches: Vec::new(),
-            misplaced: new_topic(digest_memory / 2),
+            misplaced: new_topic(key_memory / 2),
         }
     }
 
