@@ -81,7 +81,7 @@ pub use self::fit::RuleFit;
 pub(crate) use self::heartbeat::count_heartbeat_keys;
 pub use self::log_spans::{LogPosition, LogSpan};
 pub use self::p_value_limits::MAX_P_VALUE;
-pub(crate) use self::pipeline::{infer, infer_from_sample, new_checked_topic};
+pub(crate) use self::pipeline::{infer, new_checked_topic};
 pub(crate) use self::residual::Residual;
 pub(crate) use self::result::Inference;
 pub(crate) use self::significance::min_keys_for_even_mixture;

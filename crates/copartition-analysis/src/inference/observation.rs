@@ -98,21 +98,24 @@ impl<'a> Observation<'a> {
 /// The stored keys that the inference hashes with every rule.
 pub(super) struct HashedKeys<'a> {
     pub(super) keys: Vec<(&'a [u8], &'a [KeyOccurrence])>,
-    /// Whether the observations of these keys lack some records of the stored non-empty keys.
+    /// Whether the observations of these keys lack some records of the non-empty keys.
     pub(super) is_sample: bool,
 }
 
 impl<'a> HashedKeys<'a> {
-    /// Selects about `max_keys` keys with [`MAX_HASHED_BYTES`] at most, by their digest.
-    pub(super) fn select(observed: &'a ObservedTopic, max_keys: usize) -> Self {
+    /// Selects about [`ObservedTopic::MAX_INFERENCE_KEYS`] keys with [`MAX_HASHED_BYTES`] at most,
+    /// by their digest.
+    pub(super) fn select(observed: &'a ObservedTopic) -> Self {
+        let max_keys = ObservedTopic::MAX_INFERENCE_KEYS;
         let keys = observed.nonempty_keys().filter(|(key, _)| key.len() <= MAX_HASHED_KEY_BYTES);
         let total_bytes: usize = keys.clone().map(|(key, _)| key.len()).sum();
         let interval =
             total_bytes.div_ceil(MAX_HASHED_BYTES).max(observed.key_count().div_ceil(max_keys));
         if interval <= 1 {
-            let is_sample = observed.nonempty_keys().any(|(key, occurrences)| {
-                key.len() > MAX_HASHED_KEY_BYTES || has_too_many_partitions(occurrences)
-            });
+            let is_sample = observed.census().is_some()
+                || observed.nonempty_keys().any(|(key, occurrences)| {
+                    key.len() > MAX_HASHED_KEY_BYTES || has_too_many_partitions(occurrences)
+                });
             return Self { keys: keys.collect(), is_sample };
         }
 

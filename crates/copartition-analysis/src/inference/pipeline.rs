@@ -13,7 +13,7 @@ use super::residual::{Residual, find_possible_key_part};
 use super::result::Inference;
 use super::tool::Tool;
 use super::verdict::Verdict;
-use crate::limits::{IDENTIFY_KEY_MEMORY, MAX_HASHED_BYTES};
+use crate::limits::MAX_HASHED_BYTES;
 use crate::observed::{CensusOptions, KeyOccurrence, ObservedTopic, PlacementCheck};
 
 /// Returns an empty topic that stores at most `max_keys` keys in `key_memory` bytes, and still
@@ -29,32 +29,14 @@ pub(crate) fn new_checked_topic(
 }
 
 /// Finds the rules that explain which partitions a topic's keys are on.
+///
+/// It searches among at most about [`ObservedTopic::MAX_INFERENCE_KEYS`] keys. The records of any
+/// other keys are checked against the rules that are found.
 pub(crate) fn infer(observed: &ObservedTopic) -> Inference {
-    if observed.census().is_none() {
-        let all_keys = HashedKeys::select(observed, usize::MAX);
-        if !all_keys.is_sample {
-            return infer_from_keys(observed, &all_keys);
-        }
-    }
-    infer_from_sample(observed)
-}
-
-/// Works like [`infer`], but searches for rules among at most about
-/// [`ObservedTopic::MAX_INFERENCE_KEYS`] keys, which is quicker. The records of the other keys are
-/// only checked against those rules.
-pub(crate) fn infer_from_sample(observed: &ObservedTopic) -> Inference {
-    infer_from_keys(observed, &HashedKeys::select(observed, ObservedTopic::MAX_INFERENCE_KEYS))
-}
-
-fn infer_from_keys(observed: &ObservedTopic, hashed_keys: &HashedKeys<'_>) -> Inference {
+    let hashed_keys = HashedKeys::select(observed);
     let sample = Observation::from_keys(&hashed_keys.keys);
-    if let Some(census) = observed.census() {
-        return infer_from_check(observed, &sample, &census.placements);
-    }
     if hashed_keys.is_sample {
-        let (keys, count) = (observed.nonempty_keys(), observed.partition_count());
-        let check = PlacementCheck::from_keys(keys, count, IDENTIFY_KEY_MEMORY, propose_rules);
-        return infer_from_check(observed, &sample, &check);
+        return infer_from_check(observed, &sample, &observed.check_placements(propose_rules));
     }
 
     let mut inference = run_steps(observed, &sample, None);

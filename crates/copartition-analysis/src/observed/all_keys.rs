@@ -3,15 +3,18 @@
 //! Each is answered by the census if there is one, and otherwise by the stored keys. A verdict must
 //! rest on these queries, because the sample alone misses rare faults.
 
+use std::borrow::Cow;
+
 use hashbrown::HashSet;
 
 use super::activity::ObservationWindow;
-use super::census::{KeyCounts, KeyLocation};
+use super::census::{KeyCounts, KeyLocation, PlacementCheck, ProposeRules};
 use super::occurrence::{KeyOccurrence, flatten_occurrences};
 use super::period::Period;
 use super::topic::ObservedTopic;
 use crate::digest::{DigestSample, digest};
 use crate::key::is_broadcast_key;
+use crate::limits::IDENTIFY_KEY_MEMORY;
 use crate::report::format_key_count;
 
 /// The fewest sampled keys from which a count is extrapolated. Its standard error is then 20%.
@@ -156,6 +159,15 @@ impl ObservedTopic {
             }
             _ => self.occurrences(key),
         }
+    }
+
+    /// Returns the check of every record against the rules that the keys suggest.
+    pub(crate) fn check_placements(&self, propose_rules: ProposeRules) -> Cow<'_, PlacementCheck> {
+        if let Some(census) = self.census() {
+            return Cow::Borrowed(&census.placements);
+        }
+        let (keys, count) = (self.nonempty_keys(), self.partition_count());
+        Cow::Owned(PlacementCheck::from_keys(keys, count, IDENTIFY_KEY_MEMORY, propose_rules))
     }
 
     /// Returns records that stand for all records with a non-empty key. They have the same total

@@ -18,7 +18,7 @@ use crate::analysis::Analysis;
 use crate::answer::SCHEMA_VERSION;
 use crate::error::Error;
 use crate::health::{CheckCommand, FindingKind, Health};
-use crate::inference::{Inference, infer_from_sample, new_checked_topic};
+use crate::inference::{Inference, infer, new_checked_topic};
 use crate::key::{KeyDisplay, ShownKey};
 use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::{KeyOccurrence, ObservedTopic};
@@ -111,8 +111,7 @@ pub fn find_split_keys(observed: &ObservedTopic, key_display: &KeyDisplay) -> Sp
     // something to explain: a fault, or heartbeat keys, which are sent to every partition.
     let mut health = Health::from_keys(observed, Some(key_display));
     let needs_causes = health.has_fault() || health.has_finding(FindingKind::HeartbeatKeys);
-    let inference =
-        (needs_causes || observed.census().is_some()).then(|| infer_from_sample(observed));
+    let inference = (needs_causes || observed.census().is_some()).then(|| infer(observed));
     let (mut advice, mut notices) = (Advice::default(), Vec::new());
     if needs_causes && let Some(inference) = &inference {
         health = health.with_causes(observed, inference);
