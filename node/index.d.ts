@@ -516,8 +516,17 @@ export interface Columns {
   tombstones?: Iterable<boolean | null | undefined> | undefined
 }
 
+/** The option of all functions that remember a topic's keys. */
+export interface KeyMemoryOptions {
+  /**
+   * The memory limit for the keys of a topic, like the CLI's `--key-memory`: a number of bytes, or a
+   * string such as `'1G'`. The default is 64 MiB for `identify` and `verify`, and otherwise 256 MiB.
+   */
+  keyMemory?: number | string | undefined
+}
+
 /** The options of {@link identify}. */
-export interface IdentifyOptions extends Columns {
+export interface IdentifyOptions extends Columns, KeyMemoryOptions {
   /** What to group records by, such as a header; each part of the answer has the counts. */
   labels?: Iterable<string | null | undefined> | undefined
 }
@@ -560,16 +569,16 @@ export function splitKeys(
   keys: Keys,
   observed: Numbers,
   partitions: number,
-  options?: Columns,
+  options?: Columns & KeyMemoryOptions,
 ): SplitKeys
 export function splitKeys(
   records: Iterable<TopicRecord>,
   partitions: number,
-  options?: Columns,
+  options?: Columns & KeyMemoryOptions,
 ): SplitKeys
 
 /** The options of {@link verify}. */
-export interface VerifyOptions {
+export interface VerifyOptions extends KeyMemoryOptions {
   /** As in {@link Columns}. */
   keyFormat?: KeyFormat | undefined
   /** As in {@link Columns}. */
@@ -626,7 +635,7 @@ export function verify(
 ): Verified
 
 /** The options of {@link spread}. */
-export interface SpreadOptions {
+export interface SpreadOptions extends KeyMemoryOptions {
   /** As in {@link Columns}. */
   keyFormat?: KeyFormat | undefined
   /** The partition that each record is on. If it is not known, the partitioner decides. */
@@ -686,11 +695,11 @@ export interface Topic {
  */
 export function compare(
   topics: Iterable<Topic>,
-  options?: { top?: number | undefined },
+  options?: { top?: number | undefined } & KeyMemoryOptions,
 ): Compared
 
 /** The options of {@link plan}. */
-export interface PlanOptions {
+export interface PlanOptions extends KeyMemoryOptions {
   /** The topic's current partition count. */
   partitions: number
   /** The count after the change; default the same. */

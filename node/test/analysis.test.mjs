@@ -303,6 +303,7 @@ test('the error for an invalid value has its index', () => {
     [() => spread(['a'], 6, 'java', { unassigned: 'x' }), 'input', /^unassigned: .*, got "x"$/],
     [() => spread(['a'], 6, 'java', { top: -1 }), 'key_range', /^top must be an integer/],
     [() => verify(['a'], [1], 6, 'java', { maxMismatch: 'x' }), 'input', /^maxMismatch must .* x$/],
+    [() => identify(['a'], [1], 6, { keyMemory: 64 }), 'input', /^keyMemory 64 means 64 bytes/],
     [() => verify(['a'], [1], 6, 'java', { maxMismatch: 1.5 }), 'input', /got 1\.5$/],
     [() => verify(['a'], [1], 6, 'java', { since: 'x' }), 'input', /^time must be/],
     [
@@ -437,4 +438,19 @@ test('settings are texts, or an object', () => {
   assert.equal(expected.like.partitioner, 'java')
   assert.equal(checkConfig('librdkafka', { partitioner: 'murmur2 ' }).settings[0].effect, 'refused')
   assert.deepEqual(checkConfig('librdkafka'), checkConfig('librdkafka', []))
+})
+
+test('keyMemory limits the keys', () => {
+  const keys = Array.from({ length: 5000 }, (_, number) => `user-${number}`)
+  const observed = keys.map((key) => partition(key, 12))
+  const topic = { name: 'orders', keys, observed, partitions: 12 }
+  for (const keyMemory of [undefined, '64K', 65536]) {
+    const isSmall = keyMemory !== undefined
+    for (const check of [identify, splitKeys, verify]) {
+      assert.equal(Boolean(check(keys, observed, 12, { keyMemory }).keysEstimated), isSmall)
+    }
+    assert.equal(compare([topic, topic], { keyMemory }).topics[0].sampled, isSmall)
+    assert.equal(plan({ partitions: 12, to: 24, keys, keyMemory }).sampled, isSmall)
+    assert.equal(spread(keys, 12, { keyMemory }).keysExact, !isSmall)
+  }
 })

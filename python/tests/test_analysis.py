@@ -452,6 +452,8 @@ def test_one_partition_or_many_are_wanted_of_keys_for() -> None:
         ({"history": "6,8"}, "history must end with the topic's partition count 6, got 8"),
         ({"max_mismatch": "many"}, "max_mismatch must be an integer of 0 or more, or a share"),
         ({"max_mismatch": -1}, "max_mismatch must be an integer of 0 or more, or a share"),
+        ({"key_memory": "much"}, "key_memory must be a number of bytes, such as 64M or 2G"),
+        ({"key_memory": 64}, "key_memory 64 means 64 bytes; for 64 MiB, write 64M"),
         ({"top": -1}, "top must be an integer from 0 to 4294967295, got -1"),
         ({"partitioner": "jawa"}, 'unknown partitioner "jawa", did you mean java?'),
     ],
@@ -553,3 +555,15 @@ def test_the_defaults_in_the_signatures_are_those_of_the_analysis() -> None:
         ),
     ):
         assert answer == _analysis.answer(type(answer), without_options)
+
+
+@pytest.mark.parametrize(("key_memory", "is_small"), [(None, False), ("64K", True), (65536, True)])
+def test_key_memory_limits_the_keys(key_memory: int | str | None, is_small: bool) -> None:
+    keys = [f"user-{number}" for number in range(5000)]
+    observed = [copartition.partition(key, 12) for key in keys]
+    for check in (copartition.identify, copartition.split_keys, copartition.verify):
+        assert bool(check(keys, observed, 12, key_memory=key_memory).keys_estimated) == is_small
+    topic = copartition.Topic("orders", keys, observed, 12)
+    assert copartition.compare(topic, topic, key_memory=key_memory).topics[0].sampled == is_small
+    assert copartition.plan(12, to=24, keys=keys, key_memory=key_memory).sampled == is_small
+    assert copartition.spread(keys, 12, key_memory=key_memory).keys_exact != is_small

@@ -102,8 +102,8 @@ use copartition_message::{error, secret};
 pub use analysis::Analysis;
 pub use answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 pub use arguments::{
-    MismatchLimit, PartitionCountPeriod, check_period, format_timestamp, parse_timestamp,
-    parse_timestamp_or_age, parse_unsigned, set_clock,
+    MemorySize, MismatchLimit, PartitionCountPeriod, check_period, format_timestamp,
+    parse_timestamp, parse_timestamp_or_age, parse_unsigned, set_clock,
 };
 pub use clients::{
     ClientSetting, Clients, Fix, PartitionerNames, PolicyDifference, RemedySetting, Settings,

@@ -81,7 +81,7 @@ impl InputArgs {
             ));
         }
         let explicit_count = self.explicit_partition_count()?;
-        self.selection.print_sample_note();
+        self.selection.print_notes();
         if self.live.is_specified() {
             if !self.files.is_empty() {
                 return Err(files_only_error("FILE"));
@@ -131,8 +131,8 @@ impl InputArgs {
     }
 
     /// Returns the value of `--key-memory`, for a command that has its own default.
-    pub(crate) const fn explicit_key_memory(&self) -> Option<usize> {
-        self.selection.key_memory
+    pub(crate) fn explicit_key_memory(&self) -> Option<usize> {
+        self.selection.key_memory.map(|size| size.bytes)
     }
 
     /// Prints that the keys exceeded the memory limit, so that only a sample of them was kept.

@@ -107,6 +107,7 @@ def identify(
     offsets: Numbers | None = None,
     timestamps: Numbers | None = None,
     tombstones: Iterable[bool | None] | None = None,
+    key_memory: SupportsIndex | str | None = None,
 ) -> Identified:
     """Finds the partitioners that wrote a topic, and settings with which all producers agree.
 
@@ -121,6 +122,9 @@ def identify(
     the record's offset in its partition. `timestamps`: milliseconds since 1970, or a column of
     times of pandas, Polars, pyarrow or NumPy. `tombstones`: whether it has no value. `None` means
     unknown.
+
+    `key_memory` limits the memory for keys, like the CLI's `--key-memory`: a number of bytes, or
+    text such as `'1G'`. The default is 64 MiB here and in `verify`, and otherwise 256 MiB.
 
     Raises `KeyTypeError` for a key, or a number, of another type; `Error` with the code
     `partition_count`, `key_range`, or `input` for different lengths and for partitions that do not
@@ -137,7 +141,8 @@ def identify(
     given = columns(
         keys, observed, key_format, weights, offsets, timestamps, tombstones, labels=labels
     )
-    return answer(Identified, _native.identify(given, partitions))
+    asked = {"partitions": partitions, "key_memory": key_memory}
+    return answer(Identified, _native.identify(given, asked))
 
 
 def split_keys(
@@ -150,12 +155,13 @@ def split_keys(
     offsets: Numbers | None = None,
     timestamps: Numbers | None = None,
     tombstones: Iterable[bool | None] | None = None,
+    key_memory: SupportsIndex | str | None = None,
 ) -> SplitKeys:
     """Finds the keys that are on more than one partition of a topic.
 
     It needs no partitioner. The columns are those of `identify`. With `tombstones` and `timestamps`
     it also finds deletes that had no effect. `undecided_keys` counts the keys for which that stays
-    open, because their timestamps are missing or equal.
+    open, because their timestamps are missing or equal. `key_memory` is as for `identify`.
 
     >>> found = copartition.split_keys(
     ...     ['a', 'b', 'a'], [2, 1, 0], 6, tombstones=[False, False, True], timestamps=[10, 20, 30]
@@ -166,7 +172,8 @@ def split_keys(
     [0, 2]
     """
     given = columns(keys, observed, key_format, weights, offsets, timestamps, tombstones)
-    return answer(SplitKeys, _native.split_keys(given, partitions))
+    asked = {"partitions": partitions, "key_memory": key_memory}
+    return answer(SplitKeys, _native.split_keys(given, asked))
 
 
 def verify(
@@ -185,6 +192,7 @@ def verify(
     max_mismatch: SupportsIndex | str = 0,
     min_keys: SupportsIndex | None = None,
     top: SupportsIndex = 10,
+    key_memory: SupportsIndex | str | None = None,
 ) -> Verified:
     """Checks whether records are where a partitioner puts them.
 
@@ -194,7 +202,7 @@ def verify(
     partition counts that the topic had, the oldest first: `'12,24@TIME'`. `only` are the keys to
     check; default all. `max_mismatch` is how many records may be on a wrong partition: a number, or
     a share like `'0.5%'`. `min_keys` is how many keys must be checked. The first `top` mismatches
-    are listed; the `line` of each is its index in `keys`.
+    are listed; the `line` of each is its index in `keys`. `key_memory` is as for `identify`.
 
     Raises the same as `identify`, and `Error` with the code `unknown_partitioner`.
 
@@ -214,15 +222,22 @@ def verify(
         "max_mismatch": max_mismatch,
         "min_keys": min_keys,
         "top": top,
+        "key_memory": key_memory,
     }
     return answer(Verified, _native.verify(given, asked))
 
 
-def compare(a: Topic, b: Topic, *more: Topic, top: SupportsIndex = 10) -> Compared:
+def compare(
+    a: Topic,
+    b: Topic,
+    *more: Topic,
+    top: SupportsIndex = 10,
+    key_memory: SupportsIndex | str | None = None,
+) -> Compared:
     """Checks whether topics are co-partitioned: compares the first one with each of the others.
 
     The answer has the cause and the setting that fixes it. Each comparison lists the first `top`
-    keys that differ.
+    keys that differ. `key_memory` is as for `identify`, and applies to each topic.
 
     >>> keys = [f'user-{n}' for n in range(1, 41)]
     >>> def topic(name, partitioner):
@@ -238,7 +253,7 @@ def compare(a: Topic, b: Topic, *more: Topic, top: SupportsIndex = 10) -> Compar
         (it.name, columns(it.keys, it.observed, it.key_format, it.weights), it.partitions)
         for it in (a, b, *more)
     ]
-    return answer(Compared, _native.compare(topics, top))
+    return answer(Compared, _native.compare(topics, {"top": top, "key_memory": key_memory}))
 
 
 def plan(
@@ -251,6 +266,7 @@ def plan(
     observed: Numbers | None = None,
     key_format: KeyFormat | None = None,
     weights: Numbers | None = None,
+    key_memory: SupportsIndex | str | None = None,
 ) -> Plan:
     """Returns what moves when a topic's partition count or its producers' partitioner changes.
 
@@ -258,7 +274,7 @@ def plan(
     them, each key that moves, and how much goes from each partition to each. With `observed` it
     also counts the records that are not where the current partitioner puts them. The default
     `partitioner` is the one that wrote these records, or `java` if that is not known. `key_format`
-    is as for `identify`.
+    and `key_memory` are as for `identify`.
 
     >>> copartition.plan(6, to=8).expected_share
     0.75
@@ -273,6 +289,7 @@ def plan(
         "to": to,
         "partitioner": partitioner,
         "to_partitioner": to_partitioner,
+        "key_memory": key_memory,
     }
     return answer(Plan, _native.plan(given, asked))
 
@@ -289,13 +306,14 @@ def spread(
     unassigned: str = "apart",
     seed: SupportsIndex = 0,
     top: SupportsIndex = 10,
+    key_memory: SupportsIndex | str | None = None,
 ) -> Spread:
     """Counts how records spread over partitions, and explains why.
 
     A record is counted on its `observed` partition, or else where its key goes. `unassigned` is how
     to count the others: `'apart'`, `'round-robin'`, `'sticky:RECORDS_PER_BATCH'` or
     `'builtin:BYTES'`, with `seed` for random choices. The `top` busiest keys are listed.
-    `key_format` is as for `identify`.
+    `key_format` and `key_memory` are as for `identify`.
 
     Memory is bounded: with more than 500,000 distinct keys, their number is an estimate, and the
     counts of the hot keys have a guaranteed error.
@@ -313,6 +331,7 @@ def spread(
         "unassigned": unassigned,
         "seed": seed,
         "top": top,
+        "key_memory": key_memory,
     }
     return answer(Spread, _native.spread(given, asked))
 

@@ -834,7 +834,7 @@ _Asked: TypeAlias = Mapping[str, object]
 _Reported: TypeAlias = tuple[str, tuple[str, str, str, str], bool]
 _Topics: TypeAlias = list[tuple[str, _Asked, SupportsIndex]]
 
-def compare(topics: _Topics, top: SupportsIndex) -> _Reported:
+def compare(topics: _Topics, asked: _Asked) -> _Reported:
     """Checks whether topics are co-partitioned. Each topic is `(name, columns, partitions)`."""
 def check_config(client: str, settings: Iterable[str], like: str) -> _Reported:
     """Checks how a client's configuration partitions records. Each setting is `name=value`."""
@@ -844,7 +844,7 @@ def explain(
     key: object, partitions: SupportsIndex, key_format: str | None, all: bool
 ) -> _Reported:
     """Shows where each client sends a key."""
-def identify(columns: _Asked, partitions: SupportsIndex) -> _Reported:
+def identify(columns: _Asked, asked: _Asked) -> _Reported:
     """Finds the partitioners that wrote a topic's records."""
 def keys_for(asked: _Asked) -> _Reported:
     """Generates keys that land on the requested partitions."""
@@ -864,7 +864,7 @@ def input_note(partitioner: str) -> str | None:
     """
 def probe_keys(partitions: SupportsIndex) -> _Reported:
     """Generates keys whose partitions reveal which partitioner a service uses."""
-def split_keys(columns: _Asked, partitions: SupportsIndex) -> _Reported:
+def split_keys(columns: _Asked, asked: _Asked) -> _Reported:
     """Finds the keys that are on more than one partition."""
 def spread(columns: _Asked, asked: _Asked) -> _Reported:
     """Computes how evenly records are spread over the partitions."""

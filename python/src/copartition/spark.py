@@ -106,6 +106,7 @@ def identify(
     offset: Column | str | None = None,
     timestamp: Column | str | None = None,
     key_format: KeyFormat | None = None,
+    key_memory: int | str | None = None,
 ) -> Identified:
     """Finds the partitioners that wrote a topic whose records are rows.
 
@@ -125,7 +126,9 @@ def identify(
     matches java (murmur2) for all 40 keys
     """
     counts = _counts(frame, key, partition, label=label, offset=offset, timestamp=timestamp)
-    return copartition.identify(partitions=partitions, key_format=key_format, **counts)
+    return copartition.identify(
+        partitions=partitions, key_format=key_format, key_memory=key_memory, **counts
+    )
 
 
 def split_keys(
@@ -138,6 +141,7 @@ def split_keys(
     timestamp: Column | str | None = None,
     tombstone: Column | str | None = None,
     key_format: KeyFormat | None = None,
+    key_memory: int | str | None = None,
 ) -> SplitKeys:
     """Finds the keys that are on more than one partition of a topic whose records are rows.
 
@@ -149,7 +153,9 @@ def split_keys(
     """
     log = {"offset": offset, "timestamp": timestamp, "tombstone": tombstone}
     counts = _counts(frame, key, partition, **log)
-    return copartition.split_keys(partitions=partitions, key_format=key_format, **counts)
+    return copartition.split_keys(
+        partitions=partitions, key_format=key_format, key_memory=key_memory, **counts
+    )
 
 
 def spread(
@@ -161,6 +167,7 @@ def spread(
     partition: Column | str | None = None,
     key_format: KeyFormat | None = None,
     top: int = 10,
+    key_memory: int | str | None = None,
 ) -> Spread:
     """Counts how rows would spread over a topic's partitions, and explains why.
 
@@ -173,7 +180,12 @@ def spread(
     """
     counts = _counts(frame, key, partition)
     return copartition.spread(
-        partitions=partitions, partitioner=partitioner, key_format=key_format, top=top, **counts
+        partitions=partitions,
+        partitioner=partitioner,
+        key_format=key_format,
+        top=top,
+        key_memory=key_memory,
+        **counts,
     )
 
 
@@ -188,6 +200,7 @@ def verify(
     max_mismatch: int | str = 0,
     min_keys: int | None = None,
     top: int = 10,
+    key_memory: int | str | None = None,
 ) -> Verified:
     """Checks whether rows are on the partitions where a partitioner puts them.
 
@@ -207,6 +220,7 @@ def verify(
         max_mismatch=max_mismatch,
         min_keys=min_keys,
         top=top,
+        key_memory=key_memory,
         **_counts(frame, key, partition),
     )
 

@@ -1,13 +1,15 @@
-//! Parsers for option values that the CLI and the bindings share: integers, times, mismatch limits
-//! and partition count histories.
+//! Parsers for option values that the CLI and the bindings share: integers, times, memory sizes,
+//! mismatch limits and partition count histories.
 
 mod history;
 mod integer;
+mod memory_size;
 mod mismatch_limit;
 mod time;
 
 pub use history::PartitionCountPeriod;
 pub use integer::parse_unsigned;
+pub use memory_size::MemorySize;
 pub use mismatch_limit::MismatchLimit;
 pub(crate) use time::now_millis;
 pub use time::{

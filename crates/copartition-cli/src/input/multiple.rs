@@ -136,7 +136,7 @@ impl MultipleInputArgs {
                 )));
             }
         };
-        self.selection.print_sample_note();
+        self.selection.print_notes();
         let filter = self.selection.to_filter()?;
 
         let mut inputs = Vec::new();

@@ -5,13 +5,11 @@ use clap::Args;
 use copartition_analysis::limits::{DEFAULT_KEY_MEMORY, LIVE_KEY_MEMORY};
 use copartition_analysis::records::{KeySample, RecordFilter};
 use copartition_analysis::report::shell_quote_option;
-use copartition_analysis::{Error, check_period, parse_timestamp_or_age, parse_unsigned};
+use copartition_analysis::{Error, MemorySize, check_period, parse_timestamp_or_age};
 
 use crate::stderr::print_note;
 
-const KIB: usize = 1 << 10;
 const MIB: usize = 1 << 20;
-const GIB: usize = 1 << 30;
 
 /// The flags that select records by time or by key, and limit how many keys are kept.
 #[derive(Args)]
@@ -30,13 +28,18 @@ pub(super) struct SelectionArgs {
     /// The memory limit for keys, such as 64M or 2G. If the keys need more, only a sample of them
     /// is stored, but every record is still checked [default: 256M, or 64M for identify, verify and
     /// live topics]
-    #[arg(long, value_name = "SIZE", value_parser = parse_memory_size)]
-    pub(super) key_memory: Option<usize>,
+    #[arg(long, value_name = "SIZE")]
+    pub(super) key_memory: Option<MemorySize>,
 }
 
 impl SelectionArgs {
-    /// Prints a reminder that the result is about a sample, if `--sample-keys` is set.
-    pub(super) fn print_sample_note(&self) {
+    /// Prints a reminder that the result is about a sample, if `--sample-keys` is set, and a note
+    /// if `--key-memory` seems to lack its unit.
+    pub(super) fn print_notes(&self) {
+        if let Some(note) = self.key_memory.and_then(|size| size.missing_unit_note("--key-memory"))
+        {
+            print_note(&note);
+        }
         if let Some(fraction) = self.sample_keys {
             print_note(&format!("sampling {fraction} of the keys, each with all its records"));
         }
@@ -47,8 +50,8 @@ impl SelectionArgs {
     /// Without `--key-memory`, a command that reads live topics divides [`LIVE_KEY_MEMORY`] among
     /// them, rounded down to a multiple of 1 MiB but at least that much.
     pub(super) fn key_memory(&self, live_topic_count: usize) -> usize {
-        if let Some(bytes) = self.key_memory {
-            return bytes;
+        if let Some(size) = self.key_memory {
+            return size.bytes;
         }
         if live_topic_count == 0 {
             return DEFAULT_KEY_MEMORY;
@@ -85,21 +88,4 @@ pub(super) fn print_memory_limit_note(name: &str, key_memory: usize) {
         "{name}: the keys need more than {limit}, so only a sample of them was kept, each with all \
          its records; --key-memory changes this limit"
     ));
-}
-
-/// Parses a positive size such as `64M` into bytes. The units K, M and G are powers of 1024 however
-/// they are spelled, so `M`, `m`, `MB`, `Mi` and `MiB` are equal.
-fn parse_memory_size(text: &str) -> Result<usize, &'static str> {
-    const ERROR: &str = "must be a number of bytes, such as 64M or 2G";
-
-    let (digits, unit) = text.split_at(text.bytes().take_while(u8::is_ascii_digit).count());
-    let bytes_per_unit = match unit.trim_start().to_ascii_lowercase().as_str() {
-        "" | "b" => 1,
-        "k" | "kb" | "ki" | "kib" => KIB,
-        "m" | "mb" | "mi" | "mib" => MIB,
-        "g" | "gb" | "gi" | "gib" => GIB,
-        _ => return Err(ERROR),
-    };
-    let number = parse_unsigned::<usize>(digits.as_bytes()).filter(|number| *number > 0);
-    number.and_then(|number| number.checked_mul(bytes_per_unit)).ok_or(ERROR)
 }

@@ -18,8 +18,8 @@ use copartition::key::KeyFormat;
 use copartition_analysis::records::JsonEventSource;
 use copartition_analysis::{
     self as analysis, Analysis, CheckConfigOptions, ChooseKeyOptions, CompareOptions,
-    ExplainOptions, IdentifyOptions, KeysForOptions, MismatchLimit, PlanOptions, SimulatedAssigner,
-    SplitKeysOptions, SpreadOptions, VerifyOptions,
+    ExplainOptions, IdentifyOptions, KeysForOptions, MemorySize, MismatchLimit, PlanOptions,
+    SimulatedAssigner, SplitKeysOptions, SpreadOptions, VerifyOptions,
 };
 use napi::{Env, ValueType};
 use napi_derive::napi;
@@ -45,11 +45,12 @@ fn identify(
     options: Value<'_>,
 ) -> napi::Result<String> {
     run_to_json(to_array.env, || {
-        let records = read_options(options, |reader| {
+        let (records, key_memory) = read_options(options, |reader| {
             let records = read_topic_options(observed, reader)?;
-            Ok(RecordArguments { labels: reader.get_value(c"labels")?, ..records })
+            let records = RecordArguments { labels: reader.get_value(c"labels")?, ..records };
+            Ok((records, reader.get(c"keyMemory", read_memory_size)?))
         })?;
-        let analysis = IdentifyOptions::default().start(partitions.0)?;
+        let analysis = IdentifyOptions { key_memory, ..Default::default() }.start(partitions.0)?;
         analyze(analysis, records.into_columns(to_array, "keys", keys)?)
     })
 }
@@ -64,8 +65,10 @@ fn split_keys(
     options: Value<'_>,
 ) -> napi::Result<String> {
     run_to_json(to_array.env, || {
-        let records = read_options(options, |reader| read_topic_options(observed, reader))?;
-        let analysis = SplitKeysOptions::default().start(partitions.0)?;
+        let (records, key_memory) = read_options(options, |reader| {
+            Ok((read_topic_options(observed, reader)?, reader.get(c"keyMemory", read_memory_size)?))
+        })?;
+        let analysis = SplitKeysOptions { key_memory, ..Default::default() }.start(partitions.0)?;
         analyze(analysis, records.into_columns(to_array, "keys", keys)?)
     })
 }
@@ -98,6 +101,7 @@ fn verify(
                 max_mismatch: reader.get(c"maxMismatch", read_mismatch_limit)?,
                 min_keys: reader.get(c"minKeys", read_usize)?,
                 top: reader.get(c"top", read_usize)?,
+                key_memory: reader.get(c"keyMemory", read_memory_size)?,
                 ..Default::default()
             };
             Ok((records, options))
@@ -124,6 +128,7 @@ fn spread(
                 unassigned: reader.get(c"unassigned", read_assigner)?,
                 seed: reader.get(c"seed", read_seed)?,
                 top: reader.get(c"top", read_usize)?,
+                key_memory: reader.get(c"keyMemory", read_memory_size)?,
                 ..Default::default()
             };
             Ok((records, options))
@@ -139,7 +144,11 @@ fn spread(
 fn compare(to_array: Value<'_>, topics: Value<'_>, options: Value<'_>) -> napi::Result<String> {
     run_to_json(to_array.env, || {
         let options = read_options(options, |reader| {
-            Ok(CompareOptions { top: reader.get(c"top", read_usize)?, ..Default::default() })
+            Ok(CompareOptions {
+                top: reader.get(c"top", read_usize)?,
+                key_memory: reader.get(c"keyMemory", read_memory_size)?,
+                ..Default::default()
+            })
         })?;
 
         let topics = ArrayColumn::read(to_array, "topics", topics)?.map(|object, element| {
@@ -177,6 +186,7 @@ fn plan(env: Env, to_array: Value<'_>, options: Value<'_>) -> napi::Result<Strin
                 to_partitions: reader.get(c"to", |value, _| partition_count::read(value))?,
                 partitioner: reader.get(c"partitioner", read_partitioner)?,
                 to_partitioner: reader.get(c"toPartitioner", read_partitioner)?,
+                key_memory: reader.get(c"keyMemory", read_memory_size)?,
                 ..Default::default()
             };
             let keys = reader.get_value(c"keys")?;
@@ -385,10 +395,18 @@ fn read_timestamp(value: Value<'_>, name: &str) -> Result<i64, CallError> {
 
 /// Reads how many mismatches are tolerated: a number, or a string such as `0.5%`.
 fn read_mismatch_limit(value: Value<'_>, name: &str) -> Result<MismatchLimit, CallError> {
+    Ok(MismatchLimit::parse_option(name, &read_option_text(value, name)?)?)
+}
+
+/// Reads a number of bytes, or a string such as `1G`.
+fn read_memory_size(value: Value<'_>, name: &str) -> Result<usize, CallError> {
+    Ok(MemorySize::parse_option(name, &read_option_text(value, name)?)?)
+}
+
+/// Reads a number or a string as text, so that the CLI's parser validates it and words the error.
+fn read_option_text(value: Value<'_>, name: &str) -> Result<String, CallError> {
     match value.value_type()? {
-        ValueType::String | ValueType::Number => {
-            Ok(MismatchLimit::parse_option(name, &value.coerce_to_string()?)?)
-        }
+        ValueType::String | ValueType::Number => Ok(value.coerce_to_string()?),
         _ => Err(type_error(name, "a number or a string", value)),
     }
 }

@@ -79,11 +79,13 @@ const NO_INPUT_NAME: &str = "";
 /// Finds the partitioners that wrote a topic's records.
 #[pyfunction]
 pub(crate) fn identify(
+    py: Python<'_>,
     columns: RecordColumns,
-    partitions: &Bound<'_, PyAny>,
+    asked: OptionDict<'_>,
 ) -> PyResult<AnalysisOutput> {
-    let count = partition_count::extract(partitions)?;
-    analyze_records(partitions.py(), &columns, IdentifyOptions::default().start(count))
+    let count = asked.partition_count()?;
+    let options = IdentifyOptions { key_memory: asked.key_memory()?, ..Default::default() };
+    analyze_records(py, &columns, options.start(count))
 }
 
 /// Returns the partition of each record key, or `None` if the key is unassigned or refused.
@@ -120,11 +122,13 @@ pub(crate) fn input_note(partitioner: &Bound<'_, PyAny>) -> PyResult<Option<Stri
 /// Finds the keys that are on more than one partition.
 #[pyfunction]
 pub(crate) fn split_keys(
+    py: Python<'_>,
     columns: RecordColumns,
-    partitions: &Bound<'_, PyAny>,
+    asked: OptionDict<'_>,
 ) -> PyResult<AnalysisOutput> {
-    let count = partition_count::extract(partitions)?;
-    analyze_records(partitions.py(), &columns, SplitKeysOptions::default().start(count))
+    let count = asked.partition_count()?;
+    let options = SplitKeysOptions { key_memory: asked.key_memory()?, ..Default::default() };
+    analyze_records(py, &columns, options.start(count))
 }
 
 /// Checks that each record is on the partition where a partitioner puts its key.
@@ -141,6 +145,7 @@ pub(crate) fn verify(
         max_mismatch: asked.get("max_mismatch", extract_mismatch_limit)?,
         min_keys: asked.get_nullable("min_keys", extract_count)?,
         top: asked.get("top", extract_count)?,
+        key_memory: asked.key_memory()?,
         since: asked.get_nullable("since", extract_timestamp)?,
         only_keys: asked.get_nullable("only", |keys, name| {
             extract_key_set(keys, name, columns.key_format(py)?)
@@ -155,9 +160,13 @@ pub(crate) fn verify(
 pub(crate) fn compare(
     py: Python<'_>,
     topics: Vec<(String, RecordColumns, Bound<'_, PyAny>)>,
-    top: &Bound<'_, PyAny>,
+    asked: OptionDict<'_>,
 ) -> PyResult<AnalysisOutput> {
-    let options = CompareOptions { top: Some(extract_count(top, "top")?), ..Default::default() };
+    let options = CompareOptions {
+        top: asked.get("top", extract_count)?,
+        key_memory: asked.key_memory()?,
+        ..Default::default()
+    };
 
     let mut loaded_topics = Vec::new();
     for (name, columns, partitions) in topics {
@@ -183,6 +192,7 @@ pub(crate) fn plan(
         partitioner: asked.get_nullable("partitioner", extract_partitioner)?,
         to_partitions: asked.get_nullable("to", |value, _| partition_count::extract(value))?,
         to_partitioner: asked.get_nullable("to_partitioner", extract_partitioner)?,
+        key_memory: asked.key_memory()?,
         ..Default::default()
     };
     match columns {
@@ -206,6 +216,7 @@ pub(crate) fn spread(
             integer::extract_in_range(value, name, 0..=i64::MAX as u64)
         })?,
         top: asked.get("top", extract_count)?,
+        key_memory: asked.key_memory()?,
         ..Default::default()
     };
     analyze_records(py, &columns, options.start(count))

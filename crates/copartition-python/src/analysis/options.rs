@@ -7,7 +7,7 @@ use std::collections::HashSet;
 
 use copartition::key::KeyFormat;
 use copartition::{ErrorId, PartitionCount, Resolved};
-use copartition_analysis::{self as analysis, MismatchLimit, SimulatedAssigner};
+use copartition_analysis::{self as analysis, MemorySize, MismatchLimit, SimulatedAssigner};
 use pyo3::prelude::*;
 use pyo3::types::{PyDict, PyString};
 
@@ -27,6 +27,14 @@ impl<'py> OptionDict<'py> {
     /// Returns the required option `partitions`.
     pub(super) fn partition_count(&self) -> PyResult<PartitionCount> {
         partition_count::extract(&self.0.as_any().get_item("partitions")?)
+    }
+
+    /// Returns the option `key_memory` in bytes, which is an integer or text such as `"1G"`.
+    pub(super) fn key_memory(&self) -> PyResult<Option<usize>> {
+        self.get_nullable("key_memory", |value, name| {
+            MemorySize::parse_option(name, &to_option_text(value)?)
+                .map_err(|error| input_error(value.py(), &error))
+        })
     }
 
     /// Converts an option with `extract`, or returns `None` if the dict has no such entry. Python's
@@ -97,18 +105,21 @@ pub(super) fn extract_timestamp(value: &Bound<'_, PyAny>, name: &str) -> PyResul
 }
 
 /// Extracts how many misplaced records `verify` tolerates: an integer, or text such as `"1%"`.
-///
-/// Every value is turned into text, so that the CLI's parser validates it and words the error.
 pub(super) fn extract_mismatch_limit(
     value: &Bound<'_, PyAny>,
     name: &str,
 ) -> PyResult<MismatchLimit> {
-    let text = match (Integer::from_py(value)?, value.cast::<PyString>()) {
+    MismatchLimit::parse_option(name, &to_option_text(value)?)
+        .map_err(|error| input_error(value.py(), &error))
+}
+
+/// Turns any value into text, so that the CLI's parser validates it and words the error.
+fn to_option_text(value: &Bound<'_, PyAny>) -> PyResult<String> {
+    Ok(match (Integer::from_py(value)?, value.cast::<PyString>()) {
         (_, Ok(text)) => text.to_str()?.to_string(),
         (Integer::I64(number), _) => number.to_string(),
         (Integer::TooLarge(text) | Integer::WrongType(text), _) => text,
-    };
-    MismatchLimit::parse_option(name, &text).map_err(|error| input_error(value.py(), &error))
+    })
 }
 
 /// Extracts the name of the assigner that `spread` simulates for unassigned records.
