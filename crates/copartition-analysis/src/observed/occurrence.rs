@@ -94,9 +94,15 @@ impl KeyOccurrence {
     /// Compares the time of the newest tombstone with that of the newest value, among the last
     /// records of the occurrences. `Greater` means that the tombstone is newer.
     ///
-    /// Returns `Equal` if a timestamp is missing, and `None` unless there are both a tombstone and
-    /// a value.
+    /// Returns `Equal` if a timestamp is missing, or if it is not known whether a tombstone is the
+    /// last record of its partition. Returns `None` unless there are both a tombstone and a value.
     pub(crate) fn compare_tombstone_to_value(occurrences: &[Self]) -> Option<Ordering> {
+        if occurrences
+            .iter()
+            .any(|occurrence| occurrence.has_tombstone && occurrence.last_is_tombstone.is_none())
+        {
+            return Some(Ordering::Equal);
+        }
         let newest_timestamp = |is_tombstone: bool| {
             occurrences
                 .iter()
@@ -129,10 +135,16 @@ impl KeyOccurrence {
             self.first = PackedPosition::new(metadata);
         }
         if !metadata.is_before(&self.last()) {
-            self.update_longest_pause(self.last(), metadata);
-            self.last = PackedPosition::new(metadata);
-            self.last_is_tombstone = metadata.tombstone;
+            self.set_last(metadata);
         }
+    }
+
+    /// Makes a record the last one, without counting it.
+    #[inline]
+    pub(super) fn set_last(&mut self, metadata: RecordMetadata) {
+        self.update_longest_pause(self.last(), metadata);
+        self.last = PackedPosition::new(metadata);
+        self.last_is_tombstone = metadata.tombstone;
     }
 
     /// Returns an upper bound for the longest time between two consecutive records, in

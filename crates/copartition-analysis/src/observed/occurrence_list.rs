@@ -30,6 +30,10 @@ impl OccurrenceList {
         self.storage.as_slice()
     }
 
+    pub(super) fn first_mut(&mut self) -> Option<&mut KeyOccurrence> {
+        self.storage.as_mut_slice().first_mut()
+    }
+
     /// Adds records to the occurrence with this partition and label, which is created if necessary.
     #[inline]
     pub(super) fn add(&mut self, partition: u32, records: u64, metadata: RecordMetadata) {

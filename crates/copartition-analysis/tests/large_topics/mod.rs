@@ -72,6 +72,7 @@ test_at_each_scale! {
     placement::late_producer_is_dated,
     placement::growth_is_located,
     placement::missed_tombstones_are_counted,
+    placement::offsets_order_a_partition_despite_clock_skew,
     key_forms::rare_second_form_is_counted,
     key_forms::one_form_with_lookalikes_passes,
 }

@@ -190,3 +190,44 @@ pub(super) fn missed_tombstones_are_counted(scale: Scale) -> TestResult {
     }
     Ok(())
 }
+
+pub(super) fn offsets_order_a_partition_despite_clock_skew(scale: Scale) -> TestResult {
+    const KEYS: usize = 60;
+
+    // Java deletes each key, and writes it again from a host whose clock is behind. Every second key
+    // is instead written and then deleted. An older value is on another partition.
+    let strays = (0..).map(|number| Record::new(LIBRDKAFKA, format!("account-{number}")));
+    let mut skewed = Vec::new();
+    for (index, stray) in strays.filter(|record| !record.fits(JAVA)).take(KEYS).enumerate() {
+        let java = Record::new(JAVA, stray.key.clone());
+        let is_deleted = index % 2 == 0;
+        let mut writes = vec![(java.clone(), 9000, !is_deleted), (java, 8000, is_deleted)];
+        writes.insert(index % 3, (stray, 0, false));
+        skewed.extend(writes);
+    }
+    let records = skewed.iter().map(|(record, ..)| record.clone());
+    let mut topic =
+        Topic::new(scale.healthy_records().chain(records).chain(scale.healthy_records()));
+    for (record, (_, time, is_tombstone)) in topic.records.iter_mut().skip(scale.keys).zip(skewed) {
+        record.metadata.timestamp = Some(time);
+        record.metadata.tombstone = Some(is_tombstone);
+    }
+
+    for direction in ["oldest first", "newest first"] {
+        let totals = scale.split_keys(&topic)?.totals;
+        assert_eq!((totals.undead_keys, totals.undecided_tombstones), (KEYS / 2, 0), "{direction}");
+        topic.records.reverse();
+    }
+
+    // In an unsorted input, a key may stay undecided, but no live key counts as deleted.
+    new_rng().shuffle(&mut topic.records);
+    let result = scale.split_keys(&topic)?;
+    assert!(result.totals.undead_keys + result.totals.undecided_tombstones >= KEYS / 2);
+    for undead in result.split.iter().filter(|key| key.has_ineffective_tombstone) {
+        let last = topic.records.iter().find(|record| {
+            record.metadata.timestamp == Some(8000) && undead.key.bytes() == Some(&record.key)
+        });
+        assert_eq!(last.and_then(|record| record.metadata.tombstone), Some(true));
+    }
+    Ok(())
+}

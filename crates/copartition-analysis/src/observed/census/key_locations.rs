@@ -5,6 +5,7 @@
 
 use copartition::PartitionCount;
 
+use super::read_order::ReadOrder;
 use crate::digest::DigestSample;
 use crate::key::is_broadcast_key;
 use crate::observed::occurrence::KeyOccurrence;
@@ -36,9 +37,9 @@ pub(crate) struct KeyLocation {
     /// The partition on which the key was read first.
     pub(crate) partition: u32,
     pub(crate) status: KeyStatus,
-    /// The time of the key's newest record on `partition`.
+    /// The time of the key's last record on `partition`.
     timestamp: Option<i64>,
-    /// Whether that record is a tombstone, or `None` if the input does not say.
+    /// Whether that record is a tombstone, or `None` if that is not known.
     tombstone: Option<bool>,
     /// The index of the key's sample in [`FormSamples`](super::FormSamples), which saves
     /// classifying the key for each record.
@@ -58,38 +59,51 @@ impl KeyLocation {
     pub(crate) fn from_occurrences(key: &[u8], occurrences: &[KeyOccurrence]) -> Option<Self> {
         let (first, others) = occurrences.split_first()?;
         let mut location = Self::new(first.partition, first.records, first.last());
+        let mut last = first.last();
         for other in others {
-            location = location.with_records(key, other.partition, other.records, other.last());
+            location.count_records(key, other.partition, other.records);
+            if other.partition == first.partition && !other.last().is_before(&last) {
+                last = other.last();
+            }
         }
-        Some(location)
+        Some(Self { timestamp: last.timestamp, tombstone: last.tombstone, ..location })
     }
 
-    /// Returns the location of `key` after further records.
+    /// Updates the status of `key` for further records.
     #[inline]
-    pub(super) fn with_records(
-        mut self,
-        key: &[u8],
-        partition: u32,
-        records: u64,
-        metadata: RecordMetadata,
-    ) -> Self {
+    pub(super) fn count_records(&mut self, key: &[u8], partition: u32, records: u64) {
         if matches!(self.status, KeyStatus::Split | KeyStatus::Broadcast) {
-            return self;
+            return;
         }
         if partition != self.partition {
             self.status =
                 if is_broadcast_key(key) { KeyStatus::Broadcast } else { KeyStatus::Split };
-            return self;
-        }
-
-        if records > 0 {
+        } else if records > 0 {
             self.status = KeyStatus::Repeated;
         }
-        if metadata.timestamp >= self.timestamp {
-            self.timestamp = metadata.timestamp;
-            self.tombstone = metadata.tombstone;
-        }
-        self
+    }
+
+    /// Notes a record on the key's first partition, and returns what is then known about the last
+    /// record there. As for a stored key, the timestamps decide only if there are no offsets.
+    #[inline]
+    pub(super) fn update_last(
+        &mut self,
+        added: RecordMetadata,
+        order: Option<ReadOrder>,
+    ) -> RecordMetadata {
+        let known = self.to_occurrence().last();
+        let last = match order {
+            Some(ReadOrder::Before) => known,
+            None if added.is_before(&known) => known,
+            Some(ReadOrder::After) | None => added,
+            Some(ReadOrder::Unknown) => RecordMetadata {
+                timestamp: known.timestamp.max(added.timestamp),
+                tombstone: if known.tombstone == added.tombstone { known.tombstone } else { None },
+                ..known
+            },
+        };
+        (self.timestamp, self.tombstone) = (last.timestamp, last.tombstone);
+        last
     }
 
     /// Returns what is known about the key's records on its first partition. Their number is a

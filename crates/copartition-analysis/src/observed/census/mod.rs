@@ -14,6 +14,7 @@
 mod form_samples;
 mod key_locations;
 mod placement_check;
+mod read_order;
 mod record_class;
 
 use copartition::PartitionCount;
@@ -21,6 +22,7 @@ use copartition::PartitionCount;
 pub(crate) use self::form_samples::FormSamples;
 pub(crate) use self::key_locations::{KeyCounts, KeyLocation, KeyLocations, KeyStatus};
 pub(crate) use self::placement_check::{PlacementCheck, Proposal, ProposeRules};
+use self::read_order::OffsetRanges;
 use super::occurrence::KeyOccurrence;
 use super::occurrence_list::OccurrenceList;
 use crate::digest::digest;
@@ -57,6 +59,7 @@ pub(crate) struct Census {
     /// The keys that are on more than one partition. A key enters with the record that splits it,
     /// so its first occurrence has only what its [`KeyLocation`] knew about the earlier records.
     pub(super) split_keys: KeyTable<OccurrenceList>,
+    offsets: OffsetRanges,
 }
 
 impl Census {
@@ -77,6 +80,7 @@ impl Census {
             locations: KeyLocations::new(partition_count, key_memory),
             forms: FormSamples::new(key_memory),
             split_keys: KeyTable::new(max_split_keys, key_memory / 2),
+            offsets: OffsetRanges::default(),
         };
 
         census.locations.reserve(keys.clone().count().max(MIN_RESERVED_KEYS));
@@ -88,6 +92,10 @@ impl Census {
             let Some(mut location) = KeyLocation::from_occurrences(key, occurrences) else {
                 continue;
             };
+            for occurrence in occurrences {
+                census.offsets.add(occurrence.partition, occurrence.first().offset);
+                census.offsets.add(occurrence.partition, occurrence.last().offset);
+            }
             let digest = digest(key);
             location.stratum = census.forms.add(key, digest, None, occurrences);
             let is_tracked = census.locations.update(digest, |_| location);
@@ -109,27 +117,24 @@ impl Census {
         records: u64,
         metadata: RecordMetadata,
     ) {
-        let Self { placements, locations, forms, split_keys } = self;
+        let Self { placements, locations, forms, split_keys, offsets } = self;
         let occurrence = KeyOccurrence::new(partition, records, metadata);
         placements.add(key, &occurrence);
+        let order = offsets.add(partition, metadata.offset);
 
         let added = std::slice::from_ref(&occurrence);
         let is_tracked = locations.update(digest, |known| {
-            let mut location = match known {
-                Some(known) => known.with_records(key, partition, records, metadata),
-                None => KeyLocation::new(partition, records, metadata),
-            };
-            location.stratum = forms.add(key, digest, location.stratum, added);
+            let stratum = forms.add(key, digest, known.and_then(|known| known.stratum), added);
+            let mut location =
+                known.unwrap_or_else(|| KeyLocation::new(partition, records, metadata));
+            location.stratum = stratum;
+            let Some(known) = known else { return location };
 
-            if let Some(known) = known
-                && location.status == KeyStatus::Split
-            {
-                split_keys.update(key, |list| {
-                    if list.as_slice().is_empty() {
-                        list.extend(&[known.to_occurrence()]);
-                    }
-                    list.add(partition, records, metadata);
-                });
+            location.count_records(key, partition, records);
+            let last =
+                (partition == known.partition).then(|| location.update_last(metadata, order));
+            if location.status == KeyStatus::Split {
+                split_keys.update(key, |list| add_to_split_key(list, known, &occurrence, last));
             }
             location
         });
@@ -137,4 +142,37 @@ impl Census {
             forms.add(key, digest, None, added);
         }
     }
+}
+
+/// Adds records to the list of a split key, which was at `known` before them. If they are on that
+/// partition, `last` is the result of [`KeyLocation::update_last`].
+fn add_to_split_key(
+    list: &mut OccurrenceList,
+    known: KeyLocation,
+    added: &KeyOccurrence,
+    last: Option<RecordMetadata>,
+) {
+    if list.as_slice().is_empty() {
+        let mut earlier = known.to_occurrence();
+        // If the input marks tombstones, a location is unsure only after a tombstone and a value.
+        earlier.has_tombstone |=
+            earlier.last().tombstone.is_none() && added.last().tombstone.is_some();
+        list.extend(&[earlier]);
+    }
+
+    // Records that are known only from their digest have no offset, by which the list could order
+    // them against the added ones.
+    if let Some(last) = last
+        && let Some(earlier) = list.first_mut()
+        && earlier.last().offset.is_none()
+        && added.last().offset.is_some()
+    {
+        if last.offset.is_none() {
+            earlier.merge(added);
+            earlier.set_last(last);
+            return;
+        }
+        earlier.set_last(last);
+    }
+    list.add(added.partition, added.records, added.last());
 }
