@@ -1080,6 +1080,11 @@ export interface Verified {
   readonly twoSpellings: TwoEncodings[];
   /** True if `keys` is an estimate, because there were too many keys; otherwise absent. */
   readonly keysEstimated?: boolean;
+  /**
+   * True if `wrong_records` is a lower bound, because a dead-letter topic without headers has too
+   * many keys; otherwise absent.
+   */
+  readonly wrongRecordsPartial?: boolean;
   /** @deprecated Use `resolvedTo`. */
   readonly takenFor: string | null;
   /** @deprecated Use `unassignedRecords`. */

@@ -569,3 +569,17 @@ fn another_partition_count_is_suggested_only_if_the_source_reports_none() -> Tes
     }
     Ok(())
 }
+
+#[test]
+fn topics_with_one_partition_pass_if_they_share_a_key() -> TestResult {
+    let one = build_topic("murmur2", 1, user_keys(0..1000))?;
+    for (ids, expected) in [
+        (0..1000, CoPartitioned::Yes),
+        (0..1, CoPartitioned::Yes),
+        (1000..2000, CoPartitioned::NotTested),
+    ] {
+        let other = build_topic("crc32", 1, user_keys(ids))?;
+        assert_eq!(compare_pair(&one, &other).copartitioned, expected);
+    }
+    Ok(())
+}

@@ -1895,6 +1895,13 @@ class Verified(Answer):
         return self._given.get("keys_estimated")
 
     @property
+    def wrong_records_partial(self) -> bool | None:
+        """True if `wrong_records` is a lower bound, because a dead-letter topic without headers has
+        too many keys; otherwise absent.
+        """
+        return self._given.get("wrong_records_partial")
+
+    @property
     def taken_for(self) -> str | None:
         """Deprecated: use `resolved_to`."""
         return self._given["taken_for"]

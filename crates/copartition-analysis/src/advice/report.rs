@@ -6,7 +6,6 @@ use super::remedies::{Remedy, describe_harm, remedy_for};
 use super::{Advice, key_field};
 use crate::health::{FindingKind, Health, KeyBytesDoubt, TopicFinding};
 use crate::inference::Inference;
-use crate::observed::KeyEstimate;
 use crate::report::{
     Instruction, Report, ReportBlock, SuggestedCommand, SummaryRole, format_duration, format_time,
 };
@@ -184,12 +183,8 @@ fn describe_tombstones(health: &Health) -> Facts {
     for (outcome, scope) in missed_deletes(health) {
         facts.push(("tombstones", format!("{outcome}, because a tombstone deletes only {scope}")));
     }
-    if health.unordered_tombstones > 0 {
-        let keys = KeyEstimate {
-            count: health.unordered_tombstones,
-            is_estimate: health.are_split_keys_sampled,
-        }
-        .describe();
+    if health.unordered_tombstones.count > 0 {
+        let keys = health.unordered_tombstones.describe();
         let text = format!(
             "for {keys}, the timestamps do not show whether the tombstone or the value is newer: \
              check the source system"
@@ -211,16 +206,16 @@ pub(super) fn missed_deletes(health: &Health) -> Vec<(String, String)> {
         (format!("{count} {outcome}"), scope.to_string())
     };
 
-    let to_estimate = |count| KeyEstimate { count, is_estimate: health.are_split_keys_sampled };
     let mut facts = Vec::new();
-    if health.ineffective_tombstones > 0 {
+    if health.ineffective_tombstones.count > 0 {
         let mut scope = String::from("on its own partition");
         if health.oldest_ineffective_tombstone.is_some() && health.is_compacted != Some(false) {
             let time = format_time(health.oldest_ineffective_tombstone);
-            let sample = if health.are_split_keys_sampled { " in a sample" } else { "" };
+            let sample =
+                if health.ineffective_tombstones.is_estimate { " in a sample" } else { "" };
             scope += &format!(". The oldest such tombstone{sample} was written at {time}");
         }
-        facts.push(describe_missed(to_estimate(health.ineffective_tombstones).to_string(), &scope));
+        facts.push(describe_missed(health.ineffective_tombstones.to_string(), &scope));
     }
 
     let duplicates = health.key_forms.ids_in_two_forms.iter();
@@ -314,7 +309,7 @@ pub(crate) fn describe_notices(inference: &Inference, health: &Health) -> Facts 
                  remembers more, or set a larger --key-memory",
             ),
             _ if health.has_finding(TooManyKeys) => continue,
-            SeparatePartitioners | PinnedKeys if health.is_only_sample_counted => (
+            SeparatePartitioners | PinnedKeys if health.completeness.is_only_sample_counted => (
                 "check",
                 "cannot tell whether a key outside the sample is split. Read all keys before you \
                  change a producer",

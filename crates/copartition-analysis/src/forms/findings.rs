@@ -18,8 +18,8 @@ use super::key_set::KeySet;
 use crate::key::key_form::has_replacement_character;
 use crate::key::schema_id_prefix::SchemaIdPrefix;
 use crate::key::{Encoding, KeyDisplay, ShownKey};
-use crate::observed::{Activity, ObservedTopic};
-use crate::report::{format_key_count, format_time, truncate_for_display};
+use crate::observed::{Activity, KeyEstimate, ObservedTopic};
+use crate::report::{format_time, truncate_for_display};
 
 /// The most pairs of forms that a report describes. The JSON result has all of them.
 const MAX_REPORTED_PAIRS: usize = 3;
@@ -174,48 +174,43 @@ pub(crate) struct KeyFormFindings {
     /// Ids in two schemas that may equally be the ids of two types. This is only a notice.
     pub(crate) ambiguous_schemas: Vec<TwoEncodings>,
     /// The number of inner keys of `internal_layout` whose records are on more than one partition.
-    pub(crate) split_inner_keys: usize,
+    pub(crate) split_inner_keys: KeyEstimate,
     /// The number of distinct inner keys of `internal_layout`.
     inner_keys: usize,
     /// The number of binary keys in which a UTF-8 decoder has replaced bytes.
-    pub(crate) damaged_keys: usize,
-    /// Whether `damaged_keys` is extrapolated from a sample.
-    pub(crate) is_damage_estimated: bool,
+    pub(crate) damaged_keys: KeyEstimate,
     /// Whether a few keys of a rare form may duplicate ids that did not fit in memory, or
     /// `has_unchecked_schemas` is set.
     pub(crate) has_unchecked_ids: bool,
     /// Whether there are too many schema ids to compare the keys of each with all others.
     pub(crate) has_unchecked_schemas: bool,
-    /// Whether the inner keys were counted among a sample of the keys.
-    pub(crate) are_inner_keys_sampled: bool,
 }
 
 impl KeyFormFindings {
     /// Checks the keys of a topic. Without a `key_display`, the findings have no example keys.
     pub(crate) fn find(observed: &ObservedTopic, key_display: Option<&KeyDisplay>) -> Self {
         let key_set = KeySet::new(observed);
-        let damaged = count_damaged_keys(&key_set).unwrap_or_default();
         let mut findings = Self {
             internal_layout: InternalKeyLayout::detect(observed),
-            damaged_keys: damaged.count,
-            is_damage_estimated: damaged.is_estimate,
+            damaged_keys: count_damaged_keys(&key_set).unwrap_or_default(),
             ..Self::default()
         };
 
         // In an internal topic, the entities are the inner keys.
         let unwrapped = findings.internal_layout.map(|layout| layout.unwrap_keys(observed));
         if let Some(unwrapped) = &unwrapped {
-            findings.inner_keys = unwrapped.distinct_key_count();
-            findings.split_inner_keys =
-                unwrapped.key_counts().split + usize::from(unwrapped.is_empty_key_split());
-            findings.are_inner_keys_sampled =
-                observed.is_sampled() || !unwrapped.is_every_key_tracked();
+            findings.inner_keys = unwrapped.distinct_key_count().count;
+            let split = unwrapped.key_counts().split;
+            findings.split_inner_keys = KeyEstimate {
+                count: split.count + usize::from(unwrapped.is_empty_key_split()),
+                is_estimate: split.is_estimate || observed.is_sampled(),
+            };
         }
 
         let entities = unwrapped.as_ref().map_or(key_set, KeySet::new);
         for duplicates in find_duplicates_in_sets(std::slice::from_ref(&entities)) {
             // The bytes of replacement characters can look like a schema id.
-            if findings.damaged_keys > 0
+            if findings.damaged_keys.count > 0
                 && duplicates.examples.iter().any(|key| has_replacement_character(key))
             {
                 continue;
@@ -269,19 +264,16 @@ impl KeyFormFindings {
             };
             clauses.push(format!("{subject} written in two ways{forms_note}"));
         }
-        if self.damaged_keys > 0 {
-            let keys = format_key_count(self.damaged_keys);
-            let about = if self.is_damage_estimated { "about " } else { "" };
-            clauses.push(format!(
-                "replacement characters (U+FFFD, ef bf bd) have damaged {about}{keys}"
-            ));
+        if self.damaged_keys.count > 0 {
+            let keys = self.damaged_keys.describe();
+            clauses.push(format!("replacement characters (U+FFFD, ef bf bd) have damaged {keys}"));
         }
-        if self.split_inner_keys > 0
+        if self.split_inner_keys.count > 0
             && let Some(layout) = self.internal_layout
         {
-            let Self { split_inner_keys, inner_keys, .. } = self;
+            let (split_inner_keys, inner_keys) = (self.split_inner_keys.count, self.inner_keys);
             let noun = if layout.form.is_window() { "windows" } else { "records" };
-            let sample = if self.are_inner_keys_sampled { " in a sample" } else { "" };
+            let sample = if self.split_inner_keys.is_estimate { " in a sample" } else { "" };
             clauses.push(format!(
                 "the {noun} of {split_inner_keys} of {inner_keys} inner keys{sample} are on more \
                  than one partition"
@@ -294,7 +286,7 @@ impl KeyFormFindings {
     pub(crate) fn to_facts(&self) -> impl Iterator<Item = (&'static str, String)> {
         let reported_pairs = self.ids_in_two_forms.iter().take(MAX_REPORTED_PAIRS);
         let mut fault_facts: Vec<_> = reported_pairs.flat_map(TwoEncodings::to_facts).collect();
-        if self.damaged_keys > 0 {
+        if self.damaged_keys.count > 0 {
             let harm = "joins miss these keys, and different ids can collapse into one key, so \
                 that compaction keeps only one of their values";
             fault_facts.push(("impact", harm.into()));

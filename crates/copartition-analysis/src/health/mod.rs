@@ -7,9 +7,10 @@
 //!
 //! [`Health::from_keys`] finds what the keys show by themselves, such as a key on two partitions.
 //! [`Health::with_causes`] adds what follows from the inference of which rules placed the records.
-//! The `finding_kind` module maps each finding to the commands' exit statuses, and the crate's
-//! `advice` module says what to do about it.
+//! The `finding_kind` module maps each finding to the commands' exit statuses, `completeness`
+//! decides whether a topic without faults passes, and the crate's `advice` module says what to do.
 
+mod completeness;
 mod dead_letters;
 mod dominant_key;
 mod finding;
@@ -20,6 +21,7 @@ mod scan_finding;
 
 use std::cmp::Ordering;
 
+pub(crate) use self::completeness::Completeness;
 pub(crate) use self::dead_letters::{DeadLetterSources, DeadLetterTopic};
 use self::dominant_key::DominantKey;
 pub use self::finding::TopicFinding;
@@ -70,16 +72,14 @@ pub(crate) struct Health {
     pub(crate) empty_key_partition: Option<u32>,
     /// The number of split keys whose newest record is a tombstone while another partition still
     /// has a value. A tombstone deletes only on its own partition.
-    pub(crate) ineffective_tombstones: usize,
+    pub(crate) ineffective_tombstones: KeyEstimate,
     /// The timestamp of the oldest ineffective tombstone, which compaction can remove first.
     pub(crate) oldest_ineffective_tombstone: Option<i64>,
     /// The number of split keys with a tombstone and a value whose times do not show which is
     /// newer.
-    pub(crate) unordered_tombstones: usize,
-    /// Whether the tombstones were counted among a sample of the split keys, and extrapolated.
-    pub(crate) are_split_keys_sampled: bool,
-    /// Whether nothing is known about the keys outside a sample.
-    pub(crate) is_only_sample_counted: bool,
+    pub(crate) unordered_tombstones: KeyEstimate,
+    /// What could not be examined, and may hide further findings.
+    pub(crate) completeness: Completeness,
     /// The time that the keyed records cover; `None` if they have no timestamps.
     pub(crate) observation_window: Option<ObservationWindow>,
     /// The number of non-empty keys with more than one record.
@@ -100,9 +100,7 @@ impl Health {
             has_dead_letters: metadata.dead_letter_evidence().is_some(),
             is_compacted: metadata.is_compacted,
             observation_window: observed.observation_window(),
-            repeated_key_count: key_counts.repeated,
-            are_split_keys_sampled: observed.are_split_keys_sampled(),
-            is_only_sample_counted: observed.is_only_sample_counted(),
+            repeated_key_count: key_counts.repeated.count,
             ..Self::default()
         };
 
@@ -112,8 +110,15 @@ impl Health {
             health.key_forms.ids_in_two_forms.clear();
             health.key_forms.ids_in_two_spellings.clear();
             health.key_forms.ambiguous_schemas.clear();
+            health.key_forms.has_unchecked_ids = false;
         }
         health.find_key_form_problems();
+        health.completeness = Completeness {
+            coverage: metadata.coverage,
+            is_only_sample_counted: observed.is_only_sample_counted(),
+            has_uncompared_forms: health.key_forms.has_unchecked_ids,
+            ..Completeness::default()
+        };
 
         // Split keys are no fault if every record is on the source partition that its header names.
         let all_on_source_partition = DeadLetterEvidence::Headers { foreign_records: 0 };
@@ -121,11 +126,15 @@ impl Health {
             health.add_finding(FindingKind::DeadLetters);
         } else {
             health.find_split_keys(observed, key_counts.split);
+            let has_dropped_inner_keys =
+                health.key_forms.split_inner_keys.is_estimate && !observed.is_only_sample_counted();
+            health.completeness.has_unchecked_keys = observed.partition_count().get() > 1
+                && (key_counts.split.is_estimate || has_dropped_inner_keys);
         }
 
         if observed.record_count() == 0 {
             health.add_finding(FindingKind::Empty);
-        } else if observed.distinct_key_count() == 0 {
+        } else if observed.distinct_key_count().count == 0 {
             health.add_finding(FindingKind::NoKeys);
         }
         if !metadata.coverage.has_newest() {
@@ -164,14 +173,20 @@ impl Health {
                 if let Some(kind) = self.finding_for_verdict(inference) {
                     self.add_finding(kind);
                 }
-                let may_miss_split_keys =
-                    observed.are_key_counts_estimated() && inference.misplaced_records != Some(0);
-                if (may_miss_split_keys || self.key_forms.has_unchecked_ids) && !self.has_fault() {
-                    self.add_finding(FindingKind::TooManyKeys);
-                }
             }
         }
+
+        self.rule_out_unchecked_splits(inference);
+        if self.completeness.has_too_many_keys() && !self.has_fault() {
+            self.add_finding(FindingKind::TooManyKeys);
+        }
         self
+    }
+
+    /// Counts all keys as checked if one rule explains every record, because a rule gives each key
+    /// one partition.
+    pub(crate) fn rule_out_unchecked_splits(&mut self, inference: &Inference) {
+        self.completeness.has_unchecked_keys &= inference.misplaced_records != Some(0);
     }
 
     /// Adds a finding without affected keys or times, unless there already is one of this kind.
@@ -222,7 +237,7 @@ impl Health {
             .ids_in_two_forms
             .iter()
             .map(|duplicates| duplicates.ineffective_tombstones);
-        self.ineffective_tombstones + under_other_form.max().unwrap_or(0)
+        self.ineffective_tombstones.count + under_other_form.max().unwrap_or(0)
     }
 
     /// Returns whether a key can be expected to get another record, unlike a unique event id. That
@@ -231,9 +246,14 @@ impl Health {
         self.repeated_key_count > 0 || self.is_compacted == Some(true)
     }
 
-    /// Returns the worst status that the findings give `command`.
+    /// Returns the status that the findings and their completeness give `command`.
     pub(crate) fn status(&self, command: CheckCommand) -> Status {
-        Status::from_findings(command, self.findings.iter().map(|finding| finding.kind))
+        self.completeness.decide(command, self.findings.iter().map(|finding| finding.kind))
+    }
+
+    /// Returns whether the whole input passes, including any records that could not be read.
+    pub(crate) fn passed(&self, command: CheckCommand) -> Option<bool> {
+        self.completeness.coverage.adjust_status(self.status(command)).passed()
     }
 
     /// Turns the results of the key form analysis into findings. `ids_in_two_spellings` and
@@ -241,12 +261,11 @@ impl Health {
     /// `SimilarKeys`, so the spellings win if there are both.
     fn find_key_form_problems(&mut self) {
         let KeyFormFindings { split_inner_keys, damaged_keys, .. } = self.key_forms;
-        if damaged_keys > 0 {
-            let keys = KeyEstimate {
-                count: damaged_keys,
-                is_estimate: self.key_forms.is_damage_estimated,
-            };
-            self.insert_finding(TopicFinding::from_estimate(FindingKind::DamagedKeys, keys));
+        if damaged_keys.count > 0 {
+            self.insert_finding(TopicFinding::from_estimate(
+                FindingKind::DamagedKeys,
+                damaged_keys,
+            ));
         }
 
         let duplicate_findings = [
@@ -261,12 +280,11 @@ impl Health {
             self.insert_finding(finding);
         }
 
-        if split_inner_keys > 0 {
-            let keys = KeyEstimate {
-                count: split_inner_keys,
-                is_estimate: self.key_forms.are_inner_keys_sampled,
-            };
-            self.insert_finding(TopicFinding::from_estimate(FindingKind::SplitWindows, keys));
+        if split_inner_keys.count > 0 {
+            self.insert_finding(TopicFinding::from_estimate(
+                FindingKind::SplitWindows,
+                split_inner_keys,
+            ));
         }
     }
 
@@ -290,12 +308,12 @@ impl Health {
     ///
     /// A few keys that are on every partition about equally, such as `heartbeat`, are only a
     /// notice, unless a tombstone may have missed one of their values.
-    fn find_split_keys(&mut self, observed: &ObservedTopic, split_key_count: usize) {
+    fn find_split_keys(&mut self, observed: &ObservedTopic, keys: KeyEstimate) {
         if observed.is_empty_key_split() {
             // This affects one key, the empty one.
             self.insert_finding(TopicFinding::new(FindingKind::SplitEmptyKey, 1));
         }
-        if split_key_count == 0 {
+        if keys.count == 0 {
             return;
         }
 
@@ -317,16 +335,15 @@ impl Health {
                 departures.add(occurrence);
             }
         }
-        self.ineffective_tombstones = observed.extrapolate_split_keys(self.ineffective_tombstones);
-        self.unordered_tombstones = observed.extrapolate_split_keys(self.unordered_tombstones);
+        self.ineffective_tombstones =
+            observed.extrapolate_split_keys(self.ineffective_tombstones.count);
+        self.unordered_tombstones =
+            observed.extrapolate_split_keys(self.unordered_tombstones.count);
 
-        let are_heartbeats = self.ineffective_tombstones + self.unordered_tombstones == 0
+        let are_heartbeats = self.ineffective_tombstones.count + self.unordered_tombstones.count
+            == 0
             && count_heartbeat_keys(observed).is_some();
         let kind = if are_heartbeats { FindingKind::HeartbeatKeys } else { FindingKind::SplitKeys };
-        let keys = KeyEstimate {
-            count: split_key_count,
-            is_estimate: observed.are_key_counts_estimated(),
-        };
         let finding = TopicFinding::from_estimate(kind, keys);
         self.insert_finding(finding.with_cause_times(
             departures.build(),
@@ -340,13 +357,13 @@ impl Health {
     fn count_tombstone(&mut self, per_partition: &[KeyOccurrence]) {
         match KeyOccurrence::compare_tombstone_to_value(per_partition) {
             Some(Ordering::Greater) => {
-                self.ineffective_tombstones += 1;
+                self.ineffective_tombstones.count += 1;
                 let deleted_at =
                     per_partition.iter().filter_map(|occurrence| occurrence.last().timestamp).max();
                 self.oldest_ineffective_tombstone =
                     self.oldest_ineffective_tombstone.into_iter().chain(deleted_at).min();
             }
-            Some(Ordering::Equal) => self.unordered_tombstones += 1,
+            Some(Ordering::Equal) => self.unordered_tombstones.count += 1,
             Some(Ordering::Less) | None => {}
         }
     }

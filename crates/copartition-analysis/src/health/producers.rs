@@ -43,8 +43,8 @@ impl Health {
         observed: &ObservedTopic,
         inference: &Inference,
     ) {
-        self.ineffective_tombstones =
-            self.ineffective_tombstones.max(count_misplaced_tombstones(observed, inference));
+        self.ineffective_tombstones.count =
+            self.ineffective_tombstones.count.max(count_misplaced_tombstones(observed, inference));
         let conflicts = [
             self.find_two_partitioners(observed, inference),
             self.find_unexplained_records(observed, inference),
@@ -97,7 +97,7 @@ impl Health {
 
         let main_fraction = main_partitioner.iter().map(|component| component.share).sum();
         let has_other_partitioner = |one: &Part, other: &Part| !one.has_same_partitioner(other);
-        let have_common_keys = split_keys.count + self.ineffective_tombstones > 0
+        let have_common_keys = split_keys.count + self.ineffective_tombstones.count > 0
             || is_key_group_split(observed, inference, has_other_partitioner)
             // Their keys will meet as soon as both producers write them in one form.
             || self.has_finding(FindingKind::TwoKeyForms)
@@ -193,7 +193,7 @@ impl Health {
             || (is_idle_since_growth && self.repeated_key_count > 0)
             || is_key_group_split(observed, inference, Part::has_same_partitioner);
 
-        let is_harmful = split_keys.count + self.key_forms.split_inner_keys > 0 || will_split;
+        let is_harmful = split_keys.count + self.key_forms.split_inner_keys.count > 0 || will_split;
         let kind = self.classify_old_count(observed, inference, is_harmful);
         let affected_keys = if split_keys.count == 0 && will_split {
             observed.estimate_keys(is_moved)
@@ -310,7 +310,7 @@ impl Health {
             .map(|(key, _)| key)
             .collect();
         KeyEstimate {
-            count: observed.extrapolate_split_keys(count).max(known_keys.len()),
+            count: observed.extrapolate_split_keys(count).count.max(known_keys.len()),
             is_estimate: true,
         }
     }

@@ -24,7 +24,7 @@ pub(crate) fn count_heartbeat_keys(observed: &ObservedTopic) -> Option<usize> {
         }
         heartbeats += 1;
     }
-    let heartbeats = observed.extrapolate_split_keys(heartbeats);
+    let heartbeats = observed.extrapolate_split_keys(heartbeats).count;
     is_plausible_heartbeat_count(heartbeats, observed).then_some(heartbeats)
 }
 
@@ -49,7 +49,7 @@ pub(super) fn are_heartbeats(residual: &[&Observation<'_>], observed: &ObservedT
 
 /// Returns whether there is at least one heartbeat key, and few compared with the topic's keys.
 fn is_plausible_heartbeat_count(heartbeats: usize, observed: &ObservedTopic) -> bool {
-    (1..=observed.distinct_key_count() / MIN_KEYS_PER_HEARTBEAT).contains(&heartbeats)
+    (1..=observed.distinct_key_count().count / MIN_KEYS_PER_HEARTBEAT).contains(&heartbeats)
 }
 
 /// Returns whether one key's records are on every partition about equally.

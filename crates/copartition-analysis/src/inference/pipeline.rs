@@ -116,8 +116,8 @@ fn run_steps(
     if !observations.is_empty() {
         if key_sample.is_some() {
             let counts = observed.key_counts();
-            inference.key_count = counts.distinct.max(inference.tested_key_count);
-            inference.split_key_count = counts.split;
+            inference.key_count = counts.distinct.count.max(inference.tested_key_count);
+            inference.split_key_count = counts.split.count;
             inference.is_weighted = true;
         }
         select_model(&mut inference, observed, &observations, key_sample.as_deref());

@@ -28,6 +28,10 @@ pub(crate) struct KeyEstimate {
 }
 
 impl KeyEstimate {
+    pub(crate) const fn exact(count: usize) -> Self {
+        Self { count, is_estimate: false }
+    }
+
     /// Returns the number with its noun, such as `1 key` or `about 12 keys`.
     pub(crate) fn describe(self) -> String {
         format!("{}{}", self.qualifier(), format_key_count(self.count))
@@ -68,16 +72,17 @@ impl ObservedTopic {
     }
 
     /// Counts the distinct, the repeated and the split keys, without the empty key.
-    pub(crate) fn key_counts(&self) -> KeyCounts {
+    pub(crate) fn key_counts(&self) -> KeyCounts<KeyEstimate> {
         let Some(census) = self.census() else {
             let locations = self
                 .nonempty_keys()
                 .filter_map(|(key, occurrences)| KeyLocation::from_occurrences(key, occurrences));
-            return KeyCounts::from_locations(locations);
+            return KeyCounts::from_locations(locations).map(KeyEstimate::exact);
         };
 
         let mut counts = census.locations.counts();
-        if self.are_key_counts_estimated() {
+        let is_estimate = self.are_key_counts_estimated();
+        if is_estimate {
             // An estimate must not contradict what is known for certain.
             let max_keys = usize::try_from(self.keyed_record_count()).unwrap_or(usize::MAX);
             counts.distinct = counts.distinct.min(max_keys);
@@ -88,17 +93,17 @@ impl ObservedTopic {
             counts.split = counts.split.max(self.split_keys().count()).min(counts.distinct);
             counts.repeated = counts.repeated.clamp(counts.split, counts.distinct);
         }
-        counts
+        counts.map(|count| KeyEstimate { count, is_estimate })
     }
 
     /// Returns the number of distinct keys, including the empty key.
-    pub(crate) fn distinct_key_count(&self) -> usize {
-        match self.census() {
-            Some(_) => {
-                self.key_counts().distinct + usize::from(!self.empty_key_occurrences().is_empty())
-            }
-            None => self.key_count(),
+    pub(crate) fn distinct_key_count(&self) -> KeyEstimate {
+        if self.census().is_none() {
+            return KeyEstimate::exact(self.key_count());
         }
+        let mut keys = self.key_counts().distinct;
+        keys.count += usize::from(!self.empty_key_occurrences().is_empty());
+        keys
     }
 
     /// Returns the number of records whose key is neither null nor empty.
@@ -142,12 +147,14 @@ impl ObservedTopic {
 
     /// Converts a count among the results of [`split_keys`](Self::split_keys) to one among all
     /// split keys.
-    pub(crate) fn extrapolate_split_keys(&self, count: usize) -> usize {
-        if count == 0 || !self.are_split_keys_sampled() {
-            return count;
+    pub(crate) fn extrapolate_split_keys(&self, count: usize) -> KeyEstimate {
+        let is_estimate = self.are_split_keys_sampled();
+        if count == 0 || !is_estimate {
+            return KeyEstimate { count, is_estimate };
         }
         let fraction = count as f64 / self.split_keys().count() as f64;
-        (fraction * self.key_counts().split as f64).round() as usize
+        let count = (fraction * self.key_counts().split.count as f64).round() as usize;
+        KeyEstimate { count, is_estimate }
     }
 
     /// Returns the occurrences of a key that is in the sample or among the
@@ -197,7 +204,7 @@ impl ObservedTopic {
             })
             .count();
         if self.census().is_none() {
-            return KeyEstimate { count: in_sample, is_estimate: false };
+            return KeyEstimate::exact(in_sample);
         }
 
         // The sample has too few keys of a rare producer, but the representatives have most of
@@ -210,7 +217,7 @@ impl ObservedTopic {
         let scale =
             if in_sample < MIN_KEYS_TO_EXTRAPOLATE { 1.0 } else { 1.0 / self.sampling_rate() };
         let count = known_keys.len().max((in_sample as f64 * scale) as usize);
-        KeyEstimate { count: count.min(self.key_counts().distinct), is_estimate: true }
+        KeyEstimate { count: count.min(self.key_counts().distinct.count), is_estimate: true }
     }
 
     /// Returns the time that the records with a non-empty key cover, or `None` if they have no

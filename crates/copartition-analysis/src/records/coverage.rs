@@ -7,7 +7,7 @@
 //! because a single record can split a key, that is, put it on a second partition.
 //!
 //! A time range or a sample that the user asked for is not a gap, because the result is then about
-//! those records. A sample is a gap only where `is_missing_newest` or `is_missing_keys` says so.
+//! those records. A sample is a gap only where `is_missing_newest` says so.
 
 use super::{LostKeys, SkippedLines};
 use crate::status::Status;
@@ -25,8 +25,6 @@ pub struct Coverage {
     pub hidden_offsets: Option<HiddenOffsets>,
     /// Whether a sample was too small to reach the end of each partition.
     pub is_missing_newest: bool,
-    /// Whether a check that makes a claim about every key has seen only a sample of the keys.
-    pub is_missing_keys: bool,
     /// Whether the keys of several inputs are compared with each other. This is not a gap, but it
     /// makes `lost_keys` more serious: see `can_prove_fault`.
     pub is_comparison: bool,
@@ -56,7 +54,6 @@ impl Coverage {
         self.possible_record_line = self.possible_record_line.or(other.possible_record_line);
         self.hidden_offsets = self.hidden_offsets.or(other.hidden_offsets);
         self.is_missing_newest |= other.is_missing_newest;
-        self.is_missing_keys |= other.is_missing_keys;
     }
 
     /// Returns whether enough was read for a check to pass.
@@ -95,9 +92,6 @@ impl Coverage {
                 "the sample is too small for the newest records of each partition; raise --sample"
                     .into(),
             );
-        }
-        if self.is_missing_keys {
-            return Some("only a sample of the keys was checked".into());
         }
         self.possible_record_line?.data_loss_warning()
     }

@@ -4,6 +4,7 @@
 //! with 250,000 keys and default options. `--all` adds 2 million keys with default options, which
 //! even `split-keys` cannot store. `SEED=7` draws other topics.
 
+mod dead_letters;
 mod key_forms;
 mod limits;
 mod placement;
@@ -73,6 +74,7 @@ test_at_each_scale! {
     placement::growth_is_located,
     placement::missed_tombstones_are_counted,
     placement::offsets_order_a_partition_despite_clock_skew,
+    dead_letters::split_dead_letters_are_counted,
     key_forms::rare_second_form_is_counted,
     key_forms::one_form_with_lookalikes_passes,
 }

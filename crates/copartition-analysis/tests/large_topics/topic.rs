@@ -47,6 +47,7 @@ impl Record {
 
 #[derive(Clone)]
 pub(super) struct Topic {
+    pub(super) name: &'static str,
     pub(super) records: Vec<Record>,
     /// The names of the labels. If it is empty, the records are read without labels.
     pub(super) labels: Vec<String>,
@@ -64,7 +65,7 @@ impl Topic {
             record.metadata.timestamp = Some(START_MILLIS + index * interval);
             *next_offset += 1;
         }
-        Self { records, labels: Vec::new() }
+        Self { name: "orders", records, labels: Vec::new() }
     }
 
     /// Writes the records in a random order.
@@ -99,7 +100,7 @@ impl Topic {
     }
 
     pub(super) fn reader(&self) -> impl RecordSource {
-        Reader { labels: &self.labels, batches: self.records.chunks(1000) }
+        Reader { name: self.name, labels: &self.labels, batches: self.records.chunks(1000) }
     }
 
     pub(super) fn analyze<A: Analysis>(&self, mut analysis: A) -> TestResult<A::Output> {
@@ -115,13 +116,14 @@ pub(super) fn report_text(result: &impl AnalysisResult) -> String {
 }
 
 struct Reader<'a> {
+    name: &'a str,
     labels: &'a [String],
     batches: std::slice::Chunks<'a, Record>,
 }
 
 impl RecordSource for Reader<'_> {
     fn name(&self) -> &str {
-        "orders"
+        self.name
     }
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {

@@ -155,12 +155,12 @@ impl KeyLocation {
 
 /// The numbers of a topic's distinct non-empty keys.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct KeyCounts {
-    pub(crate) distinct: usize,
+pub(crate) struct KeyCounts<N = usize> {
+    pub(crate) distinct: N,
     /// The keys with more than one record.
-    pub(crate) repeated: usize,
+    pub(crate) repeated: N,
     /// The keys that are [split](KeyStatus::Split).
-    pub(crate) split: usize,
+    pub(crate) split: N,
 }
 
 impl KeyCounts {
@@ -171,6 +171,12 @@ impl KeyCounts {
             counts.count_change(None, location.status);
         }
         counts
+    }
+
+    /// Converts each of the counts.
+    pub(crate) fn map<N>(self, convert: impl Fn(usize) -> N) -> KeyCounts<N> {
+        let [distinct, repeated, split] = [self.distinct, self.repeated, self.split].map(convert);
+        KeyCounts { distinct, repeated, split }
     }
 
     /// Counts a key whose status has changed. `old` is `None` for a new key.
@@ -259,10 +265,7 @@ impl KeyLocations {
 
     /// Returns the counts of all keys. They are extrapolated if the digests are sampled.
     pub(crate) fn counts(&self) -> KeyCounts {
-        let KeyCounts { distinct, repeated, split } = self.counts;
-        let [distinct, repeated, split] =
-            [distinct, repeated, split].map(|count| self.sample().extrapolate(count));
-        KeyCounts { distinct, repeated, split }
+        self.counts.map(|count| self.sample().extrapolate(count))
     }
 }
 

@@ -116,7 +116,7 @@ impl TopicPair<'_> {
     fn advise_on_input(&self) -> Vec<String> {
         match self.comparison.copartitioned {
             CoPartitioned::Yes => Vec::new(),
-            CoPartitioned::NotTested if self.comparison.has_unchecked_keys => {
+            CoPartitioned::NotTested if self.comparison.completeness.has_too_many_keys() => {
                 vec!["compare them again with a larger --key-memory".into()]
             }
             CoPartitioned::NotTested => vec![match self.topic_without_keys() {

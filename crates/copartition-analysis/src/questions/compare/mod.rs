@@ -177,14 +177,15 @@ impl ComparedTopic {
     fn new((topic, identified): (&TopicToCompare, &Identified)) -> Self {
         let candidates =
             identified.identification.components.iter().flat_map(|part| &part.candidates);
+        let keys = topic.observed.distinct_key_count();
         Self {
             name: topic.name.clone(),
             input: topic.input.clone(),
             partitions: topic.observed.partition_count().get(),
             records: topic.observed.record_count(),
             null_key_records: topic.observed.null_key_records(),
-            keys: topic.observed.distinct_key_count(),
-            keys_estimated: topic.observed.are_key_counts_estimated(),
+            keys: keys.count,
+            keys_estimated: keys.is_estimate,
             sampled: topic.observed.is_sampled(),
             verdict: identified.identification.verdict,
             rules: candidates.map(|candidate| candidate.rule.name()).collect(),

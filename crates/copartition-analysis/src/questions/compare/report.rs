@@ -261,7 +261,7 @@ impl Comparison {
         if self.copartitioned == CoPartitioned::NotTested
             && may_have_keys
             && !has_damaged_keys
-            && !self.has_unchecked_keys
+            && !self.completeness.has_too_many_keys()
         {
             let purpose = "get probe keys to send to both topics: their partitions show each \
                 producer's partitioner";

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::Remedy;
 use crate::deprecated;
-use crate::health::TopicFinding;
+use crate::health::{Completeness, TopicFinding};
 use crate::inference::Verdict;
 use crate::key::{KeyDisplay, ShownKey};
 use crate::report::KeyOrigin;
@@ -102,9 +102,9 @@ pub struct Comparison {
     pub advice: Vec<String>,
     /// What a comparison of keys and partitions cannot show, in sentences.
     pub not_checked: Vec<String>,
-    /// Whether keys that did not fit in memory may be on different partitions.
+    /// What could not be compared.
     #[serde(skip)]
-    pub(super) has_unchecked_keys: bool,
+    pub(super) completeness: Completeness,
     /// Whether `advice` recommends copying a topic into a new one.
     #[serde(skip)]
     pub(super) recommends_copy: bool,

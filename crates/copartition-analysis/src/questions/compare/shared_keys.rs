@@ -36,7 +36,7 @@ impl SharedKeyCounts {
 
         if topics.into_iter().any(ObservedTopic::are_key_counts_estimated) {
             let sample = one.tracked_sample().min(other.tracked_sample());
-            let max_shared = one.key_counts().distinct.min(other.key_counts().distinct);
+            let max_shared = one.key_counts().distinct.count.min(other.key_counts().distinct.count);
             let shared = sample.extrapolate(counts.shared).min(max_shared);
             let different = sample.extrapolate(counts.shared - counts.same_partition).min(shared);
             let split = sample.extrapolate(counts.split).min(different);

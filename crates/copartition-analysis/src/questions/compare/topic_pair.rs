@@ -13,10 +13,12 @@ use super::compared_side::ComparedSide;
 use super::same_values::SameValues;
 use super::shared_keys::{SharedKeyCounts, find_different_keys};
 use super::{Checked, CoPartitioned, Comparison, ComparisonCheck, DifferentKey};
+use crate::health::{CheckCommand, FindingKind};
 use crate::inference::{Inference, MAX_P_VALUE, Verdict};
 use crate::key::{KeyDisplay, ShownKey};
 use crate::observed::{KeyEstimate, ObservedTopic};
 use crate::report::truncate_for_display;
+use crate::status::Status;
 
 /// Two topics and the result of comparing their keys. Each array has one element per topic, in the
 /// order that the user specified.
@@ -111,10 +113,11 @@ impl<'a> TopicPair<'a> {
 
         // One rule gives a key the same partition in both topics, even if the key was dropped.
         let have_same_rule = match self.sides.each_ref().map(ComparedSide::sole_rule) {
+            _ if self.partition_counts == [1, 1] => true,
             [Some(one), Some(other)] => one.is_equivalent(&other),
             _ => false,
         };
-        comparison.has_unchecked_keys =
+        comparison.completeness.has_unchecked_keys =
             !have_same_rule && self.sides.iter().any(ComparedSide::has_dropped_keys);
 
         let different_keys = find_different_keys(topics);
@@ -150,7 +153,7 @@ impl<'a> TopicPair<'a> {
         if shared > 0 {
             // A sample can fail these checks, but cannot pass them.
             let to_outcome = |passed: bool, description| CheckOutcome {
-                passed: if passed && self.comparison.has_unchecked_keys {
+                passed: if passed && self.comparison.completeness.has_unchecked_keys {
                     None
                 } else {
                     Some(passed)
@@ -163,7 +166,7 @@ impl<'a> TopicPair<'a> {
             outcomes.push((Checked::SharedKeys, to_outcome(same == shared, description)));
 
             let description = match split_keys {
-                0 if self.comparison.has_unchecked_keys => "none in a sample".into(),
+                0 if self.comparison.completeness.has_unchecked_keys => "none in a sample".into(),
                 0 => "none".into(),
                 split => format!("{} of {total} shared keys", self.to_estimate(split)),
             };
@@ -195,15 +198,19 @@ impl<'a> TopicPair<'a> {
     }
 
     fn verdict(&self) -> CoPartitioned {
-        if self.comparison.failed_checks().next().is_some() {
-            CoPartitioned::No
-        } else if self.may_agree_by_chance()
-            || self.comparison.has_unchecked_keys
-            || self.topic_with_damaged_keys().is_some()
+        let findings = [
+            self.comparison.failed_checks().next().map(|_| FindingKind::NotCopartitioned),
+            self.topic_with_damaged_keys().map(|_| FindingKind::DamagedKeys),
+            self.may_agree_by_chance().then_some(FindingKind::NotChecked),
+        ];
+        match self
+            .comparison
+            .completeness
+            .decide(CheckCommand::Compare, findings.into_iter().flatten())
         {
-            CoPartitioned::NotTested
-        } else {
-            CoPartitioned::Yes
+            Status::Passed => CoPartitioned::Yes,
+            Status::Failed => CoPartitioned::No,
+            Status::Unknown => CoPartitioned::NotTested,
         }
     }
 
@@ -269,7 +276,7 @@ impl<'a> TopicPair<'a> {
             CoPartitioned::NotTested => format!(
                 "cannot tell whether {one} and {other} are co-partitioned: {}",
                 match shared {
-                    _ if self.comparison.has_unchecked_keys =>
+                    _ if self.comparison.completeness.has_unchecked_keys =>
                         "there are too many keys to compare each, and no single \
                         partitioner explains all records"
                             .into(),
@@ -310,7 +317,7 @@ impl<'a> TopicPair<'a> {
     pub(super) fn topic_with_damaged_keys(&self) -> Option<&str> {
         self.sides
             .iter()
-            .find(|side| side.health().key_forms.damaged_keys > 0)
+            .find(|side| side.health().key_forms.damaged_keys.count > 0)
             .map(ComparedSide::name)
     }
 
@@ -354,7 +361,7 @@ impl<'a> TopicPair<'a> {
                 self.to_estimate(unshared_keys[1])
             ));
         }
-        if self.is_sampled || self.comparison.has_unchecked_keys {
+        if self.is_sampled || self.comparison.completeness.has_unchecked_keys {
             not_checked
                 .push("keys outside the sample, which has the same keys of both".to_string());
         }
@@ -408,6 +415,10 @@ impl<'a> TopicPair<'a> {
     /// can only fail, on a shared key that has a different single partition in each topic although
     /// the partition counts are equal.
     fn check_partitioner(&self) -> CheckOutcome {
+        if self.partition_counts == [1, 1] {
+            return CheckOutcome::decided(true, "all agree if there is only one partition".into());
+        }
+
         let [one, other] = self.names;
         let inferences = self.sides.each_ref().map(ComparedSide::inference);
         let [one_partitioner, other_partitioner] =
@@ -495,7 +506,7 @@ fn example_key(observed: &ObservedTopic, key_display: &KeyDisplay) -> Option<Str
 /// Counts the non-empty keys of `one` that could be compared with `other`.
 fn count_comparable_keys(one: &ObservedTopic, other: &ObservedTopic) -> usize {
     if one.census().is_some() || other.census().is_some() {
-        return one.key_counts().distinct;
+        return one.key_counts().distinct.count;
     }
     one.nonempty_keys().filter(|(key, _)| other.is_in_sample(key)).count()
 }

@@ -124,7 +124,7 @@ impl Identified {
             keys_moved_by_fixes: advice.moved_keys.count,
             ids_in_two_forms: health.key_forms.ids_in_two_forms.clone(),
             ids_in_two_spellings: health.key_forms.ids_in_two_spellings.clone(),
-            split_inner_keys: health.key_forms.split_inner_keys,
+            split_inner_keys: health.key_forms.split_inner_keys.count,
             keeps_source_partitions: health.dead_letter_topic.is_some(),
             findings: health.findings().to_vec(),
             health,

@@ -22,7 +22,7 @@ use crate::inference::{Inference, infer, new_checked_topic};
 use crate::key::{KeyDisplay, ShownKey};
 use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::{KeyOccurrence, ObservedTopic};
-use crate::records::{Coverage, RecordSource};
+use crate::records::RecordSource;
 
 /// The options of `split-keys`, which finds the keys that are on more than one partition.
 #[derive(Clone, Debug, Default)]
@@ -117,47 +117,39 @@ pub fn find_split_keys(observed: &ObservedTopic, key_display: &KeyDisplay) -> Sp
         health = health.with_causes(observed, inference);
         advice = Advice::new(observed, inference, &health);
         notices = describe_notices(inference, &health);
+    } else if let Some(inference) = &inference {
+        health.rule_out_unchecked_splits(inference);
     }
 
     let split_key_count = if observed.are_split_keys_sampled() {
-        observed.key_counts().split + usize::from(observed.is_empty_key_split())
+        observed.key_counts().split.count + usize::from(observed.is_empty_key_split())
     } else {
         split.len()
     };
     let undead_keys = split.iter().filter(|key| key.has_ineffective_tombstone).count();
     let undecided_keys =
         keys.iter().filter(|(_, occurrences)| has_undecided_tombstone(occurrences)).count();
-    let mut totals = SplitTotals {
+    let all_keys = observed.distinct_key_count();
+    let totals = SplitTotals {
         partitions: observed.partition_count().get(),
         records: observed.record_count(),
         null_key_records: observed.null_key_records(),
         sampled: observed.is_sampled(),
         misplaced_records: inference
             .and_then(|inference| count_misplaced_records(observed, &inference)),
-        keys: observed.distinct_key_count(),
+        keys: all_keys.count,
         split_keys: split_key_count,
-        keys_estimated: observed.are_key_counts_estimated(),
+        keys_estimated: all_keys.is_estimate,
         split_sampled: observed.are_split_keys_sampled() && split_key_count > 0,
-        undead_keys: observed.extrapolate_split_keys(undead_keys),
-        undecided_tombstones: observed.extrapolate_split_keys(undecided_keys),
+        undead_keys: observed.extrapolate_split_keys(undead_keys).count,
+        undecided_tombstones: observed.extrapolate_split_keys(undecided_keys).count,
         ids_in_two_forms: health.key_forms.ids_in_two_forms.clone(),
         ids_in_two_spellings: health.key_forms.ids_in_two_spellings.clone(),
-        split_inner_keys: health.key_forms.split_inner_keys,
-        passed: None,
+        split_inner_keys: health.key_forms.split_inner_keys.count,
+        passed: health.passed(CheckCommand::SplitKeys),
     };
 
-    // A sample without split keys proves nothing, unless no record at all is misplaced.
-    let has_all_keys = !observed.is_source_sampled()
-        && observed.is_every_key_tracked()
-        && !health.key_forms.are_inner_keys_sampled;
-    let may_have_split_keys = !has_all_keys && totals.misplaced_records != Some(0);
-    let is_missing_keys =
-        totals.split_keys == 0 && (may_have_split_keys || health.key_forms.has_unchecked_ids);
-    let coverage = Coverage { is_missing_keys, ..observed.metadata().coverage };
-    if !coverage.is_complete() {
-        health.add_finding(FindingKind::NotChecked);
-    }
-    totals.passed = coverage.adjust_status(health.status(CheckCommand::SplitKeys)).passed();
+    let is_missing_keys = totals.split_keys == 0 && health.completeness.is_missing_keys();
     SplitKeys {
         health,
         advice,

@@ -86,7 +86,8 @@ impl SplitKeys {
     /// Says in one sentence how many keys are split, or why that is not known.
     fn headline(&self) -> String {
         let SplitTotals { records, keys, split_keys, sampled, .. } = self.totals;
-        let sample_suffix = if self.health.is_only_sample_counted { " in a sample" } else { "" };
+        let sample_suffix =
+            if self.health.completeness.is_only_sample_counted { " in a sample" } else { "" };
         let all_keys = self.to_estimate(keys).describe() + sample_suffix;
 
         let mut headline = match (keys, split_keys) {
@@ -157,7 +158,7 @@ impl SplitKeys {
         let SplitTotals { records, keys, split_keys, undead_keys, split_sampled, .. } = self.totals;
         let [keys, split_keys] = [keys, split_keys].map(|count| self.to_estimate(count));
         let undead_keys = KeyEstimate { count: undead_keys, is_estimate: split_sampled };
-        let sample = if self.health.is_only_sample_counted {
+        let sample = if self.health.completeness.is_only_sample_counted {
             " (a sample, each key with all its records)"
         } else {
             ""

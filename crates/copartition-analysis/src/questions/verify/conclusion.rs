@@ -42,8 +42,8 @@ impl VerifyAnalysis {
             self.totals.keys = keys.estimate_count(|()| true);
             self.totals.keys_estimated = !keys.sample().is_complete();
         } else if let Some(sample) = &self.sample {
-            self.totals.keys = sample.distinct_key_count();
-            self.totals.keys_estimated = sample.are_key_counts_estimated();
+            let keys = sample.distinct_key_count();
+            (self.totals.keys, self.totals.keys_estimated) = (keys.count, keys.is_estimate);
         }
         self.misplaced = self.misplaced.take().filter(|misplaced| misplaced.record_count() > 0);
 
@@ -127,15 +127,23 @@ impl VerifyAnalysis {
         let original_form = if is_within_limit { None } else { health.suspected_original_form() };
         let partitioner = self.resolved.partitioner;
         let missing_input_reason = self.input_evidence.inconclusive_reason(partitioner);
-        let is_complete = self.coverage.is_complete() && missing_input_reason.is_none();
+
+        // If the count is a lower bound, any of the excused dead letters may be wrong too.
+        let max_wrong = self.totals.wrong_records + self.totals.dead_letters_on_source_partition;
+        health.completeness.may_exceed_limit =
+            self.totals.wrong_records_partial && !limit.allows(max_wrong, checked);
+        health.completeness.coverage = self.coverage;
 
         if !is_within_limit && original_form.is_none() {
             health.add_finding(FindingKind::WrongPartition);
-        } else if !is_within_limit || !has_enough_keys || !is_complete || allowed_stale.is_some() {
+        } else if !is_within_limit
+            || !has_enough_keys
+            || missing_input_reason.is_some()
+            || allowed_stale.is_some()
+        {
             health.add_finding(FindingKind::NotChecked);
         }
-        self.totals.passed =
-            self.coverage.adjust_status(health.status(CheckCommand::Verify)).passed();
+        self.totals.passed = health.passed(CheckCommand::Verify);
         if self.totals.passed.is_some() {
             return None;
         }
@@ -151,6 +159,12 @@ impl VerifyAnalysis {
                 "cannot tell: a producer kept using {} partitions long after others used more, and \
                  without the time of the change, its records count as correct",
                 stale.partition_count.get()
+            )
+        } else if health.completeness.may_exceed_limit {
+            format!(
+                "cannot tell: this dead-letter topic has too many keys to count every wrong record \
+                 ({} found). Set a larger --key-memory, or check a shorter period with --since",
+                self.totals.wrong_records
             )
         } else if is_future {
             format!(

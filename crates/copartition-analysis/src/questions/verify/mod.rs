@@ -22,6 +22,7 @@
 //!    topic's partitioner explains from wrong to right.
 
 mod conclusion;
+mod dead_letters;
 mod report;
 mod result;
 
@@ -37,8 +38,7 @@ use crate::arguments::{MismatchLimit, PartitionCountPeriod};
 use crate::defaults;
 use crate::error::Error;
 use crate::forms::HashedFormVotes;
-use crate::health::DeadLetterSources;
-use crate::inference::{Inference, new_checked_topic};
+use crate::inference::new_checked_topic;
 use crate::key::{
     HashedForm, HashedInputEvidence, KeyDisplay, RuleInput, ShownKey, assigned_partition,
 };
@@ -204,6 +204,7 @@ impl VerifyAnalysis {
                 records: 0,
                 right_records: 0,
                 wrong_records: 0,
+                wrong_records_partial: false,
                 unassigned_records: 0,
                 keys: 0,
                 keys_estimated: false,
@@ -431,60 +432,6 @@ impl VerifyAnalysis {
         if self.totals.wrong_records == 0 {
             self.misplaced = None;
         }
-    }
-
-    /// In a dead-letter topic without headers, recounts a wrong record as right if the partitioner
-    /// of one of the source topics explains it. `inference` is that of the whole topic.
-    fn allow_dead_letters(&mut self, inference: &Inference) {
-        let (Some(sample), Some(misplaced)) = (&self.sample, &mut self.misplaced) else { return };
-        let Some(sources) = DeadLetterSources::find(sample, inference) else { return };
-        let is_explained = |key: &[u8], partition: u32| sources.explains(sample, key, partition);
-
-        // `misplaced` still has the records that `discount_uncertain_records` has subtracted from
-        // the wrong ones. They must not be subtracted again.
-        let partitioner = self.resolved.partitioner;
-        let has_discounted_records = self.input_evidence.uncertain_records() > 0;
-        let is_discounted = |key: &[u8]| {
-            has_discounted_records
-                && matches!(RuleInput::from_key(partitioner, Some(key)), RuleInput::Assumed(_))
-        };
-
-        let mut still_wrong =
-            ObservedTopic::new(misplaced.partition_count(), ObservedTopic::MAX_INFERENCE_KEYS);
-        let mut explained_records = 0;
-        for (key, occurrence) in misplaced.representatives_with_empty_key() {
-            if is_discounted(key) {
-                continue;
-            }
-            if is_explained(key, occurrence.partition) {
-                explained_records += occurrence.records;
-            } else {
-                still_wrong.add_key(
-                    Some(key),
-                    occurrence.partition,
-                    occurrence.records,
-                    occurrence.first(),
-                );
-            }
-        }
-
-        // The representatives of a large topic can miss its few split keys.
-        if still_wrong.record_count() == 0 && misplaced.census().is_some() {
-            for (key, _) in sample.split_keys().filter(|(key, _)| !is_discounted(key)) {
-                if let Some(location) = misplaced.locate(key) {
-                    still_wrong.add_occurrence(key, &location.to_occurrence());
-                }
-            }
-            explained_records = explained_records.saturating_sub(still_wrong.record_count());
-        }
-
-        *misplaced = still_wrong;
-        self.totals.wrong_records -= explained_records;
-        self.totals.right_records += explained_records;
-        self.totals.dead_letters_on_source_partition += explained_records;
-        self.mismatches.retain(|mismatch| {
-            mismatch.key.bytes().is_none_or(|key| !is_explained(key, mismatch.partition))
-        });
     }
 }
 

@@ -93,6 +93,10 @@ pub struct VerifiedTotals {
     pub right_records: u64,
     /// The number of records on a wrong partition.
     pub wrong_records: u64,
+    /// True if `wrong_records` is a lower bound, because a dead-letter topic without headers has too
+    /// many keys; otherwise absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub wrong_records_partial: bool,
     /// The unassigned records, for which every partition is right, and those whose key does not
     /// contain what the partitioner hashes.
     #[serde(flatten, serialize_with = "deprecated::unassigned_records")]
@@ -143,6 +147,11 @@ pub struct Mismatch {
 }
 
 impl VerifiedTotals {
+    /// Returns the words that precede the number of wrong records, if it is a lower bound.
+    pub(super) const fn wrong_records_qualifier(&self) -> &'static str {
+        if self.wrong_records_partial { "at least " } else { "" }
+    }
+
     /// Returns the number of records to which the partitioner assigns a partition.
     pub(super) fn checked_records(&self) -> u64 {
         self.right_records + self.wrong_records

@@ -1,0 +1,55 @@
+//! Turns the findings of a check, and what it could not examine, into its status.
+//!
+//! A fault that was found always counts. The absence of faults is a pass only if none can hide in
+//! what was left out. `identify`, `split-keys`, `verify` and `compare` all decide that here.
+
+use super::{CheckCommand, FindingKind};
+use crate::records::Coverage;
+use crate::status::Status;
+
+/// What a check could not examine. The default is a complete check.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Completeness {
+    /// The records that were not read.
+    pub(crate) coverage: Coverage,
+    /// Whether nothing is known about the keys outside a sample, such as that of `--sample-keys`.
+    pub(crate) is_only_sample_counted: bool,
+    /// Whether keys that did not fit in memory may be on different partitions.
+    pub(crate) has_unchecked_keys: bool,
+    /// Whether two key forms may have the same ids, but could not be compared.
+    pub(crate) has_uncompared_forms: bool,
+    /// Whether more records than allowed may be wrong, although fewer were counted.
+    pub(crate) may_exceed_limit: bool,
+}
+
+impl Completeness {
+    /// Returns the status of `command`: a pass, a fault or "cannot tell".
+    pub(crate) fn decide(
+        &self,
+        command: CheckCommand,
+        findings: impl IntoIterator<Item = FindingKind>,
+    ) -> Status {
+        let best = if self.allows_pass(command) { Status::Passed } else { Status::Unknown };
+        Status::from_findings(command, findings).min(best)
+    }
+
+    fn allows_pass(&self, command: CheckCommand) -> bool {
+        match command {
+            // These two describe the records that they got, even if those are a sample. Their
+            // callers report unread records, with `Coverage::adjust_status`.
+            CheckCommand::Identify | CheckCommand::Compare => !self.has_too_many_keys(),
+            CheckCommand::SplitKeys => !self.is_missing_keys() && self.coverage.is_complete(),
+            CheckCommand::Verify => !self.may_exceed_limit && self.coverage.is_complete(),
+        }
+    }
+
+    /// Returns whether a size limit may hide a fault.
+    pub(crate) const fn has_too_many_keys(&self) -> bool {
+        self.has_unchecked_keys || self.has_uncompared_forms
+    }
+
+    /// Returns whether a size limit or a sample rules out a claim about every key.
+    pub(crate) const fn is_missing_keys(&self) -> bool {
+        self.has_too_many_keys() || self.is_only_sample_counted
+    }
+}
