@@ -8,10 +8,11 @@ use copartition_analysis::report::shell_quote_path;
 use copartition_analysis::{Analysis, AnalysisResult, ChooseKeyOptions};
 use copartition_input::InputFormat;
 
-use crate::args::{ReportArgs, name_parser, parse_partition_count};
+use crate::args::{OutputFormat, ReportArgs, name_parser, parse_partition_count};
 use crate::error::CliResult;
 use crate::input::{FileArgs, ReadRequirements, ReadSummary, describe_files};
 use crate::output::Output;
+use crate::stderr::print_note;
 
 /// Rate the fields of your events as record keys, and recommend one.
 ///
@@ -71,6 +72,12 @@ pub(crate) fn run(args: &ChooseKeyArgs, output: &mut Output) -> CliResult {
         })?;
     }
     let result = analysis.finish()?;
+    // The report has this warning, but the other formats have no place for it.
+    if args.report.format() != OutputFormat::Table
+        && let Some(warning) = result.float_id_warning()
+    {
+        print_note(&warning);
+    }
 
     // The report suggests a `spread` command that reads the same files.
     let mut arguments: Vec<String> =

@@ -1,4 +1,4 @@
-//! Strict parsing of non-negative integers.
+//! Strict parsing of integers.
 
 use std::str::FromStr;
 
@@ -17,4 +17,15 @@ pub fn parse_unsigned<N: FromStr>(text: &[u8]) -> Option<N> {
         return None;
     }
     text.parse().ok()
+}
+
+/// Returns the decimal separator if `text` is an integer that was printed as a float, such as `7.0`
+/// or `-7,0`. Returns `None` for `7` and `7.5`.
+pub fn zero_fraction_separator(text: &[u8]) -> Option<u8> {
+    match text.strip_prefix(b"-").unwrap_or(text) {
+        [digits @ .., separator @ (b'.' | b','), b'0'] if digits.iter().all(u8::is_ascii_digit) => {
+            Some(*separator)
+        }
+        _ => None,
+    }
 }

@@ -8,7 +8,7 @@ mod mismatch_limit;
 mod time;
 
 pub use history::PartitionCountPeriod;
-pub use integer::parse_unsigned;
+pub use integer::{parse_unsigned, zero_fraction_separator};
 pub use memory_size::MemorySize;
 pub use mismatch_limit::MismatchLimit;
 pub(crate) use time::now_millis;

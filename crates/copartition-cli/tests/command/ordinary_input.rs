@@ -180,3 +180,60 @@ fn bursts_without_keys_point_to_sticky_partitioning() {
     assert_says("spread - -n 12", &mixed, setting, true);
     assert_says("spread - -n 4", &bursts(&[0, 1, 2, 3]), setting, false);
 }
+
+#[test]
+fn white_space_after_a_tombstone_does_not_make_it_a_value() {
+    let console = "CreateTime:1796000000000\tPartition:5\tuser-3\tpaid$\n\
+        CreateTime:1796000009000\tPartition:0\tuser-3\tnull$\n";
+    let lines = "a,1,1790000000000,v$\na,2,1790000001000,NULL$\n";
+    let table = format!("key,partition,timestamp,value\n{lines}");
+    for (flags, dump) in [
+        ("", console),
+        (" --null-token NULL", &table),
+        (" --null-token NULL --line-format %k,%p,%T,%s", lines),
+    ] {
+        for (end, undead) in [("", 1), (" ", 1), ("   \r", 1), (" x", 0)] {
+            let command = format!("split-keys - -n 6 --format json{flags}");
+            let expected = format!(r#""undead_keys": {undead}"#);
+            assert_says(&command, &dump.replace('$', end), &expected, true);
+        }
+    }
+
+    let blank = table.replace("NULL$", " ");
+    assert_says("split-keys - -n 6 --null-token=", &blank, "may be tombstones", true);
+}
+
+#[test]
+fn an_event_with_nan_or_infinity_keeps_its_other_fields() {
+    for (number, missing) in [("NaN", 1), ("Infinity", 0), ("-Infinity", 0)] {
+        let (mut events, mut dump) = (String::new(), String::new());
+        for row in 0..200 {
+            let amount = if row == 99 { number } else { "1.5" };
+            let event = format!(r#"{{"user": "u{}", "cart": {{"amount": {amount}}}}}"#, row % 50);
+            events += &format!("{event}\n");
+            dump += &format!("Partition:0\tk\t{event}\n");
+        }
+        for (input, field, missing) in
+            [(&events, "user", 0), (&events, "cart.amount", missing), (&dump, "value.user", 0)]
+        {
+            let command = format!("choose-key - --format json --key {field}");
+            assert_says(&command, input, &format!(r#""null_key_records": {missing},"#), true);
+        }
+    }
+}
+
+#[test]
+fn choose_key_warns_of_ids_that_became_floats() {
+    for (name, fraction, is_warned) in
+        [("user", ".0", true), ("user", "", false), ("user", ".5", false), ("price", ".0", false)]
+    {
+        let ids = || (0..600).map(|row| format!("{}{fraction}", 5000 + row % 200));
+        let rows: String = ids().map(|id| format!("{id},a\n")).collect();
+        let events: String = ids().map(|id| format!("{{\"{name}\":{id}}}\n")).collect();
+        for input in [format!("{name},shop\n,a\n{rows}"), events] {
+            for command in ["choose-key -", "choose-key - --format json"] {
+                assert_says(command, &input, &format!("{name} has ids such as 5000.0"), is_warned);
+            }
+        }
+    }
+}

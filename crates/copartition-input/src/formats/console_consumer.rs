@@ -10,6 +10,7 @@ use copartition_analysis::records::{LabelSource, SkippedKind};
 
 use super::binary_keys::{BinaryKeyProfile, MAX_SAMPLED_LINES};
 use super::dump_tools::{DUMP_HINT, is_tool_message};
+use super::null_words::is_null_value;
 use super::parser::{LineError, RecordParser, RowSink, Span, SpanKind, excerpt, parse_next_line};
 use super::read_options::ReadOptions;
 use super::record_headers::SeenHeaders;
@@ -336,8 +337,8 @@ impl ConsoleConsumerParser {
             record.value.extend_from_slice(value);
         }
         record.value_bytes = value.len() as u64;
-        record.is_null = self.null_token == value;
-        record.is_in_json = matches!(value, b"{" | b"[");
+        record.is_null = is_null_value(value, &self.null_token);
+        record.is_in_json = matches!(value.trim_ascii_end(), b"{" | b"[");
         self.has_records = true;
         self.pending = Some(record);
         Ok(SpanKind::Record)

@@ -1,6 +1,8 @@
 //! Notices keys that look like literals that a program printed, such as `"user-1"`, `b'user-1'`, or
 //! the `7.0` that pandas writes for an integer in a column with a missing value.
 
+use copartition_analysis::zero_fraction_separator;
+
 use super::null_words::may_be_null;
 
 /// The characters that a program has added to a key.
@@ -14,15 +16,10 @@ pub(super) enum Decoration {
 
 impl Decoration {
     fn detect(key: &[u8]) -> Option<Self> {
-        match key.strip_prefix(b"-").unwrap_or(key) {
+        match key {
             [b'"', .., b'"'] | [b'\'', .., b'\''] => Some(Self::Quotes),
             [b'b', b'"', .., b'"'] | [b'b', b'\'', .., b'\''] => Some(Self::PythonBytes),
-            [digits @ .., separator @ (b'.' | b','), b'0']
-                if digits.iter().all(u8::is_ascii_digit) =>
-            {
-                Some(Self::ZeroFraction(*separator))
-            }
-            _ => None,
+            _ => zero_fraction_separator(key).map(Self::ZeroFraction),
         }
     }
 

@@ -13,7 +13,9 @@ use copartition_analysis::records::{for_each_json_field, join_key, push_event_fi
 
 use super::dump_tools::KeyHandling;
 use super::field_mapping::{FieldMapping, KeySource};
+use super::json_object::parse_json_object;
 use super::key_encoding::{KeyEncoding, compact_json};
+use super::parser::excerpt;
 use super::row::{
     Cell, FIXED_SLOT_COUNT, KEY_ENCODING_SLOT, KEY_SCHEMA_SLOT, KEY_SIZE_SLOT, KEY_SLOT,
     PARTITION_SLOT, RAW_KEY_SLOT, Row, VALUE_SLOT, parse_digits,
@@ -305,9 +307,10 @@ fn write_event(mapping: &FieldMapping, row: &Row<'_>, key: &mut Vec<u8>) -> Resu
     match mapping.key_source {
         KeySource::AllMessageFields => for_each_message_field(mapping, row, &mut visit),
         KeySource::AllObjectFields => {
-            let fields = serde_json::from_slice(&row.get(KEY_SLOT).text().unwrap_or_default());
-            let fields = fields
-                .map_err(|error| Error::invalid_value("event must be JSON in UTF-8", error))?;
+            let text = row.get(KEY_SLOT).text().unwrap_or_default();
+            let fields = parse_json_object(&text).ok_or_else(|| {
+                Error::invalid_value("event must be JSON in UTF-8", excerpt(&text))
+            })?;
             for_each_json_field(&fields, &mut visit);
         }
         _ => {
@@ -330,7 +333,7 @@ fn for_each_message_field(
 ) {
     visit(mapping.field_name(KEY_SLOT).unwrap_or_default(), row.get(KEY_SLOT).text().as_deref());
     let value = mapping.field_name(VALUE_SLOT).unwrap_or_default();
-    if let Ok(fields) = serde_json::from_slice(&row.get(VALUE_SLOT).text().unwrap_or_default()) {
+    if let Some(fields) = parse_json_object(&row.get(VALUE_SLOT).text().unwrap_or_default()) {
         for_each_json_field(&fields, &mut |name, text| visit(&format!("{value}.{name}"), text));
     }
 }

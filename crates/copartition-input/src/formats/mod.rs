@@ -29,6 +29,7 @@ mod input_head;
 mod json;
 mod json_document;
 mod json_field_order;
+pub(crate) mod json_object;
 mod json_paths;
 mod json_rows;
 mod json_scanner;

@@ -23,7 +23,7 @@ use super::first_records::FirstRecords;
 use super::key_encoding::KeyEncoding;
 use super::key_literals::{Decoration, LiteralDetector};
 use super::key_writer::{self, KeyOutcome};
-use super::null_words::may_be_null;
+use super::null_words::{is_null_value, may_be_null};
 use super::parser::{
     LineError, RecordParser, RowSink, classify_filler_line, excerpt, inconsistent_records_message,
 };
@@ -627,14 +627,18 @@ impl RecordBuilder {
                 .as_deref()
                 .or(tool.null_token.filter(|token| !token.is_empty()).map(str::as_bytes))
         };
+        let resembles_null = |text: &[u8]| match &options.null_token {
+            Some(token) => token == text,
+            None => may_be_null(text),
+        };
         let bytes = match cell {
             _ if !self.mapping.has_slot(VALUE_SLOT) => return (None, None),
             Cell::Absent | Cell::Null => return (Some(0), Some(true)),
-            Cell::Text(value) if Some(value) == null_token() => return (Some(0), Some(true)),
+            Cell::Text(value) if null_token().is_some_and(|token| is_null_value(value, token)) => {
+                return (Some(0), Some(true));
+            }
             Cell::Text(value)
-                if self.mapping.has_nulls_as_text
-                    && options.null_token.is_none()
-                    && may_be_null(value.trim_ascii()) =>
+                if self.mapping.has_nulls_as_text && resembles_null(value.trim_ascii()) =>
             {
                 self.counts.possible_tombstones += 1;
                 return (Some(value.len() as u64), None);

@@ -2,6 +2,8 @@
 
 use copartition_analysis::records::for_each_json_field;
 
+use crate::formats::json_object::parse_json_object;
+
 /// Larger values are not parsed. Kafka rejects such records by default, and parsed JSON takes many
 /// times its size in memory.
 const MAX_VALUE_BYTES: usize = 4 << 20;
@@ -20,7 +22,7 @@ pub(super) fn extract_value_field(value: &[u8], name: &str) -> Option<Vec<u8>> {
         json => json,
     };
     let mut found = None;
-    for_each_json_field(&serde_json::from_slice(json).ok()?, &mut |path, text| {
+    for_each_json_field(&parse_json_object(json)?, &mut |path, text| {
         if path == name || (found.is_none() && path.strip_prefix("payload.") == Some(name)) {
             found = Some(text.unwrap_or(b"null").to_vec());
         }

@@ -396,6 +396,7 @@ impl ChooseKeyAnalysis {
         // If the fields have different time patterns, the first variant of `MadeFrom` wins. So a
         // pair that includes a timestamp counts as a time.
         let time_pattern = fields.clone().filter_map(|(_, shapes)| shapes.time_pattern()).min();
+        let has_float_ids = fields.clone().any(|(name, shapes)| shapes.has_float_ids(name));
         let amount_likelihood = fields.map(|(name, shapes)| shapes.amount_likelihood(name)).max();
 
         PossibleKey {
@@ -415,6 +416,7 @@ impl ChooseKeyAnalysis {
             time_dependence: time_pattern,
             split_entities: split_fraction,
             amount_likelihood: amount_likelihood.unwrap_or_default(),
+            has_float_ids,
             columns: columns.to_vec(),
         }
     }

@@ -35,6 +35,7 @@ impl AnalysisResult for KeyChoice {
             self.add_verdict_table(&mut report, max_rows);
             self.add_entity_note(&mut report);
         }
+        report.add_facts(self.float_id_warning().map(|warning| ("warning", warning)));
         if self.ignored_values.is_some() {
             let note = format!(
                 "some fields were not compared: the events have more than {MAX_FIELDS} fields (name \
@@ -77,6 +78,15 @@ impl AnalysisResult for KeyChoice {
 }
 
 impl KeyChoice {
+    /// Returns a warning about the best candidate whose ids are written as floats, if there is one.
+    pub fn float_id_warning(&self) -> Option<String> {
+        let key = self.keys.iter().find(|key| key.has_float_ids)?.joined_fields();
+        Some(format!(
+            "{key} has ids such as 5000.0, and the .0 is hashed as part of the key; remove it, \
+             unless the producer really sends it"
+        ))
+    }
+
     /// Returns the best key, or `None` if there is too little data to recommend one.
     fn best_key(&self) -> Option<&PossibleKey> {
         if self.records < MIN_RECORDS { None } else { self.keys.first() }

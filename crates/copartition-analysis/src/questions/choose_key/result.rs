@@ -79,6 +79,9 @@ pub struct PossibleKey {
     /// The highest likelihood that one of the fields holds amounts, such as prices.
     #[serde(skip)]
     pub(super) amount_likelihood: AmountLikelihood,
+    /// Whether one of the fields holds ids that are written as floats, such as `5000.0`.
+    #[serde(skip)]
+    pub(super) has_float_ids: bool,
     /// The column indexes of the fields in the table of events.
     #[serde(skip)]
     pub(super) columns: Vec<usize>,

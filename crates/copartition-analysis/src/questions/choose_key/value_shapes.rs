@@ -7,7 +7,7 @@
 
 use serde::Serialize;
 
-use crate::arguments::parse_unsigned;
+use crate::arguments::{parse_unsigned, zero_fraction_separator};
 use crate::questions::spread::{TimestampDetector, parse_unix_seconds};
 use crate::records::Batch;
 
@@ -72,6 +72,8 @@ pub(super) struct ValueShapes {
     total: u64,
     numbers: u64,
     non_integers: u64,
+    /// The number of integers that are written as floats, such as `5000.0`.
+    zero_fractions: u64,
     timestamps: u64,
     time_uuids: u64,
     ulids: u64,
@@ -108,6 +110,7 @@ impl ValueShapes {
         let number = std::str::from_utf8(value).ok().and_then(|text| text.parse::<f64>().ok());
         self.numbers += u64::from(number.is_some());
         self.non_integers += u64::from(number.is_some_and(|number| number.fract() != 0.0));
+        self.zero_fractions += u64::from(zero_fraction_separator(value.trim_ascii()).is_some());
 
         // `None` is less than any `Some`, so an integer after any other value is an increase.
         let integer = parse_unsigned(value);
@@ -147,6 +150,13 @@ impl ValueShapes {
         } else {
             AmountLikelihood::Possible
         }
+    }
+
+    /// Returns whether the field seems to hold ids that became floats: `5000.0` does in `customer`,
+    /// but not in `price`.
+    pub(super) fn has_float_ids(&self, field_name: &str) -> bool {
+        self.is_dominant(self.zero_fractions)
+            && self.amount_likelihood(field_name) != AmountLikelihood::Certain
     }
 
     /// Returns whether `count` values of one shape are enough to classify the field.
