@@ -163,7 +163,7 @@ impl Diagnosis {
 impl Advice {
     /// Returns advice for a topic by itself, with the target partitioner that is best to keep.
     pub(crate) fn new(observed: &ObservedTopic, inference: &Inference, health: &Health) -> Self {
-        let target = target::choose_partitioner(inference, health);
+        let target = target::choose_partitioner(observed, inference, health);
         let failed_check = None;
         Advisor { observed, inference, health, producers: inference, target }.advise(failed_check)
     }

@@ -8,19 +8,27 @@ use copartition::Rule;
 
 use crate::clients::{clients_using, common_partitioner_name};
 use crate::defaults;
-use crate::health::Health;
-use crate::inference::{Inference, Verdict, partitioner_name_for_rule};
+use crate::health::{FindingKind, Health};
+use crate::inference::{Inference, Part, Verdict, partitioner_name_for_rule};
 use crate::key::HashedForm;
-use crate::observed::{Activity, ObservationWindow};
+use crate::observed::{Activity, ObservationWindow, ObservedTopic};
 
 /// The smallest fraction of the active producers' records at which Java's partitioner becomes the
 /// target, although more keys then move. Java is favored because most clients have a setting to
 /// match it, while it has none to match them.
 const MIN_JAVA_FRACTION: f64 = 0.25;
 
+/// A silent partitioner stays the target if it wrote more than this many times as many keys
+/// as its successor. Lowering it more often advises undoing a recent change of client.
+const MAX_PREDECESSOR_KEY_RATIO: usize = 20;
+
 /// Returns the name of the partitioner that the topic's producers use, or that all of them should
 /// use. Returns `None` if the records do not show one.
-pub(super) fn choose_partitioner(inference: &Inference, health: &Health) -> Option<&'static str> {
+pub(super) fn choose_partitioner(
+    observed: &ObservedTopic,
+    inference: &Inference,
+    health: &Health,
+) -> Option<&'static str> {
     if let Some(tool) = &inference.tool {
         return tool.partitioner;
     }
@@ -31,7 +39,8 @@ pub(super) fn choose_partitioner(inference: &Inference, health: &Health) -> Opti
 
     let rule = match inference.verdict {
         Verdict::Mixture if inference.internal_form().is_none() => {
-            choose_among_rules(inference, health)
+            let active = choose_among_rules(inference, health)?;
+            find_larger_predecessor(active, observed, inference, health).or(Some(active))
         }
         Verdict::One | Verdict::OtherBytes | Verdict::OtherCount | Verdict::Mixture => {
             main_rule(inference)
@@ -67,8 +76,7 @@ fn main_rule(inference: &Inference) -> Option<&'static Rule> {
 /// the largest component. Beside librdkafka, a Java producer with a third of the records is kept,
 /// and one with a sixth is changed.
 fn choose_among_rules(inference: &Inference, health: &Health) -> Option<&'static Rule> {
-    let active_rules =
-        keep_active(inference.whole_key_rules(), |rule| inference.rule_activity(rule), health);
+    let active_rules = find_active_rules(inference, health);
     let active_fraction: f64 = active_rules.iter().map(|rule| inference.rule_share(rule)).sum();
 
     // `false` sorts first. Among equals, `min_by_key` returns the first, which is the largest.
@@ -82,6 +90,54 @@ fn choose_among_rules(inference: &Inference, health: &Health) -> Option<&'static
             && inference.components_with_rule(rule).all(|component| component.since.is_some());
         (has_no_client, !is_favored_java, is_newcomer)
     })
+}
+
+/// Returns the rules of a mixture whose producers still write.
+fn find_active_rules(inference: &Inference, health: &Health) -> Vec<&'static Rule> {
+    keep_active(inference.whole_key_rules(), |rule| inference.rule_activity(rule), health)
+}
+
+/// Returns whether the producers with `rule` have stopped writing, while others continue.
+pub(super) fn is_silent(rule: &Rule, inference: &Inference, health: &Health) -> bool {
+    inference.rule_activity(rule).is_some()
+        && find_active_rules(inference, health).iter().all(|active| active.name() != rule.name())
+}
+
+/// Returns an earlier, silent rule that has placed nearly all values, so that keeping `active`
+/// instead would move most keys.
+///
+/// A load of 8,000 keys outweighs a later producer with 40 values, or with any number of
+/// tombstones. It does not outweigh one with 800 values.
+fn find_larger_predecessor(
+    active: &Rule,
+    observed: &ObservedTopic,
+    inference: &Inference,
+    health: &Health,
+) -> Option<&'static Rule> {
+    if !health.has_finding(FindingKind::TwoPartitioners) {
+        return None;
+    }
+    let active_since = inference.rule_activity(active)?.period.first;
+    let predecessor = inference.whole_key_rules().into_iter().find(|rule| {
+        is_silent(rule, inference, health)
+            && !clients_using(rule).is_empty()
+            && inference.rule_activity(rule).is_some_and(|old| old.period.first < active_since)
+    })?;
+
+    // A record that fits both rules is no evidence for either.
+    let count_keys = |rule: &Rule, other: &Rule| {
+        let is_exclusive = |key: &[u8], partition| {
+            let explains = |component: &Part| component.explains(key, partition);
+            inference.components_with_rule(rule).any(explains)
+                && !inference.components_with_rule(other).any(explains)
+        };
+        let has_values = observed.representatives().any(|(key, occurrence)| {
+            occurrence.last().tombstone != Some(true) && is_exclusive(key, occurrence.partition)
+        });
+        if has_values { observed.estimate_keys(is_exclusive).count } else { 0 }
+    };
+    let limit = MAX_PREDECESSOR_KEY_RATIO.saturating_mul(count_keys(active, predecessor));
+    (count_keys(predecessor, active) > limit).then_some(predecessor)
 }
 
 /// Returns the description of the form that all keys should have, such as "as text". Of the forms

@@ -75,8 +75,7 @@ fn java_is_the_target_unless_it_always_wrote_very_little() -> TestResult {
 
 #[test]
 fn keys_that_a_stopped_producer_left_behind_need_a_copy() -> TestResult {
-    let deleter = Producer { sends_only_tombstones: true, ..JAVA.days(27..TODAY) };
-    let history = History::new([LIBRDKAFKA.days(0..20), deleter]);
+    let history = History::new([LIBRDKAFKA.days(0..20), JAVA.days(27..TODAY)]);
     let topic = History { entity_count: Some(400), is_compacted: true, ..history }.to_topic()?;
     let keys_written_by = |index| -> BTreeSet<_> {
         topic
@@ -96,6 +95,30 @@ fn keys_that_a_stopped_producer_left_behind_need_a_copy() -> TestResult {
     let text = identify_text(&topic)?;
     assert_contains(&text, &format!("moves {moved_keys} keys that only these producers wrote"));
     assert_contains(&text, "python -m copartition.copy kafka:9092 orders NEW -P java");
+    Ok(())
+}
+
+#[test]
+fn a_successor_with_few_values_must_match_the_load_before_it() -> TestResult {
+    // The load has about 950 keys, so a successor needs about 48 values to become the target.
+    for (records, sends_only_tombstones, keeps_load) in
+        [(30, true, true), (1000, true, true), (30, false, true), (70, false, false)]
+    {
+        for (loader, successor, names) in
+            [(JAVA, LIBRDKAFKA, ["java", "librdkafka"]), (LIBRDKAFKA, JAVA, ["librdkafka", "java"])]
+        {
+            let successor = Producer { sends_only_tombstones, ..successor.days(20..TODAY) };
+            let history = History::new([loader.days(0..15), successor]);
+            let mut topic =
+                History { record_count: 6000, entity_count: Some(1000), ..history }.to_topic()?;
+            keep_first_records(&mut topic, 1, records);
+
+            let identified = commands::identify(&topic)?;
+            let expected = if keeps_load { names[0] } else { names[1] };
+            assert_contains(&identified.text_at("/partitioner")?, expected);
+            assert_eq!(identified.integer_at("/keys_moved_by_fixes")? < records, keeps_load);
+        }
+    }
     Ok(())
 }
 

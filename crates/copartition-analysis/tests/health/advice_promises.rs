@@ -252,6 +252,11 @@ impl Trial<'_> {
             return Ok(());
         }
 
+        // A producer that only deletes must match the one that wrote the values.
+        if history.current_producers().all(|producer| producer.sends_only_tombstones) {
+            return Ok(());
+        }
+
         let is_kept = !changed_rules.iter().any(|rule| rule == current_rule);
         self.record_budgeted(7.0, "advice: no fix moves the only current writer", true, is_kept);
 
