@@ -341,6 +341,8 @@ impl Advisor<'_> {
             ProducerClue::Tool(hint)
         } else if self.are_keys_ignored() {
             ProducerClue::KeysIgnored
+        } else if self.inference.has_reached_component_limit() {
+            ProducerClue::NotExamined
         } else if let Some(partition) = residual.only_partition {
             ProducerClue::OnePartition(partition)
         } else if let Some(fix) = residual.probable_rule.and_then(|rule| self.fix_for_rule(rule)) {

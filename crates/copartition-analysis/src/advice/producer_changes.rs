@@ -19,6 +19,8 @@ use crate::report::{Instruction, SuggestedCommand, SummaryRole, shell_quote};
 pub(super) enum ProducerClue {
     /// The records give no clue.
     Nothing,
+    /// The search reached its limit before it examined their records.
+    NotExamined,
     /// All their records are on this partition.
     OnePartition(u32),
     /// They spread the records of one key over many partitions.
@@ -103,6 +105,9 @@ pub(super) fn match_unknown_producers(clue: &ProducerClue, target: Option<&str>)
                 "{task} These records are all on partition {partition}: look for a call that sets \
                  the partition{default_field_hint}. Leave their other topics as they are."
             )).with_summary(SummaryRole::Fix, format!("{short_task}: look for a call that sets partition {partition}{default_field_hint}"));
+        }
+        ProducerClue::NotExamined => {
+            " They may be the same producers: to find out, add --since TIME.".into()
         }
         ProducerClue::KeysIgnored => {
             " Look for a random, sticky or round-robin partitioner.".into()

@@ -124,28 +124,47 @@ impl Inference {
         self.components.iter().find(|component| self.is_stale(component))
     }
 
+    /// Returns a time by which a larger partition count than `old`'s was certainly in use.
+    ///
+    /// The oldest timestamp does not show that, because an event can be sent long after its time.
+    /// So this takes a component's first record on each partition, and the median of their times.
+    fn larger_count_start(&self, old: &Part) -> Option<i64> {
+        let starts = self.components_with_larger_count(old).filter_map(|component| {
+            let mut times: Vec<i64> =
+                component.spans.iter().filter_map(|span| span.first.timestamp).collect();
+            times.sort_unstable();
+            // The spans also cover the unexplained records, which may be older than the component.
+            Some(component.period()?.first.max(*times.get(times.len() / 2)?))
+        });
+        starts.min()
+    }
+
     /// Returns whether `old` overlaps a larger count for longer than a metadata refresh.
     fn is_stale(&self, old: &Part) -> bool {
-        let (Some(old_period), Some(newer)) = (old.period(), self.period_with_larger_count(old))
-        else {
+        // Half of the records of a missing component with 24 partitions also fit 12, and would make
+        // that count seem to be in use for longer.
+        if self.has_reached_component_limit() {
+            return false;
+        }
+        let (Some(old_period), Some(start)) = (old.period(), self.larger_count_start(old)) else {
             return false;
         };
-        let overlap = old_period.last.saturating_sub(newer.first);
+        let overlap = old_period.last.saturating_sub(start);
         overlap > MAX_METADATA_REFRESH_MILLIS && !self.precedes_next_count_by_offset(old)
     }
 
     /// Returns whether timestamps or offsets show that each smaller partition count was in use
     /// before the larger counts.
     pub(crate) fn is_growth_confirmed(&self) -> bool {
-        if self.is_growth_ambiguous {
+        if self.is_growth_ambiguous || self.has_reached_component_limit() {
             return false;
         }
 
         let came_first = |old: &Part| {
-            let periods = old.period().zip(self.period_with_larger_count(old));
+            let times = old.period().zip(self.larger_count_start(old));
             self.predates_larger_counts(old)
                 || self.precedes_next_count_by_offset(old)
-                || periods.is_some_and(|(old_period, newer)| old_period.last < newer.first)
+                || times.is_some_and(|(old_period, start)| old_period.last < start)
         };
         let max_count = self.components.iter().map(|component| component.partition_count).max();
         self.components

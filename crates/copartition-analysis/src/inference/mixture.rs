@@ -28,7 +28,7 @@ use crate::observed::KeyOccurrence;
 use crate::records::RecordMetadata;
 
 /// The most components that are searched for. Two partitioners in a topic that grew twice are six.
-const MAX_COMPONENTS: usize = 6;
+pub(super) const MAX_COMPONENTS: usize = 6;
 
 /// The largest fraction of the observations that may stay unexplained beside a
 /// [weak hash](Hypothesis::has_weak_hash). Above it, the hash probably only correlates with the

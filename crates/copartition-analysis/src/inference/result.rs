@@ -14,6 +14,7 @@ use super::count_change::CountChange;
 use super::custom_formula::ByHand;
 use super::distinguishing_keys::DecidingKey;
 use super::hypothesis::window_form;
+use super::mixture::MAX_COMPONENTS;
 use super::residual::Residual;
 use super::tool::Tool;
 use super::verdict::Verdict;
@@ -94,6 +95,15 @@ impl Inference {
     /// Returns whether any component sends `key` to `partition`.
     pub(crate) fn explains(&self, key: &[u8], partition: u32) -> bool {
         self.components.iter().any(|component| component.explains(key, partition))
+    }
+
+    /// Returns whether the search stopped at [`MAX_COMPONENTS`], so that known partitioners may
+    /// have written the residual too.
+    pub(crate) fn has_reached_component_limit(&self) -> bool {
+        self.components.len() >= MAX_COMPONENTS
+            && self.unexplained_share > 0.0
+            && !self.residual.are_heartbeats
+            && self.residual.only_partition.is_none()
     }
 
     /// Returns when the keyed records were written.

@@ -323,3 +323,60 @@ fn only_a_newest_tombstone_counts_as_ineffective_and_scan_lists_its_topic_first(
     );
     Ok(())
 }
+
+#[test]
+fn late_events_do_not_turn_growth_into_a_stale_producer() -> TestResult {
+    for (seed, old_count, delay) in [(1, 12, DAY / 24), (2, 6, DAY), (3, 8, 100 * DAY)] {
+        let history = History {
+            partition_count: 2 * old_count,
+            growth: Some(Growth { old_count, day: 15 }),
+            record_count: 3000,
+            entity_count: Some(600),
+            seed,
+            ..History::new([JAVA])
+        };
+        let with_stale =
+            History { producers: vec![JAVA, JAVA.stale_count(old_count).days(0..18)], ..history };
+        for (history, kind, phrase) in [
+            (history, "grown", "the topic grew"),
+            (with_stale, "stale_partition_count", "partitions instead of"),
+        ] {
+            let mut topic = history.to_topic()?;
+            let moved = topic.records.iter_mut().filter(|record| record.partition >= old_count);
+            for record in moved.step_by(50) {
+                record.timestamp -= delay;
+            }
+            let identified = commands::identify(&topic)?;
+            assert_eq!(identified.text_at("/findings/0/kind")?, kind, "{history}");
+            assert_contains(&identified.report, phrase);
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn the_component_limit_is_reported_instead_of_a_stale_producer() -> TestResult {
+    for (first_count, exceeds_limit) in [(12, false), (6, true)] {
+        let clients = [JAVA, LIBRDKAFKA.weight(40)];
+        let earliest = clients.clone().map(|client| client.stale_count(first_count).days(0..7));
+        let mut topic = History {
+            partition_count: 48,
+            earlier_growth: Some(Growth { old_count: 12, day: 15 }),
+            growth: Some(Growth { old_count: 24, day: 22 }),
+            record_count: 3000,
+            entity_count: Some(1500),
+            ..History::new([earliest, clients.map(|client| client.days(7..TODAY))].concat())
+        }
+        .to_topic()?;
+        let identified = commands::identify(&topic)?;
+        let kinds = identified.array_field("/findings", "kind")?;
+        assert!(!kinds.contains(&"stale_partition_count".into()), "{}", identified.report);
+        for phrase in ["the limit of 6 combinations", "to find out, add --since TIME"] {
+            assert_eq!(identified.report.contains(phrase), exceeds_limit, "{}", identified.report);
+        }
+
+        topic.records.retain(|record| record.timestamp > start_of(15));
+        assert_eq!(commands::identify(&topic)?.text_at("/unexplained_share")?, "0.0");
+    }
+    Ok(())
+}

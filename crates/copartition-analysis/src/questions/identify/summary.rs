@@ -267,6 +267,11 @@ impl Inference {
         let at_least = if self.has_all_exceptions { "" } else { "at least " };
         match self.residual {
             _ if self.unexplained_share == 0.0 => String::new(),
+            _ if self.has_reached_component_limit() => format!(
+                "; the rest ({share}) was not examined, because the limit of {} combinations of \
+                 partitioner and partition count was reached",
+                self.components.len()
+            ),
             Residual { is_undersampled: true, .. } => {
                 format!("; too little was read of the rest ({share}) to identify its partitioner")
             }
