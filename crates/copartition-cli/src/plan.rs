@@ -86,8 +86,9 @@ const EXAMPLES: &str = r"Examples:
   tip      fewer keys move with 24 partitions (50.0%), 18 partitions (66.7%), 16
            partitions (75.0%)
   warning  old records stay where they are, so a key's records can be read out
-           of order. Do not change a topic that is joined, compacted or read by
-           Kafka Streams: copy it to a new one. Add --details to see the steps
+           of order. Do not change a topic that is compacted, joined, replayed
+           or read by Kafka Streams: copy it to a new one. Add --details to see
+           the steps
 
   next  see which keys of a topic move
         copartition plan -b localhost:9092 -t TOPIC --to 20 -n 12
@@ -103,6 +104,6 @@ const EXAMPLES: &str = r"Examples:
                it with -P)
   empty key    before: sticky; after: partition 9
   warning      old records stay where they are, so a key's records can be read
-               out of order. Do not change a topic that is joined, compacted or
-               read by Kafka Streams: copy it to a new one. Add --details to see
-               the steps";
+               out of order. Do not change a topic that is compacted, joined,
+               replayed or read by Kafka Streams: copy it to a new one. Add
+               --details to see the steps";

@@ -22,7 +22,7 @@ use crate::output::Output;
 #[command(mut_arg("details", |arg| arg.help(REPAIR_DETAILS_HELP)))]
 #[command(mut_arg("top", |arg| arg
     .help("The maximum number of keys to list. --format ndjson and csv list all split keys \
-           [default: one example, or 10 with --details]")))]
+           [default: 10]")))]
 pub(crate) struct SplitKeysArgs {
     #[command(flatten)]
     pub(crate) input: InputArgs,

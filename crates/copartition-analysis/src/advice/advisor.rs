@@ -10,9 +10,10 @@
 use copartition::{Rule, resolve};
 
 use super::custom_copy::CustomCopy;
+use super::fault_period::FaultPeriod;
 use super::procedure::{TopicMigration, in_place_steps};
 use super::producer_changes::{self, OldCountCause, ProducerClue};
-use super::remedies::{Remedy, remedy_for};
+use super::remedies::{Remedy, distinct_faults, remedy_for};
 use super::repair::{CHOOSE_PARTITIONER, Repair, basic_migration};
 use super::{Advice, target};
 use crate::clients::Fix;
@@ -47,6 +48,20 @@ impl Advisor<'_> {
     /// Returns the advice for the topic's faults. `failed_check` is a further fault that the
     /// calling command found, such as records that are not where `verify` expects them.
     pub(super) fn advise(&self, failed_check: Option<FindingKind>) -> Advice {
+        let mut advice = self.choose_repair(failed_check);
+        let mut findings = distinct_faults(self.health);
+        if findings.is_empty() {
+            findings.extend(self.health.findings().first());
+        }
+        for finding in findings {
+            let period = FaultPeriod::new(finding, &advice.fixes, self.observed, self.inference);
+            advice.periods.push(period);
+        }
+        advice
+    }
+
+    /// Returns the advice without the times of the faults.
+    fn choose_repair(&self, failed_check: Option<FindingKind>) -> Advice {
         // If the input shows decoded keys, the user must read the exact ones before any change.
         if self.health.suspected_original_form().is_some() {
             return Advice::default();
@@ -71,11 +86,9 @@ impl Advisor<'_> {
             Some(remedy) => self.build_repair(special_remedy.unwrap_or(remedy), &fixes),
             None => Repair::default(),
         };
-        let activities = fixes.iter().filter_map(|fix| self.inference.rule_activity(fix.rule));
         Advice {
             target_partitioner: self.target,
             repair,
-            last_misplaced: activities.map(|activity| activity.period.last).max(),
             moved_keys: self.count_moved_keys(&fixes),
             fixes,
             ..Advice::default()
@@ -158,7 +171,8 @@ impl Advisor<'_> {
         let mut changes = Vec::new();
         for fix in fixes {
             let moved_keys = self.count_moved_keys(std::slice::from_ref(fix));
-            changes.push(producer_changes::match_partitioner(fix, moved_keys));
+            let is_silent = target::is_silent(fix.rule, self.inference, self.health);
+            changes.push(producer_changes::match_partitioner(fix, moved_keys, is_silent));
         }
 
         let mut old_counts = self.producers.partition_counts();

@@ -14,10 +14,11 @@
 //! | `procedure`, `repair` | put the steps in a safe order |
 //! | `new_topic`, `key_field`, `custom_copy` | adapt the steps to the input's settings and key |
 //! | `report` | adds the advice to a report |
-//! | `summary` | shortens the advice to a few lines |
+//! | `summary`, `fault_period` | state the faults and their fix in the few lines that all reports share |
 
 mod advisor;
 mod custom_copy;
+mod fault_period;
 mod history_argument;
 pub(crate) mod key_field;
 mod new_topic;
@@ -32,8 +33,9 @@ mod target;
 use copartition::{Partitioner, Rule, resolve};
 
 use self::advisor::Advisor;
+pub(crate) use self::fault_period::FaultPeriod;
 pub(crate) use self::history_argument::format_history_argument;
-pub(crate) use self::procedure::{TopicMigration, in_place_steps};
+pub(crate) use self::procedure::{NEEDS_NEW_TOPIC, TopicMigration, in_place_steps};
 pub(crate) use self::producer_changes::stale_count_hint;
 use self::repair::Repair;
 pub(crate) use self::report::{EXACT_KEYS_HINT, describe_notices};
@@ -61,8 +63,8 @@ pub(crate) struct Advice {
     pub(crate) fixes: Vec<Fix>,
     /// How many keys that are not split yet would move to another partition with these settings.
     pub(crate) moved_keys: KeyEstimate,
-    /// The time of the newest record of the producers that `fixes` change, if it is known.
-    last_misplaced: Option<i64>,
+    /// The times of the topic's faults, the most urgent first, or else of its first notice.
+    pub(crate) periods: Vec<FaultPeriod>,
     /// What the steps need to know about the input.
     context: InputContext,
     repair: Repair,

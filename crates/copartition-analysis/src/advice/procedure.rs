@@ -8,7 +8,8 @@
 //!   Otherwise a consumer can read a key's new partition before the rest of its old one.
 //! - Tombstones are captured before any slow step. Kafka fixes a tombstone's expiry when compaction
 //!   first sees it (KIP-534), so a higher `delete.retention.ms` protects only later tombstones.
-//! - The copy is checked before anything else is written to the new topic.
+//! - The copy is checked, and its end is saved for a rollback, before anything else is written to
+//!   the new topic.
 //!
 //! A *tombstone* is a record without a value, which deletes its key in a compacted topic.
 
@@ -18,6 +19,10 @@ use crate::report::{
     InputContext, Instruction, KeyOrigin, SuggestedCommand, SummaryRole, TopicSettings,
     format_duration, shell_quote,
 };
+
+/// The uses of a topic that need a migration even if it is not compacted, because they read old
+/// records together with new ones.
+pub(crate) const NEEDS_NEW_TOPIC: &str = "joined, replayed or read by Kafka Streams";
 
 /// The details of a migration to a new topic that depend on the topic and on its fault.
 /// [`Self::steps`] combines them with the fixed steps.
@@ -87,6 +92,9 @@ impl TopicMigration {
         steps.push(drain_consumers());
         steps.push(second_copy);
         steps.push(check);
+        if uses_copier {
+            steps.push(save_offsets());
+        }
         steps.push(reset_offsets(self.has_split_keys));
         if must_save_tombstones {
             steps.push(self.repeat_saved_deletes(origin));
@@ -119,6 +127,12 @@ impl TopicMigration {
             steps.extend(in_place_steps(&self.producer_steps(origin)));
         }
         steps
+    }
+
+    /// Lists the kinds of topic that cannot be repaired in place, and that this one may be.
+    pub(super) fn describe_reasons(&self) -> String {
+        let compacted = if self.is_compacted == Some(false) { "" } else { "compacted, " };
+        format!("{compacted}{NEEDS_NEW_TOPIC}")
     }
 
     fn producer_steps(&self, origin: KeyOrigin) -> Vec<Instruction> {
@@ -288,6 +302,20 @@ fn drain_consumers() -> Instruction {
             "kafka-consumer-groups.sh --bootstrap-server BROKER --describe --group GROUP".into(),
         ),
     )
+}
+
+/// Returns the step that saves where the copy ends, as offsets of the group in which the topic
+/// copier keeps the progress of a copy back. Joined topics move together, so each has its own file.
+fn save_offsets() -> Instruction {
+    Instruction::new(
+        "Save the end offsets of NEW. You need them to go back once the copier's progress has \
+         expired, by default after 7 days.",
+    )
+    .with_command(SuggestedCommand::KafkaTool(
+        "kafka-consumer-groups.sh --bootstrap-server BROKER --group copy-NEW-to-TOPIC --topic NEW \
+         --reset-offsets --to-latest --dry-run --export > switch-NEW.csv"
+            .into(),
+    ))
 }
 
 /// Returns the step that moves the consumers. Without `has_split_keys`, keys may still be split in

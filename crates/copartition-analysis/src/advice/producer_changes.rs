@@ -55,8 +55,13 @@ const STALE_COUNT_REMEDY: &str = "Remove that number from its code or its config
     restart it if it never reads the topic's metadata again";
 
 /// Returns the step that makes the producers with a known partitioner match the target.
-/// `moved_keys` is the number of keys, not split so far, that this change moves.
-pub(super) fn match_partitioner(fix: &Fix, moved_keys: KeyEstimate) -> Instruction {
+/// `moved_keys` is the number of keys, not split so far, that this change moves. `is_silent` means
+/// that these producers no longer write.
+pub(super) fn match_partitioner(
+    fix: &Fix,
+    moved_keys: KeyEstimate,
+    is_silent: bool,
+) -> Instruction {
     let client = fix.client_name();
     let target = shell_quote(fix.target.name());
     let mut text = format!(
@@ -68,7 +73,12 @@ pub(super) fn match_partitioner(fix: &Fix, moved_keys: KeyEstimate) -> Instructi
         text +=
             &format!(" This also moves {} that only these producers wrote.", moved_keys.describe());
     }
-    with_settings(text, &format!("make the {client} producers match {target}"), fix)
+    let task = if is_silent {
+        format!("if {client} producers remain, make them match {target}")
+    } else {
+        format!("make the {client} producers match {target}")
+    };
+    with_settings(text, &task, fix)
 }
 
 /// Returns the step for producers without a known partitioner. `target` is the partitioner to

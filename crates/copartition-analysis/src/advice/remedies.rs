@@ -1,6 +1,6 @@
 //! Maps each fault to the harm that it does and the kind of repair that it needs.
 
-use crate::health::FindingKind;
+use crate::health::{FindingKind, Health, TopicFinding};
 
 /// A kind of repair. If a topic has several faults, the greatest variant applies. No fault maps to
 /// `InternalTopic` or `DeadLetters`: the `advisor` module chooses those by the kind of topic.
@@ -29,48 +29,37 @@ pub(super) fn describe_harm(kind: FindingKind) -> Option<&'static str> {
     remedy_and_harm(kind).map(|(_, harm)| harm)
 }
 
-/// Returns a fault's harm in one line of a terminal, or `None` for a finding that has no repair.
-pub(super) fn summarize_harm(kind: FindingKind) -> Option<&'static str> {
-    Some(match (remedy_for(kind)?, kind) {
-        (Remedy::KeyForms, _) => {
-            "joins and compaction treat the two formats of an id as different keys"
-        }
-        (Remedy::CopiedWindows, _) => "Kafka Streams misses the records on other partitions",
-        (_, FindingKind::Grown) => {
-            "joins and tombstones miss the old records of a key that has moved"
-        }
-        (_, FindingKind::WrongPartition) => "joins and lookups miss the misplaced records",
-        _ => "split keys are read out of order, and joins miss their records",
-    })
-}
-
 const fn remedy_and_harm(kind: FindingKind) -> Option<(Remedy, &'static str)> {
     use FindingKind::*;
     Some(match kind {
-        TwoPartitioners | MisplacedRecords | StalePartitionCount | SplitKeys => (
-            Remedy::Placement,
-            "the records of a split key are read out of order, joins miss some of them, and \
-             compaction keeps a value on each partition",
-        ),
-        Grown => (
-            Remedy::Placement,
-            "the old and new records of a moved key are on different partitions. Joins miss the \
-             old records, and compaction keeps the old value, even after a tombstone",
-        ),
-        WrongPartition => (
-            Remedy::Placement,
-            "joins and lookups that expect this partitioner miss the misplaced records",
-        ),
+        TwoPartitioners | MisplacedRecords | StalePartitionCount | SplitKeys => {
+            (Remedy::Placement, "split keys are read out of order, and joins miss their records")
+        }
+        Grown => {
+            (Remedy::Placement, "joins and tombstones miss the old records of a key that has moved")
+        }
+        WrongPartition => (Remedy::Placement, "joins and lookups miss the misplaced records"),
         TwoKeyForms => (
             Remedy::KeyForms,
-            "Kafka treats the two formats of an id as different keys, which affects joins, \
-             compaction and tombstones",
+            "joins and compaction treat the two formats of an id as different keys",
         ),
-        SplitWindows => (
-            Remedy::CopiedWindows,
-            "Kafka Streams expects all records of an inner key on one partition, and misses those \
-             on other partitions",
-        ),
+        SplitWindows => {
+            (Remedy::CopiedWindows, "Kafka Streams misses the records on other partitions")
+        }
         _ => return None,
     })
+}
+
+/// Returns the topic's faults, the most urgent first, without those that only result from another.
+pub(super) fn distinct_faults(health: &Health) -> Vec<&TopicFinding> {
+    let mut faults: Vec<&TopicFinding> =
+        health.findings().iter().filter(|finding| finding.is_fault()).collect();
+    // Split keys result from any other placement fault, and have its times, so they would only
+    // repeat it.
+    let is_placement_fault =
+        |fault: &TopicFinding| remedy_for(fault.kind) == Some(Remedy::Placement);
+    if faults.iter().filter(|fault| is_placement_fault(fault)).count() > 1 {
+        faults.retain(|fault| fault.kind != FindingKind::SplitKeys);
+    }
+    faults
 }

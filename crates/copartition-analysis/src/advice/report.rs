@@ -1,40 +1,32 @@
-//! Adds advice to a report: the harm of the topic's faults, the numbered steps that repair them,
+//! Adds advice to a report: the summary of the topic's faults, the numbered steps that repair them,
 //! and the meaning of its notices.
 
+use super::fault_period::FaultPeriod;
 use super::producer_changes::stale_count_hint;
-use super::remedies::{Remedy, describe_harm, remedy_for};
 use super::{Advice, key_field};
-use crate::health::{FindingKind, Health, KeyBytesDoubt, TopicFinding};
+use crate::health::{FindingKind, Health, KeyBytesDoubt};
 use crate::inference::Inference;
 use crate::report::{
-    Instruction, Report, ReportBlock, SuggestedCommand, SummaryRole, format_duration, format_time,
+    Facts, Instruction, Report, ReportBlock, SuggestedCommand, SummaryRole, format_time,
 };
 
-/// Lines of a report, each a label and a text.
-pub(super) type Facts = Vec<(&'static str, String)>;
-
 impl Advice {
-    /// Adds the harm of each fault, when its cause was last seen, and the numbered steps. A terminal
-    /// prints their summary instead. `command` is the subcommand that produced the report, without
-    /// its input arguments.
+    /// Adds the summary, and the numbered steps, which a terminal prints only with `--details`.
+    /// `command` is the subcommand that produced the report, without its input arguments.
     pub(crate) fn add_to_report(&self, health: &Health, command: &str, report: &mut Report) {
-        let is_partitioner_unknown = health.has_finding(FindingKind::UnknownPartitioner)
-            || health.has_finding(FindingKind::OwnPartitioner);
-        let needs_exact_keys = self.has_steps()
-            || health.suspected_original_form().is_some()
-            || is_partitioner_unknown;
-        let mut steps = Vec::new();
-        if needs_exact_keys && let Some(doubt) = health.key_doubt {
-            steps.push(reread_keys_step(doubt, command));
-        }
-        steps.extend(self.repair.steps(&self.context));
-
+        let steps = self.build_steps(health, command);
         if self.has_steps() {
-            let summary = self.summarize(health, &steps);
+            report.add_block(ReportBlock::Summary(self.summarize(health, &steps)));
             report.add_abridged(
-                |short| short.add_facts(summary),
+                |_short| {},
                 |full| {
-                    full.add_facts(describe_faults(health));
+                    let mut facts = describe_tombstones(health);
+                    if health.has_fault() {
+                        let pauses = self.periods.iter().filter_map(FaultPeriod::describe_pause);
+                        facts.extend(pauses.map(|text| ("pauses", text)));
+                    }
+                    facts.extend(self.in_place_alternative(&steps).map(|text| ("in place", text)));
+                    full.add_facts(facts);
                     self.add_steps(steps, full);
                 },
             );
@@ -47,6 +39,29 @@ impl Advice {
         if !steps.is_empty() {
             self.add_steps(steps, report);
         }
+    }
+
+    /// Returns the summary that the report of `command` has. It is empty if there are no steps.
+    pub(crate) fn to_summary(&self, health: &Health, command: &str) -> Facts {
+        if !self.has_steps() {
+            return Facts::new();
+        }
+        self.summarize(health, &self.build_steps(health, command))
+    }
+
+    /// Returns the repair steps, after one that gets the exact keys if the input may lack them.
+    fn build_steps(&self, health: &Health, command: &str) -> Vec<Instruction> {
+        let is_partitioner_unknown = health.has_finding(FindingKind::UnknownPartitioner)
+            || health.has_finding(FindingKind::OwnPartitioner);
+        let needs_exact_keys = self.has_steps()
+            || health.suspected_original_form().is_some()
+            || is_partitioner_unknown;
+        let mut steps = Vec::new();
+        if needs_exact_keys && let Some(doubt) = health.key_doubt {
+            steps.push(reread_keys_step(doubt, command));
+        }
+        steps.extend(self.repair.steps(&self.context));
+        steps
     }
 
     /// Adds the settings for a topic that has no fault, and therefore no steps.
@@ -64,25 +79,12 @@ impl Advice {
         );
     }
 
-    /// Adds the numbered steps. The repair in place comes before them if the topic is known not to
-    /// be compacted, because it is then usually enough.
+    /// Adds the numbered steps.
     fn add_steps(&self, mut steps: Vec<Instruction>, report: &mut Report) {
-        let mut in_place = self.in_place_alternative(&steps);
-        if self
-            .repair
-            .migration
-            .as_ref()
-            .is_some_and(|migration| migration.is_compacted == Some(false))
-        {
-            report.add_facts(in_place.take().map(|text| ("in place", text)));
-        }
-        let alternative = in_place.map(|text| ("alternative", text));
-
         self.context.script_login.add_to_steps(&mut steps);
         report.add_heading("What to do");
         report.add_block(ReportBlock::Instructions(steps));
-        let note = self.repair.note.map(|note| ("note", note.into()));
-        report.add_facts(note.into_iter().chain(alternative));
+        report.add_facts(self.repair.note.map(|note| ("note", note.into())));
     }
 
     /// Returns the text that lists the numbers of the `steps` that are enough if the user keeps the
@@ -98,12 +100,11 @@ impl Advice {
         }
         let last = numbers.pop()?;
 
-        let compacted = if migration.is_compacted.is_none() { "compacted, " } else { "" };
         let mut text = format!(
-            "you can keep the topic, unless it is {compacted}joined or read by Kafka Streams. Do \
-             only steps {} and {last}, then start the clients, and check with --since TIME. Until \
-             Kafka deletes the old records, a consumer that replays them gets a key's records out \
-             of order",
+            "you can keep the topic, unless it is {}. Do only steps {} and {last}, then start the \
+             clients, and check with --since TIME. Until Kafka deletes the old records, a consumer \
+             that replays them gets a key's records out of order",
+            migration.describe_reasons(),
             numbers.join(", ")
         );
         if migration.has_split_keys {
@@ -136,52 +137,20 @@ fn reread_keys_step(doubt: KeyBytesDoubt, command: &str) -> Instruction {
     .with_command(SuggestedCommand::OnInput(format!("{command} --key-format {format}")))
 }
 
-/// Returns the topic's faults, the most urgent first, without those that only result from another.
-pub(super) fn distinct_faults(health: &Health) -> Vec<&TopicFinding> {
-    let mut faults: Vec<&TopicFinding> =
-        health.findings().iter().filter(|finding| finding.is_fault()).collect();
-    // Split keys result from any other placement fault, and have its times, so they would only
-    // repeat it.
-    let is_placement_fault =
-        |fault: &TopicFinding| remedy_for(fault.kind) == Some(Remedy::Placement);
-    if faults.iter().filter(|fault| is_placement_fault(fault)).count() > 1 {
-        faults.retain(|fault| fault.kind != FindingKind::SplitKeys);
-    }
-    faults
-}
-
-/// Describes the harm of the topic's faults, its ineffective tombstones, and when each cause was
-/// last seen.
-fn describe_faults(health: &Health) -> Facts {
-    let faults = distinct_faults(health);
-    let mut kinds: Vec<FindingKind> = faults.iter().map(|fault| fault.kind).collect();
-    if kinds.is_empty() {
-        // A topic without faults gets steps only if it does not match the expected partitioner.
-        kinds.push(FindingKind::WrongPartition);
-    }
-    let mut facts = Facts::new();
-    for harm in kinds.into_iter().filter_map(describe_harm) {
-        let fact = ("impact", harm.into());
-        if !facts.contains(&fact) {
-            facts.push(fact);
-        }
-    }
-
-    facts.extend(describe_tombstones(health));
-    for fault in faults {
-        if let Some(text) = describe_last_seen(fault, health) {
-            facts.push(("last seen", text));
-        }
-    }
-    facts
-}
-
-/// Describes the tombstones that missed their values, or may have, because the value is on another
-/// partition or under another key form.
+/// Explains why deletes have failed, and names those that may have.
 fn describe_tombstones(health: &Health) -> Facts {
     let mut facts = Facts::new();
-    for (outcome, scope) in missed_deletes(health) {
-        facts.push(("tombstones", format!("{outcome}, because a tombstone deletes only {scope}")));
+    if health.total_ineffective_tombstones() > 0 {
+        let mut text =
+            String::from("a tombstone deletes only a key with the same bytes on its own partition");
+        if health.oldest_ineffective_tombstone.is_some() && health.is_compacted != Some(false) {
+            let time = format_time(health.oldest_ineffective_tombstone);
+            let sample =
+                if health.ineffective_tombstones.is_estimate { " in a sample" } else { "" };
+            text +=
+                &format!(". The oldest one{sample} that missed its value was written at {time}");
+        }
+        facts.push(("tombstones", text));
     }
     if health.unordered_tombstones.count > 0 {
         let keys = health.unordered_tombstones.describe();
@@ -192,82 +161,6 @@ fn describe_tombstones(health: &Health) -> Facts {
         facts.push(("tombstones", text));
     }
     facts
-}
-
-/// Returns two texts for each reason why deletes failed: how many keys still have a value, and what
-/// a tombstone is limited to.
-pub(super) fn missed_deletes(health: &Health) -> Vec<(String, String)> {
-    let describe_missed = |count: String, scope: &str| {
-        let outcome = if count == "1" {
-            "deleted key still has a value"
-        } else {
-            "deleted keys still have a value"
-        };
-        (format!("{count} {outcome}"), scope.to_string())
-    };
-
-    let mut facts = Vec::new();
-    if health.ineffective_tombstones.count > 0 {
-        let mut scope = String::from("on its own partition");
-        if health.oldest_ineffective_tombstone.is_some() && health.is_compacted != Some(false) {
-            let time = format_time(health.oldest_ineffective_tombstone);
-            let sample =
-                if health.ineffective_tombstones.is_estimate { " in a sample" } else { "" };
-            scope += &format!(". The oldest such tombstone{sample} was written at {time}");
-        }
-        facts.push(describe_missed(health.ineffective_tombstones.to_string(), &scope));
-    }
-
-    let duplicates = health.key_forms.ids_in_two_forms.iter();
-    if let Some(worst) = duplicates.max_by_key(|group| group.ineffective_tombstones)
-        && worst.ineffective_tombstones > 0
-    {
-        facts.push(describe_missed(
-            worst.format_count(worst.ineffective_tombstones),
-            "a key with the same bytes",
-        ));
-    }
-    facts
-}
-
-/// Names what the records of a fault show.
-pub(super) fn describe_cause(kind: FindingKind) -> &'static str {
-    match kind {
-        FindingKind::TwoPartitioners => "conflicting partitioners",
-        FindingKind::TwoKeyForms => "a second key format",
-        FindingKind::StalePartitionCount | FindingKind::Grown => "a smaller partition count",
-        FindingKind::SplitKeys => "split keys",
-        _ => "a misplaced record",
-    }
-}
-
-/// Says how long before the topic's newest record a fault's cause was last seen, if that is known.
-pub(super) fn describe_silence(fault: &TopicFinding, health: &Health) -> Option<String> {
-    let silence = health.observation_window?.period.last.saturating_sub(fault.last_seen?);
-    Some(if silence > 0 {
-        format!("{} before the newest record", format_duration(silence))
-    } else {
-        "the newest record".into()
-    })
-}
-
-/// Describes when a fault's cause was last seen. Returns `None` if that is not known.
-fn describe_last_seen(fault: &TopicFinding, health: &Health) -> Option<String> {
-    let cause = describe_cause(fault.kind);
-    let relative_time = describe_silence(fault, health)?;
-    let mut text = format!("{cause} at {}, {relative_time}", format_time(fault.last_seen));
-    // The longest pause helps the user judge whether the cause will return. Growth is a one-time
-    // event, so its pauses say nothing.
-    if let Some(pause) = fault.longest_pause
-        && pause > 0
-        && fault.kind != FindingKind::Grown
-    {
-        text += &format!(
-            "; the longest gap between such records was at most {}",
-            format_duration(pause)
-        );
-    }
-    Some(text)
 }
 
 /// The advice for an input whose keys may differ from those that the producers sent.

@@ -1,20 +1,20 @@
-//! The short form of the advice, which a terminal prints instead of the numbered steps.
+//! The summary of a topic's faults and their fix. The short report, `--details`, HTML and `scan`
+//! all show these lines.
 //!
 //! Each step has its own summary lines, if it needs any. So the summary names a change or a risk
 //! exactly if the steps do.
 
 use super::Advice;
 use super::producer_changes::match_partitioner;
-use super::remedies::summarize_harm;
-use super::report::{Facts, describe_cause, describe_silence, distinct_faults, missed_deletes};
-use crate::health::{FindingKind, Health, TopicFinding};
-use crate::report::{Instruction, SummaryRole, format_time_to_minute};
+use super::remedies::describe_harm;
+use crate::health::{FindingKind, Health};
+use crate::report::{Facts, Instruction, SummaryRole};
 
 impl Advice {
     /// Says what is wrong and since when, what to change, whether the topic must be moved, and
     /// what can do harm.
     pub(super) fn summarize(&self, health: &Health, steps: &[Instruction]) -> Facts {
-        let mut facts = summarize_faults(health, self.last_misplaced);
+        let mut facts = self.summarize_faults(health);
         if self.repair.is_optional {
             facts.push((
                 "note",
@@ -25,14 +25,39 @@ impl Advice {
         facts.extend(collect_lines(steps, SummaryRole::Fix, "fix"));
         facts.extend(self.describe_move().map(|text| ("topic", text)));
         facts.extend(collect_lines(steps, SummaryRole::Caution, "caution"));
-        facts.push(("steps", "add --details for the numbered steps and their commands".into()));
         facts
+    }
+
+    /// Describes the harm and the period of each fault, and the deletes that failed.
+    fn summarize_faults(&self, health: &Health) -> Facts {
+        if !health.has_fault() {
+            // A topic without faults gets steps only if it does not match the expected partitioner.
+            let harm = describe_harm(FindingKind::WrongPartition);
+            return label_lines("impact", harm.map(String::from));
+        }
+
+        let harms = self.periods.iter().filter_map(|period| describe_harm(period.kind));
+        let mut lines: Vec<String> = Vec::new();
+        for harm in harms.map(String::from) {
+            if !lines.contains(&harm) {
+                lines.push(harm);
+            }
+        }
+        lines.extend(describe_missed_deletes(health));
+
+        let names_cause = self.periods.len() > 1;
+        let periods = self.periods.iter().filter_map(|period| period.describe(health, names_cause));
+        [label_lines("fault", lines), label_lines("when", periods)].concat()
     }
 
     /// Says what to set in the producers of a topic that needs no steps.
     pub(super) fn summarize_fixes(&self) -> Facts {
-        let changes: Vec<_> =
-            self.fixes.iter().map(|fix| match_partitioner(fix, self.moved_keys)).collect();
+        let is_silent = false;
+        let changes: Vec<_> = self
+            .fixes
+            .iter()
+            .map(|fix| match_partitioner(fix, self.moved_keys, is_silent))
+            .collect();
         let mut facts = collect_lines(&changes, SummaryRole::Fix, "fix");
         facts.extend(collect_lines(&changes, SummaryRole::Caution, "caution"));
         facts
@@ -46,15 +71,12 @@ impl Advice {
                 if migration.is_compacted == Some(true) { "it is compacted, so " } else { "" };
             return Some(format!("{reason}you must copy it to a new topic"));
         }
-        let compacted = if migration.is_compacted.is_none() { "compacted, " } else { "" };
-        Some(format!(
-            "keep it, unless it is {compacted}joined, replayed or read by Kafka Streams: then copy \
-             it to a new topic before the fix"
-        ))
+        let reasons = migration.describe_reasons();
+        Some(format!("keep it, unless it is {reasons}: then copy it to a new topic before the fix"))
     }
 }
 
-/// Returns the steps' distinct summary lines with one role. Only the first has the label.
+/// Returns the steps' distinct summary lines with one role.
 fn collect_lines(steps: &[Instruction], role: SummaryRole, label: &'static str) -> Facts {
     let mut lines: Vec<&String> = Vec::new();
     for (line_role, line) in steps.iter().flat_map(|step| &step.summary) {
@@ -64,44 +86,34 @@ fn collect_lines(steps: &[Instruction], role: SummaryRole, label: &'static str) 
             lines.push(line);
         }
     }
-    let labels = std::iter::once(label).chain(std::iter::repeat(""));
-    labels.zip(lines.into_iter().flat_map(|text| text.lines()).map(String::from)).collect()
+    label_lines(label, lines.into_iter().flat_map(|text| text.lines()).map(String::from))
 }
 
-/// Describes the harm and the period of the most urgent fault, and the deletes that failed.
-fn summarize_faults(health: &Health, last_misplaced: Option<i64>) -> Facts {
-    let faults = distinct_faults(health);
-    let Some(worst) = faults.first() else {
-        // A topic without faults gets steps only if it does not match the expected partitioner.
-        let harm = summarize_harm(FindingKind::WrongPartition);
-        return Facts::from_iter(harm.map(|harm| ("impact", harm.into())));
+/// Returns the lines as facts, of which only the first has the label.
+fn label_lines(label: &'static str, lines: impl IntoIterator<Item = String>) -> Facts {
+    std::iter::once(label).chain(std::iter::repeat("")).zip(lines).collect()
+}
+
+/// Says how many deleted keys still have a value: on another partition, and under another key form.
+fn describe_missed_deletes(health: &Health) -> Vec<String> {
+    let describe = |count: usize| {
+        if count == 1 { "deleted key still has a value" } else { "deleted keys still have a value" }
     };
 
-    let mut facts = Facts::from_iter(summarize_harm(worst.kind).map(|harm| ("fault", harm.into())));
-    facts.extend(missed_deletes(health).into_iter().map(|(outcome, _)| ("", outcome)));
-
-    // A conflict ends when either side pauses, but the user asks about the side that must change.
-    let mut worst = **worst;
-    if worst.kind == FindingKind::TwoPartitioners {
-        worst.last_seen = worst.last_seen.max(last_misplaced);
+    let mut lines = Vec::new();
+    let keys = health.ineffective_tombstones;
+    if keys.count > 0 {
+        lines.push(format!("{keys} {}", describe(keys.count)));
     }
-    if let Some(mut period) = describe_period(&worst, health) {
-        if faults.len() > 1 {
-            period = format!("{} {period}", describe_cause(worst.kind));
-        }
-        facts.push(("when", period));
+    let duplicates = health.key_forms.ids_in_two_forms.iter();
+    if let Some(worst) = duplicates.max_by_key(|group| group.ineffective_tombstones)
+        && let count @ 1.. = worst.ineffective_tombstones
+    {
+        lines.push(format!(
+            "{} {} in the other format",
+            worst.format_count(count),
+            describe(count)
+        ));
     }
-    facts
-}
-
-/// Says when a fault began and when it was last seen. Returns `None` without timestamps.
-fn describe_period(fault: &TopicFinding, health: &Health) -> Option<String> {
-    let start = fault.since.map(|since| format!("since {}Z", format_time_to_minute(since)));
-    // Growth is a one-time event, whose harm lasts after the old count was last seen.
-    if fault.kind == FindingKind::Grown {
-        return start;
-    }
-    let last_seen = describe_silence(fault, health)?;
-    let start = start.unwrap_or_else(|| "from the first records".into());
-    Some(format!("{start}; last seen: {last_seen}"))
+    lines
 }

@@ -102,7 +102,7 @@ impl Health {
             // Their keys will meet as soon as both producers write them in one form.
             || self.has_finding(FindingKind::TwoKeyForms)
             // In a compacted topic, the next record of an old key comes from the new producer.
-            || (self.is_compacted == Some(true) && inference.has_producer_handover(observed))
+            || (self.is_compacted == Some(true) && inference.find_handover(observed).is_some())
             || (is_sample(observed) && self.may_share_keys(observed, main_fraction));
 
         let kind = if inference.internal_form().is_some() {

@@ -5,6 +5,8 @@
 //!
 //! The [glossary](crate#glossary) defines *component*, *residual* and *observation*.
 
+use copartition::Rule;
+
 use super::component::Part;
 use super::observation::{Observation, combined_activity, count_records};
 use super::residual::Residual;
@@ -84,14 +86,14 @@ impl Inference {
         self.components.iter().filter(|component| component.explains(key, partition)).count()
     }
 
-    /// Returns whether a component that is still written began about when another partitioner
-    /// stopped.
+    /// Finds a partitioner that stopped about when a component that is still written began.
+    /// Returns its rule, and that component.
     ///
     /// Java on days 0 to 14 and librdkafka from day 15 is a handover. A late start beside a
     /// producer that continues is not, because compaction removes the first records of any busy
     /// producer.
-    pub(crate) fn has_producer_handover(&self, observed: &ObservedTopic) -> bool {
-        let Some(window) = self.observation_window else { return false };
+    pub(crate) fn find_handover(&self, observed: &ObservedTopic) -> Option<(&'static Rule, &Part)> {
+        let window = self.observation_window?;
         let max_gap = window.period.last.abs_diff(window.period.first) / HANDOVER_SPAN_DIVISOR;
         let stopped_at = |old: Activity, start: i64| {
             start.abs_diff(old.period.last) <= max_gap
@@ -100,12 +102,13 @@ impl Inference {
                 && old.is_ongoing(start, window) != Some(true)
         };
 
-        self.components.iter().any(|component| {
-            let (Some(start), None) = (component.since, component.until) else { return false };
-            let mut activities =
-                self.whole_key_rules().into_iter().filter_map(|rule| self.rule_activity(rule));
-            activities.any(|old| stopped_at(old, start))
-                && !is_thinned_by_compaction(component, observed)
+        self.components.iter().find_map(|component| {
+            let (Some(start), None) = (component.since, component.until) else { return None };
+            let old_rule = self
+                .whole_key_rules()
+                .into_iter()
+                .find(|rule| self.rule_activity(rule).is_some_and(|old| stopped_at(old, start)))?;
+            (!is_thinned_by_compaction(component, observed)).then_some((old_rule, component))
         })
     }
 }

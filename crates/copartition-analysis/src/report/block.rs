@@ -4,6 +4,9 @@
 use super::abridged::AbridgedPart;
 use super::{Instruction, Severity};
 
+/// Lines of a report, each a label and a text.
+pub(crate) type Facts = Vec<(&'static str, String)>;
+
 /// One element of a report's body.
 #[derive(Clone, Debug)]
 pub(crate) enum ReportBlock {
@@ -16,6 +19,9 @@ pub(crate) enum ReportBlock {
     Instructions(Vec<Instruction>),
     /// Pairs of a label and a text, shown as two aligned columns.
     Facts(Vec<(String, String)>),
+    /// The facts that state a topic's faults and their fix. Every form of a report shows them, and
+    /// HTML puts them before all tables and charts.
+    Summary(Facts),
     CheckItems(Vec<CheckItem>),
     BarChart(BarChart),
     StackedBarChart(StackedBarChart),

@@ -41,10 +41,10 @@ pub(super) fn render_folded(report: &Report) -> String {
     let (summary, details) =
         report.blocks.split_at(report.details_start.unwrap_or(report.blocks.len()));
     let mut folded = format!("<div class=\"copartition\">\n{}", render_headline(report));
-    folded.extend(summary.iter().map(|block| render_block(block, &report.input)));
+    folded += &render_blocks(summary, &report.input);
     if !details.is_empty() {
         folded += "<details>\n<summary>Details</summary>\n";
-        folded.extend(details.iter().map(|block| render_block(block, &report.input)));
+        folded += &render_blocks(details, &report.input);
         folded += "</details>\n";
     }
     folded + "</div>\n"
@@ -60,7 +60,7 @@ fn render_body(report: &Report) -> String {
     let title = escape_html(&report.title);
     let mut body =
         format!("<div class=\"copartition\">\n<h1>{title}</h1>\n{}", render_headline(report));
-    body.extend(report.blocks.iter().map(|block| render_block(block, &report.input)));
+    body += &render_blocks(&report.blocks, &report.input);
     if !report.next_steps.is_empty() {
         body += "<h2>Next</h2>\n";
         for step in &report.next_steps {
@@ -91,6 +91,16 @@ fn severity_class(severity: Severity) -> &'static str {
     }
 }
 
+/// Renders blocks with the summary first. Only the facts directly below the headline stay above it,
+/// because they can limit the result.
+fn render_blocks(blocks: &[ReportBlock], input: &str) -> String {
+    let leading_facts = blocks.iter().take_while(|block| matches!(block, ReportBlock::Facts(_)));
+    let (facts, rest) = blocks.split_at(leading_facts.count());
+    let mut rest: Vec<&ReportBlock> = rest.iter().collect();
+    rest.sort_by_key(|block| !matches!(block, ReportBlock::Summary(_)));
+    facts.iter().chain(rest).map(|block| render_block(block, input)).collect()
+}
+
 /// Renders one block. `input` has the CLI arguments that complete suggested commands.
 fn render_block(block: &ReportBlock, input: &str) -> String {
     match block {
@@ -105,12 +115,8 @@ fn render_block(block: &ReportBlock, input: &str) -> String {
             let items = steps.iter().map(|step| render_instruction(step, input));
             format!("<ol>\n{}</ol>\n", items.collect::<String>())
         }
-        ReportBlock::Facts(facts) => {
-            let facts = facts.iter().map(|(name, value)| {
-                format!("<dt>{}</dt><dd>{}</dd>\n", escape_html(name), escape_html(value))
-            });
-            format!("<dl>\n{}</dl>\n", facts.collect::<String>())
-        }
+        ReportBlock::Facts(facts) => render_facts(facts),
+        ReportBlock::Summary(facts) => render_facts(facts),
         ReportBlock::CheckItems(checks) => {
             let items: String = checks.iter().map(render_check_item).collect();
             format!("<ul class=\"findings\">\n{items}</ul>\n")
@@ -131,6 +137,13 @@ fn render_block(block: &ReportBlock, input: &str) -> String {
             part.full.iter().map(|block| render_block(block, input)).collect()
         }
     }
+}
+
+fn render_facts(facts: &[(impl AsRef<str>, String)]) -> String {
+    let facts = facts.iter().map(|(label, text)| {
+        format!("<dt>{}</dt><dd>{}</dd>\n", escape_html(label.as_ref()), escape_html(text))
+    });
+    format!("<dl>\n{}</dl>\n", facts.collect::<String>())
 }
 
 /// Renders a numbered step, with its settings and its command in one code block.

@@ -71,7 +71,12 @@ impl ScriptLogin {
         };
         for step in steps {
             if let Some(SuggestedCommand::KafkaTool(command)) = &mut step.command {
-                *command += &format!(" --command-config {file}");
+                // The option goes before a redirection. A `>` in a quoted value is not one.
+                let end = match command.rsplit_once(" > ") {
+                    Some((program, target)) if !target.contains('\'') => program.len(),
+                    _ => command.len(),
+                };
+                command.insert_str(end, &format!(" --command-config {file}"));
                 step.text.extend(explanation.take());
             }
         }

@@ -12,7 +12,7 @@ pub(crate) struct Instruction {
     /// Client settings, one per line, of which the user applies the one for their client.
     pub(crate) setting_lines: Vec<String>,
     pub(crate) command: Option<SuggestedCommand>,
-    /// What the short form of a report says about this step. It is empty for a routine step.
+    /// What the summary of a report says about this step. It is empty for a routine step.
     pub(crate) summary: Vec<(SummaryRole, String)>,
 }
 
@@ -87,9 +87,11 @@ impl SuggestedCommand {
                 arguments.copy_flags(&["-F", "--token-command", "-X"])
             ),
             Self::KafkaTool(command) => {
+                let rollback_group = format!("copy-NEW-to-{topic}");
                 let words = command.split(' ').map(|word| match word {
                     "BROKER" => &broker,
                     "TOPIC" => &topic,
+                    "copy-NEW-to-TOPIC" => &rollback_group,
                     _ => word,
                 });
                 words.collect::<Vec<_>>().join(" ")

@@ -21,8 +21,8 @@ mod text;
 pub use copartition_message::{shell_quote, shell_quote_option, shell_quote_path};
 
 pub(crate) use self::block::{
-    Bar, BarChart, CheckItem, PartitionFlow, ReportBlock, StackedBarChart, Table, TableColumn,
-    TableRow, Timeline, TimelineLane,
+    Bar, BarChart, CheckItem, Facts, PartitionFlow, ReportBlock, StackedBarChart, Table,
+    TableColumn, TableRow, Timeline, TimelineLane,
 };
 pub(crate) use self::format::{
     format_duration, format_key_count, format_optional_number, format_partitions, format_percent,

@@ -50,7 +50,7 @@ pub(super) fn render(report: &Report, options: TerminalOptions) -> String {
         _ => report.blocks.len(),
     };
     for block in report.blocks.iter().take(shown_blocks) {
-        writer.write_block(block, &report.input);
+        writer.write_block(block, report);
     }
 
     if !report.next_steps.is_empty() {
@@ -69,8 +69,8 @@ struct TextWriter {
 }
 
 impl TextWriter {
-    /// Writes one block. `input` has the CLI arguments that complete suggested commands.
-    fn write_block(&mut self, block: &ReportBlock, input: &str) {
+    /// Writes one block of `report`.
+    fn write_block(&mut self, block: &ReportBlock, report: &Report) {
         // An empty line separates blocks, but not a heading from its text.
         if !matches!(block, ReportBlock::Abridged(_)) {
             if !self.follows_heading {
@@ -84,7 +84,7 @@ impl TextWriter {
             ReportBlock::Abridged(part) => {
                 let blocks = if self.options.show_details { &part.full } else { &part.short };
                 for block in blocks {
-                    self.write_block(block, input);
+                    self.write_block(block, report);
                 }
             }
             ReportBlock::Heading(text) | ReportBlock::Subheading(text) => self.write_bold(text),
@@ -94,8 +94,16 @@ impl TextWriter {
                     self.write_wrapped("- ", item);
                 }
             }
-            ReportBlock::Instructions(steps) => self.write_instructions(steps, input),
+            ReportBlock::Instructions(steps) => self.write_instructions(steps, &report.input),
             ReportBlock::Facts(facts) => self.write_facts(facts),
+            ReportBlock::Summary(facts) => {
+                let mut facts = facts.clone();
+                if self.is_abridged(report) {
+                    let hint = "add --details for the numbered steps and their commands";
+                    facts.push(("steps", hint.into()));
+                }
+                self.write_facts(&facts);
+            }
             ReportBlock::CheckItems(checks) => self.write_checks(checks),
             ReportBlock::BarChart(chart) => self.write_bar_chart(chart),
             ReportBlock::StackedBarChart(chart) => self.write_stacked_bar_chart(chart),
@@ -172,9 +180,13 @@ impl TextWriter {
         }
     }
 
+    /// Returns whether the text leaves out steps that `--details` would show.
+    fn is_abridged(&self, report: &Report) -> bool {
+        report.has_abridged_next_steps && !self.options.show_details
+    }
+
     fn write_next_steps(&mut self, report: &Report) {
-        let is_abridged = report.has_abridged_next_steps && !self.options.show_details;
-        let count = if is_abridged { 1 } else { report.next_steps.len() };
+        let count = if self.is_abridged(report) { 1 } else { report.next_steps.len() };
         for (index, step) in report.next_steps.iter().take(count).enumerate() {
             let prefix = if index == 0 { "next  " } else { "      " };
             self.write_wrapped(prefix, &step.description);
@@ -182,10 +194,11 @@ impl TextWriter {
         }
     }
 
-    fn write_facts(&mut self, facts: &[(String, String)]) {
-        let label_width = facts.iter().map(|(label, _)| display_width(label)).max().unwrap_or(0);
+    fn write_facts(&mut self, facts: &[(impl AsRef<str>, String)]) {
+        let label_width =
+            facts.iter().map(|(label, _)| display_width(label.as_ref())).max().unwrap_or(0);
         for (label, text) in facts {
-            self.write_wrapped(&(align_left(label, label_width) + GAP), text);
+            self.write_wrapped(&(align_left(label.as_ref(), label_width) + GAP), text);
         }
     }
 

@@ -33,6 +33,8 @@ pub(crate) struct CommandOutput {
     pub(crate) screen: String,
     /// The report with `--details` at 80 columns.
     pub(crate) details: String,
+    /// The HTML page.
+    pub(crate) page: String,
 }
 
 impl CommandOutput {
@@ -51,6 +53,7 @@ impl CommandOutput {
             report: render(result.to_report("orders", 1)),
             screen,
             details,
+            page: report.to_html_page(),
         })
     }
 
@@ -288,6 +291,7 @@ pub(crate) fn watch(
         report: String::new(),
         screen: String::new(),
         details: String::new(),
+        page: String::new(),
     })
 }
 

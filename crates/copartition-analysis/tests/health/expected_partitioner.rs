@@ -276,13 +276,15 @@ fn scan_has_one_line_per_topic_and_counts_its_hints() -> TestResult {
 fn verify_and_identify_give_the_same_times_if_only_the_last_records_are_misplaced() -> TestResult {
     let history = History::new([JAVA.days(0..TODAY - 1), LIBRDKAFKA.days(TODAY - 1..TODAY)]);
     let topic = history.to_topic()?;
-    let last_seen = |report: &str| -> TestResult<String> {
-        let line = report.lines().find(|line| line.starts_with("last seen")).ok_or(report)?;
-        Ok(commands::collapse_whitespace(line))
+    // Only `verify` changes the new producer, and adds when that was last seen.
+    let times = |report: &str| -> TestResult<String> {
+        let line = report.lines().find(|line| line.starts_with("when")).ok_or(report)?;
+        let clauses = line.split("; ").filter(|clause| !clause.starts_with("last seen"));
+        Ok(clauses.collect())
     };
 
     let verified = commands::verify(&topic)?;
     let identified = commands::identify(&topic)?;
-    assert_eq!(last_seen(&verified.report)?, last_seen(&identified.report)?);
+    assert_eq!(times(&verified.report)?, times(&identified.report)?);
     Ok(())
 }

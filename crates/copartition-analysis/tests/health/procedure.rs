@@ -119,9 +119,21 @@ fn the_check_of_the_copy_fails_after_deletes_in_the_new_topic() -> TestResult {
 }
 
 #[test]
+fn the_offsets_for_going_back_are_saved_at_the_end_of_the_copy() -> TestResult {
+    let history = ineffective_tombstones(LIBRDKAFKA);
+    let report = commands::identify(&history.to_topic()?)?.report;
+    follow(&history, &report)?;
+    for (moved, before) in [("Save the end", "Stop all"), ("In NEW, delete", "Save the end")] {
+        let error = follow_reordered(&history, &report, moved, before).err().ok_or(moved)?;
+        assert_contains(&error.to_string(), "not the end of the copy");
+    }
+    Ok(())
+}
+
+#[test]
 fn the_report_says_when_the_tombstones_may_expire() -> TestResult {
     let report = commands::identify_text(&ineffective_tombstones(LIBRDKAFKA).to_topic()?)?;
-    assert_contains(&report, "The oldest such tombstone was written at 2026-01-26");
+    assert_contains(&report, "The oldest one that missed its value was written at 2026-01-26");
     assert_contains(&report, "older than the previous delete.retention.ms");
     Ok(())
 }
@@ -130,7 +142,7 @@ fn the_report_says_when_the_tombstones_may_expire() -> TestResult {
 fn a_topic_that_is_not_compacted_gets_no_steps_for_deletes() -> TestResult {
     let topic = History { is_compacted: false, ..ineffective_tombstones(LIBRDKAFKA) }.to_topic()?;
     let report = commands::identify(&topic)?.report;
-    assert_eq!(parse_steps(&report).len(), 14, "{report}");
+    assert_eq!(parse_steps(&report).len(), 15, "{report}");
 
     for Step { text, .. } in parse_steps(&report) {
         let text = text.to_lowercase();
@@ -149,7 +161,7 @@ fn the_reports_have_their_steps_in_the_order_of_the_manual() -> TestResult {
         [commands::identify(&topic)?, commands::split_keys(&topic)?, commands::verify(&topic)?]
     {
         let (_, mut rest) = page.split_once("<!-- steps").ok_or("the page has no steps")?;
-        assert_eq!(parse_steps(&output.report).len(), 16);
+        assert_eq!(parse_steps(&output.report).len(), 17);
 
         for Step { text, .. } in parse_steps(&output.report) {
             // The manual's steps are those of `plan`, which makes the rebuild a condition.

@@ -258,6 +258,13 @@ impl User {
             self.are_producers_stopped = true;
         } else if text.contains("once they have read everything") {
             self.consumer.read_everything();
+        } else if command.contains("--group copy-NEW-to-orders ") {
+            let newest = |records: &[Record]| records.last().map(|record| record.timestamp);
+            let is_complete =
+                self.are_producers_stopped && newest(&self.copied) >= newest(&self.topic.records);
+            if !is_complete || self.has_deleted_in_copy {
+                return Err("the saved offsets are not the end of the copy".into());
+            }
         } else if command.contains("--topic NEW --reset-offsets --to-latest") {
             self.are_offsets_reset = true;
             self.rebuilds_table = text.contains("If keys were split, consumers with stored state")

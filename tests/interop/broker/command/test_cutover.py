@@ -104,8 +104,8 @@ class LaggingConsumer:
 class Operator:
     """Does what each step says, and fails for a step that it does not know."""
 
-    def __init__(self, folder, services):
-        self.folder, self.services = folder, services
+    def __init__(self, lab, folder, services):
+        self.lab, self.folder, self.services = lab, folder, services
         self.old, self.new = services.topic, f"{services.topic}-2"
         self.cache = LaggingConsumer(services.login, f"{self.old}-cache")
         self.payments = LaggingConsumer(services.login, f"{self.old}-payments")
@@ -129,6 +129,13 @@ class Operator:
             self.payments.catch_up(self.old)
             assert any(self.cache.table[key] for key in ERASED)
             assert self.old in self.run(step, self.cache.group)
+        elif text.startswith("Save the end offsets of NEW"):
+            self.run(step)
+            saved = (self.folder / f"switch-{self.new}.csv").read_text().split()
+            ends = enumerate(self.lab.ends(self.new))
+            assert {row.replace('"', "") for row in saved} == {
+                f"{self.new},{partition},{end}" for partition, end in ends
+            }
         elif text.startswith("Move each consumer group"):
             self.run(step, self.cache.group)
             self.run(step, self.payments.group)
@@ -178,7 +185,7 @@ def test_a_busy_system_moves_without_damage(secured, tmp_path, class_path, kind)
     services = Services(login, old, lab.topic(6))
     shop.send(old, QUIET, value="once")
     services.sent += [(key, b"once") for key in QUIET]
-    operator = Operator(tmp_path, services)
+    operator = Operator(lab, tmp_path, services)
 
     try:
         services.start()

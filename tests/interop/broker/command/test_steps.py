@@ -71,6 +71,9 @@ class Service:
             self.is_running = False
         elif step.startswith("Stop the consumers once they have read everything"):
             self.consume()
+        elif step.startswith("Save the end offsets of NEW"):
+            # test_cutover.py runs this command, which needs Kafka's scripts.
+            assert f"--group copy-NEW-to-{self.topic} " in step
         elif "--topic NEW --reset-offsets --to-latest" in step:
             self.offsets = self.lab.ends(self.new)
         elif step.startswith("In NEW, delete each key that no longer exists in the source"):

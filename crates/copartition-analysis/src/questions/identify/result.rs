@@ -50,7 +50,7 @@ pub struct Identified {
     #[serde(skip)]
     pub(crate) health: Health,
     #[serde(skip)]
-    pub(super) advice: Advice,
+    pub(crate) advice: Advice,
     /// How the report shows a key that nearly all records have; `None` hides that key.
     #[serde(skip)]
     pub(super) key_display: Option<KeyDisplay>,

@@ -2,12 +2,12 @@
 //!
 //! There are two ways to make such a change. Migrating to a new topic moves the old records too,
 //! and is safe for every topic. Changing the topic in place is simpler, but leaves the old records
-//! on their old partitions, which breaks joins, compaction and Kafka Streams state.
+//! on their old partitions, which breaks joins, replays, compaction and Kafka Streams state.
 
 use serde::Serialize;
 
 use super::partitioning::Partitioning;
-use crate::advice::{TopicMigration, in_place_steps, key_field};
+use crate::advice::{NEEDS_NEW_TOPIC, TopicMigration, in_place_steps, key_field};
 use crate::clients::OTHER_TOPICS_WARNING;
 use crate::deprecated::HasDeprecatedForm;
 use crate::report::{InputContext, Instruction, KeyOrigin, SuggestedCommand, shell_quote};
@@ -17,7 +17,7 @@ use crate::report::{InputContext, Instruction, KeyOrigin, SuggestedCommand, shel
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Checklist {
     /// The kind of topic that the steps apply to.
-    pub topic: &'static str,
+    pub topic: String,
     /// The steps, in order.
     pub steps: Vec<String>,
     /// The steps in structured form, so that a report can fill in the user's input in each command.
@@ -35,8 +35,9 @@ enum Procedure {
 }
 
 impl Checklist {
-    fn new(topic: &'static str, procedure: Procedure) -> Self {
-        let mut checklist = Self { topic, steps: Vec::new(), instructions: Vec::new(), procedure };
+    fn new(topic: &str, procedure: Procedure) -> Self {
+        let mut checklist =
+            Self { topic: topic.into(), steps: Vec::new(), instructions: Vec::new(), procedure };
         checklist.set_context(&InputContext::default());
         checklist
     }
@@ -86,7 +87,7 @@ pub(super) fn build_checklists(
         return vec![Checklist::new("Any topic", migration)];
     }
     vec![
-        Checklist::new("A topic that is joined, compacted or read by Kafka Streams", migration),
+        Checklist::new(&format!("A topic that is compacted, {NEEDS_NEW_TOPIC}"), migration),
         Checklist::new("Any other topic", Procedure::InPlace(Box::new([from, to]))),
     ]
 }

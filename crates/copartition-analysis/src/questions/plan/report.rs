@@ -11,6 +11,7 @@ use super::partitioning::Partitioning;
 use super::result::{
     Flow, MovedKey, PartitionerOrigin, Plan, PlanCounts, PlanSide, PlanTotals, Policies, PolicyMet,
 };
+use crate::advice::NEEDS_NEW_TOPIC;
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::defaults;
 use crate::inference::UNNAMED_FORMULA_HINT;
@@ -66,7 +67,7 @@ impl AnalysisResult for Plan {
 
         report.start_details();
         for Checklist { topic, instructions, .. } in checklists {
-            report.add_heading(*topic);
+            report.add_heading(topic);
             report.add_block(ReportBlock::Instructions(instructions.clone()));
         }
         self.add_next_step(&mut report);
@@ -204,9 +205,10 @@ impl Plan {
         let risk = if to.partitions < from.partitions {
             "Kafka cannot remove partitions, so you need a new topic"
         } else {
-            "old records stay where they are, so a key's records can be read out of order. Do not \
-             change a topic that is joined, compacted or read by Kafka Streams: copy it to a new \
-             one"
+            &format!(
+                "old records stay where they are, so a key's records can be read out of order. Do \
+                 not change a topic that is compacted, {NEEDS_NEW_TOPIC}: copy it to a new one"
+            )
         };
         Some(("warning", format!("{risk}{suffix}")))
     }

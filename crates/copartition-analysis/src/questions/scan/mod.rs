@@ -137,6 +137,8 @@ impl ScanAnalysis {
             compacted: identified.health.is_compacted,
             findings: findings.to_vec(),
             producers: list_producers(&identified),
+            summary: identified.advice.to_summary(&identified.health, "identify"),
+            period: identified.advice.periods.first().cloned(),
         });
         Ok(())
     }
@@ -163,6 +165,8 @@ impl ScanAnalysis {
             compacted: None,
             findings: Vec::new(),
             producers: Vec::new(),
+            summary: Vec::new(),
+            period: None,
         });
     }
 

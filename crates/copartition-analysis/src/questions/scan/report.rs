@@ -141,13 +141,15 @@ impl Scan {
         report.add_omitted_count(self.totals.unread, max_rows, "unread topics");
     }
 
-    /// Adds a timeline for each listed topic, the hints about joins, and the remaining topics.
+    /// Adds the timeline and summary of each listed topic, the hints about joins, and the other
+    /// topics.
     fn add_details(&self, report: &mut Report, listed: &[&ScannedTopic]) {
         if !listed.is_empty() {
             report.add_heading("Timeline");
         }
         for topic in listed {
             report.add_block(ReportBlock::Timeline(topic.timeline()));
+            report.add_facts(topic.summary.iter().cloned());
         }
 
         if !self.hints.is_empty() {
@@ -265,7 +267,7 @@ impl ScannedTopic {
             format!("{} ago", format_duration(now_millis().saturating_sub(time).max(0)))
         };
         let (since, last_seen) =
-            self.findings.first().map_or((None, None), |worst| (worst.since, worst.last_seen));
+            self.period.as_ref().map_or((None, None), |worst| (worst.since, worst.last_seen));
         let began = match (since, last_seen) {
             (Some(since), _) => ago(since),
             (None, None) => "-".into(),
@@ -279,7 +281,11 @@ impl ScannedTopic {
                 format!("{}{}", if self.is_sample() { "~" } else { "" }, format_percent(share))
             }
         };
-        let last_seen = last_seen.max(since).map_or("-".into(), ago);
+        let last_seen = if self.period.as_ref().is_some_and(|worst| worst.are_keys_moving) {
+            "still moving".into()
+        } else {
+            last_seen.max(since).map_or("-".into(), ago)
+        };
         TableRow::Cells(vec![
             self.topic.clone(),
             self.finding.label().into(),

@@ -4,7 +4,9 @@ use std::cmp::Ordering;
 
 use serde::Serialize;
 
+use crate::advice::FaultPeriod;
 use crate::health::{ScanFinding, ScanState, TopicFinding};
+use crate::report::Facts;
 
 /// Which topics of a cluster have a problem. Each topic is judged by its own partitioner.
 #[derive(Clone, Debug, Serialize)]
@@ -96,6 +98,12 @@ pub struct ScannedTopic {
     /// The producers of the records that were read, and when they wrote.
     #[serde(rename = "writers")]
     pub producers: Vec<TopicWriter>,
+    /// The summary that `identify` prints. It is empty unless the topic has a fault to repair.
+    #[serde(skip)]
+    pub(super) summary: Facts,
+    /// The times of the most urgent finding, as in that summary.
+    #[serde(skip)]
+    pub(super) period: Option<FaultPeriod>,
 }
 
 /// The producers that place keys in one way, or that write them in one of two forms.

@@ -6,7 +6,7 @@ use crate::health::{CheckCommand, FindingKind};
 use crate::observed::KeyEstimate;
 use crate::report::{
     InputContext, MAX_SHOWN_KEYS, Report, Severity, TableColumn, TableRow, add_partition_chart,
-    format_optional_number, format_partitions, format_time, truncate_for_display,
+    format_optional_number, format_time, truncate_for_display,
 };
 use crate::status::Status;
 
@@ -31,8 +31,7 @@ impl AnalysisResult for SplitKeys {
         report.add_facts(self.health.key_forms.to_facts());
         self.add_explanations(&mut report);
         report.add_facts(self.notices.iter().cloned());
-        report
-            .add_abridged_list(self.describe_example(), |list| self.add_key_table(list, max_rows));
+        self.add_key_table(&mut report, max_rows);
         self.advice.add_to_report(&self.health, "split-keys", &mut report);
         if self.health.has_finding(FindingKind::SplitKeys) {
             report.add_next_step("find out which partitioners wrote them, and when", "identify");
@@ -172,14 +171,6 @@ impl SplitKeys {
             ("deleted on one partition only", undead_keys.to_string()),
             ("null key", format!("{} records", self.totals.null_key_records)),
         ]);
-    }
-
-    /// Says where the first key of the table is.
-    fn describe_example(&self) -> Option<String> {
-        let key = self.split.iter().min_by_key(|key| !key.has_ineffective_tombstone)?;
-        let partitions: Vec<u32> = key.locations.iter().map(|place| place.partition).collect();
-        let name = truncate_for_display(key.key.to_text());
-        Some(format!("{name} is on partitions {}", format_partitions(&partitions)))
     }
 
     /// Adds a table of each split key's last record per partition. Keys with an ineffective
