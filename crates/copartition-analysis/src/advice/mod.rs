@@ -14,7 +14,7 @@
 //! | `procedure`, `repair` | put the steps in a safe order |
 //! | `new_topic`, `key_field`, `custom_copy` | adapt the steps to the input's settings and key |
 //! | `report` | adds the advice to a report |
-//! | `summary`, `fault_period` | state the faults and their fix in the few lines that all reports share |
+//! | `summary`, `fault_period` | state the faults and their fix in a few lines |
 
 mod advisor;
 mod custom_copy;

@@ -241,7 +241,16 @@ impl MixtureSearch<'_> {
         // After partitions were added, each client is expected with the current count and with the
         // other components' counts. If those explain the entire residual, no test is needed.
         let component_counts = self.hypotheses().map(|hypothesis| hypothesis.partition_count);
-        let expected_counts: Vec<_> = component_counts.chain([current_count]).collect();
+        let mut expected_counts: Vec<_> = component_counts.chain([current_count]).collect();
+        // A count of 24 between 12 and 48 is expected too. It is easily missed, because most of its
+        // records fit one of those.
+        expected_counts.extend(self.counts.iter().filter(|count| {
+            current_count.get().is_multiple_of(count.get())
+                && known
+                    .iter()
+                    .map(|old| old.partition_count.get())
+                    .any(|old| old > 1 && count.get().is_multiple_of(old))
+        }));
         let expected = Hypothesis::with_each_count(&known, &expected_counts);
         let is_explained_by_growth = self
             .residual

@@ -356,15 +356,17 @@ fn late_events_do_not_turn_growth_into_a_stale_producer() -> TestResult {
 
 #[test]
 fn the_component_limit_is_reported_instead_of_a_stale_producer() -> TestResult {
-    for (first_count, exceeds_limit) in [(12, false), (6, true)] {
+    for (first_count, record_count, exceeds_limit) in
+        [(12, 3000, false), (6, 3000, true), (6, 300, true)]
+    {
         let clients = [JAVA, LIBRDKAFKA.weight(40)];
         let earliest = clients.clone().map(|client| client.stale_count(first_count).days(0..7));
         let mut topic = History {
             partition_count: 48,
             earlier_growth: Some(Growth { old_count: 12, day: 15 }),
             growth: Some(Growth { old_count: 24, day: 22 }),
-            record_count: 3000,
-            entity_count: Some(1500),
+            record_count,
+            entity_count: Some(record_count / 2),
             ..History::new([earliest, clients.map(|client| client.days(7..TODAY))].concat())
         }
         .to_topic()?;
