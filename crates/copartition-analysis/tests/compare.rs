@@ -583,3 +583,16 @@ fn topics_with_one_partition_pass_if_they_share_a_key() -> TestResult {
     }
     Ok(())
 }
+
+#[test]
+fn one_id_in_another_form_fails_unless_it_can_match_by_chance() -> TestResult {
+    let as_uuid: fn(u128) -> Vec<u8> = |id| uuid(id.to_be_bytes()).into();
+    let as_number: fn(u128) -> Vec<u8> = |id| (id + 100_000_000).to_string().into();
+    for (write, expected) in [(as_uuid, CoPartitioned::No), (as_number, CoPartitioned::Yes)] {
+        let quoted = [b"\"", &write(7)[..], b"\""].concat();
+        let one = build_topic("murmur2", 12, (0..200).map(write))?;
+        let other = build_topic("murmur2", 12, (100..300).map(write).chain([quoted]))?;
+        assert_eq!(compare_pair(&one, &other).copartitioned, expected);
+    }
+    Ok(())
+}

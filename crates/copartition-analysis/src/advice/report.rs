@@ -194,8 +194,8 @@ pub(crate) fn describe_notices(inference: &Inference, health: &Health) -> Facts 
             // The notices below are about changing producers, which the steps for a fault already
             // cover.
             _ if health.has_fault() => continue,
-            // More memory would not help, and the key forms have their own notice.
-            TooManyKeys if health.key_forms.has_unchecked_schemas => continue,
+            // The key forms have their own notice.
+            TooManyKeys if health.completeness.has_uncompared_forms => continue,
             TooManyKeys => (
                 "check",
                 "there are too many keys to remember each one's partition. Run split-keys, which \

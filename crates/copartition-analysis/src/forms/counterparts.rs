@@ -8,140 +8,210 @@ use std::ops::Range;
 
 use copartition::key::KeyFormat;
 
-use crate::key::entity::{EntityCandidates, decode_little_endian};
+use super::byte_ranges::ByteRanges;
+use crate::key::entity::{EntityCandidates, MAX_PAYLOAD_LENGTHS, decode_little_endian};
+use crate::key::fields::{Field, find_fields};
+use crate::key::key_form::is_text;
 use crate::key::spelling::SPELLINGS;
-use crate::key::{KeyBody, KeyForm, PrefixDetection};
+use crate::key::{KeyForm, PrefixDetection, swap_guid_byte_order};
+use crate::observed::StratumSample;
 
-/// Rewrites keys after the pattern of some example keys.
-pub(super) struct Respeller<'a> {
-    templates: Vec<Template<'a>>,
-}
+/// Serializes an id that is given as text, or returns `None` if the id has the wrong type.
+type Encoder = fn(&str) -> Option<Vec<u8>>;
 
-/// An example key, and where it has its id.
-struct Template<'a> {
-    key: &'a [u8],
+/// The ways in which a key can contain a single id.
+const ENCODERS: [Encoder; 15] = [
+    |id| Some(id.into()),
+    |id| Some(id.to_ascii_uppercase().into()),
+    |id| Some(id.replace('-', "").into()),
+    |id| Some(id.encode_utf16().flat_map(u16::to_le_bytes).collect()),
+    |id| Some(id.encode_utf16().flat_map(u16::to_be_bytes).collect()),
+    |id| Some(id.parse::<i32>().ok()?.to_be_bytes().into()),
+    |id| Some(id.parse::<i32>().ok()?.to_le_bytes().into()),
+    |id| Some(id.parse::<i64>().ok()?.to_be_bytes().into()),
+    |id| Some(id.parse::<i64>().ok()?.to_le_bytes().into()),
+    |id| Some(parse_uuid(id)?.into()),
+    |id| Some(swap_guid_byte_order(parse_uuid(id)?).into()),
+    // These are Protobuf's integer and string.
+    |id| Some(prepend_varint(id.parse().ok()?, "")),
+    |id| Some(prepend_varint(id.len() as u64, id)),
+    // Avro writes a non-negative number n as 2n.
+    |id| Some(prepend_varint(id.parse::<u64>().ok()? << 1, "")),
+    |id| Some(prepend_varint((id.len() as u64) << 1, id)),
+];
+
+/// A key, and the ids that it may contain.
+pub(super) struct ParsedKey<'a> {
+    bytes: &'a [u8],
     form: KeyForm,
-    /// The position of each field's value in `key`, with the field's index, from the end of the key
-    /// to its start. Empty if the key does not have its values as text.
-    slots: Vec<(Range<usize>, usize)>,
+    fields: Vec<Field>,
+    /// The key without each spelling that it has.
+    plain_keys: Vec<Vec<u8>>,
+    /// Each value that may be the key's whole id, as text.
+    ids: Vec<String>,
 }
 
-impl<'a> Respeller<'a> {
-    /// Creates a respeller from one example key of each form.
-    pub(super) fn new(examples: impl Iterator<Item = &'a [u8]>) -> Self {
-        Self { templates: examples.map(Template::new).collect() }
-    }
+impl<'a> ParsedKey<'a> {
+    pub(super) fn new(bytes: &'a [u8]) -> Self {
+        let form = KeyForm::detect(bytes, PrefixDetection::Strict);
+        let spellings = SPELLINGS.iter().filter(|spelling| (spelling.matches)(bytes));
+        let plain_keys: Vec<_> = spellings.map(|spelling| (spelling.normalize)(bytes)).collect();
 
-    /// Returns other keys that may have the same id as `key`.
-    ///
-    /// With the examples `{"id":7}` and the `long` 7, the text `42` gives `{"id":42}` and the
-    /// `long` 42. With the example `{"id":7,"region":"eu"}`, it gives no JSON, because the region
-    /// is unknown.
-    pub(super) fn respell(&self, key: &[u8]) -> Vec<Vec<u8>> {
-        let spellings = SPELLINGS.iter().filter(|spelling| (spelling.matches)(key));
-        let mut keys: Vec<Vec<u8>> = spellings.map(|spelling| (spelling.normalize)(key)).collect();
-
-        let form = KeyForm::detect(key, PrefixDetection::Strict);
-        let values = decode_values(key, form);
-        // A large `long` starts like a schema id.
-        let number = key.try_into().ok().map(|bytes| i64::from_be_bytes(bytes).to_string());
-        let is_number = matches!(form.body, KeyBody::Int | KeyBody::Long);
-        let little_endian = if is_number { decode_little_endian(key) } else { None };
-        for template in &self.templates {
-            keys.push([template.schema_prefix(), form.payload(key)].concat());
-            template.write(&values, &mut keys);
-            if let Some(number) = &little_endian {
-                template.write(std::slice::from_ref(number), &mut keys);
-            }
-            if form.schema_prefix.is_some()
-                && let Some(number) = &number
-            {
-                template.write(&[number.as_bytes().into()], &mut keys);
-            }
+        // Of two fields, either may have been added to an id. More fields are no single id.
+        let mut ids = EntityCandidates::from_key(bytes, form, &[]).values;
+        let fields = find_fields(bytes, form);
+        if fields.len() > 2 {
+            ids.clear();
+        } else if ids.is_empty() {
+            ids.push(form.payload(bytes).into());
         }
-        keys.retain(|other| other != key && !other.is_empty());
-        keys
+        ids.extend(plain_keys.iter().cloned());
+        if !is_text(bytes) {
+            ids.extend(decode_little_endian(bytes));
+        }
+
+        let ids = ids.into_iter().filter_map(|id| String::from_utf8(id).ok()).collect();
+        Self { bytes, form, fields, plain_keys, ids }
     }
+
+    /// Returns the key's schema id prefix, which may be empty, and its payload.
+    fn split_prefix(&self) -> (&'a [u8], &'a [u8]) {
+        self.bytes.split_at(self.bytes.len() - self.form.payload(self.bytes).len())
+    }
+
+    /// Returns the value of the field with this path. Escapes such as `\u00fc` are resolved.
+    fn field_value(&self, path: u64) -> Option<Vec<u8>> {
+        let field = self.fields.iter().find(|field| field.path == path)?;
+        let value = self.bytes.get(field.range.clone())?;
+        let unescaped = serde_json::from_slice(&[b"\"", value, b"\""].concat());
+        Some(unescaped.map_or_else(|_| value.into(), String::into_bytes))
+    }
+}
+
+/// Writes keys of one form, after the pattern of an example.
+pub(super) struct Template<'a> {
+    pub(super) sample: &'a StratumSample,
+    example: ParsedKey<'a>,
+    /// Each place where the example has one of its ids, and how the id is encoded there.
+    slots: Vec<(Range<usize>, Encoder)>,
+    pub(super) ranges: ByteRanges,
 }
 
 impl<'a> Template<'a> {
-    fn new(key: &'a [u8]) -> Self {
-        let form = KeyForm::detect(key, PrefixDetection::Strict);
-        let find_slot = |(index, value): (usize, &Vec<u8>)| {
-            let start = memchr::memmem::rfind(key, value)?;
-            Some((start..start + value.len(), index))
-        };
-        let slots: Option<Vec<_>> =
-            decode_values(key, form).iter().enumerate().map(find_slot).collect();
-        let mut slots = slots.unwrap_or_default();
-        slots.sort_by_key(|(range, _)| std::cmp::Reverse(range.start));
-        if !slots.is_sorted_by(|(later, _), (earlier, _)| earlier.end <= later.start) {
-            slots.clear();
-        }
-        Self { key, form, slots }
-    }
-
-    fn schema_prefix(&self) -> &[u8] {
-        self.key.split_at(self.key.len() - self.form.payload(self.key).len()).0
-    }
-
-    /// Appends the keys of this form that have these field values.
-    fn write(&self, values: &[Vec<u8>], keys: &mut Vec<Vec<u8>>) {
-        if self.slots.len() == values.len() {
-            let mut key = self.key.to_vec();
-            for (range, index) in &self.slots {
-                key.splice(range.clone(), values.get(*index).into_iter().flatten().copied());
+    /// Creates the template for a sample, unless the sample is empty.
+    pub(super) fn new(sample: &'a StratumSample) -> Option<Self> {
+        let example = ParsedKey::new(sample.keys().max_by_key(|key| (key.len(), *key))?);
+        let mut slots = Vec::new();
+        for (id, encode) in example.ids.iter().flat_map(|id| ENCODERS.map(|encode| (id, encode))) {
+            if let Some(encoded) = encode(id)
+                && let Some(start) = memchr::memmem::rfind(example.bytes, &encoded)
+            {
+                slots.push((start..start + encoded.len(), encode));
             }
-            keys.push(key);
         }
-
-        let [value] = values else { return };
-        match self.form.body {
-            KeyBody::Text => keys.push(value.to_ascii_uppercase()),
-            KeyBody::UuidHex => keys.push(value.iter().copied().filter(|c| *c != b'-').collect()),
-            KeyBody::Binary => keys.extend(self.write_avro(value)),
-            _ => {}
-        }
-
-        let format = match self.key.len() {
-            4 => KeyFormat::Int,
-            8 => KeyFormat::Long,
-            16 => KeyFormat::UuidBytes,
-            _ => return,
-        };
-        let mut key = Vec::new();
-        if self.form.body != KeyBody::Text && format.encode(value, &mut key).is_ok() {
-            let little_endian = key.iter().rev().copied().collect();
-            keys.extend([key, little_endian]);
-        }
+        Some(Self { sample, example, slots, ranges: ByteRanges::from_keys(sample.keys()) })
     }
 
-    /// Returns the keys in which `value` is an Avro string and, if it is a number, an Avro `long`.
-    fn write_avro(&self, value: &[u8]) -> impl Iterator<Item = Vec<u8>> {
-        // Avro writes a non-negative number n as 2n, with seven bits per byte, the lowest first.
-        let with_varint = |number: u64| {
-            let mut key = self.schema_prefix().to_vec();
-            let mut rest = number << 1;
-            while rest >= 0x80 {
-                key.push(rest as u8 | 0x80);
-                rest >>= 7;
+    /// Returns whether `key` may be one of this form's binary ids, whatever else it looks like. One
+    /// random UUID in 65,536 starts like a schema id.
+    pub(super) fn has_lookalike(&self, key: &[u8]) -> bool {
+        !is_text(self.example.bytes) && self.ranges.contains(key)
+    }
+
+    /// Returns the keys that the id of `key` may have in this form.
+    ///
+    /// With the example `{"id":7}`, both `42` and `{"id":42,"region":"eu"}` give `{"id":42}`. With
+    /// the example `{"id":7,"region":"eu"}`, `42` gives no JSON, because the region is unknown.
+    pub(super) fn derive(&self, key: &ParsedKey<'_>) -> Vec<Vec<u8>> {
+        let ((prefix, _), (_, payload)) = (self.example.split_prefix(), key.split_prefix());
+        let mut keys = key.plain_keys.clone();
+        keys.push([prefix, payload].concat());
+        if let Some((filled, 0)) = self.fill_fields(key) {
+            keys.push(filled);
+        }
+        if self.example.fields.len() <= 1 {
+            keys.extend(self.fill_slots(key));
+        }
+
+        // Avro and Protobuf write their fields one after the other, so the payload before a field
+        // was added is the start or the end of the new one.
+        for shorter in self.other_payloads(key).filter(|other| other.len() < payload.len()) {
+            let length = shorter.len();
+            let parts = [payload.split_at(length).0, payload.split_at(payload.len() - length).1];
+            keys.extend(parts.map(|part| [prefix, part].concat()));
+        }
+        keys.retain(|other| other != key.bytes && !other.is_empty());
+        keys
+    }
+
+    /// Returns keys of this form that have the id of `key` and a further field. That field's value
+    /// is taken from an example, so these keys only show what a counterpart would look like.
+    pub(super) fn add_field(&self, key: &ParsedKey<'_>) -> Vec<Vec<u8>> {
+        let mut keys = Vec::new();
+        if let Some((filled, 1)) = self.fill_fields(key) {
+            keys.push(filled);
+        } else if self.example.fields.len() == 2 {
+            keys.extend(self.fill_slots(key));
+        }
+
+        let ((prefix, _), (_, payload)) = (self.example.split_prefix(), key.split_prefix());
+        for longer in self.other_payloads(key).filter(|other| other.len() > payload.len()) {
+            let (first_field, _) = longer.split_at(longer.len() - payload.len());
+            let (_, last_field) = longer.split_at(payload.len());
+            keys.push([prefix, payload, last_field].concat());
+            keys.push([prefix, first_field, payload].concat());
+        }
+        keys
+    }
+
+    /// Returns a payload of each of this form's shortest lengths, if the form may be another version
+    /// of the binary schema of `key`.
+    fn other_payloads(&self, key: &ParsedKey<'_>) -> impl Iterator<Item = &[u8]> {
+        let prefixes = self.example.form.schema_prefix.zip(key.form.schema_prefix);
+        let has_other_schema =
+            key.fields.is_empty() && prefixes.is_some_and(|(own, other)| own != other);
+        let count = if has_other_schema { MAX_PAYLOAD_LENGTHS } else { 0 };
+        self.ranges.examples().take(count).map(|example| self.example.form.payload(example))
+    }
+
+    /// Returns the example with the values of the fields of `key`, and the number of its fields
+    /// that `key` lacks. Returns `None` if they have no field in common.
+    fn fill_fields(&self, key: &ParsedKey<'_>) -> Option<(Vec<u8>, usize)> {
+        let mut filled = self.example.bytes.to_vec();
+        let mut missing = self.example.fields.len();
+        for field in self.example.fields.iter().rev() {
+            if let Some(value) = key.field_value(field.path) {
+                filled.splice(field.range.clone(), value);
+                missing -= 1;
             }
-            key.push(rest as u8);
-            key
-        };
-        let string = [&with_varint(value.len() as u64), value].concat();
-        let number = std::str::from_utf8(value).ok().and_then(|text| text.parse().ok());
-        [string].into_iter().chain(number.map(with_varint))
+        }
+        (missing < self.example.fields.len()).then_some((filled, missing))
+    }
+
+    /// Returns the example with each id of `key` in each of its slots.
+    fn fill_slots(&self, key: &ParsedKey<'_>) -> impl Iterator<Item = Vec<u8>> {
+        let example = self.example.bytes;
+        self.slots.iter().flat_map(move |(range, encode)| {
+            let (before, after) = (example.split_at(range.start).0, example.split_at(range.end).1);
+            key.ids.iter().filter_map(move |id| Some([before, &encode(id)?, after].concat()))
+        })
     }
 }
 
-/// Returns the values of a key's fields as text, in the order of the fields' names. A key without
-/// fields is its own value, apart from any padding at its end.
-fn decode_values(key: &[u8], form: KeyForm) -> Vec<Vec<u8>> {
-    let values = EntityCandidates::from_key(key, form, &[]).values;
-    if !values.is_empty() {
-        return values;
+fn parse_uuid(text: &str) -> Option<[u8; 16]> {
+    let mut bytes = Vec::new();
+    KeyFormat::UuidBytes.encode(text.as_bytes(), &mut bytes).ok()?;
+    bytes.try_into().ok()
+}
+
+/// Returns `number` with seven bits per byte, the lowest first, followed by `text`.
+fn prepend_varint(mut number: u64, text: &str) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    while number >= 0x80 {
+        bytes.push(number as u8 | 0x80);
+        number >>= 7;
     }
-    let text = form.payload(key).trim_ascii_end();
-    vec![text.strip_suffix(&[0]).unwrap_or(text).into()]
+    bytes.push(number as u8);
+    bytes.extend(text.as_bytes());
+    bytes
 }

@@ -10,9 +10,7 @@
 use serde::Serialize;
 
 use super::damaged_keys::{DAMAGED_KEYS_HINT, count_damaged_keys};
-use super::duplicate_ids::{
-    DuplicateIds, FormGroup, find_duplicates_in_sets, has_unchecked_schemas,
-};
+use super::duplicate_ids::{DuplicateIds, FormGroup, UncomparedForms, find_duplicate_ids};
 use super::internal_layout::InternalKeyLayout;
 use super::key_set::KeySet;
 use crate::key::key_form::has_replacement_character;
@@ -179,17 +177,14 @@ pub(crate) struct KeyFormFindings {
     inner_keys: usize,
     /// The number of binary keys in which a UTF-8 decoder has replaced bytes.
     pub(crate) damaged_keys: KeyEstimate,
-    /// Whether a few keys of a rare form may duplicate ids that did not fit in memory, or
-    /// `has_unchecked_schemas` is set.
-    pub(crate) has_unchecked_ids: bool,
-    /// Whether there are too many schema ids to compare the keys of each with all others.
-    pub(crate) has_unchecked_schemas: bool,
+    /// The forms that may hide duplicate ids, if none were found.
+    pub(crate) uncompared_forms: Option<UncomparedForms>,
 }
 
 impl KeyFormFindings {
     /// Checks the keys of a topic. Without a `key_display`, the findings have no example keys.
     pub(crate) fn find(observed: &ObservedTopic, key_display: Option<&KeyDisplay>) -> Self {
-        let key_set = KeySet::new(observed);
+        let [key_set] = KeySet::for_topics([observed]);
         let mut findings = Self {
             internal_layout: InternalKeyLayout::detect(observed),
             damaged_keys: count_damaged_keys(&key_set).unwrap_or_default(),
@@ -207,8 +202,9 @@ impl KeyFormFindings {
             };
         }
 
-        let entities = unwrapped.as_ref().map_or(key_set, KeySet::new);
-        for duplicates in find_duplicates_in_sets(std::slice::from_ref(&entities)) {
+        let mut entities =
+            unwrapped.as_ref().map_or([key_set], |inner| KeySet::for_topics([inner]));
+        for duplicates in find_duplicate_ids(&entities) {
             // The bytes of replacement characters can look like a schema id.
             if findings.damaged_keys.count > 0
                 && duplicates.examples.iter().any(|key| has_replacement_character(key))
@@ -225,15 +221,11 @@ impl KeyFormFindings {
             }
         }
 
-        if findings.ids_in_two_forms.is_empty() && has_unchecked_schemas(&entities) {
-            findings.has_unchecked_schemas = true;
-            findings.has_unchecked_ids = true;
-        } else if findings.ids_in_two_forms.is_empty()
-            && let Some(assumed) = entities.with_assumed_counterparts()
-        {
-            findings.has_unchecked_ids = find_duplicates_in_sets(&[assumed])
-                .iter()
-                .any(|ids| !ids.may_be_different_types && !ids.may_be_intentional());
+        if findings.ids_in_two_forms.is_empty() {
+            let is_fault =
+                |ids: &DuplicateIds| !ids.may_be_different_types && !ids.may_be_intentional();
+            findings.uncompared_forms =
+                UncomparedForms::find(&mut entities, |found| found.into_iter().find(is_fault));
         }
         findings
     }
@@ -309,10 +301,14 @@ impl KeyFormFindings {
             let summary = pair.summarize();
             format!("{summary}. That is fine if they are different ids. If not, {}", pair.hint)
         });
-        let limit_notice = self.has_unchecked_schemas.then(|| {
-            "there are too many schema ids to check whether an id is written with two of them. \
-             Check a period with fewer schemas, with --since and --until"
-                .to_string()
+        let limit_notice = self.uncompared_forms.as_ref().map(|forms| {
+            let hint = match forms {
+                UncomparedForms::Pair(_) => "Run split-keys with a larger --key-memory",
+                UncomparedForms::TooManySchemas => {
+                    "Check a period with fewer schemas, with --since and --until"
+                }
+            };
+            format!("{}. {hint}", forms.describe())
         });
         schema_notice.chain(spelling_notices).chain(limit_notice).map(|text| ("check", text))
     }

@@ -4,89 +4,149 @@
 //! one duplicate id in 10,000. So the sample of a large topic gets two additions from its census:
 //! the keys of each rare form, and the *counterparts*. A counterpart is a stored key's id in
 //! another form, for which the census has a digest.
+//!
+//! Sampling by the decoded id cannot replace these additions. It would miss a few duplicates among
+//! millions of ids, and without the schema, a key with an added field has no known id.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use super::counterparts::Respeller;
-use super::number_ranges::NumberRanges;
-use crate::observed::{KeyOccurrence, ObservedTopic};
+use super::counterparts::{ParsedKey, Template};
+use crate::observed::{FormSamples, KeyOccurrence, ObservedTopic, StratumSample};
+use crate::records::RecordMetadata;
 
-/// If digests are sampled, a form needs this many keys on average whose counterparts can be looked
-/// up. The chance that none of them can is then 1 in 3,000.
-const MIN_LOOKUPS_PER_FORM: usize = 8;
+/// Two sampled forms count as compared if this many duplicates would be found on average, were all
+/// ids of the rarer form duplicates. The chance of finding fewer than three is then 1 in 60,000.
+const MIN_EXPECTED_MATCHES: f64 = 16.0;
 
 /// A topic's stored keys, and those that its census adds.
-pub(super) struct KeySet<'a> {
+pub(crate) struct KeySet<'a> {
     observed: &'a ObservedTopic,
+    /// The keys whose counterparts are looked up; `None` if all searched topics have all their keys.
+    forms: Option<Cow<'a, FormSamples>>,
     /// The keys of the census's samples per form that are not in the topic's own sample.
     rare_keys: BTreeMap<&'a [u8], &'a [KeyOccurrence]>,
-    counterparts: BTreeMap<Vec<u8>, KeyOccurrence>,
-    /// Present if the census has keys of several forms.
-    respeller: Option<Respeller<'a>>,
+    /// One template for each form of which the topic has keys that are not stored.
+    templates: Vec<Template<'a>>,
+    counterparts: Counterparts,
+    /// Whether `counterparts` includes keys that are only assumed to exist.
+    has_assumed_keys: bool,
 }
 
-impl<'a> KeySet<'a> {
-    pub(super) fn new(observed: &'a ObservedTopic) -> Self {
-        let mut set = Self {
-            observed,
-            rare_keys: BTreeMap::new(),
-            counterparts: BTreeMap::new(),
-            respeller: None,
-        };
-        let Some(census) = observed.census() else { return set };
-        set.rare_keys.extend(census.forms.keys().filter(|(key, _)| !observed.is_in_sample(key)));
-        if census.forms.examples().count() < 2 {
-            return set;
-        }
+type Counterparts = BTreeMap<Vec<u8>, KeyOccurrence>;
 
-        let respeller = Respeller::new(census.forms.examples());
-        for (key, _) in census.forms.keys() {
-            for counterpart in respeller.respell(key) {
-                if let Some(location) = observed.locate(&counterpart)
-                    && set.occurrences(&counterpart).is_empty()
-                {
-                    set.counterparts.insert(counterpart, location.to_occurrence());
+impl<'a> KeySet<'a> {
+    /// Returns the set of each topic, with the counterparts that it has for the keys of all of them.
+    pub(crate) fn for_topics<const N: usize>(topics: [&'a ObservedTopic; N]) -> [Self; N] {
+        let has_census = topics.iter().any(|topic| topic.census().is_some());
+        let mut sets = topics.map(|observed| {
+            let own_forms = || observed.census().into_iter().map(|census| &census.forms);
+            let keys = own_forms().flat_map(FormSamples::keys);
+            let samples = own_forms().flat_map(FormSamples::samples);
+            Self {
+                observed,
+                forms: has_census.then(|| observed.sample_forms()),
+                rare_keys: keys.filter(|(key, _)| !observed.is_in_sample(key)).collect(),
+                templates: samples
+                    .filter(|sample| sample.rate() < 1.0)
+                    .filter_map(Template::new)
+                    .collect(),
+                counterparts: Counterparts::new(),
+                has_assumed_keys: false,
+            }
+        });
+        Self::add_counterparts(&mut sets, Self::look_up_counterparts);
+        sets
+    }
+
+    /// Adds the counterparts that may exist unnoticed, because their forms could not be compared.
+    /// Returns whether there are any.
+    pub(super) fn assume_counterparts(sets: &mut [Self]) -> bool {
+        for set in &mut *sets {
+            set.has_assumed_keys = true;
+        }
+        Self::add_counterparts(sets, Self::guess_counterparts)
+    }
+
+    /// Adds to each set what `find` returns for each form of each topic, and returns whether that
+    /// was anything. `find` gets the set, the form's sample, and the sample's topic.
+    fn add_counterparts(
+        sets: &mut [Self],
+        find: fn(&Self, &StratumSample, &ObservedTopic) -> Counterparts,
+    ) -> bool {
+        let find_all = |target: &Self| {
+            let mut found = Counterparts::new();
+            for source in &*sets {
+                for sample in source.forms.iter().flat_map(|forms| forms.samples()) {
+                    if target.other_templates(sample).next().is_some() {
+                        found.extend(find(target, sample, source.observed));
+                    }
+                }
+            }
+            found.retain(|key, _| target.occurrences(key).is_empty());
+            found
+        };
+        let all_found: Vec<Counterparts> = sets.iter().map(find_all).collect();
+
+        let has_added = all_found.iter().any(|found| !found.is_empty());
+        for (set, found) in sets.iter_mut().zip(all_found) {
+            set.counterparts.extend(found);
+        }
+        has_added
+    }
+
+    /// Returns the templates of the forms other than that of `sample`.
+    fn other_templates(&self, sample: &StratumSample) -> impl Iterator<Item = &Template<'a>> {
+        self.templates.iter().filter(|template| !template.sample.has_same_stratum(sample))
+    }
+
+    /// Returns the counterparts of the keys of `sample` for which this topic has a digest.
+    fn look_up_counterparts(&self, sample: &StratumSample, _: &ObservedTopic) -> Counterparts {
+        let mut found = Counterparts::new();
+        for key in sample.keys().map(ParsedKey::new) {
+            for counterpart in self.other_templates(sample).flat_map(|other| other.derive(&key)) {
+                if let Some(location) = self.observed.locate(&counterpart) {
+                    found.insert(counterpart, location.to_occurrence());
                 }
             }
         }
-        Self { respeller: Some(respeller), ..set }
+        found
     }
 
-    /// Adds the plausible counterparts that cannot be looked up, for the forms with so few keys
-    /// that a sample of the digests may have none of their counterparts. Returns `None` if there
-    /// are none.
+    /// Returns the counterparts of the keys of `sample` that resemble this topic's keys, but of
+    /// which too few could be looked up. `source` is the sample's topic.
     ///
     /// Among the texts `100` to `999`, the counterpart of the `long` 500 is plausible, and that of
     /// the `long` 7 is not.
-    pub(super) fn with_assumed_counterparts(mut self) -> Option<Self> {
-        let (census, respeller) = self.observed.census().zip(self.respeller.as_ref())?;
-        let sample = || self.observed.nonempty_keys().map(|(key, _)| key);
-        let numbers = NumberRanges::from_keys(sample());
-        let mut ranges_by_length: BTreeMap<usize, (&[u8], &[u8])> = BTreeMap::new();
-        for key in sample() {
-            let (min, max) = ranges_by_length.entry(key.len()).or_insert((key, key));
-            (*min, *max) = (key.min(min), key.max(max));
-        }
-        let is_plausible = |key: &[u8]| {
-            ranges_by_length.get(&key.len()).is_some_and(|&(min, max)| min <= key && key <= max)
-        };
+    fn guess_counterparts(&self, sample: &StratumSample, source: &ObservedTopic) -> Counterparts {
+        let tracked = self.observed.tracked_sample();
+        let sampled_keys = sample.keys().count() as f64;
+        let has_few_lookups = sampled_keys * tracked.rate() < MIN_EXPECTED_MATCHES;
+        let known_keys =
+            sampled_keys.max(sampled_keys / sample.rate() * source.tracked_sample().rate());
+        let is_lookalike = |key| self.other_templates(sample).any(|other| other.has_lookalike(key));
 
-        let known_count = self.counterparts.len();
-        let max_keys = census.locations.sample().extrapolate(MIN_LOOKUPS_PER_FORM);
-        for (key, occurrences) in census.forms.keys_of_small_strata(max_keys) {
-            // A few of many binary ids look like another form by chance.
-            if numbers.contains(key) && is_plausible(key) {
+        let mut guesses = Vec::new();
+        for template in self.other_templates(sample) {
+            // A key with a further field cannot be derived, so it is found only if it is sampled.
+            let may_miss_added_field = known_keys * template.sample.rate() < MIN_EXPECTED_MATCHES;
+            if !has_few_lookups && !may_miss_added_field {
                 continue;
             }
-            for counterpart in respeller.respell(key) {
-                if is_plausible(&counterpart)
-                    && !census.locations.sample().contains_key(&counterpart)
-                {
-                    self.counterparts.insert(counterpart, *occurrences.first()?);
+
+            for key in sample.keys().filter(|key| !is_lookalike(*key)).map(ParsedKey::new) {
+                let mut keys = if has_few_lookups { template.derive(&key) } else { Vec::new() };
+                keys.retain(|key| !tracked.contains_key(key) && template.ranges.contains(key));
+                if may_miss_added_field {
+                    // Several such keys would look like the children of one id.
+                    let mut longer_keys = template.add_field(&key).into_iter();
+                    keys.extend(longer_keys.find(|key| template.ranges.contains(key)));
                 }
+                guesses.extend(keys);
             }
         }
-        (self.counterparts.len() > known_count).then_some(self)
+        let unknown = KeyOccurrence::new(0, 1, RecordMetadata::default());
+        guesses.into_iter().map(|key| (key, unknown)).collect()
     }
 
     /// Returns all keys of the set.
@@ -111,8 +171,8 @@ impl<'a> KeySet<'a> {
 
     /// Returns where a key's records are, or an empty slice if the key is not in the set.
     pub(super) fn occurrences(&self, key: &[u8]) -> &[KeyOccurrence] {
-        if self.observed.is_in_sample(key) {
-            return self.observed.occurrences(key);
+        if let stored @ [_, ..] = self.observed.occurrences(key) {
+            return stored;
         }
         let counterpart = || self.counterparts.get(key).map(std::slice::from_ref);
         self.rare_keys.get(key).copied().or_else(counterpart).unwrap_or_default()
@@ -138,29 +198,55 @@ impl<'a> KeySet<'a> {
     }
 
     fn form_sampling_rate(&self, key: &[u8]) -> f64 {
-        self.observed.census().map_or(0.0, |census| census.forms.sampling_rate(key))
+        self.forms.as_ref().map_or(0.0, |forms| forms.sampling_rate(key))
     }
 
     /// Returns the probability that both keys of an id like this one are in their sets.
     pub(super) fn pair_sampling_rate(keys: [(&Self, &[u8]); 2]) -> f64 {
         let [(first_set, first), (second_set, second)] = keys;
-        let both_sampled = first_set.sampling_rate(first) * second_set.sampling_rate(second);
-        if !std::ptr::eq(first_set, second_set) {
-            return both_sampled;
+        if first_set.has_assumed_keys {
+            return 1.0;
         }
 
-        let forward = first_set.lookup_rate(first, second);
-        let backward = first_set.lookup_rate(second, first);
-        both_sampled.max(1.0 - (1.0 - forward) * (1.0 - backward))
+        // Each way to get both keys needs their digests to be below two limits. The probability is
+        // the area that these rectangles cover together.
+        let mut limits = vec![(first_set.sampling_rate(first), second_set.sampling_rate(second))];
+        if second_set.can_derive(first, second) {
+            limits.push((
+                first_set.form_sampling_rate(first),
+                second_set.observed.tracked_sample().rate(),
+            ));
+        }
+        if first_set.can_derive(second, first) {
+            limits.push((
+                first_set.observed.tracked_sample().rate(),
+                second_set.form_sampling_rate(second),
+            ));
+        }
+        limits.sort_by(|(left, _), (right, _)| right.total_cmp(left));
+
+        let (mut area, mut covered_height) = (0.0, 0.0);
+        for (width, height) in limits {
+            if height > covered_height {
+                area += width * (height - covered_height);
+                covered_height = height;
+            }
+        }
+        area
     }
 
-    /// Returns the probability that a key like `counterpart` is found from a key like `key`.
-    fn lookup_rate(&self, key: &[u8], counterpart: &[u8]) -> f64 {
-        match &self.respeller {
-            Some(respeller) if respeller.respell(key).iter().any(|other| other == counterpart) => {
-                self.form_sampling_rate(key) * self.observed.tracked_sample().rate()
-            }
-            _ => 0.0,
-        }
+    /// Returns whether this topic's `counterpart` is looked up if `key` is sampled.
+    fn can_derive(&self, key: &[u8], counterpart: &[u8]) -> bool {
+        let key = ParsedKey::new(key);
+        self.templates
+            .iter()
+            .flat_map(|template| template.derive(&key))
+            .any(|other| other == counterpart)
+    }
+
+    /// Counts the topic's keys that satisfy `predicate`, or extrapolates that count.
+    pub(super) fn count_keys(&self, predicate: impl Fn(&[u8]) -> bool) -> f64 {
+        let keys = self.sampled_keys().filter(|(key, _)| predicate(key));
+        keys.map(|(key, _)| 1.0 / self.sampling_rate(key)).sum()
     }
 }

@@ -18,6 +18,7 @@
 
 mod added_prefix;
 mod byte_order;
+mod byte_ranges;
 mod counterparts;
 mod damaged_keys;
 mod duplicate_ids;
@@ -28,8 +29,9 @@ mod number_ranges;
 
 pub(crate) use added_prefix::AddedPrefix;
 pub(crate) use damaged_keys::DAMAGED_KEYS_HINT;
-pub(crate) use duplicate_ids::{DuplicateIds, find_duplicate_ids};
+pub(crate) use duplicate_ids::{DuplicateIds, UncomparedForms, find_duplicate_ids};
 pub(crate) use findings::KeyFormFindings;
 pub use findings::{KeysOfForm, TwoEncodings};
 pub(crate) use internal_layout::{HashedFormVotes, InternalKeyLayout};
+pub(crate) use key_set::KeySet;
 pub(crate) use number_ranges::NumberRanges;

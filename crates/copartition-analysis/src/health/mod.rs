@@ -110,13 +110,13 @@ impl Health {
             health.key_forms.ids_in_two_forms.clear();
             health.key_forms.ids_in_two_spellings.clear();
             health.key_forms.ambiguous_schemas.clear();
-            health.key_forms.has_unchecked_ids = false;
+            health.key_forms.uncompared_forms = None;
         }
         health.find_key_form_problems();
         health.completeness = Completeness {
             coverage: metadata.coverage,
             is_only_sample_counted: observed.is_only_sample_counted(),
-            has_uncompared_forms: health.key_forms.has_unchecked_ids,
+            has_uncompared_forms: health.key_forms.uncompared_forms.is_some(),
             ..Completeness::default()
         };
 

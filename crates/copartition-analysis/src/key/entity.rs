@@ -23,6 +23,9 @@ const MIN_DISTINCTIVE_BYTES: usize = 8;
 /// Each field adds one candidate, so this bounds the work per key.
 pub(crate) const MAX_KEY_FIELDS: usize = 8;
 
+/// The most payload lengths that are tried as the length before a field was added, shortest first.
+pub(crate) const MAX_PAYLOAD_LENGTHS: usize = 16;
+
 /// The tag of Protobuf's field 1 if it is a string.
 const PROTOBUF_STRING_FIELD_1: u8 = 0x0a;
 /// The tag of Protobuf's field 1 if it is a varint.
@@ -132,8 +135,7 @@ pub(crate) struct EntityCandidates {
     /// numbered in the order of their names. For Avro and Protobuf, 1 means that the last field was
     /// omitted, and 2 the first.
     pub(crate) before_added_field: Vec<(usize, Entity)>,
-    /// The field values of the most likely interpretation as text, in the order of the fields'
-    /// names. Empty if the key could not be decoded.
+    /// The decoded values of all interpretations as text. Empty if the key could not be decoded.
     pub(crate) values: Vec<Vec<u8>>,
 }
 
@@ -186,9 +188,7 @@ impl EntityCandidates {
     }
 
     fn add_value(&mut self, value: &[u8]) {
-        if self.current.is_empty() {
-            self.values.push(value.into());
-        }
+        self.values.push(value.into());
         self.current.push(Entity::from_value(value));
     }
 

@@ -76,7 +76,7 @@ pub(super) fn envelope_schema_digest(envelope: &[u8]) -> u64 {
     text_before_payload(envelope).map_or(0, digest)
 }
 
-fn text_before_payload(envelope: &[u8]) -> Option<&[u8]> {
+pub(super) fn text_before_payload(envelope: &[u8]) -> Option<&[u8]> {
     envelope.get(..memchr::memmem::rfind(envelope, b"\"payload\"")?)
 }
 

@@ -2,7 +2,7 @@
 //!
 //! | question | modules |
 //! |---|---|
-//! | How is the key serialized? | `key_form`, `schema_id_prefix`, `json_shape`, `uuids` |
+//! | How is the key serialized? | `key_form`, `schema_id_prefix`, `json_shape`, `fields`, `uuids` |
 //! | Does it have a variant spelling, such as trailing spaces? | `spelling` |
 //! | Which entity does it identify, whatever its serializer? | `entity` |
 //! | Which bytes may a producer have hashed? | `hashed_form`, `window` |
@@ -19,6 +19,7 @@ mod decoder;
 mod display;
 mod encoding;
 pub(crate) mod entity;
+pub(crate) mod fields;
 mod hashed_form;
 mod input_evidence;
 mod interpretations;
@@ -55,5 +56,5 @@ pub use rule_input::{hashed_input_note, place_record};
 pub(crate) use schema_id_prefix::PrefixDetection;
 pub use schema_key::{KeyVersion, SchemaKey};
 pub use shown_key::ShownKey;
-pub(crate) use uuids::uuid_version;
+pub(crate) use uuids::{swap_guid_byte_order, uuid_version};
 pub(crate) use window::strip_window_times;

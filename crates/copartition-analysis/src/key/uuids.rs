@@ -60,7 +60,7 @@ pub(super) fn with_lowercase_uuids(key: &[u8]) -> Vec<u8> {
 
 /// Converts a UUID between the standard byte order and that of .NET's `Guid.ToByteArray()`, whose
 /// first three groups are little-endian. The conversion is its own inverse.
-pub(super) const fn swap_guid_byte_order(uuid: [u8; 16]) -> [u8; 16] {
+pub(crate) const fn swap_guid_byte_order(uuid: [u8; 16]) -> [u8; 16] {
     let [a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p] = uuid;
     [d, c, b, a, f, e, h, g, i, j, k, l, m, n, o, p]
 }

@@ -8,7 +8,7 @@ use std::borrow::Cow;
 use hashbrown::HashSet;
 
 use super::activity::ObservationWindow;
-use super::census::{KeyCounts, KeyLocation, PlacementCheck, ProposeRules};
+use super::census::{FormSamples, KeyCounts, KeyLocation, PlacementCheck, ProposeRules};
 use super::occurrence::{KeyOccurrence, flatten_occurrences};
 use super::period::Period;
 use super::topic::ObservedTopic;
@@ -175,6 +175,18 @@ impl ObservedTopic {
         }
         let (keys, count) = (self.nonempty_keys(), self.partition_count());
         Cow::Owned(PlacementCheck::from_keys(keys, count, IDENTIFY_KEY_MEMORY, propose_rules))
+    }
+
+    /// Returns a sample of the keys of each form.
+    pub(crate) fn sample_forms(&self) -> Cow<'_, FormSamples> {
+        if let Some(census) = self.census() {
+            return Cow::Borrowed(&census.forms);
+        }
+        let mut forms = FormSamples::new(IDENTIFY_KEY_MEMORY);
+        for (key, occurrences) in self.nonempty_keys() {
+            forms.add(key, digest(key), None, occurrences);
+        }
+        Cow::Owned(forms)
     }
 
     /// Returns records that stand for all records with a non-empty key. They have the same total

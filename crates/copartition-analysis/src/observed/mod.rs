@@ -26,7 +26,9 @@ mod topic;
 
 pub(crate) use activity::{Activity, ActivityBuilder, ObservationWindow};
 pub(crate) use all_keys::KeyEstimate;
-pub(crate) use census::{CensusOptions, KeyLocation, KeyStatus, PlacementCheck, Proposal};
+pub(crate) use census::{
+    CensusOptions, FormSamples, KeyLocation, KeyStatus, PlacementCheck, Proposal, StratumSample,
+};
 pub(crate) use metadata::DeadLetterEvidence;
 pub use metadata::SOURCE_PARTITION_HEADERS;
 pub use occurrence::KeyOccurrence;

@@ -3,7 +3,7 @@
 use copartition::key::{schema_id_prefix, uuid};
 use copartition_analysis::{AnalysisResult, FindingKind, Status};
 
-use super::topic::{JAVA, Record, Topic};
+use super::topic::{JAVA, Record, Topic, report_text};
 use super::{SMALL, Scale, TestResult, new_rng};
 
 type Serializer = fn(u64) -> Vec<u8>;
@@ -18,6 +18,9 @@ const LITTLE_ENDIAN_INT: Serializer = |id| (id as u32).to_le_bytes().into();
 const JSON: Serializer = |id| format!(r#"{{"id":{id}}}"#).into();
 const UUID_BYTES: Serializer = |id| uuid_bytes(id).into();
 const UUID: Serializer = |id| uuid(uuid_bytes(id)).into();
+const QUOTED_UUID: Serializer = |id| [b"\"", &UUID(id)[..], b"\""].concat();
+const AVRO: Serializer = |id| avro(7, id);
+const AVRO_WITH_REGION: Serializer = |id| [&avro(8, id)[..], b"\x04eu"].concat();
 
 fn uuid_bytes(id: u64) -> [u8; 16] {
     u128::from(id).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835).to_be_bytes()
@@ -35,6 +38,17 @@ fn build_topic(scale: Scale, usual: Serializer, rare: Serializer) -> Topic {
     let duplicates = ids.clone().skip(rng.usize(..100)).step_by(101).take(DUPLICATE_IDS);
     let keys = ids.map(usual).chain(duplicates.map(rare));
     Topic::shuffled(keys.map(|key| Record::new(JAVA, key)), &mut rng)
+}
+
+fn write_keys(keys: impl Iterator<Item = Vec<u8>>) -> Topic {
+    Topic::new(keys.map(|key| Record::new(JAVA, key)))
+}
+
+/// Returns a topic with all ids in the `old` form, and then `count` of them in the `new` form.
+fn change_form(scale: Scale, [old, new]: [Serializer; 2], count: usize) -> Topic {
+    let ids = (FIRST_ID..).take(scale.keys);
+    let rewritten = ids.clone().step_by(scale.keys / count).take(count);
+    write_keys(ids.map(old).chain(rewritten.map(new)))
 }
 
 fn assert_duplicates_are_counted(scale: Scale, usual: Serializer, rare: Serializer) -> TestResult {
@@ -61,9 +75,125 @@ pub(super) fn one_form_with_lookalikes_passes(scale: Scale) -> TestResult {
     Ok(())
 }
 
+pub(super) fn changed_schema_is_counted(scale: Scale) -> TestResult {
+    let field_orders: [Serializer; 2] = [
+        |id| format!(r#"{{"shop":{},"id":{id}}}"#, id % 10).into(),
+        |id| format!(r#"{{"id":{id},"shop":{}}}"#, id % 10).into(),
+    ];
+    for forms in [[AVRO, AVRO_WITH_REGION], field_orders] {
+        let count = scale.keys / 50;
+        let identified = scale.identify(&change_form(scale, forms, count))?;
+        let found = identified.ids_in_two_forms.first().ok_or("no duplicate ids")?;
+        assert!(found.ids.abs_diff(count) < count / 3, "{} of {count}", found.ids);
+        assert_eq!(identified.status(), Status::Failed);
+    }
+    Ok(())
+}
+
+pub(super) fn random_bytes_pass(scale: Scale) -> TestResult {
+    let mut rng = new_rng();
+    let too_little_memory = Scale { key_memory: Some(4 * scale.keys), ..scale };
+    for width in [16, 20] {
+        // Some keys start like a schema id. In this quantity, that takes a million random keys.
+        let topic = write_keys((0..scale.keys).map(|index| {
+            let zeros = if index < 10 { 2 } else { 0 };
+            (0..width).map(|position| if position < zeros { 0 } else { rng.u8(..) }).collect()
+        }));
+        assert_eq!(scale.identify(&topic)?.status(), Status::Passed, "{width}");
+        assert_eq!(too_little_memory.identify(&topic)?.status(), Status::Passed, "{width}");
+    }
+    Ok(())
+}
+
+pub(super) fn minor_form_fails_a_comparison(scale: Scale) -> TestResult {
+    let ids = (FIRST_ID..).take(scale.keys);
+    for [usual, minor] in [[UUID, QUOTED_UUID], [AVRO, |id| avro(8, id)]] {
+        let one = write_keys(ids.clone().map(usual));
+        let other =
+            write_keys(ids.clone().map(|id| if id % 1000 == 0 { minor(id) } else { usual(id) }));
+        assert_eq!(scale.compare([&one, &other])?.status(), Status::Failed);
+    }
+    Ok(())
+}
+
+#[test]
+fn minor_form_of_a_small_topic_is_looked_up_in_a_large_one() -> TestResult {
+    let large = write_keys((FIRST_ID..).take(SMALL.keys).map(UUID));
+    let little_memory = Scale { key_memory: Some(16 << 10), ..SMALL };
+    let mut reports = String::new();
+    for id in FIRST_ID + 100..FIRST_ID + 104 {
+        let small = write_keys((FIRST_ID..).take(50).map(UUID).chain([QUOTED_UUID(id)]));
+        assert_eq!(SMALL.compare([&large, &small])?.status(), Status::Failed);
+
+        let compared = little_memory.compare([&large, &small])?;
+        assert_ne!(compared.status(), Status::Passed);
+        reports += &report_text(&compared);
+    }
+    assert!(
+        reports.contains("too many keys to compare those written as text and as text in quotes")
+    );
+    Ok(())
+}
+
+#[test]
+fn few_ids_with_an_added_or_moved_field_are_counted() -> TestResult {
+    let changes: [[Serializer; 2]; 7] = [
+        [AVRO, AVRO_WITH_REGION],
+        [AVRO, |id| schema_id_prefix(8, format!("\x04eu\x12{id}").as_bytes())],
+        [JSON, |id| format!(r#"{{"id":{id},"region":"r{}"}}"#, id % 7).into()],
+        [|id| format!("Struct{{id={id}}}").into(), |id| format!("Struct{{id={id},shop=1}}").into()],
+        [|id| format!(r#"[{id},"a"]"#).into(), |id| format!(r#"[{id}, "a"]"#).into()],
+        [
+            |id| format!(r#"{{"user":{{"id":{id},"v":1}},"shop":{{"id":1}}}}"#).into(),
+            |id| format!(r#"{{"shop":{{"id":1}},"user":{{"v":1,"id":{id}}}}}"#).into(),
+        ],
+        [
+            |id| format!(r#"{{"schema":{{"name":"a"}},"payload":{{"id":{id},"v":1}}}}"#).into(),
+            |id| format!(r#"{{"v":1,"id":{id}}}"#).into(),
+        ],
+    ];
+    for forms @ [_, new] in changes {
+        let identified = SMALL.identify(&change_form(SMALL, forms, DUPLICATE_IDS))?;
+        let found = identified.ids_in_two_forms.first().map(|pair| (pair.ids, pair.estimated));
+        assert_eq!(found, Some((DUPLICATE_IDS, false)), "{}", new(FIRST_ID).escape_ascii());
+    }
+    Ok(())
+}
+
+#[test]
+fn forms_that_cannot_be_compared_are_named_until_there_is_more_memory() -> TestResult {
+    // The usual keys cannot be derived from the rare ones, which lack their region.
+    let topic = change_form(SMALL, [AVRO_WITH_REGION, AVRO], DUPLICATE_IDS);
+    let (identified, split_keys) = (SMALL.identify(&topic)?, SMALL.split_keys(&topic)?);
+    assert_eq!([identified.status(), split_keys.status()], [Status::Unknown; 2]);
+    for report in [report_text(&identified), report_text(&split_keys)] {
+        assert!(report.contains("with schema id 8 and with schema id 7"), "{report}");
+    }
+    assert_eq!(Scale { key_memory: None, ..SMALL }.split_keys(&topic)?.status(), Status::Failed);
+
+    let other_ids = change_form(SMALL, [AVRO_WITH_REGION, |id| AVRO(id + FIRST_ID)], DUPLICATE_IDS);
+    assert_eq!(SMALL.identify(&other_ids)?.status(), Status::Passed);
+    Ok(())
+}
+
+#[test]
+fn lines_of_an_order_are_not_taken_for_an_added_field() -> TestResult {
+    for (orders_with_lines, lines) in [(3000, 3), (100, 4)] {
+        let to_lines = |id| (1..=lines).map(move |line| [avro(8, id), vec![2 * line]].concat());
+        let orders = (FIRST_ID..).take(3000);
+        let keys =
+            orders.clone().map(AVRO).chain(orders.take(orders_with_lines).flat_map(to_lines));
+        assert_eq!(SMALL.identify(&write_keys(keys))?.status(), Status::Passed, "{lines}");
+    }
+    Ok(())
+}
+
 #[test]
 fn either_form_of_a_pair_may_be_the_rare_one() -> TestResult {
-    let pairs: [[Serializer; 2]; 13] = [
+    let pairs: [[Serializer; 2]; 16] = [
+        [TEXT, |id| TEXT(id).into_iter().flat_map(|byte| [byte, 0]).collect()],
+        [TEXT, |id| schema_id_prefix(7, format!("\0\x0a\x09{id}").as_bytes())],
+        [UUID, |id| UUID(id).into_iter().filter(|byte| *byte != b'-').collect()],
         [TEXT, LITTLE_ENDIAN_INT],
         [JSON, LITTLE_ENDIAN_INT],
         [TEXT, |id| id.to_le_bytes().into()],

@@ -76,6 +76,9 @@ test_at_each_scale! {
     placement::offsets_order_a_partition_despite_clock_skew,
     dead_letters::split_dead_letters_are_counted,
     key_forms::rare_second_form_is_counted,
+    key_forms::changed_schema_is_counted,
+    key_forms::random_bytes_pass,
+    key_forms::minor_form_fails_a_comparison,
     key_forms::one_form_with_lookalikes_passes,
 }
 

@@ -16,7 +16,7 @@ use super::group::FormGroup;
 use super::result::DuplicateIds;
 use crate::forms::key_set::KeySet;
 use crate::forms::number_ranges::NumberRanges;
-use crate::key::key_form::KeyForm;
+use crate::key::{KeyForm, PrefixDetection};
 
 /// Returns the duplicate ids for each two groups of keys that have different forms.
 /// `number_ranges` has one entry per topic.
@@ -63,6 +63,17 @@ pub(super) fn find_form_duplicates(
 
         // `has_added_field` means that the keys of `other` match only after one of their fields is
         // dropped, as if a schema change had added it. Such matches need more evidence.
+        if pair.has_added_field() {
+            let has_short_form =
+                |key: &[u8]| KeyForm::detect(key, PrefixDetection::Strict) == indexed.form;
+            let is_too_many = sampling_rate < 1.0
+                && matches.exceed(indexed_set.count_keys(has_short_form) / scale);
+            if is_too_many
+                || !matches.show_added_field(other_set.sampling_rate(other_key).max(sampling_rate))
+            {
+                continue;
+            }
+        }
         if let Some(mut duplicates) =
             matches.into_duplicate_ids(matched_groups.each_ref(), pair.has_added_field(), scale)
         {
@@ -78,7 +89,7 @@ pub(super) fn find_form_duplicates(
 
 /// Returns whether a topic has so many schema ids that the search may miss the keys of some: more
 /// than [`MAX_GROUPS`], or more than its census samples separately.
-pub(in crate::forms) fn has_unchecked_schemas(topic: &KeySet<'_>) -> bool {
+pub(super) fn has_unchecked_schemas(topic: &KeySet<'_>) -> bool {
     let classifier = FormClassifier::new(topic);
     if !classifier.has_clear_schema_ids() {
         return false;

@@ -120,11 +120,7 @@ impl<'a> SearchedTopic<'a> {
 
     /// Counts the topic's keys of one length that satisfy `predicate`, or extrapolates that count.
     fn count_keys(self, length: usize, predicate: fn(&[u8]) -> bool) -> f64 {
-        self.key_set
-            .sampled_keys()
-            .filter(|(key, _)| key.len() == length && predicate(key))
-            .map(|(key, _)| 1.0 / self.key_set.sampling_rate(key))
-            .sum()
+        self.key_set.count_keys(|key| key.len() == length && predicate(key))
     }
 }
 

@@ -12,16 +12,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::group::{FormGroup, MAX_INDEXED_KEYS, ObservedKey};
 use super::matches::MatchCounter;
 use crate::forms::number_ranges::{NumberRanges, are_numbers};
-use crate::key::entity::{Entity, EntityCandidates, MAX_KEY_FIELDS};
+use crate::key::entity::{Entity, EntityCandidates, MAX_KEY_FIELDS, MAX_PAYLOAD_LENGTHS};
 use crate::key::key_form::{KeyBody, is_text};
 use crate::sampling::is_index_sampled;
 
 /// The most groups that are compared, which is also the number of bits in a [`GroupSet`]. Keys with
 /// more forms, such as JSON objects whose field names are ids, do not come from a few producers.
 pub(super) const MAX_GROUPS: usize = 64;
-
-/// The most payload lengths that are tried as the length before a field was added, shortest first.
-const MAX_PAYLOAD_LENGTHS: usize = 16;
 
 /// The value of [`GroupPair::added_field`] if the keys match as they are.
 const NO_ADDED_FIELD: usize = 0;

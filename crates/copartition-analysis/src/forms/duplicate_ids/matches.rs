@@ -63,6 +63,22 @@ impl MatchCounter {
         }
     }
 
+    /// Returns whether enough keys match one to one, as they do if a field was added. `rate` is the
+    /// fraction of the longer keys that was searched, and so that of the repeated matches found.
+    pub(super) fn show_added_field(&self, rate: f64) -> bool {
+        let ids = self.matched_indexes.len();
+        let all_matches = ids as f64 + (self.match_count - ids) as f64 / rate;
+        ids >= MIN_IDS_WITH_ADDED_FIELD
+            && ids as f64 * 100.0 >= all_matches * MIN_ONE_TO_ONE_PERCENT as f64
+    }
+
+    /// Returns whether there are clearly more matches than `expected`, the number that a sample
+    /// would have if every entity had one. A sparse sample shows an entity's children only this way.
+    pub(super) fn exceed(&self, expected: f64) -> bool {
+        // Both numbers come from samples, so allow a third and four standard deviations more.
+        self.match_count as f64 > expected * 4.0 / 3.0 + 4.0 * expected.sqrt()
+    }
+
     /// Returns the duplicate ids, or `None` if there are no matches or they are probably chance.
     ///
     /// `scale` is the number of entities that each match stands for, which is above 1 in a sample.
@@ -78,10 +94,6 @@ impl MatchCounter {
         scale: f64,
     ) -> Option<DuplicateIds> {
         let ids = self.matched_indexes.len();
-        let is_one_to_one = ids * 100 >= self.match_count * MIN_ONE_TO_ONE_PERCENT;
-        if has_added_field && (ids < MIN_IDS_WITH_ADDED_FIELD || !is_one_to_one) {
-            return None;
-        }
         let examples = self.examples?;
         if groups.iter().zip(&examples).any(|(group, key)| is_accidental_schema_id(group, key)) {
             return None;
@@ -96,6 +108,7 @@ impl MatchCounter {
             ineffective_tombstone_count: extrapolate(self.ineffective_tombstones),
             is_estimate: scale > 1.0,
             has_added_field,
+            ids_may_coincide: false,
             may_be_different_types: false,
             both_topics_have_both_forms: false,
         };
@@ -104,11 +117,11 @@ impl MatchCounter {
         // that can coincide.
         let [first, second] = groups;
         let prefixes = first.form.schema_prefix.zip(second.form.schema_prefix);
-        let ids_may_coincide = has_added_field
+        duplicates.ids_may_coincide = has_added_field
             || self.distinctive_ids * 2 < ids
             || prefixes.is_some_and(|(left, right)| left.may_be_numbers(right));
         duplicates.may_be_different_types = duplicates.has_two_schemas()
-            && ids_may_coincide
+            && duplicates.ids_may_coincide
             && first.topic_index == second.topic_index
             && first.is_concurrent_with(second);
 

@@ -19,6 +19,7 @@ mod form_classifier;
 mod group;
 mod matches;
 mod result;
+mod uncompared;
 mod wording;
 
 use std::cmp::Reverse;
@@ -26,23 +27,16 @@ use std::cmp::Reverse;
 use hashbrown::HashSet;
 
 use self::by_form::find_form_duplicates;
-pub(super) use self::by_form::has_unchecked_schemas;
 use self::by_spelling::find_spelling_duplicates;
 pub(crate) use self::group::FormGroup;
 pub(crate) use self::result::DuplicateIds;
+pub(crate) use self::uncompared::UncomparedForms;
 use super::key_set::KeySet;
 use super::number_ranges::NumberRanges;
-use crate::observed::ObservedTopic;
 
 /// Finds the duplicate ids within each topic and between the topics. The pair of groups with the
 /// most ids comes first.
-pub(crate) fn find_duplicate_ids(topics: &[&ObservedTopic]) -> Vec<DuplicateIds> {
-    let key_sets: Vec<_> = topics.iter().map(|topic| KeySet::new(topic)).collect();
-    find_duplicates_in_sets(&key_sets)
-}
-
-/// Finds the duplicate ids like [`find_duplicate_ids`], from the key set of each topic.
-pub(super) fn find_duplicates_in_sets(topics: &[KeySet<'_>]) -> Vec<DuplicateIds> {
+pub(crate) fn find_duplicate_ids(topics: &[KeySet<'_>]) -> Vec<DuplicateIds> {
     let find_ranges = |topic: &KeySet<'_>| {
         let keys =
             topic.sampled_keys().map(|(key, _)| (key, (1.0 / topic.sampling_rate(key)) as u32));

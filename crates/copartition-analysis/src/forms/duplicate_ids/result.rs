@@ -5,6 +5,7 @@
 //! the keys of one topic that are serialized in the same way.
 
 use super::group::FormGroup;
+use crate::key::entity::EntityCandidates;
 use crate::key::key_form::{KeyBody, KeyForm};
 use crate::key::spelling::Spelling;
 
@@ -25,6 +26,8 @@ pub(crate) struct DuplicateIds {
     pub(crate) is_estimate: bool,
     /// Whether one form has one more field than the other.
     pub(super) has_added_field: bool,
+    /// Whether the ids are short, or only a part of the keys, so that two types can share them.
+    pub(super) ids_may_coincide: bool,
     /// Whether the keys may equally be the ids of two types, such as customer 1 and order 1.
     pub(crate) may_be_different_types: bool,
     /// Whether every topic has both forms. If no single topic has duplicates, the forms are then
@@ -41,6 +44,19 @@ impl DuplicateIds {
     /// Returns whether the keys differ in a way that may distinguish two ids, such as letter case.
     pub(crate) fn may_be_intentional(&self) -> bool {
         self.spelling().is_some_and(|spelling| spelling.looks_intentional.is_some())
+    }
+
+    /// Returns whether unrelated topics can have a few of these ids in common. That holds for
+    /// numbers of any length, but not for UUIDs or for `customer-42`.
+    pub(crate) fn may_match_by_chance(&self) -> bool {
+        let is_number = |value: &Vec<u8>| String::from_utf8_lossy(value).parse::<i64>().is_ok();
+        let has_only_numbers = |(group, key): (&FormGroup, &Vec<u8>)| {
+            let values = EntityCandidates::from_key(key, group.form, &[]).values;
+            !values.is_empty() && values.iter().all(is_number)
+        };
+        self.ids_may_coincide
+            || self.may_be_intentional()
+            || self.groups.iter().zip(&self.examples).any(has_only_numbers)
     }
 
     /// Returns whether `other` has the same spelling difference, or the same two forms.

@@ -61,11 +61,27 @@ impl Stratum {
 
 /// A sample of one stratum's keys, and the totals of all its records.
 #[derive(Clone)]
-struct StratumSample {
+pub(crate) struct StratumSample {
     stratum: Stratum,
     keys: KeyTable<OccurrenceList>,
     records: u64,
     period: Option<Period>,
+}
+
+impl StratumSample {
+    pub(crate) fn keys(&self) -> impl Iterator<Item = &[u8]> {
+        self.keys.iter().map(|(key, _)| key)
+    }
+
+    /// Returns the fraction of the stratum's keys that is kept.
+    pub(crate) fn rate(&self) -> f64 {
+        self.keys.sample().rate()
+    }
+
+    /// Returns whether the keys of both samples are serialized alike.
+    pub(crate) fn has_same_stratum(&self, other: &Self) -> bool {
+        self.stratum == other.stratum
+    }
 }
 
 /// One sample of keys for each form and spelling. Each key has all its records.
@@ -76,7 +92,7 @@ pub(crate) struct FormSamples {
 }
 
 impl FormSamples {
-    pub(super) fn new(key_memory: usize) -> Self {
+    pub(in crate::observed) fn new(key_memory: usize) -> Self {
         let bytes_per_stratum = (key_memory / STRATUM_MEMORY_DIVISOR).max(MIN_STRATUM_BYTES);
         Self { samples: Vec::new(), bytes_per_stratum }
     }
@@ -84,7 +100,7 @@ impl FormSamples {
     /// Adds records of a key, and returns the index of its sample, or `None` if the key is too
     /// long. `known_index` is an earlier result for the same key.
     #[inline]
-    pub(super) fn add(
+    pub(in crate::observed) fn add(
         &mut self,
         key: &[u8],
         digest: u64,
@@ -136,26 +152,13 @@ impl FormSamples {
         entries.map(|(key, occurrences)| (key, occurrences.as_slice()))
     }
 
-    /// Returns the keys of the strata that have fewer than `max_keys` keys in the whole topic.
-    pub(crate) fn keys_of_small_strata(
-        &self,
-        max_keys: usize,
-    ) -> impl Iterator<Item = (&[u8], &[KeyOccurrence])> {
-        let tables = self.samples.iter().map(|sample| &sample.keys);
-        let small = tables.filter(move |keys| !keys.is_sampled() && keys.len() < max_keys);
-        small.flat_map(KeyTable::iter).map(|(key, occurrences)| (key, occurrences.as_slice()))
-    }
-
-    /// Returns the longest key of each sample.
-    pub(crate) fn examples(&self) -> impl Iterator<Item = &[u8]> {
-        self.samples.iter().filter_map(|sample| {
-            sample.keys.iter().map(|(key, _)| key).max_by_key(|key| (key.len(), *key))
-        })
+    pub(crate) fn samples(&self) -> &[StratumSample] {
+        &self.samples
     }
 
     /// Returns the fraction that is kept of the keys that are serialized like `key`.
     pub(crate) fn sampling_rate(&self, key: &[u8]) -> f64 {
-        self.sample_for(key).map_or(0.0, |sample| sample.keys.sample().rate())
+        self.sample_for(key).map_or(0.0, StratumSample::rate)
     }
 
     /// Returns the number and the time span of all records whose keys are serialized like `key`.

@@ -19,7 +19,7 @@ mod record_class;
 
 use copartition::PartitionCount;
 
-pub(crate) use self::form_samples::FormSamples;
+pub(crate) use self::form_samples::{FormSamples, StratumSample};
 pub(crate) use self::key_locations::{KeyCounts, KeyLocation, KeyLocations, KeyStatus};
 pub(crate) use self::placement_check::{PlacementCheck, Proposal, ProposeRules};
 use self::read_order::OffsetRanges;

@@ -20,6 +20,7 @@ use crate::advice::{EXACT_KEYS_HINT, stale_count_hint};
 use crate::clients::Fix;
 use crate::defaults;
 use crate::forms::DAMAGED_KEYS_HINT;
+use crate::forms::UncomparedForms;
 use crate::health::FindingKind;
 use crate::inference::{Verdict, describe_possible_key_part, partitioner_name_for_rule};
 use crate::questions::identify::partition_count_hint;
@@ -78,7 +79,7 @@ impl TopicPair<'_> {
         if self.comparison.follows_third_topic {
             if has_failed {
                 advice.extend(self.sides.iter().filter_map(ComparedSide::derived_topic_advice));
-                advice.extend(self.same_values.as_ref().map(SameValues::advice));
+                advice.extend(self.forms.same_values.as_ref().map(SameValues::advice));
             }
             return advice;
         }
@@ -98,7 +99,7 @@ impl TopicPair<'_> {
             ));
         }
         advice.extend(producer_advice);
-        advice.extend(self.same_values.as_ref().map(SameValues::advice));
+        advice.extend(self.forms.same_values.as_ref().map(SameValues::advice));
 
         if advice.is_empty()
             && let Some(remedy) = self.comparison.easiest_remedy()
@@ -116,6 +117,11 @@ impl TopicPair<'_> {
     fn advise_on_input(&self) -> Vec<String> {
         match self.comparison.copartitioned {
             CoPartitioned::Yes => Vec::new(),
+            CoPartitioned::NotTested
+                if self.forms.uncompared == Some(UncomparedForms::TooManySchemas) =>
+            {
+                vec!["compare a period with fewer schemas, with --since and --until".into()]
+            }
             CoPartitioned::NotTested if self.comparison.completeness.has_too_many_keys() => {
                 vec!["compare them again with a larger --key-memory".into()]
             }

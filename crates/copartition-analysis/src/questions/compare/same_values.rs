@@ -3,51 +3,85 @@
 //! Kafka compares key bytes, so a join never matches such keys.
 
 use super::suggestion::Suggestion;
-use crate::forms::{DuplicateIds, find_duplicate_ids};
+use crate::forms::{DuplicateIds, KeySet, UncomparedForms, find_duplicate_ids};
 use crate::observed::ObservedTopic;
 
-/// A pair of key forms must have at least one matching id per this many keys of the smaller topic,
-/// because a few numbers are equal by chance. A higher value reports smaller overlaps.
+/// Ids that can be equal by chance count only if one matches per this many keys that could. A higher
+/// value reports smaller overlaps.
 const MAX_KEYS_PER_MATCH: f64 = 10.0;
 
 /// Keys of two topics that have equal values but different bytes, because of another serializer or
 /// another schema.
 pub(super) struct SameValues(DuplicateIds);
 
-impl SameValues {
-    /// Finds the two key forms, one in each topic, under which the most ids are equal.
-    /// Returns `[fault, possibly_intentional]`. The second is for spellings such as letter case,
-    /// which may be different ids.
-    ///
-    /// Two topics that hold the same 60 ids, one as text and one as `long`, are reported. If one
-    /// topic has the `long` keys 1 to 100, and a larger one has only the texts `1` and `2` in
-    /// common with it, they are not.
-    pub(super) fn find(topics: [&ObservedTopic; 2]) -> [Option<Self>; 2] {
-        let [one_keys, other_keys] =
-            topics.map(|topic| topic.key_count() as f64 / topic.sampling_rate());
-        let smaller_key_count = one_keys.min(other_keys);
-        // Each entry has two groups of keys: the same ids in two forms.
-        let (across_topics, within_a_topic): (Vec<_>, Vec<_>) = find_duplicate_ids(&topics)
-            .into_iter()
-            .partition(|ids| ids.groups[0].topic_index != ids.groups[1].topic_index);
+/// The result of comparing the key forms of two topics.
+#[derive(Default)]
+pub(super) struct FormComparison {
+    /// Ids that the topics serialize differently, such as `42` as text and as a `long`.
+    pub(super) same_values: Option<SameValues>,
+    /// Ids whose spellings differ in a way that may be intentional, such as letter case.
+    pub(super) similar_values: Option<SameValues>,
+    /// The forms that may hide `same_values`, if none were found.
+    pub(super) uncompared: Option<UncomparedForms>,
+}
 
-        let are_same_entities = |ids: &DuplicateIds| {
-            // If one topic has duplicates in the same two forms, it shows whether the forms stand
-            // for two types of entity, such as customer 1 and order 1.
-            if let Some(within) = within_a_topic.iter().find(|within| within.has_same_forms(ids)) {
-                return !within.may_be_different_types;
-            }
-            // Two forms that both topics use without any duplicates are two types of entity.
-            !ids.both_topics_have_both_forms
-                && ids.id_count as f64 * MAX_KEYS_PER_MATCH >= smaller_key_count
+impl FormComparison {
+    /// Finds the two key forms, one in each topic, under which the most ids are equal. `shared_keys`
+    /// is the number of keys that have the same bytes in both.
+    pub(super) fn new(topics: [&ObservedTopic; 2], shared_keys: usize) -> Self {
+        let mut key_sets = KeySet::for_topics(topics);
+        let select = |found| select_same_entities(found, topics, shared_keys).into_iter();
+        let is_fault = |ids: &DuplicateIds| !ids.may_be_intentional();
+
+        let mut matches = select(find_duplicate_ids(&key_sets));
+        let same_values = matches.clone().find(is_fault).map(SameValues);
+        let similar_values = matches.find(DuplicateIds::may_be_intentional).map(SameValues);
+        let uncompared = match same_values {
+            Some(_) => None,
+            None => UncomparedForms::find(&mut key_sets, |found| select(found).find(is_fault)),
         };
-
-        let matches = across_topics.iter().filter(|ids| are_same_entities(ids));
-        let fault = matches.clone().find(|ids| !ids.may_be_intentional());
-        let possibly_intentional = matches.clone().find(|ids| ids.may_be_intentional());
-        [fault, possibly_intentional].map(|ids| ids.cloned().map(Self))
+        Self { same_values, similar_values, uncompared }
     }
+}
 
+/// Returns the duplicate ids that are between the two topics, and are no coincidence.
+///
+/// One UUID in two forms is enough. So are the same 60 numbers, as text and as `long`. If one topic
+/// has the `long` keys 1 to 100, and a larger one has only the texts `1` and `2` in common with it,
+/// that is a coincidence.
+fn select_same_entities(
+    found: Vec<DuplicateIds>,
+    [one, other]: [&ObservedTopic; 2],
+    shared_keys: usize,
+) -> Vec<DuplicateIds> {
+    let smaller_key_count = one.distinct_key_count().count.min(other.distinct_key_count().count);
+    // Each entry has two groups of keys: the same ids in two forms.
+    let (mut across_topics, within_a_topic): (Vec<_>, Vec<_>) =
+        found.into_iter().partition(|ids| ids.groups[0].topic_index != ids.groups[1].topic_index);
+
+    across_topics.retain(|ids| {
+        // If one topic has duplicates in the same two forms, it shows whether the forms stand for
+        // two types of entity, such as customer 1 and order 1.
+        if let Some(within) = within_a_topic.iter().find(|within| within.has_same_forms(ids)) {
+            return !within.may_be_different_types;
+        }
+
+        // A key that the other topic also has needs no counterpart there.
+        let [one_key, other_key] = &ids.examples;
+        let is_unshared = other.locate(one_key).is_none() && one.locate(other_key).is_none();
+        if is_unshared && !ids.may_match_by_chance() {
+            return true;
+        }
+        let candidates =
+            smaller_key_count.saturating_sub(if is_unshared { shared_keys } else { 0 });
+        // Two forms that both topics use without any duplicates are two types of entity.
+        !ids.both_topics_have_both_forms
+            && ids.id_count as f64 * MAX_KEYS_PER_MATCH >= candidates as f64
+    });
+    across_topics
+}
+
+impl SameValues {
     /// Returns the number of values, if each of them is on the same partition in both topics.
     pub(super) fn count_if_copartitioned(&self) -> Option<usize> {
         (self.0.split_id_count == 0).then_some(self.0.id_count)

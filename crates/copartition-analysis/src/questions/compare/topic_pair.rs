@@ -10,7 +10,7 @@
 use copartition::Rule;
 
 use super::compared_side::ComparedSide;
-use super::same_values::SameValues;
+use super::same_values::{FormComparison, SameValues};
 use super::shared_keys::{SharedKeyCounts, find_different_keys};
 use super::{Checked, CoPartitioned, Comparison, ComparisonCheck, DifferentKey};
 use crate::health::{CheckCommand, FindingKind};
@@ -31,10 +31,7 @@ pub(super) struct TopicPair<'a> {
     key_counts: [usize; 2],
     /// The number of records with a null key, which cannot be compared.
     null_key_records: [u64; 2],
-    /// Ids that the topics serialize differently, such as `42` as text and as a `long`.
-    pub(super) same_values: Option<SameValues>,
-    /// Ids whose spellings differ in a way that may be intentional, such as letter case.
-    similar_values: Option<SameValues>,
+    pub(super) forms: FormComparison,
     /// An example key of each topic; `None` if keys are redacted or a topic has none.
     example_keys: Option<[String; 2]>,
     /// Whether the empty key is on the same single partition of both; `None` unless both have it.
@@ -64,7 +61,6 @@ impl<'a> TopicPair<'a> {
     pub(super) fn new(sides: &'a [ComparedSide<'a>; 2], key_display: &KeyDisplay) -> Self {
         let names = sides.each_ref().map(ComparedSide::name);
         let [one, other] = sides.each_ref().map(ComparedSide::observed);
-        let [same_values, similar_values] = SameValues::find([one, other]);
         let example_keys = example_key(one, key_display).zip(example_key(other, key_display));
         let mut pair = Self {
             sides,
@@ -72,8 +68,7 @@ impl<'a> TopicPair<'a> {
             partition_counts: [one, other].map(|topic| topic.partition_count().get()),
             key_counts: [count_comparable_keys(one, other), count_comparable_keys(other, one)],
             null_key_records: [one, other].map(ObservedTopic::null_key_records),
-            same_values,
-            similar_values,
+            forms: FormComparison::default(),
             example_keys: example_keys.map(Into::into),
             empty_key_is_same: None,
             is_sampled: one.is_only_sample_counted() || other.is_only_sample_counted(),
@@ -87,6 +82,8 @@ impl<'a> TopicPair<'a> {
 
         // Each of these steps reads the result of the step before it.
         pair.compare_keys(key_display);
+        pair.forms = FormComparison::new([one, other], pair.comparison.shared_keys);
+        pair.comparison.completeness.has_uncompared_forms = pair.forms.uncompared.is_some();
         pair.comparison.checks = pair.run_checks();
         pair.comparison.copartitioned = pair.verdict();
         pair.comparison.sentence = pair.headline();
@@ -96,7 +93,8 @@ impl<'a> TopicPair<'a> {
         }
         pair.comparison.follows_third_topic =
             sides.iter().any(|side| side.derived_topic_advice().is_some());
-        pair.comparison.notice = pair.similar_values.as_ref().map(|similar| similar.notice(names));
+        pair.comparison.notice =
+            pair.forms.similar_values.as_ref().map(|similar| similar.notice(names));
         pair.comparison.not_checked = pair.list_not_checked();
         pair
     }
@@ -237,7 +235,8 @@ impl<'a> TopicPair<'a> {
     /// Returns whether the topics share values but no key bytes, and each value is on the same
     /// partition in both. There must be too many values for a coincidence.
     fn are_values_copartitioned(&self) -> bool {
-        let value_count = self.same_values.as_ref().and_then(SameValues::count_if_copartitioned);
+        let value_count =
+            self.forms.same_values.as_ref().and_then(SameValues::count_if_copartitioned);
         self.partition_counts[0] == self.partition_counts[1]
             && self.comparison.shared_keys == 0
             && value_count.is_some_and(|count| self.random_match_probability(count) <= MAX_P_VALUE)
@@ -260,6 +259,13 @@ impl<'a> TopicPair<'a> {
                 "cannot tell whether {one} and {other} are co-partitioned: binary keys of {name} have \
                  replacement characters (U+FFFD)"
             );
+        }
+
+        if self.comparison.copartitioned == CoPartitioned::NotTested
+            && let Some(forms) = &self.forms.uncompared
+        {
+            let reason = forms.describe();
+            return format!("cannot tell whether {one} and {other} are co-partitioned: {reason}");
         }
 
         let sample = if self.is_sampled { " in a sample" } else { "" };
@@ -348,7 +354,7 @@ impl<'a> TopicPair<'a> {
                 .to_string(),
         ];
 
-        if let Some(similar) = &self.similar_values {
+        if let Some(similar) = &self.forms.similar_values {
             not_checked.push(format!(
                 "whether two spellings of an id are intended: {}",
                 similar.describe(self.names)
@@ -464,7 +470,7 @@ impl<'a> TopicPair<'a> {
     /// same ids were found in two forms. Otherwise it is undecided if the topics share no key, or
     /// if a topic's keys are damaged.
     fn check_key_bytes(&self) -> CheckOutcome {
-        if let Some(same_values) = &self.same_values {
+        if let Some(same_values) = &self.forms.same_values {
             return CheckOutcome::decided(false, same_values.describe(self.names));
         }
 
@@ -481,7 +487,9 @@ impl<'a> TopicPair<'a> {
                 self.to_estimate(shared)
             ),
         };
-        let is_proven = shared > 0 && self.topic_with_damaged_keys().is_none();
+        let is_proven = shared > 0
+            && self.topic_with_damaged_keys().is_none()
+            && self.forms.uncompared.is_none();
         CheckOutcome { passed: is_proven.then_some(true), description }
     }
 }

@@ -1,0 +1,44 @@
+//! Finds key forms that may have the same ids, although the search for duplicates found none.
+
+use super::by_form::has_unchecked_schemas;
+use super::{DuplicateIds, find_duplicate_ids};
+use crate::forms::key_set::KeySet;
+
+/// The key forms that could not be compared.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum UncomparedForms {
+    /// Too few keys of the two forms with these descriptions are known.
+    Pair([String; 2]),
+    /// There are too many schema ids to compare the keys of each with all others.
+    TooManySchemas,
+}
+
+impl UncomparedForms {
+    /// Repeats a search that found no fault, as if the keys that could not be looked up existed.
+    /// `find_fault` selects a fault from the results.
+    pub(crate) fn find(
+        topics: &mut [KeySet<'_>],
+        find_fault: impl FnOnce(Vec<DuplicateIds>) -> Option<DuplicateIds>,
+    ) -> Option<Self> {
+        if topics.iter().any(has_unchecked_schemas) {
+            return Some(Self::TooManySchemas);
+        }
+        if !KeySet::assume_counterparts(topics) {
+            return None;
+        }
+        Some(Self::Pair(find_fault(find_duplicate_ids(topics))?.describe_forms()))
+    }
+
+    /// Says what could not be compared.
+    pub(crate) fn describe(&self) -> String {
+        match self {
+            Self::Pair([one, other]) => {
+                format!("there are too many keys to compare those written {one} and {other}")
+            }
+            Self::TooManySchemas => {
+                "there are too many schema ids to check whether an id is written with two of them"
+                    .into()
+            }
+        }
+    }
+}
