@@ -122,15 +122,16 @@ impl<'a> KeySet<'a> {
         let tracked = self.observed.tracked_sample();
         let sampled_keys = sample.keys().count() as f64;
         let has_few_lookups = sampled_keys * tracked.rate() < MIN_EXPECTED_MATCHES;
-        let known_keys =
-            sampled_keys.max(sampled_keys / sample.rate() * source.tracked_sample().rate());
+        let known_keys = sampled_keys.max(sample.key_count() * source.tracked_sample().rate());
         let is_lookalike = |key| self.other_templates(sample).any(|other| other.has_lookalike(key));
 
         let mut guesses = Vec::new();
         for template in self.other_templates(sample) {
             // A key with a further field cannot be derived, so it is found only if it is sampled.
             let may_miss_added_field = known_keys * template.sample.rate() < MIN_EXPECTED_MATCHES;
-            if !has_few_lookups && !may_miss_added_field {
+            // The rarer form decides. If the counts are similar, either may be the rarer one.
+            let is_more_common = sample.key_count() > 2.0 * template.sample.key_count();
+            if is_more_common || !(has_few_lookups || may_miss_added_field) {
                 continue;
             }
 

@@ -47,10 +47,17 @@ impl Trial<'_> {
             self.split_keys.integer_at("/split_keys")? > 0,
             !exit_codes.contains(&0),
         );
+        let has_two_forms = !self.history.producers.is_sorted_by(|one, next| one.form == next.form);
+        self.record_invariant(
+            "no memory for digests: ids in two forms do not pass",
+            !self.split_keys.array_field("/two_encodings", "ids")?.is_empty(),
+            !exit_codes.contains(&0),
+        );
+        // With 55 digests, two forms cannot be compared, which gives "cannot tell".
         self.record_invariant(
             "no memory for digests: a healthy topic with one rule passes",
             self.identify.exit_code == 0 && self.identify.text_at("/verdict")? == "one",
-            exit_codes == [0, 0],
+            exit_codes == [0, 0] || (has_two_forms && exit_codes == [3, 3]),
         );
         Ok(())
     }

@@ -78,6 +78,11 @@ impl StratumSample {
         self.keys.sample().rate()
     }
 
+    /// Returns the number of the stratum's keys, or an estimate of it.
+    pub(crate) fn key_count(&self) -> f64 {
+        self.keys.len() as f64 / self.rate()
+    }
+
     /// Returns whether the keys of both samples are serialized alike.
     pub(crate) fn has_same_stratum(&self, other: &Self) -> bool {
         self.stratum == other.stratum
