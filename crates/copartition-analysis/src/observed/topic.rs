@@ -19,8 +19,8 @@ use crate::digest::{DigestSample, digest};
 use crate::error::Error;
 use crate::limits::{DEFAULT_KEY_MEMORY, IDENTIFY_KEY_MEMORY, MAX_COUNTED_PARTITIONS};
 use crate::records::{
-    Batch, Coverage, KeyTable, LabelInterner, Record, RecordMetadata, RecordSource,
-    checked_add_records, partition_range_error,
+    Batch, Coverage, KeyTable, LabelInterner, LineError, Record, RecordMetadata, RecordSource,
+    checked_add_records, for_each_batch, partition_range_error,
 };
 
 /// The memory limit, in bytes, for the copy that [`ObservedTopic::map_keys`] makes. The copy exists
@@ -148,22 +148,37 @@ impl ObservedTopic {
             for label in source.info().labels.iter().skip(label_indexes.len()) {
                 label_indexes.push(intern_label(&mut self.labels, label));
             }
-            self.count_dead_letters(&batch);
+            self.add_checked_batch(&batch, |label| label_indexes.get(label as usize).copied())
+                .map_err(|error| error.into_located_error(source))?;
 
-            for (row, mut record) in batch.records().enumerate() {
-                self.prefetch(&batch, row);
-                record.metadata.label = record
-                    .metadata
-                    .label
-                    .and_then(|label| label_indexes.get(label as usize).copied());
-                self.add_record(&record)
-                    .map_err(|error| error.with_context(&source.location(record.line)))?;
+            // A census mostly waits for memory, so the source reads ahead from then on. New labels
+            // cannot be translated meanwhile, so the numbers must already agree.
+            if self.census.is_some() && self.labels == source.info().labels {
+                for_each_batch(source, |batch| self.add_checked_batch(batch, Some))?;
+                self.labels = source.info().labels.to_vec();
+                break;
             }
         }
 
         self.read_metadata(source);
         self.metadata.coverage.merge(source.info().coverage());
         self.read_cleanup_policy(source);
+        Ok(())
+    }
+
+    /// Validates and adds the records of a batch. `to_index` converts a label's number in the source
+    /// to an index of `self.labels`.
+    fn add_checked_batch(
+        &mut self,
+        batch: &Batch,
+        to_index: impl Fn(u32) -> Option<u32>,
+    ) -> Result<(), LineError> {
+        self.count_dead_letters(batch);
+        for (row, mut record) in batch.records().enumerate() {
+            self.prefetch(batch, row);
+            record.metadata.label = record.metadata.label.and_then(&to_index);
+            self.add_record(&record).map_err(LineError::at_line(record.line))?;
+        }
         Ok(())
     }
 
