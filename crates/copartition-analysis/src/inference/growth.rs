@@ -82,10 +82,11 @@ impl Inference {
         if self.is_stale(old) {
             return is_compacted || !self.predates_larger_counts(old);
         }
-        is_compacted
-            && self.period_with_larger_count(old).is_some()
-            && old.until.is_none()
-            && self.are_all_keys_rewritten(old, observed)
+        let Some(newer) = self.period_with_larger_count(old) else { return false };
+        let may_be_in_use = old
+            .until
+            .is_none_or(|until| until.saturating_sub(newer.first) > MAX_METADATA_REFRESH_MILLIS);
+        is_compacted && may_be_in_use && self.are_all_keys_rewritten(old, observed)
     }
 
     /// Returns whether every key of `old` also has a record that fits a larger partition count.

@@ -382,3 +382,24 @@ fn the_component_limit_is_reported_instead_of_a_stale_producer() -> TestResult {
     }
     Ok(())
 }
+
+/// Compaction leaves only the last records of the busy producer, and most of them follow the job.
+#[test]
+fn a_nightly_job_with_a_stale_count_is_not_called_growth_in_a_compacted_topic() -> TestResult {
+    let job = Producer { days_between_runs: Some(1), ..JAVA.stale_count(49).weight(50) };
+    let history = History {
+        partition_count: 50,
+        record_count: 9000,
+        entity_count: Some(30),
+        traffic: Traffic::OfficeHours,
+        is_compacted: true,
+        ..History::new([JAVA, job])
+    };
+    let mut topic = history.to_topic()?;
+    let regular = topic.records.iter_mut().filter(|record| record.producer_index == 0);
+    for record in regular.take(2) {
+        record.timestamp -= DAY;
+    }
+    assert_eq!(scan_finding(&topic)?, "split_keys");
+    Ok(())
+}
