@@ -66,9 +66,9 @@ def test_every_key_is_placed_as_its_client_places_it(make: Make, cases: Counter[
     ("partitioner", "unassigned", "message", "code"),
     [
         (
-            "murmur3_random",
+            "murmur2_randon",
             "client",
-            'unknown partitioner "murmur3_random", did you mean librdkafka:murmur2_random?',
+            'unknown partitioner "murmur2_randon", did you mean librdkafka:murmur2_random?',
             "unknown_partitioner",
         ),
         (

@@ -229,3 +229,18 @@ fn lookup(name: &str) -> (&'static str, Option<String>) {
     assert_eq!(Partitioner::named(name).unwrap().name(), resolved.partitioner.name());
     (resolved.partitioner.name(), resolved.version_note.map(|note| note.to_string()))
 }
+
+#[test]
+fn another_hash_is_not_taken_for_a_typing_mistake() {
+    let hashes =
+        ["murmur3", "Murmur3_random", "librdkafka:murmur3", "crc32c", "fnv1", "md4", "sha2"];
+    for name in hashes {
+        let message = resolve(name).err().unwrap().to_string();
+        let hint = message.split_once("did you mean ").map(|(_, hint)| hint);
+        assert!(hint.is_none_or(|hint| hint.contains("murmur3")), "{message}");
+    }
+    for typo in ["murmur", "murmer2"] {
+        let message = resolve(typo).err().unwrap().to_string();
+        assert!(message.ends_with("did you mean murmur2?"), "{message}");
+    }
+}

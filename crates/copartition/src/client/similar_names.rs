@@ -15,10 +15,12 @@ const MAX_NAME_LENGTH: usize = 80;
 /// The letter keys of an English keyboard. Each row starts a little further right than the one
 /// above.
 const KEYBOARD: [&str; 3] = ["qwertyuiop", "asdfghjkl", "zxcvbnm"];
-/// Names of real tools and languages that look like a misspelled or shortened client name, and must
-/// not be corrected to one.
-const OTHER_TOOLS: &[&str] =
-    &["franz", "kafe", "node", "python", "python3", "rskafka", "ruby", "scala", "strimzi"];
+/// Names of real tools, languages and hashes that look like a misspelled or shortened name of ours,
+/// and must not be corrected to it.
+const OTHER_NAMES: &[&str] = &[
+    "crc32c", "fnv1", "franz", "kafe", "murmur2a", "node", "python", "python3", "rskafka", "ruby",
+    "scala", "strimzi",
+];
 /// The minimum length of a prefix that [`find_completions`] completes.
 const MIN_PREFIX_LENGTH: usize = 4;
 
@@ -53,7 +55,7 @@ pub(super) fn find_completions(
 ) -> Vec<&'static str> {
     let prefix = normalize(typed);
     let mut found = Vec::new();
-    if prefix.len() < MIN_PREFIX_LENGTH || OTHER_TOOLS.contains(&prefix.as_str()) {
+    if prefix.len() < MIN_PREFIX_LENGTH || OTHER_NAMES.contains(&prefix.as_str()) {
         return found;
     }
 
@@ -80,7 +82,7 @@ fn count_typos(typed: &str, name: &str) -> Option<usize> {
     if typed == name {
         return Some(0);
     }
-    if OTHER_TOOLS.contains(&typed) {
+    if OTHER_NAMES.contains(&typed) || have_different_numbers(typed, name) {
         return None;
     }
 
@@ -109,6 +111,14 @@ fn count_typos(typed: &str, name: &str) -> Option<usize> {
         _ => 2,
     };
     (1..=max_edits).find(|&edits| is_within_edit_distance(&typed, &name, edits))
+}
+
+/// Returns whether both names have digits, but not the same ones. Such names stand for different
+/// hashes: `murmur3` is not a misspelled `murmur2`, although `murmur` is.
+fn have_different_numbers(typed: &str, name: &str) -> bool {
+    let digits = |text: &str| -> String { text.chars().filter(char::is_ascii_digit).collect() };
+    let (typed, name) = (digits(typed), digits(name));
+    !typed.is_empty() && !name.is_empty() && typed != name
 }
 
 /// Returns whether a single edit between `typed` and `name` looks like a slip on the keyboard: a
