@@ -567,3 +567,10 @@ def test_key_memory_limits_the_keys(key_memory: int | str | None, is_small: bool
     assert copartition.compare(topic, topic, key_memory=key_memory).topics[0].sampled == is_small
     assert copartition.plan(12, to=24, keys=keys, key_memory=key_memory).sampled == is_small
     assert copartition.spread(keys, 12, key_memory=key_memory).keys_exact != is_small
+
+
+def test_printed_keys_for_shows_its_first_keys() -> None:
+    for count, rest in ((3, " ("), (4, ", and 1 more (")):
+        made = copartition.keys_for(count, prefix="lot-")
+        shown = ", ".join(f'"{entry.key}" is on {entry.partition}' for entry in made.keys[:3])
+        assert str(made).startswith(shown + rest)

@@ -63,14 +63,14 @@ pub(crate) fn run_probe_keys(args: &ProbeKeysArgs, output: &mut Output) -> CliRe
     output.print_basic_result(&args.report, &make_probe_keys(args.count.parse()?))
 }
 
-const EXAMPLES: &str = r"Examples:
+const EXAMPLES: &str = r#"Examples:
   $ copartition keys-for -n 3 --prefix user-
-  keys for the requested partitions (java, 3 partitions)
+  "user-8" is on 0, "user-0" is on 1, "user-1" is on 2 (java, 3 partitions)
 
   partition  key
           0  user-8
           1  user-0
-          2  user-1";
+          2  user-1"#;
 
 const PROBE_EXAMPLES: &str = r#"Examples:
   $ copartition probe-keys -n 12

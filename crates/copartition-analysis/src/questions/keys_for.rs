@@ -27,6 +27,9 @@ const MAX_ATTEMPTS_PER_KEY: usize = 32;
 /// Attempts that every search gets in addition, which matters for small partition counts.
 const EXTRA_ATTEMPTS: usize = 1_000;
 
+/// The largest number of keys in the headline. The report's table has all of them.
+const MAX_HEADLINE_KEYS: usize = 3;
+
 /// Keys that a partitioner puts on the requested partitions.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -187,6 +190,19 @@ fn search_keys(
 }
 
 impl KeysFor {
+    /// Names the first keys for the headline, which is all that the libraries print of a result.
+    fn list_first_keys(&self) -> String {
+        let shown = self.keys.iter().take(MAX_HEADLINE_KEYS);
+        let mut items: Vec<String> =
+            shown.map(|key_for| format!("{:?} is on {}", key_for.key, key_for.partition)).collect();
+        if self.keys.is_empty() {
+            items.push("no keys were requested".into());
+        } else if self.keys.len() > MAX_HEADLINE_KEYS {
+            items.push(format!("and {} more", self.keys.len() - MAX_HEADLINE_KEYS));
+        }
+        items.join(", ")
+    }
+
     fn ignores_keys(&self) -> bool {
         Partitioner::find(self.partitioner).is_some_and(|partitioner| partitioner.rule().is_none())
     }
@@ -210,9 +226,7 @@ impl AnalysisResult for KeysFor {
             found if found < *requested_keys => {
                 format!("only {found} of {requested_keys} keys were found")
             }
-            _ => format!(
-                "keys for the requested partitions ({partitioner}, {partitions} partitions)"
-            ),
+            _ => format!("{} ({partitioner}, {partitions} partitions)", self.list_first_keys()),
         };
         let mut report = Report::new("Keys for partitions".into(), headline, severity);
 
