@@ -192,3 +192,10 @@ def test_error_is_raised_by_send_itself() -> None:
     with pytest.raises(copartition.Error, match="java assigns no partition to a record"):
         producer.send("orders", b"value")
     producer._closed = True
+
+
+@pytest.mark.filterwarnings("ignore:partitioner does not implement")
+def test_the_error_for_a_plain_partitioner_names_the_drop_in() -> None:
+    producer = Producer(Cluster(orders=6), copartition.Partitioner("java", 6))
+    with pytest.raises(TypeError, match=r"copartition\.kafka_python\.partitioner\('java'\)"):
+        producer.partition("orders", b"user-3")

@@ -1,6 +1,17 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextvars import ContextVar
-from typing import Any, Final, Literal, Protocol, Self, SupportsIndex, TypeAlias, final, overload
+from typing import (
+    Any,
+    Final,
+    Literal,
+    Never,
+    Protocol,
+    Self,
+    SupportsIndex,
+    TypeAlias,
+    final,
+    overload,
+)
 from uuid import UUID
 
 from _typeshed import ReadableBuffer
@@ -492,6 +503,7 @@ class Partitioner:
         """
     def __eq__(self, other: object, /) -> bool: ...
     def __hash__(self) -> int: ...
+    def __call__(self, *_arguments: Never) -> Never: ...
     def __reduce__(self) -> tuple[type[Partitioner], tuple[str, int]]: ...
 
 @final

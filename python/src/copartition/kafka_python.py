@@ -22,6 +22,7 @@ from copartition._topics import create_per_topic, topics_not_supported
 
 with requirement("copartition.kafka_python needs kafka-python 2 or 3", "kafka-python", "kafka"):
     import kafka.partitioner  # type: ignore[import-untyped]
+    from kafka.cluster import ClusterMetadata  # type: ignore[import-untyped]
 
 if TYPE_CHECKING:
     from copartition._native import _Unassigned as Unassigned
@@ -76,6 +77,10 @@ class Partitioner(DropIn):
         partitions = cluster.partitions_for_topic(topic)
         if not partitions:
             raise ValueError(f"Topic {topic} not found in ClusterMetadata")
+        # The client's metadata has all partitions, but a custom partitioner's view may hide some.
+        if type(cluster) is not ClusterMetadata and max(partitions) >= len(partitions):
+            available = list(cluster.available_partitions_for_topic(topic))
+            return self(serialized_key, sorted(partitions), available)
         placed = self.partition_of(serialized_key, len(partitions))
         if placed is not None:
             return placed

@@ -11,7 +11,7 @@ use copartition::assign::{Partitions, UnassignedTopics};
 use copartition::{ErrorId, PartitionCount, Unassigned};
 use pyo3::IntoPyObjectExt;
 use pyo3::prelude::*;
-use pyo3::types::PyTuple;
+use pyo3::types::{PyList, PySequence, PyTuple};
 
 use crate::convert::argument::Argument;
 use crate::convert::draw::RandomDraws;
@@ -61,6 +61,9 @@ impl DropIn {
 
     /// Returns the record's partition, for a client that passes the topic's partitions but not its
     /// name. Unassigned records of all topics then share one round robin or sticky partition.
+    ///
+    /// As in the clients' own partitioners, the result is an element of `all_partitions`, so a
+    /// caller can pass only some of a topic's partitions.
     fn __call__<'py>(
         &self,
         py: Python<'py>,
@@ -68,15 +71,21 @@ impl DropIn {
         all_partitions: &Bound<'py, PyAny>,
         available: &Bound<'py, PyAny>,
     ) -> PyResult<Bound<'py, PyAny>> {
-        let count = i64::try_from(all_partitions.len()?)?;
+        let candidates = to_sequence(all_partitions)?;
+        let count = i64::try_from(candidates.len()?)?;
         let count = PartitionCount::try_from(count).map_err(|error| to_py_err(py, &error))?;
 
-        let partition = match self.place_by_key(key, count)? {
-            Some(partition) => Some(partition),
-            None => self.place_unassigned(py, "", count, Some(available))?,
-        };
-        match (partition, &self.client) {
-            (Some(partition), _) => partition.into_bound_py_any(py),
+        if let Some(index) = self.place_by_key(key, count)? {
+            return select_candidate(&candidates, index, count);
+        }
+
+        let mut index = None;
+        if self.drop_in.unassigned() != Unassigned::Client {
+            let available = find_indices(&candidates, available)?;
+            index = self.place_unassigned(py, "", Partitions::available(count, &available))?;
+        }
+        match (index, &self.client) {
+            (Some(index), _) => candidates.get_item(index as usize),
             (None, Some(client)) => client.bind(py).call1((py.None(), all_partitions, available)),
             (None, None) => Ok(py.None().into_bound(py)),
         }
@@ -110,7 +119,17 @@ impl DropIn {
         available: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Option<u32>> {
         let count = partition_count::extract(partitions)?;
-        self.place_unassigned(topic.py(), extract_str(topic, "topic")?, count, available)
+        let name = extract_str(topic, "topic")?;
+        if self.drop_in.unassigned() == Unassigned::Client {
+            return Ok(None);
+        }
+
+        let available = available.map(|ids| extract_ids_below(ids, count)).transpose()?;
+        let partitions = match &available {
+            Some(ids) => Partitions::available(count, ids),
+            None => Partitions::all(count),
+        };
+        self.place_unassigned(topic.py(), name, partitions)
     }
 
     /// The partitioner's canonical name.
@@ -192,19 +211,8 @@ impl DropIn {
         &self,
         py: Python<'_>,
         topic: &str,
-        count: PartitionCount,
-        available: Option<&Bound<'_, PyAny>>,
+        partitions: Partitions<'_>,
     ) -> PyResult<Option<u32>> {
-        if self.drop_in.unassigned() == Unassigned::Client {
-            return Ok(None);
-        }
-
-        let available = available.map(|ids| extract_ids_below(ids, count)).transpose()?;
-        let partitions = match &available {
-            Some(ids) => Partitions::available(count, ids),
-            None => Partitions::all(count),
-        };
-
         // Draw the random number first, because no Python code may run while the lock is held.
         let draws = RandomDraws::new(py, None);
         let random_number = draws.next();
@@ -213,6 +221,57 @@ impl DropIn {
         let mut topics = self.topics.lock().unwrap_or_else(PoisonError::into_inner);
         Ok(topics.partition(topic, partitions, now_ms(), || random_number))
     }
+}
+
+/// Returns the partitions as a sequence. A collection without an order, such as a set, is sorted.
+#[inline]
+fn to_sequence<'py>(partitions: &Bound<'py, PyAny>) -> PyResult<Bound<'py, PySequence>> {
+    if let Ok(sequence) = partitions.cast::<PySequence>() {
+        return Ok(sequence.clone());
+    }
+    let list = partitions.py().get_type::<PyList>().call1((partitions,))?.cast_into::<PyList>()?;
+    list.sort()?;
+    Ok(list.into_sequence())
+}
+
+/// Returns the partition of a key that hashes to `index` among `count` candidates.
+///
+/// The order of a list of all partitions is ignored, because aiokafka makes that list from a set.
+#[inline]
+fn select_candidate<'py>(
+    candidates: &Bound<'py, PySequence>,
+    index: u32,
+    count: PartitionCount,
+) -> PyResult<Bound<'py, PyAny>> {
+    let candidate = candidates.get_item(index as usize)?;
+    if candidate.extract::<u32>().is_ok_and(|id| id == index) {
+        return Ok(candidate);
+    }
+
+    // An id beyond the count shows that partitions were left out. A sorted list ends with one.
+    for position in (0..count.get() as usize).rev() {
+        if candidates.get_item(position)?.extract::<u32>().is_ok_and(|id| id >= count.get()) {
+            return Ok(candidate);
+        }
+    }
+    index.into_bound_py_any(candidates.py())
+}
+
+/// Returns the index in `candidates` of each partition id, and skips the ids that are not there.
+fn find_indices(candidates: &Bound<'_, PySequence>, ids: &Bound<'_, PyAny>) -> PyResult<Vec<u32>> {
+    let count = candidates.len()?;
+    let mut indices = Vec::with_capacity(ids.len().unwrap_or(0));
+    for id in ids.try_iter()? {
+        let id = id?;
+        let number: u32 = id.extract()?;
+        // In the list of all of a topic's partitions, each id is its own index.
+        if (number as usize) < count && candidates.get_item(number as usize)?.eq(&id)? {
+            indices.push(number);
+        } else if candidates.contains(&id)? {
+            indices.push(u32::try_from(candidates.index(&id)?)?);
+        }
+    }
+    Ok(indices)
 }
 
 /// Extracts the partition ids that are below `count`, and skips the others.

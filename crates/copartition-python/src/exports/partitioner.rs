@@ -7,8 +7,9 @@
 use std::hash::{Hash, Hasher};
 
 use copartition::{ErrorId, PartitionCount};
+use pyo3::exceptions::PyTypeError;
 use pyo3::prelude::*;
-use pyo3::types::{PyString, PyType};
+use pyo3::types::{PyString, PyTuple, PyType};
 
 use crate::columns::batch;
 use crate::columns::key_batch::KeyBatch;
@@ -133,12 +134,23 @@ impl Partitioner {
     /// >>> java.partition(42, key_format='long')
     /// 4
     // `raw/fast_path.rs` replaces this method, and falls back to it for uncommon calls.
-    #[pyo3(signature = (key, /, *, key_format = None))]
+    #[pyo3(
+        signature = (key, /, *extra, key_format = None),
+        text_signature = "($self, key, /, *, key_format=None)"
+    )]
     fn partition(
         &self,
         key: &Bound<'_, PyAny>,
+        extra: &Bound<'_, PyTuple>,
         key_format: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Option<u32>> {
+        // kafka-python 3 calls a method of this name with a topic, a key and the cluster.
+        if !extra.is_empty() {
+            let count = extra.len() + 1;
+            return Err(self.not_a_drop_in(&format!(
+                "Partitioner.partition() takes 1 positional argument but {count} were given"
+            )));
+        }
         let bytes = extract_optional_key(key, key_format::extract(key_format)?, Argument::Key)?;
         self.partitioner
             .partition(bytes.as_deref(), self.partition_count)
@@ -299,12 +311,29 @@ impl Partitioner {
         self.partitioner.input_setting()
     }
 
+    /// Raises `TypeError` for kafka-python 2 and aiokafka, which call their partitioner.
+    #[pyo3(signature = (*_arguments))]
+    fn __call__(&self, _arguments: &Bound<'_, PyTuple>) -> PyResult<()> {
+        Err(self.not_a_drop_in("a Partitioner is not callable: use its method partition(key)"))
+    }
+
     fn __repr__(&self) -> String {
         format!("Partitioner('{}', {})", self.partitioner.name(), self.partition_count.get())
     }
 
     fn __reduce__<'py>(slf: &Bound<'py, Self>) -> (Bound<'py, PyType>, (&'static str, u32)) {
         (slf.get_type(), (slf.get().name(), slf.get().partitions()))
+    }
+}
+
+impl Partitioner {
+    /// Returns the error for a call that a producer makes if it gets this object as `partitioner=`.
+    fn not_a_drop_in(&self, problem: &str) -> PyErr {
+        let name = self.partitioner.name();
+        PyTypeError::new_err(format!(
+            "{problem}. A producer needs partitioner=copartition.kafka_python.partitioner('{name}') \
+             or copartition.aiokafka.partitioner('{name}')"
+        ))
     }
 }
 
