@@ -1,0 +1,58 @@
+"""The functions that docs/recipes.md shows, for confluent-kafka."""
+
+from collections.abc import Iterator
+
+from confluent_kafka import (
+    OFFSET_BEGINNING,
+    Consumer,
+    KafkaError,
+    KafkaException,
+    Message,
+    TopicPartition,
+)
+from confluent_kafka.admin import AdminClient
+
+import copartition
+
+
+def find_owner(admin: AdminClient, group: str, topic: str, key: bytes) -> str | None:
+    """Returns the client.id of the key's consumer, or None if its partition has no consumer."""
+    count = len(admin.list_topics(topic, timeout=10).topics[topic].partitions)
+    wanted = (topic, copartition.partition(key, count, "java"))
+    for member in admin.describe_consumer_groups([group])[group].result().members:
+        assigned = member.assignment.topic_partitions
+        if any((entry.topic, entry.partition) == wanted for entry in assigned):
+            return str(member.client_id)
+    return None
+
+
+def read_key(servers: str, topic: str, key: bytes) -> Iterator[Message]:
+    """Yields the key's records, oldest first. It joins no group, and commits no offset."""
+    conf = {"bootstrap.servers": servers, "group.id": "read-key", "enable.auto.commit": False}
+    with Consumer(conf | {"enable.partition.eof": True}) as consumer:
+        count = len(consumer.list_topics(topic, timeout=10).topics[topic].partitions)
+        partition = copartition.partition(key, count, "java")
+        if partition is None:
+            raise ValueError(f"the key {key!r} can be on any partition")
+        consumer.assign([TopicPartition(topic, partition, OFFSET_BEGINNING)])
+        while (message := consumer.poll(30)) is not None:
+            if error := message.error():
+                if error.code() == KafkaError._PARTITION_EOF:
+                    return
+                raise KafkaException(error)
+            if message.key() == key:
+                yield message
+        raise TimeoutError(f"partition {partition} of {topic} was not read to its end")
+
+
+RESERVED = {b"tenant-big": 0, b"tenant-huge": 1}
+
+
+def choose_partition(key: bytes, count: int) -> int:
+    """Gives each hot key its own partition, and hashes all other keys over the rest."""
+    if key in RESERVED:
+        return RESERVED[key]
+    index = copartition.partition(key, count - len(RESERVED), "java")
+    if index is None:
+        raise ValueError("a record without a key could go to a reserved partition")
+    return len(RESERVED) + index
