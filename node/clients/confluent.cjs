@@ -7,7 +7,7 @@ const native = require('#native')
 const { ConfluentAdmin } = require('./confluent_admin.cjs')
 const { HeldRecords } = require('./held_records.cjs')
 const { CODES, clientError, requestCount } = require('./librdkafka_client.cjs')
-const { openPlacements } = require('./librdkafka_placement.cjs')
+const { checkProducer, openPlacements } = require('./librdkafka_placement.cjs')
 const { PartitionCounts } = require('./partition_counts.cjs')
 const { Diversion, divert, produce, snapshot } = require('./serialized_records.cjs')
 
@@ -24,9 +24,7 @@ const CLIENT = {
 }
 
 function partitioned(producer, partitioner, options) {
-  if (typeof producer?.send !== 'function' || typeof producer.dependentAdmin !== 'function') {
-    native.refuseArgument('producer', WANTED, producer)
-  }
+  checkProducer(producer, WANTED, ['send', 'dependentAdmin'])
   // An object with only the public methods gets messages that have their partition. That is right
   // unless a client with serializers is behind it, and those came together with `clusterId`.
   const isStandIn = typeof producer._getInternalClient !== 'function'
@@ -34,7 +32,7 @@ function partitioned(producer, partitioner, options) {
     native.refuseArgument('producer', ITSELF, producer)
   }
   const inner = () => producer._getInternalClient?.()
-  const { placementOf, clientLimits } = openPlacements(CLIENT, partitioner, options)
+  const { placementOf, clientLimits, checkConfig } = openPlacements(CLIENT, partitioner, options)
   const limits = () => clientLimits(inner())
   const counts = new PartitionCounts(request, limits)
   const held = new HeldRecords((topic, isWanted) => counts.fetch(topic, isWanted), limits)
@@ -99,6 +97,7 @@ function partitioned(producer, partitioner, options) {
     const client = inner()
     // Without an inner client the producer is not connected, and says so.
     if (!client) return producer.send(options)
+    checkConfig(client.globalConfig)
     const placement = placementOf(options.topic)
     if (placement.isSetIn(client.globalConfig)) return producer.send(options)
     divert(client)

@@ -1,8 +1,8 @@
 /** A partitioner for the KafkaJS-style producer of `@confluentinc/kafka-javascript`. */
 
-import type { RefreshingOptions } from './drop_in'
+import type { RefreshingOptions, TopicsOptions } from './drop_in'
 
-export type { RefreshingOptions, Unassigned, Unkeyed } from './drop_in'
+export type { RefreshingOptions, TopicsOptions, Unassigned, Unkeyed } from './drop_in'
 
 /** The methods that the producer needs. */
 export interface Producer {
@@ -11,6 +11,13 @@ export interface Producer {
   dependentAdmin(): any
 }
 
+/**
+ * Wraps a producer so that only the listed topics get another partitioner. The records of all other
+ * topics are passed through, so the client places them as its configuration says.
+ *
+ * The listed topics work as in the overload with a name.
+ */
+export function partitioned<P extends Producer>(producer: P, options: TopicsOptions): P
 /**
  * Wraps a producer so that it uses `partitioner`: a name such as `java`, `kafkajs` or `sarama:hash`.
  * Use the result instead of the producer, before or after it is connected. Only the partitions

@@ -12,13 +12,13 @@ export type Unassigned = 'client' | 'round_robin' | 'sticky' | 'error'
 export interface Options {
   /**
    * The partitioners of single topics, by exact topic name, such as `{ orders: 'librdkafka' }`. All
-   * other topics use the partitioner that is named before the options, which is then required. Name
-   * the client's own partitioner there, so that their keys do not move.
+   * other topics use the partitioner that is named before the options. So that their keys do not
+   * move, call `partitioned` without that name, and give any other hook the client's own partitioner.
    *
    * A key that cannot be a topic's name, such as a pattern, throws a `RangeError` with the code `input`.
    */
   topics?: Readonly<Record<string, string>> | undefined
-  /** Where unassigned records go, in every topic. The default is `client`. */
+  /** Where unassigned records go, in every topic with a named partitioner. The default is `client`. */
   unassigned?: Unassigned | undefined
   /** @deprecated Use `unassigned`. */
   unkeyed?: Unassigned | undefined
@@ -34,4 +34,10 @@ export interface RefreshingOptions extends Options {
    * `topic.metadata.refresh.interval.ms`.
    */
   refreshInterval?: number | undefined
+}
+
+/** The options of a wrapper that changes only the listed topics. */
+export interface TopicsOptions extends RefreshingOptions {
+  /** The partitioner of each topic to change, by exact topic name, such as `{ orders: 'java' }`. */
+  topics: Readonly<Record<string, string>>
 }

@@ -8,10 +8,26 @@ const { limitsOf, partitionerIn } = require('./librdkafka_client.cjs')
 const { createTopicLookup, openDropIns } = require('./open_drop_in.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
-// Validates a wrapper's arguments. `placementOf` returns a topic's `LibrdkafkaPlacement`, and
-// `clientLimits` returns a client's limits, with the option `refreshInterval` if it was given.
-function openPlacements(description, partitioner, options) {
-  const dropIns = openDropIns(description, partitioner, options)
+// The placement of a topic that the wrapper leaves to the client.
+const UNCHANGED = { isSetIn: () => true, needsCount: () => false }
+
+// Throws unless the producer has all of the methods. `wanted` describes the right producer.
+function checkProducer(producer, wanted, methods) {
+  const missing = methods.filter((method) => typeof producer?.[method] !== 'function')
+  if (missing.length === 0) return
+  if (typeof producer !== 'object' || producer === null) native.refuseArgument('producer', wanted, producer)
+  const message = `producer must be ${wanted}, got an object without ${missing.join('() and ')}()`
+  throw Object.assign(new TypeError(message), { code: 'key_type' })
+}
+
+// Validates a wrapper's arguments: either a name and options, or only options with `topics`.
+// `placementOf` returns a topic's placement, and `clientLimits` returns a client's limits, with the
+// option `refreshInterval` if it was given. `checkConfig` must get the producer's configuration.
+function openPlacements(description, nameOrOptions, optionsAfterName) {
+  const hasOnlyTopics = nameOrOptions?.topics !== undefined && optionsAfterName === undefined
+  const options = hasOnlyTopics ? nameOrOptions : optionsAfterName
+  // Without a name, the drop-in for unlisted topics only serves to validate the options.
+  const dropIns = openDropIns(description, hasOnlyTopics ? 'librdkafka' : nameOrOptions, options)
   const [, , , refreshInterval] = dropIns.unlisted
   const hasRefreshInterval = options?.refreshInterval !== undefined
   // Kept for each client, since every held record needs them and reading the settings is slow.
@@ -27,8 +43,30 @@ function openPlacements(description, partitioner, options) {
     return limits
   }
 
-  const placementOf = createTopicLookup(dropIns, (dropIn) => new LibrdkafkaPlacement(dropIn))
-  return { placementOf, clientLimits }
+  let mustCheckConfig = !hasOnlyTopics && options?.topics !== undefined
+
+  function checkConfig(config) {
+    if (!mustCheckConfig || !config) return
+    mustCheckConfig = false
+    warnIfUnlistedTopicsMove(nameOrOptions, partitionerIn(config))
+  }
+
+  const placementOf = createTopicLookup(dropIns, (dropIn) =>
+    hasOnlyTopics && dropIn === dropIns.unlisted ? UNCHANGED : new LibrdkafkaPlacement(dropIn),
+  )
+  return { placementOf, clientLimits, checkConfig }
+}
+
+// The call is valid, so this is no DeprecationWarning, which --throw-deprecation would throw.
+function warnIfUnlistedTopicsMove(name, configured) {
+  const [, , , , , setting] = native.openDropIn(name, undefined, false)
+  if (setting === configured) return
+  const message =
+    `copartition uses '${name}' for the topics that are not listed in topics, but the producer's ` +
+    `own partitioner is ${configured}, so their records can go to other partitions. ` +
+    'To change only the listed topics, write partitioned(producer, { topics }). ' +
+    'If this code has already sent records to the other topics, that edit moves their keys back.'
+  process.emitWarning(message, { code: 'partitioner_mismatch' })
 }
 
 class LibrdkafkaPlacement {
@@ -92,4 +130,4 @@ function sent(key) {
   return end === -1 ? text : text.slice(0, end)
 }
 
-module.exports = { openPlacements }
+module.exports = { checkProducer, openPlacements }

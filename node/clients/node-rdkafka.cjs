@@ -5,7 +5,7 @@
 
 const native = require('#native')
 const { CODES, clientError, requestCount } = require('./librdkafka_client.cjs')
-const { openPlacements } = require('./librdkafka_placement.cjs')
+const { checkProducer, openPlacements } = require('./librdkafka_placement.cjs')
 const { PartitionCounts } = require('./partition_counts.cjs')
 
 // How long `fetchPartitionCount` tries, in milliseconds.
@@ -18,10 +18,8 @@ const CLIENT = {
 }
 
 function partitioned(producer, partitioner, options) {
-  if (typeof producer?.produce !== 'function' || typeof producer.getMetadata !== 'function') {
-    native.refuseArgument('producer', WANTED, producer)
-  }
-  const { placementOf, clientLimits } = openPlacements(CLIENT, partitioner, options)
+  checkProducer(producer, WANTED, ['produce', 'getMetadata'])
+  const { placementOf, clientLimits, checkConfig } = openPlacements(CLIENT, partitioner, options)
   const counts = new PartitionCounts(
     (topic, timeout) => requestCount(producer, topic, timeout),
     () => clientLimits(producer),
@@ -33,6 +31,7 @@ function partitioned(producer, partitioner, options) {
   // empty one. An object with neither is no real client, so its partitioner is unknown.
   const { topicConfig, globalConfig } = producer
   const config = topicConfig ?? (isConfluent ? globalConfig : globalConfig && {})
+  checkConfig(config)
   // The topics whose records failed here in this transaction. librdkafka has never seen those.
   const uncounted = new Set()
   // The setting `partition` replaces null. Only in node-rdkafka, it replaces undefined too.

@@ -3,9 +3,9 @@
  * `@confluentinc/kafka-javascript`.
  */
 
-import type { RefreshingOptions } from './drop_in'
+import type { RefreshingOptions, TopicsOptions } from './drop_in'
 
-export type { RefreshingOptions, Unassigned, Unkeyed } from './drop_in'
+export type { RefreshingOptions, TopicsOptions, Unassigned, Unkeyed } from './drop_in'
 
 /** The methods that the producer needs. */
 export interface Producer {
@@ -26,6 +26,13 @@ export interface Counting {
   fetchPartitionCount(topic: string): Promise<number>
 }
 
+/**
+ * Wraps a producer so that only the listed topics get another partitioner. The records of all other
+ * topics are passed through, so the client places them as its configuration says.
+ *
+ * The listed topics work as in the overload with a name. Only they need `fetchPartitionCount`.
+ */
+export function partitioned<P extends Producer>(producer: P, options: TopicsOptions): P & Counting
 /**
  * Wraps a `Producer` or a `HighLevelProducer` so that it uses `partitioner`: a name such as `java`,
  * `kafkajs` or `sarama:hash`. Use the result instead of the producer, also in

@@ -32,8 +32,8 @@ const { defaultPartitioner, withUnassigned } = require('../runtime/deprecated.cj
  * @typedef {object} Client Describes the drop-in for one Kafka client.
  * @property {(name: string) => string} formatCall Returns the code that creates the drop-in.
  * @property {string} defaultName The name of the client's default partitioner, for messages.
- * @property {boolean} fetchesCounts Whether the drop-in fetches partition counts itself, and so
- *   accepts the option `refreshInterval`.
+ * @property {boolean} fetchesCounts Whether the drop-in wraps a producer and fetches partition
+ *   counts itself. It then accepts the option `refreshInterval`, and `topics` without a name.
  */
 
 /** Kafka's rule for topic names. It accepts `orders.eu`, and rejects the pattern `orders.*`. */
@@ -49,10 +49,12 @@ const TOPIC_NAME = /^(?!\.\.?$)[\w.-]{1,249}$/
  */
 function openDropIns(client, partitioner, options) {
   const topics = options?.topics
-  if (partitioner === undefined && topics !== undefined) {
-    const message =
-      'with topics, name the partitioner of all other topics too, got undefined: ' +
-      `the client's default is ${client.defaultName}`
+  if ((partitioner === undefined && topics !== undefined) || partitioner?.topics !== undefined) {
+    const message = client.fetchesCounts
+      ? 'to change only the listed topics, pass all options as the second argument: ' +
+        'partitioned(producer, { topics })'
+      : 'with topics, the first argument must name the partitioner of all other topics: ' +
+        `the client's default is ${client.defaultName}`
     throw Object.assign(new TypeError(message), { code: 'unknown_partitioner' })
   }
 

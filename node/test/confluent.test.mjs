@@ -344,7 +344,8 @@ test('invalid arguments are refused at once', () => {
       'key_type',
       /^producer must be a KafkaJS-style producer of @confluentinc\/kafka-javascript, got string$/,
     ],
-    [[{ produce() {} }], 'key_type', /got object$/],
+    [[{ produce() {} }], 'key_type', /without send\(\) and dependentAdmin\(\)$/],
+    [[{ send() {} }], 'key_type', /got an object without dependentAdmin\(\)$/],
     [[], 'key_type', /got undefined$/],
   ]) {
     assert.throws(

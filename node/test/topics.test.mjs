@@ -126,18 +126,70 @@ test("only Confluent's client without a topic configuration uses the global part
   }
 })
 
+test('with only topics, other records are passed through without a partition count', async () => {
+  const options = { topics: { orders: 'java' }, unassigned: 'error' }
+  const config = { partitioner: 'fnv1a' }
+  const promising = confluent.partitioned(mockConfluentProducer(config), options)
+  const producer = rdkafka.partitioned(mockProducer({ topicConfig: config }), options)
+  const double = confluent.partitioned({ send: async (sent) => sent, dependentAdmin() {} }, options)
+  for (const key of ['user-3', '', null]) {
+    const record = { topic: 'users', messages: [{ key }] }
+    assert.equal(await promising.send(record), undefined)
+    assert.equal((await double.send(record)).messages[0].partition, undefined)
+    assert.equal(producer.produce('users', -1, null, key), -1)
+  }
+  await producer.fetchPartitionCount('orders')
+  assert.equal(producer.produce('orders', -1, null, 'user-3'), 5)
+  assert.equal(await promising.send({ topic: 'orders', messages: [{ key: 'user-3' }] }), 5)
+  assert.throws(() => producer.produce('orders', -1, null, null), { code: 'unassigned' })
+})
+
+test('only the wrappers take topics without a name, and only as their last argument', () => {
+  const options = { topics: {} }
+  assert.throws(() => createPartitioner(options), /first argument must name .* 'kafkajs'/)
+  assert.throws(() => partitioner(options), /first argument must name .* 'platformatic'/)
+  assert.throws(() => DROP_INS.confluent(options, {}), /as the second argument/)
+  assert.throws(() => DROP_INS.confluent({ ...options, unasigned: 'error' }), /unasigned/)
+})
+
+test('a first name beside topics warns once if it contradicts the configuration', async (t) => {
+  const { mock } = t.mock.method(process, 'emitWarning', () => {})
+  const config = { partitioner: 'murmur2_random' }
+  const topics = { orders: 'sarama' }
+  for (const [args, warnings] of [
+    [['librdkafka', { topics }], 1],
+    [['librdkafka:murmur2', { topics }], 1],
+    [['librdkafka'], 0],
+    [['java', { topics, unassigned: 'sticky' }], 0],
+    [[{ topics }], 0],
+  ]) {
+    mock.resetCalls()
+    rdkafka.partitioned(mockProducer({ topicConfig: config }), ...args)
+    assert.equal(mock.callCount(), warnings)
+    const producer = confluent.partitioned(mockConfluentProducer(config), ...args)
+    for (const key of ['a', 'b']) await producer.send({ topic: 'users', messages: [{ key }] })
+    assert.equal(mock.callCount(), 2 * warnings)
+  }
+})
+
+test('that warning does not throw under --throw-deprecation', () => {
+  const call = "partitioned({ ...producer, topicConfig: {} }, 'java', { topics: { a: 'sarama' } })"
+  const warnings = warningsOf('node-rdkafka', call, 'partitioner_mismatch', ['--throw-deprecation'])
+  assert.equal(warnings.length, 2)
+})
+
 /** Makes a call of a drop-in twice in a new process, and returns what that printed on stderr. */
-function warningsOf(client, call) {
+function warningsOf(client, call, code = 'missing_partitioner', flags = []) {
   const program = `
     const producer = { send() {}, dependentAdmin() {}, produce() {}, getMetadata() {} }
     for (const _ of [1, 2]) require('copartition/${client}').${call}`
-  const { status, stderr } = spawnSync(process.execPath, ['-e', program], {
+  const { status, stderr } = spawnSync(process.execPath, [...flags, '-e', program], {
     cwd: new URL('..', import.meta.url),
     env: { ...process.env, NODE_NO_WARNINGS: '0' },
     encoding: 'utf8',
   })
   assert.equal(status, 0, stderr)
-  return stderr.split('\n').filter((line) => line.includes('[missing_partitioner]'))
+  return stderr.split('\n').filter((line) => line.includes(`[${code}]`))
 }
 
 for (const [client, call] of [

@@ -76,10 +76,31 @@ def test_other_topics_stay_as_sticky_as_in_the_plain_client(
     listed: str, linger_ms: Any, is_sticky: bool
 ) -> None:
     conf = MOCK | {"sticky.partitioning.linger.ms": linger_ms}
-    ours = confluent.Producer(conf, partitioner="confluent-kafka", topics={"orders": listed})
+    ours = confluent.Producer(conf, topics={"orders": listed})
     for producer in (confluent_kafka.Producer(conf), ours):
         placed = send(producer, "other", [None, b""] * 25, pause=0.002)
         assert [len(set(placed[start::2])) == 1 for start in (0, 1)] == [is_sticky] * 2
+        assert (len(set(placed)) == 1) == is_sticky
+
+
+@pytest.mark.parametrize("listed", ["java", "librdkafka:murmur2"])
+@pytest.mark.parametrize("setting", ["random", "consistent_random", "murmur2_random", "fnv1a"])
+def test_topics_alone_keeps_the_configured_partitioner(listed: str, setting: str) -> None:
+    conf = MOCK | {"partitioner": setting, "sticky.partitioning.linger.ms": 0}
+    ours = confluent.Producer(conf, topics={"orders": listed}, unassigned="error")
+    plain = confluent_kafka.Producer(conf)
+    for key in (None, b"", *KEYS[:5]):
+        assert set(send(ours, "other", [key] * 200)) == set(send(plain, "other", [key] * 200))
+    assert send(ours, "orders", KEYS) == [confluent_kafka.murmur2(key, PARTITIONS) for key in KEYS]
+
+
+def test_the_partitioner_of_the_other_topics_must_be_known() -> None:
+    with pytest.raises(TypeError, match="pass partitioner='kafka-python'"):
+        kafka_python.partitioner(topics={"orders": "java"})
+    with pytest.raises(copartition.Error, match="in conf must be one of librdkafka's"):
+        confluent.Producer({"partitioner": "java"}, topics={"orders": "java"})
+    with pytest.raises(TypeError, match="or topics="):
+        confluent.Producer({}, partitioner=None)
 
 
 def test_a_burst_before_the_first_metadata_is_spread_as_in_the_plain_client() -> None:
@@ -125,8 +146,6 @@ def test_each_topic_refuses_its_own_keys() -> None:
 
 @each_drop_in
 def test_topics_is_validated_at_construction(create: Any) -> None:
-    with pytest.raises(TypeError, match=r"pass partitioner='(confluent-kafka|kafka-python)'"):
-        create(topics={"orders": "java"})
     with pytest.raises(copartition.Error, match=r"topics\['orders'\]: .*jaba") as caught:
         create(partitioner="java", topics={"orders": "jaba"})
     assert caught.value.code == "unknown_partitioner"

@@ -19,6 +19,12 @@ const count: Promise<number> = counted.fetchPartitionCount('t')
 const styled = partitioned(new confluent.Producer({ 'bootstrap.servers': 'a:1' }))
 void [same, count, styled.fetchPartitionCount('t')]
 
+const topics = { orders: 'java' }
+void partitionedKafkaJS(kafka.producer(), { topics }).connect()
+void partitioned(own, { topics, unassigned: 'error' }).fetchPartitionCount('orders')
+// @ts-expect-error options without a name need topics
+partitioned(own, { unassigned: 'error' })
+
 // @ts-expect-error what is wrapped is a producer
 partitionedKafkaJS(kafka)
 // @ts-expect-error what is wrapped is a producer

@@ -1,4 +1,4 @@
-"""Checks a confluent-kafka configuration for settings that compete with our partitioner."""
+"""Reads the partitioner settings of a confluent-kafka configuration."""
 
 import warnings
 from collections.abc import Mapping
@@ -7,16 +7,32 @@ from typing import Any
 from copartition._native import DropIn, Error
 
 
-def prepare_conf(conf: Mapping[str, Any], partitioner: str, stacklevel: int) -> dict[str, Any]:
-    """Returns a flat copy of `conf`, or raises `ValueError` if it sets `partitioner`.
+def flatten_conf(conf: Mapping[str, Any]) -> dict[str, Any]:
+    """Returns a copy of `conf` with its nested topic settings merged in, as the client does."""
+    settings = dict(conf)
+    settings.update(settings.pop("default.topic.config", {}))
+    return settings
+
+
+def read_partitioner(settings: Mapping[str, Any]) -> DropIn:
+    """Returns the partitioner that the plain client would use with these flat settings."""
+    setting = "consistent_random"
+    # In librdkafka, the last spelling of a setting wins, and a value may start with spaces.
+    for name, value in settings.items():
+        if name in ("partitioner", "topic.partitioner") and value is not None:
+            setting = str(value).lstrip()
+    try:
+        return DropIn(f"librdkafka:{setting}", "client")
+    except Error as error:
+        error.args = (f"the partitioner in conf must be one of librdkafka's: {error}",)
+        raise
+
+
+def remove_partitioner(settings: dict[str, Any], partitioner: str, stacklevel: int) -> None:
+    """Removes the flat settings that compete with `partitioner`, and raises or warns about them.
 
     `stacklevel` is what the caller would pass to `warnings.warn` to point at the user's code.
     """
-    settings = dict(conf)
-    # confluent-kafka also accepts topic settings in a nested dict. Move them to the top level, so
-    # that the checks below find a partitioner that is set there.
-    settings.update(settings.pop("default.topic.config", {}))
-
     conflicting = settings.pop("partitioner", None)
     if conflicting is not None:
         raise ValueError(
@@ -29,7 +45,6 @@ def prepare_conf(conf: Mapping[str, Any], partitioner: str, stacklevel: int) -> 
         message = f"topic.partitioner={ignored!r} has no effect beside {partitioner=}"
         advice = f"remove it from conf. To keep its partitions, {_suggest_argument(ignored)}"
         warnings.warn(f"{message}: {advice}", stacklevel=stacklevel + 1)
-    return settings
 
 
 def _suggest_argument(setting: object) -> str:

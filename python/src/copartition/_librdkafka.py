@@ -62,9 +62,10 @@ class Partitioning:
         # Our plugin comes first, because it would overwrite the topic settings of an earlier one.
         plugin_paths = [path for path in (_plugin_path(), conf.get(_PLUGINS_SETTING)) if path]
         conf = conf | {_PLUGINS_SETTING: ";".join(plugin_paths)}
-        # With a single partitioner, the callback never has to stand in for librdkafka's stickiness.
+        # With `topics`, the callback keeps the sticky partitions, since librdkafka's setting for
+        # them applies to all topics, and would not cover empty keys.
         linger_ms = _read_linger_ms(conf) if self._topics else 0
-        if not all(drop_in.leaves_keyless for drop_in in self._drop_ins):
+        if self._topics or not self._default.leaves_keyless:
             # librdkafka calls the partitioner for a null key only if its own stickiness is off.
             conf[_LINGER_SETTING] = 0
 

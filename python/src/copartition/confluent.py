@@ -7,14 +7,14 @@ in confluent-kafka.
 >>> import copartition
 >>> def producer(servers):
 ...     conf = {'bootstrap.servers': servers}
-...     return copartition.confluent.Producer(conf, partitioner='sarama:hash')
+...     return copartition.confluent.Producer(conf, topics={'orders': 'sarama:hash'})
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from importlib import import_module
-from typing import TYPE_CHECKING, Any, Generic
+from typing import TYPE_CHECKING, Any, Generic, overload
 
 from copartition._requirement import requirement
 
@@ -26,7 +26,7 @@ with requirement(
 
 from copartition._confluent_batch import UNASSIGNED as _UNASSIGNED
 from copartition._confluent_batch import message_partition, produce_in_runs
-from copartition._confluent_conf import prepare_conf
+from copartition._confluent_conf import flatten_conf, read_partitioner, remove_partitioner
 from copartition._deprecated.default_partitioner import warns_without_name
 from copartition._deprecated.keywords import takes_unkeyed
 from copartition._librdkafka import Partitioning
@@ -98,24 +98,44 @@ else:
 __all__ = ["AIOProducer", "AsyncSerializingProducer", "Producer", "SerializingProducer"]
 
 
-def _create_partitioning(
-    partitioner: str, unassigned: Unassigned, topics: Mapping[str, str] | None
-) -> Partitioning:
-    """Validates the three arguments that our producers add to the client's."""
-    default = DropIn(partitioner, unassigned)
-    return Partitioning(default, create_per_topic(topics, lambda name: DropIn(name, unassigned)))
+def _configure(
+    conf: Mapping[str, Any],
+    partitioner: str | None,
+    unassigned: Unassigned,
+    topics: Mapping[str, str] | None,
+    stacklevel: int,
+) -> tuple[Partitioning, dict[str, Any]]:
+    """Validates a producer's arguments, and returns its partitioners and the client's settings.
+
+    `stacklevel` is what the caller would pass to `warnings.warn` to point at the user's code.
+    """
+    settings = flatten_conf(conf)
+    if partitioner is not None:
+        default = DropIn(partitioner, unassigned)
+        remove_partitioner(settings, partitioner, stacklevel + 1)
+    elif topics is not None:
+        default = read_partitioner(settings)
+    else:
+        raise TypeError(
+            "partitioner must be str, got None: pass partitioner='java' to change all topics, "
+            "or topics={'orders': 'java'} to change only some"
+        )
+    per_topic = create_per_topic(topics, lambda name: DropIn(name, unassigned))
+    return Partitioning(default, per_topic), settings
 
 
 # `@takes_unkeyed` makes a constructor also accept `unkeyed=`, the deprecated name of `unassigned=`.
 @takes_unkeyed
 class Producer(_BaseProducer):
-    """A `confluent_kafka.Producer` that uses `partitioner`.
+    """A `confluent_kafka.Producer` with another partitioner for some or all of its topics.
 
-    `topics` maps exact topic names to their own partitioners, and `partitioner` then applies to all
-    other topics. Leaving out `partitioner` is deprecated, and an error together with `topics`.
+    `topics` maps exact topic names to their partitioners. With only `topics`, all other topics get
+    the partitions of the plain client with the same `conf`. `partitioner` changes those topics too,
+    and `conf` must then not set librdkafka's `partitioner`. Passing neither is deprecated.
 
-    `conf` and any other keywords are confluent-kafka's settings, but must not set librdkafka's
-    `partitioner`. `unassigned` is the policy for records whose key does not determine a partition.
+    `conf` and any other keywords are confluent-kafka's settings.
+
+    `unassigned` is the changed topics' policy for records whose key does not determine a partition.
     With `client`, librdkafka chooses. `round_robin` uses each partition in turn, and `sticky` uses
     one partition for 10 ms, both separately for each topic. `error` raises `Error` with the code
     `unassigned`.
@@ -124,7 +144,7 @@ class Producer(_BaseProducer):
     partition. An explicit `partition` is used unchanged. The producer is thread-safe.
 
     Raises `Error` with the code `unknown_partitioner` or `unknown_unassigned`, or `input` for an
-    invalid topic name, and `ValueError` for a `partitioner` in `conf`.
+    invalid topic name, and `ValueError` for a `partitioner` both in `conf` and beside it.
 
     >>> producer = copartition.confluent.Producer({}, partitioner='java')
     >>> len(producer)
@@ -136,15 +156,16 @@ class Producer(_BaseProducer):
         self,
         conf: Mapping[str, Any] | None = None,
         *,
-        partitioner: str = "java",
+        partitioner: str | None = "java",
         unassigned: Unassigned = "client",
         topics: Mapping[str, str] | None = None,
         **more: Any,
     ) -> None:
         """Creates the underlying producer from `conf` and the other keywords."""
-        self._partitioning = _create_partitioning(partitioner, unassigned, topics)
         # Levels 2 and 3 are the wrappers that the decorators add, and level 4 is the user's code.
-        settings = prepare_conf({**(conf or {}), **more}, partitioner, stacklevel=4)
+        self._partitioning, settings = _configure(
+            {**(conf or {}), **more}, partitioner, unassigned, topics, stacklevel=4
+        )
         with self._partitioning.install(settings) as settings:
             super().__init__(settings)
 
@@ -256,7 +277,7 @@ class _PreconfiguredProducer(Producer):
     order, so it receives the call and adds the missing arguments.
     """
 
-    _partitioner_settings: tuple[str, Unassigned, Mapping[str, str] | None]
+    _partitioner_settings: tuple[str | None, Unassigned, Mapping[str, str] | None]
 
     def __init__(self, conf: Mapping[str, Any]) -> None:
         partitioner, unassigned, topics = self._partitioner_settings
@@ -281,7 +302,7 @@ class SerializingProducer(_BaseSerializingProducer[_K, _V], _PreconfiguredProduc
         self,
         conf: Mapping[str, Any],
         *,
-        partitioner: str = "java",
+        partitioner: str | None = "java",
         unassigned: Unassigned = "client",
         topics: Mapping[str, str] | None = None,
     ) -> None:
@@ -321,6 +342,17 @@ class AIOProducer(_AsyncKeyCheckMixin):
     ...         await producer.produce('orders', key='user-3', value='hello')
     """
 
+    @overload
+    def __init__(
+        self,
+        producer_conf: Mapping[str, Any],
+        *arguments: Any,
+        topics: Mapping[str, str],
+        unassigned: Unassigned = "client",
+        **more: Any,
+    ) -> None: ...
+
+    @overload
     def __init__(
         self,
         producer_conf: Mapping[str, Any],
@@ -329,10 +361,21 @@ class AIOProducer(_AsyncKeyCheckMixin):
         unassigned: Unassigned = "client",
         topics: Mapping[str, str] | None = None,
         **more: Any,
+    ) -> None: ...
+
+    def __init__(
+        self,
+        producer_conf: Mapping[str, Any],
+        *arguments: Any,
+        partitioner: str | None = None,
+        unassigned: Unassigned = "client",
+        topics: Mapping[str, str] | None = None,
+        **more: Any,
     ) -> None:
         """Creates the underlying producer. An event loop must be running."""
-        self._partitioning = _create_partitioning(partitioner, unassigned, topics)
-        settings = prepare_conf(producer_conf, partitioner, stacklevel=2)
+        self._partitioning, settings = _configure(
+            producer_conf, partitioner, unassigned, topics, stacklevel=2
+        )
         with self._partitioning.install(settings) as settings:
             super().__init__(settings, *arguments, **more)
 
@@ -347,6 +390,17 @@ class AsyncSerializingProducer(_BaseAsyncSerializingProducer[_K, _V], _AsyncKeyC
     ...     return await copartition.confluent.AsyncSerializingProducer(conf, partitioner='java')
     """
 
+    @overload
+    def __init__(
+        self,
+        conf: Mapping[str, Any],
+        *,
+        topics: Mapping[str, str],
+        unassigned: Unassigned = "client",
+        **more: Any,
+    ) -> None: ...
+
+    @overload
     def __init__(
         self,
         conf: Mapping[str, Any],
@@ -355,10 +409,21 @@ class AsyncSerializingProducer(_BaseAsyncSerializingProducer[_K, _V], _AsyncKeyC
         unassigned: Unassigned = "client",
         topics: Mapping[str, str] | None = None,
         **more: Any,
+    ) -> None: ...
+
+    def __init__(
+        self,
+        conf: Mapping[str, Any],
+        *,
+        partitioner: str | None = None,
+        unassigned: Unassigned = "client",
+        topics: Mapping[str, str] | None = None,
+        **more: Any,
     ) -> None:
         """Creates the serializers and the underlying producer."""
-        self._partitioning = _create_partitioning(partitioner, unassigned, topics)
-        settings = prepare_conf(conf, partitioner, stacklevel=3)
+        self._partitioning, settings = _configure(
+            conf, partitioner, unassigned, topics, stacklevel=3
+        )
         # The client's `__new__` returns a coroutine that awaits the result of `__init__`.
         return self._create_producer(settings, more)  # type: ignore[return-value]  # noqa: PLE0101
 

@@ -16,8 +16,12 @@ def requires_name_with_topics(function: _Function) -> _Function:
 
     @wraps(function)
     def wrapper(*arguments: Any, **keywords: Any) -> Any:
-        if not arguments and "partitioner" not in keywords:
-            _reject_topics(keywords, "kafka-python")
+        if not arguments and "partitioner" not in keywords and keywords.get("topics") is not None:
+            raise TypeError(
+                "topics also needs the partitioner of all other topics: "
+                "pass partitioner='kafka-python' to keep the client's default for them, "
+                "or the name of the partitioner that your configuration has set so far"
+            )
         return function(*arguments, **keywords)
 
     return cast("_Function", wrapper)
@@ -35,23 +39,14 @@ def warns_without_name(init: _Function) -> _Function:
 
     @wraps(init)
     def wrapper(*arguments: Any, **keywords: Any) -> None:
-        is_named = "partitioner" in keywords
-        if not is_named:
-            _reject_topics(keywords, "confluent-kafka")
+        if keywords.get("topics") is not None:
+            # The default does not apply here: unlisted topics keep the partitioner of `conf`.
+            keywords.setdefault("partitioner", None)
         # An error about a partitioner in `conf` has better advice than the warning, so it is first.
         init(*arguments, **keywords)
-        if not is_named:
+        if "partitioner" not in keywords:
             # Python hides a `DeprecationWarning` outside `__main__`. Level 2 is the wrapper that
             # `takes_unkeyed` adds, and level 3 is the user's code.
             warnings.warn(message, FutureWarning, stacklevel=3)
 
     return cast("_Function", wrapper)
-
-
-def _reject_topics(keywords: dict[str, Any], client: str) -> None:
-    if keywords.get("topics") is not None:
-        raise TypeError(
-            "topics also needs the partitioner of all other topics: "
-            f"pass partitioner={client!r} to keep the client's default for them, "
-            "or the name of the partitioner that your configuration has set so far"
-        )

@@ -60,7 +60,7 @@ def create_producer(kind, listed, is_transactional):
     if is_transactional:
         conf["transactional.id"] = listed.name
     create = getattr(copartition.confluent, kind)
-    return create(conf, partitioner="confluent-kafka", topics={listed.name: "kafka-python"})
+    return create(conf, topics={listed.name: "kafka-python"})
 
 
 async def grow(topic, count, producer):

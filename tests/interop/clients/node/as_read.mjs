@@ -17,10 +17,10 @@ export const own = partitioner === '-'
 /** If set, the only topic whose partitioner is replaced. */
 export const listedTopic = process.env.LISTED_TOPIC
 
-/** Returns the name and the options for a drop-in. `ownName` is the plain client's partitioner. */
+/** Returns a drop-in's arguments. Only a hook needs `ownName`, the plain client's partitioner. */
 export const dropInArguments = (ownName) =>
   listedTopic
-    ? [ownName, { unassigned, topics: { [listedTopic]: partitioner } }]
+    ? [...(ownName ? [ownName] : []), { unassigned, topics: { [listedTopic]: partitioner } }]
     : [partitioner, { unassigned }]
 
 /** The settings of the clients on librdkafka. */

@@ -53,8 +53,7 @@ function login() {
   }
 }
 
-const ownName = serializes ? 'confluent-kafka-javascript' : 'librdkafka:murmur2_random'
-const wrap = (client) => (own ? client : partitioned(client, ...dropInArguments(ownName)))
+const wrap = (client) => (own ? client : partitioned(client, ...dropInArguments()))
 const producer = await retried(async () => {
   const common = TOKEN_PROVIDER ? login() : {}
   const client = new kafka.KafkaJS.Kafka(common).producer({ ...librdkafka, ...settings })

@@ -19,7 +19,7 @@ const TIMEOUT = 60_000
 // After a failed `connect`, the same producer would emit each report twice.
 const producer = await retried(async () => {
   const client = new kafka[kind]({ ...librdkafka, dr_msg_cb: true })
-  const made = own ? client : partitioned(client, ...dropInArguments('node-rdkafka'))
+  const made = own ? client : partitioned(client, ...dropInArguments())
   await promisify(made.connect).call(made, {})
   return made
 })
