@@ -15,7 +15,7 @@ pytestmark = pytest.mark.usefixtures("node_project")
 @pytest.mark.parametrize(
     ("page", "pattern"),
     [
-        pytest.param("README.md", r"^npm .*", id="checkout"),
+        pytest.param("README.md", r"^tarball=.*", id="checkout"),
         pytest.param("docs/install.md", r"^echo allow-git.*\n.*", id="git", marks=pytest.mark.git),
     ],
 )

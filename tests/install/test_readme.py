@@ -60,7 +60,7 @@ def test_pip_install(user, repository, programs):
 @pytest.mark.usefixtures("node_project")
 def test_npm_install(user, repository):
     use_npm(user, max(NPM))
-    run_as_shown(user, repository, "npm pack")
+    run_as_shown(user, repository, "tarball=")
     equals_kafka_python(user, "Node.js", "node", "test_ways")
     [module] = (user.folder / "node_modules/copartition").resolve().rglob("copartition.node")
     has_not_grown(module, "npm")

@@ -7,27 +7,23 @@ use crate::workspace::Workspace;
 
 /// The files that spell out the version, either for readers or because a tool requires that. All
 /// other files get it from `Cargo.toml`.
-const VERSIONED_FILES: [&str; 16] = [
+const VERSIONED_FILES: [&str; 13] = [
     "Cargo.toml",
     "README.md",
     "docs/c.md",
-    "docs/install.md",
     "docs/java.md",
-    "docs/webassembly.md",
     "examples/go/go.mod",
     "go/copfranz/go.mod",
     "go/copkafka/go.mod",
     "go/copsarama/go.mod",
     "java/pom.xml",
-    "node/README.md",
     "node/package.json",
     "package.json",
     "tests/c/cmake/CMakeLists.txt",
     "tests/interop/clients/go/drop_in/go.mod",
 ];
 
-/// Writes `version` into all files, and moves the changelog's "Unreleased" entries into a section
-/// for that version.
+/// Writes `version` into all files, and starts a section for it at the top of the changelog.
 pub fn set_version(workspace: &Workspace, version: &str) -> Result {
     if !is_version(version) {
         return Err(format!("the version must be like 0.2.0, got {version}").into());
@@ -47,12 +43,15 @@ pub fn set_version(workspace: &Workspace, version: &str) -> Result {
     }
 
     let changelog = workspace.path("CHANGELOG.md");
-    let section = format!("## Unreleased\n\n## {version}\n");
-    write(&changelog, read(&changelog)?.replacen("## Unreleased\n", &section, 1))?;
+    let changes = read(&changelog)?;
+    let heading = format!("\n## {version}\n");
+    if !changes.contains(&heading) {
+        write(&changelog, changes.replacen("\n## ", &format!("{heading}\n## "), 1))?;
+    }
 
     // Update the lock files and the generated C header, which also contain the version.
     for manifest in ["Cargo.toml", "fuzz/Cargo.toml"] {
-        let update = ["update", "--workspace", "--offline", "--manifest-path", manifest];
+        let update = ["update", "--workspace", "--manifest-path", manifest];
         run(workspace.cargo().args(update))?;
     }
     let update_lock_file = ["install", "--package-lock-only", "--offline"];
@@ -72,8 +71,7 @@ fn find_our_versions(line: &str) -> Vec<&str> {
         return Vec::new();
     }
     let words = line.split(|character: char| !character.is_ascii_digit() && character != '.');
-    // In `copartition-0.1.0.tgz`, the last dot belongs to the file extension.
-    words.map(|word| word.trim_end_matches('.')).filter(|word| is_version(word)).collect()
+    words.filter(|word| is_version(word)).collect()
 }
 
 /// Returns whether `word` has the form `MAJOR.MINOR.PATCH`.

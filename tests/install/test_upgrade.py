@@ -1,0 +1,120 @@
+"""Installs the last commit of 0.1.0, and upgrades it with the commands of docs/install.md.
+
+Both versions are really compiled, without the analysis to save time. The installers keep their
+caches, because a cache is how an upgrade can succeed and still leave the old code.
+"""
+
+import os
+import re
+import shlex
+import subprocess
+import sys
+import tomllib
+from pathlib import Path
+
+import pytest
+from npm_project import NPM, use_npm
+from user import ROOT, TOOLS, copy_checkout
+
+pytestmark = [pytest.mark.git, pytest.mark.slow]
+
+OLD_COMMIT, OLD_VERSION = "1bc8b972", "0.1.0"
+MANIFEST = tomllib.loads((ROOT / "Cargo.toml").read_text("utf-8"))
+NEW_VERSION = MANIFEST["workspace"]["package"]["version"]
+PAGE = (ROOT / "docs/install.md").read_text("utf-8").partition("\n## Upgrade\n")[2]
+C_PROGRAM = """
+#include <copartition.h>
+#include <stdio.h>
+int main(void) { puts(cop_version()); }
+"""
+
+
+def git(repository, *arguments):
+    command = ["git", "-C", repository, *arguments]
+    return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
+
+
+@pytest.fixture(scope="module")
+def history(tmp_path_factory):
+    """A repository with a tag for each of the two versions."""
+    repository = copy_checkout(tmp_path_factory.mktemp("history"))
+    git(repository, "tag", NEW_VERSION)
+    old_commit = git(ROOT, "rev-parse", "--verify", OLD_COMMIT)
+    git(repository, "fetch", "--quiet", ROOT, f"{old_commit}:refs/tags/{OLD_VERSION}")
+    return repository
+
+
+def shown(start):
+    """Returns the command of the section "Upgrade" that starts with these words."""
+    return re.search(rf"`({re.escape(start)}[^`]*)`", PAGE)[1]
+
+
+def install(user, history, version, command):
+    git(history, "checkout", "--quiet", version)
+    command = command.replace("COMMIT", git(history, "rev-parse", "HEAD"))
+    command = command.replace("URL", history.as_uri())
+    user.run("sh", "-ec", command.replace("CHECKOUT", shlex.quote(str(history))))
+
+
+@pytest.mark.parametrize("installer", ["pip", "uv"])
+def test_python_from_git(user, history, installer):
+    environment = user.home / "venv"
+    user.run(sys.executable, "-m", "venv", environment)
+    (environment / "bin/uv").symlink_to(Path(sys.executable).with_name("uv"))
+    user.env |= {
+        "PATH": f"{environment / 'bin'}{os.pathsep}{user.env['PATH']}",
+        "VIRTUAL_ENV": str(environment),
+        "XDG_CACHE_HOME": str(user.home / "cache"),
+        "MATURIN_PEP517_ARGS": "--no-default-features",
+    }
+    wheels = shlex.quote(str(TOOLS / "installers/wheels"))
+    command = f"{shown('pip install')} --no-index --find-links={wheels}"
+    for version in (OLD_VERSION, NEW_VERSION):
+        install(user, history, version, command if installer == "pip" else f"uv {command}")
+        # The native module defines this version, so it shows which compiled code runs.
+        assert user.run("sh", "-c", shown("python -c")).strip() == version
+
+
+@pytest.mark.usefixtures("node_project")
+@pytest.mark.parametrize("major", NPM)
+@pytest.mark.parametrize("start", ["npm install", "tarball="], ids=["git", "packed"])
+def test_npm_and_then_npm_ci(user, history, major, start):
+    use_npm(user, major)
+    user.env["COPARTITION_ANALYSIS"] = "off"
+    (user.folder / ".npmrc").write_text("allow-git=root\n")
+
+    def check(version):
+        assert user.run("sh", "-c", shown("node -p")).strip() == version
+        # Only the old native module takes this name for a typing mistake.
+        error = user.fail("node", "-e", "require('copartition').partition('a', 6, 'murmur3')")
+        assert 'unknown partitioner "murmur3"' in error
+        assert ("did you mean murmur2" in error) == (version == OLD_VERSION)
+
+    for version in (OLD_VERSION, NEW_VERSION):
+        install(user, history, version, shown(start))
+        check(version)
+    user.run("npm", "ci")
+    check(NEW_VERSION)
+
+
+@pytest.mark.cmake
+def test_a_linked_c_program_uses_the_new_library(user, history):
+    prefix = user.home / "prefix"
+    # The task runner remembers where it was compiled, so no other checkout may share its folder.
+    del user.env["CARGO_TARGET_DIR"]
+    command = f"cd CHECKOUT && {shown('cargo xtask install-c')}".replace("PREFIX", str(prefix))
+    (user.folder / "version.c").write_text(C_PROGRAM)
+
+    install(user, history, OLD_VERSION, command)
+    link = [f"-L{prefix}/lib", f"-Wl,-rpath,{prefix}/lib", "-lcopartition"]
+    user.run("cc", "version.c", f"-I{prefix}/include", *link)
+    assert user.run("./a.out").strip() == OLD_VERSION
+
+    install(user, history, NEW_VERSION, command)
+    assert user.run("./a.out").strip() == NEW_VERSION
+    (user.folder / "CMakeLists.txt").write_text(
+        "cmake_minimum_required(VERSION 3.16)\nproject(old C)\n"
+        "find_package(copartition ${WANTED} CONFIG REQUIRED)\n"
+    )
+    for wanted in ("0.1", OLD_VERSION):
+        user.run("cmake", "-B", wanted, f"-DWANTED={wanted}", f"-DCMAKE_PREFIX_PATH={prefix}")
