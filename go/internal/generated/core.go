@@ -21,7 +21,7 @@ func New() *Module {
 	m := new(Module)
 	m.t0 = make([]any, 109)
 	m.memory = make([]byte, 0x30000)
-	m.elements = [][]any{{m.fn5, m.fn6, m.fn7, m.fn29, m.fn25, m.fn203, m.fn193, m.fn60, m.fn177, m.fn204, m.fn194, m.fn184, m.fn201, m.fn202, m.fn32, m.fn3, m.fn1, m.fn31, m.fn0, m.fn69, m.fn70, m.fn71, m.fn72, m.fn68, m.fn73, m.fn74, m.fn75, m.fn76, m.fn77, m.fn78, m.fn186, m.fn187, m.fn188, m.fn128, m.fn130, m.fn123, m.fn124, m.fn85, m.fn86, m.fn92, m.fn102, m.fn103, m.fn81, m.fn83, m.fn87, m.fn88, m.fn91, m.fn90, m.fn121, m.fn122, m.fn127, m.fn125, m.fn126, m.fn93, m.fn105, m.fn106, m.fn107, m.fn108, m.fn104, m.fn99, m.fn98, m.fn100, m.fn134, m.fn135, m.fn136, m.fn142, m.fn143, m.fn131, m.fn132, m.fn137, m.fn138, m.fn117, m.fn118, m.fn139, m.fn89, m.fn140, m.fn141, m.fn79, m.fn119, m.fn111, m.fn112, m.fn94, m.fn95, m.fn109, m.fn110, m.fn120, m.fn101, m.fn113, m.fn114, m.fn115, m.fn116, m.fn129, m.fn96, m.fn97, m.fn221, m.fn222, m.fn223, m.fn224, m.fn225, m.fn226, m.fn227, m.fn214, m.fn215, m.fn216, m.fn217, m.fn209, m.fn210, m.fn220}}
+	m.elements = [][]any{{m.fn5, m.fn6, m.fn7, m.fn30, m.fn25, m.fn206, m.fn196, m.fn61, m.fn179, m.fn207, m.fn197, m.fn187, m.fn204, m.fn205, m.fn33, m.fn3, m.fn1, m.fn32, m.fn0, m.fn72, m.fn73, m.fn74, m.fn75, m.fn71, m.fn76, m.fn77, m.fn78, m.fn79, m.fn80, m.fn81, m.fn189, m.fn190, m.fn191, m.fn131, m.fn133, m.fn126, m.fn127, m.fn88, m.fn89, m.fn95, m.fn105, m.fn106, m.fn84, m.fn86, m.fn90, m.fn91, m.fn94, m.fn93, m.fn124, m.fn125, m.fn130, m.fn128, m.fn129, m.fn96, m.fn108, m.fn109, m.fn110, m.fn111, m.fn107, m.fn102, m.fn101, m.fn103, m.fn137, m.fn138, m.fn139, m.fn145, m.fn146, m.fn134, m.fn135, m.fn140, m.fn141, m.fn120, m.fn121, m.fn142, m.fn92, m.fn143, m.fn144, m.fn82, m.fn122, m.fn114, m.fn115, m.fn97, m.fn98, m.fn112, m.fn113, m.fn123, m.fn104, m.fn116, m.fn117, m.fn118, m.fn119, m.fn132, m.fn99, m.fn100, m.fn222, m.fn223, m.fn224, m.fn225, m.fn226, m.fn227, m.fn228, m.fn215, m.fn216, m.fn217, m.fn218, m.fn210, m.fn211, m.fn221}}
 	table_init(m.t0, m.elements[0], i32(1), 0, len(m.elements[0]))
 	m.elements[0] = nil
 	memory_init(m.memory, data0, uint32(i32(0x8000)), 0, len(data0))
@@ -153,7 +153,7 @@ l0:
 		p7 = v2
 	}
 	v2 = p7
-	m.fn38(t2, t4, t3, v2)
+	m.fn39(t2, t4, t3, v2)
 	mem = m.memory
 	{
 		t8 := int32(load32(mem, uint64(uint32(v3))+4))
@@ -358,7 +358,7 @@ l4:
 	if v4 > i64(-1) {
 		p17 = 1
 	}
-	t18 := m.fn196(t16, p17, i32(1), i32(0), v2+i32(12)+v3, i32(20)-v3)
+	t18 := m.fn199(t16, p17, i32(1), i32(0), v2+i32(12)+v3, i32(20)-v3)
 	v3 = t18
 	m.g0 = v2 + i32(32)
 	return v3
@@ -433,7 +433,7 @@ l3:
 		mem[uint32(t14+v3)] = byte(t15)
 	}
 l5:
-	t16 := m.fn196(v1, int32(uint32(v4^i32(-1))>>31), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
+	t16 := m.fn199(v1, int32(uint32(v4^i32(-1))>>31), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
 	v3 = t16
 	m.g0 = v2 + i32(16)
 	return v3
@@ -442,7 +442,7 @@ func (m *Module) fn7(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := int32(load32(mem, uint64(uint32(v0))+4))
-	t2 := m.fn144(v1, t0, t1)
+	t2 := m.fn29(v1, t0, t1)
 	return t2
 }
 func (m *Module) fn8(v0, v1, v2 int32) {
@@ -518,7 +518,7 @@ func (m *Module) fn8(v0, v1, v2 int32) {
 				}
 				v4 = v5 << 1
 				if v4 <= i32(-1) {
-					m.fn36()
+					m.fn37()
 					mem = m.memory
 					panic("unreachable")
 				}
@@ -532,7 +532,7 @@ func (m *Module) fn8(v0, v1, v2 int32) {
 			v4 = i32(0)
 			goto l9
 		l8:
-			t10 := m.fn35(v4)
+			t10 := m.fn36(v4)
 			mem = m.memory
 			v6 = t10
 			if v6 == 0 {
@@ -545,12 +545,12 @@ func (m *Module) fn8(v0, v1, v2 int32) {
 		store32(mem, uint64(uint32(v3))+8, uint32(i32(0)))
 		store32(mem, uint64(uint32(v3))+4, uint32(v6))
 		store32(mem, uint32(v3), uint32(v4))
-		t11 := m.fn30(v3, i32(35584), v1, v2)
+		t11 := m.fn31(v3, i32(35584), v1, v2)
 		mem = m.memory
 		if t11 == 0 {
 			goto l11
 		}
-		m.fn62(i32(35624), i32(86), v3+i32(15), i32(35608), i32(35712))
+		m.fn63(i32(35624), i32(86), v3+i32(15), i32(35608), i32(35712))
 		mem = m.memory
 		panic("unreachable")
 	}
@@ -599,7 +599,7 @@ func (m *Module) fn9(v0 int32) {
 				return
 			}
 		l2:
-			m.fn205(v1, v2)
+			m.fn64(v1, v2)
 			mem = m.memory
 		}
 	l0:
@@ -673,7 +673,7 @@ func (m *Module) fn9(v0 int32) {
 			}
 			t9 := v3
 			v2 = v2 & i32(-8)
-			m.fn205(t9, v2)
+			m.fn64(t9, v2)
 			mem = m.memory
 			t10 := v1
 			v0 = v2 + v0
@@ -923,7 +923,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 							store32(mem, uint64(uint32(v5))+4, uint32(v6|i32(3)))
 							t14 := int32(load32(mem, uint64(uint32(v7))+4))
 							store32(mem, uint64(uint32(v7))+4, uint32(t14|i32(1)))
-							m.fn206(v5, v6)
+							m.fn65(v5, v6)
 							mem = m.memory
 							goto l10
 						}
@@ -982,7 +982,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 							if uint32(v6) < uint32(v8) {
 								goto l5
 							}
-							m.fn205(v7, v5)
+							m.fn64(v7, v5)
 							mem = m.memory
 							{
 								v7 = v6 - v8
@@ -1001,7 +1001,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 								v6 = v9 + v6
 								t8 := int32(load32(mem, uint64(uint32(v6))+4))
 								store32(mem, uint64(uint32(v6))+4, uint32(t8|i32(1)))
-								m.fn206(v5, v7)
+								m.fn65(v5, v7)
 								mem = m.memory
 								goto l10
 							}
@@ -1037,7 +1037,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 		}
 		return v0
 	l5:
-		t17 := m.fn35(v3)
+		t17 := m.fn36(v3)
 		mem = m.memory
 		v6 = t17
 		if v6 == 0 {
@@ -1070,15 +1070,15 @@ l3:
 	return v1
 }
 func (m *Module) fn11(v0, v1, v2 int32) {
-	m.fn37(v0, v1<<1|i32(1), v2)
+	m.fn38(v0, v1<<1|i32(1), v2)
 	panic("unreachable")
 }
 func (m *Module) fn12(v0, v1 int32) {
 	if v0 == 0 {
-		m.fn36()
+		m.fn37()
 		panic("unreachable")
 	}
-	m.fn63(v0, v1)
+	m.fn66(v0, v1)
 	panic("unreachable")
 }
 func (m *Module) fn13(v0, v1, v2 int32, v3 int64) int32 {
@@ -1837,7 +1837,7 @@ func (m *Module) fn16(v0, v1, v2 int32) {
 	v4 = int64(uint32(i32(4))) << 32
 	store64(mem, uint64(uint32(t1))+24, uint64(v4|int64(uint32(v3+i32(8)))))
 	store64(mem, uint64(uint32(v3))+16, uint64(v4|int64(uint32(v3+i32(12)))))
-	m.fn37(i32(32925), v3+i32(16), v2)
+	m.fn38(i32(32925), v3+i32(16), v2)
 	panic("unreachable")
 }
 func (m *Module) fn17(v0, v1, v2, v3 int32) int32 {
@@ -2057,7 +2057,7 @@ func (m *Module) fn20(v0, v1, v2, v3, v4 int32) {
 l2:
 	t3 := int32(load32(mem, uint64(uint32(v1))+16))
 	t4 := int32(load32(mem, uint64(uint32(v1))+20))
-	m.fn192(v0, t3, t4, v3, v2)
+	m.fn195(v0, t3, t4, v3, v2)
 }
 func (m *Module) fn21(v0 int32) {
 	var v1, v2, v3, v4 int32
@@ -2202,21 +2202,21 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 	t0 := m.g0
 	v3 = t0 - i32(224)
 	m.g0 = v3
-	m.fn145(v3+i32(72), v1, v2)
+	m.fn147(v3+i32(72), v1, v2)
 	mem := m.memory
 	{
 		t1 := int32(load32(mem, uint64(uint32(v3))+72))
 		v4 = t1
 		if v4 == 0 {
-			t12 := m.fn148(v1, v2)
+			t12 := m.fn150(v1, v2)
 			mem = m.memory
 			v7 = t12
 			if v7 == 0 {
-				t136 := m.fn149(v1, v2)
+				t136 := m.fn151(v1, v2)
 				mem = m.memory
 				v10 = t136
 				if v10 == 0 {
-					m.fn48(v3+i32(132), v1, v2)
+					m.fn49(v3+i32(132), v1, v2)
 					mem = m.memory
 					t165 := int64(load64(mem, uint64(uint32(v3))+140))
 					store64(mem, uint64(uint32(v0))+12, uint64(t165))
@@ -2291,7 +2291,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 				l81:
 					t155 := int32(load32(mem, uint64(uint32(v4))+8))
 					t156 := int32(load32(mem, uint64(uint32(v4))+12))
-					t157 := m.fn148(t155, t156)
+					t157 := m.fn150(t155, t156)
 					mem = m.memory
 					v4 = t157
 					goto l82
@@ -2305,7 +2305,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 						goto l83
 					}
 					t159 := int32(load32(mem, uint32(v4+i32(98400))))
-					t160 := m.fn230(t159, v5, v6)
+					t160 := m.fn231(t159, v5, v6)
 					mem = m.memory
 					if t160 != 0 {
 						goto l83
@@ -2317,7 +2317,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 						goto l83
 					}
 					t163 := int32(load32(mem, uint32(v4+i32(98376))))
-					t164 := m.fn230(t163, v5, v1)
+					t164 := m.fn231(t163, v5, v1)
 					mem = m.memory
 					if t164 == 0 {
 						goto l84
@@ -2351,7 +2351,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 						goto l6
 					}
 					t16 := int32(load32(mem, uint32(v4+i32(49692))))
-					t17 := m.fn230(t16, v5, v6)
+					t17 := m.fn231(t16, v5, v6)
 					mem = m.memory
 					if t17 == 0 {
 						store32(mem, uint64(uint32(v3))+148, uint32(v2))
@@ -2362,7 +2362,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 						mem[uint64(uint32(v3))+156] = byte(i32(1))
 						store32(mem, uint64(uint32(v3))+132, uint32(i32(58)))
 						store32(mem, uint64(uint32(v3))+152, uint32(i32(58)))
-						m.fn146(v3+i32(88), v3+i32(132))
+						m.fn148(v3+i32(88), v3+i32(132))
 						mem = m.memory
 						{
 							{
@@ -2391,7 +2391,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 						mem[uint64(uint32(v3))+156] = byte(i32(1))
 						store32(mem, uint64(uint32(v3))+132, uint32(i32(64)))
 						store32(mem, uint64(uint32(v3))+152, uint32(i32(64)))
-						m.fn155(v3+i32(88), v3+i32(132))
+						m.fn157(v3+i32(88), v3+i32(132))
 						mem = m.memory
 						{
 							{
@@ -2413,7 +2413,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 							t28 := v3 + i32(64)
 							t29 := v1
 							v15 = t27
-							m.fn151(t28, t29+v15, v10-v15)
+							m.fn153(t28, t29+v15, v10-v15)
 							mem = m.memory
 							t30 := int32(load32(mem, uint64(uint32(v3))+64))
 							v16 = t30
@@ -2424,7 +2424,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 							v17 = t31
 							v12 = i32(0)
 							{
-								t32 := m.fn156(v1, v14)
+								t32 := m.fn158(v1, v14)
 								mem = m.memory
 								if t32 == 0 {
 									goto l13
@@ -2440,7 +2440,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 									goto l14
 								}
 								t34 := int32(load32(mem, uint64(uint32(v7))+36))
-								t35 := m.fn152(v16, v17, v10, t34)
+								t35 := m.fn154(v16, v17, v10, t34)
 								mem = m.memory
 								if t35&i32(255) != i32(255) {
 									goto l14
@@ -2470,7 +2470,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 							t42 := v10
 							v14 = t41
 							if uint32(t42) < uint32(v14) {
-								m.fn153(v14, v10, i32(294), i32(125224))
+								m.fn155(v14, v10, i32(294), i32(125224))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -2487,7 +2487,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 									goto l18
 								}
 								t44 := int32(load32(mem, uint64(uint32(v10))+48))
-								t45 := m.fn230(t44, v18, v12)
+								t45 := m.fn231(t44, v18, v12)
 								mem = m.memory
 								if t45 != 0 {
 									goto l18
@@ -2506,7 +2506,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 											goto l18
 										}
 										t47 := int32(load32(mem, uint64(uint32(v10))+56))
-										t48 := m.fn230(t47, v9, v11)
+										t48 := m.fn231(t47, v9, v11)
 										mem = m.memory
 										if t48 != 0 {
 											goto l18
@@ -2540,7 +2540,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 								v21 = t51
 							l24:
 								{
-									m.fn146(v3+i32(72), v3+i32(132))
+									m.fn148(v3+i32(72), v3+i32(132))
 									mem = m.memory
 									{
 										t52 := int32(load32(mem, uint64(uint32(v3))+72))
@@ -2610,7 +2610,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 								store32(mem, uint64(uint32(v3))+132, uint32(i32(46)))
 							l26:
 								{
-									m.fn159(v3+i32(56), v3+i32(132))
+									m.fn161(v3+i32(56), v3+i32(132))
 									mem = m.memory
 									t59 := int32(load32(mem, uint64(uint32(v3))+56))
 									if t59 != i32(1) {
@@ -2618,7 +2618,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 									}
 									t60 := int32(load32(mem, uint64(uint32(v3))+60))
 									v21 = t60
-									m.fn159(v3+i32(48), v19)
+									m.fn161(v3+i32(48), v19)
 									mem = m.memory
 									t61 := int32(load32(mem, uint64(uint32(v3))+48))
 									if t61 != i32(1) {
@@ -2646,7 +2646,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 										if t63 != 0 {
 											goto l18
 										}
-										m.fn146(v3+i32(132), v3+i32(88))
+										m.fn148(v3+i32(132), v3+i32(88))
 										mem = m.memory
 										{
 											{
@@ -2681,7 +2681,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 										}
 									}
 								l28:
-									m.fn159(v3+i32(40), v3+i32(88))
+									m.fn161(v3+i32(40), v3+i32(88))
 									mem = m.memory
 									t70 := int32(load32(mem, uint64(uint32(v3))+40))
 									if t70 != i32(1) {
@@ -2696,7 +2696,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 									}
 									t72 := int32(load32(mem, uint64(uint32(v3))+92))
 									v14 = t72
-									m.fn146(v3+i32(132), v3+i32(88))
+									m.fn148(v3+i32(132), v3+i32(88))
 									mem = m.memory
 									{
 										{
@@ -2914,7 +2914,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 											goto l51
 										}
 										t101 := int32(load32(mem, uint32(v14+i32(49692))))
-										t102 := m.fn230(t101, v20, v21)
+										t102 := m.fn231(t101, v20, v21)
 										mem = m.memory
 										if t102 == 0 {
 											goto l52
@@ -2932,10 +2932,10 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 									store64(mem, uint64(uint32(v3))+88, uint64(t103))
 									store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
 									store64(mem, uint64(uint32(v3))+132, uint64(i64(0x100000000)))
-									t104 := m.fn191(v3+i32(88), v3+i32(132))
+									t104 := m.fn194(v3+i32(88), v3+i32(132))
 									mem = m.memory
 									if t104 != 0 {
-										m.fn62(i32(126612), i32(55), v3+i32(223), i32(126596), i32(126668))
+										m.fn63(i32(126612), i32(55), v3+i32(223), i32(126596), i32(126668))
 										mem = m.memory
 										panic("unreachable")
 									}
@@ -2956,17 +2956,17 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 											goto l56
 										}
 										t109 := int32(load32(mem, uint32(v14+i32(49692))))
-										t110 := m.fn230(t109, v5, v6)
+										t110 := m.fn231(t109, v5, v6)
 										mem = m.memory
 										if t110 == 0 {
 											t111 := int64(load64(mem, uint32(v14+i32(49676))))
 											store64(mem, uint64(uint32(v3))+88, uint64(t111))
 											store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
 											store64(mem, uint64(uint32(v3))+132, uint64(i64(0x100000000)))
-											t112 := m.fn191(v3+i32(88), v3+i32(132))
+											t112 := m.fn194(v3+i32(88), v3+i32(132))
 											mem = m.memory
 											if t112 != 0 {
-												m.fn62(i32(126612), i32(55), v3+i32(223), i32(126596), i32(126668))
+												m.fn63(i32(126612), i32(55), v3+i32(223), i32(126596), i32(126668))
 												mem = m.memory
 												panic("unreachable")
 											}
@@ -2983,7 +2983,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 												if v24 != t116 {
 													goto l63
 												}
-												t117 := m.fn230(v22, v23, v24)
+												t117 := m.fn231(v22, v23, v24)
 												mem = m.memory
 												var p118 int32
 												if t117 == 0 {
@@ -3079,7 +3079,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 							v5 = v3 + i32(172)
 						l69:
 							{
-								m.fn159(v3+i32(32), v3+i32(132))
+								m.fn161(v3+i32(32), v3+i32(132))
 								mem = m.memory
 								t123 := int32(load32(mem, uint64(uint32(v3))+32))
 								if t123 != i32(1) {
@@ -3087,7 +3087,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 								}
 								t124 := int32(load32(mem, uint64(uint32(v3))+36))
 								v6 = t124
-								m.fn159(v3+i32(24), v5)
+								m.fn161(v3+i32(24), v5)
 								mem = m.memory
 								t125 := int32(load32(mem, uint64(uint32(v3))+24))
 								if t125 != i32(1) {
@@ -3128,7 +3128,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 							v5 = v3 + i32(172)
 						l71:
 							{
-								m.fn159(v3+i32(16), v3+i32(132))
+								m.fn161(v3+i32(16), v3+i32(132))
 								mem = m.memory
 								t128 := int32(load32(mem, uint64(uint32(v3))+16))
 								if t128 != i32(1) {
@@ -3136,7 +3136,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 								}
 								t129 := int32(load32(mem, uint64(uint32(v3))+20))
 								v6 = t129
-								m.fn159(v3+i32(8), v5)
+								m.fn161(v3+i32(8), v5)
 								mem = m.memory
 								t130 := int32(load32(mem, uint64(uint32(v3))+8))
 								if t130 != i32(1) {
@@ -3167,7 +3167,7 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 				if v4 != i32(7304) {
 					goto l8
 				}
-				m.fn48(v3+i32(132), v1, v2)
+				m.fn49(v3+i32(132), v1, v2)
 				mem = m.memory
 				t18 := int64(load64(mem, uint64(uint32(v3))+140))
 				store64(mem, uint64(uint32(v0))+12, uint64(t18))
@@ -3182,11 +3182,11 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 		}
 		t2 := int32(load32(mem, uint64(uint32(v3))+76))
 		v5 = t2
-		t3 := m.fn47(v1, v2)
+		t3 := m.fn48(v1, v2)
 		mem = m.memory
 		v6 = t3
 		if v6 == 0 {
-			m.fn48(v3+i32(132), v1, v2)
+			m.fn49(v3+i32(132), v1, v2)
 			mem = m.memory
 			t133 := int64(load64(mem, uint64(uint32(v3))+140))
 			store64(mem, uint64(uint32(v0))+12, uint64(t133))
@@ -3241,7 +3241,7 @@ l65:
 	v12 = i32(0)
 l72:
 	v4 = v4 + i32(49676)
-	m.fn150(v3+i32(132), v1, v2)
+	m.fn152(v3+i32(132), v1, v2)
 	mem = m.memory
 	{
 		t168 := int32(load32(mem, uint64(uint32(v3))+148))
@@ -3373,7 +3373,7 @@ func (m *Module) fn25(v0, v1 int32) int32 {
 		t10 := int32(load32(mem, uint64(uint32(v0))+4))
 		store32(mem, uint64(uint32(v2))+4, uint32(t10))
 		store64(mem, uint64(uint32(v2))+8, uint64(int64(uint32(i32(4)))<<32|int64(uint32(v2+i32(4)))))
-		t11 := m.fn30(v3, v1, i32(34868), v2+i32(8))
+		t11 := m.fn31(v3, v1, i32(34868), v2+i32(8))
 		v1 = t11
 	}
 l1:
@@ -3386,7 +3386,7 @@ func (m *Module) fn26(v0 int32) {
 	v1 = t0 - i32(16)
 	m.g0 = v1
 	store64(m.memory, uint32(v1), uint64(int64(uint32(i32(6)))<<32|int64(uint32(v1+i32(15)))))
-	m.fn37(i32(33375), v1, v0)
+	m.fn38(i32(33375), v1, v0)
 	panic("unreachable")
 }
 func (m *Module) fn27(v0, v1, v2 int32) int32 {
@@ -3462,7 +3462,172 @@ l0:
 	t2 := int32(uint32(t1^v0-v0) % uint32(v2))
 	return t2
 }
-func (m *Module) fn29(v0, v1 int32) int32 {
+func (m *Module) fn29(v0, v1, v2 int32) int32 {
+	var v3, v4, v5, v6, v7, v8, v9 int32
+	mem := m.memory
+	{
+		{
+			t0 := int32(load32(mem, uint64(uint32(v0))+8))
+			v3 = t0
+			if v3&i32(0x18000000) == 0 {
+				goto l0
+			}
+			{
+				if v3&i32(0x10000000) == 0 {
+					if uint32(v2) < uint32(i32(16)) {
+						v5 = i32(0)
+						if v2 == 0 {
+							goto l5
+						}
+						v6 = v1
+						v7 = v2
+					l6:
+						{
+							t3 := int32(int8(mem[uint32(v6)]))
+							t4 := v5
+							var p5 int32
+							if t3 > i32(-65) {
+								p5 = 1
+							}
+							v5 = t4 + p5
+							v6 = v6 + i32(1)
+							v7 = v7 + i32(-1)
+							if v7 != 0 {
+								goto l6
+							}
+							goto l5
+						}
+					}
+					t2 := m.fn136(v1, v2)
+					mem = m.memory
+					v5 = t2
+					goto l5
+				}
+				t1 := int32(load16(mem, uint64(uint32(v0))+14))
+				v4 = t1
+				if v4 != 0 {
+					goto l2
+				}
+				v2 = i32(0)
+				goto l3
+			}
+		l2:
+			v8 = v1 + v2
+			v2 = i32(0)
+			v5 = v1
+			v7 = v4
+		l11:
+			v6 = v5
+			if v6 == v8 {
+				goto l7
+			}
+			{
+				{
+					t6 := int32(int8(mem[uint32(v6)]))
+					v5 = t6
+					if v5 <= i32(-1) {
+						goto l8
+					}
+					v5 = v6 + i32(1)
+					goto l9
+				}
+			l8:
+				if uint32(v5) >= uint32(i32(-32)) {
+					goto l10
+				}
+				v5 = v6 + i32(2)
+				goto l9
+			l10:
+				t8 := v6
+				p7 := i32(3)
+				if uint32(v5) > uint32(i32(-17)) {
+					p7 = i32(4)
+				}
+				v5 = t8 + p7
+			}
+		l9:
+			v2 = v5 - v6 + v2
+			v7 = v7 + i32(-1)
+			if v7 != 0 {
+				goto l11
+			}
+		l3:
+			v7 = i32(0)
+		l7:
+			v5 = v4 - v7
+		l5:
+			t9 := int32(load16(mem, uint64(uint32(v0))+12))
+			t10 := v5
+			v6 = t9
+			if uint32(t10) >= uint32(v6) {
+				goto l0
+			}
+			v9 = v6 - v5
+			v6 = i32(0)
+			v4 = i32(0)
+			switch int32(uint32(v3)>>29) & i32(3) {
+			default:
+				goto l12
+			case 1:
+				v4 = v9
+				goto l12
+			case 2:
+				v4 = int32(uint32(v9&i32(65534)) >> 1)
+			}
+		l12:
+			v8 = v3 & i32(0x1fffff)
+			t11 := int32(load32(mem, uint64(uint32(v0))+4))
+			v7 = t11
+			t12 := int32(load32(mem, uint32(v0)))
+			v0 = t12
+		l17:
+			{
+				if uint32(v6&i32(0xffff)) >= uint32(v4&i32(0xffff)) {
+					v5 = i32(1)
+					t15 := int32(load32(mem, uint64(uint32(v7))+12))
+					t16 := m.t0[uint(t15)].(func(int32, int32, int32) int32)(v0, v1, v2)
+					mem = m.memory
+					if t16 != 0 {
+						goto l16
+					}
+					v2 = (v9 - v4) & i32(0xffff)
+					v6 = i32(0)
+				l19:
+					if uint32(v6&i32(0xffff)) < uint32(v2) {
+						v5 = i32(1)
+						v6 = v6 + i32(1)
+						t17 := int32(load32(mem, uint64(uint32(v7))+16))
+						t18 := m.t0[uint(t17)].(func(int32, int32) int32)(v0, v8)
+						mem = m.memory
+						if t18 != 0 {
+							goto l16
+						}
+						goto l19
+					}
+					return i32(0)
+				}
+				v5 = i32(1)
+				v6 = v6 + i32(1)
+				t13 := int32(load32(mem, uint64(uint32(v7))+16))
+				t14 := m.t0[uint(t13)].(func(int32, int32) int32)(v0, v8)
+				mem = m.memory
+				if t14 != 0 {
+					goto l16
+				}
+				goto l17
+			}
+		}
+	l0:
+		t19 := int32(load32(mem, uint32(v0)))
+		t20 := int32(load32(mem, uint64(uint32(v0))+4))
+		t21 := int32(load32(mem, uint64(uint32(t20))+12))
+		t22 := m.t0[uint(t21)].(func(int32, int32, int32) int32)(t19, v1, v2)
+		v5 = t22
+	}
+l16:
+	return v5
+}
+func (m *Module) fn30(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -3529,12 +3694,12 @@ l3:
 		mem[uint32(t13+v3)] = byte(t14)
 	}
 l5:
-	t15 := m.fn196(v1, i32(1), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
+	t15 := m.fn199(v1, i32(1), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
 	v3 = t15
 	m.g0 = v2 + i32(16)
 	return v3
 }
-func (m *Module) fn30(v0, v1, v2, v3 int32) int32 {
+func (m *Module) fn31(v0, v1, v2, v3 int32) int32 {
 	var v4, v5, v6, v7, v8, v9, v10, v11 int32
 	t0 := m.g0
 	v4 = t0 - i32(16)
@@ -3710,11 +3875,11 @@ l2:
 	m.g0 = v4 + i32(16)
 	return v5
 }
-func (m *Module) fn31(v0, v1, v2 int32) int32 {
-	t0 := m.fn30(v0, i32(35392), v1, v2)
+func (m *Module) fn32(v0, v1, v2 int32) int32 {
+	t0 := m.fn31(v0, i32(35392), v1, v2)
 	return t0
 }
-func (m *Module) fn32(v0 int32) {
+func (m *Module) fn33(v0 int32) {
 	var v1, v2, v3 int32
 	mem := m.memory
 	{
@@ -3749,7 +3914,7 @@ func (m *Module) fn32(v0 int32) {
 		m.fn9(v2)
 	}
 }
-func (m *Module) fn33(v0, v1, v2 int32) {
+func (m *Module) fn34(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -3764,10 +3929,10 @@ l1:
 	{
 		if v2 == 0 {
 			if v5 <= i32(-1) {
-				m.fn36()
+				m.fn37()
 				panic("unreachable")
 			}
-			t3 := m.fn35(v5)
+			t3 := m.fn36(v5)
 			mem = m.memory
 			v7 = t3
 			if v7 == 0 {
@@ -3812,7 +3977,7 @@ l1:
 		l10:
 			{
 				if v7 == 0 {
-					m.fn37(i32(126732), i32(19), i32(126780))
+					m.fn38(i32(126732), i32(19), i32(126780))
 					panic("unreachable")
 				}
 				t9 := int32(load32(mem, uint32(v6+i32(4))))
@@ -3822,7 +3987,7 @@ l1:
 				mem[uint32(v1)] = byte(i32(10))
 				v7 = v7 + i32(-1)
 				if uint32(v7) < uint32(v2) {
-					m.fn37(i32(126732), i32(19), i32(126780))
+					m.fn38(i32(126732), i32(19), i32(126780))
 					panic("unreachable")
 				}
 				v1 = v1 + i32(1)
@@ -3854,11 +4019,11 @@ l1:
 			goto l1
 		}
 	}
-	m.fn34(i32(126796), i32(53), i32(126852))
+	m.fn35(i32(126796), i32(53), i32(126852))
 	mem = m.memory
 	panic("unreachable")
 }
-func (m *Module) fn34(v0, v1, v2 int32) {
+func (m *Module) fn35(v0, v1, v2 int32) {
 	var v3 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -3867,10 +4032,10 @@ func (m *Module) fn34(v0, v1, v2 int32) {
 	store32(mem, uint64(uint32(v3))+4, uint32(v1))
 	store32(mem, uint32(v3), uint32(v0))
 	store64(mem, uint64(uint32(v3))+8, uint64(int64(uint32(i32(7)))<<32|int64(uint32(v3))))
-	m.fn37(i32(33375), v3+i32(8), v2)
+	m.fn38(i32(33375), v3+i32(8), v2)
 	panic("unreachable")
 }
-func (m *Module) fn35(v0 int32) int32 {
+func (m *Module) fn36(v0 int32) int32 {
 	var v1, v2, v3, v4, v5, v6, v7, v8 int32
 	var v9 int64
 	mem := m.memory
@@ -4539,7 +4704,7 @@ func (m *Module) fn35(v0 int32) int32 {
 					store32(mem, uint64(uint32(v0))+8, uint32(v1))
 					goto l53
 				}
-				m.fn228(v0, v1)
+				m.fn229(v0, v1)
 				mem = m.memory
 				goto l53
 			l51:
@@ -4826,7 +4991,7 @@ func (m *Module) fn35(v0 int32) int32 {
 										}
 										t151 := v1
 										v7 = v7 & i32(-8)
-										m.fn205(t151, v7)
+										m.fn64(t151, v7)
 										mem = m.memory
 										v2 = v7 + v2
 										v1 = v1 + v7
@@ -4865,7 +5030,7 @@ func (m *Module) fn35(v0 int32) int32 {
 										store32(mem, uint64(uint32(v0))+8, uint32(v2))
 										goto l82
 									}
-									m.fn228(v0, v2)
+									m.fn229(v0, v2)
 									mem = m.memory
 									goto l82
 								}
@@ -4952,7 +5117,7 @@ func (m *Module) fn35(v0 int32) int32 {
 											store32(mem, uint64(uint32(v1))+8, uint32(v0))
 											goto l65
 										}
-										m.fn228(v1, v0)
+										m.fn229(v1, v0)
 										mem = m.memory
 										goto l65
 									}
@@ -4997,11 +5162,11 @@ func (m *Module) fn35(v0 int32) int32 {
 l30:
 	return v0
 }
-func (m *Module) fn36() {
-	m.fn37(i32(35551), i32(35), i32(35568))
+func (m *Module) fn37() {
+	m.fn38(i32(35551), i32(35), i32(35568))
 	panic("unreachable")
 }
-func (m *Module) fn37(v0, v1, v2 int32) {
+func (m *Module) fn38(v0, v1, v2 int32) {
 	var v3 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
@@ -5012,10 +5177,10 @@ func (m *Module) fn37(v0, v1, v2 int32) {
 	store16(mem, uint64(uint32(v3))+28, uint16(i32(1)))
 	store32(mem, uint64(uint32(v3))+24, uint32(v2))
 	store32(mem, uint64(uint32(v3))+20, uint32(v3+i32(12)))
-	m.fn195(v3 + i32(20))
+	m.fn198(v3 + i32(20))
 	panic("unreachable")
 }
-func (m *Module) fn38(v0, v1, v2, v3 int32) {
+func (m *Module) fn39(v0, v1, v2, v3 int32) {
 	mem := m.memory
 	if v3 >= i32(0) {
 		goto l0
@@ -5042,7 +5207,7 @@ l0:
 		v1 = i32(1)
 		goto l5
 	l4:
-		t1 := m.fn35(v3)
+		t1 := m.fn36(v3)
 		mem = m.memory
 		v1 = t1
 	}
@@ -5203,7 +5368,7 @@ func (m *Module) Xassign(v0 int32, v1 int64, v2 int32, v3, v4 int64) int32 {
 						if t30 == i32(-0x80000000) {
 							goto l12
 						}
-						m.fn40(v5+i32(32), v5+i32(64), v7)
+						m.fn41(v5+i32(32), v5+i32(64), v7)
 						mem = m.memory
 						t31 := int32(load32(mem, uint64(uint32(v5))+32))
 						if t31&i32(1) == 0 {
@@ -5217,7 +5382,7 @@ func (m *Module) Xassign(v0 int32, v1 int64, v2 int32, v3, v4 int64) int32 {
 					store32(mem, uint64(uint32(v5))+120, uint32(i32(0)))
 					store64(mem, uint64(uint32(v5))+112, uint64(i64(4)))
 					store32(mem, uint64(uint32(v5))+108, uint32(v6))
-					m.fn41(v5+i32(24), v5+i32(108), v7)
+					m.fn42(v5+i32(24), v5+i32(108), v7)
 					mem = m.memory
 					{
 						t33 := int32(load32(mem, uint64(uint32(v5))+24))
@@ -5265,7 +5430,7 @@ func (m *Module) Xassign(v0 int32, v1 int64, v2 int32, v3, v4 int64) int32 {
 						if t42 == i32(-0x80000000) {
 							goto l16
 						}
-						m.fn40(v5+i32(16), v5+i32(64), v7)
+						m.fn41(v5+i32(16), v5+i32(64), v7)
 						mem = m.memory
 						t43 := int32(load32(mem, uint64(uint32(v5))+16))
 						if t43&i32(1) == 0 {
@@ -5279,7 +5444,7 @@ func (m *Module) Xassign(v0 int32, v1 int64, v2 int32, v3, v4 int64) int32 {
 					store32(mem, uint64(uint32(v5))+120, uint32(i32(0)))
 					store64(mem, uint64(uint32(v5))+112, uint64(i64(4)))
 					store32(mem, uint64(uint32(v5))+108, uint32(v6))
-					m.fn41(v5+i32(8), v5+i32(108), v7)
+					m.fn42(v5+i32(8), v5+i32(108), v7)
 					mem = m.memory
 					{
 						t45 := int32(load32(mem, uint64(uint32(v5))+8))
@@ -5330,7 +5495,7 @@ l8:
 	m.g0 = v5 + i32(128)
 	return v7
 }
-func (m *Module) fn40(v0, v1, v2 int32) {
+func (m *Module) fn41(v0, v1, v2 int32) {
 	var v3, v4 int32
 	var v5 int64
 	var v6, v7, v8, v9 int32
@@ -5454,10 +5619,10 @@ l6:
 	store32(mem, uint32(v0), uint32(v1))
 	return
 l1:
-	m.fn189()
+	m.fn192()
 	panic("unreachable")
 }
-func (m *Module) fn41(v0, v1, v2 int32) {
+func (m *Module) fn42(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -5980,7 +6145,7 @@ func (m *Module) fn41(v0, v1, v2 int32) {
 					t80 := int32(load32(mem, uint32(v8)))
 					t81 := v3 + i32(8)
 					v1 = t80
-					t82 := m.fn190(t81, v1)
+					t82 := m.fn193(t81, v1)
 					mem = m.memory
 					if t82 != 0 {
 						goto l34
@@ -6001,7 +6166,7 @@ func (m *Module) fn41(v0, v1, v2 int32) {
 				}
 			l37:
 				{
-					t84 := m.fn190(v3+i32(8), v17)
+					t84 := m.fn193(v3+i32(8), v17)
 					mem = m.memory
 					if t84 != 0 {
 						goto l36
@@ -6071,7 +6236,7 @@ l2:
 	store32(mem, uint64(uint32(v1))+24, uint32(v2))
 	store32(mem, uint64(uint32(v1))+20, uint32(v4))
 	store32(mem, uint64(uint32(v1))+16, uint32(v3))
-	m.fn33(v1+i32(4), v1+i32(16), i32(2))
+	m.fn34(v1+i32(4), v1+i32(16), i32(2))
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(i32(0)))+130796))
@@ -6175,11 +6340,11 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 						{
 							{
 								if uint32(v2) > uint32(v1^i32(-1)) {
-									m.fn37(i32(126732), i32(19), i32(35532))
+									m.fn38(i32(126732), i32(19), i32(35532))
 									mem = m.memory
 									panic("unreachable")
 								}
-								m.fn46(v3+i32(20), v0, v1)
+								m.fn47(v3+i32(20), v0, v1)
 								mem = m.memory
 								t1 := int32(load32(mem, uint64(uint32(v3))+20))
 								v4 = t1
@@ -6187,7 +6352,7 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 								v5 = t2
 								t3 := int32(load32(mem, uint64(uint32(v3))+24))
 								v6 = t3
-								m.fn46(v3+i32(32), v0+v1, v2)
+								m.fn47(v3+i32(32), v0+v1, v2)
 								mem = m.memory
 								t4 := int32(load32(mem, uint64(uint32(v3))+40))
 								v1 = t4
@@ -6196,13 +6361,13 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 								t6 := int32(load32(mem, uint64(uint32(v3))+32))
 								v8 = t6
 								{
-									t7 := m.fn47(v6, v5)
+									t7 := m.fn48(v6, v5)
 									mem = m.memory
 									v9 = t7
 									if v9 != 0 {
 										goto l1
 									}
-									m.fn48(v3+i32(44), v6, v5)
+									m.fn49(v3+i32(44), v6, v5)
 									mem = m.memory
 									t8 := int32(load32(mem, uint64(uint32(v3))+48))
 									v9 = t8
@@ -6340,7 +6505,7 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 					v12 = i32(0)
 					goto l15
 				l5:
-					m.fn49(v3+i32(44), v7, v1)
+					m.fn50(v3+i32(44), v7, v1)
 					mem = m.memory
 					t24 := int32(mem[uint64(uint32(v3))+48])
 					v12 = t24
@@ -6407,14 +6572,14 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 			t39 := int32(load32(mem, uint64(uint32(v9))+20))
 			v1 = t39
 			if v1 <= i32(-1) {
-				m.fn36()
+				m.fn37()
 				mem = m.memory
 				panic("unreachable")
 			}
 			if v1 != 0 {
 				t40 := int32(load32(mem, uint64(uint32(v9))+16))
 				v0 = t40
-				t41 := m.fn35(v1)
+				t41 := m.fn36(v1)
 				mem = m.memory
 				v2 = t41
 				if v2 == 0 {
@@ -6577,7 +6742,7 @@ l36:
 	m.g0 = v3 + i32(64)
 	return v1
 }
-func (m *Module) fn46(v0, v1, v2 int32) {
+func (m *Module) fn47(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v3 = t0 - i32(48)
@@ -6585,7 +6750,7 @@ func (m *Module) fn46(v0, v1, v2 int32) {
 	mem := m.memory
 	store32(mem, uint64(uint32(v3))+8, uint32(v2))
 	store32(mem, uint64(uint32(v3))+4, uint32(v1))
-	m.fn67(v3+i32(32), v3+i32(4))
+	m.fn70(v3+i32(32), v3+i32(4))
 	mem = m.memory
 	{
 		t1 := int32(load32(mem, uint64(uint32(v3))+32))
@@ -6607,7 +6772,7 @@ func (m *Module) fn46(v0, v1, v2 int32) {
 				v5 = i32(1)
 				goto l3
 			l2:
-				t4 := m.fn35(v2)
+				t4 := m.fn36(v2)
 				mem = m.memory
 				v5 = t4
 				if v5 == 0 {
@@ -6625,7 +6790,7 @@ func (m *Module) fn46(v0, v1, v2 int32) {
 				if uint32(v1) <= uint32(v2) {
 					goto l5
 				}
-				m.fn64(v3+i32(12), i32(0), v1)
+				m.fn67(v3+i32(12), i32(0), v1)
 				mem = m.memory
 				t5 := int32(load32(mem, uint64(uint32(v3))+12))
 				v2 = t5
@@ -6652,7 +6817,7 @@ func (m *Module) fn46(v0, v1, v2 int32) {
 				if uint32(v2-v1) > uint32(i32(2)) {
 					goto l8
 				}
-				m.fn64(v3+i32(12), v1, i32(3))
+				m.fn67(v3+i32(12), v1, i32(3))
 				mem = m.memory
 				t9 := int32(load32(mem, uint64(uint32(v3))+16))
 				v5 = t9
@@ -6676,7 +6841,7 @@ func (m *Module) fn46(v0, v1, v2 int32) {
 			store64(mem, uint64(uint32(v3))+24, uint64(t16))
 		l13:
 			{
-				m.fn67(v3+i32(32), v3+i32(24))
+				m.fn70(v3+i32(32), v3+i32(24))
 				mem = m.memory
 				t17 := int32(load32(mem, uint64(uint32(v3))+32))
 				v6 = t17
@@ -6696,7 +6861,7 @@ func (m *Module) fn46(v0, v1, v2 int32) {
 					if uint32(v1) <= uint32(t20-v2) {
 						goto l10
 					}
-					m.fn64(v3+i32(12), v2, v1)
+					m.fn67(v3+i32(12), v2, v1)
 					mem = m.memory
 					t21 := int32(load32(mem, uint64(uint32(v3))+16))
 					v5 = t21
@@ -6725,7 +6890,7 @@ func (m *Module) fn46(v0, v1, v2 int32) {
 					if uint32(t24-v2) > uint32(i32(2)) {
 						goto l14
 					}
-					m.fn64(v3+i32(12), v2, i32(3))
+					m.fn67(v3+i32(12), v2, i32(3))
 					mem = m.memory
 					t25 := int32(load32(mem, uint64(uint32(v3))+16))
 					v5 = t25
@@ -6753,12 +6918,12 @@ l1:
 l15:
 	m.g0 = v3 + i32(48)
 }
-func (m *Module) fn47(v0, v1 int32) int32 {
+func (m *Module) fn48(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v2 = t0 - i32(64)
 	m.g0 = v2
-	m.fn145(v2+i32(8), v0, v1)
+	m.fn147(v2+i32(8), v0, v1)
 	mem := m.memory
 	{
 		t1 := int32(load32(mem, uint64(uint32(v2))+8))
@@ -6772,7 +6937,7 @@ func (m *Module) fn47(v0, v1 int32) int32 {
 		v4 = t3
 		{
 			t4 := int32(load32(mem, uint64(uint32(v2))+12))
-			t5 := m.fn47(v3, t4)
+			t5 := m.fn48(v3, t4)
 			mem = m.memory
 			v5 = t5
 			if v5 == 0 {
@@ -6786,7 +6951,7 @@ func (m *Module) fn47(v0, v1 int32) int32 {
 			store32(mem, uint64(uint32(v2))+36, uint32(i32(61)))
 			store32(mem, uint64(uint32(v2))+56, uint32(i32(61)))
 			mem[uint64(uint32(v2))+60] = byte(i32(1))
-			m.fn146(v2+i32(24), v2+i32(36))
+			m.fn148(v2+i32(24), v2+i32(36))
 			mem = m.memory
 			t6 := int32(load32(mem, uint64(uint32(v2))+24))
 			if t6 != i32(1) {
@@ -6837,14 +7002,14 @@ func (m *Module) fn47(v0, v1 int32) int32 {
 					t17 := int32(mem[uint64(uint32(v3))+87178])
 					v3 = t17
 					t18 := int32(load32(mem, uint64(uint32(v8))+130728))
-					t19 := m.fn230(t18, v4, v0)
+					t19 := m.fn231(t18, v4, v0)
 					mem = m.memory
 					if t19 != 0 {
 						goto l4
 					}
 					t20 := int32(mem[uint32(v6)])
 					if v3&i32(255) == t20&i32(255) {
-						t21 := m.fn147(v5, v7, v3)
+						t21 := m.fn149(v5, v7, v3)
 						mem = m.memory
 						v1 = t21
 						goto l2
@@ -6863,11 +7028,11 @@ func (m *Module) fn47(v0, v1 int32) int32 {
 	}
 l0:
 	{
-		t22 := m.fn148(v0, v1)
+		t22 := m.fn150(v0, v1)
 		mem = m.memory
 		v8 = t22
 		if v8 == 0 {
-			t28 := m.fn149(v0, v1)
+			t28 := m.fn151(v0, v1)
 			v1 = t28
 			goto l2
 		}
@@ -6883,7 +7048,7 @@ l0:
 				goto l8
 			}
 			t26 := int32(load32(mem, uint32(v1+i32(49692))))
-			t27 := m.fn230(t26, v3, v0)
+			t27 := m.fn231(t26, v3, v0)
 			mem = m.memory
 			if t27 == 0 {
 				goto l9
@@ -6903,13 +7068,13 @@ l2:
 	m.g0 = v2 + i32(64)
 	return v1
 }
-func (m *Module) fn48(v0, v1, v2 int32) {
+func (m *Module) fn49(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9 int32
 	var v10 int64
 	t0 := m.g0
 	v3 = t0 - i32(112)
 	m.g0 = v3
-	m.fn145(v3+i32(16), v1, v2)
+	m.fn147(v3+i32(16), v1, v2)
 	mem := m.memory
 	{
 		{
@@ -6920,7 +7085,7 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 					goto l0
 				}
 				t2 := int32(load32(mem, uint64(uint32(v3))+20))
-				t3 := m.fn47(v4, t2)
+				t3 := m.fn48(v4, t2)
 				mem = m.memory
 				if t3 != 0 {
 					goto l1
@@ -7051,7 +7216,7 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 				}
 			}
 		l0:
-			m.fn160(v3+i32(4), v1, v2)
+			m.fn162(v3+i32(4), v1, v2)
 			mem = m.memory
 			goto l9
 		l1:
@@ -7072,7 +7237,7 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 					if t21 != v9 {
 						goto l10
 					}
-					m.fn161(v3+i32(56), v4, i32(1), i32(1), i32(1))
+					m.fn163(v3+i32(56), v4, i32(1), i32(1), i32(1))
 					mem = m.memory
 					t22 := int32(load32(mem, uint64(uint32(v3))+56))
 					v9 = t22
@@ -7090,7 +7255,7 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 					if v8 != v9 {
 						goto l11
 					}
-					m.fn161(v3+i32(56), v9, i32(1), i32(1), i32(1))
+					m.fn163(v3+i32(56), v9, i32(1), i32(1), i32(1))
 					mem = m.memory
 					t26 := int32(load32(mem, uint64(uint32(v3))+60))
 					v5 = t26
@@ -7119,7 +7284,7 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 			store32(mem, uint64(uint32(v3))+64, uint32(i32(126572)))
 			store32(mem, uint64(uint32(v3))+60, uint32(i32(6)))
 			store32(mem, uint64(uint32(v3))+56, uint32(i32(89705)))
-			m.fn162(v3+i32(44), v3+i32(56), i32(4), i32(87176), i32(2))
+			m.fn164(v3+i32(44), v3+i32(56), i32(4), i32(87176), i32(2))
 			mem = m.memory
 			store64(mem, uint64(uint32(v3))+104, uint64(int64(uint32(i32(3)))<<32|int64(uint32(i32(87200)))))
 			t31 := v3
@@ -7199,7 +7364,7 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 		t45 := v2
 		v4 = t42
 		t46 := int32(load32(mem, uint64(uint32(v3))+12))
-		m.fn163(t43, t44, t45, v4, t46)
+		m.fn165(t43, t44, t45, v4, t46)
 		mem = m.memory
 		{
 			t47 := int32(load32(mem, uint64(uint32(v3))+4))
@@ -7235,7 +7400,7 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 		return
 	}
 }
-func (m *Module) fn49(v0, v1, v2 int32) {
+func (m *Module) fn50(v0, v1, v2 int32) {
 	var v3, v4, v5, v6 int32
 	t0 := m.g0
 	v3 = t0 - i32(64)
@@ -7247,7 +7412,7 @@ func (m *Module) fn49(v0, v1, v2 int32) {
 	store64(mem, uint64(uint32(v3))+40, uint64(i64(0x100000000)))
 	store32(mem, uint64(uint32(v3))+56, uint32(v1))
 	store32(mem, uint64(uint32(v3))+60, uint32(v1+v2))
-	m.fn176(v3+i32(40), v3+i32(56))
+	m.fn178(v3+i32(40), v3+i32(56))
 	mem = m.memory
 	{
 		t1 := int32(load32(mem, uint64(uint32(v3))+56))
@@ -7276,7 +7441,7 @@ func (m *Module) fn49(v0, v1, v2 int32) {
 			if uint32(t5-v1) > uint32(i32(2)) {
 				goto l2
 			}
-			m.fn161(v3+i32(40), v1, i32(3), i32(1), i32(1))
+			m.fn163(v3+i32(40), v1, i32(3), i32(1), i32(1))
 			mem = m.memory
 			t7 := int32(load32(mem, uint64(uint32(v3))+48))
 			v1 = t7
@@ -7397,7 +7562,7 @@ func (m *Module) Xnames() {
 	m.g0 = v0
 	mem := m.memory
 	{
-		t1 := m.fn35(i32(1328))
+		t1 := m.fn36(i32(1328))
 		mem = m.memory
 		v1 = t1
 		if v1 == 0 {
@@ -7419,7 +7584,7 @@ func (m *Module) Xnames() {
 				goto l1
 			}
 		}
-		m.fn33(v0+i32(4), v1, i32(166))
+		m.fn34(v0+i32(4), v1, i32(166))
 		mem = m.memory
 		t4 := int32(load32(mem, uint64(uint32(i32(0)))+130796))
 		if t4 != 0 {
@@ -7572,16 +7737,16 @@ func (m *Module) Xreply_address() int32 {
 		t1 := int32(load32(m.memory, uint64(uint32(i32(0)))+130804))
 		return t1
 	}
-	m.fn54()
+	m.fn55()
 	panic("unreachable")
 }
-func (m *Module) fn54() {
+func (m *Module) fn55() {
 	var v0 int32
 	t0 := m.g0
 	v0 = t0 - i32(16)
 	m.g0 = v0
 	store64(m.memory, uint32(v0), uint64(int64(uint32(i32(10)))<<32|int64(uint32(v0+i32(15)))))
-	m.fn37(i32(33375), v0, i32(35344))
+	m.fn38(i32(33375), v0, i32(35344))
 	panic("unreachable")
 }
 func (m *Module) Xreply_length() int32 {
@@ -7590,7 +7755,7 @@ func (m *Module) Xreply_length() int32 {
 		t1 := int32(load32(m.memory, uint64(uint32(i32(0)))+130808))
 		return t1
 	}
-	m.fn54()
+	m.fn55()
 	panic("unreachable")
 }
 func (m *Module) Xreserve(v0 int64) int32 {
@@ -7652,7 +7817,7 @@ func (m *Module) Xreserve(v0 int64) int32 {
 			goto l6
 		}
 		v4 = int32(v0)
-		t7 := m.fn35(v4)
+		t7 := m.fn36(v4)
 		mem = m.memory
 		v2 = t7
 		if v2 == 0 {
@@ -7811,7 +7976,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 	t0 := m.g0
 	v2 = t0 - i32(128)
 	m.g0 = v2
-	m.fn46(v2+i32(36), v0, v1)
+	m.fn47(v2+i32(36), v0, v1)
 	mem := m.memory
 	t1 := int32(load32(mem, uint64(uint32(v2))+36))
 	v1 = t1
@@ -7904,13 +8069,13 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 										if v6 != v11 {
 											goto l6
 										}
-										t21 := m.fn230(v9, v10, v6)
+										t21 := m.fn231(v9, v10, v6)
 										mem = m.memory
 										if t21 != 0 {
 											goto l6
 										}
 										if v6 <= i32(-1) {
-											m.fn36()
+											m.fn37()
 											mem = m.memory
 											panic("unreachable")
 										}
@@ -7921,7 +8086,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 											v11 = i32(1)
 											goto l9
 										l8:
-											t22 := m.fn35(v6)
+											t22 := m.fn36(v6)
 											mem = m.memory
 											v11 = t22
 											if v11 == 0 {
@@ -7964,7 +8129,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 										v12 = int64(uint32(i32(3))) << 32
 										v13 = v12 | int64(uint32(v2+i32(80)))
 										store64(mem, uint64(uint32(t27))+48, uint64(v13))
-										t28 := m.fn30(v2+i32(68), i32(35392), i32(34891), v2+i32(48))
+										t28 := m.fn31(v2+i32(68), i32(35392), i32(34891), v2+i32(48))
 										mem = m.memory
 										if t28 == 0 {
 											goto l17
@@ -7992,7 +8157,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 										t36 := v2
 										v13 = v12 | int64(uint32(v2+i32(80)))
 										store64(mem, uint64(uint32(t36))+48, uint64(v13))
-										t37 := m.fn30(v2+i32(68), i32(35392), i32(34597), v2+i32(48))
+										t37 := m.fn31(v2+i32(68), i32(35392), i32(34597), v2+i32(48))
 										mem = m.memory
 										if t37 == 0 {
 											goto l17
@@ -8012,7 +8177,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 										v12 = int64(uint32(i32(3))) << 32
 										v13 = v12 | int64(uint32(v2+i32(80)))
 										store64(mem, uint64(uint32(t39))+48, uint64(v13))
-										t40 := m.fn30(v2+i32(68), i32(35392), i32(33489), v2+i32(48))
+										t40 := m.fn31(v2+i32(68), i32(35392), i32(33489), v2+i32(48))
 										mem = m.memory
 										if t40 != 0 {
 											goto l18
@@ -8032,7 +8197,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 								t43 := v2
 								v13 = v12 | int64(uint32(v2+i32(80)))
 								store64(mem, uint64(uint32(t43))+48, uint64(v13))
-								t44 := m.fn30(v2+i32(68), i32(35392), i32(34742), v2+i32(48))
+								t44 := m.fn31(v2+i32(68), i32(35392), i32(34742), v2+i32(48))
 								mem = m.memory
 								if t44 == 0 {
 									goto l17
@@ -8043,7 +8208,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 							v12 = int64(uint32(i32(3))) << 32
 						l12:
 							store64(mem, uint64(uint32(v2))+48, uint64(v12|int64(uint32(v2+i32(80)))))
-							t45 := m.fn30(v2+i32(68), i32(35392), i32(34690), v2+i32(48))
+							t45 := m.fn31(v2+i32(68), i32(35392), i32(34690), v2+i32(48))
 							mem = m.memory
 							if t45 != 0 {
 								goto l21
@@ -8053,14 +8218,14 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 					l17:
 						store64(mem, uint64(uint32(v2))+48, uint64(v13))
 						store64(mem, uint64(uint32(v2))+56, uint64(int64(uint32(i32(8)))<<32|int64(uint32(v2+i32(88)))))
-						t46 := m.fn30(v2+i32(68), i32(35392), i32(33342), v2+i32(48))
+						t46 := m.fn31(v2+i32(68), i32(35392), i32(33342), v2+i32(48))
 						mem = m.memory
 						if t46 != 0 {
 							goto l18
 						}
 						t47 := int32(load32(mem, uint32(v0+i32(48))))
 						t48 := int32(load32(mem, uint32(v0+i32(52))))
-						m.fn61(v2, t47, t48)
+						m.fn62(v2, t47, t48)
 						mem = m.memory
 						{
 							t49 := int32(load32(mem, uint32(v2)))
@@ -8073,7 +8238,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 							store32(mem, uint64(uint32(v2))+104, uint32(v0))
 							store32(mem, uint64(uint32(v2))+108, uint32(v6))
 							store64(mem, uint64(uint32(v2))+48, uint64(v12|int64(uint32(v2+i32(104)))))
-							t51 := m.fn30(v2+i32(68), i32(35392), i32(35131), v2+i32(48))
+							t51 := m.fn31(v2+i32(68), i32(35392), i32(35131), v2+i32(48))
 							mem = m.memory
 							if t51 != 0 {
 								goto l18
@@ -8128,7 +8293,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 					v12 = int64(uint32(i32(3))) << 32
 					store64(mem, uint64(uint32(t57))+56, uint64(v12|int64(uint32(v2+i32(88)))))
 					store64(mem, uint64(uint32(v2))+48, uint64(v12|int64(uint32(v2+i32(104)))))
-					t58 := m.fn30(v2+i32(68), i32(35392), i32(32785), v2+i32(48))
+					t58 := m.fn31(v2+i32(68), i32(35392), i32(32785), v2+i32(48))
 					mem = m.memory
 					if t58 != 0 {
 						goto l21
@@ -8257,17 +8422,17 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 		m.fn9(v5)
 	}
 l21:
-	m.fn62(i32(126612), i32(55), v2+i32(127), i32(35416), i32(126668))
+	m.fn63(i32(126612), i32(55), v2+i32(127), i32(35416), i32(126668))
 	panic("unreachable")
 }
-func (m *Module) fn60(v0, v1 int32) int32 {
+func (m *Module) fn61(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v0))+4))
 	t1 := int32(load32(mem, uint64(uint32(v0))+8))
-	t2 := m.fn144(v1, t0, t1)
+	t2 := m.fn29(v1, t0, t1)
 	return t2
 }
-func (m *Module) fn61(v0, v1, v2 int32) {
+func (m *Module) fn62(v0, v1, v2 int32) {
 	var v3, v4 int32
 	v3 = i32(0)
 	mem := m.memory
@@ -9562,7 +9727,7 @@ l5:
 	store32(mem, uint64(uint32(v0))+4, uint32(v4))
 	store32(mem, uint32(v0), uint32(v3))
 }
-func (m *Module) fn62(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn63(v0, v1, v2, v3, v4 int32) {
 	var v5 int32
 	t0 := m.g0
 	v5 = t0 - i32(32)
@@ -9574,14 +9739,343 @@ func (m *Module) fn62(v0, v1, v2, v3, v4 int32) {
 	store32(mem, uint64(uint32(v5))+8, uint32(v2))
 	store64(mem, uint64(uint32(v5))+24, uint64(int64(uint32(i32(11)))<<32|int64(uint32(v5+i32(8)))))
 	store64(mem, uint64(uint32(v5))+16, uint64(int64(uint32(i32(7)))<<32|int64(uint32(v5))))
-	m.fn37(i32(33327), v5+i32(16), v4)
+	m.fn38(i32(33327), v5+i32(16), v4)
 	panic("unreachable")
 }
-func (m *Module) fn63(v0, v1 int32) {
-	m.fn66(v1, v0)
+func (m *Module) fn64(v0, v1 int32) {
+	var v2, v3, v4, v5 int32
+	mem := m.memory
+	t0 := int32(load32(mem, uint64(uint32(v0))+12))
+	v2 = t0
+	{
+		{
+			if uint32(v1) < uint32(i32(256)) {
+				t19 := int32(load32(mem, uint64(uint32(v0))+8))
+				t20 := v2
+				v4 = t19
+				if t20 == v4 {
+					t21 := int32(load32(mem, uint64(uint32(i32(0)))+131244))
+					store32(mem, uint64(uint32(i32(0)))+131244, uint32(t21&i32_rotl(i32(-2), int32(uint32(v1)>>3))))
+					return
+				}
+				store32(mem, uint64(uint32(v4))+12, uint32(v2))
+				store32(mem, uint64(uint32(v2))+8, uint32(v4))
+				return
+			}
+			t1 := int32(load32(mem, uint64(uint32(v0))+24))
+			v3 = t1
+			{
+				{
+					if v2 != v0 {
+						t6 := int32(load32(mem, uint64(uint32(v0))+8))
+						v1 = t6
+						store32(mem, uint64(uint32(v1))+12, uint32(v2))
+						store32(mem, uint64(uint32(v2))+8, uint32(v1))
+						goto l3
+					}
+					t2 := int32(load32(mem, uint64(uint32(v0))+20))
+					t3 := v0
+					v2 = t2
+					p4 := i32(16)
+					if v2 != 0 {
+						p4 = i32(20)
+					}
+					t5 := int32(load32(mem, uint32(t3+p4)))
+					v1 = t5
+					if v1 != 0 {
+						goto l2
+					}
+					v2 = i32(0)
+					goto l3
+				}
+			l2:
+				p7 := v0 + i32(16)
+				if v2 != 0 {
+					p7 = v0 + i32(20)
+				}
+				v4 = p7
+			l4:
+				{
+					v5 = v4
+					v2 = v1
+					t8 := int32(load32(mem, uint64(uint32(v2))+20))
+					t9 := v2 + i32(20)
+					t10 := v2 + i32(16)
+					v1 = t8
+					p11 := t10
+					if v1 != 0 {
+						p11 = t9
+					}
+					v4 = p11
+					t13 := v2
+					p12 := i32(16)
+					if v1 != 0 {
+						p12 = i32(20)
+					}
+					t14 := int32(load32(mem, uint32(t13+p12)))
+					v1 = t14
+					if v1 != 0 {
+						goto l4
+					}
+				}
+				store32(mem, uint32(v5), uint32(i32(0)))
+			}
+		l3:
+			if v3 == 0 {
+				return
+			}
+			{
+				t15 := int32(load32(mem, uint64(uint32(v0))+28))
+				t16 := v0
+				v1 = t15<<2 + i32(130836)
+				t17 := int32(load32(mem, uint32(v1)))
+				if t16 == t17 {
+					store32(mem, uint32(v1), uint32(v2))
+					if v2 == 0 {
+						goto l9
+					}
+					goto l8
+				}
+				t18 := int32(load32(mem, uint64(uint32(v3))+16))
+				if t18 == v0 {
+					store32(mem, uint64(uint32(v3))+16, uint32(v2))
+					if v2 != 0 {
+						goto l8
+					}
+					return
+				}
+				store32(mem, uint64(uint32(v3))+20, uint32(v2))
+				if v2 != 0 {
+					goto l8
+				}
+				return
+			}
+		}
+	l8:
+		store32(mem, uint64(uint32(v2))+24, uint32(v3))
+		{
+			t22 := int32(load32(mem, uint64(uint32(v0))+16))
+			v1 = t22
+			if v1 == 0 {
+				goto l11
+			}
+			store32(mem, uint64(uint32(v2))+16, uint32(v1))
+			store32(mem, uint64(uint32(v1))+24, uint32(v2))
+		}
+	l11:
+		t23 := int32(load32(mem, uint64(uint32(v0))+20))
+		v1 = t23
+		if v1 == 0 {
+			return
+		}
+		store32(mem, uint64(uint32(v2))+20, uint32(v1))
+		store32(mem, uint64(uint32(v1))+24, uint32(v2))
+		return
+	}
+	return
+l9:
+	t24 := int32(load32(mem, uint64(uint32(i32(0)))+131248))
+	t25 := int32(load32(mem, uint64(uint32(v0))+28))
+	store32(mem, uint64(uint32(i32(0)))+131248, uint32(t24&i32_rotl(i32(-2), t25)))
+}
+func (m *Module) fn65(v0, v1 int32) {
+	var v2, v3, v4, v5 int32
+	v2 = v0 + v1
+	mem := m.memory
+	{
+		t0 := int32(load32(mem, uint64(uint32(v0))+4))
+		v3 = t0
+		if v3&i32(1) != 0 {
+			goto l0
+		}
+		if v3&i32(2) == 0 {
+			return
+		}
+		t1 := int32(load32(mem, uint32(v0)))
+		v3 = t1
+		v1 = v3 + v1
+		{
+			v0 = v0 - v3
+			t2 := int32(load32(mem, uint64(uint32(i32(0)))+131260))
+			if v0 != t2 {
+				goto l2
+			}
+			t3 := int32(load32(mem, uint64(uint32(v2))+4))
+			if t3&i32(3) != i32(3) {
+				goto l0
+			}
+			store32(mem, uint64(uint32(i32(0)))+131252, uint32(v1))
+			t4 := int32(load32(mem, uint64(uint32(v2))+4))
+			store32(mem, uint64(uint32(v2))+4, uint32(t4&i32(-2)))
+			store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
+			store32(mem, uint32(v2), uint32(v1))
+			return
+		}
+	l2:
+		m.fn64(v0, v3)
+		mem = m.memory
+	}
+l0:
+	{
+		{
+			t5 := int32(load32(mem, uint64(uint32(v2))+4))
+			v3 = t5
+			if v3&i32(2) != 0 {
+				goto l3
+			}
+			t6 := int32(load32(mem, uint64(uint32(i32(0)))+131264))
+			if v2 == t6 {
+				store32(mem, uint64(uint32(i32(0)))+131264, uint32(v0))
+				t14 := int32(load32(mem, uint64(uint32(i32(0)))+131256))
+				v1 = t14 + v1
+				store32(mem, uint64(uint32(i32(0)))+131256, uint32(v1))
+				store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
+				t15 := int32(load32(mem, uint64(uint32(i32(0)))+131260))
+				if v0 != t15 {
+					return
+				}
+				store32(mem, uint64(uint32(i32(0)))+131252, uint32(i32(0)))
+				store32(mem, uint64(uint32(i32(0)))+131260, uint32(i32(0)))
+				return
+			}
+			t7 := int32(load32(mem, uint64(uint32(i32(0)))+131260))
+			if v2 == t7 {
+				store32(mem, uint64(uint32(i32(0)))+131260, uint32(v0))
+				t16 := int32(load32(mem, uint64(uint32(i32(0)))+131252))
+				v1 = t16 + v1
+				store32(mem, uint64(uint32(i32(0)))+131252, uint32(v1))
+				store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
+				store32(mem, uint32(v0+v1), uint32(v1))
+				return
+			}
+			t8 := v2
+			v3 = v3 & i32(-8)
+			m.fn64(t8, v3)
+			mem = m.memory
+			t9 := v0
+			v1 = v3 + v1
+			store32(mem, uint64(uint32(t9))+4, uint32(v1|i32(1)))
+			store32(mem, uint32(v0+v1), uint32(v1))
+			t10 := int32(load32(mem, uint64(uint32(i32(0)))+131260))
+			if v0 != t10 {
+				goto l6
+			}
+			store32(mem, uint64(uint32(i32(0)))+131252, uint32(v1))
+			return
+		}
+	l3:
+		store32(mem, uint64(uint32(v2))+4, uint32(v3&i32(-2)))
+		store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
+		store32(mem, uint32(v0+v1), uint32(v1))
+	l6:
+		if uint32(v1) < uint32(i32(256)) {
+			{
+				{
+					t11 := int32(load32(mem, uint64(uint32(i32(0)))+131244))
+					v2 = t11
+					t12 := v2
+					v3 = i32_shl(i32(1), int32(uint32(v1)>>3))
+					if t12&v3 != 0 {
+						goto l10
+					}
+					store32(mem, uint64(uint32(i32(0)))+131244, uint32(v2|v3))
+					v1 = v1&i32(248) + i32(130980)
+					v2 = v1
+					goto l11
+				}
+			l10:
+				v1 = v1 & i32(248)
+				v2 = v1 + i32(130980)
+				t13 := int32(load32(mem, uint32(v1+i32(130988))))
+				v1 = t13
+			}
+		l11:
+			store32(mem, uint64(uint32(v2))+8, uint32(v0))
+			store32(mem, uint64(uint32(v1))+12, uint32(v0))
+			store32(mem, uint64(uint32(v0))+12, uint32(v2))
+			store32(mem, uint64(uint32(v0))+8, uint32(v1))
+			return
+		}
+		v2 = i32(31)
+		if uint32(v1) < uint32(i32(0x1000000)) {
+			goto l8
+		}
+		goto l9
+	l8:
+		t17 := v1
+		v2 = int32(bits.LeadingZeros32(uint32(int32(uint32(v1) >> 8))))
+		v2 = i32_shr_u(t17, i32(38)-v2)&i32(1) | v2<<1 ^ i32(62)
+	}
+l9:
+	store64(mem, uint64(uint32(v0))+16, uint64(i64(0)))
+	store32(mem, uint64(uint32(v0))+28, uint32(v2))
+	v3 = v2<<2 + i32(130836)
+	{
+		t18 := int32(load32(mem, uint64(uint32(i32(0)))+131248))
+		v4 = i32_shl(i32(1), v2)
+		if t18&v4 != 0 {
+			{
+				{
+					t20 := int32(load32(mem, uint32(v3)))
+					v4 = t20
+					t21 := int32(load32(mem, uint64(uint32(v4))+4))
+					if t21&i32(-8) != v1 {
+						goto l13
+					}
+					v2 = v4
+					goto l14
+				}
+			l13:
+				t23 := v1
+				p22 := i32(25) - int32(uint32(v2)>>1)
+				if v2 == i32(31) {
+					p22 = i32(0)
+				}
+				v3 = i32_shl(t23, p22)
+			l16:
+				{
+					v5 = v4 + int32(uint32(v3)>>29)&i32(4)
+					t24 := int32(load32(mem, uint64(uint32(v5))+16))
+					v2 = t24
+					if v2 == 0 {
+						store32(mem, uint32(v5+i32(16)), uint32(v0))
+						store32(mem, uint64(uint32(v0))+24, uint32(v4))
+						store32(mem, uint64(uint32(v0))+12, uint32(v0))
+						store32(mem, uint64(uint32(v0))+8, uint32(v0))
+						return
+					}
+					v3 = v3 << 1
+					v4 = v2
+					t25 := int32(load32(mem, uint64(uint32(v2))+4))
+					if t25&i32(-8) != v1 {
+						goto l16
+					}
+				}
+			}
+		l14:
+			t26 := int32(load32(mem, uint64(uint32(v2))+8))
+			v1 = t26
+			store32(mem, uint64(uint32(v1))+12, uint32(v0))
+			store32(mem, uint64(uint32(v2))+8, uint32(v0))
+			store32(mem, uint64(uint32(v0))+24, uint32(i32(0)))
+			store32(mem, uint64(uint32(v0))+12, uint32(v2))
+			store32(mem, uint64(uint32(v0))+8, uint32(v1))
+			return
+		}
+		store32(mem, uint32(v3), uint32(v0))
+		store32(mem, uint64(uint32(v0))+24, uint32(v3))
+		store32(mem, uint64(uint32(v0))+12, uint32(v0))
+		store32(mem, uint64(uint32(v0))+8, uint32(v0))
+		t19 := int32(load32(mem, uint64(uint32(i32(0)))+131248))
+		store32(mem, uint64(uint32(i32(0)))+131248, uint32(t19|v4))
+		return
+	}
+}
+func (m *Module) fn66(v0, v1 int32) {
+	m.fn69(v1, v0)
 	panic("unreachable")
 }
-func (m *Module) fn64(v0, v1, v2 int32) {
+func (m *Module) fn67(v0, v1, v2 int32) {
 	var v3 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -9611,7 +10105,7 @@ l0:
 		p7 = v2
 	}
 	v2 = p7
-	m.fn65(t2, t4, t3, v2)
+	m.fn68(t2, t4, t3, v2)
 	mem = m.memory
 	{
 		t8 := int32(load32(mem, uint64(uint32(v3))+4))
@@ -9631,7 +10125,7 @@ l1:
 	store32(mem, uint64(uint32(v0))+4, uint32(v1))
 	m.g0 = v3 + i32(16)
 }
-func (m *Module) fn65(v0, v1, v2, v3 int32) {
+func (m *Module) fn68(v0, v1, v2, v3 int32) {
 	var v4 int32
 	v4 = i32(0)
 	mem := m.memory
@@ -9653,7 +10147,7 @@ l0:
 			goto l3
 		}
 	l2:
-		t1 := m.fn35(v3)
+		t1 := m.fn36(v3)
 		mem = m.memory
 		v4 = t1
 	}
@@ -9674,11 +10168,11 @@ l1:
 	store32(mem, uint32(v0+v2), uint32(v4))
 	store32(mem, uint32(v0), uint32(v1))
 }
-func (m *Module) fn66(v0, v1 int32) {
-	m.fn229(v1, v0)
+func (m *Module) fn69(v0, v1 int32) {
+	m.fn230(v1, v0)
 	panic("unreachable")
 }
-func (m *Module) fn67(v0, v1 int32) {
+func (m *Module) fn70(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8 int32
 	mem := m.memory
 	{
@@ -9838,7 +10332,7 @@ func (m *Module) fn67(v0, v1 int32) {
 l0:
 	store32(mem, uint32(v0), uint32(i32(0)))
 }
-func (m *Module) fn68(v0, v1 int32) int32 {
+func (m *Module) fn71(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v1)))
 	t1 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -9846,7 +10340,7 @@ func (m *Module) fn68(v0, v1 int32) int32 {
 	t3 := m.t0[uint(t2)].(func(int32, int32, int32) int32)(t0, i32(45224), i32(5))
 	return t3
 }
-func (m *Module) fn69(v0 int32) {
+func (m *Module) fn72(v0 int32) {
 	var v1, v2, v3 int32
 	mem := m.memory
 	{
@@ -9881,7 +10375,7 @@ func (m *Module) fn69(v0 int32) {
 		m.fn9(v2)
 	}
 }
-func (m *Module) fn70(v0, v1, v2 int32) int32 {
+func (m *Module) fn73(v0, v1, v2 int32) int32 {
 	var v3 int32
 	mem := m.memory
 	{
@@ -9893,7 +10387,7 @@ func (m *Module) fn70(v0, v1, v2 int32) int32 {
 			if uint32(t2) <= uint32(t0-v3) {
 				goto l0
 			}
-			m.fn64(v0, v3, v2)
+			m.fn67(v0, v3, v2)
 			mem = m.memory
 			t3 := int32(load32(mem, uint64(uint32(v0))+8))
 			v3 = t3
@@ -9914,7 +10408,7 @@ l2:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn71(v0, v1 int32) int32 {
+func (m *Module) fn74(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v0))+8))
@@ -9945,7 +10439,7 @@ l1:
 		if uint32(v3) <= uint32(t2-v2) {
 			goto l3
 		}
-		m.fn64(v0, v2, v3)
+		m.fn67(v0, v2, v3)
 		mem = m.memory
 		t3 := int32(load32(mem, uint64(uint32(v0))+8))
 		v4 = t3
@@ -9982,11 +10476,11 @@ l6:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn72(v0, v1, v2 int32) int32 {
-	t0 := m.fn30(v0, i32(35584), v1, v2)
+func (m *Module) fn75(v0, v1, v2 int32) int32 {
+	t0 := m.fn31(v0, i32(35584), v1, v2)
 	return t0
 }
-func (m *Module) fn73(v0, v1, v2 int32) int32 {
+func (m *Module) fn76(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
 	v4 = v1 ^ i32(-1756908916)
@@ -10040,7 +10534,7 @@ l2:
 	t6 := int32(uint32(int32(uint32(v6)>>15)^v6&i32(0x7fffffff)) % uint32(v2))
 	return t6
 }
-func (m *Module) fn74(v0, v1 int32) int32 {
+func (m *Module) fn77(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = v1 & i32(3)
 	v3 = v1 ^ i32(-1756908916)
@@ -10093,7 +10587,7 @@ l2:
 	v5 = (int32(uint32(v3)>>13) ^ v3) * i32(1540483477)
 	return int32(uint32(v5)>>15) ^ v5
 }
-func (m *Module) fn75(v0, v1, v2 int32) int32 {
+func (m *Module) fn78(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6 int32
 	var v7 int64
 	v3 = v1 & i32(7)
@@ -10176,7 +10670,7 @@ l2:
 	t24 := int32(uint32(v4^i32(-1)) % uint32(v2))
 	return t24
 }
-func (m *Module) fn76(v0, v1 int32) int32 {
+func (m *Module) fn79(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	var v6 int64
 	v2 = v1 & i32(7)
@@ -10258,7 +10752,7 @@ l0:
 l2:
 	return v3 ^ i32(-1)
 }
-func (m *Module) fn77(v0, v1, v2 int32) int32 {
+func (m *Module) fn80(v0, v1, v2 int32) int32 {
 	var v3 int32
 	{
 		if v1 != 0 {
@@ -10283,7 +10777,7 @@ func (m *Module) fn77(v0, v1, v2 int32) int32 {
 		return t0
 	}
 }
-func (m *Module) fn78(v0, v1 int32) int32 {
+func (m *Module) fn81(v0, v1 int32) int32 {
 	var v2 int32
 	v2 = i32(-2128831035)
 	mem := m.memory
@@ -10303,7 +10797,7 @@ l1:
 l0:
 	return v2
 }
-func (m *Module) fn79(v0, v1, v2 int32) int32 {
+func (m *Module) fn82(v0, v1, v2 int32) int32 {
 	var v3, v4, v5 int32
 	var v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17 int64
 	t0 := m.g0
@@ -10332,7 +10826,7 @@ func (m *Module) fn79(v0, v1, v2 int32) int32 {
 		t3 := v3
 		v5 = int32(uint32(v1) >> 6)
 		store64(mem, uint64(uint32(t3))+80, uint64(uint32(v5)))
-		m.fn80(v4, v0, v5)
+		m.fn83(v4, v0, v5)
 		mem = m.memory
 		t4 := v3
 		v5 = v1 & i32(63)
@@ -10382,7 +10876,7 @@ l3:
 		store64(mem, uint64(uint32(v3))+200, uint64(t16))
 		t17 := int64(load64(mem, uint64(uint32(v3))+88))
 		store64(mem, uint64(uint32(v3))+192, uint64(t17))
-		m.fn80(v3+i32(176), v3+i32(192), i32(1))
+		m.fn83(v3+i32(176), v3+i32(192), i32(1))
 		mem = m.memory
 		store64(mem, uint64(uint32(v3))+88, uint64(i64(0)))
 		store64(mem, uint64(uint32(v3))+96, uint64(i64(0)))
@@ -10411,7 +10905,7 @@ l4:
 	store64(mem, uint64(uint32(v3))+200, uint64(t24))
 	t25 := int64(load64(mem, uint64(uint32(v3))+88))
 	store64(mem, uint64(uint32(v3))+192, uint64(t25))
-	m.fn80(v3+i32(176), v3+i32(192), i32(1))
+	m.fn83(v3+i32(176), v3+i32(192), i32(1))
 	mem = m.memory
 	t26 := int32(mem[uint64(uint32(v3))+176])
 	v1 = t26
@@ -10477,7 +10971,7 @@ l4:
 	t69 := int64(uint64(t46|t68<<8) % uint64(v6))
 	return int32(t69)
 }
-func (m *Module) fn80(v0, v1, v2 int32) {
+func (m *Module) fn83(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18, v19, v20, v21, v22, v23, v24, v25, v26, v27 int32
 	v3 = v1 + v2<<6
 	mem := m.memory
@@ -10681,19 +11175,19 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v2))
 	store32(mem, uint32(v0), uint32(v6))
 }
-func (m *Module) fn81(v0, v1, v2 int32) int32 {
+func (m *Module) fn84(v0, v1, v2 int32) int32 {
 	var v3 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
 	m.g0 = v3
-	m.fn82(v3+i32(12), v0, v1)
+	m.fn85(v3+i32(12), v0, v1)
 	t1 := int32(load32(m.memory, uint64(uint32(v3))+12))
 	v1 = t1
 	m.g0 = v3 + i32(32)
 	t2 := int32(uint32(i32_rotr(v1&i32(0xff00ff), i32(8))|i32_rotr(v1, i32(24))&i32(0xff00ff)) % uint32(v2))
 	return t2
 }
-func (m *Module) fn82(v0, v1, v2 int32) {
+func (m *Module) fn85(v0, v1, v2 int32) {
 	var v3, v4, v5 int32
 	var v6, v7, v8 int64
 	var v9 int32
@@ -10725,7 +11219,7 @@ func (m *Module) fn82(v0, v1, v2 int32) {
 		t4 := v3
 		v5 = int32(uint32(v2) >> 6)
 		store64(mem, uint64(uint32(t4))+72, uint64(uint32(v5)))
-		m.fn84(v4, v1, v5)
+		m.fn87(v4, v1, v5)
 		mem = m.memory
 		t5 := v3
 		v5 = v2 & i32(63)
@@ -10777,7 +11271,7 @@ l3:
 		store64(mem, uint64(uint32(v3))+232, uint64(t18))
 		t19 := int64(load64(mem, uint64(uint32(v3))+104))
 		store64(mem, uint64(uint32(v3))+224, uint64(t19))
-		m.fn84(v3+i32(200), v3+i32(224), i32(1))
+		m.fn87(v3+i32(200), v3+i32(224), i32(1))
 		mem = m.memory
 		store64(mem, uint64(uint32(v3))+104, uint64(i64(0)))
 		store64(mem, uint64(uint32(v3))+112, uint64(i64(0)))
@@ -10809,7 +11303,7 @@ l4:
 	store64(mem, uint64(uint32(v3))+232, uint64(t27))
 	t28 := int64(load64(mem, uint64(uint32(v3))+104))
 	store64(mem, uint64(uint32(v3))+224, uint64(t28))
-	m.fn84(v3+i32(200), v3+i32(224), i32(1))
+	m.fn87(v3+i32(200), v3+i32(224), i32(1))
 	mem = m.memory
 	t29 := int32(load32(mem, uint64(uint32(v3))+200))
 	v2 = t29
@@ -10829,18 +11323,18 @@ l4:
 	store32(mem, uint32(v0), uint32(i32_rotr(v2&i32(0xff00ff), i32(8))|i32_rotr(v2, i32(24))&i32(0xff00ff)))
 	m.g0 = v3 + i32(288)
 }
-func (m *Module) fn83(v0, v1 int32) int32 {
+func (m *Module) fn86(v0, v1 int32) int32 {
 	var v2 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
 	m.g0 = v2
-	m.fn82(v2+i32(12), v0, v1)
+	m.fn85(v2+i32(12), v0, v1)
 	t1 := int32(load32(m.memory, uint64(uint32(v2))+12))
 	v1 = t1
 	m.g0 = v2 + i32(32)
 	return i32_rotr(v1&i32(0xff00ff), i32(8)) | i32_rotr(v1, i32(24))&i32(0xff00ff)
 }
-func (m *Module) fn84(v0, v1, v2 int32) {
+func (m *Module) fn87(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18, v19, v20, v21, v22, v23, v24, v25, v26, v27, v28, v29, v30, v31, v32, v33, v34, v35, v36, v37, v38, v39, v40, v41, v42, v43, v44, v45, v46, v47, v48, v49, v50, v51, v52, v53, v54, v55, v56, v57, v58, v59, v60, v61, v62, v63, v64, v65, v66, v67, v68, v69, v70, v71, v72, v73, v74, v75, v76, v77, v78, v79, v80, v81, v82, v83, v84 int32
 	v3 = v1 + v2<<6
 	mem := m.memory
@@ -11340,12 +11834,12 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v6))
 	store32(mem, uint32(v0), uint32(v7))
 }
-func (m *Module) fn85(v0, v1, v2 int32) int32 {
-	t0 := m.fn86(v0, v1)
+func (m *Module) fn88(v0, v1, v2 int32) int32 {
+	t0 := m.fn89(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn86(v0, v1 int32) int32 {
+func (m *Module) fn89(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	var v5, v6 int64
 	t0 := m.g0
@@ -11374,7 +11868,7 @@ func (m *Module) fn86(v0, v1 int32) int32 {
 		t3 := v2
 		v4 = int32(uint32(v1) >> 6)
 		store64(mem, uint64(uint32(t3))+80, uint64(uint32(v4)))
-		m.fn80(v3, v0, v4)
+		m.fn83(v3, v0, v4)
 		mem = m.memory
 		t4 := v2
 		v4 = v1 & i32(63)
@@ -11424,7 +11918,7 @@ l3:
 		store64(mem, uint64(uint32(v2))+200, uint64(t16))
 		t17 := int64(load64(mem, uint64(uint32(v2))+88))
 		store64(mem, uint64(uint32(v2))+192, uint64(t17))
-		m.fn80(v2+i32(176), v2+i32(192), i32(1))
+		m.fn83(v2+i32(176), v2+i32(192), i32(1))
 		mem = m.memory
 		store64(mem, uint64(uint32(v2))+88, uint64(i64(0)))
 		store64(mem, uint64(uint32(v2))+96, uint64(i64(0)))
@@ -11453,14 +11947,14 @@ l4:
 	store64(mem, uint64(uint32(v2))+200, uint64(t24))
 	t25 := int64(load64(mem, uint64(uint32(v2))+88))
 	store64(mem, uint64(uint32(v2))+192, uint64(t25))
-	m.fn80(v2+i32(176), v2+i32(192), i32(1))
+	m.fn83(v2+i32(176), v2+i32(192), i32(1))
 	mem = m.memory
 	t26 := int32(load32(mem, uint64(uint32(v2))+176))
 	v1 = t26
 	m.g0 = v2 + i32(256)
 	return i32_rotr(v1&i32(0xff00ff), i32(8)) | i32_rotr(v1, i32(24))&i32(0xff00ff)
 }
-func (m *Module) fn87(v0, v1, v2 int32) int32 {
+func (m *Module) fn90(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7, v8 int32
 	v3 = v1 & i32(3)
 	v4 = i32(0)
@@ -11515,7 +12009,7 @@ l2:
 	t5 := int32(uint32(int32(uint32(v8)>>16)^v8&i32(0x7fffffff)) % uint32(v2))
 	return t5
 }
-func (m *Module) fn88(v0, v1 int32) int32 {
+func (m *Module) fn91(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	v2 = v1 & i32(3)
 	v3 = i32(0)
@@ -11569,7 +12063,7 @@ l2:
 	v7 = (int32(uint32(v7)>>13) ^ v7) * i32(-1028477387)
 	return int32(uint32(v7)>>16) ^ v7
 }
-func (m *Module) fn89(v0, v1, v2 int32) int32 {
+func (m *Module) fn92(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
 	v4 = v1 & i32(0x7ffffffc)
@@ -11627,7 +12121,7 @@ l3:
 	t6 := int32(uint32(int32(uint32(v6)>>15)^v6) % uint32(v2))
 	return t6
 }
-func (m *Module) fn90(v0, v1 int32) int32 {
+func (m *Module) fn93(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = v1 & i32(3)
 	v3 = v1 & i32(0x7ffffffc)
@@ -11684,7 +12178,7 @@ l3:
 	v5 = (int32(uint32(v1)>>13) ^ v1) * i32(1540483477)
 	return int32(uint32(v5)>>15) ^ v5
 }
-func (m *Module) fn91(v0, v1, v2 int32) int32 {
+func (m *Module) fn94(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
 	v4 = v1 & i32(0x7ffffffc)
@@ -11742,7 +12236,7 @@ l3:
 	t6 := int32(uint32(int32(uint32(v6)>>15)^v6&i32(0x7fffffff)) % uint32(v2))
 	return t6
 }
-func (m *Module) fn92(v0, v1, v2 int32) int32 {
+func (m *Module) fn95(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
 	v4 = v1 ^ i32(-1756908916)
@@ -11798,7 +12292,7 @@ l2:
 	t7 := int32(uint32(t6^v6-v6) % uint32(v2))
 	return t7
 }
-func (m *Module) fn93(v0, v1, v2 int32) int32 {
+func (m *Module) fn96(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	var v8 int64
 	var v9, v10, v11, v12, v13, v14 int32
@@ -11817,7 +12311,7 @@ func (m *Module) fn93(v0, v1, v2 int32) int32 {
 	v0 = i32(0)
 l7:
 	{
-		m.fn67(v3+i32(44), v3+i32(80))
+		m.fn70(v3+i32(44), v3+i32(80))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v3))+44))
 		v1 = t1
@@ -11922,7 +12416,7 @@ l7:
 										if t22 == 0 {
 											goto l18
 										}
-										m.fn67(v3+i32(80), v4)
+										m.fn70(v3+i32(80), v4)
 										mem = m.memory
 										t23 := int32(load32(mem, uint64(uint32(v3))+80))
 										v1 = t23
@@ -12128,15 +12622,15 @@ l7:
 		goto l7
 	}
 }
-func (m *Module) fn94(v0, v1, v2 int32) int32 {
-	t0 := m.fn95(v0, v1)
+func (m *Module) fn97(v0, v1, v2 int32) int32 {
+	t0 := m.fn98(v0, v1)
 	v1 = t0
 	t1 := v1
 	v1 = v1 >> 31
 	t2 := int32(uint32(t1^v1-v1) % uint32(v2))
 	return t2
 }
-func (m *Module) fn95(v0, v1 int32) int32 {
+func (m *Module) fn98(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = i32(0)
 	mem := m.memory
@@ -12295,7 +12789,7 @@ func (m *Module) fn95(v0, v1 int32) int32 {
 l0:
 	return v2
 }
-func (m *Module) fn96(v0, v1, v2 int32) int32 {
+func (m *Module) fn99(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11 int32
 	v3 = i32(-1)
 	v4 = i32(0)
@@ -12424,7 +12918,7 @@ func (m *Module) fn96(v0, v1, v2 int32) int32 {
 		return t12
 	}
 }
-func (m *Module) fn97(v0, v1 int32) int32 {
+func (m *Module) fn100(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10 int32
 	v2 = i32(-1)
 	v3 = i32(0)
@@ -12549,7 +13043,7 @@ l11:
 	}
 	return v4
 }
-func (m *Module) fn98(v0, v1, v2 int32) int32 {
+func (m *Module) fn101(v0, v1, v2 int32) int32 {
 	var v3, v4, v5 int32
 	if v1 != 0 {
 		goto l0
@@ -12577,7 +13071,7 @@ l5:
 		}
 	l2:
 		v4 = v0 + v1
-		t2 := m.fn99(v0, v5)
+		t2 := m.fn102(v0, v5)
 		v3 = t2 ^ v3
 		t3 := v0
 		v5 = v5 + i32(1)
@@ -12590,14 +13084,14 @@ l5:
 l1:
 	v1 = i32(0)
 l4:
-	t4 := m.fn99(v0, v1)
+	t4 := m.fn102(v0, v1)
 	v5 = t4 ^ v3
 	t5 := v5
 	v5 = v5 >> 31
 	t6 := int32(uint32(t5^v5-v5) % uint32(v2))
 	return t6
 }
-func (m *Module) fn99(v0, v1 int32) int32 {
+func (m *Module) fn102(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8, v9 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
@@ -12609,7 +13103,7 @@ func (m *Module) fn99(v0, v1 int32) int32 {
 	v4 = i32(0)
 l14:
 	{
-		m.fn67(v2+i32(16), v2+i32(8))
+		m.fn70(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v5 = t1
@@ -12731,7 +13225,7 @@ l14:
 		goto l13
 	}
 }
-func (m *Module) fn100(v0, v1 int32) int32 {
+func (m *Module) fn103(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	v2 = i32(0)
 	v3 = i32(0)
@@ -12746,7 +13240,7 @@ l3:
 		{
 			t1 := int32(m.memory[uint32(v0+v4)])
 			if t1 == i32(9) {
-				t4 := m.fn99(v0, v4)
+				t4 := m.fn102(v0, v4)
 				v3 = t4 ^ v3
 				t5 := v0
 				v4 = v4 + i32(1)
@@ -12762,11 +13256,11 @@ l3:
 		}
 		v2 = v1
 	l0:
-		t3 := m.fn99(v0, v2)
+		t3 := m.fn102(v0, v2)
 		return t3 ^ v3
 	}
 }
-func (m *Module) fn101(v0, v1, v2 int32) int32 {
+func (m *Module) fn104(v0, v1, v2 int32) int32 {
 	var v3 int64
 	var v4 int32
 	var v5, v6, v7 int64
@@ -12856,7 +13350,7 @@ l0:
 	t11 := int64(uint64((i64_shr_u(int64(uint64(v3)>>32), int64(uint64(v3)>>60))^v3)*i64(0x6eed0e9da4d94a4f)) % uint64(uint32(v2)))
 	return int32(t11)
 }
-func (m *Module) fn102(v0, v1, v2 int32) int32 {
+func (m *Module) fn105(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
 	v4 = i32(25342)
@@ -12915,7 +13409,7 @@ l3:
 	t6 := int32(uint32(t5^v7-v7) % uint32(v2))
 	return t6
 }
-func (m *Module) fn103(v0, v1 int32) int32 {
+func (m *Module) fn106(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = v1 & i32(3)
 	v3 = i32(25342)
@@ -12970,20 +13464,20 @@ l3:
 	v6 = (int32(uint32(v6)>>13) ^ v6) * i32(-1028477387)
 	return int32(uint32(v6)>>16) ^ v6
 }
-func (m *Module) fn104(v0, v1, v2 int32) int32 {
-	t0 := m.fn99(v0, v1)
+func (m *Module) fn107(v0, v1, v2 int32) int32 {
+	t0 := m.fn102(v0, v1)
 	v1 = t0
 	t1 := v1
 	v1 = v1 >> 31
 	t2 := int32(uint32(t1^v1-v1) % uint32(v2))
 	return t2
 }
-func (m *Module) fn105(v0, v1, v2 int32) int32 {
-	t0 := m.fn106(v0, v1)
+func (m *Module) fn108(v0, v1, v2 int32) int32 {
+	t0 := m.fn109(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn106(v0, v1 int32) int32 {
+func (m *Module) fn109(v0, v1 int32) int32 {
 	var v2, v3 int32
 	var v4, v5, v6, v7 int64
 	var v8, v9 int32
@@ -13130,8 +13624,8 @@ l3:
 	}
 	return p20
 }
-func (m *Module) fn107(v0, v1, v2 int32) int32 {
-	t0 := m.fn99(v0, v1)
+func (m *Module) fn110(v0, v1, v2 int32) int32 {
+	t0 := m.fn102(v0, v1)
 	v1 = t0 & i32(0x7fffffff)
 	p1 := v1
 	if v1 == i32(0x7fffffff) {
@@ -13140,8 +13634,8 @@ func (m *Module) fn107(v0, v1, v2 int32) int32 {
 	t2 := int32(uint32(p1) % uint32(v2))
 	return t2
 }
-func (m *Module) fn108(v0, v1 int32) int32 {
-	t0 := m.fn99(v0, v1)
+func (m *Module) fn111(v0, v1 int32) int32 {
+	t0 := m.fn102(v0, v1)
 	v1 = t0 & i32(0x7fffffff)
 	p1 := v1
 	if v1 == i32(0x7fffffff) {
@@ -13149,12 +13643,12 @@ func (m *Module) fn108(v0, v1 int32) int32 {
 	}
 	return p1
 }
-func (m *Module) fn109(v0, v1, v2 int32) int32 {
-	t0 := m.fn110(v0, v1)
+func (m *Module) fn112(v0, v1, v2 int32) int32 {
+	t0 := m.fn113(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn110(v0, v1 int32) int32 {
+func (m *Module) fn113(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	var v5, v6 int64
 	var v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18 int32
@@ -13184,7 +13678,7 @@ func (m *Module) fn110(v0, v1 int32) int32 {
 		t3 := v2
 		v4 = int32(uint32(v1) >> 6)
 		store64(mem, uint64(uint32(t3))+80, uint64(uint32(v4)))
-		m.fn80(v3, v0, v4)
+		m.fn83(v3, v0, v4)
 		mem = m.memory
 		t4 := v2
 		v4 = v1 & i32(63)
@@ -13234,7 +13728,7 @@ l3:
 		store64(mem, uint64(uint32(v2))+200, uint64(t16))
 		t17 := int64(load64(mem, uint64(uint32(v2))+88))
 		store64(mem, uint64(uint32(v2))+192, uint64(t17))
-		m.fn80(v2+i32(176), v2+i32(192), i32(1))
+		m.fn83(v2+i32(176), v2+i32(192), i32(1))
 		mem = m.memory
 		store64(mem, uint64(uint32(v2))+88, uint64(i64(0)))
 		store64(mem, uint64(uint32(v2))+96, uint64(i64(0)))
@@ -13263,7 +13757,7 @@ l4:
 	store64(mem, uint64(uint32(v2))+200, uint64(t24))
 	t25 := int64(load64(mem, uint64(uint32(v2))+88))
 	store64(mem, uint64(uint32(v2))+192, uint64(t25))
-	m.fn80(v2+i32(176), v2+i32(192), i32(1))
+	m.fn83(v2+i32(176), v2+i32(192), i32(1))
 	mem = m.memory
 	t26 := int32(mem[uint64(uint32(v2))+177])
 	v1 = t26
@@ -13300,12 +13794,12 @@ l4:
 	m.g0 = v2 + i32(256)
 	return v18 + (v17 + (v16 + (v15 + (v14 + (v13 + (v12 + (v11 + (v10 + (v9 + (v8 + (v7 + (v4 + (v0 + (v3 + v1))))))))))))))
 }
-func (m *Module) fn111(v0, v1, v2 int32) int32 {
-	t0 := m.fn112(v0, v1)
+func (m *Module) fn114(v0, v1, v2 int32) int32 {
+	t0 := m.fn115(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn112(v0, v1 int32) int32 {
+func (m *Module) fn115(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -13427,12 +13921,12 @@ func (m *Module) fn112(v0, v1 int32) int32 {
 	}
 	return i32(13708901)
 }
-func (m *Module) fn113(v0, v1, v2 int32) int32 {
-	t0 := m.fn114(v0, v1)
+func (m *Module) fn116(v0, v1, v2 int32) int32 {
+	t0 := m.fn117(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn114(v0, v1 int32) int32 {
+func (m *Module) fn117(v0, v1 int32) int32 {
 	var v2, v3 int32
 	var v4 int64
 	var v5 int32
@@ -13592,12 +14086,12 @@ l5:
 	v7 = v7 + v6
 	return int32(t34 ^ int64(uint64(v7)>>32) ^ v7)
 }
-func (m *Module) fn115(v0, v1, v2 int32) int32 {
-	t0 := m.fn116(v0, v1)
+func (m *Module) fn118(v0, v1, v2 int32) int32 {
+	t0 := m.fn119(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn116(v0, v1 int32) int32 {
+func (m *Module) fn119(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	v2 = i32(374761393)
 	mem := m.memory
@@ -13665,7 +14159,7 @@ l5:
 	v0 = (int32(uint32(v0)>>13) ^ v0) * i32(-1028477379)
 	return int32(uint32(v0)>>16) ^ v0
 }
-func (m *Module) fn117(v0, v1, v2 int32) int32 {
+func (m *Module) fn120(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 ^ i32(-1756908916)
 	v4 = v1 & i32(3)
@@ -13715,7 +14209,7 @@ l2:
 	t4 := int32(uint32(int32(uint32(v1)>>15)^v1&i32(0x7fffffff)) % uint32(v2))
 	return t4
 }
-func (m *Module) fn118(v0, v1 int32) int32 {
+func (m *Module) fn121(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = v1 ^ i32(-1756908916)
 	v3 = v1 & i32(3)
@@ -13764,13 +14258,13 @@ l2:
 	v1 = (int32(uint32(v2)>>13) ^ v2) * i32(1540483477)
 	return int32(uint32(v1)>>15) ^ v1
 }
-func (m *Module) fn119(v0, v1, v2 int32) int32 {
+func (m *Module) fn122(v0, v1, v2 int32) int32 {
 	var v3, v4, v5 int32
 	var v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18, v19, v20, v21 int64
 	t0 := m.g0
 	v3 = t0 - i32(32)
 	m.g0 = v3
-	m.fn82(v3+i32(12), v0, v1)
+	m.fn85(v3+i32(12), v0, v1)
 	mem := m.memory
 	t1 := int32(mem[uint64(uint32(v3))+12])
 	v1 = t1
@@ -13852,7 +14346,7 @@ func (m *Module) fn119(v0, v1, v2 int32) int32 {
 	t56 := int64(uint64(t25|t55<<8) % uint64(v6))
 	return int32(t56)
 }
-func (m *Module) fn120(v0, v1, v2 int32) int32 {
+func (m *Module) fn123(v0, v1, v2 int32) int32 {
 	var v3 int64
 	var v4 int32
 	var v5 int64
@@ -13883,15 +14377,15 @@ func (m *Module) fn120(v0, v1, v2 int32) int32 {
 	}
 	return i32(0)
 }
-func (m *Module) fn121(v0, v1, v2 int32) int32 {
-	t0 := m.fn122(v0, v1)
+func (m *Module) fn124(v0, v1, v2 int32) int32 {
+	t0 := m.fn125(v0, v1)
 	v1 = t0
 	t1 := v1
 	v1 = v1 >> 31
 	t2 := int32(uint32(t1^v1-v1) % uint32(v2))
 	return t2
 }
-func (m *Module) fn122(v0, v1 int32) int32 {
+func (m *Module) fn125(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
@@ -13902,7 +14396,7 @@ func (m *Module) fn122(v0, v1 int32) int32 {
 	v0 = i32(-1)
 l10:
 	{
-		m.fn67(v2+i32(16), v2+i32(8))
+		m.fn70(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v3 = t1
@@ -13987,12 +14481,12 @@ l10:
 		}
 	}
 }
-func (m *Module) fn123(v0, v1, v2 int32) int32 {
-	t0 := m.fn124(v0, v1)
+func (m *Module) fn126(v0, v1, v2 int32) int32 {
+	t0 := m.fn127(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn124(v0, v1 int32) int32 {
+func (m *Module) fn127(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
@@ -14003,7 +14497,7 @@ func (m *Module) fn124(v0, v1 int32) int32 {
 	v0 = i32(0)
 l10:
 	{
-		m.fn67(v2+i32(16), v2+i32(8))
+		m.fn70(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v3 = t1
@@ -14090,12 +14584,12 @@ l10:
 		goto l9
 	}
 }
-func (m *Module) fn125(v0, v1, v2 int32) int32 {
-	t0 := m.fn126(v0, v1)
+func (m *Module) fn128(v0, v1, v2 int32) int32 {
+	t0 := m.fn129(v0, v1)
 	t1 := int32(uint32(t0&i32(0x7fffffff)) % uint32(v2))
 	return t1
 }
-func (m *Module) fn126(v0, v1 int32) int32 {
+func (m *Module) fn129(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = v1 & i32(3)
 	v3 = v1 ^ i32(-1756908916)
@@ -14145,7 +14639,7 @@ l2:
 	v1 = int32(i64_trunc_sat_f64_s(float64(float64(int32(uint32(v3)>>13)^v3) * float64(1.540483477e+09))))
 	return int32(uint32(v1)>>15) ^ v1
 }
-func (m *Module) fn127(v0, v1, v2 int32) int32 {
+func (m *Module) fn130(v0, v1, v2 int32) int32 {
 	var v3 int32
 	v3 = i32(-2128831035)
 	mem := m.memory
@@ -14166,7 +14660,7 @@ l0:
 	t1 := int32(uint32(v3) % uint32(v2))
 	return t1
 }
-func (m *Module) fn128(v0, v1, v2 int32) int32 {
+func (m *Module) fn131(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6 int32
 	var v7 int64
 	v3 = v1 & i32(7)
@@ -14249,7 +14743,7 @@ l2:
 	t24 := int32(uint32((v4^i32(-1))&i32(0x7fffffff)) % uint32(v2))
 	return t24
 }
-func (m *Module) fn129(v0, v1, v2 int32) int32 {
+func (m *Module) fn132(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6 int32
 	var v7 int64
 	v3 = v1 & i32(7)
@@ -14335,7 +14829,7 @@ l2:
 	t25 := int32(uint32(t24^v4-v4) % uint32(v2))
 	return t25
 }
-func (m *Module) fn130(v0, v1, v2 int32) int32 {
+func (m *Module) fn133(v0, v1, v2 int32) int32 {
 	var v3 int32
 	{
 		if v1 != 0 {
@@ -14358,12 +14852,12 @@ func (m *Module) fn130(v0, v1, v2 int32) int32 {
 		return t0
 	}
 }
-func (m *Module) fn131(v0, v1, v2 int32) int32 {
-	t0 := m.fn132(v0, v1)
+func (m *Module) fn134(v0, v1, v2 int32) int32 {
+	t0 := m.fn135(v0, v1)
 	t1 := int32(uint32(t0&i32(0x7fffffff)) % uint32(v2))
 	return t1
 }
-func (m *Module) fn132(v0, v1 int32) int32 {
+func (m *Module) fn135(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
@@ -14374,7 +14868,7 @@ func (m *Module) fn132(v0, v1 int32) int32 {
 	v3 = i32(0)
 l4:
 	{
-		m.fn67(v2+i32(16), v2+i32(8))
+		m.fn70(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v4 = t1
@@ -14443,7 +14937,7 @@ l4:
 			if uint32(v6) < uint32(i32(16)) {
 				goto l1
 			}
-			t4 := m.fn133(v4, v6)
+			t4 := m.fn136(v4, v6)
 			mem = m.memory
 			v7 = t4
 			goto l2
@@ -14473,7 +14967,7 @@ l4:
 		goto l4
 	}
 }
-func (m *Module) fn133(v0, v1 int32) int32 {
+func (m *Module) fn136(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8, v9 int32
 	t0 := v1
 	t1 := v0
@@ -14614,12 +15108,12 @@ l2:
 l3:
 	return v7
 }
-func (m *Module) fn134(v0, v1, v2 int32) int32 {
-	t0 := m.fn135(v0, v1)
+func (m *Module) fn137(v0, v1, v2 int32) int32 {
+	t0 := m.fn138(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn135(v0, v1 int32) int32 {
+func (m *Module) fn138(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	var v8 int64
 	t0 := m.g0
@@ -14631,7 +15125,7 @@ func (m *Module) fn135(v0, v1 int32) int32 {
 	v3 = i32(0)
 l4:
 	{
-		m.fn67(v2+i32(16), v2+i32(8))
+		m.fn70(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v4 = t1
@@ -14728,7 +15222,7 @@ l4:
 			if uint32(v6) < uint32(i32(16)) {
 				goto l1
 			}
-			t4 := m.fn133(v4, v6)
+			t4 := m.fn136(v4, v6)
 			mem = m.memory
 			v7 = t4
 			goto l2
@@ -14758,7 +15252,7 @@ l4:
 		goto l4
 	}
 }
-func (m *Module) fn136(v0, v1, v2 int32) int32 {
+func (m *Module) fn139(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
 	v4 = v1 ^ i32(-1756908916)
@@ -14812,7 +15306,7 @@ l2:
 	t6 := int32(uint32(int32(uint32(v6)>>15)^v6) % uint32(v2))
 	return t6
 }
-func (m *Module) fn137(v0, v1, v2 int32) int32 {
+func (m *Module) fn140(v0, v1, v2 int32) int32 {
 	var v3 int32
 	{
 		if v1 != 0 {
@@ -14837,7 +15331,7 @@ func (m *Module) fn137(v0, v1, v2 int32) int32 {
 		return t0
 	}
 }
-func (m *Module) fn138(v0, v1 int32) int32 {
+func (m *Module) fn141(v0, v1 int32) int32 {
 	var v2 int32
 	if v1 != 0 {
 		v2 = i32(1)
@@ -14856,15 +15350,15 @@ func (m *Module) fn138(v0, v1 int32) int32 {
 	}
 	return i32(1)
 }
-func (m *Module) fn139(v0, v1, v2 int32) int32 {
-	t0 := m.fn99(v0, v1)
+func (m *Module) fn142(v0, v1, v2 int32) int32 {
+	t0 := m.fn102(v0, v1)
 	v1 = t0
 	t1 := v1
 	v1 = v1 >> 31
 	t2 := int32(uint32((t1^v1-v1)&i32(0x7fffffff)) % uint32(v2))
 	return t2
 }
-func (m *Module) fn140(v0, v1, v2 int32) int32 {
+func (m *Module) fn143(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	p0 := v1 + i32(-16)
 	if uint32(v1) < uint32(i32(16)) {
@@ -14923,7 +15417,7 @@ l2:
 	t7 := int32(uint32(int32(uint32(v1)>>15)^v1&i32(0x7fffffff)) % uint32(v2))
 	return t7
 }
-func (m *Module) fn141(v0, v1 int32) int32 {
+func (m *Module) fn144(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	p0 := v1 + i32(-16)
 	if uint32(v1) < uint32(i32(16)) {
@@ -14981,7 +15475,7 @@ l2:
 	v1 = (int32(uint32(v4)>>13) ^ v4) * i32(1540483477)
 	return int32(uint32(v1)>>15) ^ v1
 }
-func (m *Module) fn142(v0, v1, v2 int32) int32 {
+func (m *Module) fn145(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	p0 := v1 + i32(-8)
 	if uint32(v1) < uint32(i32(8)) {
@@ -15040,7 +15534,7 @@ l2:
 	t7 := int32(uint32(int32(uint32(v1)>>15)^v1&i32(0x7fffffff)) % uint32(v2))
 	return t7
 }
-func (m *Module) fn143(v0, v1 int32) int32 {
+func (m *Module) fn146(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	p0 := v1 + i32(-8)
 	if uint32(v1) < uint32(i32(8)) {
@@ -15098,172 +15592,7 @@ l2:
 	v1 = (int32(uint32(v4)>>13) ^ v4) * i32(1540483477)
 	return int32(uint32(v1)>>15) ^ v1
 }
-func (m *Module) fn144(v0, v1, v2 int32) int32 {
-	var v3, v4, v5, v6, v7, v8, v9 int32
-	mem := m.memory
-	{
-		{
-			t0 := int32(load32(mem, uint64(uint32(v0))+8))
-			v3 = t0
-			if v3&i32(0x18000000) == 0 {
-				goto l0
-			}
-			{
-				if v3&i32(0x10000000) == 0 {
-					if uint32(v2) < uint32(i32(16)) {
-						v5 = i32(0)
-						if v2 == 0 {
-							goto l5
-						}
-						v6 = v1
-						v7 = v2
-					l6:
-						{
-							t3 := int32(int8(mem[uint32(v6)]))
-							t4 := v5
-							var p5 int32
-							if t3 > i32(-65) {
-								p5 = 1
-							}
-							v5 = t4 + p5
-							v6 = v6 + i32(1)
-							v7 = v7 + i32(-1)
-							if v7 != 0 {
-								goto l6
-							}
-							goto l5
-						}
-					}
-					t2 := m.fn133(v1, v2)
-					mem = m.memory
-					v5 = t2
-					goto l5
-				}
-				t1 := int32(load16(mem, uint64(uint32(v0))+14))
-				v4 = t1
-				if v4 != 0 {
-					goto l2
-				}
-				v2 = i32(0)
-				goto l3
-			}
-		l2:
-			v8 = v1 + v2
-			v2 = i32(0)
-			v5 = v1
-			v7 = v4
-		l11:
-			v6 = v5
-			if v6 == v8 {
-				goto l7
-			}
-			{
-				{
-					t6 := int32(int8(mem[uint32(v6)]))
-					v5 = t6
-					if v5 <= i32(-1) {
-						goto l8
-					}
-					v5 = v6 + i32(1)
-					goto l9
-				}
-			l8:
-				if uint32(v5) >= uint32(i32(-32)) {
-					goto l10
-				}
-				v5 = v6 + i32(2)
-				goto l9
-			l10:
-				t8 := v6
-				p7 := i32(3)
-				if uint32(v5) > uint32(i32(-17)) {
-					p7 = i32(4)
-				}
-				v5 = t8 + p7
-			}
-		l9:
-			v2 = v5 - v6 + v2
-			v7 = v7 + i32(-1)
-			if v7 != 0 {
-				goto l11
-			}
-		l3:
-			v7 = i32(0)
-		l7:
-			v5 = v4 - v7
-		l5:
-			t9 := int32(load16(mem, uint64(uint32(v0))+12))
-			t10 := v5
-			v6 = t9
-			if uint32(t10) >= uint32(v6) {
-				goto l0
-			}
-			v9 = v6 - v5
-			v6 = i32(0)
-			v4 = i32(0)
-			switch int32(uint32(v3)>>29) & i32(3) {
-			default:
-				goto l12
-			case 1:
-				v4 = v9
-				goto l12
-			case 2:
-				v4 = int32(uint32(v9&i32(65534)) >> 1)
-			}
-		l12:
-			v8 = v3 & i32(0x1fffff)
-			t11 := int32(load32(mem, uint64(uint32(v0))+4))
-			v7 = t11
-			t12 := int32(load32(mem, uint32(v0)))
-			v0 = t12
-		l17:
-			{
-				if uint32(v6&i32(0xffff)) >= uint32(v4&i32(0xffff)) {
-					v5 = i32(1)
-					t15 := int32(load32(mem, uint64(uint32(v7))+12))
-					t16 := m.t0[uint(t15)].(func(int32, int32, int32) int32)(v0, v1, v2)
-					mem = m.memory
-					if t16 != 0 {
-						goto l16
-					}
-					v2 = (v9 - v4) & i32(0xffff)
-					v6 = i32(0)
-				l19:
-					if uint32(v6&i32(0xffff)) < uint32(v2) {
-						v5 = i32(1)
-						v6 = v6 + i32(1)
-						t17 := int32(load32(mem, uint64(uint32(v7))+16))
-						t18 := m.t0[uint(t17)].(func(int32, int32) int32)(v0, v8)
-						mem = m.memory
-						if t18 != 0 {
-							goto l16
-						}
-						goto l19
-					}
-					return i32(0)
-				}
-				v5 = i32(1)
-				v6 = v6 + i32(1)
-				t13 := int32(load32(mem, uint64(uint32(v7))+16))
-				t14 := m.t0[uint(t13)].(func(int32, int32) int32)(v0, v8)
-				mem = m.memory
-				if t14 != 0 {
-					goto l16
-				}
-				goto l17
-			}
-		}
-	l0:
-		t19 := int32(load32(mem, uint32(v0)))
-		t20 := int32(load32(mem, uint64(uint32(v0))+4))
-		t21 := int32(load32(mem, uint64(uint32(t20))+12))
-		t22 := m.t0[uint(t21)].(func(int32, int32, int32) int32)(t19, v1, v2)
-		v5 = t22
-	}
-l16:
-	return v5
-}
-func (m *Module) fn145(v0, v1, v2 int32) {
+func (m *Module) fn147(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17 int32
 	t0 := m.g0
 	v3 = t0 - i32(64)
@@ -15334,7 +15663,7 @@ func (m *Module) fn145(v0, v1, v2 int32) {
 			t7 := v3
 			v13 = v1 + v10
 			store32(mem, uint64(uint32(t7))+16, uint32(v13))
-			m.fn146(v3+i32(52), v3+i32(12))
+			m.fn148(v3+i32(52), v3+i32(12))
 			mem = m.memory
 			{
 				{
@@ -15621,7 +15950,7 @@ l0:
 l29:
 	m.g0 = v3 + i32(64)
 }
-func (m *Module) fn146(v0, v1 int32) {
+func (m *Module) fn148(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -15808,7 +16137,7 @@ func (m *Module) fn146(v0, v1 int32) {
 					}
 					t38 := v7
 					v14 = v5 - v9
-					t39 := m.fn230(t38+v14, v8, v9)
+					t39 := m.fn231(t38+v14, v8, v9)
 					mem = m.memory
 					if t39 == 0 {
 						goto l32
@@ -15914,7 +16243,7 @@ func (m *Module) fn146(v0, v1 int32) {
 				v14 = i32(0)
 				goto l4
 			l2:
-				m.fn154(v2+i32(8), v10, v11, v12)
+				m.fn156(v2+i32(8), v10, v11, v12)
 				mem = m.memory
 				t19 := int32(load32(mem, uint64(uint32(v2))+12))
 				v13 = t19
@@ -15941,7 +16270,7 @@ func (m *Module) fn146(v0, v1 int32) {
 			goto l0
 		l14:
 		}
-		m.fn153(i32(0), v9, i32(4), i32(45232))
+		m.fn155(i32(0), v9, i32(4), i32(45232))
 		mem = m.memory
 		panic("unreachable")
 	l12:
@@ -15951,7 +16280,7 @@ l0:
 	store32(mem, uint32(v0), uint32(v3))
 	m.g0 = v2 + i32(16)
 }
-func (m *Module) fn147(v0, v1, v2 int32) int32 {
+func (m *Module) fn149(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = i32(0)
 	mem := m.memory
@@ -16087,7 +16416,7 @@ l0:
 	}
 	return p20
 }
-func (m *Module) fn148(v0, v1 int32) int32 {
+func (m *Module) fn150(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
@@ -16112,7 +16441,7 @@ l0:
 			t5 := v3
 			v5 = t4
 			if uint32(t5) < uint32(v5) {
-				m.fn153(v5, v3, i32(294), i32(125224))
+				m.fn155(v5, v3, i32(294), i32(125224))
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -16131,7 +16460,7 @@ l0:
 						goto l3
 					}
 					t7 := int32(load32(mem, uint32(v7+i32(48))))
-					t8 := m.fn230(t7, v0, v1)
+					t8 := m.fn231(t7, v0, v1)
 					mem = m.memory
 					if t8 != 0 {
 						goto l3
@@ -16155,7 +16484,7 @@ l0:
 				}
 			}
 		l2:
-			m.fn150(v2+i32(8), v0, v1)
+			m.fn152(v2+i32(8), v0, v1)
 			mem = m.memory
 			t12 := int32(load32(mem, uint64(uint32(v2))+28))
 			v8 = t12
@@ -16173,7 +16502,7 @@ l0:
 				if v11 == 0 {
 					goto l6
 				}
-				m.fn151(v2, v11, v10)
+				m.fn153(v2, v11, v10)
 				mem = m.memory
 				t18 := int32(load32(mem, uint32(v2)))
 				if t18 != 0 {
@@ -16201,7 +16530,7 @@ l0:
 				t23 := v4
 				v5 = t22
 				if uint32(t23) < uint32(v5) {
-					m.fn153(v5, v4, i32(294), i32(125224))
+					m.fn155(v5, v4, i32(294), i32(125224))
 					mem = m.memory
 					panic("unreachable")
 				}
@@ -16223,7 +16552,7 @@ l0:
 							goto l12
 						}
 						t25 := int32(load32(mem, uint32(v7+i32(48))))
-						t26 := m.fn230(t25, v0, v3)
+						t26 := m.fn231(t25, v0, v3)
 						mem = m.memory
 						if t26 != 0 {
 							goto l12
@@ -16242,7 +16571,7 @@ l0:
 									goto l12
 								}
 								t28 := int32(load32(mem, uint32(v7+i32(56))))
-								t29 := m.fn230(t28, v9, v8)
+								t29 := m.fn231(t28, v9, v8)
 								mem = m.memory
 								if t29 != 0 {
 									goto l12
@@ -16267,7 +16596,7 @@ l0:
 								goto l15
 							}
 							t34 := int32(load32(mem, uint32(v7+i32(36))))
-							t35 := m.fn152(v11, v10, v14, t34)
+							t35 := m.fn154(v11, v10, v14, t34)
 							mem = m.memory
 							if t35&i32(255) == i32(255) {
 								goto l12
@@ -16277,7 +16606,7 @@ l0:
 						if v12 == 0 {
 							goto l16
 						}
-						t36 := m.fn152(v11, v10, v12, v13)
+						t36 := m.fn154(v11, v10, v12, v13)
 						mem = m.memory
 						if t36&i32(255) == i32(255) {
 							goto l16
@@ -16313,7 +16642,7 @@ l0:
 					goto l19
 				}
 				t39 := int32(load32(mem, uint32(v7+i32(48))))
-				t40 := m.fn230(t39, v0, v3)
+				t40 := m.fn231(t39, v0, v3)
 				mem = m.memory
 				if t40 != 0 {
 					goto l19
@@ -16327,7 +16656,7 @@ l0:
 					goto l19
 				}
 				t42 := int32(load32(mem, uint32(v7+i32(56))))
-				t43 := m.fn230(t42, v9, v8)
+				t43 := m.fn231(t42, v9, v8)
 				mem = m.memory
 				if t43 != 0 {
 					goto l19
@@ -16360,7 +16689,7 @@ l0:
 					goto l22
 				}
 				t47 := int32(load32(mem, uint32(v7+i32(48))))
-				t48 := m.fn230(t47, v0, v3)
+				t48 := m.fn231(t47, v0, v3)
 				mem = m.memory
 				if t48 != 0 {
 					goto l22
@@ -16401,7 +16730,7 @@ l0:
 		t56 := v7
 		v13 = t55
 		if uint32(t56) < uint32(v13) {
-			m.fn153(v13, v7, i32(294), i32(125224))
+			m.fn155(v13, v7, i32(294), i32(125224))
 			mem = m.memory
 			panic("unreachable")
 		}
@@ -16425,7 +16754,7 @@ l0:
 					goto l28
 				}
 				t58 := int32(load32(mem, uint32(v5+i32(48))))
-				t59 := m.fn230(t58, v0, v3)
+				t59 := m.fn231(t58, v0, v3)
 				mem = m.memory
 				if t59 != 0 {
 					goto l28
@@ -16444,7 +16773,7 @@ l0:
 							goto l28
 						}
 						t61 := int32(load32(mem, uint32(v5+i32(56))))
-						t62 := m.fn230(t61, v9, v8)
+						t62 := m.fn231(t61, v9, v8)
 						mem = m.memory
 						if t62 == 0 {
 							goto l30
@@ -16473,7 +16802,7 @@ l0:
 				}
 			l31:
 				t66 := int32(load32(mem, uint32(v5+i32(44))))
-				t67 := m.fn152(v11, v10, v14, t66)
+				t67 := m.fn154(v11, v10, v14, t66)
 				mem = m.memory
 				if t67&i32(255) == i32(255) {
 					v12 = v6 + v13*i32(88)
@@ -16503,7 +16832,7 @@ l38:
 				goto l34
 			}
 			t70 := int32(load32(mem, uint32(v7+i32(48))))
-			t71 := m.fn230(t70, v0, v3)
+			t71 := m.fn231(t70, v0, v3)
 			mem = m.memory
 			if t71 != 0 {
 				goto l34
@@ -16522,7 +16851,7 @@ l38:
 						goto l34
 					}
 					t73 := int32(load32(mem, uint32(v7+i32(56))))
-					t74 := m.fn230(t73, v9, v8)
+					t74 := m.fn231(t73, v9, v8)
 					mem = m.memory
 					if t74 == 0 {
 						goto l36
@@ -16560,7 +16889,7 @@ l7:
 	m.g0 = v2 + i32(32)
 	return v12
 }
-func (m *Module) fn149(v0, v1 int32) int32 {
+func (m *Module) fn151(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	t0 := m.g0
 	v2 = t0 - i32(48)
@@ -16575,7 +16904,7 @@ l5:
 			goto l0
 		}
 		t2 := int32(load32(mem, uint64(uint32(v4))+16))
-		t3 := m.fn230(t2, v0, v1)
+		t3 := m.fn231(t2, v0, v1)
 		mem = m.memory
 		if t3 == 0 {
 			goto l1
@@ -16598,7 +16927,7 @@ l0:
 				goto l3
 			}
 			t7 := int32(load32(mem, uint32(v5)))
-			t8 := m.fn230(t7, v0, v1)
+			t8 := m.fn231(t7, v0, v1)
 			mem = m.memory
 			if t8 == 0 {
 				goto l1
@@ -16621,9 +16950,9 @@ l11:
 	{
 		t9 := int32(load32(mem, uint32(v5+i32(49692))))
 		t10 := int32(load32(mem, uint32(v5+i32(49696))))
-		m.fn150(v2, t9, t10)
+		m.fn152(v2, t9, t10)
 		mem = m.memory
-		m.fn150(v2+i32(24), v0, v1)
+		m.fn152(v2+i32(24), v0, v1)
 		mem = m.memory
 		{
 			t11 := int32(load32(mem, uint64(uint32(v2))+4))
@@ -16634,7 +16963,7 @@ l11:
 			}
 			t13 := int32(load32(mem, uint32(v2)))
 			t14 := int32(load32(mem, uint64(uint32(v2))+24))
-			t15 := m.fn230(t13, t14, v6)
+			t15 := m.fn231(t13, t14, v6)
 			mem = m.memory
 			if t15 != 0 {
 				goto l6
@@ -16656,7 +16985,7 @@ l11:
 				if v4 != t19 {
 					goto l6
 				}
-				t20 := m.fn230(v3, v6, v4)
+				t20 := m.fn231(v3, v6, v4)
 				mem = m.memory
 				if t20 == 0 {
 					goto l8
@@ -16689,7 +17018,7 @@ l11:
 				if v4 != t24 {
 					goto l6
 				}
-				t25 := m.fn230(v3, v6, v4)
+				t25 := m.fn231(v3, v6, v4)
 				mem = m.memory
 				if t25 == 0 {
 					v4 = v5 + i32(49676)
@@ -16709,7 +17038,7 @@ l1:
 	m.g0 = v2 + i32(48)
 	return v4
 }
-func (m *Module) fn150(v0, v1, v2 int32) {
+func (m *Module) fn152(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14 int32
 	t0 := m.g0
 	v3 = t0 - i32(48)
@@ -16723,7 +17052,7 @@ func (m *Module) fn150(v0, v1, v2 int32) {
 	mem[uint64(uint32(v3))+44] = byte(i32(1))
 	store32(mem, uint64(uint32(v3))+20, uint32(i32(58)))
 	store32(mem, uint64(uint32(v3))+40, uint32(i32(58)))
-	m.fn146(v3+i32(8), v3+i32(20))
+	m.fn148(v3+i32(8), v3+i32(20))
 	mem = m.memory
 	{
 		{
@@ -16751,7 +17080,7 @@ l1:
 	mem[uint64(uint32(v3))+44] = byte(i32(1))
 	store32(mem, uint64(uint32(v3))+20, uint32(i32(64)))
 	store32(mem, uint64(uint32(v3))+40, uint32(i32(64)))
-	m.fn155(v3+i32(8), v3+i32(20))
+	m.fn157(v3+i32(8), v3+i32(20))
 	mem = m.memory
 	{
 		{
@@ -16778,7 +17107,7 @@ l1:
 		v7 = t9 + v8
 		t10 := v7
 		v9 = v2 - v8
-		m.fn151(t8, t10, v9)
+		m.fn153(t8, t10, v9)
 		mem = m.memory
 		{
 			t11 := int32(load32(mem, uint32(v3)))
@@ -16788,7 +17117,7 @@ l1:
 			}
 			t12 := int32(load32(mem, uint64(uint32(v3))+4))
 			v9 = t12
-			t13 := m.fn156(v1, v5)
+			t13 := m.fn158(v1, v5)
 			mem = m.memory
 			p14 := v8
 			if t13 != 0 {
@@ -16821,7 +17150,7 @@ l6:
 					t19 := v5
 					v10 = t18
 					if uint32(t19) < uint32(v10) {
-						m.fn153(v10, v5, i32(294), i32(125224))
+						m.fn155(v10, v5, i32(294), i32(125224))
 						mem = m.memory
 						panic("unreachable")
 					}
@@ -16838,7 +17167,7 @@ l6:
 								goto l9
 							}
 							t21 := int32(load32(mem, uint32(v5+i32(98376))))
-							t22 := m.fn230(t21, v1, v2)
+							t22 := m.fn231(t21, v1, v2)
 							mem = m.memory
 							if t22 == 0 {
 								goto l10
@@ -17340,7 +17669,7 @@ l10:
 	store32(mem, uint32(v0), uint32(v1))
 	m.g0 = v3 + i32(48)
 }
-func (m *Module) fn151(v0, v1, v2 int32) {
+func (m *Module) fn153(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9 int32
 	var v10 int64
 	t0 := m.g0
@@ -17635,7 +17964,7 @@ l45:
 	{
 		t24 := int32(load32(mem, uint64(uint32(v3))+16))
 		v4 = t24
-		m.fn146(v3+i32(52), v3+i32(12))
+		m.fn148(v3+i32(52), v3+i32(12))
 		mem = m.memory
 		{
 			{
@@ -17812,10 +18141,10 @@ l19:
 	m.g0 = v3 + i32(64)
 	return
 l16:
-	m.fn158(v8, v9, i32(0), v2, i32(77068))
+	m.fn160(v8, v9, i32(0), v2, i32(77068))
 	panic("unreachable")
 }
-func (m *Module) fn152(v0, v1, v2, v3 int32) int32 {
+func (m *Module) fn154(v0, v1, v2, v3 int32) int32 {
 	var v4, v5, v6, v7, v8 int32
 	var v9 int64
 	t0 := m.g0
@@ -17835,7 +18164,7 @@ func (m *Module) fn152(v0, v1, v2, v3 int32) int32 {
 	store32(mem, uint64(uint32(v4))+80, uint32(i32(46)))
 l3:
 	{
-		m.fn146(v4+i32(28), v4+i32(80))
+		m.fn148(v4+i32(28), v4+i32(80))
 		mem = m.memory
 		{
 			t1 := int32(load32(mem, uint64(uint32(v4))+28))
@@ -17884,7 +18213,7 @@ l1:
 	store32(mem, uint64(uint32(v4))+80, uint32(i32(46)))
 l7:
 	{
-		m.fn146(v4+i32(28), v4+i32(80))
+		m.fn148(v4+i32(28), v4+i32(80))
 		mem = m.memory
 		{
 			t8 := int32(load32(mem, uint64(uint32(v4))+28))
@@ -17968,7 +18297,7 @@ l5:
 							}
 							t18 := int32(load32(mem, uint64(uint32(v4))+40))
 							v5 = t18
-							m.fn146(v4+i32(132), v0)
+							m.fn148(v4+i32(132), v0)
 							mem = m.memory
 							{
 								{
@@ -18135,7 +18464,7 @@ l5:
 										if v5 == i32(1114112) {
 											goto l27
 										}
-										m.fn159(v4+i32(8), v7)
+										m.fn161(v4+i32(8), v7)
 										mem = m.memory
 										{
 											t45 := int32(load32(mem, uint64(uint32(v4))+8))
@@ -18318,7 +18647,7 @@ l5:
 						if t65 == i32(1114112) {
 							goto l42
 						}
-						m.fn159(v4+i32(16), v7)
+						m.fn161(v4+i32(16), v7)
 						mem = m.memory
 						{
 							t66 := int32(load32(mem, uint64(uint32(v4))+16))
@@ -18396,7 +18725,7 @@ l33:
 			if t77 == i32(1114112) {
 				goto l48
 			}
-			m.fn159(v4, v7)
+			m.fn161(v4, v7)
 			mem = m.memory
 			v5 = i32(1)
 			t78 := int32(load32(mem, uint32(v4)))
@@ -18414,7 +18743,7 @@ l21:
 	m.g0 = v4 + i32(144)
 	return v5
 }
-func (m *Module) fn153(v0, v1, v2, v3 int32) {
+func (m *Module) fn155(v0, v1, v2, v3 int32) {
 	var v4 int32
 	var v5 int64
 	t0 := m.g0
@@ -18428,7 +18757,7 @@ func (m *Module) fn153(v0, v1, v2, v3 int32) {
 		v5 = int64(uint32(i32(4))) << 32
 		store64(mem, uint64(uint32(t1))+24, uint64(v5|int64(uint32(v4+i32(12)))))
 		store64(mem, uint64(uint32(v4))+16, uint64(v5|int64(uint32(v4+i32(8)))))
-		m.fn37(i32(33121), v4+i32(16), v3)
+		m.fn38(i32(33121), v4+i32(16), v3)
 		mem = m.memory
 		panic("unreachable")
 	}
@@ -18439,7 +18768,7 @@ func (m *Module) fn153(v0, v1, v2, v3 int32) {
 		v5 = int64(uint32(i32(4))) << 32
 		store64(mem, uint64(uint32(t2))+24, uint64(v5|int64(uint32(v4+i32(12)))))
 		store64(mem, uint64(uint32(v4))+16, uint64(v5|int64(uint32(v4+i32(8)))))
-		m.fn37(i32(33178), v4+i32(16), v3)
+		m.fn38(i32(33178), v4+i32(16), v3)
 		mem = m.memory
 		panic("unreachable")
 	}
@@ -18449,18 +18778,18 @@ func (m *Module) fn153(v0, v1, v2, v3 int32) {
 		store32(mem, uint64(uint32(v4))+12, uint32(v2))
 		store64(mem, uint64(uint32(v4))+24, uint64(v5|int64(uint32(v4+i32(12)))))
 		store64(mem, uint64(uint32(v4))+16, uint64(v5|int64(uint32(v4+i32(8)))))
-		m.fn37(i32(33178), v4+i32(16), v3)
+		m.fn38(i32(33178), v4+i32(16), v3)
 		panic("unreachable")
 	}
 	store32(mem, uint64(uint32(v4))+8, uint32(v0))
 	store32(mem, uint64(uint32(v4))+12, uint32(v1))
 	store64(mem, uint64(uint32(v4))+24, uint64(v5|int64(uint32(v4+i32(12)))))
 	store64(mem, uint64(uint32(v4))+16, uint64(v5|int64(uint32(v4+i32(8)))))
-	m.fn37(i32(32846), v4+i32(16), v3)
+	m.fn38(i32(32846), v4+i32(16), v3)
 	mem = m.memory
 	panic("unreachable")
 }
-func (m *Module) fn154(v0, v1, v2, v3 int32) {
+func (m *Module) fn156(v0, v1, v2, v3 int32) {
 	var v4, v5, v6, v7, v8 int32
 	mem := m.memory
 	{
@@ -18541,7 +18870,7 @@ l1:
 	store32(mem, uint64(uint32(v0))+4, uint32(v5))
 	store32(mem, uint32(v0), uint32(v7))
 }
-func (m *Module) fn155(v0, v1 int32) {
+func (m *Module) fn157(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -18576,7 +18905,7 @@ func (m *Module) fn155(v0, v1 int32) {
 		l7:
 			{
 				t12 := int32(mem[uint32(v10)])
-				m.fn157(v2, t12, v12, v4-v5)
+				m.fn159(v2, t12, v12, v4-v5)
 				mem = m.memory
 				t13 := int32(load32(mem, uint32(v2)))
 				if t13 != i32(1) {
@@ -18596,7 +18925,7 @@ func (m *Module) fn155(v0, v1 int32) {
 					if uint32(v14) > uint32(v6) {
 						goto l5
 					}
-					t15 := m.fn230(v11+v13, v7, v8)
+					t15 := m.fn231(v11+v13, v7, v8)
 					mem = m.memory
 					if t15 == 0 {
 						goto l6
@@ -18616,7 +18945,7 @@ func (m *Module) fn155(v0, v1 int32) {
 	l4:
 		{
 			t9 := int32(mem[uint32(v10)])
-			m.fn157(v2+i32(8), t9, v12, v4-v5)
+			m.fn159(v2+i32(8), t9, v12, v4-v5)
 			mem = m.memory
 			t10 := int32(load32(mem, uint64(uint32(v2))+8))
 			if t10 != i32(1) {
@@ -18636,7 +18965,7 @@ func (m *Module) fn155(v0, v1 int32) {
 				if uint32(v14) > uint32(v6) {
 					goto l3
 				}
-				m.fn153(i32(0), v8, i32(4), i32(45208))
+				m.fn155(i32(0), v8, i32(4), i32(45208))
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -18663,7 +18992,7 @@ l0:
 	store32(mem, uint32(v0), uint32(v3))
 	m.g0 = v2 + i32(16)
 }
-func (m *Module) fn156(v0, v1 int32) int32 {
+func (m *Module) fn158(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	mem := m.memory
 	{
@@ -19035,7 +19364,7 @@ l4:
 l1:
 	return v2
 }
-func (m *Module) fn157(v0, v1, v2, v3 int32) {
+func (m *Module) fn159(v0, v1, v2, v3 int32) {
 	var v4, v5, v6, v7, v8, v9 int32
 	v4 = v3
 	v5 = v3
@@ -19050,7 +19379,7 @@ func (m *Module) fn157(v0, v1, v2, v3 int32) {
 		v7 = (v3 - v6) & i32(7)
 		v4 = t1 - v7
 		if uint32(v3) < uint32(v7) {
-			m.fn153(v4, v3, v3, i32(128268))
+			m.fn155(v4, v3, v3, i32(128268))
 			mem = m.memory
 			panic("unreachable")
 		}
@@ -19083,7 +19412,7 @@ l3:
 			}
 		l5:
 			if uint32(v6) > uint32(v3) {
-				m.fn153(i32(0), v6, v3, i32(128252))
+				m.fn155(i32(0), v6, v3, i32(128252))
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -19118,11 +19447,11 @@ l9:
 	store32(mem, uint64(uint32(v0))+4, uint32(v6))
 	store32(mem, uint32(v0), uint32(v7))
 }
-func (m *Module) fn158(v0, v1, v2, v3, v4 int32) {
-	m.fn200(v0, v1, v2, v3, v4)
+func (m *Module) fn160(v0, v1, v2, v3, v4 int32) {
+	m.fn203(v0, v1, v2, v3, v4)
 	panic("unreachable")
 }
-func (m *Module) fn159(v0, v1 int32) {
+func (m *Module) fn161(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7 int32
 	var v8 int64
 	t0 := m.g0
@@ -19141,7 +19470,7 @@ func (m *Module) fn159(v0, v1 int32) {
 	l0:
 		t2 := int32(load32(mem, uint64(uint32(v1))+4))
 		v4 = t2
-		m.fn146(v2+i32(4), v1)
+		m.fn148(v2+i32(4), v1)
 		mem = m.memory
 		{
 			{
@@ -19363,13 +19692,13 @@ l1:
 	store32(mem, uint32(v0), uint32(v3))
 	m.g0 = v2 + i32(16)
 }
-func (m *Module) fn160(v0, v1, v2 int32) {
+func (m *Module) fn162(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18, v19, v20, v21, v22, v23, v24, v25, v26, v27, v28, v29, v30, v31 int32
 	var v32, v33, v34, v35 int64
 	t0 := m.g0
 	v3 = t0 - i32(176)
 	m.g0 = v3
-	m.fn150(v3+i32(128), v1, v2)
+	m.fn152(v3+i32(128), v1, v2)
 	mem := m.memory
 	t1 := int32(load32(mem, uint64(uint32(v3))+132))
 	v4 = t1
@@ -19402,7 +19731,7 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 			t8 := v3
 			v9 = t7
 			store32(mem, uint64(uint32(t8))+132, uint32(v9))
-			m.fn146(v3+i32(88), v3+i32(128))
+			m.fn148(v3+i32(88), v3+i32(128))
 			mem = m.memory
 			t9 := int32(load32(mem, uint64(uint32(v3))+88))
 			if t9 == 0 {
@@ -19416,7 +19745,7 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 		l2:
 			{
 				if v4 == v7 {
-					t16 := m.fn35(i32(32))
+					t16 := m.fn36(i32(32))
 					mem = m.memory
 					v12 = t16
 					if v12 == 0 {
@@ -19660,7 +19989,7 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 								if v13 != t44 {
 									goto l31
 								}
-								m.fn161(v3+i32(160), v13, i32(1), i32(4), i32(8))
+								m.fn163(v3+i32(160), v13, i32(1), i32(4), i32(8))
 								mem = m.memory
 								t45 := int32(load32(mem, uint64(uint32(v3))+164))
 								v12 = t45
@@ -19683,7 +20012,7 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 						v7 = t48
 					}
 				l7:
-					m.fn162(v3+i32(128), v12, v13, i32(126536), i32(4))
+					m.fn164(v3+i32(128), v12, v13, i32(126536), i32(4))
 					mem = m.memory
 					t49 := int32(load32(mem, uint64(uint32(v3))+136))
 					store32(mem, uint64(uint32(v3))+96, uint32(t49))
@@ -19798,7 +20127,7 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 		}
 		goto l4
 	l4:
-		m.fn150(v3+i32(128), v1, v2)
+		m.fn152(v3+i32(128), v1, v2)
 		mem = m.memory
 		t62 := int32(load32(mem, uint64(uint32(v3))+128))
 		v8 = t62
@@ -19822,7 +20151,7 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 			t68 := v7
 			v9 = t67
 			if uint32(t68) < uint32(v9) {
-				m.fn153(v9, v7, i32(294), i32(125224))
+				m.fn155(v9, v7, i32(294), i32(125224))
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -19849,21 +20178,21 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 						}
 						t74 := int32(load32(mem, uint32(v7+i32(98376))))
 						v9 = t74
-						t75 := m.fn230(v9, v8, v10)
+						t75 := m.fn231(v9, v8, v10)
 						mem = m.memory
 						if t75 == 0 {
 							{
 								if v5 == 0 {
-									goto l248
+									goto l249
 								}
-								m.fn151(v3+i32(56), v5, v4)
+								m.fn153(v3+i32(56), v5, v4)
 								mem = m.memory
 								{
-									t339 := int32(load32(mem, uint64(uint32(v3))+56))
-									if t339 == 0 {
+									t344 := int32(load32(mem, uint64(uint32(v3))+56))
+									if t344 == 0 {
 										store32(mem, uint64(uint32(v3))+132, uint32(v10))
 										store32(mem, uint64(uint32(v3))+128, uint32(v9))
-										m.fn170(v0, v3+i32(128), i32(1))
+										m.fn172(v0, v3+i32(128), i32(1))
 										mem = m.memory
 										goto l40
 									}
@@ -19872,111 +20201,111 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 									v7 = i32(0)
 									{
 										if uint32(v10) < uint32(i32(2)) {
-											goto l250
+											goto l251
 										}
-										t340 := int32(mem[uint32(v9)])
-										t341 := int32(mem[uint32(v9+v10+i32(-1))])
-										v7 = (t340*i32(31) + v10 + t341*i32(7)) & i32(255)
+										t345 := int32(mem[uint32(v9)])
+										t346 := int32(mem[uint32(v9+v10+i32(-1))])
+										v7 = (t345*i32(31) + v10 + t346*i32(7)) & i32(255)
 									}
-								l250:
+								l251:
 									{
 										v7 = v7 << 2
-										t342 := int32(load16(mem, uint64(uint32(v7))+124202))
-										v6 = t342
-										t343 := int32(load16(mem, uint64(uint32(v7))+124200))
-										t344 := v6
-										v17 = t343
-										if uint32(t344) < uint32(v17) {
-											m.fn153(v17, v6, i32(294), i32(125224))
+										t347 := int32(load16(mem, uint64(uint32(v7))+124202))
+										v6 = t347
+										t348 := int32(load16(mem, uint64(uint32(v7))+124200))
+										t349 := v6
+										v17 = t348
+										if uint32(t349) < uint32(v17) {
+											m.fn155(v17, v6, i32(294), i32(125224))
 											mem = m.memory
 											panic("unreachable")
 										}
 										if v17 == v6 {
-											goto l248
+											goto l249
 										}
 										if v18 == 0 {
 											v8 = v6 * i32(88)
 											v11 = v17 * i32(88)
 											v7 = i32(98328)
-										l258:
+										l259:
 											{
 												{
 													v16 = v7 + v11
-													t352 := int32(load32(mem, uint32(v16+i32(52))))
-													if t352 != v10 {
-														goto l256
+													t357 := int32(load32(mem, uint32(v16+i32(52))))
+													if t357 != v10 {
+														goto l257
 													}
-													t353 := int32(load32(mem, uint32(v16+i32(48))))
-													t354 := m.fn230(t353, v9, v10)
+													t358 := int32(load32(mem, uint32(v16+i32(48))))
+													t359 := m.fn231(t358, v9, v10)
 													mem = m.memory
-													if t354 != 0 {
-														goto l256
+													if t359 != 0 {
+														goto l257
 													}
-													t355 := int32(mem[uint32(v16+i32(83))])
-													if t355 != 0 {
+													t360 := int32(mem[uint32(v16+i32(83))])
+													if t360 != 0 {
 														v11 = v7 + v17*i32(88)
 														v7 = v11 + i32(88)
-														goto l259
+														goto l260
 													}
 												}
-											l256:
+											l257:
 												v7 = v7 + i32(88)
-												t356 := v11
+												t361 := v11
 												v8 = v8 + i32(-88)
-												if t356 == v8 {
-													goto l248
+												if t361 == v8 {
+													goto l249
 												}
-												goto l258
+												goto l259
 											}
 										}
 										v8 = v6 * i32(88)
 										v11 = v17 * i32(88)
 										v7 = i32(98328)
-									l255:
+									l256:
 										{
 											{
 												v16 = v7 + v11
-												t345 := int32(load32(mem, uint32(v16+i32(52))))
-												if t345 != v10 {
-													goto l253
-												}
-												t346 := int32(load32(mem, uint32(v16+i32(48))))
-												t347 := m.fn230(t346, v9, v10)
-												mem = m.memory
-												if t347 != 0 {
-													goto l253
-												}
-												t348 := int32(load32(mem, uint32(v16+i32(60))))
-												v14 = t348
-												if v14 == 0 {
-													goto l253
-												}
-												if v14 != v12 {
-													goto l253
-												}
-												t349 := int32(load32(mem, uint32(v16+i32(56))))
-												t350 := m.fn230(t349, v18, v12)
-												mem = m.memory
-												if t350 == 0 {
+												t350 := int32(load32(mem, uint32(v16+i32(52))))
+												if t350 != v10 {
 													goto l254
 												}
+												t351 := int32(load32(mem, uint32(v16+i32(48))))
+												t352 := m.fn231(t351, v9, v10)
+												mem = m.memory
+												if t352 != 0 {
+													goto l254
+												}
+												t353 := int32(load32(mem, uint32(v16+i32(60))))
+												v14 = t353
+												if v14 == 0 {
+													goto l254
+												}
+												if v14 != v12 {
+													goto l254
+												}
+												t354 := int32(load32(mem, uint32(v16+i32(56))))
+												t355 := m.fn231(t354, v18, v12)
+												mem = m.memory
+												if t355 == 0 {
+													goto l255
+												}
 											}
-										l253:
+										l254:
 											v7 = v7 + i32(88)
-											t351 := v11
+											t356 := v11
 											v8 = v8 + i32(-88)
-											if t351 == v8 {
-												goto l248
+											if t356 == v8 {
+												goto l249
 											}
-											goto l255
+											goto l256
 										}
-									l254:
+									l255:
 										v11 = v7 + v17*i32(88)
 										v7 = v11 + i32(88)
-									l259:
-										t357 := m.fn35(i32(16))
+									l260:
+										t362 := m.fn36(i32(16))
 										mem = m.memory
-										v17 = t357
+										v17 = t362
 										if v17 == 0 {
 											m.fn12(i32(4), i32(16))
 											mem = m.memory
@@ -19987,147 +20316,147 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 										store32(mem, uint64(uint32(v3))+136, uint32(i32(1)))
 										store32(mem, uint64(uint32(v3))+132, uint32(v17))
 										store32(mem, uint64(uint32(v3))+128, uint32(i32(4)))
-										t358 := v7
+										t363 := v7
 										v8 = v6*i32(88) + i32(98328)
-										if t358 == v8 {
-											goto l261
-										}
-										if v18 == 0 {
+										if t363 == v8 {
 											goto l262
 										}
+										if v18 == 0 {
+											goto l263
+										}
 										v14 = i32(1)
-									l265:
+									l266:
 										v11 = v7
 										v7 = v11 + i32(88)
 										{
-											t359 := int32(load32(mem, uint32(v11+i32(52))))
-											if t359 != v10 {
-												goto l263
+											t364 := int32(load32(mem, uint32(v11+i32(52))))
+											if t364 != v10 {
+												goto l264
 											}
-											t360 := int32(load32(mem, uint32(v11+i32(48))))
-											t361 := m.fn230(t360, v9, v10)
+											t365 := int32(load32(mem, uint32(v11+i32(48))))
+											t366 := m.fn231(t365, v9, v10)
 											mem = m.memory
-											if t361 != 0 {
-												goto l263
+											if t366 != 0 {
+												goto l264
 											}
-											t362 := int32(load32(mem, uint32(v11+i32(60))))
-											v16 = t362
+											t367 := int32(load32(mem, uint32(v11+i32(60))))
+											v16 = t367
 											if v16 == 0 {
-												goto l263
+												goto l264
 											}
 											if v16 != v12 {
-												goto l263
+												goto l264
 											}
-											t363 := int32(load32(mem, uint32(v11+i32(56))))
-											t364 := m.fn230(t363, v18, v12)
+											t368 := int32(load32(mem, uint32(v11+i32(56))))
+											t369 := m.fn231(t368, v18, v12)
 											mem = m.memory
-											if t364 == 0 {
+											if t369 == 0 {
 												{
-													t365 := int32(load32(mem, uint64(uint32(v3))+128))
-													if v14 != t365 {
-														goto l266
+													t370 := int32(load32(mem, uint64(uint32(v3))+128))
+													if v14 != t370 {
+														goto l267
 													}
-													m.fn161(v3+i32(128), v14, i32(1), i32(4), i32(4))
+													m.fn163(v3+i32(128), v14, i32(1), i32(4), i32(4))
 													mem = m.memory
-													t366 := int32(load32(mem, uint64(uint32(v3))+132))
-													v17 = t366
+													t371 := int32(load32(mem, uint64(uint32(v3))+132))
+													v17 = t371
 												}
-											l266:
+											l267:
 												store32(mem, uint32(v17+v14<<2), uint32(v11))
-												t367 := v3
+												t372 := v3
 												v14 = v14 + i32(1)
-												store32(mem, uint64(uint32(t367))+136, uint32(v14))
+												store32(mem, uint64(uint32(t372))+136, uint32(v14))
 												if v7 != v8 {
-													goto l265
+													goto l266
 												}
-												goto l261
+												goto l262
 											}
 										}
-									l263:
+									l264:
 										if v7 != v8 {
-											goto l265
+											goto l266
 										}
-										goto l261
+										goto l262
 									}
 								}
-							l262:
+							l263:
 								v14 = i32(1)
-							l269:
+							l270:
 								v11 = v7
 								v7 = v11 + i32(88)
 								{
-									t368 := int32(load32(mem, uint32(v11+i32(52))))
-									if t368 != v10 {
-										goto l267
+									t373 := int32(load32(mem, uint32(v11+i32(52))))
+									if t373 != v10 {
+										goto l268
 									}
-									t369 := int32(load32(mem, uint32(v11+i32(48))))
-									t370 := m.fn230(t369, v9, v10)
+									t374 := int32(load32(mem, uint32(v11+i32(48))))
+									t375 := m.fn231(t374, v9, v10)
 									mem = m.memory
-									if t370 != 0 {
-										goto l267
+									if t375 != 0 {
+										goto l268
 									}
-									t371 := int32(mem[uint32(v11+i32(83))])
-									if t371 == 0 {
-										goto l267
+									t376 := int32(mem[uint32(v11+i32(83))])
+									if t376 == 0 {
+										goto l268
 									}
 									{
-										t372 := int32(load32(mem, uint64(uint32(v3))+128))
-										if v14 != t372 {
-											goto l268
+										t377 := int32(load32(mem, uint64(uint32(v3))+128))
+										if v14 != t377 {
+											goto l269
 										}
-										m.fn161(v3+i32(128), v14, i32(1), i32(4), i32(4))
+										m.fn163(v3+i32(128), v14, i32(1), i32(4), i32(4))
 										mem = m.memory
-										t373 := int32(load32(mem, uint64(uint32(v3))+132))
-										v17 = t373
+										t378 := int32(load32(mem, uint64(uint32(v3))+132))
+										v17 = t378
 									}
-								l268:
+								l269:
 									store32(mem, uint32(v17+v14<<2), uint32(v11))
-									t374 := v3
+									t379 := v3
 									v14 = v14 + i32(1)
-									store32(mem, uint64(uint32(t374))+136, uint32(v14))
+									store32(mem, uint64(uint32(t379))+136, uint32(v14))
 									if v7 == v8 {
-										goto l261
+										goto l262
 									}
-									goto l269
+									goto l270
 								}
-							l267:
+							l268:
 								if v7 != v8 {
-									goto l269
+									goto l270
 								}
-							l261:
-								t375 := int32(load32(mem, uint64(uint32(v3))+128))
-								v28 = t375
-								t376 := int32(load32(mem, uint64(uint32(v3))+132))
-								t377 := v3 + i32(48)
-								v31 = t376
-								t378 := int32(load32(mem, uint32(v31)))
-								v7 = t378
-								t379 := int32(load32(mem, uint32(v7+i32(48))))
-								t380 := int32(load32(mem, uint32(v7+i32(52))))
-								m.fn61(t377, t379, t380)
+							l262:
+								t380 := int32(load32(mem, uint64(uint32(v3))+128))
+								v28 = t380
+								t381 := int32(load32(mem, uint64(uint32(v3))+132))
+								t382 := v3 + i32(48)
+								v31 = t381
+								t383 := int32(load32(mem, uint32(v31)))
+								v7 = t383
+								t384 := int32(load32(mem, uint32(v7+i32(48))))
+								t385 := int32(load32(mem, uint32(v7+i32(52))))
+								m.fn62(t382, t384, t385)
 								mem = m.memory
 								{
-									t381 := int32(load32(mem, uint64(uint32(v3))+48))
-									v7 = t381
+									t386 := int32(load32(mem, uint64(uint32(v3))+48))
+									v7 = t386
 									if v7 == 0 {
-										goto l270
+										goto l271
 									}
-									t382 := int32(load32(mem, uint64(uint32(v3))+52))
-									v11 = t382
+									t387 := int32(load32(mem, uint64(uint32(v3))+52))
+									v11 = t387
 									store32(mem, uint64(uint32(v3))+88, uint32(v7))
 									store32(mem, uint64(uint32(v3))+92, uint32(v11))
 									store64(mem, uint64(uint32(v3))+128, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v3+i32(88)))))
 									m.fn8(v3+i32(116), i32(35131), v3+i32(128))
 									mem = m.memory
-									goto l271
+									goto l272
 								}
-							l270:
+							l271:
 								store32(mem, uint64(uint32(v3))+124, uint32(i32(0)))
 								store64(mem, uint64(uint32(v3))+116, uint64(i64(0x100000000)))
-							l271:
+							l272:
 								{
 									if uint32(v14) >= uint32(i32(0xaaaaaab)) {
-										m.fn36()
+										m.fn37()
 										mem = m.memory
 										panic("unreachable")
 									}
@@ -20136,68 +20465,68 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 									{
 										v7 = v14 * i32(12)
 										if v7 == 0 {
-											goto l273
+											goto l274
 										}
 										v24 = v14
-										t383 := m.fn35(v7)
+										t388 := m.fn36(v7)
 										mem = m.memory
-										v13 = t383
+										v13 = t388
 										if v13 == 0 {
 											m.fn12(i32(4), v7)
 											mem = m.memory
 											panic("unreachable")
 										}
 									}
-								l273:
+								l274:
 									v32 = int64(uint32(i32(3))) << 32
-									t384 := v32
+									t389 := v32
 									v33 = int64(uint32(v3 + i32(160)))
-									v34 = t384 | v33
+									v34 = t389 | v33
 									v35 = v32 | int64(uint32(v3+i32(64)))
 									v8 = v31
 									v7 = v13
 									v6 = v14
-								l280:
+								l281:
 									{
-										t385 := int32(load32(mem, uint32(v8)))
-										v11 = t385
-										t386 := int32(load32(mem, uint64(uint32(v11))+44))
-										v17 = t386
-										t387 := int32(load32(mem, uint64(uint32(v11))+40))
-										v16 = t387
+										t390 := int32(load32(mem, uint32(v8)))
+										v11 = t390
+										t391 := int32(load32(mem, uint64(uint32(v11))+44))
+										v17 = t391
+										t392 := int32(load32(mem, uint64(uint32(v11))+40))
+										v16 = t392
 										{
-											t388 := int32(load32(mem, uint64(uint32(v11))+32))
-											v15 = t388
+											t393 := int32(load32(mem, uint64(uint32(v11))+32))
+											v15 = t393
 											if v15 == 0 {
 												if v16 == 0 {
-													t390 := m.fn35(i32(13))
+													t395 := m.fn36(i32(13))
 													mem = m.memory
-													v11 = t390
+													v11 = t395
 													if v11 == 0 {
 														m.fn12(i32(1), i32(13))
 														mem = m.memory
 														panic("unreachable")
 													}
-													t391 := int64(load64(mem, uint64(uint32(i32(0)))+125245))
-													store64(mem, uint64(uint32(v11))+5, uint64(t391))
-													t392 := int64(load64(mem, uint64(uint32(i32(0)))+125240))
-													store64(mem, uint32(v11), uint64(t392))
+													t396 := int64(load64(mem, uint64(uint32(i32(0)))+125245))
+													store64(mem, uint64(uint32(v11))+5, uint64(t396))
+													t397 := int64(load64(mem, uint64(uint32(i32(0)))+125240))
+													store64(mem, uint32(v11), uint64(t397))
 													store32(mem, uint64(uint32(v3))+96, uint32(i32(13)))
 													store32(mem, uint64(uint32(v3))+92, uint32(v11))
 													store32(mem, uint64(uint32(v3))+88, uint32(i32(13)))
-													goto l277
+													goto l278
 												}
 												store32(mem, uint64(uint32(v3))+164, uint32(v17))
 												store32(mem, uint64(uint32(v3))+160, uint32(v16))
 												store64(mem, uint64(uint32(v3))+128, uint64(v34))
 												m.fn8(v3+i32(88), i32(33248), v3+i32(128))
 												mem = m.memory
-												goto l277
+												goto l278
 											}
-											t389 := int32(load32(mem, uint64(uint32(v11))+36))
-											v11 = t389
+											t394 := int32(load32(mem, uint64(uint32(v11))+36))
+											v11 = t394
 											if v16 == 0 {
-												goto l276
+												goto l277
 											}
 											store32(mem, uint64(uint32(v3))+68, uint32(v11))
 											store32(mem, uint64(uint32(v3))+64, uint32(v15))
@@ -20207,124 +20536,124 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 											store64(mem, uint64(uint32(v3))+128, uint64(v35))
 											m.fn8(v3+i32(88), i32(33233), v3+i32(128))
 											mem = m.memory
-											goto l277
+											goto l278
 										}
-									l276:
+									l277:
 										store32(mem, uint64(uint32(v3))+164, uint32(v11))
 										store32(mem, uint64(uint32(v3))+160, uint32(v15))
 										store64(mem, uint64(uint32(v3))+128, uint64(v34))
 										m.fn8(v3+i32(88), i32(34677), v3+i32(128))
 										mem = m.memory
-									l277:
-										t393 := int32(load32(mem, uint64(uint32(v3))+96))
-										store32(mem, uint64(uint32(v7))+8, uint32(t393))
-										t394 := int64(load64(mem, uint64(uint32(v3))+88))
-										store64(mem, uint32(v7), uint64(t394))
+									l278:
+										t398 := int32(load32(mem, uint64(uint32(v3))+96))
+										store32(mem, uint64(uint32(v7))+8, uint32(t398))
+										t399 := int64(load64(mem, uint64(uint32(v3))+88))
+										store64(mem, uint32(v7), uint64(t399))
 										v8 = v8 + i32(4)
 										v7 = v7 + i32(12)
 										v6 = v6 + i32(-1)
 										if v6 != 0 {
-											goto l280
+											goto l281
 										}
 									}
-									m.fn171(v3+i32(128), v13, v14)
+									m.fn173(v3+i32(128), v13, v14)
 									mem = m.memory
-									t395 := int32(load32(mem, uint64(uint32(v3))+136))
-									store32(mem, uint64(uint32(v3))+168, uint32(t395))
-									t396 := int64(load64(mem, uint64(uint32(v3))+128))
-									store64(mem, uint64(uint32(v3))+160, uint64(t396))
+									t400 := int32(load32(mem, uint64(uint32(v3))+136))
+									store32(mem, uint64(uint32(v3))+168, uint32(t400))
+									t401 := int64(load64(mem, uint64(uint32(v3))+128))
+									store64(mem, uint64(uint32(v3))+160, uint64(t401))
 									if v18 == 0 {
-										goto l281
+										goto l282
 									}
 									store32(mem, uint64(uint32(v3))+68, uint32(v12))
 									store32(mem, uint64(uint32(v3))+64, uint32(v18))
 									store64(mem, uint64(uint32(v3))+128, uint64(v35))
 									m.fn8(v3+i32(88), i32(32799), v3+i32(128))
 									mem = m.memory
-									goto l282
-								l281:
+									goto l283
+								l282:
 									store32(mem, uint64(uint32(v3))+96, uint32(i32(0)))
 									store64(mem, uint64(uint32(v3))+88, uint64(i64(0x100000000)))
-								l282:
+								l283:
 									store64(mem, uint64(uint32(v3))+128, uint64(v32|int64(uint32(v3+i32(108)))))
-									t397 := v3
+									t402 := v3
 									v34 = int64(uint32(i32(8))) << 32
-									store64(mem, uint64(uint32(t397))+152, uint64(v34|int64(uint32(v3+i32(116)))))
+									store64(mem, uint64(uint32(t402))+152, uint64(v34|int64(uint32(v3+i32(116)))))
 									store64(mem, uint64(uint32(v3))+144, uint64(v34|v33))
 									store64(mem, uint64(uint32(v3))+136, uint64(v34|int64(uint32(v3+i32(88)))))
 									m.fn8(v3+i32(76), i32(0x8000), v3+i32(128))
 									mem = m.memory
 									{
-										t398 := int32(load32(mem, uint64(uint32(v3))+88))
-										v7 = t398
-										if v7 == 0 {
-											goto l283
-										}
-										t399 := int32(load32(mem, uint64(uint32(v3))+92))
-										m.fn22(t399, v7, i32(1))
-										mem = m.memory
-									}
-								l283:
-									{
-										t400 := int32(load32(mem, uint64(uint32(v3))+160))
-										v7 = t400
+										t403 := int32(load32(mem, uint64(uint32(v3))+88))
+										v7 = t403
 										if v7 == 0 {
 											goto l284
 										}
-										t401 := int32(load32(mem, uint64(uint32(v3))+164))
-										m.fn22(t401, v7, i32(1))
+										t404 := int32(load32(mem, uint64(uint32(v3))+92))
+										m.fn22(t404, v7, i32(1))
 										mem = m.memory
 									}
 								l284:
-									v7 = v13
-								l286:
 									{
-										t402 := int32(load32(mem, uint32(v7)))
-										v11 = t402
-										if v11 == 0 {
+										t405 := int32(load32(mem, uint64(uint32(v3))+160))
+										v7 = t405
+										if v7 == 0 {
 											goto l285
 										}
-										t403 := int32(load32(mem, uint32(v7+i32(4))))
-										m.fn22(t403, v11, i32(1))
+										t406 := int32(load32(mem, uint64(uint32(v3))+164))
+										m.fn22(t406, v7, i32(1))
 										mem = m.memory
 									}
 								l285:
+									v7 = v13
+								l287:
+									{
+										t407 := int32(load32(mem, uint32(v7)))
+										v11 = t407
+										if v11 == 0 {
+											goto l286
+										}
+										t408 := int32(load32(mem, uint32(v7+i32(4))))
+										m.fn22(t408, v11, i32(1))
+										mem = m.memory
+									}
+								l286:
 									v7 = v7 + i32(12)
 									v14 = v14 + i32(-1)
 									if v14 != 0 {
-										goto l286
+										goto l287
 									}
 									m.fn22(v13, v24*i32(12), i32(4))
 									mem = m.memory
 									{
-										t404 := int32(load32(mem, uint64(uint32(v3))+116))
-										v7 = t404
+										t409 := int32(load32(mem, uint64(uint32(v3))+116))
+										v7 = t409
 										if v7 == 0 {
-											goto l287
+											goto l288
 										}
-										t405 := int32(load32(mem, uint64(uint32(v3))+120))
-										m.fn22(t405, v7, i32(1))
+										t410 := int32(load32(mem, uint64(uint32(v3))+120))
+										m.fn22(t410, v7, i32(1))
 										mem = m.memory
 									}
-								l287:
+								l288:
 									if v28 == 0 {
-										goto l288
+										goto l289
 									}
 									m.fn22(v31, v28<<2, i32(4))
 									mem = m.memory
-								l288:
-									t406 := int32(load32(mem, uint64(uint32(v3))+76))
-									if t406 == i32(-0x80000000) {
-										goto l248
+								l289:
+									t411 := int32(load32(mem, uint64(uint32(v3))+76))
+									if t411 == i32(-0x80000000) {
+										goto l249
 									}
-									t407 := int32(load32(mem, uint64(uint32(v3))+84))
-									store32(mem, uint64(uint32(v0))+8, uint32(t407))
-									t408 := int64(load64(mem, uint64(uint32(v3))+76))
-									store64(mem, uint32(v0), uint64(t408))
+									t412 := int32(load32(mem, uint64(uint32(v3))+84))
+									store32(mem, uint64(uint32(v0))+8, uint32(t412))
+									t413 := int64(load64(mem, uint64(uint32(v3))+76))
+									store64(mem, uint32(v0), uint64(t413))
 									goto l40
 								}
 							}
-						l248:
+						l249:
 							store32(mem, uint64(uint32(v3))+108, uint32(v9))
 							store32(mem, uint64(uint32(v3))+112, uint32(v10))
 							store32(mem, uint64(uint32(v3))+72, uint32(i32(0)))
@@ -20332,22 +20661,22 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 							v7 = i32(0)
 							{
 								if uint32(v10) < uint32(i32(2)) {
-									goto l289
+									goto l290
 								}
-								t409 := int32(mem[uint32(v9)])
-								t410 := int32(mem[uint32(v9+v10+i32(-1))])
-								v7 = (t409*i32(31) + v10 + t410*i32(7)) & i32(255)
+								t414 := int32(mem[uint32(v9)])
+								t415 := int32(mem[uint32(v9+v10+i32(-1))])
+								v7 = (t414*i32(31) + v10 + t415*i32(7)) & i32(255)
 							}
-						l289:
+						l290:
 							{
 								v11 = v7 << 2
-								t411 := int32(load16(mem, uint64(uint32(v11))+124202))
-								v7 = t411
-								t412 := int32(load16(mem, uint64(uint32(v11))+124200))
-								t413 := v7
-								v11 = t412
-								if uint32(t413) < uint32(v11) {
-									m.fn153(v11, v7, i32(294), i32(125224))
+								t416 := int32(load16(mem, uint64(uint32(v11))+124202))
+								v7 = t416
+								t417 := int32(load16(mem, uint64(uint32(v11))+124200))
+								t418 := v7
+								v11 = t417
+								if uint32(t418) < uint32(v11) {
+									m.fn155(v11, v7, i32(294), i32(125224))
 									mem = m.memory
 									panic("unreachable")
 								}
@@ -20355,91 +20684,91 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 								v13 = i32(0)
 								{
 									if v11 == v7 {
-										goto l291
+										goto l292
 									}
 									v8 = v7 * i32(88)
 									v11 = v11 * i32(88)
 									v7 = i32(98328)
-								l294:
+								l295:
 									{
 										{
 											v16 = v7 + v11
-											t414 := int32(load32(mem, uint32(v16+i32(52))))
-											if t414 != v10 {
-												goto l292
-											}
-											t415 := int32(load32(mem, uint32(v16+i32(48))))
-											t416 := m.fn230(t415, v9, v10)
-											mem = m.memory
-											if t416 != 0 {
-												goto l292
-											}
-											t417 := int32(load32(mem, uint32(v16+i32(40))))
-											if t417 != 0 {
-												goto l292
-											}
-											t418 := int32(mem[uint32(v16+i32(83))])
-											if t418&i32(1) != 0 {
+											t419 := int32(load32(mem, uint32(v16+i32(52))))
+											if t419 != v10 {
 												goto l293
 											}
+											t420 := int32(load32(mem, uint32(v16+i32(48))))
+											t421 := m.fn231(t420, v9, v10)
+											mem = m.memory
+											if t421 != 0 {
+												goto l293
+											}
+											t422 := int32(load32(mem, uint32(v16+i32(40))))
+											if t422 != 0 {
+												goto l293
+											}
+											t423 := int32(mem[uint32(v16+i32(83))])
+											if t423&i32(1) != 0 {
+												goto l294
+											}
 										}
-									l292:
+									l293:
 										v7 = v7 + i32(88)
-										t419 := v11
+										t424 := v11
 										v8 = v8 + i32(-88)
-										if t419 != v8 {
-											goto l294
-										}
-									}
-									v13 = i32(0)
-									goto l291
-								l293:
-									t420 := int32(load32(mem, uint64(uint32(v16))+72))
-									v8 = t420
-									t421 := int32(load32(mem, uint64(uint32(v16))+76))
-									v11 = t421
-									v7 = i32(0)
-								l297:
-									{
-										t422 := int32(load32(mem, uint32(v7+i32(49696))))
-										if t422 != v11 {
+										if t424 != v8 {
 											goto l295
 										}
-										t423 := int32(load32(mem, uint32(v7+i32(49692))))
-										t424 := m.fn230(t423, v8, v11)
-										mem = m.memory
-										if t424 == 0 {
-											goto l296
-										}
-									}
-								l295:
-									v7 = v7 + i32(44)
-									if v7 != i32(7304) {
-										goto l297
 									}
 									v13 = i32(0)
-									goto l291
+									goto l292
+								l294:
+									t425 := int32(load32(mem, uint64(uint32(v16))+72))
+									v8 = t425
+									t426 := int32(load32(mem, uint64(uint32(v16))+76))
+									v11 = t426
+									v7 = i32(0)
+								l298:
+									{
+										t427 := int32(load32(mem, uint32(v7+i32(49696))))
+										if t427 != v11 {
+											goto l296
+										}
+										t428 := int32(load32(mem, uint32(v7+i32(49692))))
+										t429 := m.fn231(t428, v8, v11)
+										mem = m.memory
+										if t429 == 0 {
+											goto l297
+										}
+									}
 								l296:
-									v13 = v7 + i32(49676)
-								}
-							l291:
-								{
-									if uint32(v10) < uint32(i32(2)) {
+									v7 = v7 + i32(44)
+									if v7 != i32(7304) {
 										goto l298
 									}
-									t425 := int32(mem[uint32(v9)])
-									t426 := int32(mem[uint32(v9+v10+i32(-1))])
-									v14 = (t425*i32(31) + v10 + t426*i32(7)) & i32(255)
+									v13 = i32(0)
+									goto l292
+								l297:
+									v13 = v7 + i32(49676)
 								}
-							l298:
+							l292:
+								{
+									if uint32(v10) < uint32(i32(2)) {
+										goto l299
+									}
+									t430 := int32(mem[uint32(v9)])
+									t431 := int32(mem[uint32(v9+v10+i32(-1))])
+									v14 = (t430*i32(31) + v10 + t431*i32(7)) & i32(255)
+								}
+							l299:
 								v7 = v14 << 2
-								t427 := int32(load16(mem, uint64(uint32(v7))+124202))
-								v11 = t427
-								t428 := int32(load16(mem, uint64(uint32(v7))+124200))
-								t429 := v11
-								v7 = t428
-								if uint32(t429) < uint32(v7) {
-									m.fn153(v7, v11, i32(294), i32(125224))
+								t432 := int32(load16(mem, uint64(uint32(v7))+124202))
+								v11 = t432
+								t433 := int32(load16(mem, uint64(uint32(v7))+124200))
+								t434 := v11
+								v7 = t433
+								if uint32(t434) < uint32(v7) {
+									m.fn155(v7, v11, i32(294), i32(125224))
 									mem = m.memory
 									panic("unreachable")
 								}
@@ -20447,41 +20776,41 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 								store32(mem, uint64(uint32(v3))+96, uint32(v9))
 								store32(mem, uint64(uint32(v3))+92, uint32(v11*i32(88)+i32(98328)))
 								store32(mem, uint64(uint32(v3))+88, uint32(v7*i32(88)+i32(98328)))
-								m.fn172(v3+i32(76), v3+i32(88))
+								m.fn174(v3+i32(76), v3+i32(88))
 								mem = m.memory
 								v8 = i32(0)
 								store32(mem, uint64(uint32(v3))+124, uint32(i32(0)))
 								store64(mem, uint64(uint32(v3))+116, uint64(i64(0x400000000)))
-								t430 := int32(load32(mem, uint64(uint32(v3))+84))
-								v28 = t430
+								t435 := int32(load32(mem, uint64(uint32(v3))+84))
+								v28 = t435
 								v24 = v28 << 3
-								t431 := int32(load32(mem, uint64(uint32(v3))+80))
-								v31 = t431
+								t436 := int32(load32(mem, uint64(uint32(v3))+80))
+								v31 = t436
 								if v28 == 0 {
-									goto l300
+									goto l301
 								}
 								v15 = v31 + v24
 								v8 = i32(0)
 								v16 = i32(20)
 								v17 = i32(4)
 								v11 = v31
-							l302:
+							l303:
 								{
-									t432 := int32(load32(mem, uint32(v11+i32(4))))
-									v14 = t432
-									t433 := int32(load32(mem, uint32(v11)))
-									v6 = t433
+									t437 := int32(load32(mem, uint32(v11+i32(4))))
+									v14 = t437
+									t438 := int32(load32(mem, uint32(v11)))
+									v6 = t438
 									{
-										t434 := int32(load32(mem, uint64(uint32(v3))+116))
-										if v8 != t434 {
-											goto l301
+										t439 := int32(load32(mem, uint64(uint32(v3))+116))
+										if v8 != t439 {
+											goto l302
 										}
-										m.fn173(v3 + i32(116))
+										m.fn175(v3 + i32(116))
 										mem = m.memory
-										t435 := int32(load32(mem, uint64(uint32(v3))+120))
-										v17 = t435
+										t440 := int32(load32(mem, uint64(uint32(v3))+120))
+										v17 = t440
 									}
-								l301:
+								l302:
 									v7 = v17 + v16
 									store32(mem, uint32(v7), uint32(v14))
 									store32(mem, uint32(v7+i32(-4)), uint32(v6))
@@ -20489,175 +20818,175 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 									store32(mem, uint32(v7+i32(-12)), uint32(v9))
 									store32(mem, uint32(v7+i32(-16)), uint32(v14))
 									store32(mem, uint32(v7+i32(-20)), uint32(v6))
-									t436 := v3
+									t441 := v3
 									v8 = v8 + i32(1)
-									store32(mem, uint64(uint32(t436))+124, uint32(v8))
+									store32(mem, uint64(uint32(t441))+124, uint32(v8))
 									v16 = v16 + i32(24)
 									v11 = v11 + i32(8)
 									if v11 != v15 {
-										goto l302
-									}
-								}
-							l300:
-								{
-									if v13 == 0 {
 										goto l303
 									}
-									t437 := int32(load32(mem, uint64(uint32(v13))+16))
-									v15 = t437
-									t438 := int32(load32(mem, uint64(uint32(v13))+20))
-									t439 := v3
-									v7 = t438
-									store32(mem, uint64(uint32(t439))+144, uint32(v7))
+								}
+							l301:
+								{
+									if v13 == 0 {
+										goto l304
+									}
+									t442 := int32(load32(mem, uint64(uint32(v13))+16))
+									v15 = t442
+									t443 := int32(load32(mem, uint64(uint32(v13))+20))
+									t444 := v3
+									v7 = t443
+									store32(mem, uint64(uint32(t444))+144, uint32(v7))
 									store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
 									store32(mem, uint64(uint32(v3))+136, uint32(v7))
 									store32(mem, uint64(uint32(v3))+132, uint32(v15))
 									mem[uint64(uint32(v3))+152] = byte(i32(1))
 									store32(mem, uint64(uint32(v3))+128, uint32(i32(58)))
 									store32(mem, uint64(uint32(v3))+148, uint32(i32(58)))
-									m.fn146(v3+i32(160), v3+i32(128))
+									m.fn148(v3+i32(160), v3+i32(128))
 									mem = m.memory
-									t440 := int32(load32(mem, uint64(uint32(v3))+160))
-									if t440 == 0 {
-										goto l303
+									t445 := int32(load32(mem, uint64(uint32(v3))+160))
+									if t445 == 0 {
+										goto l304
 									}
-									t441 := int32(load32(mem, uint64(uint32(v3))+164))
-									v17 = t441
+									t446 := int32(load32(mem, uint64(uint32(v3))+164))
+									v17 = t446
 									v11 = i32(0)
-								l309:
+								l310:
 									{
-										t442 := int32(load32(mem, uint64(uint32(v11))+49696))
-										t443 := v3
-										v7 = t442
-										store32(mem, uint64(uint32(t443))+144, uint32(v7))
+										t447 := int32(load32(mem, uint64(uint32(v11))+49696))
+										t448 := v3
+										v7 = t447
+										store32(mem, uint64(uint32(t448))+144, uint32(v7))
 										store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
 										store32(mem, uint64(uint32(v3))+136, uint32(v7))
-										t444 := int32(load32(mem, uint64(uint32(v11))+49692))
-										t445 := v3
-										v16 = t444
-										store32(mem, uint64(uint32(t445))+132, uint32(v16))
+										t449 := int32(load32(mem, uint64(uint32(v11))+49692))
+										t450 := v3
+										v16 = t449
+										store32(mem, uint64(uint32(t450))+132, uint32(v16))
 										mem[uint64(uint32(v3))+152] = byte(i32(1))
 										store32(mem, uint64(uint32(v3))+128, uint32(i32(58)))
 										store32(mem, uint64(uint32(v3))+148, uint32(i32(58)))
-										m.fn146(v3+i32(160), v3+i32(128))
+										m.fn148(v3+i32(160), v3+i32(128))
 										mem = m.memory
 										{
-											t446 := int32(load32(mem, uint64(uint32(v3))+160))
-											if t446 == 0 {
-												goto l304
+											t451 := int32(load32(mem, uint64(uint32(v3))+160))
+											if t451 == 0 {
+												goto l305
 											}
-											t447 := int32(load32(mem, uint64(uint32(v3))+164))
-											if t447 != v17 {
-												goto l304
+											t452 := int32(load32(mem, uint64(uint32(v3))+164))
+											if t452 != v17 {
+												goto l305
 											}
-											t448 := int32(load32(mem, uint64(uint32(v3))+168))
-											v14 = t448
-											t449 := m.fn230(v16, v15, v17)
+											t453 := int32(load32(mem, uint64(uint32(v3))+168))
+											v14 = t453
+											t454 := m.fn231(v16, v15, v17)
 											mem = m.memory
-											if t449 != 0 {
-												goto l304
+											if t454 != 0 {
+												goto l305
 											}
 											v6 = v16 + v14
 											v14 = v7 - v14
 											if v28 == 0 {
-												goto l305
+												goto l306
 											}
 											v16 = v24
 											v7 = v31
-										l307:
+										l308:
 											{
-												t450 := int32(load32(mem, uint32(v7+i32(4))))
-												if t450 != v14 {
-													goto l306
+												t455 := int32(load32(mem, uint32(v7+i32(4))))
+												if t455 != v14 {
+													goto l307
 												}
-												t451 := int32(load32(mem, uint32(v7)))
-												t452 := m.fn230(t451, v6, v14)
+												t456 := int32(load32(mem, uint32(v7)))
+												t457 := m.fn231(t456, v6, v14)
 												mem = m.memory
-												if t452 == 0 {
-													goto l304
+												if t457 == 0 {
+													goto l305
 												}
 											}
-										l306:
+										l307:
 											v7 = v7 + i32(8)
 											v16 = v16 + i32(-8)
 											if v16 != 0 {
-												goto l307
+												goto l308
 											}
-										l305:
+										l306:
 											{
-												t453 := int32(load32(mem, uint64(uint32(v3))+116))
-												if v8 != t453 {
-													goto l308
+												t458 := int32(load32(mem, uint64(uint32(v3))+116))
+												if v8 != t458 {
+													goto l309
 												}
-												m.fn173(v3 + i32(116))
+												m.fn175(v3 + i32(116))
 												mem = m.memory
 											}
-										l308:
-											t454 := int32(load32(mem, uint64(uint32(v3))+120))
-											v7 = t454 + v8*i32(24)
+										l309:
+											t459 := int32(load32(mem, uint64(uint32(v3))+120))
+											v7 = t459 + v8*i32(24)
 											store32(mem, uint64(uint32(v7))+20, uint32(v14))
 											store32(mem, uint64(uint32(v7))+16, uint32(v6))
 											store32(mem, uint64(uint32(v7))+12, uint32(v17))
 											store32(mem, uint64(uint32(v7))+8, uint32(v15))
 											store32(mem, uint64(uint32(v7))+4, uint32(v14))
 											store32(mem, uint32(v7), uint32(v6))
-											t455 := v3
+											t460 := v3
 											v8 = v8 + i32(1)
-											store32(mem, uint64(uint32(t455))+124, uint32(v8))
+											store32(mem, uint64(uint32(t460))+124, uint32(v8))
 										}
-									l304:
+									l305:
 										v11 = v11 + i32(44)
 										if v11 != i32(7304) {
-											goto l309
+											goto l310
 										}
 									}
 								}
-							l303:
+							l304:
 								{
-									t456 := int32(load32(mem, uint64(uint32(v3))+116))
-									if v8 != t456 {
-										goto l310
+									t461 := int32(load32(mem, uint64(uint32(v3))+116))
+									if v8 != t461 {
+										goto l311
 									}
-									m.fn173(v3 + i32(116))
+									m.fn175(v3 + i32(116))
 									mem = m.memory
 								}
-							l310:
-								t457 := int32(load32(mem, uint64(uint32(v3))+120))
-								v28 = t457
+							l311:
+								t462 := int32(load32(mem, uint64(uint32(v3))+120))
+								v28 = t462
 								v7 = v28 + v8*i32(24)
 								store32(mem, uint64(uint32(v7))+16, uint32(i32(0)))
 								store32(mem, uint64(uint32(v7))+12, uint32(v10))
 								store32(mem, uint64(uint32(v7))+8, uint32(v9))
 								store32(mem, uint64(uint32(v7))+4, uint32(i32(7)))
 								store32(mem, uint32(v7), uint32(i32(87387)))
-								t458 := v3
+								t463 := v3
 								v7 = v8 + i32(1)
-								store32(mem, uint64(uint32(t458))+124, uint32(v7))
+								store32(mem, uint64(uint32(t463))+124, uint32(v7))
 								{
 									if v13 == 0 {
-										goto l311
+										goto l312
 									}
-									t459 := int32(mem[uint32(v13)])
-									if t459 != 0 {
-										goto l311
+									t464 := int32(mem[uint32(v13)])
+									if t464 != 0 {
+										goto l312
 									}
-									t460 := int32(load32(mem, uint64(uint32(v13))+4))
-									v11 = t460
-									t461 := int32(load32(mem, uint64(uint32(v11))+4))
-									v16 = t461
-									t462 := int32(load32(mem, uint32(v11)))
-									v11 = t462
+									t465 := int32(load32(mem, uint64(uint32(v13))+4))
+									v11 = t465
+									t466 := int32(load32(mem, uint64(uint32(v11))+4))
+									v16 = t466
+									t467 := int32(load32(mem, uint32(v11)))
+									v11 = t467
 									{
-										t463 := int32(load32(mem, uint64(uint32(v3))+116))
-										if v7 != t463 {
-											goto l312
+										t468 := int32(load32(mem, uint64(uint32(v3))+116))
+										if v7 != t468 {
+											goto l313
 										}
-										m.fn173(v3 + i32(116))
+										m.fn175(v3 + i32(116))
 										mem = m.memory
-										t464 := int32(load32(mem, uint64(uint32(v3))+120))
-										v28 = t464
+										t469 := int32(load32(mem, uint64(uint32(v3))+120))
+										v28 = t469
 									}
-								l312:
+								l313:
 									v7 = v28 + v7*i32(24)
 									store32(mem, uint64(uint32(v7))+16, uint32(i32(0)))
 									store32(mem, uint64(uint32(v7))+12, uint32(v10))
@@ -20666,587 +20995,587 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 									store32(mem, uint32(v7), uint32(v11))
 									v7 = v8 + i32(2)
 								}
-							l311:
-								t465 := int32(load32(mem, uint64(uint32(v3))+116))
-								v13 = t465
+							l312:
+								t470 := int32(load32(mem, uint64(uint32(v3))+116))
+								v13 = t470
 								{
-									t466 := int32(load32(mem, uint64(uint32(v3))+76))
-									v10 = t466
+									t471 := int32(load32(mem, uint64(uint32(v3))+76))
+									v10 = t471
 									if v10 == 0 {
-										goto l313
+										goto l314
 									}
-									t467 := int32(load32(mem, uint32(v31+i32(-4))))
-									v11 = t467
+									t472 := int32(load32(mem, uint32(v31+i32(-4))))
+									v11 = t472
 									v9 = v11 & i32(-8)
-									t468 := v9
+									t473 := v9
 									v11 = v11 & i32(3)
-									p469 := i32(8)
+									p474 := i32(8)
 									if v11 != 0 {
-										p469 = i32(4)
+										p474 = i32(4)
 									}
 									v10 = v10 << 3
-									if uint32(t468) < uint32(p469+v10) {
+									if uint32(t473) < uint32(p474+v10) {
 										m.fn11(i32(130188), i32(46), i32(130236))
 										mem = m.memory
 										panic("unreachable")
 									}
 									if v11 == 0 {
-										goto l315
+										goto l316
 									}
 									if uint32(v9) > uint32(v10+i32(39)) {
 										m.fn11(i32(0x1fccc), i32(46), i32(130300))
 										mem = m.memory
 										panic("unreachable")
 									}
-								l315:
+								l316:
 									m.fn9(v31)
 									mem = m.memory
 								}
-							l313:
-								t471 := v3 + i32(160)
-								p470 := i32(1)
+							l314:
+								t476 := v3 + i32(160)
+								p475 := i32(1)
 								if v18 != 0 {
-									p470 = v18
+									p475 = v18
 								}
-								p472 := i32(0)
+								p477 := i32(0)
 								if v18 != 0 {
-									p472 = v12
+									p477 = v12
 								}
-								m.fn164(t471, p470, p472)
+								m.fn166(t476, p475, p477)
 								mem = m.memory
 								v15 = i32(0)
 								store32(mem, uint64(uint32(v3))+96, uint32(i32(0)))
 								store64(mem, uint64(uint32(v3))+88, uint64(i64(0x400000000)))
 								if v7 == 0 {
-									goto l317
+									goto l318
 								}
 								v14 = v28 + v7*i32(24)
 								v31 = i32(-1)
 								v15 = i32(0)
-								t473 := int32(load32(mem, uint64(uint32(v3))+168))
-								v8 = t473
-								t474 := int32(load32(mem, uint64(uint32(v3))+164))
-								v16 = t474
+								t478 := int32(load32(mem, uint64(uint32(v3))+168))
+								v8 = t478
+								t479 := int32(load32(mem, uint64(uint32(v3))+164))
+								v16 = t479
 								v12 = i32(4)
 								v7 = v28
-							l326:
+							l327:
 								{
-									t475 := int32(load32(mem, uint32(v7)))
-									v10 = t475
+									t480 := int32(load32(mem, uint32(v7)))
+									v10 = t480
 									if v10 == 0 {
-										goto l317
+										goto l318
 									}
-									t476 := int32(load32(mem, uint32(v7+i32(8))))
-									v9 = t476
-									t477 := int32(load32(mem, uint32(v7+i32(12))))
-									v11 = t477
-									t478 := int32(load32(mem, uint32(v7+i32(16))))
-									v17 = t478
-									t479 := int32(load32(mem, uint32(v7+i32(20))))
-									v6 = t479
-									t480 := int32(load32(mem, uint32(v7+i32(4))))
-									m.fn164(v3+i32(128), v10, t480)
+									t481 := int32(load32(mem, uint32(v7+i32(8))))
+									v9 = t481
+									t482 := int32(load32(mem, uint32(v7+i32(12))))
+									v11 = t482
+									t483 := int32(load32(mem, uint32(v7+i32(16))))
+									v17 = t483
+									t484 := int32(load32(mem, uint32(v7+i32(20))))
+									v6 = t484
+									t485 := int32(load32(mem, uint32(v7+i32(4))))
+									m.fn166(v3+i32(128), v10, t485)
 									mem = m.memory
-									t481 := int32(load32(mem, uint64(uint32(v3))+132))
-									t482 := v3 + i32(40)
-									t483 := v16
-									t484 := v8
-									v10 = t481
-									t485 := int32(load32(mem, uint64(uint32(v3))+136))
-									m.fn168(t482, t483, t484, v10, t485)
+									t486 := int32(load32(mem, uint64(uint32(v3))+132))
+									t487 := v3 + i32(40)
+									t488 := v16
+									t489 := v8
+									v10 = t486
+									t490 := int32(load32(mem, uint64(uint32(v3))+136))
+									m.fn170(t487, t488, t489, v10, t490)
 									mem = m.memory
 									{
 										{
-											t486 := int32(load32(mem, uint64(uint32(v3))+40))
-											if t486&i32(1) == 0 {
+											t491 := int32(load32(mem, uint64(uint32(v3))+40))
+											if t491&i32(1) == 0 {
 												{
-													t489 := int32(load32(mem, uint64(uint32(v3))+128))
-													v11 = t489
+													t494 := int32(load32(mem, uint64(uint32(v3))+128))
+													v11 = t494
 													if v11 == 0 {
-														goto l322
+														goto l323
 													}
-													t490 := int32(load32(mem, uint32(v10+i32(-4))))
-													v9 = t490
+													t495 := int32(load32(mem, uint32(v10+i32(-4))))
+													v9 = t495
 													v6 = v9 & i32(-8)
-													t491 := v6
+													t496 := v6
 													v9 = v9 & i32(3)
-													p492 := i32(8)
+													p497 := i32(8)
 													if v9 != 0 {
-														p492 = i32(4)
+														p497 = i32(4)
 													}
-													if uint32(t491) < uint32(p492+v11) {
+													if uint32(t496) < uint32(p497+v11) {
 														m.fn11(i32(130188), i32(46), i32(130236))
 														mem = m.memory
 														panic("unreachable")
 													}
 													if v9 == 0 {
-														goto l324
+														goto l325
 													}
 													if uint32(v6) > uint32(v11+i32(39)) {
 														m.fn11(i32(0x1fccc), i32(46), i32(130300))
 														mem = m.memory
 														panic("unreachable")
 													}
-												l324:
+												l325:
 													m.fn9(v10)
 													mem = m.memory
 												}
-											l322:
+											l323:
 												v7 = v7 + i32(24)
 												if v7 != v14 {
-													goto l326
+													goto l327
 												}
-												goto l317
+												goto l318
 											}
-											t487 := int32(load32(mem, uint64(uint32(v3))+44))
-											v24 = t487
+											t492 := int32(load32(mem, uint64(uint32(v3))+44))
+											v24 = t492
 											{
-												t488 := int32(load32(mem, uint64(uint32(v3))+128))
-												v25 = t488
+												t493 := int32(load32(mem, uint64(uint32(v3))+128))
+												v25 = t493
 												if v25 == 0 {
-													goto l319
+													goto l320
 												}
 												m.fn22(v10, v25, i32(1))
 												mem = m.memory
 											}
-										l319:
+										l320:
 											if uint32(v24) >= uint32(v31) {
-												goto l320
+												goto l321
 											}
 											v15 = i32(0)
 											store32(mem, uint64(uint32(v3))+96, uint32(i32(0)))
 											v31 = v24
-											goto l321
+											goto l322
 										}
-									l320:
+									l321:
 										if v24 != v31 {
-											goto l327
-										}
-										if uint32(v15) > uint32(i32(3)) {
-											goto l327
-										}
-										if v15 != 0 {
 											goto l328
 										}
-										v15 = i32(0)
-										goto l321
-									l328:
-										v25 = v15 << 4
-										if v17 == 0 {
+										if uint32(v15) > uint32(i32(3)) {
+											goto l328
+										}
+										if v15 != 0 {
 											goto l329
 										}
-										v10 = i32(0)
-									l331:
-										{
-											{
-												v24 = v12 + v10
-												t493 := int32(load32(mem, uint32(v24+i32(4))))
-												if t493 != v11 {
-													goto l330
-												}
-												t494 := int32(load32(mem, uint32(v24)))
-												t495 := m.fn230(t494, v9, v11)
-												mem = m.memory
-												if t495 != 0 {
-													goto l330
-												}
-												t496 := int32(load32(mem, uint32(v24+i32(8))))
-												v19 = t496
-												if v19 == 0 {
-													goto l330
-												}
-												t497 := int32(load32(mem, uint32(v24+i32(12))))
-												if t497 != v6 {
-													goto l330
-												}
-												t498 := m.fn230(v19, v17, v6)
-												mem = m.memory
-												if t498 == 0 {
-													goto l327
-												}
-											}
-										l330:
-											t499 := v25
-											v10 = v10 + i32(16)
-											if t499 != v10 {
-												goto l331
-											}
-											goto l321
-										}
+										v15 = i32(0)
+										goto l322
 									l329:
+										v25 = v15 << 4
+										if v17 == 0 {
+											goto l330
+										}
 										v10 = i32(0)
-									l333:
+									l332:
 										{
 											{
 												v24 = v12 + v10
-												t500 := int32(load32(mem, uint32(v24+i32(4))))
-												if t500 != v11 {
-													goto l332
+												t498 := int32(load32(mem, uint32(v24+i32(4))))
+												if t498 != v11 {
+													goto l331
 												}
-												t501 := int32(load32(mem, uint32(v24)))
-												t502 := m.fn230(t501, v9, v11)
+												t499 := int32(load32(mem, uint32(v24)))
+												t500 := m.fn231(t499, v9, v11)
 												mem = m.memory
-												if t502 != 0 {
-													goto l332
+												if t500 != 0 {
+													goto l331
 												}
-												t503 := int32(load32(mem, uint32(v24+i32(8))))
+												t501 := int32(load32(mem, uint32(v24+i32(8))))
+												v19 = t501
+												if v19 == 0 {
+													goto l331
+												}
+												t502 := int32(load32(mem, uint32(v24+i32(12))))
+												if t502 != v6 {
+													goto l331
+												}
+												t503 := m.fn231(v19, v17, v6)
+												mem = m.memory
 												if t503 == 0 {
-													goto l327
+													goto l328
 												}
 											}
-										l332:
+										l331:
 											t504 := v25
 											v10 = v10 + i32(16)
 											if t504 != v10 {
-												goto l333
+												goto l332
 											}
+											goto l322
 										}
-									l321:
+									l330:
+										v10 = i32(0)
+									l334:
 										{
-											t505 := int32(load32(mem, uint64(uint32(v3))+88))
-											if v15 != t505 {
+											{
+												v24 = v12 + v10
+												t505 := int32(load32(mem, uint32(v24+i32(4))))
+												if t505 != v11 {
+													goto l333
+												}
+												t506 := int32(load32(mem, uint32(v24)))
+												t507 := m.fn231(t506, v9, v11)
+												mem = m.memory
+												if t507 != 0 {
+													goto l333
+												}
+												t508 := int32(load32(mem, uint32(v24+i32(8))))
+												if t508 == 0 {
+													goto l328
+												}
+											}
+										l333:
+											t509 := v25
+											v10 = v10 + i32(16)
+											if t509 != v10 {
 												goto l334
 											}
-											m.fn174(v3 + i32(88))
-											mem = m.memory
-											t506 := int32(load32(mem, uint64(uint32(v3))+92))
-											v12 = t506
 										}
-									l334:
+									l322:
+										{
+											t510 := int32(load32(mem, uint64(uint32(v3))+88))
+											if v15 != t510 {
+												goto l335
+											}
+											m.fn176(v3 + i32(88))
+											mem = m.memory
+											t511 := int32(load32(mem, uint64(uint32(v3))+92))
+											v12 = t511
+										}
+									l335:
 										v10 = v12 + v15<<4
 										store32(mem, uint64(uint32(v10))+12, uint32(v6))
 										store32(mem, uint64(uint32(v10))+8, uint32(v17))
 										store32(mem, uint64(uint32(v10))+4, uint32(v11))
 										store32(mem, uint32(v10), uint32(v9))
-										t507 := v3
+										t512 := v3
 										v15 = v15 + i32(1)
-										store32(mem, uint64(uint32(t507))+96, uint32(v15))
+										store32(mem, uint64(uint32(t512))+96, uint32(v15))
 									}
-								l327:
+								l328:
 									v7 = v7 + i32(24)
 									if v7 != v14 {
-										goto l326
+										goto l327
 									}
-									goto l317
+									goto l318
 								}
 							}
-						l317:
+						l318:
 							{
 								{
 									if v13 == 0 {
-										goto l335
+										goto l336
 									}
-									t508 := int32(load32(mem, uint32(v28+i32(-4))))
-									v7 = t508
+									t513 := int32(load32(mem, uint32(v28+i32(-4))))
+									v7 = t513
 									v10 = v7 & i32(-8)
-									t509 := v10
+									t514 := v10
 									v7 = v7 & i32(3)
-									p510 := i32(8)
+									p515 := i32(8)
 									if v7 != 0 {
-										p510 = i32(4)
+										p515 = i32(4)
 									}
 									v11 = v13 * i32(24)
-									if uint32(t509) < uint32(p510+v11) {
+									if uint32(t514) < uint32(p515+v11) {
 										m.fn11(i32(130188), i32(46), i32(130236))
 										panic("unreachable")
 									}
 									if v7 == 0 {
-										goto l337
+										goto l338
 									}
 									if uint32(v10) > uint32(v11+i32(39)) {
 										m.fn11(i32(0x1fccc), i32(46), i32(130300))
 										panic("unreachable")
 									}
-								l337:
+								l338:
 									m.fn9(v28)
 									mem = m.memory
 								}
-							l335:
-								t511 := int32(load32(mem, uint64(uint32(v3))+92))
-								v6 = t511
-								t512 := int32(load32(mem, uint64(uint32(v3))+88))
-								v17 = t512
+							l336:
+								t516 := int32(load32(mem, uint64(uint32(v3))+92))
+								v6 = t516
+								t517 := int32(load32(mem, uint64(uint32(v3))+88))
+								v17 = t517
 								{
-									t513 := int32(load32(mem, uint64(uint32(v3))+160))
-									v7 = t513
+									t518 := int32(load32(mem, uint64(uint32(v3))+160))
+									v7 = t518
 									if v7 == 0 {
-										goto l339
+										goto l340
 									}
-									t514 := int32(load32(mem, uint64(uint32(v3))+164))
-									v11 = t514
-									t515 := int32(load32(mem, uint32(v11+i32(-4))))
-									v10 = t515
+									t519 := int32(load32(mem, uint64(uint32(v3))+164))
+									v11 = t519
+									t520 := int32(load32(mem, uint32(v11+i32(-4))))
+									v10 = t520
 									v9 = v10 & i32(-8)
-									t516 := v9
+									t521 := v9
 									v10 = v10 & i32(3)
-									p517 := i32(8)
+									p522 := i32(8)
 									if v10 != 0 {
-										p517 = i32(4)
+										p522 = i32(4)
 									}
-									if uint32(t516) < uint32(p517+v7) {
+									if uint32(t521) < uint32(p522+v7) {
 										m.fn11(i32(130188), i32(46), i32(130236))
 										panic("unreachable")
 									}
 									if v10 == 0 {
-										goto l341
+										goto l342
 									}
 									if uint32(v9) > uint32(v7+i32(39)) {
 										m.fn11(i32(0x1fccc), i32(46), i32(130300))
 										panic("unreachable")
 									}
-								l341:
+								l342:
 									m.fn9(v11)
 									mem = m.memory
 								}
-							l339:
+							l340:
 								if v15 == 0 {
-									goto l343
+									goto l344
 								}
 								v14 = v6 + v15<<4
 								v7 = v6
-							l346:
+							l347:
 								{
-									t518 := int32(load32(mem, uint32(v7)))
-									v10 = t518
+									t523 := int32(load32(mem, uint32(v7)))
+									v10 = t523
 									if v10 == 0 {
-										goto l343
+										goto l344
 									}
-									t519 := int32(load32(mem, uint32(v7+i32(12))))
-									v8 = t519
-									t520 := int32(load32(mem, uint32(v7+i32(8))))
-									v16 = t520
+									t524 := int32(load32(mem, uint32(v7+i32(12))))
+									v8 = t524
+									t525 := int32(load32(mem, uint32(v7+i32(8))))
+									v16 = t525
 									v11 = i32(0)
 									{
-										t521 := int32(load32(mem, uint32(v7+i32(4))))
-										v9 = t521
-										t522 := int32(load32(mem, uint64(uint32(v3))+112))
-										if v9 != t522 {
-											goto l344
-										}
-										t523 := int32(load32(mem, uint64(uint32(v3))+108))
-										t524 := m.fn230(v10, t523, v9)
-										mem = m.memory
-										p525 := v5
-										if t524 != 0 {
-											p525 = i32(0)
-										}
-										v11 = p525
-									}
-								l344:
-									m.fn166(v3+i32(128), v10, v9, v11, v4, v16, v8)
-									mem = m.memory
-									{
-										t526 := int32(load32(mem, uint64(uint32(v3))+72))
-										v10 = t526
-										t527 := int32(load32(mem, uint64(uint32(v3))+64))
-										if v10 != t527 {
+										t526 := int32(load32(mem, uint32(v7+i32(4))))
+										v9 = t526
+										t527 := int32(load32(mem, uint64(uint32(v3))+112))
+										if v9 != t527 {
 											goto l345
 										}
-										m.fn167(v3 + i32(64))
+										t528 := int32(load32(mem, uint64(uint32(v3))+108))
+										t529 := m.fn231(v10, t528, v9)
 										mem = m.memory
+										p530 := v5
+										if t529 != 0 {
+											p530 = i32(0)
+										}
+										v11 = p530
 									}
 								l345:
-									t528 := int32(load32(mem, uint64(uint32(v3))+68))
-									v11 = t528 + v10*i32(12)
-									t529 := int64(load64(mem, uint64(uint32(v3))+128))
-									store64(mem, uint32(v11), uint64(t529))
-									t530 := int32(load32(mem, uint64(uint32(v3))+136))
-									store32(mem, uint64(uint32(v11))+8, uint32(t530))
+									m.fn168(v3+i32(128), v10, v9, v11, v4, v16, v8)
+									mem = m.memory
+									{
+										t531 := int32(load32(mem, uint64(uint32(v3))+72))
+										v10 = t531
+										t532 := int32(load32(mem, uint64(uint32(v3))+64))
+										if v10 != t532 {
+											goto l346
+										}
+										m.fn169(v3 + i32(64))
+										mem = m.memory
+									}
+								l346:
+									t533 := int32(load32(mem, uint64(uint32(v3))+68))
+									v11 = t533 + v10*i32(12)
+									t534 := int64(load64(mem, uint64(uint32(v3))+128))
+									store64(mem, uint32(v11), uint64(t534))
+									t535 := int32(load32(mem, uint64(uint32(v3))+136))
+									store32(mem, uint64(uint32(v11))+8, uint32(t535))
 									store32(mem, uint64(uint32(v3))+72, uint32(v10+i32(1)))
 									v7 = v7 + i32(16)
 									if v7 != v14 {
-										goto l346
-									}
-								}
-							l343:
-								{
-									if v17 == 0 {
 										goto l347
 									}
-									t531 := int32(load32(mem, uint32(v6+i32(-4))))
-									v7 = t531
+								}
+							l344:
+								{
+									if v17 == 0 {
+										goto l348
+									}
+									t536 := int32(load32(mem, uint32(v6+i32(-4))))
+									v7 = t536
 									v10 = v7 & i32(-8)
-									t532 := v10
+									t537 := v10
 									v7 = v7 & i32(3)
-									p533 := i32(8)
+									p538 := i32(8)
 									if v7 != 0 {
-										p533 = i32(4)
+										p538 = i32(4)
 									}
 									v11 = v17 << 4
-									if uint32(t532) < uint32(p533|v11) {
+									if uint32(t537) < uint32(p538|v11) {
 										m.fn11(i32(130188), i32(46), i32(130236))
 										panic("unreachable")
 									}
 									if v7 == 0 {
-										goto l349
+										goto l350
 									}
 									if uint32(v10) > uint32(v11+i32(39)) {
 										m.fn11(i32(0x1fccc), i32(46), i32(130300))
 										panic("unreachable")
 									}
-								l349:
+								l350:
 									m.fn9(v6)
 									mem = m.memory
 								}
-							l347:
+							l348:
 								{
 									{
 										{
-											t534 := int32(load32(mem, uint64(uint32(v3))+72))
-											v10 = t534
+											t539 := int32(load32(mem, uint64(uint32(v3))+72))
+											v10 = t539
 											if v10 != 0 {
-												t543 := int32(load32(mem, uint64(uint32(v3))+68))
-												t544 := v0
-												v14 = t543
-												m.fn169(t544, v14, v10)
+												t548 := int32(load32(mem, uint64(uint32(v3))+68))
+												t549 := v0
+												v14 = t548
+												m.fn171(t549, v14, v10)
 												mem = m.memory
 												v7 = v14
-											l360:
+											l361:
 												{
-													t545 := int32(load32(mem, uint32(v7)))
-													v11 = t545
+													t550 := int32(load32(mem, uint32(v7)))
+													v11 = t550
 													if v11 == 0 {
-														goto l356
+														goto l357
 													}
-													t546 := int32(load32(mem, uint32(v7+i32(4))))
-													v8 = t546
-													t547 := int32(load32(mem, uint32(v8+i32(-4))))
-													v9 = t547
+													t551 := int32(load32(mem, uint32(v7+i32(4))))
+													v8 = t551
+													t552 := int32(load32(mem, uint32(v8+i32(-4))))
+													v9 = t552
 													v16 = v9 & i32(-8)
-													t548 := v16
+													t553 := v16
 													v9 = v9 & i32(3)
-													p549 := i32(8)
+													p554 := i32(8)
 													if v9 != 0 {
-														p549 = i32(4)
+														p554 = i32(4)
 													}
-													if uint32(t548) < uint32(p549+v11) {
+													if uint32(t553) < uint32(p554+v11) {
 														m.fn11(i32(130188), i32(46), i32(130236))
 														panic("unreachable")
 													}
 													if v9 == 0 {
-														goto l358
+														goto l359
 													}
 													if uint32(v16) > uint32(v11+i32(39)) {
 														m.fn11(i32(0x1fccc), i32(46), i32(130300))
 														panic("unreachable")
 													}
-												l358:
+												l359:
 													m.fn9(v8)
 													mem = m.memory
 												}
-											l356:
+											l357:
 												v7 = v7 + i32(12)
 												v10 = v10 + i32(-1)
 												if v10 != 0 {
-													goto l360
+													goto l361
 												}
-												t550 := int32(load32(mem, uint64(uint32(v3))+64))
-												v7 = t550
+												t555 := int32(load32(mem, uint64(uint32(v3))+64))
+												v7 = t555
 												if v7 == 0 {
 													goto l40
 												}
-												goto l361
+												goto l362
 											}
 											v11 = i32(0)
-											t535 := int32(load32(mem, uint64(uint32(v3))+108))
-											v7 = t535
+											t540 := int32(load32(mem, uint64(uint32(v3))+108))
+											v7 = t540
 											{
-												t536 := int32(load32(mem, uint64(uint32(v3))+112))
-												v10 = t536
+												t541 := int32(load32(mem, uint64(uint32(v3))+112))
+												v10 = t541
 												if uint32(v10) < uint32(i32(2)) {
-													goto l352
+													goto l353
 												}
-												t537 := int32(mem[uint32(v7)])
-												t538 := int32(mem[uint32(v7+v10+i32(-1))])
-												v11 = (t537*i32(31) + v10 + t538*i32(7)) & i32(255)
+												t542 := int32(mem[uint32(v7)])
+												t543 := int32(mem[uint32(v7+v10+i32(-1))])
+												v11 = (t542*i32(31) + v10 + t543*i32(7)) & i32(255)
 											}
-										l352:
+										l353:
 											v11 = v11 << 2
-											t539 := int32(load16(mem, uint64(uint32(v11))+124202))
-											v9 = t539
-											t540 := int32(load16(mem, uint64(uint32(v11))+124200))
-											t541 := v9
-											v11 = t540
-											if uint32(t541) < uint32(v11) {
-												m.fn153(v11, v9, i32(294), i32(125224))
+											t544 := int32(load16(mem, uint64(uint32(v11))+124202))
+											v9 = t544
+											t545 := int32(load16(mem, uint64(uint32(v11))+124200))
+											t546 := v9
+											v11 = t545
+											if uint32(t546) < uint32(v11) {
+												m.fn155(v11, v9, i32(294), i32(125224))
 												panic("unreachable")
 											}
 											store32(mem, uint64(uint32(v3))+100, uint32(v10))
 											store32(mem, uint64(uint32(v3))+96, uint32(v7))
 											store32(mem, uint64(uint32(v3))+92, uint32(v9*i32(88)+i32(98328)))
 											store32(mem, uint64(uint32(v3))+88, uint32(v11*i32(88)+i32(98328)))
-											m.fn172(v3+i32(116), v3+i32(88))
+											m.fn174(v3+i32(116), v3+i32(88))
 											mem = m.memory
-											t542 := int32(load32(mem, uint64(uint32(v3))+124))
-											v7 = t542
+											t547 := int32(load32(mem, uint64(uint32(v3))+124))
+											v7 = t547
 											if v7 != 0 {
-												goto l354
+												goto l355
 											}
 											store64(mem, uint64(uint32(v3))+128, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v3+i32(108)))))
 											m.fn8(v0, i32(33377), v3+i32(128))
 											mem = m.memory
-											goto l355
+											goto l356
 										}
-									l354:
-										t551 := int32(load32(mem, uint64(uint32(v3))+120))
-										m.fn162(v3+i32(160), t551, v7, i32(87176), i32(2))
+									l355:
+										t556 := int32(load32(mem, uint64(uint32(v3))+120))
+										m.fn164(v3+i32(160), t556, v7, i32(87176), i32(2))
 										mem = m.memory
 										store64(mem, uint64(uint32(v3))+136, uint64(int64(uint32(i32(8)))<<32|int64(uint32(v3+i32(160)))))
 										store64(mem, uint64(uint32(v3))+128, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v3+i32(108)))))
 										m.fn8(v0, i32(33314), v3+i32(128))
 										mem = m.memory
-										t552 := int32(load32(mem, uint64(uint32(v3))+160))
-										v7 = t552
+										t557 := int32(load32(mem, uint64(uint32(v3))+160))
+										v7 = t557
 										if v7 == 0 {
-											goto l355
+											goto l356
 										}
-										t553 := int32(load32(mem, uint64(uint32(v3))+164))
-										m.fn22(t553, v7, i32(1))
+										t558 := int32(load32(mem, uint64(uint32(v3))+164))
+										m.fn22(t558, v7, i32(1))
 										mem = m.memory
 									}
-								l355:
+								l356:
 									{
-										t554 := int32(load32(mem, uint64(uint32(v3))+116))
-										v7 = t554
+										t559 := int32(load32(mem, uint64(uint32(v3))+116))
+										v7 = t559
 										if v7 == 0 {
-											goto l362
+											goto l363
 										}
-										t555 := int32(load32(mem, uint64(uint32(v3))+120))
-										m.fn22(t555, v7<<3, i32(4))
+										t560 := int32(load32(mem, uint64(uint32(v3))+120))
+										m.fn22(t560, v7<<3, i32(4))
 										mem = m.memory
 									}
-								l362:
-									t556 := int32(load32(mem, uint64(uint32(v3))+64))
-									v7 = t556
+								l363:
+									t561 := int32(load32(mem, uint64(uint32(v3))+64))
+									v7 = t561
 									if v7 == 0 {
 										goto l40
 									}
-									t557 := int32(load32(mem, uint64(uint32(v3))+68))
-									v14 = t557
+									t562 := int32(load32(mem, uint64(uint32(v3))+68))
+									v14 = t562
 								}
-							l361:
-								t558 := int32(load32(mem, uint32(v14+i32(-4))))
-								v10 = t558
+							l362:
+								t563 := int32(load32(mem, uint32(v14+i32(-4))))
+								v10 = t563
 								v11 = v10 & i32(-8)
-								t559 := v11
+								t564 := v11
 								v10 = v10 & i32(3)
-								p560 := i32(8)
+								p565 := i32(8)
 								if v10 != 0 {
-									p560 = i32(4)
+									p565 = i32(4)
 								}
 								v7 = v7 * i32(12)
-								if uint32(t559) < uint32(p560+v7) {
+								if uint32(t564) < uint32(p565+v7) {
 									m.fn11(i32(130188), i32(46), i32(130236))
 									panic("unreachable")
 								}
 								if v10 == 0 {
-									goto l364
+									goto l365
 								}
 								if uint32(v11) > uint32(v7+i32(39)) {
 									m.fn11(i32(0x1fccc), i32(46), i32(130300))
 									panic("unreachable")
 								}
-							l364:
+							l365:
 								m.fn9(v14)
 								goto l40
 							}
@@ -21269,7 +21598,7 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 			mem[uint64(uint32(v3))+152] = byte(i32(1))
 			store32(mem, uint64(uint32(v3))+128, uint32(i32(58)))
 			store32(mem, uint64(uint32(v3))+148, uint32(i32(58)))
-			m.fn146(v3+i32(88), v3+i32(128))
+			m.fn148(v3+i32(88), v3+i32(128))
 			mem = m.memory
 			{
 				{
@@ -21298,7 +21627,7 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 			mem[uint64(uint32(v3))+152] = byte(i32(1))
 			store32(mem, uint64(uint32(v3))+128, uint32(i32(64)))
 			store32(mem, uint64(uint32(v3))+148, uint32(i32(64)))
-			m.fn155(v3+i32(88), v3+i32(128))
+			m.fn157(v3+i32(88), v3+i32(128))
 			mem = m.memory
 			{
 				{
@@ -21326,7 +21655,7 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 				v20 = v7
 			}
 		l50:
-			m.fn164(v3+i32(160), v1, v20)
+			m.fn166(v3+i32(160), v1, v20)
 			mem = m.memory
 			store32(mem, uint64(uint32(v3))+96, uint32(i32(0)))
 			store64(mem, uint64(uint32(v3))+88, uint64(i64(0x400000000)))
@@ -21340,10 +21669,10 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 			v27 = i32(0)
 			v28 = i32(0)
 			v29 = i32(-1)
-		l247:
+		l248:
 			{
 				v30 = v27 << 3
-			l237:
+			l238:
 				{
 					{
 						{
@@ -21428,7 +21757,7 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 										}
 									l60:
 										if v27 == 0 {
-											m.fn164(v3+i32(160), v1, v20)
+											m.fn166(v3+i32(160), v1, v20)
 											mem = m.memory
 											v31 = i32(0)
 											store32(mem, uint64(uint32(v3))+96, uint32(i32(0)))
@@ -21442,55 +21771,72 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 											t97 := int32(load32(mem, uint64(uint32(v3))+164))
 											v8 = t97
 											switch v16 + i32(-4) {
+											case 4:
+												t117 := int64(load64(mem, uint32(v8)))
+												if t117 != i64(7003786219187500397) {
+													goto l72
+												}
+												goto l66
 											default:
-												goto l71
+												goto l72
 											case 0:
 												t98 := int32(load32(mem, uint32(v8)))
-												if t98 == i32(0x6566616b) {
+												if t98 == i32(0x31766e66) {
 													goto l66
 												}
 												t99 := int32(load32(mem, uint32(v8)))
-												if t99 == i32(1701080942) {
+												if t99 == i32(0x6566616b) {
 													goto l66
 												}
 												t100 := int32(load32(mem, uint32(v8)))
-												if t100 != i32(2036495730) {
-													goto l71
+												if t100 == i32(1701080942) {
+													goto l66
 												}
-												goto l66
-											case 2:
 												t101 := int32(load32(mem, uint32(v8)))
-												t102 := int32(load16(mem, uint32(v8+i32(4))))
-												if t101^i32(1752463728)|(t102^i32(28271)) != 0 {
-													goto l71
+												if t101 != i32(2036495730) {
+													goto l72
 												}
 												goto l66
 											case 3:
-												t103 := int32(load32(mem, uint32(v8)))
-												t104 := t103 ^ i32(1752463728)
+												t102 := int32(load32(mem, uint32(v8)))
+												t103 := t102 ^ i32(1752463728)
 												v7 = v8 + i32(3)
-												t105 := int32(load32(mem, uint32(v7)))
-												if t104|(t105^i32(862875496)) == 0 {
+												t104 := int32(load32(mem, uint32(v7)))
+												if t103|(t104^i32(862875496)) == 0 {
 													goto l66
 												}
-												t106 := int32(load32(mem, uint32(v8)))
-												t107 := int32(load32(mem, uint32(v7)))
-												if t106^i32(1634431858)|(t107^i32(0x616b6661)) == 0 {
+												t105 := int32(load32(mem, uint32(v8)))
+												t106 := int32(load32(mem, uint32(v7)))
+												if t105^i32(1634431858)|(t106^i32(0x616b6661)) == 0 {
 													goto l66
 												}
-												t108 := int32(load32(mem, uint32(v8)))
-												t109 := int32(load32(mem, uint32(v8+i32(3))))
-												if t108^i32(1769108595)|(t109^i32(1769631081)) == 0 {
-													goto l66
-												}
-												goto l71
-											case 1:
-												t110 := int32(load32(mem, uint32(v8)))
-												t111 := t110 ^ i32(1851880038)
-												v7 = v8 + i32(4)
-												t112 := int32(mem[uint32(v7)])
-												if t111|(t112^i32(122)) != 0 {
+												t107 := int32(load32(mem, uint32(v8)))
+												t108 := int32(load32(mem, uint32(v8+i32(3))))
+												if t107^i32(1769108595)|(t108^i32(1769631081)) != 0 {
 													goto l72
+												}
+												goto l66
+											case 1:
+												t109 := int32(load32(mem, uint32(v8)))
+												t110 := t109 ^ i32(1851880038)
+												v7 = v8 + i32(4)
+												t111 := int32(mem[uint32(v7)])
+												if t110|(t111^i32(122)) == 0 {
+													goto l66
+												}
+												t112 := int32(load32(mem, uint32(v8)))
+												t113 := int32(mem[uint32(v7)])
+												if t112^i32(1818321779)|(t113^i32(97)) == 0 {
+													goto l66
+												}
+												goto l72
+											case 2:
+												t114 := int32(load32(mem, uint32(v8)))
+												t115 := t114 ^ i32(862155363)
+												v7 = v8 + i32(4)
+												t116 := int32(load16(mem, uint32(v7)))
+												if t115|(t116^i32(25394)) != 0 {
+													goto l73
 												}
 												goto l66
 											}
@@ -21506,241 +21852,233 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 									v8 = v9 + i32(4)
 									v11 = i32(0)
 									goto l59
-								l72:
-									t113 := int32(load32(mem, uint32(v8)))
-									t114 := int32(mem[uint32(v7)])
-									if t113^i32(1818321779)|(t114^i32(97)) != 0 {
-										goto l71
+								l73:
+									t118 := int32(load32(mem, uint32(v8)))
+									t119 := int32(load16(mem, uint32(v7)))
+									if t118^i32(1752463728)|(t119^i32(28271)) == 0 {
+										goto l66
 									}
 								}
-							l66:
-								v27 = i32(0)
-								t115 := int32(load32(mem, uint64(uint32(v3))+160))
-								v7 = t115
-								if v7 == 0 {
-									goto l73
-								}
-								v13 = i32(4)
-								{
-									t116 := int32(load32(mem, uint64(uint32(v3))+164))
-									v8 = t116
-									t117 := int32(load32(mem, uint32(v8+i32(-4))))
-									v10 = t117
-									v16 = v10 & i32(-8)
-									t118 := v16
-									v10 = v10 & i32(3)
-									p119 := i32(8)
-									if v10 != 0 {
-										p119 = i32(4)
-									}
-									if uint32(t118) < uint32(p119+v7) {
-										m.fn11(i32(130188), i32(46), i32(130236))
-										mem = m.memory
-										panic("unreachable")
-									}
-									v31 = i32(0)
-									if v10 != 0 {
-										v27 = i32(0)
-										if uint32(v16) > uint32(v7+i32(39)) {
-											m.fn11(i32(0x1fccc), i32(46), i32(130300))
-											mem = m.memory
-											panic("unreachable")
-										}
-										goto l76
-									}
-									v27 = i32(0)
-									goto l76
-								}
-							}
-						l71:
-							v14 = i32(0)
-							v6 = i32(4)
-							v10 = i32(0)
-						l90:
-							{
+							l72:
+								v14 = i32(0)
+								v6 = i32(4)
+								v10 = i32(0)
+							l86:
 								v7 = v10
-							l80:
+							l76:
 								v10 = v7 + i32(88)
 								{
 									t120 := int32(mem[uint32(v7+i32(98411))])
 									if t120 != i32(1) {
-										goto l78
+										goto l74
 									}
 									t121 := int32(load32(mem, uint32(v7+i32(98368))))
 									if t121 == 0 {
-										goto l79
-									}
-								}
-							l78:
-								v7 = v10
-								if v10 != i32(25872) {
-									goto l80
-								}
-								goto l81
-							l79:
-								t122 := int32(load32(mem, uint32(v7+i32(98376))))
-								t123 := v3 + i32(128)
-								v17 = t122
-								t124 := int32(load32(mem, uint32(v7+i32(98380))))
-								t125 := v17
-								v15 = t124
-								m.fn164(t123, t125, v15)
-								mem = m.memory
-								t126 := int32(load32(mem, uint64(uint32(v3))+132))
-								v7 = t126
-								{
-									{
+										t122 := int32(load32(mem, uint32(v7+i32(98376))))
+										t123 := v3 + i32(128)
+										v17 = t122
+										t124 := int32(load32(mem, uint32(v7+i32(98380))))
+										t125 := v17
+										v15 = t124
+										m.fn166(t123, t125, v15)
+										mem = m.memory
+										t126 := int32(load32(mem, uint64(uint32(v3))+132))
+										v7 = t126
 										{
-											t127 := int32(load32(mem, uint64(uint32(v3))+136))
-											if uint32(t127) < uint32(v16) {
-												goto l82
+											{
+												{
+													t127 := int32(load32(mem, uint64(uint32(v3))+136))
+													if uint32(t127) < uint32(v16) {
+														goto l78
+													}
+													t128 := m.fn231(v8, v7, v16)
+													mem = m.memory
+													if t128 == 0 {
+														goto l79
+													}
+												}
+											l78:
+												t129 := int32(load32(mem, uint64(uint32(v3))+128))
+												v17 = t129
+												if v17 == 0 {
+													goto l80
+												}
+												t130 := int32(load32(mem, uint32(v7+i32(-4))))
+												v15 = t130
+												v4 = v15 & i32(-8)
+												t131 := v4
+												v15 = v15 & i32(3)
+												p132 := i32(8)
+												if v15 != 0 {
+													p132 = i32(4)
+												}
+												if uint32(t131) < uint32(p132+v17) {
+													m.fn11(i32(130188), i32(46), i32(130236))
+													mem = m.memory
+													panic("unreachable")
+												}
+												if v15 == 0 {
+													goto l82
+												}
+												if uint32(v4) > uint32(v17+i32(39)) {
+													m.fn11(i32(0x1fccc), i32(46), i32(130300))
+													mem = m.memory
+													panic("unreachable")
+												}
+											l82:
+												m.fn9(v7)
+												mem = m.memory
+												goto l80
 											}
-											t128 := m.fn230(v8, v7, v16)
-											mem = m.memory
-											if t128 == 0 {
-												goto l83
+										l79:
+											{
+												t133 := int32(load32(mem, uint64(uint32(v3))+128))
+												v4 = t133
+												if v4 == 0 {
+													goto l84
+												}
+												m.fn22(v7, v4, i32(1))
+												mem = m.memory
 											}
+										l84:
+											{
+												t134 := int32(load32(mem, uint64(uint32(v3))+88))
+												if v14 != t134 {
+													goto l85
+												}
+												m.fn167(v3 + i32(88))
+												mem = m.memory
+												t135 := int32(load32(mem, uint64(uint32(v3))+92))
+												v6 = t135
+											}
+										l85:
+											v7 = v6 + v14<<3
+											store32(mem, uint64(uint32(v7))+4, uint32(v15))
+											store32(mem, uint32(v7), uint32(v17))
+											t136 := v3
+											v14 = v14 + i32(1)
+											store32(mem, uint64(uint32(t136))+96, uint32(v14))
 										}
-									l82:
-										t129 := int32(load32(mem, uint64(uint32(v3))+128))
-										v17 = t129
-										if v17 == 0 {
-											goto l84
-										}
-										t130 := int32(load32(mem, uint32(v7+i32(-4))))
-										v15 = t130
-										v4 = v15 & i32(-8)
-										t131 := v4
-										v15 = v15 & i32(3)
-										p132 := i32(8)
-										if v15 != 0 {
-											p132 = i32(4)
-										}
-										if uint32(t131) < uint32(p132+v17) {
-											goto l85
-										}
-										if v15 == 0 {
+									l80:
+										if v10 != i32(25872) {
 											goto l86
 										}
-										if uint32(v4) > uint32(v17+i32(39)) {
-											m.fn11(i32(0x1fccc), i32(46), i32(130300))
-											mem = m.memory
-											panic("unreachable")
-										}
-									l86:
-										m.fn9(v7)
-										mem = m.memory
-										goto l84
+										goto l77
 									}
-								l83:
-									{
-										t133 := int32(load32(mem, uint64(uint32(v3))+128))
-										v4 = t133
-										if v4 == 0 {
-											goto l88
-										}
-										m.fn22(v7, v4, i32(1))
-										mem = m.memory
-									}
-								l88:
-									{
-										t134 := int32(load32(mem, uint64(uint32(v3))+88))
-										if v14 != t134 {
-											goto l89
-										}
-										m.fn165(v3 + i32(88))
-										mem = m.memory
-										t135 := int32(load32(mem, uint64(uint32(v3))+92))
-										v6 = t135
-									}
-								l89:
-									v7 = v6 + v14<<3
-									store32(mem, uint64(uint32(v7))+4, uint32(v15))
-									store32(mem, uint32(v7), uint32(v17))
-									t136 := v3
-									v14 = v14 + i32(1)
-									store32(mem, uint64(uint32(t136))+96, uint32(v14))
 								}
-							l84:
+							l74:
+								v7 = v10
 								if v10 != i32(25872) {
+									goto l76
+								}
+								goto l77
+							l66:
+								v27 = i32(0)
+								t137 := int32(load32(mem, uint64(uint32(v3))+160))
+								v7 = t137
+								if v7 == 0 {
+									goto l87
+								}
+								v13 = i32(4)
+								t138 := int32(load32(mem, uint64(uint32(v3))+164))
+								v8 = t138
+								t139 := int32(load32(mem, uint32(v8+i32(-4))))
+								v10 = t139
+								v16 = v10 & i32(-8)
+								t140 := v16
+								v10 = v10 & i32(3)
+								p141 := i32(8)
+								if v10 != 0 {
+									p141 = i32(4)
+								}
+								if uint32(t140) < uint32(p141+v7) {
+									m.fn11(i32(130188), i32(46), i32(130236))
+									mem = m.memory
+									panic("unreachable")
+								}
+								v31 = i32(0)
+								if v10 != 0 {
+									v27 = i32(0)
+									if uint32(v16) > uint32(v7+i32(39)) {
+										m.fn11(i32(0x1fccc), i32(46), i32(130300))
+										mem = m.memory
+										panic("unreachable")
+									}
 									goto l90
 								}
-								goto l81
-							l85:
+								v27 = i32(0)
+								goto l90
 							}
-							m.fn11(i32(130188), i32(46), i32(130236))
-							mem = m.memory
-							panic("unreachable")
-						l81:
-							p137 := v14
+						l77:
+							p142 := v14
 							if uint32(v14) > uint32(i32(4)) {
-								p137 = i32(0)
+								p142 = i32(0)
 							}
-							v27 = p137
-							t138 := int32(load32(mem, uint64(uint32(v3))+92))
-							v13 = t138
-							t139 := int32(load32(mem, uint64(uint32(v3))+88))
-							v31 = t139
-							t140 := int32(load32(mem, uint64(uint32(v3))+160))
-							v7 = t140
+							v27 = p142
+							t143 := int32(load32(mem, uint64(uint32(v3))+92))
+							v13 = t143
+							t144 := int32(load32(mem, uint64(uint32(v3))+88))
+							v31 = t144
+							t145 := int32(load32(mem, uint64(uint32(v3))+160))
+							v7 = t145
 							if v7 == 0 {
-								goto l73
+								goto l87
 							}
-							t141 := int32(load32(mem, uint32(v8+i32(-4))))
-							v10 = t141
+							t146 := int32(load32(mem, uint32(v8+i32(-4))))
+							v10 = t146
 							v16 = v10 & i32(-8)
-							t142 := v16
+							t147 := v16
 							v10 = v10 & i32(3)
-							p143 := i32(8)
+							p148 := i32(8)
 							if v10 != 0 {
-								p143 = i32(4)
+								p148 = i32(4)
 							}
-							if uint32(t142) < uint32(p143+v7) {
+							if uint32(t147) < uint32(p148+v7) {
 								m.fn11(i32(130188), i32(46), i32(130236))
 								mem = m.memory
 								panic("unreachable")
 							}
 							if v10 == 0 {
-								goto l76
+								goto l90
 							}
 							if uint32(v16) <= uint32(v7+i32(39)) {
-								goto l76
+								goto l90
 							}
 							m.fn11(i32(0x1fccc), i32(46), i32(130300))
 							mem = m.memory
 							panic("unreachable")
 						}
-					l76:
+					l90:
 						m.fn9(v8)
 						mem = m.memory
-					l73:
+					l87:
 						if v11 == 0 {
 							goto l65
 						}
-						t144 := int32(load32(mem, uint32(v9+i32(-4))))
-						v7 = t144
+						t149 := int32(load32(mem, uint32(v9+i32(-4))))
+						v7 = t149
 						v10 = v7 & i32(-8)
-						t145 := v10
+						t150 := v10
 						v7 = v7 & i32(3)
-						p146 := i32(8)
+						p151 := i32(8)
 						if v7 != 0 {
-							p146 = i32(4)
+							p151 = i32(4)
 						}
 						v11 = v11 << 3
-						if uint32(t145) < uint32(p146+v11) {
+						if uint32(t150) < uint32(p151+v11) {
 							m.fn11(i32(130188), i32(46), i32(130236))
 							mem = m.memory
 							panic("unreachable")
 						}
 						if v7 == 0 {
-							goto l93
+							goto l94
 						}
 						if uint32(v10) > uint32(v11+i32(39)) {
 							m.fn11(i32(0x1fccc), i32(46), i32(130300))
 							mem = m.memory
 							panic("unreachable")
 						}
-					l93:
+					l94:
 						m.fn9(v9)
 						mem = m.memory
 					}
@@ -21757,1328 +22095,1328 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 						v8 = i32(4)
 						v14 = i32(0)
 						v6 = v13
-					l103:
+					l104:
 						{
-							t147 := int32(load32(mem, uint32(v6)))
-							t148 := v3 + i32(128)
-							v15 = t147
-							t149 := int32(load32(mem, uint64(uint32(v6))+4))
-							t150 := v15
-							v4 = t149
-							m.fn150(t148, t150, v4)
+							t152 := int32(load32(mem, uint32(v6)))
+							t153 := v3 + i32(128)
+							v15 = t152
+							t154 := int32(load32(mem, uint64(uint32(v6))+4))
+							t155 := v15
+							v4 = t154
+							m.fn152(t153, t155, v4)
 							mem = m.memory
 							v9 = v14 << 3
-							t151 := int32(load32(mem, uint64(uint32(v3))+132))
-							v10 = t151
-							t152 := int32(load32(mem, uint64(uint32(v3))+128))
-							v16 = t152
+							t156 := int32(load32(mem, uint64(uint32(v3))+132))
+							v10 = t156
+							t157 := int32(load32(mem, uint64(uint32(v3))+128))
+							v16 = t157
 							{
 								if v14 == 0 {
-									goto l97
+									goto l98
 								}
 								v7 = i32(0)
-							l100:
+							l101:
 								{
 									{
 										v11 = v8 + v7
-										t153 := int32(load32(mem, uint32(v11+i32(4))))
-										if t153 != v10 {
-											goto l98
-										}
-										t154 := int32(load32(mem, uint32(v11)))
-										t155 := m.fn230(t154, v16, v10)
-										mem = m.memory
-										if t155 == 0 {
+										t158 := int32(load32(mem, uint32(v11+i32(4))))
+										if t158 != v10 {
 											goto l99
 										}
+										t159 := int32(load32(mem, uint32(v11)))
+										t160 := m.fn231(t159, v16, v10)
+										mem = m.memory
+										if t160 == 0 {
+											goto l100
+										}
 									}
-								l98:
-									t156 := v9
+								l99:
+									t161 := v9
 									v7 = v7 + i32(8)
-									if t156 != v7 {
-										goto l100
-									}
-								}
-							l97:
-								{
-									t157 := int32(load32(mem, uint64(uint32(v3))+160))
-									if v14 != t157 {
+									if t161 != v7 {
 										goto l101
 									}
-									m.fn165(v3 + i32(160))
-									mem = m.memory
-									t158 := int32(load32(mem, uint64(uint32(v3))+164))
-									v8 = t158
 								}
-							l101:
+							l98:
+								{
+									t162 := int32(load32(mem, uint64(uint32(v3))+160))
+									if v14 != t162 {
+										goto l102
+									}
+									m.fn167(v3 + i32(160))
+									mem = m.memory
+									t163 := int32(load32(mem, uint64(uint32(v3))+164))
+									v8 = t163
+								}
+							l102:
 								v7 = v8 + v9
 								store32(mem, uint64(uint32(v7))+4, uint32(v10))
 								store32(mem, uint32(v7), uint32(v16))
-								t159 := v3
+								t164 := v3
 								v14 = v14 + i32(1)
-								store32(mem, uint64(uint32(t159))+168, uint32(v14))
-								m.fn166(v3+i32(128), v15, v4, v22, v23, v19, v21)
+								store32(mem, uint64(uint32(t164))+168, uint32(v14))
+								m.fn168(v3+i32(128), v15, v4, v22, v23, v19, v21)
 								mem = m.memory
 								{
-									t160 := int32(load32(mem, uint64(uint32(v3))+96))
-									v7 = t160
-									t161 := int32(load32(mem, uint64(uint32(v3))+88))
-									if v7 != t161 {
-										goto l102
+									t165 := int32(load32(mem, uint64(uint32(v3))+96))
+									v7 = t165
+									t166 := int32(load32(mem, uint64(uint32(v3))+88))
+									if v7 != t166 {
+										goto l103
 									}
-									m.fn167(v3 + i32(88))
+									m.fn169(v3 + i32(88))
 									mem = m.memory
 								}
-							l102:
-								t162 := int32(load32(mem, uint64(uint32(v3))+92))
-								v5 = t162
+							l103:
+								t167 := int32(load32(mem, uint64(uint32(v3))+92))
+								v5 = t167
 								v10 = v5 + v7*i32(12)
-								t163 := int64(load64(mem, uint64(uint32(v3))+128))
-								store64(mem, uint32(v10), uint64(t163))
-								t164 := int32(load32(mem, uint64(uint32(v3))+136))
-								store32(mem, uint64(uint32(v10))+8, uint32(t164))
-								t165 := v3
+								t168 := int64(load64(mem, uint64(uint32(v3))+128))
+								store64(mem, uint32(v10), uint64(t168))
+								t169 := int32(load32(mem, uint64(uint32(v3))+136))
+								store32(mem, uint64(uint32(v10))+8, uint32(t169))
+								t170 := v3
 								v17 = v7 + i32(1)
-								store32(mem, uint64(uint32(t165))+96, uint32(v17))
+								store32(mem, uint64(uint32(t170))+96, uint32(v17))
 							}
-						l99:
+						l100:
 							v6 = v6 + i32(8)
 							if v6 == v12 {
-								goto l96
+								goto l97
 							}
-							goto l103
+							goto l104
 						}
 					}
 					v5 = i32(4)
-					goto l96
-				l96:
+					goto l97
+				l97:
 					{
 						{
 							{
 								{
 									if v31 == 0 {
-										goto l104
+										goto l105
 									}
-									t166 := int32(load32(mem, uint32(v13+i32(-4))))
-									v7 = t166
+									t171 := int32(load32(mem, uint32(v13+i32(-4))))
+									v7 = t171
 									v10 = v7 & i32(-8)
-									t167 := v10
+									t172 := v10
 									v7 = v7 & i32(3)
-									p168 := i32(8)
+									p173 := i32(8)
 									if v7 != 0 {
-										p168 = i32(4)
+										p173 = i32(4)
 									}
 									v11 = v31 << 3
-									if uint32(t167) < uint32(p168+v11) {
+									if uint32(t172) < uint32(p173+v11) {
 										m.fn11(i32(130188), i32(46), i32(130236))
 										mem = m.memory
 										panic("unreachable")
 									}
 									if v7 == 0 {
-										goto l106
+										goto l107
 									}
 									if uint32(v10) > uint32(v11+i32(39)) {
 										m.fn11(i32(0x1fccc), i32(46), i32(130300))
 										mem = m.memory
 										panic("unreachable")
 									}
-								l106:
+								l107:
 									m.fn9(v13)
 									mem = m.memory
-									t169 := int32(load32(mem, uint64(uint32(v3))+96))
-									v17 = t169
-									t170 := int32(load32(mem, uint64(uint32(v3))+92))
-									v5 = t170
+									t174 := int32(load32(mem, uint64(uint32(v3))+96))
+									v17 = t174
+									t175 := int32(load32(mem, uint64(uint32(v3))+92))
+									v5 = t175
 								}
-							l104:
-								t171 := int32(load32(mem, uint64(uint32(v3))+88))
-								v12 = t171
+							l105:
+								t176 := int32(load32(mem, uint64(uint32(v3))+88))
+								v12 = t176
 								{
-									t172 := int32(load32(mem, uint64(uint32(v3))+160))
-									v7 = t172
+									t177 := int32(load32(mem, uint64(uint32(v3))+160))
+									v7 = t177
 									if v7 == 0 {
-										goto l108
+										goto l109
 									}
-									t173 := int32(load32(mem, uint64(uint32(v3))+164))
-									v11 = t173
-									t174 := int32(load32(mem, uint32(v11+i32(-4))))
-									v10 = t174
+									t178 := int32(load32(mem, uint64(uint32(v3))+164))
+									v11 = t178
+									t179 := int32(load32(mem, uint32(v11+i32(-4))))
+									v10 = t179
 									v9 = v10 & i32(-8)
-									t175 := v9
+									t180 := v9
 									v10 = v10 & i32(3)
-									p176 := i32(8)
+									p181 := i32(8)
 									if v10 != 0 {
-										p176 = i32(4)
+										p181 = i32(4)
 									}
 									v7 = v7 << 3
-									if uint32(t175) < uint32(p176+v7) {
+									if uint32(t180) < uint32(p181+v7) {
 										m.fn11(i32(130188), i32(46), i32(130236))
 										mem = m.memory
 										panic("unreachable")
 									}
 									if v10 == 0 {
-										goto l110
+										goto l111
 									}
 									if uint32(v9) > uint32(v7+i32(39)) {
 										m.fn11(i32(0x1fccc), i32(46), i32(130300))
 										mem = m.memory
 										panic("unreachable")
 									}
-								l110:
+								l111:
 									m.fn9(v11)
 									mem = m.memory
 								}
-							l108:
+							l109:
 								switch v17 {
 								case 1:
 									if v18 == 0 {
-										goto l114
+										goto l115
 									}
-									t279 := int32(load32(mem, uint64(uint32(v5))+4))
-									t280 := int32(load32(mem, uint64(uint32(v5))+8))
-									t281 := m.fn47(t279, t280)
+									t284 := int32(load32(mem, uint64(uint32(v5))+4))
+									t285 := int32(load32(mem, uint64(uint32(v5))+8))
+									t286 := m.fn48(t284, t285)
 									mem = m.memory
-									if t281 != 0 {
-										goto l114
+									if t286 != 0 {
+										goto l115
 									}
-									t282 := int32(load32(mem, uint64(uint32(v5))+4))
-									t283 := int32(load32(mem, uint64(uint32(v5))+8))
-									m.fn160(v0, t282, t283)
+									t287 := int32(load32(mem, uint64(uint32(v5))+4))
+									t288 := int32(load32(mem, uint64(uint32(v5))+8))
+									m.fn162(v0, t287, t288)
 									mem = m.memory
-									goto l194
+									goto l195
 								default:
-									goto l114
+									goto l115
 								case 0:
-									m.fn164(v3+i32(160), v1, v2)
+									m.fn166(v3+i32(160), v1, v2)
 									mem = m.memory
 									v13 = i32(0)
 									store32(mem, uint64(uint32(v3))+96, uint32(i32(0)))
 									store64(mem, uint64(uint32(v3))+88, uint64(i64(0x400000000)))
 									v28 = i32(-1)
-									t177 := int32(load32(mem, uint64(uint32(v3))+168))
-									v4 = t177
-									t178 := int32(load32(mem, uint64(uint32(v3))+164))
-									v31 = t178
+									t182 := int32(load32(mem, uint64(uint32(v3))+168))
+									v4 = t182
+									t183 := int32(load32(mem, uint64(uint32(v3))+164))
+									v31 = t183
 									v24 = i32(4)
 									v6 = i32(0)
 									v11 = i32(1)
 									{
-									l151:
+									l152:
 										v25 = v13 << 3
 										{
-										l146:
+										l147:
 											{
-												var p179 int32
+												var p184 int32
 												if v15 == i32(1) {
-													p179 = 1
+													p184 = 1
 												}
-												v16 = p179
+												v16 = p184
 												{
 													{
-													l130:
+													l131:
 														if v11&i32(1) != 0 {
-															goto l115
+															goto l116
 														}
 														{
 															if v8 == 0 {
-																goto l116
+																goto l117
 															}
 															if v8 == v14 {
-																goto l116
+																goto l117
 															}
-															t180 := int32(load32(mem, uint32(v8)))
-															v11 = t180
-															t181 := int32(load32(mem, uint64(uint32(v8))+4))
-															v16 = t181
+															t185 := int32(load32(mem, uint32(v8)))
+															v11 = t185
+															t186 := int32(load32(mem, uint64(uint32(v8))+4))
+															v16 = t186
 															v8 = v8 + i32(8)
-															goto l117
+															goto l118
 														}
-													l116:
+													l117:
 														if v16&i32(1) != 0 {
-															goto l115
+															goto l116
 														}
 														v15 = i32(1)
 														v8 = i32(0)
 														v11 = v10
 														v16 = v7
-														goto l117
-													l115:
+														goto l118
+													l116:
 														if v6 == i32(7304) {
-															goto l118
+															goto l119
 														}
-													l131:
+													l132:
 														{
 															v14 = v6
 															v6 = v14 + i32(44)
-															t182 := int32(load32(mem, uint64(uint32(v14))+49692))
-															v10 = t182
+															t187 := int32(load32(mem, uint64(uint32(v14))+49692))
+															v10 = t187
 															{
 																{
-																	t183 := int32(load32(mem, uint64(uint32(v14))+49696))
-																	v8 = t183
+																	t188 := int32(load32(mem, uint64(uint32(v14))+49696))
+																	v8 = t188
 																	if uint32(v8) > uint32(i32(7)) {
 																		v11 = (v10 + i32(3)) & i32(-4)
 																		if v11 == v10 {
-																			goto l122
+																			goto l123
 																		}
 																		v7 = v11 - v10
 																		v9 = v10 - v11
 																		v11 = v10
-																	l124:
+																	l125:
 																		{
-																			t184 := int32(mem[uint32(v11)])
-																			if t184 == i32(64) {
-																				goto l123
+																			t189 := int32(mem[uint32(v11)])
+																			if t189 == i32(64) {
+																				goto l124
 																			}
 																			v11 = v11 + i32(1)
 																			v9 = v9 + i32(1)
 																			if v9 != 0 {
-																				goto l124
+																				goto l125
 																			}
 																		}
-																		t185 := v7
+																		t190 := v7
 																		v16 = v8 + i32(-8)
-																		if uint32(t185) > uint32(v16) {
-																			goto l125
+																		if uint32(t190) > uint32(v16) {
+																			goto l126
 																		}
-																		goto l127
+																		goto l128
 																	}
 																	if v8 != 0 {
-																		t186 := int32(mem[uint32(v10)])
-																		if t186 == i32(64) {
-																			goto l123
+																		t191 := int32(mem[uint32(v10)])
+																		if t191 == i32(64) {
+																			goto l124
 																		}
 																		v7 = i32(1)
 																		if v8 == i32(1) {
-																			goto l121
+																			goto l122
 																		}
-																		t187 := int32(mem[uint64(uint32(v10))+1])
-																		if t187 == i32(64) {
-																			goto l123
+																		t192 := int32(mem[uint64(uint32(v10))+1])
+																		if t192 == i32(64) {
+																			goto l124
 																		}
 																		v7 = i32(2)
 																		if v8 == i32(2) {
-																			goto l121
+																			goto l122
 																		}
-																		t188 := int32(mem[uint64(uint32(v10))+2])
-																		if t188 == i32(64) {
-																			goto l123
+																		t193 := int32(mem[uint64(uint32(v10))+2])
+																		if t193 == i32(64) {
+																			goto l124
 																		}
 																		v7 = i32(3)
 																		if v8 == i32(3) {
-																			goto l121
+																			goto l122
 																		}
-																		t189 := int32(mem[uint64(uint32(v10))+3])
-																		if t189 == i32(64) {
-																			goto l123
+																		t194 := int32(mem[uint64(uint32(v10))+3])
+																		if t194 == i32(64) {
+																			goto l124
 																		}
 																		v7 = i32(4)
 																		if v8 == i32(4) {
-																			goto l121
+																			goto l122
 																		}
-																		t190 := int32(mem[uint64(uint32(v10))+4])
-																		if t190 == i32(64) {
-																			goto l123
+																		t195 := int32(mem[uint64(uint32(v10))+4])
+																		if t195 == i32(64) {
+																			goto l124
 																		}
 																		v7 = i32(5)
 																		if v8 == i32(5) {
-																			goto l121
+																			goto l122
 																		}
-																		t191 := int32(mem[uint64(uint32(v10))+5])
-																		if t191 == i32(64) {
-																			goto l123
+																		t196 := int32(mem[uint64(uint32(v10))+5])
+																		if t196 == i32(64) {
+																			goto l124
 																		}
 																		v7 = i32(6)
 																		if v8 == i32(6) {
-																			goto l121
+																			goto l122
 																		}
-																		t192 := int32(mem[uint64(uint32(v10))+6])
-																		if t192 == i32(64) {
-																			goto l123
+																		t197 := int32(mem[uint64(uint32(v10))+6])
+																		if t197 == i32(64) {
+																			goto l124
 																		}
 																		v7 = i32(7)
-																		goto l121
+																		goto l122
 																	}
 																	v7 = i32(0)
-																	goto l121
+																	goto l122
 																}
-															l122:
+															l123:
 																v16 = v8 + i32(-8)
 																v7 = i32(0)
-															l127:
+															l128:
 																{
 																	v11 = v10 + v7
-																	t193 := int32(load32(mem, uint32(v11)))
-																	v9 = t193
-																	t194 := int32(load32(mem, uint32(v11+i32(4))))
-																	t195 := i32(16843008) - (v9 ^ i32(1077952576)) | v9
-																	v11 = t194
-																	if t195&(i32(16843008)-(v11^i32(1077952576))|v11)&i32(-2139062144) != i32(-2139062144) {
-																		goto l125
+																	t198 := int32(load32(mem, uint32(v11)))
+																	v9 = t198
+																	t199 := int32(load32(mem, uint32(v11+i32(4))))
+																	t200 := i32(16843008) - (v9 ^ i32(1077952576)) | v9
+																	v11 = t199
+																	if t200&(i32(16843008)-(v11^i32(1077952576))|v11)&i32(-2139062144) != i32(-2139062144) {
+																		goto l126
 																	}
 																	v7 = v7 + i32(8)
 																	if uint32(v7) <= uint32(v16) {
-																		goto l127
+																		goto l128
 																	}
 																}
-															l125:
+															l126:
 																if v8 != v7 {
-																	goto l129
+																	goto l130
 																}
 																v7 = v8
-																goto l121
-															l129:
+																goto l122
+															l130:
 																{
-																	t196 := int32(mem[uint32(v10+v7)])
-																	if t196 == i32(64) {
-																		goto l123
+																	t201 := int32(mem[uint32(v10+v7)])
+																	if t201 == i32(64) {
+																		goto l124
 																	}
-																	t197 := v8
+																	t202 := v8
 																	v7 = v7 + i32(1)
-																	if t197 != v7 {
-																		goto l129
+																	if t202 != v7 {
+																		goto l130
 																	}
 																}
 																v7 = v8
-															l121:
+															l122:
 																v9 = v14 + i32(49676)
-																t198 := int32(load32(mem, uint64(uint32(v9))+24))
-																v8 = t198
-																t199 := int32(load32(mem, uint64(uint32(v9))+28))
-																v14 = v8 + t199<<3
+																t203 := int32(load32(mem, uint64(uint32(v9))+24))
+																v8 = t203
+																t204 := int32(load32(mem, uint64(uint32(v9))+28))
+																v14 = v8 + t204<<3
 																v15 = i32(0)
 																v11 = i32(0)
 																v16 = i32(0)
-																goto l130
-															}
-														l123:
-															if v6 != i32(7304) {
 																goto l131
 															}
-															goto l118
+														l124:
+															if v6 != i32(7304) {
+																goto l132
+															}
+															goto l119
 														}
-													l117:
+													l118:
 														if v11 == 0 {
-															goto l118
+															goto l119
 														}
-														t200 := int32(load32(mem, uint64(uint32(v9))+20))
-														v19 = t200
-														t201 := int32(load32(mem, uint64(uint32(v9))+16))
-														v22 = t201
-														m.fn164(v3+i32(128), v11, v16)
+														t205 := int32(load32(mem, uint64(uint32(v9))+20))
+														v19 = t205
+														t206 := int32(load32(mem, uint64(uint32(v9))+16))
+														v22 = t206
+														m.fn166(v3+i32(128), v11, v16)
 														mem = m.memory
-														t202 := int32(load32(mem, uint64(uint32(v3))+132))
-														t203 := v3 + i32(16)
-														t204 := v31
-														t205 := v4
-														v11 = t202
-														t206 := int32(load32(mem, uint64(uint32(v3))+136))
-														m.fn168(t203, t204, t205, v11, t206)
+														t207 := int32(load32(mem, uint64(uint32(v3))+132))
+														t208 := v3 + i32(16)
+														t209 := v31
+														t210 := v4
+														v11 = t207
+														t211 := int32(load32(mem, uint64(uint32(v3))+136))
+														m.fn170(t208, t209, t210, v11, t211)
 														mem = m.memory
-														t207 := int32(load32(mem, uint64(uint32(v3))+16))
-														if t207&i32(1) == 0 {
+														t212 := int32(load32(mem, uint64(uint32(v3))+16))
+														if t212&i32(1) == 0 {
 															{
-																t217 := int32(load32(mem, uint64(uint32(v3))+128))
-																v16 = t217
+																t222 := int32(load32(mem, uint64(uint32(v3))+128))
+																v16 = t222
 																if v16 == 0 {
-																	goto l142
+																	goto l143
 																}
-																t218 := int32(load32(mem, uint32(v11+i32(-4))))
-																v19 = t218
+																t223 := int32(load32(mem, uint32(v11+i32(-4))))
+																v19 = t223
 																v22 = v19 & i32(-8)
-																t219 := v22
+																t224 := v22
 																v19 = v19 & i32(3)
-																p220 := i32(8)
+																p225 := i32(8)
 																if v19 != 0 {
-																	p220 = i32(4)
+																	p225 = i32(4)
 																}
-																if uint32(t219) < uint32(p220+v16) {
+																if uint32(t224) < uint32(p225+v16) {
 																	m.fn11(i32(130188), i32(46), i32(130236))
 																	mem = m.memory
 																	panic("unreachable")
 																}
 																if v19 == 0 {
-																	goto l144
+																	goto l145
 																}
 																if uint32(v22) > uint32(v16+i32(39)) {
 																	m.fn11(i32(0x1fccc), i32(46), i32(130300))
 																	mem = m.memory
 																	panic("unreachable")
 																}
-															l144:
+															l145:
 																m.fn9(v11)
 																mem = m.memory
 															}
-														l142:
+														l143:
 															v11 = i32(0)
-															goto l146
+															goto l147
 														}
-														t208 := int32(load32(mem, uint64(uint32(v3))+20))
-														v16 = t208
+														t213 := int32(load32(mem, uint64(uint32(v3))+20))
+														v16 = t213
 														{
-															t209 := int32(load32(mem, uint64(uint32(v3))+128))
-															v21 = t209
+															t214 := int32(load32(mem, uint64(uint32(v3))+128))
+															v21 = t214
 															if v21 == 0 {
-																goto l133
+																goto l134
 															}
 															m.fn22(v11, v21, i32(1))
 															mem = m.memory
 														}
-													l133:
+													l134:
 														if uint32(v16) >= uint32(v28) {
-															goto l134
+															goto l135
 														}
 														v13 = i32(0)
 														store32(mem, uint64(uint32(v3))+96, uint32(i32(0)))
 														v28 = v16
-														goto l135
+														goto l136
 													}
-												l118:
-													t210 := int32(load32(mem, uint64(uint32(v3))+92))
-													v28 = t210
-													t211 := int32(load32(mem, uint64(uint32(v3))+88))
-													v31 = t211
+												l119:
+													t215 := int32(load32(mem, uint64(uint32(v3))+92))
+													v28 = t215
+													t216 := int32(load32(mem, uint64(uint32(v3))+88))
+													v31 = t216
 													{
-														t212 := int32(load32(mem, uint64(uint32(v3))+160))
-														v7 = t212
+														t217 := int32(load32(mem, uint64(uint32(v3))+160))
+														v7 = t217
 														if v7 == 0 {
-															goto l136
+															goto l137
 														}
-														t213 := int32(load32(mem, uint64(uint32(v3))+164))
-														v11 = t213
-														t214 := int32(load32(mem, uint32(v11+i32(-4))))
-														v10 = t214
+														t218 := int32(load32(mem, uint64(uint32(v3))+164))
+														v11 = t218
+														t219 := int32(load32(mem, uint32(v11+i32(-4))))
+														v10 = t219
 														v9 = v10 & i32(-8)
-														t215 := v9
+														t220 := v9
 														v10 = v10 & i32(3)
-														p216 := i32(8)
+														p221 := i32(8)
 														if v10 != 0 {
-															p216 = i32(4)
+															p221 = i32(4)
 														}
-														if uint32(t215) < uint32(p216+v7) {
+														if uint32(t220) < uint32(p221+v7) {
 															m.fn11(i32(130188), i32(46), i32(130236))
 															mem = m.memory
 															panic("unreachable")
 														}
 														if v10 == 0 {
-															goto l138
+															goto l139
 														}
 														if uint32(v9) > uint32(v7+i32(39)) {
 															m.fn11(i32(0x1fccc), i32(46), i32(130300))
 															mem = m.memory
 															panic("unreachable")
 														}
-													l138:
+													l139:
 														m.fn9(v11)
 														mem = m.memory
 													}
-												l136:
+												l137:
 													if v13 == 0 {
-														m.fn164(v3+i32(160), v1, v2)
+														m.fn166(v3+i32(160), v1, v2)
 														mem = m.memory
 														v13 = i32(0)
 														store32(mem, uint64(uint32(v3))+96, uint32(i32(0)))
 														store64(mem, uint64(uint32(v3))+88, uint64(i64(0x400000000)))
-														t227 := int32(load32(mem, uint64(uint32(v3))+168))
-														v24 = t227
-														t228 := int32(load32(mem, uint64(uint32(v3))+164))
-														v25 = t228
+														t232 := int32(load32(mem, uint64(uint32(v3))+168))
+														v24 = t232
+														t233 := int32(load32(mem, uint64(uint32(v3))+164))
+														v25 = t233
 														v19 = i32(4)
 														v22 = i32(-1)
 														v4 = i32(0)
-													l179:
+													l180:
 														{
 															v7 = v4
 															v4 = v7 + i32(44)
-															t229 := int32(load32(mem, uint64(uint32(v7))+49692))
-															v14 = t229
+															t234 := int32(load32(mem, uint64(uint32(v7))+49692))
+															v14 = t234
 															{
-																t230 := int32(load32(mem, uint64(uint32(v7))+49696))
-																v6 = t230
+																t235 := int32(load32(mem, uint64(uint32(v7))+49696))
+																v6 = t235
 																if uint32(v6) > uint32(i32(7)) {
-																	goto l152
+																	goto l153
 																}
 																if v6 == 0 {
-																	goto l153
-																}
-																t231 := int32(mem[uint32(v14)])
-																if t231 == i32(64) {
 																	goto l154
+																}
+																t236 := int32(mem[uint32(v14)])
+																if t236 == i32(64) {
+																	goto l155
 																}
 																if v6 == i32(1) {
-																	goto l153
-																}
-																t232 := int32(mem[uint64(uint32(v14))+1])
-																if t232 == i32(64) {
 																	goto l154
+																}
+																t237 := int32(mem[uint64(uint32(v14))+1])
+																if t237 == i32(64) {
+																	goto l155
 																}
 																if v6 == i32(2) {
-																	goto l153
-																}
-																t233 := int32(mem[uint64(uint32(v14))+2])
-																if t233 == i32(64) {
 																	goto l154
+																}
+																t238 := int32(mem[uint64(uint32(v14))+2])
+																if t238 == i32(64) {
+																	goto l155
 																}
 																if v6 == i32(3) {
-																	goto l153
-																}
-																t234 := int32(mem[uint64(uint32(v14))+3])
-																if t234 == i32(64) {
 																	goto l154
+																}
+																t239 := int32(mem[uint64(uint32(v14))+3])
+																if t239 == i32(64) {
+																	goto l155
 																}
 																if v6 == i32(4) {
-																	goto l153
-																}
-																t235 := int32(mem[uint64(uint32(v14))+4])
-																if t235 == i32(64) {
 																	goto l154
+																}
+																t240 := int32(mem[uint64(uint32(v14))+4])
+																if t240 == i32(64) {
+																	goto l155
 																}
 																if v6 == i32(5) {
-																	goto l153
-																}
-																t236 := int32(mem[uint64(uint32(v14))+5])
-																if t236 == i32(64) {
 																	goto l154
 																}
+																t241 := int32(mem[uint64(uint32(v14))+5])
+																if t241 == i32(64) {
+																	goto l155
+																}
 																if v6 == i32(6) {
-																	goto l153
+																	goto l154
 																}
-																t237 := int32(mem[uint64(uint32(v14))+6])
-																if t237 != i32(64) {
-																	goto l153
+																t242 := int32(mem[uint64(uint32(v14))+6])
+																if t242 != i32(64) {
+																	goto l154
 																}
-																goto l154
+																goto l155
 															}
-														l152:
+														l153:
 															{
 																v10 = (v14 + i32(3)) & i32(-4)
 																if v10 == v14 {
-																	goto l155
+																	goto l156
 																}
 																v7 = v10 - v14
 																v11 = v14 - v10
 																v10 = v14
-															l156:
+															l157:
 																{
-																	t238 := int32(mem[uint32(v10)])
-																	if t238 == i32(64) {
-																		goto l154
+																	t243 := int32(mem[uint32(v10)])
+																	if t243 == i32(64) {
+																		goto l155
 																	}
 																	v10 = v10 + i32(1)
 																	v11 = v11 + i32(1)
 																	if v11 != 0 {
-																		goto l156
+																		goto l157
 																	}
 																}
-																t239 := v7
+																t244 := v7
 																v9 = v6 + i32(-8)
-																if uint32(t239) > uint32(v9) {
-																	goto l157
+																if uint32(t244) > uint32(v9) {
+																	goto l158
 																}
-																goto l159
+																goto l160
 															}
-														l155:
+														l156:
 															v9 = v6 + i32(-8)
 															v7 = i32(0)
-														l159:
+														l160:
 															{
 																v10 = v14 + v7
-																t240 := int32(load32(mem, uint32(v10)))
-																v11 = t240
-																t241 := int32(load32(mem, uint32(v10+i32(4))))
-																t242 := i32(16843008) - (v11 ^ i32(1077952576)) | v11
-																v10 = t241
-																if t242&(i32(16843008)-(v10^i32(1077952576))|v10)&i32(-2139062144) != i32(-2139062144) {
-																	goto l157
+																t245 := int32(load32(mem, uint32(v10)))
+																v11 = t245
+																t246 := int32(load32(mem, uint32(v10+i32(4))))
+																t247 := i32(16843008) - (v11 ^ i32(1077952576)) | v11
+																v10 = t246
+																if t247&(i32(16843008)-(v10^i32(1077952576))|v10)&i32(-2139062144) != i32(-2139062144) {
+																	goto l158
 																}
 																v7 = v7 + i32(8)
 																if uint32(v7) <= uint32(v9) {
-																	goto l159
+																	goto l160
 																}
 															}
-														l157:
+														l158:
 															if v6 == v7 {
-																goto l153
+																goto l154
 															}
 															v10 = v6 - v7
 															v7 = v14 + v7
-														l160:
+														l161:
 															{
-																t243 := int32(mem[uint32(v7)])
-																if t243 == i32(64) {
-																	goto l154
+																t248 := int32(mem[uint32(v7)])
+																if t248 == i32(64) {
+																	goto l155
 																}
 																v7 = v7 + i32(1)
 																v10 = v10 + i32(-1)
 																if v10 != 0 {
-																	goto l160
+																	goto l161
 																}
 															}
-														l153:
+														l154:
 															v16 = i32(0)
-														l178:
+														l179:
 															v11 = v14 + v16
 															v15 = v6 - v16
 															if uint32(v15) < uint32(i32(8)) {
 																if v6 == v16 {
-																	goto l154
+																	goto l155
 																}
 																{
-																	t250 := int32(mem[uint32(v11)])
-																	if t250 != i32(58) {
+																	t255 := int32(mem[uint32(v11)])
+																	if t255 != i32(58) {
 																		if v15 == i32(1) {
-																			goto l154
+																			goto l155
 																		}
 																		{
-																			t251 := int32(mem[uint64(uint32(v11))+1])
-																			if t251 != i32(58) {
+																			t256 := int32(mem[uint64(uint32(v11))+1])
+																			if t256 != i32(58) {
 																				if v15 == i32(2) {
-																					goto l154
+																					goto l155
 																				}
 																				{
-																					t252 := int32(mem[uint64(uint32(v11))+2])
-																					if t252 != i32(58) {
+																					t257 := int32(mem[uint64(uint32(v11))+2])
+																					if t257 != i32(58) {
 																						if v15 == i32(3) {
-																							goto l154
+																							goto l155
 																						}
 																						{
-																							t253 := int32(mem[uint64(uint32(v11))+3])
-																							if t253 != i32(58) {
+																							t258 := int32(mem[uint64(uint32(v11))+3])
+																							if t258 != i32(58) {
 																								if v15 == i32(4) {
-																									goto l154
+																									goto l155
 																								}
 																								{
-																									t254 := int32(mem[uint64(uint32(v11))+4])
-																									if t254 != i32(58) {
+																									t259 := int32(mem[uint64(uint32(v11))+4])
+																									if t259 != i32(58) {
 																										if v15 == i32(5) {
-																											goto l154
+																											goto l155
 																										}
 																										{
-																											t255 := int32(mem[uint64(uint32(v11))+5])
-																											if t255 != i32(58) {
+																											t260 := int32(mem[uint64(uint32(v11))+5])
+																											if t260 != i32(58) {
 																												if v15 == i32(6) {
-																													goto l154
+																													goto l155
 																												}
-																												t256 := int32(mem[uint64(uint32(v11))+6])
-																												if t256 != i32(58) {
-																													goto l154
+																												t261 := int32(mem[uint64(uint32(v11))+6])
+																												if t261 != i32(58) {
+																													goto l155
 																												}
 																												v10 = i32(6)
-																												goto l163
+																												goto l164
 																											}
 																											v10 = i32(5)
-																											goto l163
+																											goto l164
 																										}
 																									}
 																									v10 = i32(4)
-																									goto l163
+																									goto l164
 																								}
 																							}
 																							v10 = i32(3)
-																							goto l163
+																							goto l164
 																						}
 																					}
 																					v10 = i32(2)
-																					goto l163
+																					goto l164
 																				}
 																			}
 																			v10 = i32(1)
-																			goto l163
+																			goto l164
 																		}
 																	}
 																	v10 = i32(0)
-																	goto l163
+																	goto l164
 																}
 															}
 															{
 																v7 = (v11 + i32(3)) & i32(-4)
 																if v7 == v11 {
-																	goto l162
+																	goto l163
 																}
 																v7 = v7 - v11
 																v10 = i32(0)
-															l164:
+															l165:
 																{
-																	t244 := int32(mem[uint32(v11+v10)])
-																	if t244 == i32(58) {
-																		goto l163
-																	}
-																	t245 := v7
-																	v10 = v10 + i32(1)
-																	if t245 != v10 {
+																	t249 := int32(mem[uint32(v11+v10)])
+																	if t249 == i32(58) {
 																		goto l164
 																	}
+																	t250 := v7
+																	v10 = v10 + i32(1)
+																	if t250 != v10 {
+																		goto l165
+																	}
 																}
-																t246 := v7
+																t251 := v7
 																v8 = v15 + i32(-8)
-																if uint32(t246) <= uint32(v8) {
-																	goto l167
+																if uint32(t251) <= uint32(v8) {
+																	goto l168
 																}
-																goto l166
+																goto l167
 															}
-														l162:
+														l163:
 															v8 = v15 + i32(-8)
 															v7 = i32(0)
-														l167:
+														l168:
 															{
 																v10 = v11 + v7
-																t247 := int32(load32(mem, uint32(v10)))
-																v9 = t247
-																t248 := int32(load32(mem, uint32(v10+i32(4))))
-																t249 := i32(16843008) - (v9 ^ i32(976894522)) | v9
-																v10 = t248
-																if t249&(i32(16843008)-(v10^i32(976894522))|v10)&i32(-2139062144) != i32(-2139062144) {
-																	goto l166
+																t252 := int32(load32(mem, uint32(v10)))
+																v9 = t252
+																t253 := int32(load32(mem, uint32(v10+i32(4))))
+																t254 := i32(16843008) - (v9 ^ i32(976894522)) | v9
+																v10 = t253
+																if t254&(i32(16843008)-(v10^i32(976894522))|v10)&i32(-2139062144) != i32(-2139062144) {
+																	goto l167
 																}
 																v7 = v7 + i32(8)
 																if uint32(v7) <= uint32(v8) {
-																	goto l167
+																	goto l168
 																}
-																goto l166
+																goto l167
 															}
-														l166:
+														l167:
 															if v15 == v7 {
-																goto l154
+																goto l155
 															}
 															v9 = v11 + v7
 															v8 = v6 - v7 - v16
 															v10 = i32(0)
-														l175:
+														l176:
 															{
-																t257 := int32(mem[uint32(v9+v10)])
-																if t257 == i32(58) {
-																	goto l174
-																}
-																t258 := v8
-																v10 = v10 + i32(1)
-																if t258 != v10 {
+																t262 := int32(mem[uint32(v9+v10)])
+																if t262 == i32(58) {
 																	goto l175
 																}
-																goto l154
+																t263 := v8
+																v10 = v10 + i32(1)
+																if t263 != v10 {
+																	goto l176
+																}
+																goto l155
 															}
-														l174:
+														l175:
 															v10 = v10 + v7
-														l163:
+														l164:
 															v7 = v10 + v16
 															v16 = v7 + i32(1)
 															{
 																if uint32(v7) >= uint32(v6) {
-																	goto l176
+																	goto l177
 																}
-																t259 := int32(mem[uint32(v11+v10)])
-																if t259 == i32(58) {
-																	m.fn164(v3+i32(128), v14+v16, v6-v16)
+																t264 := int32(mem[uint32(v11+v10)])
+																if t264 == i32(58) {
+																	m.fn166(v3+i32(128), v14+v16, v6-v16)
 																	mem = m.memory
-																	t260 := int32(load32(mem, uint64(uint32(v3))+132))
-																	t261 := v3 + i32(8)
-																	t262 := v25
-																	t263 := v24
-																	v7 = t260
-																	t264 := int32(load32(mem, uint64(uint32(v3))+136))
-																	m.fn168(t261, t262, t263, v7, t264)
+																	t265 := int32(load32(mem, uint64(uint32(v3))+132))
+																	t266 := v3 + i32(8)
+																	t267 := v25
+																	t268 := v24
+																	v7 = t265
+																	t269 := int32(load32(mem, uint64(uint32(v3))+136))
+																	m.fn170(t266, t267, t268, v7, t269)
 																	mem = m.memory
 																	{
-																		t265 := int32(load32(mem, uint64(uint32(v3))+8))
-																		if t265&i32(1) != 0 {
-																			t270 := int32(load32(mem, uint64(uint32(v3))+12))
-																			v10 = t270
+																		t270 := int32(load32(mem, uint64(uint32(v3))+8))
+																		if t270&i32(1) != 0 {
+																			t275 := int32(load32(mem, uint64(uint32(v3))+12))
+																			v10 = t275
 																			{
-																				t271 := int32(load32(mem, uint64(uint32(v3))+128))
-																				v11 = t271
+																				t276 := int32(load32(mem, uint64(uint32(v3))+128))
+																				v11 = t276
 																				if v11 == 0 {
-																					goto l186
+																					goto l187
 																				}
 																				m.fn22(v7, v11, i32(1))
 																				mem = m.memory
 																			}
-																		l186:
+																		l187:
 																			{
 																				if uint32(v10) >= uint32(v22) {
-																					goto l187
+																					goto l188
 																				}
 																				v13 = i32(0)
 																				store32(mem, uint64(uint32(v3))+96, uint32(i32(0)))
 																				v22 = v10
-																				goto l188
-																			l187:
+																				goto l189
+																			l188:
 																				if v10 != v22 {
-																					goto l189
-																				}
-																				if uint32(v13) > uint32(i32(3)) {
-																					goto l189
-																				}
-																				if v13 != 0 {
 																					goto l190
 																				}
+																				if uint32(v13) > uint32(i32(3)) {
+																					goto l190
+																				}
+																				if v13 != 0 {
+																					goto l191
+																				}
 																				v13 = i32(0)
-																				goto l188
-																			l190:
+																				goto l189
+																			l191:
 																				v11 = v13 << 3
 																				v7 = i32(0)
-																			l192:
+																			l193:
 																				{
 																					{
 																						v10 = v19 + v7
-																						t272 := int32(load32(mem, uint32(v10+i32(4))))
-																						if t272 != v6 {
-																							goto l191
+																						t277 := int32(load32(mem, uint32(v10+i32(4))))
+																						if t277 != v6 {
+																							goto l192
 																						}
-																						t273 := int32(load32(mem, uint32(v10)))
-																						t274 := m.fn230(t273, v14, v6)
+																						t278 := int32(load32(mem, uint32(v10)))
+																						t279 := m.fn231(t278, v14, v6)
 																						mem = m.memory
-																						if t274 == 0 {
-																							goto l189
+																						if t279 == 0 {
+																							goto l190
 																						}
 																					}
-																				l191:
-																					t275 := v11
+																				l192:
+																					t280 := v11
 																					v7 = v7 + i32(8)
-																					if t275 != v7 {
-																						goto l192
-																					}
-																				}
-																			l188:
-																				{
-																					t276 := int32(load32(mem, uint64(uint32(v3))+88))
-																					if v13 != t276 {
+																					if t280 != v7 {
 																						goto l193
 																					}
-																					m.fn165(v3 + i32(88))
-																					mem = m.memory
-																					t277 := int32(load32(mem, uint64(uint32(v3))+92))
-																					v19 = t277
 																				}
-																			l193:
+																			l189:
+																				{
+																					t281 := int32(load32(mem, uint64(uint32(v3))+88))
+																					if v13 != t281 {
+																						goto l194
+																					}
+																					m.fn167(v3 + i32(88))
+																					mem = m.memory
+																					t282 := int32(load32(mem, uint64(uint32(v3))+92))
+																					v19 = t282
+																				}
+																			l194:
 																				v7 = v19 + v13<<3
 																				store32(mem, uint64(uint32(v7))+4, uint32(v6))
 																				store32(mem, uint32(v7), uint32(v14))
-																				t278 := v3
+																				t283 := v3
 																				v13 = v13 + i32(1)
-																				store32(mem, uint64(uint32(t278))+96, uint32(v13))
+																				store32(mem, uint64(uint32(t283))+96, uint32(v13))
 																			}
-																		l189:
+																		l190:
 																			if v4 != i32(7304) {
-																				goto l179
+																				goto l180
 																			}
-																			goto l180
+																			goto l181
 																		}
 																		{
-																			t266 := int32(load32(mem, uint64(uint32(v3))+128))
-																			v10 = t266
+																			t271 := int32(load32(mem, uint64(uint32(v3))+128))
+																			v10 = t271
 																			if v10 == 0 {
-																				goto l182
+																				goto l183
 																			}
-																			t267 := int32(load32(mem, uint32(v7+i32(-4))))
-																			v11 = t267
+																			t272 := int32(load32(mem, uint32(v7+i32(-4))))
+																			v11 = t272
 																			v9 = v11 & i32(-8)
-																			t268 := v9
+																			t273 := v9
 																			v11 = v11 & i32(3)
-																			p269 := i32(8)
+																			p274 := i32(8)
 																			if v11 != 0 {
-																				p269 = i32(4)
+																				p274 = i32(4)
 																			}
-																			if uint32(t268) < uint32(p269+v10) {
+																			if uint32(t273) < uint32(p274+v10) {
 																				m.fn11(i32(130188), i32(46), i32(130236))
 																				mem = m.memory
 																				panic("unreachable")
 																			}
 																			if v11 == 0 {
-																				goto l184
+																				goto l185
 																			}
 																			if uint32(v9) > uint32(v10+i32(39)) {
 																				m.fn11(i32(0x1fccc), i32(46), i32(130300))
 																				mem = m.memory
 																				panic("unreachable")
 																			}
-																		l184:
+																		l185:
 																			m.fn9(v7)
 																			mem = m.memory
 																		}
-																	l182:
+																	l183:
 																		if v4 != i32(7304) {
-																			goto l179
+																			goto l180
 																		}
-																		goto l180
+																		goto l181
 																	}
 																}
 															}
-														l176:
+														l177:
 															if uint32(v6) >= uint32(v16) {
-																goto l178
-															}
-														l154:
-															if v4 != i32(7304) {
 																goto l179
 															}
-															goto l180
+														l155:
+															if v4 != i32(7304) {
+																goto l180
+															}
+															goto l181
 														}
 													}
 													v10 = v31
 													v7 = v28
-													goto l141
+													goto l142
 												}
-											l134:
+											l135:
 												v11 = i32(0)
 												if v16 != v28 {
-													goto l146
-												}
-												if uint32(v13) > uint32(i32(3)) {
-													goto l146
-												}
-												if v13 != 0 {
 													goto l147
 												}
+												if uint32(v13) > uint32(i32(3)) {
+													goto l147
+												}
+												if v13 != 0 {
+													goto l148
+												}
 												v13 = i32(0)
-												goto l135
-											l147:
+												goto l136
+											l148:
 												v21 = v25
 												v16 = v24
-											l149:
+											l150:
 												{
-													t221 := int32(load32(mem, uint32(v16+i32(4))))
-													if t221 != v19 {
-														goto l148
+													t226 := int32(load32(mem, uint32(v16+i32(4))))
+													if t226 != v19 {
+														goto l149
 													}
 													v11 = i32(0)
-													t222 := int32(load32(mem, uint32(v16)))
-													t223 := m.fn230(t222, v22, v19)
+													t227 := int32(load32(mem, uint32(v16)))
+													t228 := m.fn231(t227, v22, v19)
 													mem = m.memory
-													if t223 == 0 {
-														goto l146
+													if t228 == 0 {
+														goto l147
 													}
 												}
-											l148:
+											l149:
 												v16 = v16 + i32(8)
 												v21 = v21 + i32(-8)
 												if v21 != 0 {
-													goto l149
-												}
-											l135:
-											}
-											{
-												t224 := int32(load32(mem, uint64(uint32(v3))+88))
-												if v13 != t224 {
 													goto l150
 												}
-												m.fn165(v3 + i32(88))
-												mem = m.memory
-												t225 := int32(load32(mem, uint64(uint32(v3))+92))
-												v24 = t225
+											l136:
 											}
-										l150:
+											{
+												t229 := int32(load32(mem, uint64(uint32(v3))+88))
+												if v13 != t229 {
+													goto l151
+												}
+												m.fn167(v3 + i32(88))
+												mem = m.memory
+												t230 := int32(load32(mem, uint64(uint32(v3))+92))
+												v24 = t230
+											}
+										l151:
 											v11 = v24 + v13<<3
 											store32(mem, uint64(uint32(v11))+4, uint32(v19))
 											store32(mem, uint32(v11), uint32(v22))
-											t226 := v3
+											t231 := v3
 											v13 = v13 + i32(1)
-											store32(mem, uint64(uint32(t226))+96, uint32(v13))
+											store32(mem, uint64(uint32(t231))+96, uint32(v13))
 											v11 = i32(0)
-											goto l151
+											goto l152
 										}
 									}
 								}
 							}
-						l114:
-							m.fn169(v0, v5, v17)
+						l115:
+							m.fn171(v0, v5, v17)
 							mem = m.memory
-							goto l194
-						l180:
-							t284 := int32(load32(mem, uint64(uint32(v3))+92))
-							v7 = t284
-							t285 := int32(load32(mem, uint64(uint32(v3))+88))
-							v10 = t285
+							goto l195
+						l181:
+							t289 := int32(load32(mem, uint64(uint32(v3))+92))
+							v7 = t289
+							t290 := int32(load32(mem, uint64(uint32(v3))+88))
+							v10 = t290
 							{
-								t286 := int32(load32(mem, uint64(uint32(v3))+160))
-								v11 = t286
+								t291 := int32(load32(mem, uint64(uint32(v3))+160))
+								v11 = t291
 								if v11 == 0 {
-									goto l195
+									goto l196
 								}
-								t287 := int32(load32(mem, uint64(uint32(v3))+164))
-								v8 = t287
-								t288 := int32(load32(mem, uint32(v8+i32(-4))))
-								v9 = t288
+								t292 := int32(load32(mem, uint64(uint32(v3))+164))
+								v8 = t292
+								t293 := int32(load32(mem, uint32(v8+i32(-4))))
+								v9 = t293
 								v16 = v9 & i32(-8)
-								t289 := v16
+								t294 := v16
 								v9 = v9 & i32(3)
-								p290 := i32(8)
+								p295 := i32(8)
 								if v9 != 0 {
-									p290 = i32(4)
+									p295 = i32(4)
 								}
-								if uint32(t289) < uint32(p290+v11) {
+								if uint32(t294) < uint32(p295+v11) {
 									m.fn11(i32(130188), i32(46), i32(130236))
 									mem = m.memory
 									panic("unreachable")
 								}
 								if v9 == 0 {
-									goto l197
+									goto l198
 								}
 								if uint32(v16) > uint32(v11+i32(39)) {
 									m.fn11(i32(0x1fccc), i32(46), i32(130300))
 									mem = m.memory
 									panic("unreachable")
 								}
-							l197:
+							l198:
 								m.fn9(v8)
 								mem = m.memory
 							}
-						l195:
+						l196:
 							if v31 == 0 {
-								goto l141
+								goto l142
 							}
-							t291 := int32(load32(mem, uint32(v28+i32(-4))))
-							v11 = t291
+							t296 := int32(load32(mem, uint32(v28+i32(-4))))
+							v11 = t296
 							v9 = v11 & i32(-8)
-							t292 := v9
+							t297 := v9
 							v11 = v11 & i32(3)
-							p293 := i32(8)
+							p298 := i32(8)
 							if v11 != 0 {
-								p293 = i32(4)
+								p298 = i32(4)
 							}
 							v8 = v31 << 3
-							if uint32(t292) < uint32(p293+v8) {
+							if uint32(t297) < uint32(p298+v8) {
 								m.fn11(i32(130188), i32(46), i32(130236))
 								mem = m.memory
 								panic("unreachable")
 							}
 							if v11 == 0 {
-								goto l200
+								goto l201
 							}
 							if uint32(v9) > uint32(v8+i32(39)) {
 								m.fn11(i32(0x1fccc), i32(46), i32(130300))
 								mem = m.memory
 								panic("unreachable")
 							}
-						l200:
+						l201:
 							m.fn9(v28)
 							mem = m.memory
 						}
-					l141:
-						m.fn170(v0, v7, v13)
+					l142:
+						m.fn172(v0, v7, v13)
 						mem = m.memory
 						{
 							if v10 == 0 {
-								goto l202
+								goto l203
 							}
-							t294 := int32(load32(mem, uint32(v7+i32(-4))))
-							v11 = t294
-							v9 = v11 & i32(-8)
-							t295 := v9
-							v11 = v11 & i32(3)
-							p296 := i32(8)
-							if v11 != 0 {
-								p296 = i32(4)
-							}
-							v10 = v10 << 3
-							if uint32(t295) < uint32(p296+v10) {
-								m.fn11(i32(130188), i32(46), i32(130236))
-								mem = m.memory
-								panic("unreachable")
-							}
-							if v11 == 0 {
-								goto l204
-							}
-							if uint32(v9) > uint32(v10+i32(39)) {
-								m.fn11(i32(0x1fccc), i32(46), i32(130300))
-								mem = m.memory
-								panic("unreachable")
-							}
-						l204:
-							m.fn9(v7)
-							mem = m.memory
-						}
-					l202:
-						if v17 == 0 {
-							goto l206
-						}
-					l194:
-						v7 = v5
-					l211:
-						{
-							t297 := int32(load32(mem, uint32(v7)))
-							v10 = t297
-							if v10 == 0 {
-								goto l207
-							}
-							t298 := int32(load32(mem, uint32(v7+i32(4))))
-							v9 = t298
-							t299 := int32(load32(mem, uint32(v9+i32(-4))))
+							t299 := int32(load32(mem, uint32(v7+i32(-4))))
 							v11 = t299
-							v8 = v11 & i32(-8)
-							t300 := v8
+							v9 = v11 & i32(-8)
+							t300 := v9
 							v11 = v11 & i32(3)
 							p301 := i32(8)
 							if v11 != 0 {
 								p301 = i32(4)
 							}
+							v10 = v10 << 3
 							if uint32(t300) < uint32(p301+v10) {
 								m.fn11(i32(130188), i32(46), i32(130236))
 								mem = m.memory
 								panic("unreachable")
 							}
 							if v11 == 0 {
-								goto l209
+								goto l205
+							}
+							if uint32(v9) > uint32(v10+i32(39)) {
+								m.fn11(i32(0x1fccc), i32(46), i32(130300))
+								mem = m.memory
+								panic("unreachable")
+							}
+						l205:
+							m.fn9(v7)
+							mem = m.memory
+						}
+					l203:
+						if v17 == 0 {
+							goto l207
+						}
+					l195:
+						v7 = v5
+					l212:
+						{
+							t302 := int32(load32(mem, uint32(v7)))
+							v10 = t302
+							if v10 == 0 {
+								goto l208
+							}
+							t303 := int32(load32(mem, uint32(v7+i32(4))))
+							v9 = t303
+							t304 := int32(load32(mem, uint32(v9+i32(-4))))
+							v11 = t304
+							v8 = v11 & i32(-8)
+							t305 := v8
+							v11 = v11 & i32(3)
+							p306 := i32(8)
+							if v11 != 0 {
+								p306 = i32(4)
+							}
+							if uint32(t305) < uint32(p306+v10) {
+								m.fn11(i32(130188), i32(46), i32(130236))
+								mem = m.memory
+								panic("unreachable")
+							}
+							if v11 == 0 {
+								goto l210
 							}
 							if uint32(v8) > uint32(v10+i32(39)) {
 								m.fn11(i32(0x1fccc), i32(46), i32(130300))
 								mem = m.memory
 								panic("unreachable")
 							}
-						l209:
+						l210:
 							m.fn9(v9)
 							mem = m.memory
 						}
-					l207:
+					l208:
 						v7 = v7 + i32(12)
 						v17 = v17 + i32(-1)
 						if v17 != 0 {
-							goto l211
+							goto l212
 						}
-					l206:
+					l207:
 						if v12 == 0 {
 							goto l40
 						}
-						t302 := int32(load32(mem, uint32(v5+i32(-4))))
-						v7 = t302
+						t307 := int32(load32(mem, uint32(v5+i32(-4))))
+						v7 = t307
 						v10 = v7 & i32(-8)
-						t303 := v10
+						t308 := v10
 						v7 = v7 & i32(3)
-						p304 := i32(8)
+						p309 := i32(8)
 						if v7 != 0 {
-							p304 = i32(4)
+							p309 = i32(4)
 						}
 						v11 = v12 * i32(12)
-						if uint32(t303) < uint32(p304+v11) {
+						if uint32(t308) < uint32(p309+v11) {
 							m.fn11(i32(130188), i32(46), i32(130236))
 							mem = m.memory
 							panic("unreachable")
 						}
 						if v7 == 0 {
-							goto l213
+							goto l214
 						}
 						if uint32(v10) > uint32(v11+i32(39)) {
 							m.fn11(i32(0x1fccc), i32(46), i32(130300))
 							mem = m.memory
 							panic("unreachable")
 						}
-					l213:
+					l214:
 						m.fn9(v5)
 						mem = m.memory
 						goto l40
 					}
 				l59:
-					t305 := int32(load32(mem, uint32(v8)))
-					v12 = t305
-					t306 := int32(load32(mem, uint32(v9)))
-					v31 = t306
+					t310 := int32(load32(mem, uint32(v8)))
+					v12 = t310
+					t311 := int32(load32(mem, uint32(v9)))
+					v31 = t311
 					store32(mem, uint64(uint32(v3))+136, uint32(i32(0)))
 					store64(mem, uint64(uint32(v3))+128, uint64(i64(0x100000000)))
 					{
 						{
 							if v12 == 0 {
-								goto l215
+								goto l216
 							}
 							v6 = v31 + v12
 							v14 = i32(80)
 							v9 = i32(0)
 							v15 = i32(1)
 							v7 = v31
-						l231:
+						l232:
 							{
 								{
-									t307 := int32(int8(mem[uint32(v7)]))
-									v10 = t307
+									t312 := int32(int8(mem[uint32(v7)]))
+									v10 = t312
 									if v10 <= i32(-1) {
-										goto l216
+										goto l217
 									}
 									v7 = v7 + i32(1)
 									v10 = v10 & i32(255)
-									goto l217
+									goto l218
 								}
-							l216:
-								t308 := int32(mem[uint64(uint32(v7))+1])
-								v16 = t308 & i32(63)
+							l217:
+								t313 := int32(mem[uint64(uint32(v7))+1])
+								v16 = t313 & i32(63)
 								v8 = v10 & i32(31)
 								if uint32(v10) > uint32(i32(-33)) {
-									goto l218
+									goto l219
 								}
 								v10 = v8<<6 | v16
 								v7 = v7 + i32(2)
-								goto l217
-							l218:
-								t309 := int32(mem[uint64(uint32(v7))+2])
-								v16 = v16<<6 | t309&i32(63)
+								goto l218
+							l219:
+								t314 := int32(mem[uint64(uint32(v7))+2])
+								v16 = v16<<6 | t314&i32(63)
 								if uint32(v10) >= uint32(i32(-16)) {
-									goto l219
+									goto l220
 								}
 								v10 = v16 | v8<<12
 								v7 = v7 + i32(3)
-								goto l217
-							l219:
-								t310 := int32(mem[uint64(uint32(v7))+3])
-								v10 = v16<<6 | t310&i32(63) | v8<<18&i32(0x1c0000)
+								goto l218
+							l220:
+								t315 := int32(mem[uint64(uint32(v7))+3])
+								v10 = v16<<6 | t315&i32(63) | v8<<18&i32(0x1c0000)
 								if v10 == i32(1114112) {
-									goto l220
+									goto l221
 								}
 								v7 = v7 + i32(4)
 							}
-						l217:
+						l218:
 							{
 								if uint32(v10+i32(-48)) < uint32(i32(10)) {
-									goto l221
-								}
-								if uint32(v10&i32(2097119)+i32(-65)) > uint32(i32(25)) {
 									goto l222
 								}
-							l221:
+								if uint32(v10&i32(2097119)+i32(-65)) > uint32(i32(25)) {
+									goto l223
+								}
+							l222:
 								{
 									{
-										p311 := v10
+										p316 := v10
 										if uint32(v10+i32(-65)) < uint32(i32(26)) {
-											p311 = v10 | i32(32)
+											p316 = v10 | i32(32)
 										}
-										v10 = p311
-										var p312 int32
+										v10 = p316
+										var p317 int32
 										if uint32(v10) < uint32(i32(128)) {
-											p312 = 1
+											p317 = 1
 										}
-										v17 = p312
+										v17 = p317
 										if v17 == 0 {
-											goto l223
+											goto l224
 										}
 										v8 = i32(1)
-										goto l224
-									}
-								l223:
-									if uint32(v10) >= uint32(i32(2048)) {
 										goto l225
 									}
-									v8 = i32(2)
-									goto l224
-								l225:
-									p313 := i32(4)
-									if uint32(v10) < uint32(i32(65536)) {
-										p313 = i32(3)
-									}
-									v8 = p313
-								}
-							l224:
-								v16 = v9
-								{
-									t314 := int32(load32(mem, uint64(uint32(v3))+128))
-									if uint32(v8) <= uint32(t314-v9) {
+								l224:
+									if uint32(v10) >= uint32(i32(2048)) {
 										goto l226
 									}
-									m.fn161(v3+i32(128), v9, v8, i32(1), i32(1))
-									mem = m.memory
-									t315 := int32(load32(mem, uint64(uint32(v3))+132))
-									v15 = t315
-									t316 := int32(load32(mem, uint64(uint32(v3))+136))
-									v16 = t316
+									v8 = i32(2)
+									goto l225
+								l226:
+									p318 := i32(4)
+									if uint32(v10) < uint32(i32(65536)) {
+										p318 = i32(3)
+									}
+									v8 = p318
 								}
-							l226:
+							l225:
+								v16 = v9
+								{
+									t319 := int32(load32(mem, uint64(uint32(v3))+128))
+									if uint32(v8) <= uint32(t319-v9) {
+										goto l227
+									}
+									m.fn163(v3+i32(128), v9, v8, i32(1), i32(1))
+									mem = m.memory
+									t320 := int32(load32(mem, uint64(uint32(v3))+132))
+									v15 = t320
+									t321 := int32(load32(mem, uint64(uint32(v3))+136))
+									v16 = t321
+								}
+							l227:
 								v16 = v15 + v16
 								if v17 != 0 {
-									goto l227
+									goto l228
 								}
 								v17 = v10&i32(63) | i32(-128)
 								v4 = int32(uint32(v10) >> 6)
@@ -23090,194 +23428,194 @@ func (m *Module) fn160(v0, v1, v2 int32) {
 										mem[uint64(uint32(v16))+2] = byte(v4)
 										mem[uint64(uint32(v16))+1] = byte(v5&i32(63) | i32(-128))
 										mem[uint32(v16)] = byte(int32(uint32(v10)>>18) | i32(-16))
-										goto l229
+										goto l230
 									}
 									mem[uint64(uint32(v16))+2] = byte(v17)
 									mem[uint64(uint32(v16))+1] = byte(v4)
 									mem[uint32(v16)] = byte(v5 | i32(224))
-									goto l229
+									goto l230
 								}
 								mem[uint64(uint32(v16))+1] = byte(v17)
 								mem[uint32(v16)] = byte(v4 | i32(192))
-								goto l229
-							l227:
+								goto l230
+							l228:
 								mem[uint32(v16)] = byte(v10)
-							l229:
-								t317 := v3
+							l230:
+								t322 := v3
 								v9 = v8 + v9
-								store32(mem, uint64(uint32(t317))+136, uint32(v9))
+								store32(mem, uint64(uint32(t322))+136, uint32(v9))
 								v14 = v14 + i32(-1)
 								if v14 == 0 {
-									goto l220
+									goto l221
 								}
 							}
-						l222:
+						l223:
 							if v7 != v6 {
-								goto l231
+								goto l232
 							}
-						l220:
-							t318 := int32(load32(mem, uint64(uint32(v3))+128))
-							v7 = t318
-							t319 := int32(load32(mem, uint64(uint32(v3))+132))
-							t320 := v3 + i32(32)
-							t321 := v25
-							t322 := v24
-							v8 = t319
-							m.fn168(t320, t321, t322, v8, v9)
+						l221:
+							t323 := int32(load32(mem, uint64(uint32(v3))+128))
+							v7 = t323
+							t324 := int32(load32(mem, uint64(uint32(v3))+132))
+							t325 := v3 + i32(32)
+							t326 := v25
+							t327 := v24
+							v8 = t324
+							m.fn170(t325, t326, t327, v8, v9)
 							mem = m.memory
 							{
-								t323 := int32(load32(mem, uint64(uint32(v3))+32))
-								if t323&i32(1) == 0 {
+								t328 := int32(load32(mem, uint64(uint32(v3))+32))
+								if t328&i32(1) == 0 {
 									v10 = v13
 									if v7 == 0 {
-										goto l237
+										goto l238
 									}
-									t328 := int32(load32(mem, uint32(v8+i32(-4))))
-									v10 = t328
+									t333 := int32(load32(mem, uint32(v8+i32(-4))))
+									v10 = t333
 									v9 = v10 & i32(-8)
-									t329 := v9
+									t334 := v9
 									v10 = v10 & i32(3)
-									p330 := i32(8)
+									p335 := i32(8)
 									if v10 != 0 {
-										p330 = i32(4)
+										p335 = i32(4)
 									}
-									if uint32(t329) < uint32(p330+v7) {
+									if uint32(t334) < uint32(p335+v7) {
 										m.fn11(i32(130188), i32(46), i32(130236))
 										mem = m.memory
 										panic("unreachable")
 									}
 									if v10 == 0 {
-										goto l239
+										goto l240
 									}
 									if uint32(v9) > uint32(v7+i32(39)) {
 										m.fn11(i32(0x1fccc), i32(46), i32(130300))
 										mem = m.memory
 										panic("unreachable")
 									}
-								l239:
+								l240:
 									m.fn9(v8)
 									mem = m.memory
 									v10 = v13
-									goto l237
+									goto l238
 								}
-								t324 := int32(load32(mem, uint64(uint32(v3))+36))
-								v9 = t324
+								t329 := int32(load32(mem, uint64(uint32(v3))+36))
+								v9 = t329
 								if v7 == 0 {
-									goto l233
+									goto l234
 								}
-								t325 := int32(load32(mem, uint32(v8+i32(-4))))
-								v10 = t325
+								t330 := int32(load32(mem, uint32(v8+i32(-4))))
+								v10 = t330
 								v16 = v10 & i32(-8)
-								t326 := v16
+								t331 := v16
 								v10 = v10 & i32(3)
-								p327 := i32(8)
+								p332 := i32(8)
 								if v10 != 0 {
-									p327 = i32(4)
+									p332 = i32(4)
 								}
-								if uint32(t326) < uint32(p327+v7) {
+								if uint32(t331) < uint32(p332+v7) {
 									m.fn11(i32(130188), i32(46), i32(130236))
 									mem = m.memory
 									panic("unreachable")
 								}
 								if v10 == 0 {
-									goto l235
+									goto l236
 								}
 								if uint32(v16) > uint32(v7+i32(39)) {
 									m.fn11(i32(0x1fccc), i32(46), i32(130300))
 									mem = m.memory
 									panic("unreachable")
 								}
-							l235:
+							l236:
 								m.fn9(v8)
 								mem = m.memory
-								goto l233
+								goto l234
 							}
 						}
-					l215:
-						m.fn168(v3+i32(24), v25, v24, i32(1), i32(0))
+					l216:
+						m.fn170(v3+i32(24), v25, v24, i32(1), i32(0))
 						mem = m.memory
 						v10 = v13
-						t331 := int32(load32(mem, uint64(uint32(v3))+24))
-						if t331 != i32(1) {
-							goto l237
+						t336 := int32(load32(mem, uint64(uint32(v3))+24))
+						if t336 != i32(1) {
+							goto l238
 						}
-						t332 := int32(load32(mem, uint64(uint32(v3))+28))
-						v9 = t332
+						t337 := int32(load32(mem, uint64(uint32(v3))+28))
+						v9 = t337
 					}
-				l233:
+				l234:
 					if uint32(v9) >= uint32(v29) {
-						goto l241
+						goto l242
 					}
 					v27 = i32(0)
 					store32(mem, uint64(uint32(v3))+96, uint32(i32(0)))
 					v29 = v9
-					goto l242
-				l241:
+					goto l243
+				l242:
 					v10 = v13
 					if v9 != v29 {
-						goto l237
+						goto l238
 					}
 					v10 = v13
 					if uint32(v27) > uint32(i32(3)) {
-						goto l237
+						goto l238
 					}
 					if v27 != 0 {
-						goto l243
+						goto l244
 					}
 					v27 = i32(0)
-					goto l242
-				l243:
+					goto l243
+				l244:
 					v10 = v30
 					v7 = v26
-				l245:
+				l246:
 					{
-						t333 := int32(load32(mem, uint32(v7+i32(4))))
-						if t333 != v12 {
-							goto l244
+						t338 := int32(load32(mem, uint32(v7+i32(4))))
+						if t338 != v12 {
+							goto l245
 						}
-						t334 := int32(load32(mem, uint32(v7)))
-						t335 := m.fn230(t334, v31, v12)
+						t339 := int32(load32(mem, uint32(v7)))
+						t340 := m.fn231(t339, v31, v12)
 						mem = m.memory
-						if t335 != 0 {
-							goto l244
+						if t340 != 0 {
+							goto l245
 						}
 						v10 = v13
-						goto l237
+						goto l238
 					}
-				l244:
+				l245:
 					v7 = v7 + i32(8)
 					v10 = v10 + i32(-8)
 					if v10 != 0 {
-						goto l245
-					}
-				l242:
-				}
-				{
-					t336 := int32(load32(mem, uint64(uint32(v3))+88))
-					if v27 != t336 {
 						goto l246
 					}
-					m.fn165(v3 + i32(88))
-					mem = m.memory
-					t337 := int32(load32(mem, uint64(uint32(v3))+92))
-					v26 = t337
+				l243:
 				}
-			l246:
+				{
+					t341 := int32(load32(mem, uint64(uint32(v3))+88))
+					if v27 != t341 {
+						goto l247
+					}
+					m.fn167(v3 + i32(88))
+					mem = m.memory
+					t342 := int32(load32(mem, uint64(uint32(v3))+92))
+					v26 = t342
+				}
+			l247:
 				v7 = v26 + v27<<3
 				store32(mem, uint64(uint32(v7))+4, uint32(v12))
 				store32(mem, uint32(v7), uint32(v31))
-				t338 := v3
+				t343 := v3
 				v27 = v27 + i32(1)
-				store32(mem, uint64(uint32(t338))+96, uint32(v27))
+				store32(mem, uint64(uint32(t343))+96, uint32(v27))
 				v10 = v13
-				goto l247
+				goto l248
 			}
 		}
 	}
 l40:
 	m.g0 = v3 + i32(176)
 }
-func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn163(v0, v1, v2, v3, v4 int32) {
 	var v5 int32
 	t0 := m.g0
 	v5 = t0 - i32(16)
@@ -23313,7 +23651,7 @@ l0:
 		p9 = t8
 	}
 	v2 = p9
-	m.fn175(t2, t4, t3, v2, v3, v4)
+	m.fn177(t2, t4, t3, v2, v3, v4)
 	mem = m.memory
 	{
 		t10 := int32(load32(mem, uint64(uint32(v5))+4))
@@ -23333,7 +23671,7 @@ l1:
 	store32(mem, uint64(uint32(v0))+4, uint32(v4))
 	m.g0 = v5 + i32(16)
 }
-func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn164(v0, v1, v2, v3, v4 int32) {
 	var v5, v6, v7, v8, v9, v10, v11 int32
 	t0 := m.g0
 	v5 = t0 - i32(16)
@@ -23356,7 +23694,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 			{
 				if v6 == 0 {
 					if v9 <= i32(-1) {
-						m.fn36()
+						m.fn37()
 						mem = m.memory
 						panic("unreachable")
 					}
@@ -23367,7 +23705,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 						v11 = i32(1)
 						goto l5
 					l4:
-						t3 := m.fn35(v9)
+						t3 := m.fn36(v9)
 						mem = m.memory
 						v11 = t3
 						if v11 == 0 {
@@ -23389,7 +23727,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 						if uint32(v6) <= uint32(v9) {
 							goto l7
 						}
-						m.fn161(v5+i32(4), i32(0), v6, i32(1), i32(1))
+						m.fn163(v5+i32(4), i32(0), v6, i32(1), i32(1))
 						mem = m.memory
 						t6 := int32(load32(mem, uint64(uint32(v5))+8))
 						v11 = t6
@@ -23419,7 +23757,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 					l17:
 						{
 							if uint32(v10) <= uint32(i32(1)) {
-								m.fn37(i32(126732), i32(19), i32(126780))
+								m.fn38(i32(126732), i32(19), i32(126780))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -23431,7 +23769,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 							store16(mem, uint32(v6), uint16(t11))
 							v10 = v10 + i32(-2)
 							if uint32(v10) < uint32(v11) {
-								m.fn37(i32(126732), i32(19), i32(126780))
+								m.fn38(i32(126732), i32(19), i32(126780))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -23456,7 +23794,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 					l21:
 						{
 							if uint32(v10) <= uint32(i32(2)) {
-								m.fn37(i32(126732), i32(19), i32(126780))
+								m.fn38(i32(126732), i32(19), i32(126780))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -23470,7 +23808,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 							store16(mem, uint32(v6), uint16(t15))
 							v10 = v10 + i32(-3)
 							if uint32(v10) < uint32(v11) {
-								m.fn37(i32(126732), i32(19), i32(126780))
+								m.fn38(i32(126732), i32(19), i32(126780))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -23495,7 +23833,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 					l25:
 						{
 							if uint32(v10) <= uint32(i32(3)) {
-								m.fn37(i32(126732), i32(19), i32(126780))
+								m.fn38(i32(126732), i32(19), i32(126780))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -23507,7 +23845,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 							store32(mem, uint32(v6), uint32(t18))
 							v10 = v10 + i32(-4)
 							if uint32(v10) < uint32(v11) {
-								m.fn37(i32(126732), i32(19), i32(126780))
+								m.fn38(i32(126732), i32(19), i32(126780))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -23537,7 +23875,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 					goto l2
 				}
 			}
-			m.fn34(i32(126796), i32(53), i32(126852))
+			m.fn35(i32(126796), i32(53), i32(126852))
 			mem = m.memory
 			panic("unreachable")
 		}
@@ -23549,7 +23887,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 l26:
 	m.g0 = v5 + i32(16)
 }
-func (m *Module) fn163(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn165(v0, v1, v2, v3, v4 int32) {
 	var v5 int32
 	var v6 int64
 	var v7 int32
@@ -23565,7 +23903,7 @@ func (m *Module) fn163(v0, v1, v2, v3, v4 int32) {
 	store64(mem, uint64(uint32(v5))+48, uint64(i64(0x100000000)))
 	store32(mem, uint64(uint32(v5))+72, uint32(v1))
 	store32(mem, uint64(uint32(v5))+76, uint32(v1+v2))
-	m.fn176(v5+i32(48), v5+i32(72))
+	m.fn178(v5+i32(48), v5+i32(72))
 	mem = m.memory
 	{
 		t1 := int32(load32(mem, uint64(uint32(v5))+72))
@@ -23594,7 +23932,7 @@ func (m *Module) fn163(v0, v1, v2, v3, v4 int32) {
 			if uint32(t5-v1) > uint32(i32(2)) {
 				goto l2
 			}
-			m.fn161(v5+i32(48), v1, i32(3), i32(1), i32(1))
+			m.fn163(v5+i32(48), v1, i32(3), i32(1), i32(1))
 			mem = m.memory
 			t7 := int32(load32(mem, uint64(uint32(v5))+56))
 			v1 = t7
@@ -23711,7 +24049,7 @@ l0:
 		return
 	}
 }
-func (m *Module) fn164(v0, v1, v2 int32) {
+func (m *Module) fn166(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -23812,7 +24150,7 @@ l2:
 			if uint32(v8) <= uint32(t8-v4) {
 				goto l10
 			}
-			m.fn161(v3+i32(4), v4, v8, i32(1), i32(1))
+			m.fn163(v3+i32(4), v4, v8, i32(1), i32(1))
 			mem = m.memory
 			t9 := int32(load32(mem, uint64(uint32(v3))+8))
 			v7 = t9
@@ -23866,7 +24204,7 @@ l0:
 	store64(mem, uint32(v0), uint64(t13))
 	m.g0 = v3 + i32(16)
 }
-func (m *Module) fn165(v0 int32) {
+func (m *Module) fn167(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -23883,7 +24221,7 @@ func (m *Module) fn165(v0 int32) {
 		p5 = v2
 	}
 	v2 = p5
-	m.fn175(t2, t4, t3, v2, i32(4), i32(8))
+	m.fn177(t2, t4, t3, v2, i32(4), i32(8))
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -23903,14 +24241,14 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	m.g0 = v1 + i32(16)
 }
-func (m *Module) fn166(v0, v1, v2, v3, v4, v5, v6 int32) {
+func (m *Module) fn168(v0, v1, v2, v3, v4, v5, v6 int32) {
 	var v7, v8, v9 int32
 	t0 := m.g0
 	v7 = t0 - i32(16)
 	m.g0 = v7
 	mem := m.memory
 	if v2 <= i32(-1) {
-		m.fn36()
+		m.fn37()
 		mem = m.memory
 		panic("unreachable")
 	}
@@ -23921,7 +24259,7 @@ func (m *Module) fn166(v0, v1, v2, v3, v4, v5, v6 int32) {
 		v8 = i32(1)
 		goto l2
 	l1:
-		t1 := m.fn35(v2)
+		t1 := m.fn36(v2)
 		mem = m.memory
 		v8 = t1
 		if v8 == 0 {
@@ -23948,7 +24286,7 @@ l2:
 l6:
 	{
 		if v4 == v1 {
-			m.fn161(v7+i32(4), v2, i32(1), i32(1), i32(1))
+			m.fn163(v7+i32(4), v2, i32(1), i32(1), i32(1))
 			mem = m.memory
 			t3 := int32(load32(mem, uint64(uint32(v7))+8))
 			v8 = t3
@@ -23962,7 +24300,7 @@ l6:
 				if uint32(v4) <= uint32(t6-v1) {
 					goto l7
 				}
-				m.fn161(v7+i32(4), v1, v4, i32(1), i32(1))
+				m.fn163(v7+i32(4), v1, v4, i32(1), i32(1))
 				mem = m.memory
 				t7 := int32(load32(mem, uint64(uint32(v7))+8))
 				v8 = t7
@@ -24022,7 +24360,7 @@ l4:
 			if t11 != v2 {
 				goto l13
 			}
-			m.fn161(v7+i32(4), v2, i32(1), i32(1), i32(1))
+			m.fn163(v7+i32(4), v2, i32(1), i32(1), i32(1))
 			mem = m.memory
 			t12 := int32(load32(mem, uint64(uint32(v7))+8))
 			v8 = t12
@@ -24046,7 +24384,7 @@ l4:
 				goto l16
 			}
 		l14:
-			m.fn161(v7+i32(4), v1, v6, i32(1), i32(1))
+			m.fn163(v7+i32(4), v1, v6, i32(1), i32(1))
 			mem = m.memory
 			t16 := int32(load32(mem, uint64(uint32(v7))+8))
 			v8 = t16
@@ -24068,7 +24406,7 @@ l10:
 	store64(mem, uint32(v0), uint64(t19))
 	m.g0 = v7 + i32(16)
 }
-func (m *Module) fn167(v0 int32) {
+func (m *Module) fn169(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -24085,7 +24423,7 @@ func (m *Module) fn167(v0 int32) {
 		p5 = v2
 	}
 	v2 = p5
-	m.fn175(t2, t4, t3, v2, i32(4), i32(12))
+	m.fn177(t2, t4, t3, v2, i32(4), i32(12))
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -24105,8 +24443,8 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	m.g0 = v1 + i32(16)
 }
-func (m *Module) fn168(v0, v1, v2, v3, v4 int32) {
-	var v5, v6, v7, v8, v9, v10, v11, v12 int32
+func (m *Module) fn170(v0, v1, v2, v3, v4 int32) {
+	var v5, v6, v7, v8, v9, v10, v11, v12, v13 int32
 	t0 := m.g0
 	v5 = t0 - i32(96)
 	m.g0 = v5
@@ -24115,7 +24453,7 @@ func (m *Module) fn168(v0, v1, v2, v3, v4 int32) {
 		if v2 != v4 {
 			goto l0
 		}
-		t1 := m.fn230(v1, v3, v2)
+		t1 := m.fn231(v1, v3, v2)
 		mem = m.memory
 		if t1 != 0 {
 			goto l0
@@ -24125,495 +24463,631 @@ func (m *Module) fn168(v0, v1, v2, v3, v4 int32) {
 		goto l1
 	}
 l0:
+	v7 = i32(0)
+	v8 = i32(0)
 	{
+		{
+			switch v2 + i32(-4) {
+			case 3:
+				goto l5
+			default:
+				goto l7
+			case 2:
+				t2 := int32(load32(mem, uint32(v1)))
+				t3 := t2 ^ i32(862155363)
+				v8 = v1 + i32(4)
+				t4 := int32(load16(mem, uint32(v8)))
+				if t3|(t4^i32(25394)) != 0 {
+					v6 = i32(0)
+					t15 := int32(load32(mem, uint32(v1)))
+					t16 := int32(load16(mem, uint32(v8)))
+					if t15^i32(1752463728)|(t16^i32(28271)) == 0 {
+						goto l1
+					}
+					goto l10
+				}
+				v6 = i32(0)
+				goto l1
+			case 0:
+				v6 = i32(0)
+				t5 := int32(load32(mem, uint32(v1)))
+				if t5 == i32(0x31766e66) {
+					goto l1
+				}
+				t6 := int32(load32(mem, uint32(v1)))
+				if t6 == i32(0x6566616b) {
+					goto l1
+				}
+				t7 := int32(load32(mem, uint32(v1)))
+				if t7 == i32(1701080942) {
+					goto l1
+				}
+				v6 = i32(0)
+				t8 := int32(load32(mem, uint32(v1)))
+				if t8 == i32(2036495730) {
+					goto l1
+				}
+				goto l10
+			case 1:
+				v6 = i32(0)
+				t9 := int32(load32(mem, uint32(v1)))
+				t10 := t9 ^ i32(1851880038)
+				v9 = v1 + i32(4)
+				t11 := int32(mem[uint32(v9)])
+				if t10|(t11^i32(122)) == 0 {
+					goto l1
+				}
+				v8 = i32(1)
+				t12 := int32(load32(mem, uint32(v1)))
+				t13 := int32(mem[uint32(v9)])
+				if t12^i32(1818321779)|(t13^i32(97)) == 0 {
+					goto l1
+				}
+				goto l7
+			case 4:
+				v6 = i32(0)
+				t14 := int64(load64(mem, uint32(v1)))
+				if t14 != i64(7003786219187500397) {
+					goto l10
+				}
+				goto l1
+			}
+		l5:
+			v6 = i32(0)
+			t17 := int32(load32(mem, uint32(v1)))
+			t18 := t17 ^ i32(1752463728)
+			v8 = v1 + i32(3)
+			t19 := int32(load32(mem, uint32(v8)))
+			if t18|(t19^i32(862875496)) == 0 {
+				goto l1
+			}
+			t20 := int32(load32(mem, uint32(v1)))
+			t21 := int32(load32(mem, uint32(v8)))
+			if t20^i32(1634431858)|(t21^i32(0x616b6661)) == 0 {
+				goto l1
+			}
+			v6 = i32(0)
+			t22 := int32(load32(mem, uint32(v1)))
+			t23 := int32(load32(mem, uint32(v1+i32(3))))
+			if t22^i32(1769108595)|(t23^i32(1769631081)) == 0 {
+				goto l1
+			}
+		}
+	l10:
+		v8 = i32(0)
+	l7:
+		store32(mem, uint64(uint32(v5))+40, uint32(i32(0)))
+		store64(mem, uint64(uint32(v5))+32, uint64(i64(0x100000000)))
+		m.fn181(v5+i32(32), v1, v1+v2)
+		mem = m.memory
+		t24 := int32(load32(mem, uint64(uint32(v5))+40))
+		v10 = t24
+		t25 := int32(load32(mem, uint64(uint32(v5))+36))
+		v11 = t25
+		t26 := int32(load32(mem, uint64(uint32(v5))+32))
+		v9 = t26
+		store32(mem, uint64(uint32(v5))+40, uint32(i32(0)))
+		store64(mem, uint64(uint32(v5))+32, uint64(i64(0x100000000)))
+		m.fn181(v5+i32(32), v3, v3+v4)
+		mem = m.memory
+		t27 := int32(load32(mem, uint64(uint32(v5))+36))
+		v12 = t27
+		t28 := int32(load32(mem, uint64(uint32(v5))+32))
+		v6 = t28
+		{
+			if v10 == 0 {
+				goto l11
+			}
+			t29 := int32(load32(mem, uint64(uint32(v5))+40))
+			v13 = t29
+			if v13 == 0 {
+				goto l11
+			}
+			v7 = i32(1)
+			if v10 != v13 {
+				goto l11
+			}
+			t30 := m.fn231(v11, v12, v10)
+			mem = m.memory
+			var p31 int32
+			if t30 != i32(0) {
+				p31 = 1
+			}
+			v7 = p31
+		}
+	l11:
 		{
 			{
 				{
 					{
 						{
-							switch v2 + i32(-4) {
-							default:
-								goto l6
-							case 1:
-								v6 = i32(0)
-								t2 := int32(load32(mem, uint32(v1)))
-								t3 := t2 ^ i32(1851880038)
-								v8 = v1 + i32(4)
-								t4 := int32(mem[uint32(v8)])
-								if t3|(t4^i32(122)) != 0 {
-									t15 := int32(load32(mem, uint32(v1)))
-									t16 := int32(mem[uint32(v8)])
-									if t15^i32(1818321779)|(t16^i32(97)) != 0 {
-										goto l15
-									}
-									goto l1
-								}
-								goto l1
-							case 0:
-								v6 = i32(0)
-								{
-									t5 := int32(load32(mem, uint32(v1)))
-									if t5 != i32(0x6566616b) {
-										t6 := int32(load32(mem, uint32(v1)))
-										if t6 != i32(1701080942) {
-											t14 := int32(load32(mem, uint32(v1)))
-											if t14 != i32(2036495730) {
-												goto l14
-											}
-											goto l1
-										}
-										goto l1
-									}
-									goto l1
-								}
-							case 2:
-								t7 := int32(load32(mem, uint32(v1)))
-								t8 := int32(load16(mem, uint32(v1+i32(4))))
-								if t7^i32(1752463728)|(t8^i32(28271)) != 0 {
-									goto l10
-								}
-								goto l11
-							case 3:
-								v6 = i32(0)
-								{
-									t9 := int32(load32(mem, uint32(v1)))
-									t10 := t9 ^ i32(1752463728)
-									v8 = v1 + i32(3)
-									t11 := int32(load32(mem, uint32(v8)))
-									if t10|(t11^i32(862875496)) != 0 {
-										t12 := int32(load32(mem, uint32(v1)))
-										t13 := int32(load32(mem, uint32(v8)))
-										if t12^i32(1634431858)|(t13^i32(0x616b6661)) != 0 {
-											t17 := int32(load32(mem, uint32(v1)))
-											t18 := int32(load32(mem, uint32(v1+i32(3))))
-											if t17^i32(1769108595)|(t18^i32(1769631081)) != 0 {
-												goto l10
-											}
-											goto l1
-										}
-										goto l1
-									}
-									goto l1
-								}
+							if v6 == 0 {
+								goto l12
 							}
-						l6:
-							if uint32(v2) < uint32(i32(6)) {
-								if v2 != 0 {
-									goto l14
-								}
-								v2 = i32(0)
-								store32(mem, uint64(uint32(v5))+16, uint32(i32(0)))
-								store64(mem, uint64(uint32(v5))+8, uint64(i64(0x100000000)))
-								v8 = i32(1)
-								goto l21
+							t32 := int32(load32(mem, uint32(v12+i32(-4))))
+							v10 = t32
+							v13 = v10 & i32(-8)
+							t33 := v13
+							v10 = v10 & i32(3)
+							p34 := i32(8)
+							if v10 != 0 {
+								p34 = i32(4)
 							}
-						l10:
-							m.fn179(v5+i32(32), v1, v2)
+							if uint32(t33) < uint32(p34+v6) {
+								m.fn11(i32(130188), i32(46), i32(130236))
+								mem = m.memory
+								panic("unreachable")
+							}
+							if v10 == 0 {
+								goto l14
+							}
+							if uint32(v13) > uint32(v6+i32(39)) {
+								m.fn11(i32(0x1fccc), i32(46), i32(130300))
+								mem = m.memory
+								panic("unreachable")
+							}
+						l14:
+							m.fn9(v12)
 							mem = m.memory
-							m.fn180(v5+i32(20), v5+i32(32))
-							mem = m.memory
-							t19 := int32(load32(mem, uint64(uint32(v5))+20))
-							if t19 != 0 {
-								goto l17
-							}
-							goto l14
 						}
-					l15:
-						t20 := int32(load32(mem, uint32(v1)))
-						t21 := int32(mem[uint32(v1+i32(4))])
-						if t20^i32(0x6b66616b)|(t21^i32(97)) != 0 {
-							goto l14
-						}
-					}
-				l17:
-					{
+					l12:
 						{
-							if uint32(v4) > uint32(i32(5)) {
+							if v9 == 0 {
+								goto l16
+							}
+							t35 := int32(load32(mem, uint32(v11+i32(-4))))
+							v6 = t35
+							v10 = v6 & i32(-8)
+							t36 := v10
+							v6 = v6 & i32(3)
+							p37 := i32(8)
+							if v6 != 0 {
+								p37 = i32(4)
+							}
+							if uint32(t36) < uint32(p37+v9) {
+								m.fn11(i32(130188), i32(46), i32(130236))
+								mem = m.memory
+								panic("unreachable")
+							}
+							if v6 == 0 {
 								goto l18
 							}
-							if v4 != i32(5) {
-								goto l14
+							if uint32(v10) > uint32(v9+i32(39)) {
+								m.fn11(i32(0x1fccc), i32(46), i32(130300))
+								mem = m.memory
+								panic("unreachable")
 							}
-							t22 := int32(load32(mem, uint32(v3)))
-							t23 := int32(mem[uint32(v3+i32(4))])
-							if t22^i32(0x6b66616b)|(t23^i32(97)) != 0 {
-								goto l14
+						l18:
+							m.fn9(v11)
+							mem = m.memory
+						}
+					l16:
+						v6 = i32(0)
+						if v7 != 0 {
+							goto l1
+						}
+						{
+							{
+								if uint32(v2) > uint32(i32(5)) {
+									goto l20
+								}
+								if v8 == 0 {
+									goto l21
+								}
+								t38 := int32(load32(mem, uint32(v1)))
+								t39 := int32(mem[uint32(v1+i32(4))])
+								if t38^i32(0x6b66616b)|(t39^i32(97)) == 0 {
+									goto l22
+								}
+								goto l21
 							}
-							goto l19
+						l20:
+							m.fn182(v5+i32(32), v1, v2)
+							mem = m.memory
+							m.fn183(v5+i32(20), v5+i32(32))
+							mem = m.memory
+							t40 := int32(load32(mem, uint64(uint32(v5))+20))
+							if t40 == 0 {
+								goto l23
+							}
 						}
-					l18:
-						m.fn179(v5+i32(32), v3, v4)
-						mem = m.memory
-						m.fn180(v5+i32(20), v5+i32(32))
-						mem = m.memory
-						t24 := int32(load32(mem, uint64(uint32(v5))+20))
-						if t24 != i32(1) {
-							goto l14
+					l22:
+						{
+							{
+								if uint32(v4) > uint32(i32(5)) {
+									goto l24
+								}
+								if v4 != i32(5) {
+									goto l21
+								}
+								t41 := int32(load32(mem, uint32(v3)))
+								t42 := int32(mem[uint32(v3+i32(4))])
+								if t41^i32(0x6b66616b)|(t42^i32(97)) != 0 {
+									goto l21
+								}
+								goto l25
+							}
+						l24:
+							m.fn182(v5+i32(32), v3, v4)
+							mem = m.memory
+							m.fn183(v5+i32(20), v5+i32(32))
+							mem = m.memory
+							t43 := int32(load32(mem, uint64(uint32(v5))+20))
+							if t43 != i32(1) {
+								goto l21
+							}
 						}
+					l25:
+						t44 := int32(load32(mem, uint32(v1)))
+						t45 := int32(mem[uint32(v1+i32(4))])
+						t46 := int32(load32(mem, uint32(v3)))
+						t47 := int32(mem[uint32(v3+i32(4))])
+						var p48 int32
+						if t44^i32(0x6b66616b)|(t45^i32(97)) == 0 {
+							p48 = 1
+						}
+						var p49 int32
+						if t46^i32(0x6b66616b)|(t47^i32(97)) == 0 {
+							p49 = 1
+						}
+						if p48^p49 != 0 {
+							goto l1
+						}
+						m.fn184(v5+i32(8), v1, v2)
+						mem = m.memory
+						m.fn184(v5+i32(20), v3, v4)
+						mem = m.memory
+						v1 = i32(1)
+						t50 := int32(load32(mem, uint64(uint32(v5))+16))
+						v2 = t50
+						t51 := int32(load32(mem, uint64(uint32(v5))+12))
+						v8 = t51
+						t52 := int32(load32(mem, uint64(uint32(v5))+28))
+						v4 = t52
+						goto l26
 					}
-				l19:
-					t25 := int32(load32(mem, uint32(v1)))
-					t26 := int32(mem[uint32(v1+i32(4))])
-					t27 := int32(load32(mem, uint32(v3)))
-					t28 := int32(mem[uint32(v3+i32(4))])
-					var p29 int32
-					if t25^i32(0x6b66616b)|(t26^i32(97)) == 0 {
-						p29 = 1
+				l21:
+					if v2 != 0 {
+						goto l23
 					}
-					var p30 int32
-					if t27^i32(0x6b66616b)|(t28^i32(97)) == 0 {
-						p30 = 1
-					}
-					if p29^p30 != 0 {
-						goto l11
-					}
-					m.fn181(v5+i32(8), v1, v2)
+					v2 = i32(0)
+					store32(mem, uint64(uint32(v5))+16, uint32(i32(0)))
+					store64(mem, uint64(uint32(v5))+8, uint64(i64(0x100000000)))
+					v8 = i32(1)
+					goto l27
+				l23:
+					t53 := m.fn36(v2)
 					mem = m.memory
-					m.fn181(v5+i32(20), v3, v4)
-					mem = m.memory
-					v1 = i32(1)
-					t31 := int32(load32(mem, uint64(uint32(v5))+16))
-					v2 = t31
-					t32 := int32(load32(mem, uint64(uint32(v5))+12))
-					v8 = t32
-					t33 := int32(load32(mem, uint64(uint32(v5))+28))
-					v4 = t33
-					goto l20
+					v8 = t53
+					if v8 == 0 {
+						m.fn12(i32(1), v2)
+						mem = m.memory
+						panic("unreachable")
+					}
+					store32(mem, uint64(uint32(v5))+12, uint32(v8))
+					store32(mem, uint64(uint32(v5))+8, uint32(v2))
+					if v2 == 0 {
+						goto l29
+					}
+					memory_copy(mem, uint32(v8), uint32(v1), uint32(v2))
+				l29:
+					store32(mem, uint64(uint32(v5))+16, uint32(v2))
 				}
-			l14:
-				t34 := m.fn35(v2)
+			l27:
+				if v4 != 0 {
+					goto l30
+				}
+				v1 = i32(0)
+				store32(mem, uint64(uint32(v5))+28, uint32(i32(0)))
+				store64(mem, uint64(uint32(v5))+20, uint64(i64(0x100000000)))
+				v4 = i32(0)
+				goto l31
+			l30:
+				t54 := m.fn36(v4)
 				mem = m.memory
-				v8 = t34
-				if v8 == 0 {
-					m.fn12(i32(1), v2)
+				v1 = t54
+				if v1 == 0 {
+					m.fn12(i32(1), v4)
 					mem = m.memory
 					panic("unreachable")
 				}
-				store32(mem, uint64(uint32(v5))+12, uint32(v8))
-				store32(mem, uint64(uint32(v5))+8, uint32(v2))
-				if v2 == 0 {
-					goto l23
-				}
-				memory_copy(mem, uint32(v8), uint32(v1), uint32(v2))
-			l23:
-				store32(mem, uint64(uint32(v5))+16, uint32(v2))
-			}
-		l21:
-			if v4 != 0 {
-				goto l24
-			}
-			v1 = i32(0)
-			store32(mem, uint64(uint32(v5))+28, uint32(i32(0)))
-			store64(mem, uint64(uint32(v5))+20, uint64(i64(0x100000000)))
-			v4 = i32(0)
-			goto l25
-		l24:
-			t35 := m.fn35(v4)
-			mem = m.memory
-			v1 = t35
-			if v1 == 0 {
-				m.fn12(i32(1), v4)
-				mem = m.memory
-				panic("unreachable")
-			}
-			store32(mem, uint64(uint32(v5))+24, uint32(v1))
-			store32(mem, uint64(uint32(v5))+20, uint32(v4))
-			if v4 == 0 {
-				goto l27
-			}
-			memory_copy(mem, uint32(v1), uint32(v3), uint32(v4))
-		l27:
-			store32(mem, uint64(uint32(v5))+28, uint32(v4))
-			v1 = i32(0)
-		}
-	l20:
-		if uint32(v4) < uint32(i32(6)) {
-			goto l25
-		}
-		goto l28
-	l25:
-		{
-			{
-				if v2 != 0 {
-					goto l29
-				}
+				store32(mem, uint64(uint32(v5))+24, uint32(v1))
+				store32(mem, uint64(uint32(v5))+20, uint32(v4))
 				if v4 == 0 {
-					goto l30
+					goto l33
 				}
+				memory_copy(mem, uint32(v1), uint32(v3), uint32(v4))
+			l33:
+				store32(mem, uint64(uint32(v5))+28, uint32(v4))
+				v1 = i32(0)
+			}
+		l26:
+			if uint32(v4) < uint32(i32(6)) {
 				goto l31
-			l29:
-				v6 = i32(0)
-				if v4 == 0 {
-					goto l32
-				}
-				t36 := int32(mem[uint32(v8)])
-				t37 := int32(load32(mem, uint64(uint32(v5))+24))
-				t38 := int32(mem[uint32(t37)])
-				if t36 != t38 {
-					goto l32
-				}
 			}
-		l30:
-			v6 = i32(0)
-			t39 := v1
-			var p40 int32
-			if uint32(v4) > uint32(i32(3)) {
-				p40 = 1
-			}
-			if t39|p40 == 0 {
-				goto l32
-			}
-			t41 := v1
-			var p42 int32
-			if v4 != i32(5) {
-				p42 = 1
-			}
-			if t41&p42 == 0 {
-				goto l28
-			}
-			t43 := int32(load32(mem, uint64(uint32(v5))+24))
-			v3 = t43
+			goto l34
+		l31:
 			{
-				if v2 != v4 {
-					if v2 == 0 {
-						goto l40
+				{
+					if v2 != 0 {
+						goto l35
 					}
 					if v4 == 0 {
-						goto l32
-					}
-					v9 = v8 + v2
-					v1 = v8
-				l43:
-					{
-						v12 = v1 + i32(1)
-						t49 := int32(mem[uint32(v1)])
-						v7 = t49 & i32(255)
-						v1 = v3
-						v10 = v4
-					l42:
-						{
-							t50 := int32(mem[uint32(v1)])
-							if t50 == v7 {
-								v1 = v12
-								if v12 == v9 {
-									goto l40
-								}
-								goto l43
-							}
-							v1 = v1 + i32(1)
-							v10 = v10 + i32(-1)
-							if v10 != 0 {
-								goto l42
-							}
-							goto l32
-						}
-					}
-				}
-				v9 = i32(0)
-				v1 = i32(0)
-			l36:
-				{
-					if v2 != v1 {
-						goto l34
-					}
-					v1 = v2
-					goto l35
-				l34:
-					v10 = v3 + v1
-					v7 = v8 + v1
-					v1 = v1 + i32(1)
-					t44 := int32(mem[uint32(v7)])
-					t45 := int32(mem[uint32(v10)])
-					if t44 == t45 {
 						goto l36
 					}
-				}
-				v11 = v3 + v1 + i32(-1)
-				v9 = v8 + v1 + i32(-1)
-			l35:
-				p46 := v2
-				if uint32(v1) > uint32(v2) {
-					p46 = v1
-				}
-				v12 = p46
-			l39:
-				{
-					if v12 == v1 {
-						if v9 == 0 {
-							goto l32
-						}
-						t51 := int32(mem[uint32(v11)])
-						v1 = t51
-						t52 := int32(mem[uint32(v9)])
-						m.fn182(v5+i32(32), t52)
-						mem = m.memory
-						t53 := int32(load32(mem, uint64(uint32(v5))+32))
-						if t53 != i32(1) {
-							goto l32
-						}
-						t54 := int32(load32(mem, uint64(uint32(v5))+40))
-						v10 = t54
-						t55 := int32(load32(mem, uint64(uint32(v5))+36))
-						v7 = t55
-						m.fn182(v5+i32(32), v1)
-						mem = m.memory
-						t56 := int32(load32(mem, uint64(uint32(v5))+32))
-						if t56 == 0 {
-							goto l32
-						}
-						t57 := int32(load32(mem, uint64(uint32(v5))+40))
-						t58 := v10
-						v1 = t57
-						p59 := v1 - v10
-						if uint32(v10) > uint32(v1) {
-							p59 = t58 - v1
-						}
-						t60 := int32(load32(mem, uint64(uint32(v5))+36))
-						t61 := v7
-						v1 = t60
-						p62 := v1 - v7
-						if uint32(v7) > uint32(v1) {
-							p62 = t61 - v1
-						}
-						if p59+p62 != i32(2) {
-							goto l31
-						}
-						goto l40
-					}
-					v10 = v3 + v1
-					v7 = v8 + v1
-					v1 = v1 + i32(1)
-					t47 := int32(mem[uint32(v7)])
-					t48 := int32(mem[uint32(v10)])
-					if t47 != t48 {
+					goto l37
+				l35:
+					v6 = i32(0)
+					if v4 == 0 {
 						goto l38
 					}
-					goto l39
+					t55 := int32(mem[uint32(v8)])
+					t56 := int32(load32(mem, uint64(uint32(v5))+24))
+					t57 := int32(mem[uint32(t56)])
+					if t55 != t57 {
+						goto l38
+					}
+				}
+			l36:
+				v6 = i32(0)
+				t58 := v1
+				var p59 int32
+				if uint32(v4) > uint32(i32(3)) {
+					p59 = 1
+				}
+				if t58|p59 == 0 {
+					goto l38
+				}
+				t60 := v1
+				var p61 int32
+				if v4 != i32(5) {
+					p61 = 1
+				}
+				if t60&p61 == 0 {
+					goto l34
+				}
+				t62 := int32(load32(mem, uint64(uint32(v5))+24))
+				v3 = t62
+				{
+					if v2 != v4 {
+						if v2 == 0 {
+							goto l46
+						}
+						if v4 == 0 {
+							goto l38
+						}
+						v12 = v8 + v2
+						v1 = v8
+					l49:
+						{
+							v10 = v1 + i32(1)
+							t68 := int32(mem[uint32(v1)])
+							v9 = t68 & i32(255)
+							v1 = v3
+							v7 = v4
+						l48:
+							{
+								t69 := int32(mem[uint32(v1)])
+								if t69 == v9 {
+									v1 = v10
+									if v10 == v12 {
+										goto l46
+									}
+									goto l49
+								}
+								v1 = v1 + i32(1)
+								v7 = v7 + i32(-1)
+								if v7 != 0 {
+									goto l48
+								}
+								goto l38
+							}
+						}
+					}
+					v12 = i32(0)
+					v1 = i32(0)
+				l42:
+					{
+						if v2 != v1 {
+							goto l40
+						}
+						v1 = v2
+						goto l41
+					l40:
+						v7 = v3 + v1
+						v9 = v8 + v1
+						v1 = v1 + i32(1)
+						t63 := int32(mem[uint32(v9)])
+						t64 := int32(mem[uint32(v7)])
+						if t63 == t64 {
+							goto l42
+						}
+					}
+					v11 = v3 + v1 + i32(-1)
+					v12 = v8 + v1 + i32(-1)
+				l41:
+					p65 := v2
+					if uint32(v1) > uint32(v2) {
+						p65 = v1
+					}
+					v10 = p65
+				l45:
+					{
+						if v10 == v1 {
+							if v12 == 0 {
+								goto l38
+							}
+							t70 := int32(mem[uint32(v11)])
+							v1 = t70
+							t71 := int32(mem[uint32(v12)])
+							m.fn185(v5+i32(32), t71)
+							mem = m.memory
+							t72 := int32(load32(mem, uint64(uint32(v5))+32))
+							if t72 != i32(1) {
+								goto l38
+							}
+							t73 := int32(load32(mem, uint64(uint32(v5))+40))
+							v7 = t73
+							t74 := int32(load32(mem, uint64(uint32(v5))+36))
+							v9 = t74
+							m.fn185(v5+i32(32), v1)
+							mem = m.memory
+							t75 := int32(load32(mem, uint64(uint32(v5))+32))
+							if t75 == 0 {
+								goto l38
+							}
+							t76 := int32(load32(mem, uint64(uint32(v5))+40))
+							t77 := v7
+							v1 = t76
+							p78 := v1 - v7
+							if uint32(v7) > uint32(v1) {
+								p78 = t77 - v1
+							}
+							t79 := int32(load32(mem, uint64(uint32(v5))+36))
+							t80 := v9
+							v1 = t79
+							p81 := v1 - v9
+							if uint32(v9) > uint32(v1) {
+								p81 = t80 - v1
+							}
+							if p78+p81 != i32(2) {
+								goto l37
+							}
+							goto l46
+						}
+						v7 = v3 + v1
+						v9 = v8 + v1
+						v1 = v1 + i32(1)
+						t66 := int32(mem[uint32(v9)])
+						t67 := int32(mem[uint32(v7)])
+						if t66 != t67 {
+							goto l44
+						}
+						goto l45
+					}
 				}
 			}
+		l38:
+			goto l50
+		l44:
+			if v12 == 0 {
+				goto l37
+			}
+		l46:
+			v7 = i32(1)
+			goto l51
+		l34:
+			p82 := i32(2)
+			if uint32(v4) < uint32(i32(12)) {
+				p82 = i32(1)
+			}
+			v7 = p82
+			t83 := int32(load32(mem, uint64(uint32(v5))+24))
+			v3 = t83
 		}
-	l32:
-		goto l44
-	l38:
-		if v9 == 0 {
-			goto l31
-		}
-	l40:
-		v7 = i32(1)
-		goto l45
-	l28:
-		p63 := i32(2)
-		if uint32(v4) < uint32(i32(12)) {
-			p63 = i32(1)
-		}
-		v7 = p63
-		t64 := int32(load32(mem, uint64(uint32(v5))+24))
-		v3 = t64
-	}
-l45:
-	v10 = v7 + i32(-1)
-	v1 = i32(0)
-l47:
-	{
-		if v10 == v1 {
-			t70 := m.fn183(v8, v2, v3, v4, v7)
-			mem = m.memory
-			v6 = t70
-			goto l44
-		}
-		v6 = i32(1)
-		t65 := v8
-		t66 := v2
-		t67 := v3
-		t68 := v4
-		v1 = v1 + i32(1)
-		t69 := m.fn183(t65, t66, t67, t68, v1)
-		mem = m.memory
-		if t69 == 0 {
-			goto l47
-		}
-	}
-	v7 = v1
-	goto l44
-l31:
-	v6 = i32(0)
-l44:
-	{
+	l51:
+		v9 = v7 + i32(-1)
+		v1 = i32(0)
+	l53:
 		{
-			t71 := int32(load32(mem, uint64(uint32(v5))+20))
-			v2 = t71
+			if v9 == v1 {
+				t89 := m.fn186(v8, v2, v3, v4, v7)
+				mem = m.memory
+				v6 = t89
+				goto l50
+			}
+			v6 = i32(1)
+			t84 := v8
+			t85 := v2
+			t86 := v3
+			t87 := v4
+			v1 = v1 + i32(1)
+			t88 := m.fn186(t84, t85, t86, t87, v1)
+			mem = m.memory
+			if t88 == 0 {
+				goto l53
+			}
+		}
+		v7 = v1
+		goto l50
+	l37:
+		v6 = i32(0)
+	l50:
+		{
+			{
+				t90 := int32(load32(mem, uint64(uint32(v5))+20))
+				v2 = t90
+				if v2 == 0 {
+					goto l54
+				}
+				t91 := int32(load32(mem, uint64(uint32(v5))+24))
+				v1 = t91
+				t92 := int32(load32(mem, uint32(v1+i32(-4))))
+				v4 = t92
+				v3 = v4 & i32(-8)
+				t93 := v3
+				v4 = v4 & i32(3)
+				p94 := i32(8)
+				if v4 != 0 {
+					p94 = i32(4)
+				}
+				if uint32(t93) < uint32(p94+v2) {
+					m.fn11(i32(130188), i32(46), i32(130236))
+					mem = m.memory
+					panic("unreachable")
+				}
+				if v4 == 0 {
+					goto l56
+				}
+				if uint32(v3) > uint32(v2+i32(39)) {
+					m.fn11(i32(0x1fccc), i32(46), i32(130300))
+					mem = m.memory
+					panic("unreachable")
+				}
+			l56:
+				m.fn9(v1)
+				mem = m.memory
+			}
+		l54:
+			t95 := int32(load32(mem, uint64(uint32(v5))+8))
+			v2 = t95
 			if v2 == 0 {
-				goto l48
+				goto l1
 			}
-			t72 := int32(load32(mem, uint64(uint32(v5))+24))
-			v4 = t72
-			t73 := int32(load32(mem, uint32(v4+i32(-4))))
-			v1 = t73
-			v3 = v1 & i32(-8)
-			t74 := v3
-			v1 = v1 & i32(3)
-			p75 := i32(8)
-			if v1 != 0 {
-				p75 = i32(4)
+			t96 := int32(load32(mem, uint32(v8+i32(-4))))
+			v4 = t96
+			v1 = v4 & i32(-8)
+			t97 := v1
+			v4 = v4 & i32(3)
+			p98 := i32(8)
+			if v4 != 0 {
+				p98 = i32(4)
 			}
-			if uint32(t74) < uint32(p75+v2) {
+			if uint32(t97) < uint32(p98+v2) {
 				m.fn11(i32(130188), i32(46), i32(130236))
 				mem = m.memory
 				panic("unreachable")
 			}
-			if v1 == 0 {
-				goto l50
+			if v4 == 0 {
+				goto l59
 			}
-			if uint32(v3) > uint32(v2+i32(39)) {
+			if uint32(v1) > uint32(v2+i32(39)) {
 				m.fn11(i32(0x1fccc), i32(46), i32(130300))
 				mem = m.memory
 				panic("unreachable")
 			}
-		l50:
-			m.fn9(v4)
+		l59:
+			m.fn9(v8)
 			mem = m.memory
-		}
-	l48:
-		t76 := int32(load32(mem, uint64(uint32(v5))+8))
-		v2 = t76
-		if v2 == 0 {
 			goto l1
 		}
-		t77 := int32(load32(mem, uint32(v8+i32(-4))))
-		v1 = t77
-		v4 = v1 & i32(-8)
-		t78 := v4
-		v1 = v1 & i32(3)
-		p79 := i32(8)
-		if v1 != 0 {
-			p79 = i32(4)
-		}
-		if uint32(t78) < uint32(p79+v2) {
-			m.fn11(i32(130188), i32(46), i32(130236))
-			mem = m.memory
-			panic("unreachable")
-		}
-		if v1 == 0 {
-			goto l53
-		}
-		if uint32(v4) > uint32(v2+i32(39)) {
-			m.fn11(i32(0x1fccc), i32(46), i32(130300))
-			mem = m.memory
-			panic("unreachable")
-		}
-	l53:
-		m.fn9(v8)
-		mem = m.memory
-		goto l1
 	}
-l11:
-	v6 = i32(0)
 l1:
 	store32(mem, uint64(uint32(v0))+4, uint32(v7))
 	store32(mem, uint32(v0), uint32(v6))
 	m.g0 = v5 + i32(96)
 }
-func (m *Module) fn169(v0, v1, v2 int32) {
+func (m *Module) fn171(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
@@ -24622,7 +25096,7 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 	{
 		{
 			if v2 == 0 {
-				t4 := m.fn35(i32(140))
+				t4 := m.fn36(i32(140))
 				mem = m.memory
 				v1 = t4
 				if v1 == 0 {
@@ -24637,7 +25111,7 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 				goto l6
 			}
 			v4 = v2 << 3
-			t1 := m.fn35(v4)
+			t1 := m.fn36(v4)
 			mem = m.memory
 			v5 = t1
 			if v5 == 0 {
@@ -24664,7 +25138,7 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 				t6 := v5
 				v1 = v2 + i32(-1)
 				store32(mem, uint32(t5), uint32(t6+v1<<3))
-				m.fn162(v3+i32(4), v5, v1, i32(87176), i32(2))
+				m.fn164(v3+i32(4), v5, v1, i32(87176), i32(2))
 				mem = m.memory
 				store64(mem, uint64(uint32(v3))+24, uint64(int64(uint32(i32(12)))<<32|int64(uint32(v3))))
 				store64(mem, uint64(uint32(v3))+16, uint64(int64(uint32(i32(8)))<<32|int64(uint32(v3+i32(4)))))
@@ -24737,7 +25211,7 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 l6:
 	m.g0 = v3 + i32(32)
 }
-func (m *Module) fn170(v0, v1, v2 int32) {
+func (m *Module) fn172(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
@@ -24746,7 +25220,7 @@ func (m *Module) fn170(v0, v1, v2 int32) {
 	{
 		{
 			if v2 == 0 {
-				t4 := m.fn35(i32(140))
+				t4 := m.fn36(i32(140))
 				mem = m.memory
 				v7 = t4
 				if v7 == 0 {
@@ -24761,7 +25235,7 @@ func (m *Module) fn170(v0, v1, v2 int32) {
 				goto l6
 			}
 			v4 = v2 << 3
-			t1 := m.fn35(v4)
+			t1 := m.fn36(v4)
 			mem = m.memory
 			v5 = t1
 			if v5 == 0 {
@@ -24786,7 +25260,7 @@ func (m *Module) fn170(v0, v1, v2 int32) {
 				t6 := v5
 				v7 = v2 + i32(-1)
 				store32(mem, uint32(t5), uint32(t6+v7<<3))
-				m.fn162(v3+i32(4), v5, v7, i32(87176), i32(2))
+				m.fn164(v3+i32(4), v5, v7, i32(87176), i32(2))
 				mem = m.memory
 				store64(mem, uint64(uint32(v3))+24, uint64(int64(uint32(i32(12)))<<32|int64(uint32(v3))))
 				store64(mem, uint64(uint32(v3))+16, uint64(int64(uint32(i32(8)))<<32|int64(uint32(v3+i32(4)))))
@@ -24859,7 +25333,7 @@ func (m *Module) fn170(v0, v1, v2 int32) {
 l6:
 	m.g0 = v3 + i32(32)
 }
-func (m *Module) fn171(v0, v1, v2 int32) {
+func (m *Module) fn173(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -24874,7 +25348,7 @@ l1:
 	{
 		if v6 == 0 {
 			if v5 <= i32(-1) {
-				m.fn36()
+				m.fn37()
 				panic("unreachable")
 			}
 			{
@@ -24884,7 +25358,7 @@ l1:
 				v9 = i32(1)
 				goto l4
 			l3:
-				t3 := m.fn35(v5)
+				t3 := m.fn36(v5)
 				mem = m.memory
 				v9 = t3
 				if v9 == 0 {
@@ -24905,7 +25379,7 @@ l1:
 				if uint32(v6) <= uint32(v5) {
 					goto l6
 				}
-				m.fn161(v3+i32(4), i32(0), v6, i32(1), i32(1))
+				m.fn163(v3+i32(4), i32(0), v6, i32(1), i32(1))
 				mem = m.memory
 				t6 := int32(load32(mem, uint64(uint32(v3))+8))
 				v9 = t6
@@ -24935,7 +25409,7 @@ l1:
 		l13:
 			{
 				if uint32(v8) <= uint32(i32(1)) {
-					m.fn37(i32(126732), i32(19), i32(126780))
+					m.fn38(i32(126732), i32(19), i32(126780))
 					panic("unreachable")
 				}
 				t9 := int32(load32(mem, uint32(v7+i32(-4))))
@@ -24945,7 +25419,7 @@ l1:
 				store16(mem, uint32(v1), uint16(i32(8251)))
 				v8 = v8 + i32(-2)
 				if uint32(v8) < uint32(v6) {
-					m.fn37(i32(126732), i32(19), i32(126780))
+					m.fn38(i32(126732), i32(19), i32(126780))
 					panic("unreachable")
 				}
 				v1 = v1 + i32(2)
@@ -24979,11 +25453,11 @@ l1:
 			goto l1
 		}
 	}
-	m.fn34(i32(126796), i32(53), i32(126852))
+	m.fn35(i32(126796), i32(53), i32(126852))
 	mem = m.memory
 	panic("unreachable")
 }
-func (m *Module) fn172(v0, v1 int32) {
+func (m *Module) fn174(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -25019,7 +25493,7 @@ func (m *Module) fn172(v0, v1 int32) {
 			l1:
 				{
 					t7 := int32(load32(mem, uint32(v7+i32(48))))
-					t8 := m.fn230(t7, v3, v4)
+					t8 := m.fn231(t7, v3, v4)
 					mem = m.memory
 					if t8 == 0 {
 						goto l3
@@ -25045,7 +25519,7 @@ func (m *Module) fn172(v0, v1 int32) {
 				goto l4
 			}
 		}
-		t13 := m.fn35(i32(32))
+		t13 := m.fn36(i32(32))
 		mem = m.memory
 		v10 = t13
 		if v10 == 0 {
@@ -25080,7 +25554,7 @@ func (m *Module) fn172(v0, v1 int32) {
 			l7:
 				{
 					t15 := int32(load32(mem, uint32(v7+i32(48))))
-					t16 := m.fn230(t15, v3, v4)
+					t16 := m.fn231(t15, v3, v4)
 					mem = m.memory
 					if t16 == 0 {
 						goto l9
@@ -25111,7 +25585,7 @@ func (m *Module) fn172(v0, v1 int32) {
 				if v9 != t21 {
 					goto l11
 				}
-				m.fn161(v2+i32(4), v9, i32(1), i32(4), i32(8))
+				m.fn163(v2+i32(4), v9, i32(1), i32(4), i32(8))
 				mem = m.memory
 				t22 := int32(load32(mem, uint64(uint32(v2))+8))
 				v10 = t22
@@ -25133,7 +25607,7 @@ l0:
 l12:
 	m.g0 = v2 + i32(16)
 }
-func (m *Module) fn173(v0 int32) {
+func (m *Module) fn175(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -25150,7 +25624,7 @@ func (m *Module) fn173(v0 int32) {
 		p5 = v2
 	}
 	v2 = p5
-	m.fn175(t2, t4, t3, v2, i32(4), i32(24))
+	m.fn177(t2, t4, t3, v2, i32(4), i32(24))
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -25170,7 +25644,7 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	m.g0 = v1 + i32(16)
 }
-func (m *Module) fn174(v0 int32) {
+func (m *Module) fn176(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -25187,7 +25661,7 @@ func (m *Module) fn174(v0 int32) {
 		p5 = v2
 	}
 	v2 = p5
-	m.fn175(t2, t4, t3, v2, i32(4), i32(16))
+	m.fn177(t2, t4, t3, v2, i32(4), i32(16))
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -25207,7 +25681,7 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	m.g0 = v1 + i32(16)
 }
-func (m *Module) fn175(v0, v1, v2, v3, v4, v5 int32) {
+func (m *Module) fn177(v0, v1, v2, v3, v4, v5 int32) {
 	var v6, v7 int32
 	var v8 int64
 	v6 = i32(1)
@@ -25244,7 +25718,7 @@ l2:
 		v7 = v4
 		goto l6
 	l5:
-		t1 := m.fn35(v3)
+		t1 := m.fn36(v3)
 		mem = m.memory
 		v7 = t1
 	}
@@ -25263,7 +25737,7 @@ l1:
 	store32(mem, uint32(v0+v7), uint32(v3))
 	store32(mem, uint32(v0), uint32(v6))
 }
-func (m *Module) fn176(v0, v1 int32) {
+func (m *Module) fn178(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11 int32
 	mem := m.memory
 	{
@@ -25291,7 +25765,7 @@ func (m *Module) fn176(v0, v1 int32) {
 		if uint32(t8) <= uint32(t6-v5) {
 			goto l0
 		}
-		m.fn161(v0, v5, v4, i32(1), i32(1))
+		m.fn163(v0, v5, v4, i32(1), i32(1))
 		mem = m.memory
 	}
 l0:
@@ -25383,7 +25857,7 @@ l14:
 			if uint32(v7) <= uint32(t20-v5) {
 				goto l9
 			}
-			m.fn161(v0, v5, v7, i32(1), i32(1))
+			m.fn163(v0, v5, v7, i32(1), i32(1))
 			mem = m.memory
 			t21 := int32(load32(mem, uint64(uint32(v0))+8))
 			v8 = t21
@@ -25424,7 +25898,7 @@ l14:
 		}
 	}
 }
-func (m *Module) fn177(v0, v1 int32) int32 {
+func (m *Module) fn179(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -25523,7 +25997,7 @@ func (m *Module) fn177(v0, v1 int32) int32 {
 			}
 		l7:
 			v0 = v0 + v10
-			m.fn178(v2, v1, i32(65537))
+			m.fn180(v2, v1, i32(65537))
 			mem = m.memory
 			{
 				t14 := int32(mem[uint64(uint32(v2))+13])
@@ -25622,7 +26096,7 @@ func (m *Module) fn177(v0, v1 int32) int32 {
 					goto l17
 				}
 			l11:
-				m.fn158(v4, v3, v9, v0, i32(129988))
+				m.fn160(v4, v3, v9, v0, i32(129988))
 				mem = m.memory
 				panic("unreachable")
 			l17:
@@ -25716,14 +26190,14 @@ func (m *Module) fn177(v0, v1 int32) int32 {
 			goto l0
 		}
 	l26:
-		m.fn158(v4, v3, v9, v10, i32(130004))
+		m.fn160(v4, v3, v9, v10, i32(130004))
 		panic("unreachable")
 	}
 l0:
 	m.g0 = v2 + i32(16)
 	return v5
 }
-func (m *Module) fn178(v0, v1, v2 int32) {
+func (m *Module) fn180(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
@@ -25752,7 +26226,7 @@ func (m *Module) fn178(v0, v1, v2 int32) {
 				goto l9
 			}
 			if v2&i32(1) != 0 {
-				t1 := m.fn198(v1)
+				t1 := m.fn201(v1)
 				mem = m.memory
 				if t1 == 0 {
 					goto l13
@@ -25849,7 +26323,7 @@ func (m *Module) fn178(v0, v1, v2 int32) {
 						v2 = v5 + i32(129168)
 						goto l25
 					l22:
-						m.fn153(v5, v8, i32(284), i32(129744))
+						m.fn155(v5, v8, i32(284), i32(129744))
 						mem = m.memory
 						panic("unreachable")
 					l25:
@@ -25924,7 +26398,7 @@ func (m *Module) fn178(v0, v1, v2 int32) {
 				v2 = v5 + i32(128376)
 				goto l32
 			l29:
-				m.fn153(v5, v8, i32(212), i32(129744))
+				m.fn155(v5, v8, i32(212), i32(129744))
 				mem = m.memory
 				panic("unreachable")
 			l32:
@@ -25957,7 +26431,7 @@ func (m *Module) fn178(v0, v1, v2 int32) {
 				v8 = t20
 				if v8 < i32(0) {
 					if v7 == i32(504) {
-						m.fn199(i32(129760))
+						m.fn202(i32(129760))
 						mem = m.memory
 						panic("unreachable")
 					}
@@ -26020,7 +26494,7 @@ func (m *Module) fn178(v0, v1, v2 int32) {
 			v8 = t22
 			if v8 < i32(0) {
 				if v7 == i32(292) {
-					m.fn199(i32(129760))
+					m.fn202(i32(129760))
 					mem = m.memory
 					panic("unreachable")
 				}
@@ -26086,7 +26560,80 @@ l16:
 	mem[uint64(uint32(v0))+12] = byte(v2)
 	m.g0 = v3 + i32(32)
 }
-func (m *Module) fn179(v0, v1, v2 int32) {
+func (m *Module) fn181(v0, v1, v2 int32) {
+	var v3, v4, v5 int32
+	mem := m.memory
+	if v1 == v2 {
+		return
+	}
+l7:
+	{
+		{
+			t0 := int32(int8(mem[uint32(v1)]))
+			v3 = t0
+			if v3 <= i32(-1) {
+				goto l1
+			}
+			v1 = v1 + i32(1)
+			v3 = v3 & i32(255)
+			goto l2
+		}
+	l1:
+		t1 := int32(mem[uint64(uint32(v1))+1])
+		v4 = t1 & i32(63)
+		v5 = v3 & i32(31)
+		if uint32(v3) > uint32(i32(-33)) {
+			goto l3
+		}
+		v3 = v5<<6 | v4
+		v1 = v1 + i32(2)
+		goto l2
+	l3:
+		t2 := int32(mem[uint64(uint32(v1))+2])
+		v4 = v4<<6 | t2&i32(63)
+		if uint32(v3) >= uint32(i32(-16)) {
+			goto l4
+		}
+		v3 = v4 | v5<<12
+		v1 = v1 + i32(3)
+		goto l2
+	l4:
+		t3 := int32(mem[uint64(uint32(v1))+3])
+		v3 = v4<<6 | t3&i32(63) | v5<<18&i32(0x1c0000)
+		if v3 == i32(1114112) {
+			return
+		}
+		v1 = v1 + i32(4)
+	}
+l2:
+	{
+		if uint32(v3+i32(-48)) > uint32(i32(9)) {
+			goto l5
+		}
+		t4 := int32(load32(mem, uint64(uint32(v0))+8))
+		v5 = t4
+		v4 = v5
+		{
+			t5 := int32(load32(mem, uint32(v0)))
+			if t5 != v5 {
+				goto l6
+			}
+			m.fn163(v0, v5, i32(1), i32(1), i32(1))
+			mem = m.memory
+			t6 := int32(load32(mem, uint64(uint32(v0))+8))
+			v4 = t6
+		}
+	l6:
+		store32(mem, uint64(uint32(v0))+8, uint32(v5+i32(1)))
+		t7 := int32(load32(mem, uint64(uint32(v0))+4))
+		mem[uint32(t7+v4)] = byte(v3)
+	}
+l5:
+	if v1 != v2 {
+		goto l7
+	}
+}
+func (m *Module) fn182(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11 int32
 	var v12 int64
 	var v13 int32
@@ -26216,7 +26763,7 @@ l8:
 		}
 		v11 = p17
 		if uint32(v11) >= uint32(i32(6)) {
-			m.fn153(i32(0), v11, i32(5), i32(127736))
+			m.fn155(i32(0), v11, i32(5), i32(127736))
 			panic("unreachable")
 		}
 		p18 := v9
@@ -26233,7 +26780,7 @@ l8:
 		}
 		{
 			{
-				t19 := m.fn230(i32(89674), v4+i32(89674), v11)
+				t19 := m.fn231(i32(89674), v4+i32(89674), v11)
 				mem = m.memory
 				if t19 == 0 {
 					goto l12
@@ -26427,10 +26974,10 @@ l8:
 		return
 	}
 l11:
-	m.fn153(v4, v5, i32(5), i32(127720))
+	m.fn155(v4, v5, i32(5), i32(127720))
 	panic("unreachable")
 }
-func (m *Module) fn180(v0, v1 int32) {
+func (m *Module) fn183(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9 int32
 	mem := m.memory
 	{
@@ -26448,11 +26995,11 @@ func (m *Module) fn180(v0, v1 int32) {
 			{
 				t20 := int32(load32(mem, uint64(uint32(v1))+36))
 				if t20 == i32(-1) {
-					m.fn185(v0, v5, v3, v2, v4, v7, i32(1))
+					m.fn188(v0, v5, v3, v2, v4, v7, i32(1))
 					mem = m.memory
 					return
 				}
-				m.fn185(v0, v5, v3, v2, v4, v7, i32(0))
+				m.fn188(v0, v5, v3, v2, v4, v7, i32(0))
 				mem = m.memory
 				return
 			}
@@ -26589,7 +27136,7 @@ l14:
 	v2 = i32(1)
 l4:
 	mem[uint64(uint32(v1))+12] = byte((v2 ^ i32(-1)) & i32(1))
-	m.fn158(v4, v3, v5, v3, i32(45248))
+	m.fn160(v4, v3, v5, v3, i32(45248))
 	mem = m.memory
 	panic("unreachable")
 l10:
@@ -26601,14 +27148,14 @@ l16:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	store32(mem, uint32(v0), uint32(i32(1)))
 }
-func (m *Module) fn181(v0, v1, v2 int32) {
+func (m *Module) fn184(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9 int32
 	t0 := m.g0
 	v3 = t0 - i32(112)
 	m.g0 = v3
 	mem := m.memory
 	{
-		t1 := m.fn35(i32(32))
+		t1 := m.fn36(i32(32))
 		mem = m.memory
 		v4 = t1
 		if v4 == 0 {
@@ -26620,13 +27167,13 @@ func (m *Module) fn181(v0, v1, v2 int32) {
 		store32(mem, uint64(uint32(v3))+20, uint32(i32(0)))
 		store32(mem, uint64(uint32(v3))+16, uint32(v4))
 		store32(mem, uint64(uint32(v3))+12, uint32(i32(32)))
-		m.fn179(v3+i32(24), v1, v2)
+		m.fn182(v3+i32(24), v1, v2)
 		mem = m.memory
 		v6 = i32(0)
 		v7 = i32(1)
 	l6:
 		store32(mem, uint64(uint32(v3))+88, uint32(v7+i32(-1)))
-		m.fn180(v3+i32(100), v3+i32(24))
+		m.fn183(v3+i32(100), v3+i32(24))
 		mem = m.memory
 		{
 			t2 := int32(load32(mem, uint64(uint32(v3))+100))
@@ -26641,7 +27188,7 @@ func (m *Module) fn181(v0, v1, v2 int32) {
 					if uint32(v7) <= uint32(t5-v5) {
 						goto l3
 					}
-					m.fn161(v3+i32(12), v5, v7, i32(1), i32(1))
+					m.fn163(v3+i32(12), v5, v7, i32(1), i32(1))
 					mem = m.memory
 					t6 := int32(load32(mem, uint64(uint32(v3))+16))
 					v4 = t6
@@ -26681,7 +27228,7 @@ l2:
 		if uint32(v6) <= uint32(t10-v5) {
 			goto l7
 		}
-		m.fn161(v3+i32(12), v5, v6, i32(1), i32(1))
+		m.fn163(v3+i32(12), v5, v6, i32(1), i32(1))
 		mem = m.memory
 		t11 := int32(load32(mem, uint64(uint32(v3))+16))
 		v4 = t11
@@ -26704,7 +27251,7 @@ l9:
 	store32(mem, uint64(uint32(v0))+8, uint32(v5+v6))
 	m.g0 = v3 + i32(112)
 }
-func (m *Module) fn182(v0, v1 int32) {
+func (m *Module) fn185(v0, v1 int32) {
 	var v2, v3, v4 int32
 	t0 := m.g0
 	v2 = t0 - i32(48)
@@ -26727,7 +27274,7 @@ func (m *Module) fn182(v0, v1 int32) {
 					v4 = int32(uint32(v3)>>6) | v1<<8&i32(16128) | i32(32960)
 					store32(mem, uint64(uint32(t2))+40, uint32(v4))
 					mem[uint64(uint32(v2))+44] = byte(i32(2))
-					m.fn146(v2+i32(8), v2+i32(20))
+					m.fn148(v2+i32(8), v2+i32(20))
 					mem = m.memory
 					t3 := int32(load32(mem, uint64(uint32(v2))+8))
 					if t3 != 0 {
@@ -26739,7 +27286,7 @@ func (m *Module) fn182(v0, v1 int32) {
 					mem[uint64(uint32(v2))+44] = byte(i32(2))
 					store32(mem, uint64(uint32(v2))+20, uint32(v3))
 					store32(mem, uint64(uint32(v2))+40, uint32(v4))
-					m.fn146(v2+i32(8), v2+i32(20))
+					m.fn148(v2+i32(8), v2+i32(20))
 					mem = m.memory
 					t4 := int32(load32(mem, uint64(uint32(v2))+8))
 					if t4 == 0 {
@@ -26752,7 +27299,7 @@ func (m *Module) fn182(v0, v1 int32) {
 				store32(mem, uint64(uint32(v2))+40, uint32(v3))
 				v1 = i32(1)
 				mem[uint64(uint32(v2))+44] = byte(i32(1))
-				m.fn146(v2+i32(8), v2+i32(20))
+				m.fn148(v2+i32(8), v2+i32(20))
 				mem = m.memory
 				t5 := int32(load32(mem, uint64(uint32(v2))+8))
 				if t5 == 0 {
@@ -26762,7 +27309,7 @@ func (m *Module) fn182(v0, v1 int32) {
 					mem[uint64(uint32(v2))+44] = byte(i32(1))
 					store32(mem, uint64(uint32(v2))+20, uint32(v3))
 					store32(mem, uint64(uint32(v2))+40, uint32(v3))
-					m.fn146(v2+i32(8), v2+i32(20))
+					m.fn148(v2+i32(8), v2+i32(20))
 					mem = m.memory
 					t6 := int32(load32(mem, uint64(uint32(v2))+8))
 					if t6 != 0 {
@@ -26774,7 +27321,7 @@ func (m *Module) fn182(v0, v1 int32) {
 					mem[uint64(uint32(v2))+44] = byte(i32(1))
 					store32(mem, uint64(uint32(v2))+20, uint32(v3))
 					store32(mem, uint64(uint32(v2))+40, uint32(v3))
-					m.fn146(v2+i32(8), v2+i32(20))
+					m.fn148(v2+i32(8), v2+i32(20))
 					mem = m.memory
 					t7 := int32(load32(mem, uint64(uint32(v2))+8))
 					if t7 == 0 {
@@ -26795,7 +27342,7 @@ func (m *Module) fn182(v0, v1 int32) {
 			mem[uint64(uint32(v2))+44] = byte(i32(2))
 			store32(mem, uint64(uint32(v2))+20, uint32(v3))
 			store32(mem, uint64(uint32(v2))+40, uint32(v4))
-			m.fn146(v2+i32(8), v2+i32(20))
+			m.fn148(v2+i32(8), v2+i32(20))
 			mem = m.memory
 			t8 := int32(load32(mem, uint64(uint32(v2))+8))
 			if t8 != 0 {
@@ -26815,7 +27362,7 @@ l6:
 	store32(mem, uint32(v0), uint32(v3))
 	m.g0 = v2 + i32(48)
 }
-func (m *Module) fn183(v0, v1, v2, v3, v4 int32) int32 {
+func (m *Module) fn186(v0, v1, v2, v3, v4 int32) int32 {
 	var v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16 int32
 	mem := m.memory
 l8:
@@ -26932,17 +27479,17 @@ l8:
 		t16 := v2
 		t17 := v15
 		v4 = v4 + i32(-1)
-		t18 := m.fn183(t14, t15, t16, t17, v4)
+		t18 := m.fn186(t14, t15, t16, t17, v4)
 		mem = m.memory
 		if t18 != 0 {
 			goto l2
 		}
-		t19 := m.fn183(v12, v10, v6, v5, v4)
+		t19 := m.fn186(v12, v10, v6, v5, v4)
 		mem = m.memory
 		if t19 != 0 {
 			goto l2
 		}
-		t20 := m.fn183(v11, v9, v6, v5, v4)
+		t20 := m.fn186(v11, v9, v6, v5, v4)
 		mem = m.memory
 		if t20 != 0 {
 			goto l2
@@ -26956,17 +27503,17 @@ l8:
 l2:
 	return v7
 }
-func (m *Module) fn184(v0, v1 int32) int32 {
+func (m *Module) fn187(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := v1
 	v0 = t0
 	t2 := int32(load32(mem, uint32(v0)))
 	t3 := int32(load32(mem, uint64(uint32(v0))+4))
-	t4 := m.fn144(t1, t2, t3)
+	t4 := m.fn29(t1, t2, t3)
 	return t4
 }
-func (m *Module) fn185(v0, v1, v2, v3, v4, v5, v6 int32) {
+func (m *Module) fn188(v0, v1, v2, v3, v4, v5, v6 int32) {
 	var v7, v8, v9, v10, v11, v12, v13 int32
 	var v14 int64
 	var v15, v16, v17, v18, v19, v20 int32
@@ -27121,7 +27668,7 @@ l0:
 	store32(mem, uint64(uint32(v1))+20, uint32(v3))
 	store32(mem, uint32(v0), uint32(i32(0)))
 }
-func (m *Module) fn186(v0, v1, v2 int32) int32 {
+func (m *Module) fn189(v0, v1, v2 int32) int32 {
 	var v3 int32
 	mem := m.memory
 	{
@@ -27133,7 +27680,7 @@ func (m *Module) fn186(v0, v1, v2 int32) int32 {
 			if uint32(t2) <= uint32(t0-v3) {
 				goto l0
 			}
-			m.fn161(v0, v3, v2, i32(1), i32(1))
+			m.fn163(v0, v3, v2, i32(1), i32(1))
 			mem = m.memory
 			t3 := int32(load32(mem, uint64(uint32(v0))+8))
 			v3 = t3
@@ -27154,7 +27701,7 @@ l2:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn187(v0, v1 int32) int32 {
+func (m *Module) fn190(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v0))+8))
@@ -27185,7 +27732,7 @@ l1:
 		if uint32(v3) <= uint32(t2-v2) {
 			goto l3
 		}
-		m.fn161(v0, v2, v3, i32(1), i32(1))
+		m.fn163(v0, v2, v3, i32(1), i32(1))
 		mem = m.memory
 		t3 := int32(load32(mem, uint64(uint32(v0))+8))
 		v4 = t3
@@ -27222,15 +27769,15 @@ l6:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn188(v0, v1, v2 int32) int32 {
-	t0 := m.fn30(v0, i32(77044), v1, v2)
+func (m *Module) fn191(v0, v1, v2 int32) int32 {
+	t0 := m.fn31(v0, i32(77044), v1, v2)
 	return t0
 }
-func (m *Module) fn189() {
-	m.fn37(i32(129776), i32(115), i32(87020))
+func (m *Module) fn192() {
+	m.fn38(i32(129776), i32(115), i32(87020))
 	panic("unreachable")
 }
-func (m *Module) fn190(v0, v1 int32) int32 {
+func (m *Module) fn193(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0+i32(4))))
@@ -27333,7 +27880,7 @@ l2:
 	}
 	return i32(1)
 }
-func (m *Module) fn191(v0, v1 int32) int32 {
+func (m *Module) fn194(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -27358,7 +27905,7 @@ func (m *Module) fn191(v0, v1 int32) int32 {
 					if uint32(t7) <= uint32(t5-v4) {
 						goto l4
 					}
-					m.fn161(v1, v4, v0, i32(1), i32(1))
+					m.fn163(v1, v4, v0, i32(1), i32(1))
 					mem = m.memory
 					t8 := int32(load32(mem, uint64(uint32(v1))+8))
 					v4 = t8
@@ -27388,7 +27935,7 @@ func (m *Module) fn191(v0, v1 int32) int32 {
 			t13 := int32(load32(mem, uint64(uint32(v0))+130744))
 			store32(mem, uint32(v2), uint32(t13))
 			store64(mem, uint64(uint32(v2))+8, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v2))))
-			t14 := m.fn30(v1, i32(77044), i32(32788), v2+i32(8))
+			t14 := m.fn31(v1, i32(77044), i32(32788), v2+i32(8))
 			mem = m.memory
 			v0 = t14
 			goto l7
@@ -27400,7 +27947,7 @@ func (m *Module) fn191(v0, v1 int32) int32 {
 				if uint32(t15-v4) > uint32(i32(18)) {
 					goto l8
 				}
-				m.fn161(v1, v4, i32(19), i32(1), i32(1))
+				m.fn163(v1, v4, i32(19), i32(1), i32(1))
 				mem = m.memory
 				t17 := int32(load32(mem, uint64(uint32(v1))+8))
 				v4 = t17
@@ -27425,7 +27972,7 @@ func (m *Module) fn191(v0, v1 int32) int32 {
 				if uint32(t22-v4) > uint32(i32(5)) {
 					goto l9
 				}
-				m.fn161(v1, v4, i32(6), i32(1), i32(1))
+				m.fn163(v1, v4, i32(6), i32(1), i32(1))
 				mem = m.memory
 				t24 := int32(load32(mem, uint64(uint32(v1))+8))
 				v4 = t24
@@ -27445,7 +27992,7 @@ l7:
 	m.g0 = v2 + i32(16)
 	return v0
 }
-func (m *Module) fn192(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn195(v0, v1, v2, v3, v4 int32) {
 	var v5 int32
 	var v6 int64
 	var v7 int32
@@ -27520,14 +28067,14 @@ l0:
 	store32(mem, uint32(v0), uint32(i32(0)))
 	m.g0 = v5 + i32(48)
 }
-func (m *Module) fn193(v0, v1 int32) int32 {
+func (m *Module) fn196(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := int32(load32(mem, uint64(uint32(v0))+4))
-	t2 := m.fn144(v1, t0, t1)
+	t2 := m.fn29(v1, t0, t1)
 	return t2
 }
-func (m *Module) fn194(v0, v1 int32) int32 {
+func (m *Module) fn197(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := int32(load32(mem, uint64(uint32(v0))+4))
@@ -27535,7 +28082,7 @@ func (m *Module) fn194(v0, v1 int32) int32 {
 	t3 := m.t0[uint(t2)].(func(int32, int32) int32)(t0, v1)
 	return t3
 }
-func (m *Module) fn195(v0 int32) {
+func (m *Module) fn198(v0 int32) {
 	var v1 int32
 	var v2 int64
 	t0 := m.g0
@@ -27546,10 +28093,10 @@ func (m *Module) fn195(v0 int32) {
 	v2 = t1
 	store32(mem, uint64(uint32(v1))+12, uint32(v0))
 	store64(mem, uint64(uint32(v1))+4, uint64(v2))
-	m.fn212(v1 + i32(4))
+	m.fn213(v1 + i32(4))
 	panic("unreachable")
 }
-func (m *Module) fn196(v0, v1, v2, v3, v4, v5 int32) int32 {
+func (m *Module) fn199(v0, v1, v2, v3, v4, v5 int32) int32 {
 	var v6, v7, v8, v9, v10, v11 int32
 	var v12 int64
 	mem := m.memory
@@ -27624,7 +28171,7 @@ l1:
 					t18 := int32(load32(mem, uint64(uint32(v0))+4))
 					t19 := v8
 					v9 = t18
-					t20 := m.fn197(t19, v9, v10, v2, v3)
+					t20 := m.fn200(t19, v9, v10, v2, v3)
 					mem = m.memory
 					if t20 != 0 {
 						goto l11
@@ -27677,7 +28224,7 @@ l1:
 				{
 					if uint32(v1&i32(0xffff)) >= uint32(v9&i32(0xffff)) {
 						v6 = i32(1)
-						t23 := m.fn197(v0, v7, v10, v2, v3)
+						t23 := m.fn200(v0, v7, v10, v2, v3)
 						mem = m.memory
 						if t23 != 0 {
 							goto l11
@@ -27723,7 +28270,7 @@ l1:
 		t31 := int32(load32(mem, uint64(uint32(v0))+4))
 		t32 := v1
 		v0 = t31
-		t33 := m.fn197(t32, v0, v10, v2, v3)
+		t33 := m.fn200(t32, v0, v10, v2, v3)
 		mem = m.memory
 		if t33 != 0 {
 			goto l11
@@ -27735,7 +28282,7 @@ l1:
 l11:
 	return v6
 }
-func (m *Module) fn197(v0, v1, v2, v3, v4 int32) int32 {
+func (m *Module) fn200(v0, v1, v2, v3, v4 int32) int32 {
 	{
 		if v2 == i32(1114112) {
 			goto l0
@@ -27755,7 +28302,7 @@ l0:
 	}
 	return i32(0)
 }
-func (m *Module) fn198(v0 int32) int32 {
+func (m *Module) fn201(v0 int32) int32 {
 	var v1, v2, v3, v4, v5 int32
 	v1 = i32(0)
 	p0 := i32(16)
@@ -27861,11 +28408,11 @@ l3:
 l2:
 	return v2 & i32(1)
 }
-func (m *Module) fn199(v0 int32) {
+func (m *Module) fn202(v0 int32) {
 	m.fn11(i32(127752), i32(43), v0)
 	panic("unreachable")
 }
-func (m *Module) fn200(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn203(v0, v1, v2, v3, v4 int32) {
 	var v5, v6 int32
 	var v7 int64
 	t0 := m.g0
@@ -27882,7 +28429,7 @@ func (m *Module) fn200(v0, v1, v2, v3, v4 int32) {
 				v7 = int64(uint32(i32(4))) << 32
 				store64(mem, uint64(uint32(t5))+32, uint64(v7|int64(uint32(v5+i32(8)))))
 				store64(mem, uint64(uint32(v5))+24, uint64(v7|int64(uint32(v5))))
-				m.fn37(i32(33001), v5+i32(24), v4)
+				m.fn38(i32(33001), v5+i32(24), v4)
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -27891,7 +28438,7 @@ func (m *Module) fn200(v0, v1, v2, v3, v4 int32) {
 				v7 = int64(uint32(i32(4))) << 32
 				store64(mem, uint64(uint32(t6))+32, uint64(v7|int64(uint32(v5+i32(8)))))
 				store64(mem, uint64(uint32(v5))+24, uint64(v7|int64(uint32(v5+i32(4)))))
-				m.fn37(i32(33062), v5+i32(24), v4)
+				m.fn38(i32(33062), v5+i32(24), v4)
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -27900,7 +28447,7 @@ func (m *Module) fn200(v0, v1, v2, v3, v4 int32) {
 				v7 = int64(uint32(i32(4))) << 32
 				store64(mem, uint64(uint32(t7))+32, uint64(v7|int64(uint32(v5+i32(4)))))
 				store64(mem, uint64(uint32(v5))+24, uint64(v7|int64(uint32(v5))))
-				m.fn37(i32(32886), v5+i32(24), v4)
+				m.fn38(i32(32886), v5+i32(24), v4)
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -28021,11 +28568,11 @@ func (m *Module) fn200(v0, v1, v2, v3, v4 int32) {
 		store64(mem, uint64(uint32(v5))+40, uint64(int64(uint32(i32(13)))<<32|int64(uint32(v5+i32(12)))))
 		store64(mem, uint64(uint32(v5))+32, uint64(int64(uint32(i32(14)))<<32|int64(uint32(v5+i32(20)))))
 		store64(mem, uint64(uint32(v5))+24, uint64(int64(uint32(i32(4)))<<32|int64(uint32(v5))))
-		m.fn37(i32(0x8899), v5+i32(24), v4)
+		m.fn38(i32(0x8899), v5+i32(24), v4)
 		mem = m.memory
 		panic("unreachable")
 	l8:
-		m.fn158(v0, v1, v6, v2, v4)
+		m.fn160(v0, v1, v6, v2, v4)
 		mem = m.memory
 		panic("unreachable")
 	l3:
@@ -28144,16 +28691,16 @@ func (m *Module) fn200(v0, v1, v2, v3, v4 int32) {
 		store64(mem, uint64(uint32(v5))+40, uint64(int64(uint32(i32(13)))<<32|int64(uint32(v5+i32(12)))))
 		store64(mem, uint64(uint32(v5))+32, uint64(int64(uint32(i32(14)))<<32|int64(uint32(v5+i32(20)))))
 		store64(mem, uint64(uint32(v5))+24, uint64(int64(uint32(i32(4)))<<32|int64(uint32(v5+i32(4)))))
-		m.fn37(i32(35051), v5+i32(24), v4)
+		m.fn38(i32(35051), v5+i32(24), v4)
 		mem = m.memory
 		panic("unreachable")
 	}
 l13:
-	m.fn199(v4)
+	m.fn202(v4)
 	mem = m.memory
 	panic("unreachable")
 l23:
-	m.fn158(v0, v1, v6, v3, v4)
+	m.fn160(v0, v1, v6, v3, v4)
 	mem = m.memory
 	panic("unreachable")
 l18:
@@ -28161,10 +28708,10 @@ l18:
 	v7 = int64(uint32(i32(4))) << 32
 	store64(mem, uint64(uint32(t24))+32, uint64(v7|int64(uint32(v5+i32(8)))))
 	store64(mem, uint64(uint32(v5))+24, uint64(v7|int64(uint32(v5+i32(4)))))
-	m.fn37(i32(33062), v5+i32(24), v4)
+	m.fn38(i32(33062), v5+i32(24), v4)
 	panic("unreachable")
 }
-func (m *Module) fn201(v0, v1 int32) int32 {
+func (m *Module) fn204(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -28190,7 +28737,7 @@ func (m *Module) fn201(v0, v1 int32) int32 {
 						}
 					}
 					v4 = i32(1)
-					t5 := m.fn196(v1, i32(1), i32(129970), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+					t5 := m.fn199(v1, i32(1), i32(129970), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 					mem = m.memory
 					if t5 == 0 {
 						goto l2
@@ -28200,7 +28747,7 @@ func (m *Module) fn201(v0, v1 int32) int32 {
 				if v3&i32(0x4000000) != 0 {
 					goto l1
 				}
-				t2 := m.fn29(v0, v1)
+				t2 := m.fn30(v0, v1)
 				mem = m.memory
 				if t2 == 0 {
 					goto l2
@@ -28223,7 +28770,7 @@ func (m *Module) fn201(v0, v1 int32) int32 {
 				}
 			}
 			v4 = i32(1)
-			t8 := m.fn196(v1, i32(1), i32(129970), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+			t8 := m.fn199(v1, i32(1), i32(129970), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 			mem = m.memory
 			if t8 != 0 {
 				goto l3
@@ -28261,7 +28808,7 @@ func (m *Module) fn201(v0, v1 int32) int32 {
 						goto l9
 					}
 				}
-				t17 := m.fn196(v1, i32(1), i32(129970), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+				t17 := m.fn199(v1, i32(1), i32(129970), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 				mem = m.memory
 				v4 = t17
 				goto l3
@@ -28269,7 +28816,7 @@ func (m *Module) fn201(v0, v1 int32) int32 {
 			if v4&i32(0x4000000) != 0 {
 				goto l8
 			}
-			t14 := m.fn29(v3, v1)
+			t14 := m.fn30(v3, v1)
 			mem = m.memory
 			v4 = t14
 			goto l3
@@ -28288,14 +28835,14 @@ func (m *Module) fn201(v0, v1 int32) int32 {
 				goto l10
 			}
 		}
-		t20 := m.fn196(v1, i32(1), i32(129970), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+		t20 := m.fn199(v1, i32(1), i32(129970), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 		v4 = t20
 	}
 l3:
 	m.g0 = v2 + i32(16)
 	return v4
 }
-func (m *Module) fn202(v0, v1 int32) int32 {
+func (m *Module) fn205(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -28316,7 +28863,7 @@ func (m *Module) fn202(v0, v1 int32) int32 {
 			goto l0
 		}
 		t6 := int32(load32(mem, uint32(v0)))
-		m.fn178(v2, t6, i32(257))
+		m.fn180(v2, t6, i32(257))
 		mem = m.memory
 		{
 			t7 := int32(mem[uint64(uint32(v2))+13])
@@ -28351,344 +28898,15 @@ l0:
 	m.g0 = v2 + i32(16)
 	return v3
 }
-func (m *Module) fn203(v0, v1 int32) int32 {
-	t0 := m.fn144(v1, i32(130052), i32(24))
+func (m *Module) fn206(v0, v1 int32) int32 {
+	t0 := m.fn29(v1, i32(130052), i32(24))
 	return t0
 }
-func (m *Module) fn204(v0, v1 int32) int32 {
-	t0 := m.fn144(v1, i32(130020), i32(32))
+func (m *Module) fn207(v0, v1 int32) int32 {
+	t0 := m.fn29(v1, i32(130020), i32(32))
 	return t0
 }
-func (m *Module) fn205(v0, v1 int32) {
-	var v2, v3, v4, v5 int32
-	mem := m.memory
-	t0 := int32(load32(mem, uint64(uint32(v0))+12))
-	v2 = t0
-	{
-		{
-			if uint32(v1) < uint32(i32(256)) {
-				t19 := int32(load32(mem, uint64(uint32(v0))+8))
-				t20 := v2
-				v4 = t19
-				if t20 == v4 {
-					t21 := int32(load32(mem, uint64(uint32(i32(0)))+131244))
-					store32(mem, uint64(uint32(i32(0)))+131244, uint32(t21&i32_rotl(i32(-2), int32(uint32(v1)>>3))))
-					return
-				}
-				store32(mem, uint64(uint32(v4))+12, uint32(v2))
-				store32(mem, uint64(uint32(v2))+8, uint32(v4))
-				return
-			}
-			t1 := int32(load32(mem, uint64(uint32(v0))+24))
-			v3 = t1
-			{
-				{
-					if v2 != v0 {
-						t6 := int32(load32(mem, uint64(uint32(v0))+8))
-						v1 = t6
-						store32(mem, uint64(uint32(v1))+12, uint32(v2))
-						store32(mem, uint64(uint32(v2))+8, uint32(v1))
-						goto l3
-					}
-					t2 := int32(load32(mem, uint64(uint32(v0))+20))
-					t3 := v0
-					v2 = t2
-					p4 := i32(16)
-					if v2 != 0 {
-						p4 = i32(20)
-					}
-					t5 := int32(load32(mem, uint32(t3+p4)))
-					v1 = t5
-					if v1 != 0 {
-						goto l2
-					}
-					v2 = i32(0)
-					goto l3
-				}
-			l2:
-				p7 := v0 + i32(16)
-				if v2 != 0 {
-					p7 = v0 + i32(20)
-				}
-				v4 = p7
-			l4:
-				{
-					v5 = v4
-					v2 = v1
-					t8 := int32(load32(mem, uint64(uint32(v2))+20))
-					t9 := v2 + i32(20)
-					t10 := v2 + i32(16)
-					v1 = t8
-					p11 := t10
-					if v1 != 0 {
-						p11 = t9
-					}
-					v4 = p11
-					t13 := v2
-					p12 := i32(16)
-					if v1 != 0 {
-						p12 = i32(20)
-					}
-					t14 := int32(load32(mem, uint32(t13+p12)))
-					v1 = t14
-					if v1 != 0 {
-						goto l4
-					}
-				}
-				store32(mem, uint32(v5), uint32(i32(0)))
-			}
-		l3:
-			if v3 == 0 {
-				return
-			}
-			{
-				t15 := int32(load32(mem, uint64(uint32(v0))+28))
-				t16 := v0
-				v1 = t15<<2 + i32(130836)
-				t17 := int32(load32(mem, uint32(v1)))
-				if t16 == t17 {
-					store32(mem, uint32(v1), uint32(v2))
-					if v2 == 0 {
-						goto l9
-					}
-					goto l8
-				}
-				t18 := int32(load32(mem, uint64(uint32(v3))+16))
-				if t18 == v0 {
-					store32(mem, uint64(uint32(v3))+16, uint32(v2))
-					if v2 != 0 {
-						goto l8
-					}
-					return
-				}
-				store32(mem, uint64(uint32(v3))+20, uint32(v2))
-				if v2 != 0 {
-					goto l8
-				}
-				return
-			}
-		}
-	l8:
-		store32(mem, uint64(uint32(v2))+24, uint32(v3))
-		{
-			t22 := int32(load32(mem, uint64(uint32(v0))+16))
-			v1 = t22
-			if v1 == 0 {
-				goto l11
-			}
-			store32(mem, uint64(uint32(v2))+16, uint32(v1))
-			store32(mem, uint64(uint32(v1))+24, uint32(v2))
-		}
-	l11:
-		t23 := int32(load32(mem, uint64(uint32(v0))+20))
-		v1 = t23
-		if v1 == 0 {
-			return
-		}
-		store32(mem, uint64(uint32(v2))+20, uint32(v1))
-		store32(mem, uint64(uint32(v1))+24, uint32(v2))
-		return
-	}
-	return
-l9:
-	t24 := int32(load32(mem, uint64(uint32(i32(0)))+131248))
-	t25 := int32(load32(mem, uint64(uint32(v0))+28))
-	store32(mem, uint64(uint32(i32(0)))+131248, uint32(t24&i32_rotl(i32(-2), t25)))
-}
-func (m *Module) fn206(v0, v1 int32) {
-	var v2, v3, v4, v5 int32
-	v2 = v0 + v1
-	mem := m.memory
-	{
-		t0 := int32(load32(mem, uint64(uint32(v0))+4))
-		v3 = t0
-		if v3&i32(1) != 0 {
-			goto l0
-		}
-		if v3&i32(2) == 0 {
-			return
-		}
-		t1 := int32(load32(mem, uint32(v0)))
-		v3 = t1
-		v1 = v3 + v1
-		{
-			v0 = v0 - v3
-			t2 := int32(load32(mem, uint64(uint32(i32(0)))+131260))
-			if v0 != t2 {
-				goto l2
-			}
-			t3 := int32(load32(mem, uint64(uint32(v2))+4))
-			if t3&i32(3) != i32(3) {
-				goto l0
-			}
-			store32(mem, uint64(uint32(i32(0)))+131252, uint32(v1))
-			t4 := int32(load32(mem, uint64(uint32(v2))+4))
-			store32(mem, uint64(uint32(v2))+4, uint32(t4&i32(-2)))
-			store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
-			store32(mem, uint32(v2), uint32(v1))
-			return
-		}
-	l2:
-		m.fn205(v0, v3)
-		mem = m.memory
-	}
-l0:
-	{
-		{
-			t5 := int32(load32(mem, uint64(uint32(v2))+4))
-			v3 = t5
-			if v3&i32(2) != 0 {
-				goto l3
-			}
-			t6 := int32(load32(mem, uint64(uint32(i32(0)))+131264))
-			if v2 == t6 {
-				store32(mem, uint64(uint32(i32(0)))+131264, uint32(v0))
-				t14 := int32(load32(mem, uint64(uint32(i32(0)))+131256))
-				v1 = t14 + v1
-				store32(mem, uint64(uint32(i32(0)))+131256, uint32(v1))
-				store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
-				t15 := int32(load32(mem, uint64(uint32(i32(0)))+131260))
-				if v0 != t15 {
-					return
-				}
-				store32(mem, uint64(uint32(i32(0)))+131252, uint32(i32(0)))
-				store32(mem, uint64(uint32(i32(0)))+131260, uint32(i32(0)))
-				return
-			}
-			t7 := int32(load32(mem, uint64(uint32(i32(0)))+131260))
-			if v2 == t7 {
-				store32(mem, uint64(uint32(i32(0)))+131260, uint32(v0))
-				t16 := int32(load32(mem, uint64(uint32(i32(0)))+131252))
-				v1 = t16 + v1
-				store32(mem, uint64(uint32(i32(0)))+131252, uint32(v1))
-				store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
-				store32(mem, uint32(v0+v1), uint32(v1))
-				return
-			}
-			t8 := v2
-			v3 = v3 & i32(-8)
-			m.fn205(t8, v3)
-			mem = m.memory
-			t9 := v0
-			v1 = v3 + v1
-			store32(mem, uint64(uint32(t9))+4, uint32(v1|i32(1)))
-			store32(mem, uint32(v0+v1), uint32(v1))
-			t10 := int32(load32(mem, uint64(uint32(i32(0)))+131260))
-			if v0 != t10 {
-				goto l6
-			}
-			store32(mem, uint64(uint32(i32(0)))+131252, uint32(v1))
-			return
-		}
-	l3:
-		store32(mem, uint64(uint32(v2))+4, uint32(v3&i32(-2)))
-		store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
-		store32(mem, uint32(v0+v1), uint32(v1))
-	l6:
-		if uint32(v1) < uint32(i32(256)) {
-			{
-				{
-					t11 := int32(load32(mem, uint64(uint32(i32(0)))+131244))
-					v2 = t11
-					t12 := v2
-					v3 = i32_shl(i32(1), int32(uint32(v1)>>3))
-					if t12&v3 != 0 {
-						goto l10
-					}
-					store32(mem, uint64(uint32(i32(0)))+131244, uint32(v2|v3))
-					v1 = v1&i32(248) + i32(130980)
-					v2 = v1
-					goto l11
-				}
-			l10:
-				v1 = v1 & i32(248)
-				v2 = v1 + i32(130980)
-				t13 := int32(load32(mem, uint32(v1+i32(130988))))
-				v1 = t13
-			}
-		l11:
-			store32(mem, uint64(uint32(v2))+8, uint32(v0))
-			store32(mem, uint64(uint32(v1))+12, uint32(v0))
-			store32(mem, uint64(uint32(v0))+12, uint32(v2))
-			store32(mem, uint64(uint32(v0))+8, uint32(v1))
-			return
-		}
-		v2 = i32(31)
-		if uint32(v1) < uint32(i32(0x1000000)) {
-			goto l8
-		}
-		goto l9
-	l8:
-		t17 := v1
-		v2 = int32(bits.LeadingZeros32(uint32(int32(uint32(v1) >> 8))))
-		v2 = i32_shr_u(t17, i32(38)-v2)&i32(1) | v2<<1 ^ i32(62)
-	}
-l9:
-	store64(mem, uint64(uint32(v0))+16, uint64(i64(0)))
-	store32(mem, uint64(uint32(v0))+28, uint32(v2))
-	v3 = v2<<2 + i32(130836)
-	{
-		t18 := int32(load32(mem, uint64(uint32(i32(0)))+131248))
-		v4 = i32_shl(i32(1), v2)
-		if t18&v4 != 0 {
-			{
-				{
-					t20 := int32(load32(mem, uint32(v3)))
-					v4 = t20
-					t21 := int32(load32(mem, uint64(uint32(v4))+4))
-					if t21&i32(-8) != v1 {
-						goto l13
-					}
-					v2 = v4
-					goto l14
-				}
-			l13:
-				t23 := v1
-				p22 := i32(25) - int32(uint32(v2)>>1)
-				if v2 == i32(31) {
-					p22 = i32(0)
-				}
-				v3 = i32_shl(t23, p22)
-			l16:
-				{
-					v5 = v4 + int32(uint32(v3)>>29)&i32(4)
-					t24 := int32(load32(mem, uint64(uint32(v5))+16))
-					v2 = t24
-					if v2 == 0 {
-						store32(mem, uint32(v5+i32(16)), uint32(v0))
-						store32(mem, uint64(uint32(v0))+24, uint32(v4))
-						store32(mem, uint64(uint32(v0))+12, uint32(v0))
-						store32(mem, uint64(uint32(v0))+8, uint32(v0))
-						return
-					}
-					v3 = v3 << 1
-					v4 = v2
-					t25 := int32(load32(mem, uint64(uint32(v2))+4))
-					if t25&i32(-8) != v1 {
-						goto l16
-					}
-				}
-			}
-		l14:
-			t26 := int32(load32(mem, uint64(uint32(v2))+8))
-			v1 = t26
-			store32(mem, uint64(uint32(v1))+12, uint32(v0))
-			store32(mem, uint64(uint32(v2))+8, uint32(v0))
-			store32(mem, uint64(uint32(v0))+24, uint32(i32(0)))
-			store32(mem, uint64(uint32(v0))+12, uint32(v2))
-			store32(mem, uint64(uint32(v0))+8, uint32(v1))
-			return
-		}
-		store32(mem, uint32(v3), uint32(v0))
-		store32(mem, uint64(uint32(v0))+24, uint32(v3))
-		store32(mem, uint64(uint32(v0))+12, uint32(v0))
-		store32(mem, uint64(uint32(v0))+8, uint32(v0))
-		t19 := int32(load32(mem, uint64(uint32(i32(0)))+131248))
-		store32(mem, uint64(uint32(i32(0)))+131248, uint32(t19|v4))
-		return
-	}
-}
-func (m *Module) fn207(v0, v1, v2, v3 int32) {
+func (m *Module) fn208(v0, v1, v2, v3 int32) {
 	var v4, v5 int32
 	t0 := m.g0
 	v4 = t0 - i32(16)
@@ -28720,46 +28938,46 @@ func (m *Module) fn207(v0, v1, v2, v3 int32) {
 		if v1 >= v5 {
 			goto l2
 		}
-		m.fn34(i32(130316), i32(28), i32(130344))
+		m.fn35(i32(130316), i32(28), i32(130344))
 		mem = m.memory
 		panic("unreachable")
 	}
 l2:
 	store32(mem, uint64(uint32(i32(0)))+130828, uint32(v1+i32(-1)))
 	if v1 <= i32(0) {
-		m.fn37(i32(130392), i32(77), i32(130432))
+		m.fn38(i32(130392), i32(77), i32(130432))
 		panic("unreachable")
 	}
 	mem[uint64(uint32(i32(0)))+130824] = byte(i32(0))
 	if v2 != 0 {
-		fn208()
+		fn209()
 		panic("unreachable")
 	}
 l0:
 	panic("unreachable")
 }
-func fn208() {
+func fn209() {
 	panic("unreachable")
 }
-func (m *Module) fn209(v0, v1 int32) {
+func (m *Module) fn210(v0, v1 int32) {
 	store32(m.memory, uint32(v0), uint32(i32(0)))
 }
-func (m *Module) fn210(v0, v1 int32) {
+func (m *Module) fn211(v0, v1 int32) {
 	mem := m.memory
 	t0 := int64(load64(mem, uint64(uint32(i32(0)))+130164))
 	store64(mem, uint64(uint32(v0))+8, uint64(t0))
 	t1 := int64(load64(mem, uint64(uint32(i32(0)))+130156))
 	store64(mem, uint32(v0), uint64(t1))
 }
-func (m *Module) fn211(v0, v1 int32) {
+func (m *Module) fn212(v0, v1 int32) {
 	m.memory[uint64(uint32(i32(0)))+131288] = byte(i32(1))
 	panic("unreachable")
 }
-func (m *Module) fn212(v0 int32) {
-	m.fn213(v0)
+func (m *Module) fn213(v0 int32) {
+	m.fn214(v0)
 	panic("unreachable")
 }
-func (m *Module) fn213(v0 int32) {
+func (m *Module) fn214(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -28778,7 +28996,7 @@ func (m *Module) fn213(v0 int32) {
 			v0 = t8
 			t10 := int32(mem[uint64(uint32(v0))+8])
 			t11 := int32(mem[uint64(uint32(v0))+9])
-			m.fn207(t9, i32(130128), t10, t11)
+			m.fn208(t9, i32(130128), t10, t11)
 			panic("unreachable")
 		}
 		t3 := int32(load32(mem, uint32(v2)))
@@ -28790,12 +29008,12 @@ func (m *Module) fn213(v0 int32) {
 		v0 = t4
 		t6 := int32(mem[uint64(uint32(v0))+8])
 		t7 := int32(mem[uint64(uint32(v0))+9])
-		m.fn207(t5, i32(130100), t6, t7)
+		m.fn208(t5, i32(130100), t6, t7)
 		mem = m.memory
 		panic("unreachable")
 	}
 }
-func (m *Module) fn214(v0 int32) {
+func (m *Module) fn215(v0 int32) {
 	var v1, v2, v3 int32
 	mem := m.memory
 	{
@@ -28830,7 +29048,7 @@ func (m *Module) fn214(v0 int32) {
 		m.fn9(v2)
 	}
 }
-func (m *Module) fn215(v0, v1 int32) int32 {
+func (m *Module) fn216(v0, v1 int32) int32 {
 	mem := m.memory
 	{
 		t0 := int32(load32(mem, uint32(v0)))
@@ -28842,7 +29060,7 @@ func (m *Module) fn215(v0, v1 int32) int32 {
 			v0 = t10
 			t11 := int32(load32(mem, uint32(v0)))
 			t12 := int32(load32(mem, uint64(uint32(v0))+4))
-			t13 := m.fn30(t7, t8, t11, t12)
+			t13 := m.fn31(t7, t8, t11, t12)
 			return t13
 		}
 		t1 := int32(load32(mem, uint32(v1)))
@@ -28855,7 +29073,7 @@ func (m *Module) fn215(v0, v1 int32) int32 {
 		return t6
 	}
 }
-func (m *Module) fn216(v0, v1 int32) {
+func (m *Module) fn217(v0, v1 int32) {
 	var v2, v3 int32
 	var v4 int64
 	t0 := m.g0
@@ -28876,7 +29094,7 @@ func (m *Module) fn216(v0, v1 int32) {
 		v3 = t3
 		t5 := int32(load32(mem, uint32(v3)))
 		t6 := int32(load32(mem, uint64(uint32(v3))+4))
-		_ = m.fn30(t4, i32(130076), t5, t6)
+		_ = m.fn31(t4, i32(130076), t5, t6)
 		mem = m.memory
 		t8 := int32(load32(mem, uint64(uint32(v2))+44))
 		t9 := v2
@@ -28899,13 +29117,13 @@ l0:
 	store32(mem, uint64(uint32(v2))+16, uint32(v3))
 	store64(mem, uint64(uint32(v2))+8, uint64(v4))
 	{
-		t14 := m.fn35(i32(12))
+		t14 := m.fn36(i32(12))
 		mem = m.memory
 		v1 = t14
 		if v1 != 0 {
 			goto l1
 		}
-		m.fn63(i32(4), i32(12))
+		m.fn66(i32(4), i32(12))
 		mem = m.memory
 		panic("unreachable")
 	}
@@ -28918,7 +29136,7 @@ l1:
 	store32(mem, uint32(v0), uint32(v1))
 	m.g0 = v2 + i32(48)
 }
-func (m *Module) fn217(v0, v1 int32) {
+func (m *Module) fn218(v0, v1 int32) {
 	var v2, v3 int32
 	var v4 int64
 	t0 := m.g0
@@ -28939,7 +29157,7 @@ func (m *Module) fn217(v0, v1 int32) {
 		v3 = t3
 		t5 := int32(load32(mem, uint32(v3)))
 		t6 := int32(load32(mem, uint64(uint32(v3))+4))
-		_ = m.fn30(t4, i32(130076), t5, t6)
+		_ = m.fn31(t4, i32(130076), t5, t6)
 		mem = m.memory
 		t8 := int32(load32(mem, uint64(uint32(v2))+28))
 		t9 := v2
@@ -28957,7 +29175,7 @@ l0:
 	store32(mem, uint32(v0), uint32(v1))
 	m.g0 = v2 + i32(32)
 }
-func (m *Module) fn218(v0, v1, v2 int32) {
+func (m *Module) fn219(v0, v1, v2 int32) {
 	var v3 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -28987,7 +29205,7 @@ l0:
 		p7 = v2
 	}
 	v2 = p7
-	m.fn219(t2, t4, t3, v2)
+	m.fn220(t2, t4, t3, v2)
 	mem = m.memory
 	{
 		t8 := int32(load32(mem, uint64(uint32(v3))+4))
@@ -29007,7 +29225,7 @@ l1:
 	store32(mem, uint64(uint32(v0))+4, uint32(v1))
 	m.g0 = v3 + i32(16)
 }
-func (m *Module) fn219(v0, v1, v2, v3 int32) {
+func (m *Module) fn220(v0, v1, v2, v3 int32) {
 	var v4 int32
 	v4 = i32(0)
 	mem := m.memory
@@ -29029,7 +29247,7 @@ l0:
 			goto l3
 		}
 	l2:
-		t1 := m.fn35(v3)
+		t1 := m.fn36(v3)
 		mem = m.memory
 		v4 = t1
 	}
@@ -29050,14 +29268,14 @@ l1:
 	store32(mem, uint32(v0+v2), uint32(v4))
 	store32(mem, uint32(v0), uint32(v1))
 }
-func (m *Module) fn220(v0, v1 int32) {
+func (m *Module) fn221(v0, v1 int32) {
 	mem := m.memory
 	t0 := int64(load64(mem, uint64(uint32(i32(0)))+130180))
 	store64(mem, uint64(uint32(v0))+8, uint64(t0))
 	t1 := int64(load64(mem, uint64(uint32(i32(0)))+130172))
 	store64(mem, uint32(v0), uint64(t1))
 }
-func (m *Module) fn221(v0, v1, v2 int32) int32 {
+func (m *Module) fn222(v0, v1, v2 int32) int32 {
 	var v3 int32
 	mem := m.memory
 	{
@@ -29069,7 +29287,7 @@ func (m *Module) fn221(v0, v1, v2 int32) int32 {
 			if uint32(t2) <= uint32(t0-v3) {
 				goto l0
 			}
-			m.fn218(v0, v3, v2)
+			m.fn219(v0, v3, v2)
 			mem = m.memory
 			t3 := int32(load32(mem, uint64(uint32(v0))+8))
 			v3 = t3
@@ -29090,7 +29308,7 @@ l2:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn222(v0, v1 int32) int32 {
+func (m *Module) fn223(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v0))+8))
@@ -29121,7 +29339,7 @@ l1:
 		if uint32(v3) <= uint32(t2-v2) {
 			goto l3
 		}
-		m.fn218(v0, v2, v3)
+		m.fn219(v0, v2, v3)
 		mem = m.memory
 		t3 := int32(load32(mem, uint64(uint32(v0))+8))
 		v4 = t3
@@ -29158,11 +29376,11 @@ l6:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn223(v0, v1, v2 int32) int32 {
-	t0 := m.fn30(v0, i32(130076), v1, v2)
+func (m *Module) fn224(v0, v1, v2 int32) int32 {
+	t0 := m.fn31(v0, i32(130076), v1, v2)
 	return t0
 }
-func (m *Module) fn224(v0, v1 int32) int32 {
+func (m *Module) fn225(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v1)))
 	t1 := int32(load32(mem, uint32(v0)))
@@ -29172,7 +29390,7 @@ func (m *Module) fn224(v0, v1 int32) int32 {
 	t5 := m.t0[uint(t4)].(func(int32, int32, int32) int32)(t0, t1, t2)
 	return t5
 }
-func (m *Module) fn225(v0, v1 int32) {
+func (m *Module) fn226(v0, v1 int32) {
 	var v2, v3 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -29180,13 +29398,13 @@ func (m *Module) fn225(v0, v1 int32) {
 	t1 := int32(load32(mem, uint32(v1)))
 	v3 = t1
 	{
-		t2 := m.fn35(i32(8))
+		t2 := m.fn36(i32(8))
 		mem = m.memory
 		v1 = t2
 		if v1 != 0 {
 			goto l0
 		}
-		m.fn63(i32(4), i32(8))
+		m.fn66(i32(4), i32(8))
 		mem = m.memory
 		panic("unreachable")
 	}
@@ -29196,17 +29414,17 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(i32(130360)))
 	store32(mem, uint32(v0), uint32(v1))
 }
-func (m *Module) fn226(v0, v1 int32) {
+func (m *Module) fn227(v0, v1 int32) {
 	mem := m.memory
 	store32(mem, uint64(uint32(v0))+4, uint32(i32(130360)))
 	store32(mem, uint32(v0), uint32(v1))
 }
-func (m *Module) fn227(v0, v1 int32) {
+func (m *Module) fn228(v0, v1 int32) {
 	mem := m.memory
 	t0 := int64(load64(mem, uint32(v1)))
 	store64(mem, uint32(v0), uint64(t0))
 }
-func (m *Module) fn228(v0, v1 int32) {
+func (m *Module) fn229(v0, v1 int32) {
 	var v2, v3, v4, v5 int32
 	v2 = i32(31)
 	{
@@ -29288,11 +29506,11 @@ l4:
 	store32(mem, uint64(uint32(v0))+12, uint32(v0))
 	store32(mem, uint64(uint32(v0))+8, uint32(v0))
 }
-func (m *Module) fn229(v0, v1 int32) {
-	m.fn211(v0, v1)
+func (m *Module) fn230(v0, v1 int32) {
+	m.fn212(v0, v1)
 	panic("unreachable")
 }
-func (m *Module) fn230(v0, v1, v2 int32) int32 {
+func (m *Module) fn231(v0, v1, v2 int32) int32 {
 	var v3, v4, v5 int32
 	v3 = i32(0)
 	mem := m.memory
