@@ -42,7 +42,7 @@ pub(crate) fn run(args: &GroupArgs, output: &mut Output) -> CliResult {
 
     let coordinator = if args.connection.is_specified() {
         let properties = args.connection.load_properties(None)?;
-        Some(find_coordinator(&args.name, &properties, args.connection.timeout)?)
+        Some(find_coordinator(&args.name, &properties, args.connection.timeout())?)
     } else {
         None
     };

@@ -73,7 +73,8 @@ pub(crate) fn run(args: &ScanArgs, output: &mut Output) -> CliResult {
         properties,
         max_records,
         since,
-        timeout: args.connection.timeout,
+        timeout: args.connection.timeout(),
+        print_note,
     };
     let stop_flag = ctrl_c_flag();
     let sampler = MultiTopicSampler::open(request, stop_flag)?;

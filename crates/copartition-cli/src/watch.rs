@@ -112,7 +112,7 @@ pub(crate) fn run(args: &WatchArgs, output: &mut Output) -> CliResult {
         properties,
         since,
         warm_up_records: if infers_partitioner { WARM_UP_RECORDS } else { 0 },
-        timeout: args.connection.timeout,
+        timeout: args.connection.timeout(),
     })?;
     let metrics = args.listen.map(Metrics::serve).transpose()?;
     print_ignored_properties(follower.ignored_properties());

@@ -33,6 +33,13 @@ use crate::stderr::print_note;
 /// would also apply to the flags that follow the struct.
 const HELP_HEADING: &str = "Live topic";
 
+/// The default wait for the cluster. It is short, so that a wrong address fails quickly.
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The default wait for a partition's leader. Kafka notices a crashed broker after 9 seconds, or
+/// after 18 with ZooKeeper, and later still if that broker was also the controller.
+const DEFAULT_LEADER_TIMEOUT: Duration = Duration::from_secs(60);
+
 /// The flags that name one live topic and say how to read it.
 #[derive(Args)]
 pub(super) struct LiveTopicArgs {
@@ -97,15 +104,15 @@ pub(crate) struct ConnectionArgs {
     /// the expiry time in seconds or milliseconds since 1970
     #[arg(help_heading = HELP_HEADING, long, value_name = "PROGRAM", requires = "topic")]
     token_command: Option<String>,
-    /// The number of seconds to wait for a broker or --token-command to respond
+    /// The number of seconds to wait for a broker or --token-command to respond [default: 10, and
+    /// longer for a partition's leader once the cluster has responded]
     #[arg(
         help_heading = HELP_HEADING,
         long,
         value_name = "SECONDS",
-        default_value = "10",
         value_parser = parse_seconds
     )]
-    pub(crate) timeout: Duration,
+    timeout: Option<Duration>,
 }
 
 /// The values of `--isolation`, which are those of the consumer property `isolation.level`.
@@ -190,7 +197,9 @@ impl BrokerArgs {
             offsets: offsets.with_default_start(filter.since),
             max_records: self.sample,
             group_by: label,
-            timeout: self.connection.timeout,
+            timeout: self.connection.timeout(),
+            leader_timeout: self.connection.timeout.unwrap_or(DEFAULT_LEADER_TIMEOUT),
+            print_note,
         })?;
         self.print_topic_notes(name, &reader, explicit_count);
         Ok(LiveTopic::new(reader, script_login))
@@ -230,6 +239,11 @@ impl BrokerArgs {
 }
 
 impl ConnectionArgs {
+    /// Returns the value of `--timeout`, or its default for connecting to the cluster.
+    pub(crate) fn timeout(&self) -> Duration {
+        self.timeout.unwrap_or(DEFAULT_TIMEOUT)
+    }
+
     /// Returns whether `-b`, `-X`, `-F` or `--token-command` is set. `group` connects only then.
     pub(crate) fn is_specified(&self) -> bool {
         self.bootstrap_server.is_some()
@@ -280,7 +294,7 @@ impl ConnectionArgs {
             properties.add("bootstrap.servers", servers);
         }
         if let Some(text) = self.token_command_for(cluster_config) {
-            let command = Arc::new(TokenCommand::new(text, self.timeout)?);
+            let command = Arc::new(TokenCommand::new(text, self.timeout())?);
             properties.set_token_command(Arc::clone(&command))?;
             // Run the command now, so that its time does not count against the broker's timeout.
             command.wait_for_valid_token(|| false).map_err(Error::new)?;

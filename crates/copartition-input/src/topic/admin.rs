@@ -214,6 +214,43 @@ impl Consumer {
         }
     }
 
+    /// Returns one partition's end offset. Retries until `deadline` while its leader is unavailable.
+    pub(super) fn fetch_end_offset(
+        &self,
+        partition: i32,
+        deadline: Instant,
+    ) -> Result<i64, RequestError> {
+        loop {
+            let (mut start, mut end) = (0, 0);
+            // SAFETY: the client must be live, and `self` keeps it alive. `topic_name` is a
+            // `CString`, and both offsets are locals.
+            let code = unsafe {
+                librdkafka::rd_kafka_query_watermark_offsets(
+                    self.client.as_ptr(),
+                    self.topic_name.as_ptr(),
+                    partition,
+                    &mut start,
+                    &mut end,
+                    to_timeout_ms(time_until(deadline)),
+                )
+            } as c_int;
+            self.client.poll_callbacks(Duration::ZERO);
+            if code == RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
+                return Ok(end);
+            }
+
+            // librdkafka's own errors, such as a timeout or a lost connection, are negative.
+            if code > 0 && !RETRIABLE_ERRORS.iter().any(|retriable| *retriable as c_int == code) {
+                return Err(RequestError::Fatal(error_message(code)));
+            }
+            sleep(RETRY_DELAY);
+            if Instant::now() >= deadline {
+                let cause = self.client.last_connection_error();
+                return Err(RequestError::Timeout(cause.unwrap_or_else(|| error_message(code))));
+            }
+        }
+    }
+
     /// Makes one attempt of [`fetch_offsets`](Self::fetch_offsets).
     fn try_fetch_offsets(
         &self,

@@ -25,6 +25,7 @@ mod describe_topics;
 mod error_buffer;
 mod follow;
 mod followed_topic;
+mod leader_monitor;
 #[cfg(feature = "librdkafka")]
 mod multi_topic_offsets;
 mod multi_topic_sampler;

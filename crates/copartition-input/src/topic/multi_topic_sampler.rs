@@ -23,6 +23,7 @@ use copartition_login::{ClientConfig, Properties};
 
 use super::connection::{FORCED_PROPERTIES, bootstrap_servers, build_client_config};
 use super::consumer::{Client, Consumer, EARLIEST_OFFSET, LATEST_OFFSET};
+use super::leader_monitor::{LeaderMonitor, waiting_note};
 use super::sample::{PendingTopic, TopicSample, TopicSampler};
 use super::topic_filter::TopicFilter;
 use super::transactions::{HighWatermarks, POLL_INTERVAL};
@@ -41,6 +42,8 @@ pub struct SampleRequest {
     pub since: Option<i64>,
     /// How long a broker may take to respond.
     pub timeout: Duration,
+    /// Tells the user what the sampler is waiting for.
+    pub print_note: fn(&str),
 }
 
 /// A topic that could not be read.
@@ -65,6 +68,7 @@ pub struct MultiTopicSampler<'a> {
     max_records: u64,
     since: Option<i64>,
     timeout: Duration,
+    print_note: fn(&str),
     stopped: &'a AtomicBool,
     /// The topics whose offsets are not known yet, with their partition counts. The count is
     /// `None` if the cluster lists the topic with an error, or not at all.
@@ -124,9 +128,9 @@ const MAX_GROUP_TIMEOUT: Duration = Duration::from_secs(3);
 /// How long a round over the active topics waits for a record if none has arrived.
 const IDLE_WAIT: Duration = Duration::from_millis(2);
 
-/// A topic fails after this many consecutive timeouts without a record. One timeout is not enough,
-/// because librdkafka skips aborted records without any event.
-const MAX_SILENT_TIMEOUTS: u32 = 3;
+/// A silent topic is checked twice per timeout, and fails at this check. One timeout is not enough,
+/// because a failover takes as long, and librdkafka skips aborted records without any event.
+const MAX_SILENT_CHECKS: u32 = 6;
 
 impl<'a> MultiTopicSampler<'a> {
     /// Connects, and lists the topics. Once `stopped` is set, the iterator returns all remaining
@@ -137,7 +141,8 @@ impl<'a> MultiTopicSampler<'a> {
     /// Fails for invalid properties or patterns, rejected credentials, and if no broker responds in
     /// time.
     pub fn open(request: SampleRequest, stopped: &'a AtomicBool) -> Result<Self, Error> {
-        let SampleRequest { topics, excluded, properties, max_records, since, timeout } = request;
+        let SampleRequest { topics, excluded, properties, max_records, since, timeout, print_note } =
+            request;
         let (included, excluded) = (TopicFilter::parse(topics)?, TopicFilter::parse(excluded)?);
         let servers = bootstrap_servers(&properties)?;
         let client_config = build_client_config(
@@ -166,6 +171,7 @@ impl<'a> MultiTopicSampler<'a> {
             max_records,
             since,
             timeout,
+            print_note,
             stopped,
             needs_offsets: topics.into_iter().filter(|(name, _)| !excluded.matches(name)).collect(),
             separate_requests_left: 0,
@@ -340,16 +346,21 @@ impl<'a> MultiTopicSampler<'a> {
         self.separate_requests_left = self.separate_requests_left.saturating_sub(1);
         let topic = Consumer::new(&self.client, &name).and_then(|consumer| {
             let count = self.check_readable(&consumer)?;
-            let fetch_offsets =
-                |time| consumer.fetch_offsets(count, time, Instant::now() + self.timeout);
-            let high_watermarks =
-                consumer.fetch_high_watermarks(count, Instant::now() + self.timeout)?;
+            let mut monitor =
+                LeaderMonitor::new(consumer, &name, self.max_silence(), self.print_note);
+            let high_watermarks = monitor
+                .request(|consumer, deadline| consumer.fetch_high_watermarks(count, deadline))?;
+            let mut fetch_offsets = |time| {
+                monitor.request(|consumer, deadline| consumer.fetch_offsets(count, time, deadline))
+            };
             let ends = fetch_offsets(LATEST_OFFSET)?;
             let starts = fetch_offsets(self.since.unwrap_or(EARLIEST_OFFSET))?;
             Ok(PendingTopic {
                 name: name.clone(),
                 readable_ranges: to_readable_ranges(&starts, &ends),
-                cleanup_policy: consumer.fetch_cleanup_policy(self.timeout.min(MAX_GROUP_TIMEOUT)),
+                cleanup_policy: monitor
+                    .consumer()
+                    .fetch_cleanup_policy(self.timeout.min(MAX_GROUP_TIMEOUT)),
                 high_watermarks: HighWatermarks::new(high_watermarks),
             })
         });
@@ -380,6 +391,11 @@ impl<'a> MultiTopicSampler<'a> {
         }
     }
 
+    /// Returns how long the sampler waits for a topic's leaders or records.
+    fn max_silence(&self) -> Duration {
+        self.timeout / 2 * MAX_SILENT_CHECKS
+    }
+
     /// Moves every unfinished topic to `failed`, with the same error.
     fn fail_remaining(&mut self, error: &str) {
         let active = self.active.drain(..).map(|topic| topic.name().to_owned());
@@ -389,7 +405,7 @@ impl<'a> MultiTopicSampler<'a> {
     }
 
     /// Polls each active topic once. If nothing has arrived for any of them, it also examines one
-    /// topic that has been silent for a whole timeout.
+    /// topic that has been silent for half a timeout.
     fn poll_active(&mut self) {
         let mut is_idle = true;
         let mut topics_left = self.active.len();
@@ -411,7 +427,7 @@ impl<'a> MultiTopicSampler<'a> {
         });
 
         let is_silent = |topic: &TopicSampler| {
-            !topic.is_done() && topic.last_activity.elapsed() >= self.timeout
+            !topic.is_done() && topic.last_activity.elapsed() >= self.timeout / 2
         };
         if is_idle && let Some(index) = self.active.iter().position(is_silent) {
             let topic = self.active.remove(index);
@@ -419,20 +435,32 @@ impl<'a> MultiTopicSampler<'a> {
         }
     }
 
-    /// Checks a topic from which nothing has arrived for a whole timeout. The topic returns to
+    /// Checks a topic from which nothing has arrived for half a timeout. The topic returns to
     /// `active` if it may only be slow, and otherwise fails.
     fn handle_silent_topic(&mut self, mut topic: TopicSampler) {
-        topic.silent_timeouts += 1;
+        topic.silent_checks += 1;
         let error = match self.check_readable(topic.consumer()) {
             Err(error) => error,
-            Ok(_) if topic.silent_timeouts < MAX_SILENT_TIMEOUTS => {
+            Ok(_) if topic.silent_checks < MAX_SILENT_CHECKS => {
+                if topic.silent_checks == 1
+                    && let Some(partition) = topic.first_unfinished_partition()
+                    && let Ok(leaders) =
+                        topic.consumer().fetch_leaders(Instant::now() + self.timeout)
+                {
+                    (self.print_note)(&waiting_note(
+                        topic.name(),
+                        partition,
+                        &leaders,
+                        self.max_silence(),
+                    ));
+                }
                 topic.last_activity = Instant::now();
                 return self.active.push(topic);
             }
             Ok(_) => {
                 format!(
-                    "no record arrived for {} s",
-                    (self.timeout * MAX_SILENT_TIMEOUTS).as_secs()
+                    "no record arrived for {} s. To wait longer, raise --timeout",
+                    self.max_silence().as_secs()
                 )
             }
         };

@@ -134,6 +134,10 @@ impl Consumer {
         match self.0 {}
     }
 
+    pub(super) fn fetch_end_offset(&self, _: i32, _: Instant) -> Result<i64, RequestError> {
+        match self.0 {}
+    }
+
     pub(super) fn fetch_coordinator(&self, _: &str, _: Instant) -> Result<(i32, String), String> {
         match self.0 {}
     }

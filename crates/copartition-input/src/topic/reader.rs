@@ -19,9 +19,9 @@ use copartition_login::Properties;
 
 use super::connection::{
     FORCED_PROPERTIES, bootstrap_servers, build_client_config, fetch_size_properties,
-    timeout_message,
 };
 use super::consumer::{Client, Consumer, ConsumerEvent, EARLIEST_OFFSET, LATEST_OFFSET, Message};
+use super::leader_monitor::{LeaderMonitor, METADATA_TIMEOUT};
 use super::offset_range::{LookedUpOffsets, OffsetRange, distribute_evenly, offset_count};
 use super::transactions::{HighWatermarks, POLL_INTERVAL};
 use super::value_field::extract_value_field;
@@ -41,8 +41,12 @@ pub struct TopicRequest {
     pub max_records: Option<u64>,
     /// What to group records by.
     pub group_by: Option<LabelSource>,
-    /// How long a broker may take to respond.
+    /// How long the cluster may take to respond at first.
     pub timeout: Duration,
+    /// How long a partition's leader may be unavailable once the cluster has responded.
+    pub leader_timeout: Duration,
+    /// Tells the user what the reader is waiting for.
+    pub print_note: fn(&str),
 }
 
 /// Reads a live topic up to its end at the time when it was opened.
@@ -56,6 +60,9 @@ pub struct TopicReader {
     servers: String,
     partition_count: PartitionCount,
     consumer: Consumer,
+    /// It has a client of its own, because librdkafka closes a connection if a request on it times
+    /// out, which would abort a slow fetch.
+    monitor: LeaderMonitor,
     partitions: Vec<PartitionState>,
     /// Assigns an id to each label, the text by which a record is grouped (`--by`).
     labels: LabelInterner,
@@ -121,7 +128,16 @@ impl TopicReader {
     /// Fails with a one-line message for invalid properties, rejected credentials, a topic that
     /// does not exist, and if no broker responds in time.
     pub fn open(request: TopicRequest) -> Result<Self, Error> {
-        let TopicRequest { topic, properties, offsets, max_records, group_by, timeout } = request;
+        let TopicRequest {
+            topic,
+            properties,
+            offsets,
+            max_records,
+            group_by,
+            timeout,
+            leader_timeout,
+            print_note,
+        } = request;
         let servers = bootstrap_servers(&properties)?;
         let forced_properties: Vec<_> =
             FORCED_PROPERTIES.into_iter().chain(READER_PROPERTIES).collect();
@@ -141,16 +157,18 @@ impl TopicReader {
         let partition_count =
             PartitionCount::try_from(count).map_err(|error| topic_error(error.to_string()))?;
 
+        let mut monitor = LeaderMonitor::new(consumer, &topic, leader_timeout, print_note);
         let high_watermarks = if properties.get("isolation.level") == Some("read_uncommitted") {
             // Open transactions hide nothing, so there is nothing to wait for.
             Vec::new()
         } else {
-            consumer.fetch_high_watermarks(count, deadline).map_err(topic_error)?
+            monitor
+                .request(|consumer, deadline| consumer.fetch_high_watermarks(count, deadline))
+                .map_err(topic_error)?
         };
         let high_watermarks = HighWatermarks::new(high_watermarks);
-        let mut partitions =
-            resolve_partitions(&consumer, count, &offsets, &high_watermarks, timeout)
-                .map_err(topic_error)?;
+        let mut partitions = resolve_partitions(&mut monitor, count, &offsets, &high_watermarks)
+            .map_err(topic_error)?;
         assign_quotas(&mut partitions, max_records);
 
         // The fetch size depends on the number of partitions to read, which is known only now. A
@@ -172,6 +190,7 @@ impl TopicReader {
             servers,
             partition_count,
             consumer,
+            monitor,
             partitions,
             timeout,
             idle_time: Duration::ZERO,
@@ -252,26 +271,30 @@ impl TopicReader {
         &self.ignored_properties
     }
 
-    /// Investigates why no record has arrived for half the timeout, and returns an error message if
-    /// no broker responds or the first active partition was truncated. Otherwise reading is only
-    /// slow, and the idle time is reset.
+    /// Investigates why no record has arrived for a while. Returns an error message if the first
+    /// active partition was truncated, or if its leader has been unavailable for too long.
     fn check_for_stall(&mut self) -> Option<String> {
-        let active = (0..).zip(&self.partitions).find(|(_, partition)| partition.is_active);
-        let (partition_id, partition): (usize, _) = active?;
-        let deadline = Instant::now() + self.timeout / 2;
-        let count = i32::try_from(self.partitions.len()).unwrap_or(i32::MAX);
-        let error = match self.consumer.fetch_offsets(count, LATEST_OFFSET, deadline) {
-            Err(error) => format!("{}: {error}", timeout_message(self.timeout)),
-            Ok(ends) => match ends.get(partition_id).copied().flatten() {
-                Some(end) if end < partition.range.end => {
-                    format!("the log now ends at {end}: it was truncated while it was read")
+        let (partition_id, partition) =
+            (0..).zip(&self.partitions).find(|(_, partition)| partition.is_active)?;
+        let (probe_start, was_waiting) = (Instant::now(), self.monitor.is_waiting());
+        let error = match self.monitor.probe(partition_id, self.idle_time) {
+            Err(error) => error,
+            Ok(None) => {
+                self.idle_time += probe_start.elapsed();
+                return None;
+            }
+            Ok(Some(end)) if end < partition.range.end => {
+                format!("the log now ends at {end}: it was truncated while it was read")
+            }
+            // librdkafka may be skipping many aborted records, which produce no events.
+            Ok(Some(_)) => {
+                if was_waiting {
+                    // If the old leader hangs, librdkafka would look for the new one much later.
+                    let _ = self.consumer.fetch_leaders(Instant::now() + METADATA_TIMEOUT);
                 }
-                // librdkafka may be skipping many aborted records, which produce no events.
-                _ => {
-                    self.idle_time = Duration::ZERO;
-                    return None;
-                }
-            },
+                self.idle_time = Duration::ZERO;
+                return None;
+            }
         };
         let Range { start, end } = partition.range;
         Some(format!(
@@ -289,15 +312,17 @@ impl PartitionState {
 
 /// Resolves `offsets` to a range for each partition, after waiting for open transactions.
 fn resolve_partitions(
-    consumer: &Consumer,
+    monitor: &mut LeaderMonitor,
     partition_count: i32,
     offsets: &OffsetRange,
     high_watermarks: &HighWatermarks,
-    timeout: Duration,
 ) -> Result<Vec<PartitionState>, String> {
+    let mut fetch_offsets = |time| {
+        monitor
+            .request(|consumer, deadline| consumer.fetch_offsets(partition_count, time, deadline))
+    };
     let ends = loop {
-        let ends =
-            consumer.fetch_offsets(partition_count, LATEST_OFFSET, Instant::now() + timeout)?;
+        let ends = fetch_offsets(LATEST_OFFSET)?;
         if !high_watermarks.should_wait(ends.iter().map(|end| end.unwrap_or(0))) {
             break ends;
         }
@@ -306,16 +331,19 @@ fn resolve_partitions(
 
     // Times are looked up after the wait, because a broker's search by time does not see past an
     // open transaction.
-    let deadline = Instant::now() + timeout;
-    let fetch_offsets = |time| consumer.fetch_offsets(partition_count, time, deadline);
-    let [at_start_time, at_end_time] = offsets.timestamps().map(|time| time.map(fetch_offsets));
+    let [at_start_time, at_end_time] =
+        offsets.timestamps().map(|time| time.map(&mut fetch_offsets));
+    let starts = fetch_offsets(EARLIEST_OFFSET)?;
     let committed = offsets
         .consumer_group()
-        .map(|group| consumer.fetch_committed_offsets(group, partition_count, deadline))
+        .map(|group| {
+            monitor.request(|consumer, deadline| {
+                consumer.fetch_committed_offsets(group, partition_count, deadline)
+            })
+        })
         .transpose()?;
     let looked_up_starts = at_start_time.transpose()?.or(committed).unwrap_or_default();
     let looked_up_ends = at_end_time.transpose()?.unwrap_or_default();
-    let starts = fetch_offsets(EARLIEST_OFFSET)?;
 
     let mut partitions = Vec::new();
     for (index, (start, end)) in starts.into_iter().zip(ends).enumerate() {
@@ -443,7 +471,7 @@ impl RecordSource for TopicReader {
 
         self.idle_time =
             if is_idle { self.idle_time + poll_start.elapsed() } else { Duration::ZERO };
-        if self.idle_time >= self.timeout / 2
+        if self.idle_time >= self.monitor.probe_delay()
             && let Some(error) = self.check_for_stall()
         {
             return Err(Error::in_source(&self.name, error));

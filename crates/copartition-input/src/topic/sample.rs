@@ -84,10 +84,10 @@ impl RecordSource for TopicSample {
 
 /// Reads the sample of one topic. Call `poll` until `is_done`, and then `finish`.
 pub(super) struct TopicSampler {
-    /// When the last event arrived, or when the last timeout ended.
+    /// When the last event arrived, or when the silent topic was last checked.
     pub(super) last_activity: Instant,
-    /// How many timeouts have ended since the last event.
-    pub(super) silent_timeouts: u32,
+    /// How often the topic was checked since the last event.
+    pub(super) silent_checks: u32,
     /// The maximum number of records that will be read.
     pub(super) planned_records: u64,
     consumer: Consumer,
@@ -150,7 +150,7 @@ impl TopicSampler {
         };
         Ok(Self {
             last_activity: Instant::now(),
-            silent_timeouts: 0,
+            silent_checks: 0,
             planned_records,
             consumer,
             sample,
@@ -178,6 +178,12 @@ impl TopicSampler {
             ..self.sample.extent
         };
         TopicSample { extent, ..self.sample }
+    }
+
+    /// Returns the lowest partition that still has records to read.
+    pub(super) fn first_unfinished_partition(&self) -> Option<i32> {
+        let unfinished = (0..).zip(&self.plans).find(|(_, plan)| plan.next_range().is_some());
+        unfinished.map(|(partition, _)| partition)
     }
 
     /// Adds the records that have arrived to the sample, waiting up to `timeout` for the first.
@@ -254,7 +260,7 @@ impl TopicSampler {
             }
         }
         if has_events {
-            (self.last_activity, self.silent_timeouts) = (Instant::now(), 0);
+            (self.last_activity, self.silent_checks) = (Instant::now(), 0);
         }
         Ok(has_events)
     }

@@ -413,7 +413,8 @@ def test_no_command_prints_a_part_of_a_topic_whose_broker_stops():
             assert (process.returncode, stdout) == (2, ""), (process.args, stdout, stderr)
             *_, said = stderr.splitlines()
             assert said.startswith("copartition: slow: partition 0 was read to offset "), said
-            assert said.endswith("no response from the broker within 2 s: Local: Timed out"), said
+            assert "no response from the broker within 2 s: Local: Timed out" in said, said
+            assert said.endswith("(last leader: broker 1). To wait longer, raise --timeout"), said
         assert waiting.poll() is None and len(running) == 6
         os.kill(broker.pid, signal.SIGCONT)
         stdout, stderr = ended(waiting)
