@@ -194,13 +194,15 @@ def compare_with_rounds(
     ("old", "boundary", "new", "uncompacted", "compacted"),
     [
         ("a2 | a1", [1, 0], "a2 a1", "", ""),
-        ("a2 | a1", [1, 0], "a1 a2", "SPLIT_ORDER", "SPLIT_ORDER"),
+        ("a2 | a1", [1, 0], "a1 a2", "SPLIT_ORDER", ""),
         ("a2 | a1", [1, 1], "a2 a1", "SPLIT_ORDER", "SPLIT_ORDER"),
         ("a2 | a1", [0, 0], "a2 a1", "SPLIT_ORDER", "SPLIT_ORDER"),
         ("a5 | a1 a2", [1, 0], "a5 a2 a1", "REORDERED", "STALE"),
         ("a5 a3 | a2", [1, 0], "a5 a3 a2", "SPLIT_ORDER", "SPLIT_ORDER"),
         ("a1 | a1 a2", [0, 2], "a1 a2 a1", "", ""),
-        ("a2 | a1x", [1, 0], "a2", "MISSING", "SPLIT_ORDER"),
+        ("a2 | a1x", [1, 0], "a2", "MISSING", ""),
+        ("a2x | a1", [1, 1], "a2x a1", "SPLIT_ORDER", "SPLIT_ORDER"),
+        ("a5 | a1 | a2", [1, 0, 0], "a5 a2 a1", "SPLIT_ORDER", "SPLIT_ORDER"),
         ("a2 | a1x", [1, 0], "", "MISSING", ""),
         ("a2 | z1", [1, 0], "a2 a1x", "EXTRA", ""),
         ("a2 | . b3", [1, 0], "a2 a1 b3", "", "STALE"),
@@ -245,6 +247,16 @@ def test_tombstones_count_as_kept_for_half_of_the_lower_retention(
 ) -> None:
     topic, _ = make_topic("a1", {"delete.retention.ms": str(current)})
     assert Rounds([1], 1000, then).keeps_new_tombstones(topic, 1000 + elapsed) == expected
+
+
+def test_only_boundaries_need_version_3() -> None:
+    for rounds, version in ((Rounds([5]), 1), (Rounds([5], boundaries=[[3]]), 3)):
+        progress = Progress([5], [5], Stamp("a", "b", 1, 1), rounds=rounds)
+        [(offset, text)] = encode(progress)
+        assert text.startswith(f'{{"copartition": {version},')
+        # Version 0.1.0 stored the same fields under the numbers 1 and 2.
+        for stored in "123":
+            assert decode([(offset, text.replace(str(version), stored, 1))]) == progress
 
 
 def test_version_2_without_rounds_is_read_whole() -> None:
@@ -336,7 +348,7 @@ def test_stored_progress_keeps_its_stamp_only_if_no_other_program_changed_it() -
     for other in (none, (5, ""), (6, stored), (5, "[]")):
         assert decode([own, other]) == Progress([5, other[0]], [5, other[0]], None)
     with pytest.raises(CopyError, match="newer version"):
-        decode([(5, '{"copartition": 3}')])
+        decode([(5, '{"copartition": 4}')])
 
 
 def test_properties_cannot_weaken_the_copy_and_errors_show_no_secret(tmp_path: Path) -> None:

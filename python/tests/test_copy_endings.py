@@ -31,11 +31,11 @@ class ThrottledProducer:
         return len(self.queue)
 
     def copy(
-        self, chunk: list[bytes], chunks: int, max_records: int = 10**5
+        self, chunk: list[bytes], chunks: int, max_records: int = 10**5, partitions: int = 6
     ) -> list[tuple[float, int]]:
         """Sends `chunk` `chunks` times, and returns the seconds and records of each transaction."""
         pacer = TransactionPacer(
-            ((chunk, b"%d" % (index + 1)) for index in range(chunks)), self.flush, 6
+            ((chunk, b"%d" % (index + 1)) for index in range(chunks)), self.flush, partitions
         )
         transactions, taken = [], 0
         with mock.patch.object(_pacer, "time", SimpleNamespace(monotonic=lambda: self.now)):
@@ -64,6 +64,11 @@ def test_a_transaction_ends_in_time_under_a_quota(rate: int, sizes: list[int]) -
 def test_a_sudden_drop_to_40_kb_per_second_stays_within_the_default_timeout() -> None:
     transactions = ThrottledProducer(40_000, 12_000_000).copy([bytes(32_000)], 560)
     assert transactions[0][0] < 70 and transactions[1][0] < 70 and transactions[2][0] < 30
+
+
+def test_a_wide_topic_has_a_longer_queue_that_still_drains_at_5_kb_per_second() -> None:
+    transactions = ThrottledProducer(5_000, 0).copy([bytes(8000)] * 4, 40, partitions=5000)
+    assert all(60 < seconds < 90 for seconds, _ in transactions[:-1]) and len(transactions) > 2
 
 
 def test_without_a_quota_only_records_and_bytes_end_a_transaction() -> None:

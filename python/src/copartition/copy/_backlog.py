@@ -12,8 +12,8 @@ timestamps 5, 9, 7 on one partition give the sort times 5, 7, 7. This has three 
 Records are sorted twice: first by key, to compute the sort times, and then by rank.
 
 A key is split if it is on several partitions of the old topic. A record is late if the new topic
-has a newer one of its key from another partition or producer. If an earlier round has read that
-one, the record is merely delayed, and belongs after it (see `_rounds.py`).
+has a newer one of its key from another partition or producer. If that one has the origin
+`EARLIER_ROUND`, the record is merely delayed, and belongs after it (see `_rounds.py`).
 """
 
 import marshal
@@ -60,13 +60,13 @@ class Origin(IntEnum):
     count as another partition than that of every uncopied record.
     """
 
-    # The record is before the progress's offsets, but may have arrived after an uncopied one.
+    # The record is before the progress's offsets, and only its timestamp orders it.
     COPIED = 0
     # The record is in the old topic, in one of the progress's skipped ranges.
     SKIPPED = 1
     # Another producer wrote the record to the new topic.
     FOREIGN = 2
-    # The record reached the old topic before every uncopied one.
+    # The record reached the old topic before every uncopied one, and the order of arrival applies.
     EARLIER_ROUND = 3
 
 

@@ -10,6 +10,7 @@ from copartition.copy._cluster import Cluster
 from copartition.copy._comparison import Comparison, Finding
 from copartition.copy._console import CopyError, format_count, print_note
 from copartition.copy._evidence import TopicEvidence
+from copartition.copy._hints import require_min_isr
 from copartition.copy._leftovers import check_no_leftovers
 from copartition.copy._login import Login
 from copartition.copy._options import Options
@@ -41,11 +42,12 @@ def _check(source: Cluster, target: Cluster, options: Options) -> bool:
     failures = {finding for finding, keys in comparison.findings.items() if keys.count}
     if "split-order" in options.allow:
         failures.discard(Finding.SPLIT_ORDER)
-    grown_topics = [
-        topic.name
-        for cluster, topic in ((source, old), (target, new))
-        if cluster.has_records(cluster.fetch_topic(topic.name), topic.ends)
-    ]
+    grown_topics = []
+    for cluster, topic in ((source, old), (target, new)):
+        latest = cluster.fetch_topic(topic.name)
+        require_min_isr(latest)
+        if cluster.has_records(latest, topic.ends):
+            grown_topics.append(topic.name)
 
     if failures:
         print(f"FAIL  {new.name} differs from {old.name}")
@@ -89,6 +91,7 @@ def _print_details(comparison: Comparison) -> None:
     for finding, keys in comparison.findings.items():
         keys.show(finding.value)
     comparison.still_split.show("keys that are split in the same way in both topics")
+    comparison.delayed.show("split keys with a delayed record after a newer one")
     comparison.unknown_order.show("not compared: the order of split keys from too many runs ago")
     comparison.outlived.show(f"{Finding.OUTLIVED.value} (it was copied, and has expired)")
 
@@ -98,6 +101,8 @@ def _compare(source: Cluster, target: Cluster, options: Options) -> Comparison:
     old, new = source.fetch_topic(options.old), target.fetch_topic(options.new)
     if old == new:
         raise CopyError(f"OLD and NEW must differ, got {old.name} of the same cluster twice")
+    require_min_isr(old)
+    require_min_isr(new)
 
     # Only a copy within one cluster can have stored a progress.
     is_one_cluster = source is target

@@ -25,8 +25,10 @@ from confluent_kafka.admin import (  # type: ignore[attr-defined]
     OffsetSpec,
 )
 
+from copartition.copy._codecs import UNCOMPRESSED, CodecLog, choose_sample_offsets
 from copartition.copy._console import CopyError, ProgressMeter, print_note
 from copartition.copy._kafka_errors import explain_denial, format_connection_problem, is_denial
+from copartition.copy._leaders import LeaderMonitor
 from copartition.copy._login import Login
 from copartition.copy._topic import Record, Topic
 
@@ -42,8 +44,12 @@ _MAX_MESSAGES_PER_BATCH = 1000
 _CERTIFICATE_ERROR = re.compile("certificate verify failed|alert (bad )?certificate")
 # Fetches are small because librdkafka decompresses a whole response at once.
 _FETCH_BYTES = 512 << 10
+# All leaders of an uncompressed topic together send this much per round trip.
+_UNCOMPRESSED_FETCH_BYTES = 3 << 20
+# A read of fewer offsets gains less from large fetches than sampling the codecs costs.
+_MIN_OFFSETS_FOR_LARGE_FETCHES = 10_000
+_SAMPLE_FETCH_BYTES = 32 << 10
 _FETCH_DEFAULTS = {
-    "fetch.max.bytes": _FETCH_BYTES,
     "fetch.queue.backoff.ms": 5,
     "fetch.wait.max.ms": 50,
     "queued.max.messages.kbytes": 8 << 10,
@@ -60,6 +66,7 @@ class Cluster:
         # The admin client's error callback appends to this list while the client is polled.
         self._errors: list[KafkaError] = []
         self._is_first_request = True
+        self.leaders = LeaderMonitor(self._probe_leader, timeout)
         self.login, properties = login, login.properties
         self._config: dict[str, Any] = {
             "client.id": "copartition-copy",
@@ -95,9 +102,17 @@ class Cluster:
         with explain_denial("DescribeConfigs", "topic", name):
             entries = self._retry(f"read the settings of {name}", fetch_config)
         config = {key: entry.value for key, entry in entries.items() if entry.value is not None}
-        starts = self._list_offsets(name, partitions, _EARLIEST)
-        ends = self._list_offsets(name, partitions, _LATEST)
-        return Topic(name, topic_id, config, starts, ends)
+        starts = self._list_offsets(name, len(partitions), _EARLIEST)
+        ends = self._list_offsets(name, len(partitions), _LATEST)
+
+        # Kafka lowers the setting to the number of replicas (`Partition.effectiveMinIsr`).
+        min_isr = int(config.get("min.insync.replicas", 1))
+        under_min_isr = {
+            partition.id
+            for partition in partitions
+            if len(partition.isr) < min(min_isr, len(partition.replicas))
+        }
+        return Topic(name, topic_id, config, starts, ends, sorted(under_min_isr))
 
     def fetch_ends(self, topic: Topic) -> list[int]:
         """Returns the current high watermark of each partition."""
@@ -119,7 +134,8 @@ class Cluster:
 
     def require_unchanged(self, topic: Topic) -> None:
         """Raises if a topic was recreated or has got more partitions since its snapshot."""
-        if self._describe(topic.name) != (topic.id, topic.partitions):
+        topic_id, partitions = self._describe(topic.name)
+        if (topic_id, len(partitions)) != (topic.id, topic.partitions):
             raise CopyError(
                 f"{topic.name} was recreated or got more partitions during this run. Run it again"
             )
@@ -188,11 +204,20 @@ class Cluster:
         ):
             return self._retry(f"read the offsets of the group {group}", fetch)
 
-    def create_consumer(self, group: str, *, uncommitted: bool = False) -> Consumer:
+    def create_consumer(
+        self,
+        group: str,
+        *,
+        uncommitted: bool = False,
+        fetch_bytes: int = _FETCH_BYTES,
+        overrides: dict[str, Any] | None = None,
+    ) -> Consumer:
         """Returns a consumer that commits nothing, and reports partition ends and deleted offsets.
 
-        With `uncommitted`, it also reads the records of open and aborted transactions.
+        With `uncommitted`, it also reads the records of open and aborted transactions. The user's
+        properties replace `fetch_bytes`, but not `overrides`.
         """
+        sizes = {"fetch.max.bytes": fetch_bytes, "max.partition.fetch.bytes": fetch_bytes}
         required = {
             "group.id": group,
             # librdkafka rejects a fetch.max.bytes that is smaller than message.max.bytes.
@@ -205,7 +230,34 @@ class Cluster:
             "auto.offset.reset": "error",
             "isolation.level": "read_uncommitted" if uncommitted else "read_committed",
         }
-        return Consumer(_FETCH_DEFAULTS | self.config | required)
+        return Consumer(_FETCH_DEFAULTS | sizes | self.config | required | (overrides or {}))
+
+    def sample_codecs(self, topic: str, starts: list[int], ends: list[int]) -> set[str]:
+        """Returns the codecs of some batches between these offsets, or none if they are unknown."""
+        unread, log = choose_sample_offsets(starts, ends), CodecLog()
+        settings = {
+            "logger": log,
+            "debug": "fetch",
+            "log_level": 7,
+            "auto.offset.reset": "earliest",
+            "max.partition.fetch.bytes": _SAMPLE_FETCH_BYTES,
+            "queued.min.messages": 1,
+            "fetch.wait.max.ms": 1,
+        }
+        with closing(
+            self.create_consumer(f"copy-{topic}", uncommitted=True, overrides=settings)
+        ) as consumer:
+            while step := {partition: left.pop() for partition, left in unread.items() if left}:
+                consumer.assign([TopicPartition(topic, *position) for position in step.items()])
+                while step:
+                    messages = self._fetch(consumer, topic)
+                    if not messages or any(map(_is_failure, messages)):
+                        # Reading the topic will report the problem, if it lasts.
+                        return set()
+                    for partition in {message.partition() for message in messages} & step.keys():
+                        consumer.incremental_unassign([TopicPartition(topic, partition)])
+                        del step[partition]
+        return log.codecs
 
     def has_records(self, topic: Topic, starts: list[int], *, uncommitted: bool = False) -> bool:
         """Returns whether a topic has a record between `starts` and the ends of its snapshot."""
@@ -223,8 +275,13 @@ class Cluster:
         if not unread:
             return
         positions, start_total = list(starts), sum(starts)
+        fetch_bytes = self._choose_fetch_bytes(topic, starts, ends)
         with (
-            closing(self.create_consumer(f"copy-{topic}", uncommitted=uncommitted)) as consumer,
+            closing(
+                self.create_consumer(
+                    f"copy-{topic}", uncommitted=uncommitted, fetch_bytes=fetch_bytes
+                )
+            ) as consumer,
             ProgressMeter(f"reading {topic}", sum(ends) - start_total) as meter,
             explain_denial("Read", "topic", topic),
         ):
@@ -232,14 +289,14 @@ class Cluster:
                 [TopicPartition(topic, partition, starts[partition]) for partition in unread]
             )
             while unread:
-                messages = self._fetch(consumer)
+                messages = self._fetch(consumer, topic)
                 if not messages:
                     self.require_login()
                     raise CopyError(
-                        f"{topic}: partition {min(unread)} gave no record at offset "
-                        f"{positions[min(unread)]} for {self.timeout} s. A transaction is open "
-                        "there (see kafka-transactions.sh), or its broker is down. "
-                        "Run this again when that has ended"
+                        f"{self.leaders.format_partition(topic, min(unread))} gave no record at "
+                        f"offset {positions[min(unread)]} for {self.timeout} s. A transaction is "
+                        "open there (see kafka-transactions.sh), or its broker is down. "
+                        "Run this again when that has ended, or raise --timeout"
                     )
                 yield _take_records(topic, messages, positions, ends)
                 finished = {
@@ -250,23 +307,36 @@ class Cluster:
                     unread -= finished
                 meter.show(sum(positions) - start_total)
 
-    def _fetch(self, consumer: Consumer) -> list[Any]:
+    def _choose_fetch_bytes(self, topic: str, starts: list[int], ends: list[int]) -> int:
+        """Returns how much each leader may send at once, so that the records fit in memory."""
+        large = _UNCOMPRESSED_FETCH_BYTES // self.leaders.count(topic)
+        is_worthwhile = (
+            large > _FETCH_BYTES and sum(ends) - sum(starts) >= _MIN_OFFSETS_FOR_LARGE_FETCHES
+        )
+        if is_worthwhile and self.sample_codecs(topic, starts, ends) == {UNCOMPRESSED}:
+            return large
+        return _FETCH_BYTES
+
+    def _fetch(self, consumer: Consumer, topic: str) -> list[Any]:
         """Returns the next messages, or none if the consumer has not advanced for the timeout."""
         # With a timeout of 0 this takes only what is queued, so large records cannot pile up.
-        if messages := consumer.consume(_MAX_MESSAGES_PER_BATCH, 0):
+        if messages := consumer.consume(_MAX_MESSAGES_PER_BATCH, 0) or consumer.consume(1, 0.5):
             return messages
         deadline, positions = time.monotonic() + self.timeout, None
-        while time.monotonic() < deadline:
-            if (message := consumer.poll(0.5)) is not None:
-                return [message]
-            # Aborted transactions move the position without giving a record.
-            current = [partition.offset for partition in consumer.position(consumer.assignment())]
-            if current != positions:
-                deadline, positions = time.monotonic() + self.timeout, current
+        with self.leaders.watch(topic):
+            while time.monotonic() < deadline:
+                if (message := consumer.poll(0.5)) is not None:
+                    return [message]
+                # Aborted transactions move the position without giving a record.
+                current = [
+                    partition.offset for partition in consumer.position(consumer.assignment())
+                ]
+                if current != positions:
+                    deadline, positions = time.monotonic() + self.timeout, current
         return []
 
-    def _describe(self, name: str) -> tuple[str, int]:
-        """Returns a topic's id and its partition count."""
+    def _describe(self, name: str) -> tuple[str, list[Any]]:
+        """Returns a topic's id, and the client's description of each partition."""
         # A broker learns of a new topic a moment after it was created.
         must_exist_by = time.monotonic() + min(3, self.timeout)
         explain_at = math.inf
@@ -294,7 +364,14 @@ class Cluster:
         # The Describe permission suffices here, but Read includes it and is needed next.
         with explain_denial("Read", "topic", name):
             description = self._retry(f"describe {name}", describe)
-        return str(description.topic_id), len(description.partitions)
+        self.leaders.update(name, description.partitions)
+        return str(description.topic_id), description.partitions
+
+    def _probe_leader(self, topic: str, partition: int) -> "futures.Future[Any]":
+        """Sends a request that only the partition's leader can answer."""
+        wanted = TopicPartition(topic, partition)
+        pending = self._admin.list_offsets({wanted: _LATEST}, request_timeout=_MAX_ATTEMPT_SECONDS)
+        return pending[wanted]
 
     def _explain_silence(self) -> None:
         """Prints why no broker may have answered. The run goes on, since one may be starting."""
@@ -324,7 +401,7 @@ class Cluster:
                 raise KafkaException(KafkaError(KafkaError.OFFSET_NOT_AVAILABLE))
             return offsets
 
-        with explain_denial("Read", "topic", name):
+        with explain_denial("Read", "topic", name), self.leaders.watch(name):
             return self._retry(f"read the offsets of {name}", fetch)
 
     def _retry(self, action: str, request: Callable[[float], T]) -> T:
@@ -348,12 +425,20 @@ class Cluster:
                     reasons = refusal or "; ".join(
                         recent_error.str() for recent_error in self._errors[:2]
                     )
-                    raise CopyError(f"cannot {action}: {reasons}") from error
+                    hint = "" if refusal else ". To wait longer, raise --timeout"
+                    raise CopyError(f"cannot {action}: {reasons}{hint}") from error
                 # The same client would keep asking a partition's old leader, or use its old epoch.
                 self._admin = self._create_admin()
 
     def _create_admin(self) -> AdminClient:
         return AdminClient(self.config, error_cb=self._errors.append)
+
+
+def _is_failure(message: Any) -> bool:
+    """Returns whether a consumer's message is an error that prevents reading."""
+    # confluent-kafka requires a group's name, but reading does not use the group.
+    harmless = (KafkaError._PARTITION_EOF, KafkaError.GROUP_AUTHORIZATION_FAILED)
+    return message.error() is not None and message.error().code() not in harmless
 
 
 def _take_records(
@@ -385,7 +470,6 @@ def _take_records(
                 f"{topic}: Kafka deleted records of partition {partition} while they were read. "
                 "Raise retention.ms and retention.bytes, and run this again"
             )
-        # confluent-kafka requires a group's name, but reading does not use the group.
-        elif error.code() != KafkaError.GROUP_AUTHORIZATION_FAILED:
+        elif _is_failure(message):
             raise KafkaException(error)
     return records

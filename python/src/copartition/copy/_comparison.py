@@ -8,6 +8,7 @@ excuses a record that only one topic has.
 Usually every record must be in both topics, in the same order. With compaction only each key's last
 value must match. A key is split if it is on several partitions of the old topic. Its records must
 then be in the order of their epochs (see `_rounds.py`), and within an epoch of their timestamps.
+Its last value is the one with the newest timestamp.
 
 A record is uncopied if the stored progress of the copy from its topic is known, and does not cover
 it. In the new topic, such a record counts as another producer's.
@@ -48,8 +49,9 @@ class Comparison:
         # These keys are reported, but do not fail the check: keys that are split in the same way in
         # both topics, and keys whose copied tombstone has since expired in the old topic.
         self.still_split, self.outlived = KeyList(options.top), KeyList(options.top)
-        # Nor do split keys that are out of the order of their times within a merged epoch.
-        self.unknown_order = KeyList(options.top)
+        # Nor do split keys with a delayed record after a newer one, or those that are out of the
+        # order of their times within a merged epoch.
+        self.delayed, self.unknown_order = KeyList(options.top), KeyList(options.top)
         self.key_count = 0
 
     def run(self, old: Iterable[list[Record]], new: Iterable[list[Record]]) -> None:
@@ -137,6 +139,9 @@ class Comparison:
         sort_times: dict[int, tuple[int, int]] = {}
         earliest_time = (math.inf, math.inf)
         rounds, is_order_unknown = self.old.rounds, False
+        # These are the lowest timestamps regardless of epochs, which show a delayed record.
+        lowest_times: dict[int, int] = {}
+        is_delayed = False
         new_partitions: set[int] = set()
         # Each of these is an example: a record whose partition number has changed, a record that
         # precedes an older one from another partition, and one that the old topic has deleted.
@@ -168,6 +173,9 @@ class Comparison:
                 else:
                     out_of_order = pair
             earliest_time = min(earliest_time, time)
+            if rounds.boundaries:
+                lowest_times[partition] = min(pair.time, lowest_times.get(partition, pair.time))
+                is_delayed |= lowest_times[partition] > min(lowest_times.values())
 
             new_partitions.add(pair.new_partition)
             if pair.new_partition != partition:
@@ -192,6 +200,8 @@ class Comparison:
             findings[Finding.SPLIT_ORDER] = out_of_order
         elif is_order_unknown:
             self.unknown_order.add(key)
+        elif is_delayed and not findings:
+            self.delayed.add(key)
         return findings
 
     def _judge_last_value(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
@@ -253,22 +263,36 @@ class Comparison:
     ) -> Pair | None:
         """Returns a key's last value in one topic: the newest of its last records per partition.
 
-        As in the order of a copy, the higher old partition wins a tie. In a merged epoch, any
-        partition can have the last value, so the one that fits the other topic is chosen.
+        As in the order of a copy, the higher old partition wins a tie. If the progress has
+        boundaries, a delayed record may have replaced the newest one. It counts as the last value
+        if only it fits the other topic, and the key is then listed.
         """
         if len(lasts) < 2:
             return next(iter(lasts.values()), None)
+
+        def fits(pair: Pair) -> bool:
+            return pair in other_lasts.values() or (pair.is_tombstone and not other_lasts)
+
         order = self._epoch_and_time if side is self.old else self._new_epoch_and_time
-        newest = max(lasts.values(), key=lambda pair: (order(pair), pair.old_partition))
-        merged = [pair for pair in lasts.values() if side.rounds.is_merged(order(pair)[0])]
-        fitting = [
-            pair
-            for pair in merged
-            if pair in other_lasts.values() or (pair.is_tombstone and not other_lasts)
-        ]
-        if newest in merged and fitting and newest not in fitting:
-            self.unknown_order.add(key)
-            return fitting[0]
+        newest, *older = sorted(
+            lasts.values(),
+            key=lambda pair: (pair.time, order(pair), pair.old_partition),
+            reverse=True,
+        )
+        if fits(newest):
+            return newest
+
+        latest_epoch, _ = order(newest)
+        for pair in older:
+            epoch, _ = order(pair)
+            if epoch == latest_epoch and side.rounds.is_merged(epoch) and fits(pair):
+                self.unknown_order.add(key)
+                return pair
+            if latest_epoch < epoch <= len(side.rounds.boundaries):
+                latest_epoch = epoch
+                if fits(pair):
+                    self.delayed.add(key)
+                    return pair
         return newest
 
     def _judge_newer_value(self, key: bytes, old: Pair, new: Pair) -> dict[Finding, Pair]:

@@ -6,8 +6,8 @@ finished first. `__init__.py` defines the terms, and `_backlog.py` the order of 
 
 The progress's stamp has the partitioner's name and, if a round is unfinished, the rank of its last
 copied record. The progress's `skips` are ranges beyond its offsets that need no copy. A record is
-late if the new topic has a newer one of its key from another partition or producer, and nothing
-shows which of them arrived first. `_rounds.py` describes the case in which that is known.
+late if the new topic has a newer one of its key from another partition or producer, unless the
+order of arrival applies. `_rounds.py` describes when it does.
 """
 
 import math
@@ -19,10 +19,16 @@ from copartition import Partitioner
 from copartition.copy._audit import audit_progress
 from copartition.copy._backlog import Backlog, Origin
 from copartition.copy._cluster import Cluster
+from copartition.copy._codecs import GZIP, choose_codec
 from copartition.copy._console import CopyError, ProgressMeter, format_count, print_note
-from copartition.copy._destination import COMPRESSION, Destination
+from copartition.copy._destination import Destination, RecordTooLargeError
 from copartition.copy._hashed_input import print_hashed_input
-from copartition.copy._hints import format_count_and_example, require_no_undeleted, restart_hint
+from copartition.copy._hints import (
+    format_count_and_example,
+    format_under_min_isr,
+    require_no_undeleted,
+    restart_hint,
+)
 from copartition.copy._login import Login
 from copartition.copy._options import Options
 from copartition.copy._pacer import CHUNK_BYTES, TransactionPacer
@@ -46,7 +52,16 @@ def copy(options: Options) -> None:
     # another copier.
     Partitioner(options.partitioner or "java", 1)
     with Login(options.config, options.properties, options.token_command, options.timeout) as login:
-        _Copier(Cluster(options.bootstrap, login, options.timeout), options).run()
+        cluster = Cluster(options.bootstrap, login, options.timeout)
+        explicit_codec = cluster.config.get("compression.type")
+        copier = _Copier(cluster, options, explicit_codec)
+        try:
+            copier.run()
+        except RecordTooLargeError:
+            if explicit_codec or copier.codec == GZIP:
+                raise
+            # The record may fit if it is compressed. A producer cannot change its codec.
+            _Copier(cluster, options, GZIP).run()
 
 
 def _now() -> int:
@@ -58,21 +73,27 @@ class _Copier:
     """One run of the copier. Creating it fences other copiers and validates the stored progress.
 
     With `--dry-run` there is no writer: nothing is fenced or written, but records are still read
-    and checked.
+    and checked. Without a `codec`, it is chosen from the two topics.
     """
 
-    def __init__(self, cluster: Cluster, options: Options) -> None:
+    def __init__(self, cluster: Cluster, options: Options, codec: str | None) -> None:
         self._cluster, self._options = cluster, options
         self._started_at = _now()
         self._old, self._new = cluster.fetch_topic(options.old), cluster.fetch_topic(options.new)
-        self._writer = None if options.dry_run else Writer(cluster, self._old, self._new)
+        self.codec = codec or choose_codec(
+            cluster.sample_codecs(options.old, self._old.starts, self._old.ends), self._new
+        )
+        self._writer = (
+            None if options.dry_run else Writer(cluster, self._old, self._new, self.codec)
+        )
         if self._writer:
             # Another copy may have written until the writer fenced it.
             self._old, self._new = cluster.fetch_topic(options.old), self._writer.new
         else:
             # librdkafka checks how properties fit together only when it creates a client.
-            create_producer(producer_config(cluster, self._old, self._new))
+            create_producer(producer_config(cluster, self._old, self._new, self.codec))
 
+        self._last_values_only = compares_last_values(self._old, self._new, options.allow)
         self._progress, self._reverse = resume(cluster, self._old, self._new, options)
         assert self._progress.stamp
         self._stamp = self._progress.stamp
@@ -104,7 +125,10 @@ class _Copier:
                 f"{new.name} has aborted records, such as an interrupted run leaves. A consumer "
                 "of the copied records needs isolation.level=read_committed, or it reads those too"
             )
-        if self._cluster.fetch_topic(old.name).ends != old.ends:
+        latest = self._cluster.fetch_topic(old.name)
+        if latest.under_min_isr:
+            print_note(format_under_min_isr(latest))
+        if latest.ends != old.ends:
             print_note(
                 f"{old.name} has grown during this run. Stop its producers, and run this again"
             )
@@ -113,8 +137,7 @@ class _Copier:
 
     def _copy_round(self, starts: list[int], ends: list[int]) -> int:
         """Copies the uncopied records from `starts` to `ends`, and returns their number."""
-        options = self._options
-        last_values_only = compares_last_values(self._old, self._new, options.allow)
+        options, last_values_only = self._options, self._last_values_only
         with closing(Backlog(starts, ends, options.temp_dir, options.top)) as backlog:
             self._read_backlog(backlog, starts, ends)
             backlog.sort(bytes.fromhex(self._stamp.rank), drop_late=last_values_only)
@@ -177,10 +200,7 @@ class _Copier:
     def _read_backlog(self, backlog: Backlog, starts: list[int], ends: list[int]) -> None:
         """Reads a round's records into the backlog, and raises if they cannot be copied safely."""
         cluster, old, new, options = self._cluster, self._old, self._new, self._options
-        compression = cluster.config.get("compression.type", COMPRESSION)
-        destination = Destination(
-            old, new, str(self._stamp.partitioner), compression, options.allow
-        )
+        destination = Destination(old, new, str(self._stamp.partitioner), self.codec, options.allow)
         retention = None if "retention" in options.allow else RetentionCheck(cluster, old, new)
 
         count = 0
@@ -235,8 +255,13 @@ class _Copier:
 
         # Copied records are read from the old topic, since only it shows their original partition.
         if old.partitions > 1:
+            rounds = self._progress.rounds
+            # A round that has begun in the order of arrival must also end in that order.
+            by_arrival = not self._last_values_only or rounds.ends_with_boundary
             newer_from = cluster.offsets_for_time(old, oldest_time + 1)
-            round_ends = list(map(max, newer_from, self._progress.rounds.ends or newer_from))
+            round_ends = newer_from
+            if by_arrival and rounds.ends:
+                round_ends = list(map(max, newer_from, rounds.ends))
             for records in cluster.read(old.name, newer_from, round_ends):
                 backlog.add_already_written(records, Origin.EARLIER_ROUND)
             for records in cluster.read(old.name, round_ends, starts):

@@ -6,12 +6,11 @@ import zlib
 from typing import NamedTuple
 
 from copartition import Partitioner
+from copartition.copy._codecs import GZIP
 from copartition.copy._console import CopyError
 from copartition.copy._hashed_input import partition_keys
 from copartition.copy._topic import KEY, PARTITION, TIME, Record, Topic
 
-# Every client can read gzip. For the other codecs, some need a further package.
-COMPRESSION = "gzip"
 GZIP_LEVEL = 1
 
 # Bytes that a batch with a single record needs besides that record's content.
@@ -49,6 +48,10 @@ _WINDOW_FORMATS = [
 ]
 
 
+class RecordTooLargeError(CopyError):
+    """The new topic would reject a record. Only with gzip does its compressed size count."""
+
+
 def max_batch_bytes(topic: Topic) -> int:
     """Returns the size of the largest batch that a topic accepts."""
     return int(min(topic.limit("max.message.bytes"), topic.limit("segment.bytes"), 1e9))
@@ -69,7 +72,7 @@ class Destination:
         self._java = Partitioner("java", new.partitions)
         self._batch_limit = max_batch_bytes(new)
         stored = new.config.get("compression.type", "producer")
-        self._is_gzip = compression == "gzip" and stored in ("producer", "gzip")
+        self._is_gzip = compression == GZIP and stored in ("producer", GZIP)
         # The batch limit that the records need, or 0 as long as the topic's limit is enough.
         self._required_limit = 0 if self._batch_limit >= _MIN_BATCH_LIMIT else _MIN_BATCH_LIMIT
         self.oldest_time, self._newest_time = math.inf, -math.inf
@@ -119,7 +122,7 @@ class Destination:
         """Raises if the sizes, timestamps or keys of the placed records forbid the copy."""
         new, now = self._new, time.time() * 1000
         if self._required_limit:
-            raise CopyError(
+            raise RecordTooLargeError(
                 f"{new.name} accepts {self._batch_limit:,} bytes, "
                 "which is too little for the largest "
                 f"record. Set its max.message.bytes and segment.bytes to {self._required_limit} "

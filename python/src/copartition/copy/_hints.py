@@ -1,7 +1,7 @@
 """Hints and refusals that several of the topic copier's modules share."""
 
 from copartition.copy._comparison import Finding
-from copartition.copy._console import CopyError
+from copartition.copy._console import CannotTellError, CopyError
 from copartition.copy._keys import KeyList
 from copartition.copy._topic import Topic
 
@@ -31,6 +31,22 @@ def require_no_undeleted(keys: KeyList, old: Topic, new: Topic) -> None:
             f"{old.name}, send it a tombstone for each of them, and run this again. Do not wait: "
             "the higher setting protects new tombstones, but existing ones can still expire"
         )
+
+
+def require_min_isr(topic: Topic) -> None:
+    """Raises if a check cannot see all acknowledged records of a topic."""
+    if topic.under_min_isr:
+        raise CannotTellError(format_under_min_isr(topic))
+
+
+def format_under_min_isr(topic: Topic) -> str:
+    """Returns the warning for a topic with too few in-sync replicas on some partitions."""
+    noun = "partition" if len(topic.under_min_isr) == 1 else "partitions"
+    return (
+        f"{topic.name} has fewer in-sync replicas than min.insync.replicas on {noun} "
+        f"{', '.join(map(str, topic.under_min_isr))}. Kafka hides records that were written there "
+        "with acks=1. When the replicas are in sync, copy and check again"
+    )
 
 
 def format_count_and_example(keys: KeyList) -> str:

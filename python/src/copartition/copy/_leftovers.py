@@ -5,6 +5,7 @@ It reads only those records, so it also works while producers write to the new t
 
 from copartition.copy._cluster import Cluster
 from copartition.copy._console import CannotTellError, format_count, print_note
+from copartition.copy._hints import require_min_isr
 from copartition.copy._keys import format_key, key_id
 from copartition.copy._options import Options
 from copartition.copy._progress import Progress, group_id
@@ -41,6 +42,7 @@ def check_no_leftovers(cluster: Cluster, options: Options) -> bool:
     elif has_deleted:
         print(f"FAIL  {old.name} was written to since the last copy, and has deleted those records")
     else:
+        require_min_isr(old)
         print(f"PASS  {old.name} has no new records since the last copy")
         return True
     print_note(

@@ -17,6 +17,10 @@ _QUEUE_BYTES = 2 << 20
 # Raises the queue's limit for a topic with many partitions, which would otherwise get small, slow
 # batches.
 _QUEUE_BYTES_PER_PARTITION = 64 << 10
+# librdkafka sends a request per partition, and only five at a time. So the queue may always hold
+# several records of each partition, up to a size that drains within the default timeout at 5 kB/s.
+_MIN_BYTES_PER_PARTITION = 2 << 10
+_SLOW_QUEUE_BYTES = 320 << 10
 
 
 class TransactionPacer:
@@ -35,7 +39,9 @@ class TransactionPacer:
         self._chunks, self._flush = chunks, flush
         self._next_chunk = next(chunks, None)
         # The window is the number of bytes that may be queued before the pacer waits.
-        self._window: float = CHUNK_BYTES
+        for_partitions = max(CHUNK_BYTES, partitions * _MIN_BYTES_PER_PARTITION)
+        self._min_window = min(for_partitions, _SLOW_QUEUE_BYTES)
+        self._window: float = self._min_window
         self._max_window = max(_QUEUE_BYTES, partitions * _QUEUE_BYTES_PER_PARTITION)
         # These are the number of records that were yielded, and the rank of the last one.
         self.count, self.rank = 0, b""
@@ -71,7 +77,7 @@ class TransactionPacer:
             if total_bytes and time.monotonic() >= deadline:
                 # Time is up. Shrink the window if this transaction has delivered little.
                 delivered_bytes = total_bytes - queued_bytes
-                self._window = max(min(self._window, delivered_bytes / 2), CHUNK_BYTES)
+                self._window = max(min(self._window, delivered_bytes / 2), self._min_window)
                 return
 
             self.rank = rank

@@ -114,8 +114,7 @@ def transactional_id(old: str, new: str) -> str:
 def encode(progress: Progress) -> list[tuple[int, str]]:
     """Returns the offset and the JSON metadata to commit for each partition."""
     shared = {
-        # A program that knows only version 1 would ignore the skips, and double their records.
-        "copartition": 2 if progress.skips else 1,
+        "copartition": _format_version(progress),
         "stamp": progress.stamp and asdict(progress.stamp),
         "is_exact": progress.is_exact,
         "deleted": progress.deleted,
@@ -164,6 +163,15 @@ def decode(committed: list[tuple[int, str]]) -> Progress | None:
     )
 
 
+def _format_version(progress: Progress) -> int:
+    """Returns the lowest version whose readers all keep this progress whole."""
+    # Some readers of version 2 would erase the boundaries, and the check would then fail.
+    if progress.rounds.boundaries:
+        return 3
+    # A reader of version 1 would ignore the skips, and double their records.
+    return 2 if progress.skips else 1
+
+
 def _decode_partition(offset: int, text: str) -> Progress | None:
     """Returns one partition's progress, as if it were partition 0 of a topic with no others.
 
@@ -171,7 +179,7 @@ def _decode_partition(offset: int, text: str) -> Progress | None:
     """
     try:
         stored = json.loads(text)
-        if stored["copartition"] not in (1, 2):
+        if stored["copartition"] not in (1, 2, 3):
             raise CopyError("a newer version of copartition began this copy: continue with it")
         if stored["offset"] != offset:
             return None

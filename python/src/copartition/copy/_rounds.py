@@ -4,6 +4,9 @@ A round copies the records up to the end offsets that the old topic had at one m
 beyond those offsets reached the broker later. So it follows them in the new topic whatever its
 timestamp, as it would have on a single partition. Timestamps order a split key only within a round.
 
+In a compacted topic, that would let an old value replace a newer tombstone. So the newer timestamp
+wins there, and the copier stores no boundaries. Those that version 0.1.0 has stored remain valid.
+
 A record is delayed if an earlier round has a newer one of its key on another partition, for example
 because it waited in a producer's buffer. The check can tell that from a wrong order only if it
 knows where the round began. So those offsets are stored as a boundary. The records between two
@@ -43,9 +46,14 @@ class Rounds:
             self, ends=topic.ends, time=time, delete_retention_ms=topic.delete_retention_ms
         )
 
+    @property
+    def ends_with_boundary(self) -> bool:
+        """Whether the round after `ends` has its boundary, which an interrupted run can leave."""
+        return self.ends in self.boundaries
+
     def with_boundary(self) -> "Rounds":
         """Returns the rounds with a boundary at `ends`, unless an interrupted run has added it."""
-        if self.ends in self.boundaries:
+        if self.ends_with_boundary:
             return self
         boundaries = [*self.boundaries, self.ends]
         is_full = len(boundaries) > MAX_BOUNDARIES

@@ -1,7 +1,7 @@
 """A snapshot of a topic's settings and offsets, and the copier's representation of a record."""
 
 import math
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Final
 
 # A record is a plain tuple of its key, value, headers, timestamp, partition and offset.
@@ -26,6 +26,8 @@ class Topic:
     config: dict[str, str]
     starts: list[int]
     ends: list[int]
+    # The high watermarks of these partitions do not advance, as too few replicas are in sync.
+    under_min_isr: list[int] = field(default_factory=list, compare=False)
 
     @property
     def partitions(self) -> int:

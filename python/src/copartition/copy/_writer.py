@@ -22,7 +22,7 @@ from confluent_kafka import KafkaError, KafkaException, Producer, TopicPartition
 
 from copartition.copy._cluster import Cluster
 from copartition.copy._console import CopyError
-from copartition.copy._destination import COMPRESSION, GZIP_LEVEL, max_batch_bytes
+from copartition.copy._destination import GZIP_LEVEL, max_batch_bytes
 from copartition.copy._kafka_errors import TIMEOUT_CODES, explain_denial
 from copartition.copy._progress import Progress, encode, group_id, transactional_id
 from copartition.copy._reserved_properties import default_producer_timing
@@ -34,7 +34,7 @@ _DEFERRED_SIGNALS = [
 ]
 
 
-def producer_config(cluster: Cluster, old: Topic, new: Topic) -> dict[str, Any]:
+def producer_config(cluster: Cluster, old: Topic, new: Topic, codec: str) -> dict[str, Any]:
     """Returns the settings of the producer that copies from `old` to `new`."""
     required = {
         # Both directions have one id, so that they cannot run at the same time.
@@ -45,10 +45,10 @@ def producer_config(cluster: Cluster, old: Topic, new: Topic) -> dict[str, Any]:
         # librdkafka's queue is unlimited, because the size of a transaction already limits it.
         "queue.buffering.max.messages": 2**31 - 1,
         "queue.buffering.max.kbytes": 2**31 - 1,
+        "compression.type": codec,
         "compression.level": GZIP_LEVEL,
     }
     defaults: dict[str, object] = {
-        "compression.type": COMPRESSION,
         "retry.backoff.ms": 20,
         **default_producer_timing(cluster.timeout),
     }
@@ -78,15 +78,16 @@ class Writer:
     copy back takes only the records of other producers.
     """
 
-    def __init__(self, cluster: Cluster, old: Topic, new: Topic) -> None:
+    def __init__(self, cluster: Cluster, old: Topic, new: Topic, codec: str) -> None:
         self._cluster, self._old_name = cluster, old.name
         self._transactional_id = transactional_id(old.name, new.name)
         self._errors: deque[KafkaError] = deque(maxlen=100)
-        config = producer_config(cluster, old, new)
+        config = producer_config(cluster, old, new, codec)
         self._producer = create_producer(config | {"error_cb": self._errors.append})
         # Otherwise the first records wait up to a second for the topic's metadata.
         self._producer.list_topics(new.name, cluster.timeout)
-        self._fence_others()
+        with cluster.leaders.watch(new.name):
+            self._fence_others()
         self.flush = self._producer.flush
         # `timeout` is how many seconds a transaction may take.
         self.timeout = min(cluster.timeout, int(config["transaction.timeout.ms"]) / 1000)
@@ -118,7 +119,7 @@ class Writer:
         counts = [0] * self.new.partitions
         # A token that expires during the transaction would leave aborted records.
         self._cluster.login.wait_for_token(self.timeout)
-        with _defer_signals() as signals, self._transaction():
+        with _defer_signals() as signals, self._cluster.leaders.watch(new), self._transaction():
             self._require_group_access()
             with explain_denial("Write", "topic", new), self._await_delivery():
                 for contents in chunks:

@@ -98,7 +98,7 @@ class Sequence:
             self._send(side, key, draw.choice(values), partition)
         while self.delayed and side is self.truth.old:
             key, *record = self.delayed.pop()
-            if key in self.truth.new.lasts():
+            if key in self.truth.new.lasts() and self.kind != "compacted":
                 self.in_arrival_order.add(key)
             self._send(side, key, *record)
         self._flush()
@@ -378,7 +378,7 @@ class Sequence:
         self._read_and_accept(source, self._other(source), allow)
 
     def _run(self, source, target, arguments, allow, *at_event):
-        if source is self.truth.old and "--check" not in arguments:
+        if source is self.truth.old and "--check" not in arguments and self.kind != "compacted":
             self.truth.overtaken.update(key for key, *_ in self.delayed)
         arguments = [*arguments, *(f"--allow={it}" for it in sorted(allow))]
         status, printed = copy_process.run(

@@ -80,7 +80,8 @@ class Truth:
         # The user has accepted that these keys are out of order.
         self.disordered = set()
         # A run came between the two writes of these keys, and the older one arrived last. Their
-        # order depends on whether that run's progress has lasted, so `Sequence` checks it.
+        # order depends on whether that run's progress has lasted, so `Sequence` checks it. A
+        # compacted topic has no such keys, because the newer write must win there.
         self.overtaken = set()
         self._consumer = KafkaConsumer(
             bootstrap_servers=lab.bootstrap,
@@ -186,7 +187,6 @@ class Truth:
         lasts = side.lasts()
         values = {key: it.value for key, it in lasts.items()}
         wrong = {key for key, last in self.last.items() if values.get(key) != last.value}
-        wrong -= self.overtaken & values.keys()
         if side is self.old:
             # A split key's older value outlives its tombstone, whatever a copy does.
             wrong -= {key for key in self.undeleted_keys(side) if self.last[key] in side.seen}

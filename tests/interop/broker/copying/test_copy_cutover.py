@@ -11,13 +11,12 @@ from confluent_kafka import Producer
 from copy_lab import COMPACT, START, Lab, Record, after_first_transaction, numbered
 from waiting import wait_until
 
-from copartition.copy import _rounds
+from copartition.copy import _copier, _rounds
 from copartition.copy._cluster import Cluster
 from copartition.copy._login import Login
 
 LEFTOVERS = ("--check", "--dry-run")
 NEWER, DELAYED = Record(b"k", b"newer", 0, START + 50), Record(b"k", b"delayed", 1, START + 40)
-both_policies = pytest.mark.parametrize("config", [{}, COMPACT], ids=["plain", "compacted"])
 
 
 @pytest.fixture(scope="module")
@@ -35,9 +34,53 @@ def values(lab, name):
     return [it.value for it in lab.read(name) if it.key == b"k"]
 
 
-@both_policies
-def test_a_buffered_tombstone_follows_the_first_copy_and_going_back_works(lab, config):
-    old, new = lab.topic(2, [NEWER], config), lab.topic(1, config=config)
+def rewrite_progress(lab, source, target, change):
+    """Replaces the JSON object of each partition's offset with the result of `change`."""
+    cluster = Cluster(lab.bootstrap, Login(), 60)
+    committed = cluster.fetch_committed(f"copy-{source}-to-{target}", cluster.fetch_topic(source))
+    texts = [json.dumps(change(json.loads(text))) for _, text in committed]
+    lab.set_offsets(source, target, [offset for offset, _ in committed], texts)
+
+
+@pytest.mark.parametrize(("newer", "delayed"), [(None, b"delayed"), (b"newer", None)])
+def test_in_a_compacted_topic_the_newer_record_wins_whenever_it_is_copied(lab, newer, delayed):
+    old = lab.topic(2, [NEWER._replace(value=newer)], COMPACT)
+    in_two_runs, in_one_run = lab.topic(1, config=COMPACT), lab.topic(1, config=COMPACT)
+    lab.run(old, in_two_runs, "-P", "java")
+    lab.send(old, [DELAYED._replace(value=delayed)])
+    assert f"keep their newer value in {in_two_runs}: 1\n  k\n" in lab.run(old, in_two_runs)
+    lab.run(old, in_one_run, "-P", "java")
+    for new in (in_two_runs, in_one_run):
+        assert values(lab, new)[-1] == newer
+        lab.run(old, new, "--check")
+
+    lab.send(in_two_runs, [Record(b"k", b"newest", 0, START + 60)])
+    assert "copied 1 record" in lab.run(in_two_runs, old, "-P", "java")
+    lab.run(old, in_two_runs, "--check")
+    lab.run(old, in_two_runs, *LEFTOVERS)
+
+
+def test_a_compacted_copy_that_began_in_the_order_of_arrival_resumes(lab):
+    old, new = copied_topics(lab, COMPACT)
+    lab.send(old, [DELAYED, DELAYED._replace(value=b"last", timestamp=START + 41)])
+    # Version 0.1.0 ordered a compacted topic like a plain one, and stored that as version 1.
+    with (
+        mock.patch.object(_copier, "compares_last_values", return_value=False),
+        after_first_transaction(lambda: signal.raise_signal(signal.SIGINT)),
+    ):
+        lab.run(old, new, "--transaction-records=1", status=130)
+    rewrite_progress(lab, old, new, lambda stored: stored | {"copartition": 1})
+    lab.send(old, [Record(b"deleted", None, 0, START + 70)])
+    lab.run(old, new)
+    assert values(lab, new) == [b"newer", b"delayed", b"last"]
+
+    lab.send(old, [Record(b"deleted", b"delayed", 1, START + 60)])
+    assert "copied 0 records" in lab.run(old, new)
+    assert "delayed record after a newer one: 1\n  k\n" in lab.run(old, new, "--check")
+
+
+def test_a_buffered_tombstone_follows_the_first_copy_and_going_back_works(lab):
+    old, new = lab.topic(2, [NEWER]), lab.topic(1)
     slow = Producer(lab.config | {"linger.ms": 200_000})
     slow.produce(old, **DELAYED._replace(value=None)._asdict())
     assert "copied 1 record" in lab.run(old, new, "-P", "java")
@@ -46,7 +89,7 @@ def test_a_buffered_tombstone_follows_the_first_copy_and_going_back_works(lab, c
     assert "would copy 1 record" in lab.run(old, new, "--dry-run")
     assert "order of arrival: 1\n  k\n" in lab.run(old, new)
     assert values(lab, new) == [b"newer", None]
-    lab.run(old, new, "--check")
+    assert "delayed record after a newer one: 1\n  k\n" in lab.run(old, new, "--check")
 
     lab.send(new, [Record(b"k", b"newest", 0, START + 60)])
     assert "copied 1 record" in lab.run(new, old, "-P", "java")
@@ -115,17 +158,13 @@ def test_more_runs_than_the_progress_has_room_for(lab, monkeypatch):
 @pytest.mark.parametrize("version", [1, 2])
 def test_a_progress_without_rounds_accepts_a_delayed_record(lab, version):
     old, new = copied_topics(lab)
-    cluster = Cluster(lab.bootstrap, Login(), 60)
+
+    def remove_rounds(stored):
+        del stored["rounds"]
+        return stored | {"copartition": version}
+
     for source, target in ((old, new), (new, old)):
-        committed = cluster.fetch_committed(
-            f"copy-{source}-to-{target}", cluster.fetch_topic(source)
-        )
-        stored = [json.loads(text) | {"copartition": version} for _, text in committed]
-        for partition in stored:
-            del partition["rounds"]
-        lab.set_offsets(
-            source, target, [it["offset"] for it in stored], list(map(json.dumps, stored))
-        )
+        rewrite_progress(lab, source, target, remove_rounds)
     lab.send(old, [DELAYED])
     lab.run(old, new)
     assert values(lab, new) == [b"newer", b"delayed"]

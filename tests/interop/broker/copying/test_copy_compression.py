@@ -1,0 +1,73 @@
+"""The codec of a copy, as the broker's log files show it."""
+
+import os
+from unittest import mock
+
+import pytest
+from copy_lab import Lab, Record, by_key
+from kafka.record import MemoryRecords
+
+from copartition.copy import _cluster
+from copartition.copy._cluster import Cluster
+
+# A codec's index is its number in the attributes of a batch.
+CODECS = ["none", "gzip", "snappy", "lz4", "zstd"]
+RECORDS = [Record(b"key-%d" % n, b'{"status":"shipped"}' * 50, n % 2) for n in range(200)]
+
+
+@pytest.fixture(scope="module")
+def lab(broker):
+    return Lab(broker.bootstrap_servers)
+
+
+def stored_codecs(broker, topic):
+    codecs = set()
+    for segment in broker.folder.glob(f"data-1/{topic}-*/*.log"):
+        batches = MemoryRecords(segment.read_bytes())
+        while batch := batches.next_batch():
+            if not batch.is_control_batch:
+                codecs.add(CODECS[batch.compression_type])
+    return codecs
+
+
+@pytest.mark.parametrize(
+    ("old_codecs", "flags", "expected"),
+    [
+        *(([codec], [], codec) for codec in CODECS),
+        (["zstd", "none"], [], "gzip"),
+        (["none", "lz4"], [], "gzip"),
+        (["none"], ["-X", "compression.codec=lz4"], "lz4"),
+    ],
+)
+def test_the_copy_has_the_old_codec_or_else_gzip(lab, broker, old_codecs, flags, expected):
+    old, new = lab.topic(2), lab.topic(1)
+    for codec in old_codecs:
+        lab.send(old, RECORDS, codec, transaction=old).commit_transaction(120)
+    assert stored_codecs(broker, old) == set(old_codecs)
+    lab.run(old, new, "-P", "java", *flags)
+    assert stored_codecs(broker, new) == {expected}
+    assert by_key(lab.read(new)) == by_key(lab.read(old))
+
+
+@pytest.mark.parametrize("codec", ["none", "zstd"])
+def test_a_record_that_fits_only_if_compressed_is_copied_with_gzip(lab, broker, codec):
+    old, new = lab.topic(1), lab.topic(1, config={"max.message.bytes": "10000"})
+    lab.send(old, [Record(b"k", bytes(100_000))], codec)
+    assert "copied 1 record" in lab.run(old, new, "-P", "java")
+    assert stored_codecs(broker, new) == {"gzip"}
+    lab.send(old, [Record(b"k", os.urandom(100_000))])
+    assert "too little for the largest record" in lab.refusal(old, new)
+
+
+@pytest.mark.parametrize(
+    ("last_codec", "count", "is_large"),
+    [("none", 10_000, True), ("none", 9_999, False), ("gzip", 10_000, False)],
+)
+def test_only_a_long_uncompressed_read_has_large_fetches(lab, last_codec, count, is_large):
+    old, new = lab.topic(2, [Record(b"k", b"v")] * (count - len(RECORDS))), lab.topic(1)
+    lab.send(old, RECORDS, last_codec)
+    original = Cluster.create_consumer
+    with mock.patch.object(Cluster, "create_consumer", autospec=True, side_effect=original) as spy:
+        lab.run(old, new, "--check", status=1)
+    largest = max(call.kwargs.get("fetch_bytes", 0) for call in spy.call_args_list)
+    assert (largest > _cluster._FETCH_BYTES) == is_large
