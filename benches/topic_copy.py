@@ -4,7 +4,7 @@ Usage: `python topic_copy.py`, with a broker in KAFKA_BOOTSTRAP_SERVERS. The out
 format as that of `live.py`.
 
 The script also runs itself in child processes: with `TOPIC` to fill the source topic, and with
-`CODEC SOURCE TARGET` to run the plain loop.
+`SOURCE TARGET` to run the plain loop.
 """
 
 import os
@@ -39,10 +39,8 @@ def main() -> None:
 
     copy = ["-m", "copartition.copy", SERVERS]
     commands = {
-        "bare loop": [__file__, "none"],
-        "bare loop with gzip": [__file__, "gzip"],
+        "bare loop": [__file__],
         "copy": copy,
-        "copy without gzip": [*copy, "-X", "compression.type=none"],
     }
     measured = defaultdict(list)
     for _ in range(ROUNDS):
@@ -77,12 +75,11 @@ def fill_topic(topic: str) -> None:
     producer.flush()
 
 
-def bare_loop(codec: str, old: str, new: str) -> None:
+def bare_loop(old: str, new: str) -> None:
     """Copies without transactions, and without any order between partitions."""
     # With the default, the consumer sleeps for a second whenever its queue is full.
     consumer = Consumer(CLIENT | {"group.id": new, "fetch.queue.backoff.ms": 5})
-    compression = {"compression.type": codec, "compression.level": 1}
-    producer = Producer(CLIENT | compression | {"partitioner": "murmur2_random", "linger.ms": 100})
+    producer = Producer(CLIENT | {"partitioner": "murmur2_random", "linger.ms": 100})
     producer.list_topics(new)
     consumer.assign([TopicPartition(old, number, 0) for number in range(PARTITIONS)])
 
@@ -127,8 +124,8 @@ def print_row(metric: str, candidate: str, values: list[float]) -> None:
 
 if __name__ == "__main__":
     match sys.argv[1:]:
-        case [codec, old, new]:
-            bare_loop(codec, old, new)
+        case [old, new]:
+            bare_loop(old, new)
         case [topic]:
             fill_topic(topic)
         case _:

@@ -121,7 +121,10 @@ impl Benchmark {
             Self::Scan => vec![Section::new("Shell", Some(CliWithKafka), |ws| {
                 time_cli_with_broker(ws, "benches/scan.py")
             })],
-            Self::Copy => vec![Section::new("Python", Some(Python), time_topic_copy)],
+            Self::Copy => vec![
+                Section::new("Python", Some(Python), time_topic_copy),
+                Section::new("Beside kcat", None, time_copy_beside_kcat),
+            ],
         }
     }
 }
@@ -255,6 +258,20 @@ fn time_topic_copy(workspace: &Workspace) -> Result<String> {
     let python = create_python_environment(workspace)?;
     install_wheel(workspace, &python)?;
     capture_stdout(&mut script_with_broker(workspace, &python, "benches/topic_copy.py"))
+}
+
+/// Times the topic copier and kcat, first with a near broker and then with a distant one.
+fn time_copy_beside_kcat(workspace: &Workspace) -> Result<String> {
+    const SCRIPT: &str = "benches/copy_beside_kcat.py";
+    const ROUND_TRIP_MS: &str = "50";
+
+    tools::require_all(&[tools::find_java, tools::find_kcat])?;
+    let python = create_python_environment(workspace)?;
+    let near = capture_stdout(script_with_broker(workspace, &python, SCRIPT).arg("0"))?;
+
+    let mut relay = workspace.command(&python);
+    relay.args(["tests/interop/broker/delay_relay.py", ROUND_TRIP_MS]);
+    Ok(near + &capture_stdout(relay.arg(&python).args(["-P", SCRIPT, ROUND_TRIP_MS]))?)
 }
 
 /// Returns a command that starts a Kafka broker, runs a Python script, and stops the broker.
