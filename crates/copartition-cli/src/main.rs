@@ -1,15 +1,15 @@
 //! The `copartition` executable. It sets up the process, and calls [`copartition_cli::run`].
 
-#[cfg(any(
-    target_env = "musl",
-    all(target_os = "linux", target_env = "gnu", feature = "librdkafka")
-))]
-mod mimalloc;
 mod out_of_memory;
 
 use std::io::{self, IsTerminal, Write};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::process::ExitCode;
+
+// mimalloc replaces musl's `malloc`, which is slow with threads. That also speeds up librdkafka,
+// which allocates for each record.
+#[cfg(target_env = "musl")]
+use libmimalloc_sys as _;
 
 fn main() -> ExitCode {
     out_of_memory::limit_malloc_arenas();
