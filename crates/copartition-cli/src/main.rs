@@ -1,5 +1,7 @@
 //! The `copartition` executable. It sets up the process, and calls [`copartition_cli::run`].
 
+#[cfg(wraps_malloc)]
+mod mimalloc;
 mod out_of_memory;
 
 use std::io::{self, IsTerminal, Write};
@@ -12,7 +14,7 @@ use std::process::ExitCode;
 use libmimalloc_sys as _;
 
 fn main() -> ExitCode {
-    out_of_memory::limit_malloc_arenas();
+    out_of_memory::configure_malloc();
     let stdout = io::stdout().lock();
     let has_color = stdout.is_terminal() && !is_color_disabled();
     let argv: Vec<_> = std::env::args_os().collect();

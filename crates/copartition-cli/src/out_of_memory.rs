@@ -5,10 +5,11 @@ use std::alloc::{GlobalAlloc, Layout, System};
 use std::io::{self, Write};
 
 /// Makes all threads share one malloc arena if the address space is limited, as by `ulimit -v`.
+/// Without such a limit, a build that has mimalloc switches to it.
 ///
 /// glibc otherwise reserves 64 MiB of address space for each thread that allocates. Call this
 /// before any other thread starts.
-pub(crate) fn limit_malloc_arenas() {
+pub(crate) fn configure_malloc() {
     #[cfg(all(target_os = "linux", target_env = "gnu"))]
     {
         let mut limit = libc::rlimit { rlim_cur: libc::RLIM_INFINITY, rlim_max: 0 };
@@ -19,6 +20,10 @@ pub(crate) fn limit_malloc_arenas() {
             if limit.rlim_cur != libc::RLIM_INFINITY {
                 libc::mallopt(libc::M_ARENA_MAX, 1);
             }
+        }
+        #[cfg(wraps_malloc)]
+        if limit.rlim_cur == libc::RLIM_INFINITY {
+            crate::mimalloc::enable();
         }
     }
 }
