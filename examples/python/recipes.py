@@ -15,7 +15,7 @@ from confluent_kafka.admin import AdminClient
 import copartition
 
 
-def find_owner(admin: AdminClient, group: str, topic: str, key: bytes) -> str | None:
+def find_owner(admin: AdminClient, group: str, topic: str, key: str | bytes) -> str | None:
     """Returns the client.id of the key's consumer, or None if its partition has no consumer."""
     count = len(admin.list_topics(topic, timeout=10).topics[topic].partitions)
     wanted = (topic, copartition.partition(key, count, "java"))
@@ -26,8 +26,9 @@ def find_owner(admin: AdminClient, group: str, topic: str, key: bytes) -> str | 
     return None
 
 
-def read_key(servers: str, topic: str, key: bytes) -> Iterator[Message]:
+def read_key(servers: str, topic: str, key: str | bytes) -> Iterator[Message]:
     """Yields the key's records, oldest first. It joins no group, and commits no offset."""
+    key = key.encode() if isinstance(key, str) else key
     conf = {"bootstrap.servers": servers, "group.id": "read-key", "enable.auto.commit": False}
     with Consumer(conf | {"enable.partition.eof": True}) as consumer:
         count = len(consumer.list_topics(topic, timeout=10).topics[topic].partitions)
@@ -48,8 +49,9 @@ def read_key(servers: str, topic: str, key: bytes) -> Iterator[Message]:
 RESERVED = {b"tenant-big": 0, b"tenant-huge": 1}
 
 
-def choose_partition(key: bytes, count: int) -> int:
+def choose_partition(key: str | bytes, count: int) -> int:
     """Gives each hot key its own partition, and hashes all other keys over the rest."""
+    key = key.encode() if isinstance(key, str) else key
     if key in RESERVED:
         return RESERVED[key]
     index = copartition.partition(key, count - len(RESERVED), "java")

@@ -41,6 +41,8 @@ function partitioned(producer, partitioner, options) {
     const until = performance.now() + WAIT
     const count = await counts.fetch(topic, () => performance.now() <= until)
     if (count === 0) native.countUnknown(topic, 'missing')
+    // The producer may be another wrapper, for other topics.
+    await producer.fetchPartitionCount?.(topic)
     return count
   }
 

@@ -49,10 +49,13 @@ const TOPIC_NAME = /^(?!\.\.?$)[\w.-]{1,249}$/
  */
 function openDropIns(client, partitioner, options) {
   const topics = options?.topics
-  if ((partitioner === undefined && topics !== undefined) || partitioner?.topics !== undefined) {
+  const hasOptionsFirst = client.fetchesCounts
+    ? partitioner?.constructor === Object
+    : partitioner?.topics !== undefined
+  if (hasOptionsFirst || (partitioner === undefined && topics !== undefined)) {
     const message = client.fetchesCounts
       ? 'to change only the listed topics, pass all options as the second argument: ' +
-        'partitioned(producer, { topics })'
+        "partitioned(producer, { topics: { orders: 'java' } })"
       : 'with topics, the first argument must name the partitioner of all other topics: ' +
         `the client's default is ${client.defaultName}`
     throw Object.assign(new TypeError(message), { code: 'unknown_partitioner' })

@@ -144,10 +144,18 @@ test('with only topics, other records are passed through without a partition cou
   assert.throws(() => producer.produce('orders', -1, null, null), { code: 'unassigned' })
 })
 
+test("a wrapper around a wrapper fetches the counts of the inner one's topics", async () => {
+  const inner = rdkafka.partitioned(mockProducer(), { topics: { orders: 'java' } })
+  const outer = rdkafka.partitioned(inner, { topics: { audit: 'sarama' } })
+  await outer.fetchPartitionCount('orders')
+  assert.equal(outer.produce('orders', -1, null, 'user-3'), 5)
+})
+
 test('only the wrappers take topics without a name, and only as their last argument', () => {
   const options = { topics: {} }
   assert.throws(() => createPartitioner(options), /first argument must name .* 'kafkajs'/)
   assert.throws(() => partitioner(options), /first argument must name .* 'platformatic'/)
+  assert.throws(() => DROP_INS.confluent({ orders: 'java' }), /\{ topics: /)
   assert.throws(() => DROP_INS.confluent(options, {}), /as the second argument/)
   assert.throws(() => DROP_INS.confluent({ ...options, unasigned: 'error' }), /unasigned/)
 })

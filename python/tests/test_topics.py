@@ -94,6 +94,18 @@ def test_topics_alone_keeps_the_configured_partitioner(listed: str, setting: str
     assert send(ours, "orders", KEYS) == [confluent_kafka.murmur2(key, PARTITIONS) for key in KEYS]
 
 
+def test_a_batch_for_an_unlisted_topic_is_placed_as_in_the_plain_client() -> None:
+    def place(producer: Any) -> dict[bytes, int]:
+        reports: list[Any] = []
+        messages = [{"key": key, "value": b"", "partition": 1} for key in KEYS]
+        producer.produce_batch("other", messages, on_delivery=lambda _, sent: reports.append(sent))
+        assert producer.flush(30) == 0 and len(reports) == len(KEYS)
+        return {report.key(): report.partition() for report in reports}
+
+    ours = confluent.Producer(MOCK, topics={"orders": "java"})
+    assert place(ours) == place(confluent_kafka.Producer(MOCK))
+
+
 def test_the_partitioner_of_the_other_topics_must_be_known() -> None:
     with pytest.raises(TypeError, match="pass partitioner='kafka-python'"):
         kafka_python.partitioner(topics={"orders": "java"})

@@ -168,6 +168,7 @@ class Producer(_BaseProducer):
         )
         with self._partitioning.install(settings) as settings:
             super().__init__(settings)
+        self._only_topics = set(topics or ()) if partitioner is None else None
 
         if self._partitioning.can_refuse:
             # Only this instance gets a `produce` that checks keys, by becoming an instance of a
@@ -187,7 +188,8 @@ class Producer(_BaseProducer):
 
         An explicit `partition` of the batch, or else of a message, is used unchanged. Any `_error`
         that an earlier call left in a message is removed. Raises the same exceptions as `produce`,
-        in which case no record of the batch is sent.
+        in which case no record of the batch is sent. A topic that this producer does not change
+        gets the client's own method.
 
         >>> conf = {'bootstrap.servers': 'none', 'test.mock.num.brokers': 1}
         >>> producer = copartition.confluent.Producer(conf, partitioner='java')
@@ -200,8 +202,9 @@ class Producer(_BaseProducer):
         is_list_of_dicts = isinstance(messages, list) and all(
             isinstance(message, dict) for message in messages
         )
-        if partition != _UNASSIGNED or not is_list_of_dicts:
-            # The client handles a partition for the whole batch, and rejects malformed messages.
+        is_unchanged = self._only_topics is not None and topic not in self._only_topics
+        if is_unchanged or partition != _UNASSIGNED or not is_list_of_dicts:
+            # The client also handles a partition for the whole batch, and malformed messages.
             return produce(topic, messages, partition, *arguments, **more)
 
         # An empty batch lets the client check the other arguments.

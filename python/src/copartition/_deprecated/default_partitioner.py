@@ -34,7 +34,8 @@ def warns_without_name(init: _Function) -> _Function:
         f"copartition.confluent.{class_name} without partitioner= is deprecated. It uses Java's "
         "partitioner, so most keys go to other partitions than with confluent-kafka. To keep "
         f"Java's, write {class_name}(conf, partitioner='java'). For confluent-kafka's default, "
-        f"write {class_name}(conf, partitioner='confluent-kafka')"
+        f"write {class_name}(conf, partitioner='confluent-kafka'). To change only some topics, "
+        "list them in topics="
     )
 
     @wraps(init)

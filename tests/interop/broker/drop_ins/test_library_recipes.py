@@ -45,7 +45,7 @@ def test_the_owner_is_the_consumer_that_receives_the_key(new_topic):
 def test_one_partition_has_all_records_of_the_key(new_topic):
     topic = new_topic(6)
     topic.send(KEYS * 3)
-    for key, values in ((KEYS[3], [b"3", b"33", b"63"]), (b"absent", [])):
+    for key, values in (("user-3", [b"3", b"33", b"63"]), (b"absent", [])):
         records = RECIPES["read_key"](topic.bootstrap_servers, topic.name, key)
         assert [record.value() for record in records] == values
 
@@ -60,6 +60,7 @@ def test_generated_keys_reach_their_partition(new_topic):
 def test_only_hot_keys_reach_the_reserved_partitions(new_topic):
     topic, shared = new_topic(6), new_topic(4)
     topic.send([*RECIPES["RESERVED"], *KEYS], lambda key: RECIPES["choose_partition"](key, 6))
+    assert RECIPES["choose_partition"]("tenant-huge", 6) == 1
     shared.send(KEYS)
     expected = [0, 1, *(record.partition + 2 for record in shared.read())]
     assert [record.partition for record in topic.read()] == expected
