@@ -4,6 +4,7 @@ librdkafka retries silently while a leader is down, and its calls block. So duri
 thread asks each leader of the topic for one offset, and names those that do not answer.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from concurrent import futures
 from contextlib import contextmanager
@@ -22,7 +23,7 @@ class LeaderMonitor:
     def __init__(self, probe: Callable[[str, int], "futures.Future[Any]"], timeout: int) -> None:
         self._probe, self._timeout = probe, timeout
         # Each topic has the broker id of each partition's leader, or None if it has no leader.
-        self._leaders: dict[str, dict[int, int | None]] = {}
+        self._leaders: dict[str, dict[int, int | None]] = defaultdict(dict)
         self._reported: set[str] = set()
 
     def update(self, topic: str, partitions: list[Any]) -> None:
@@ -33,8 +34,8 @@ class LeaderMonitor:
         }
 
     def count(self, topic: str) -> int:
-        """Returns how many brokers lead a partition of a topic that `update` has seen."""
-        return len(set(self._leaders[topic].values()))
+        """Returns how many brokers lead a partition of the topic, or 1 if that is unknown."""
+        return len(set(self._leaders[topic].values())) or 1
 
     def format_partition(self, topic: str, partition: int) -> str:
         """Returns a text such as `partition 1 of orders (last leader: broker 2)`."""
