@@ -97,7 +97,7 @@ def grown_from(before):
             twenty_wrong_records_in_three_million,
             "identify",
             1,
-            r"java \(murmur2\) over 99.9%, librdkafka \(crc32\) under 0.1% \(estimated\); about (1\d|20) of ",
+            r"java \(murmur2\) over 99.9%, librdkafka \(crc32\) under 0.1% \(estimated\); (1\d|20) of 3000000 ",
         ),
         (twenty_wrong_records_in_three_million, "verify", 1, r"FAIL \S+: \d\d of 3000020 records are"),
         (grown_from(6), "spread", 0, r"why partitions were probably added when the topic had 6:"),
