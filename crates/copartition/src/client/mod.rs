@@ -33,6 +33,7 @@ use core::fmt;
 use crate::{Error, ErrorId, KeyPart, PARTITIONERS, Partitioner};
 
 mod back_end;
+mod compiled;
 mod condition;
 mod hook;
 mod index;
@@ -44,16 +45,16 @@ mod similar_names;
 mod snippet;
 mod suggestion;
 mod table;
-mod text_pool;
+mod text_buffer;
 pub mod version;
 mod version_note;
 
 use package::{canonical_client_name, has_own_versions};
 use version::is_within;
 
+pub use compiled::CLIENTS;
 pub use hook::{HOOKS, drop_in, hook};
 pub use matching::MatchingSetting;
-pub use row::CLIENTS;
 pub use snippet::{ModuleSystem, Snippet, drop_in_snippets};
 pub use version_note::VersionNote;
 

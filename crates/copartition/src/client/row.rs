@@ -1,83 +1,13 @@
-//! The builder for the rows of `table.rs`, and the tables that are compiled from those rows.
+//! The builder for the rows of `table.rs`.
 
 use core::ops::RangeInclusive;
 
 use super::setting::Setting;
-use super::table::ROWS;
-use super::text_pool::setting_text;
 use super::{Client, Known, Usage};
-
-/// All known clients, with one row for each version range and setting.
-#[expect(clippy::indexing_slicing, reason = "a panic in const evaluation is a compile error")]
-pub static CLIENTS: &[Client] = &{
-    let mut clients = [const { Row::client("").client }; ROWS.len()];
-    let mut row = 0;
-    while row < ROWS.len() {
-        clients[row] = Client { written: setting_text(row), index: row as u16, ..ROWS[row].client };
-        row += 1;
-    }
-    clients
-};
-
-/// The setting of each row of [`CLIENTS`]. It is a separate table, so that the linker leaves it out
-/// of programs that only compute partitions.
-#[expect(clippy::indexing_slicing, reason = "a panic in const evaluation is a compile error")]
-static SETTINGS: [Setting; ROWS.len()] = {
-    let mut settings = [Setting::described(""); ROWS.len()];
-    let mut row = 0;
-    while row < ROWS.len() {
-        settings[row] = ROWS[row].setting;
-        row += 1;
-    }
-    settings
-};
-
-#[expect(clippy::indexing_slicing, reason = "a panic in const evaluation is a compile error")]
-const COMPOUND_COUNT: usize = {
-    let (mut count, mut row) = (0, 0);
-    while row < ROWS.len() {
-        count += ROWS[row].setting.is_compound() as usize;
-        row += 1;
-    }
-    count
-};
-
-/// The few compound settings, each with the index of its row. A program that only prints settings,
-/// such as the web page, links this table instead of [`SETTINGS`].
-#[expect(clippy::indexing_slicing, reason = "a panic in const evaluation is a compile error")]
-static COMPOUND_SETTINGS: [(u16, Setting); COMPOUND_COUNT] = {
-    let mut settings = [(0, Setting::described("")); COMPOUND_COUNT];
-    let (mut count, mut row) = (0, 0);
-    while row < ROWS.len() {
-        if ROWS[row].setting.is_compound() {
-            settings[count] = (row as u16, ROWS[row].setting);
-            count += 1;
-        }
-        row += 1;
-    }
-    settings
-};
-
-impl Client {
-    /// Returns the typed setting if pasting [`written`](Self::written) is not enough, because it has
-    /// two values, a prerequisite or declarations.
-    #[doc(hidden)]
-    pub fn compound_setting(&self) -> Option<&'static Setting> {
-        let (_, setting) = COMPOUND_SETTINGS.iter().find(|(index, _)| *index == self.index)?;
-        Some(setting)
-    }
-
-    /// Returns the data from which [`written`](Self::written) is derived.
-    #[doc(hidden)]
-    #[expect(clippy::indexing_slicing, reason = "both tables have one element per row")]
-    pub fn typed_setting(&self) -> &'static Setting {
-        &SETTINGS[usize::from(self.index)]
-    }
-}
 
 /// The source of one row of [`CLIENTS`].
 pub(super) struct Row {
-    client: Client,
+    pub(super) client: Client,
     pub(super) setting: Setting,
 }
 

@@ -4,7 +4,7 @@
 use alloc::format;
 use alloc::string::String;
 
-use super::text_pool::TextPool;
+use super::text_buffer::TextBuffer;
 
 /// The syntax of a line in a properties file.
 const PROPERTY_SYNTAX: &str = "NAME=VALUE";
@@ -182,7 +182,7 @@ impl Setting {
     }
 
     /// Appends the setting's text to `out`.
-    pub(super) const fn write(&self, out: &mut TextPool) {
+    pub(super) const fn write(&self, out: &mut TextBuffer) {
         if let Some(prerequisite) = self.prerequisite {
             prerequisite.write(out);
             out.push(&[", "]);
@@ -200,7 +200,7 @@ impl Setting {
     }
 
     /// Appends the syntax to `out`, with its placeholders replaced.
-    const fn write_name_and_value(&self, out: &mut TextPool) {
+    const fn write_name_and_value(&self, out: &mut TextBuffer) {
         let mut syntax = self.syntax.as_bytes();
         loop {
             syntax = match syntax {
