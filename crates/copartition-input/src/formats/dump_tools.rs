@@ -21,8 +21,7 @@ pub(super) const DUMP_HINT: &str = "Dump the topic with `kcat -C -J -e -b BROKER
 
 /// How a tool writes records.
 pub(super) struct DumpTool {
-    /// The tool's name in the detection note; empty if the tool is not known.
-    pub(super) name: &'static str,
+    pub(super) id: ToolId,
     pub(super) output_shape: OutputShape,
     /// The field names that, taken together, identify this tool.
     required_fields: &'static [&'static str],
@@ -40,6 +39,39 @@ pub(super) struct DumpTool {
     pub(super) key_handling: KeyHandling,
     /// Whether the values of headers are written in base64.
     pub(super) has_base64_headers: bool,
+}
+
+/// Which tool wrote a dump. A tool has a variant of its own if some code treats it specially.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ToolId {
+    Unknown,
+    /// Any program that prints a table for people, such as psql.
+    PrintedTable,
+    KcatJson,
+    ConsoleConsumer,
+    DumpLog,
+    KsqlDb,
+    /// Any other known tool, with its name.
+    Named(&'static str),
+}
+
+impl ToolId {
+    /// Returns whether the output shows which program wrote it.
+    pub(super) const fn is_known(self) -> bool {
+        !matches!(self, Self::Unknown | Self::PrintedTable)
+    }
+
+    /// Returns the tool's name for messages.
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Self::Unknown | Self::PrintedTable => "an unknown tool",
+            Self::KcatJson => "kcat -J",
+            Self::ConsoleConsumer => "kafka-console-consumer",
+            Self::DumpLog => "kafka-dump-log",
+            Self::KsqlDb => "ksqlDB's PRINT",
+            Self::Named(name) => name,
+        }
+    }
 }
 
 /// The overall structure of a tool's output.
@@ -64,8 +96,7 @@ pub(super) enum OutputShape {
 pub(super) enum KeyHandling {
     /// The tool writes keys without any of the changes below.
     AsText,
-    /// Keys are always JSON strings, unless the tool decoded them. Only `kcat -J` has this
-    /// handling, so other code also uses it to recognize that tool.
+    /// Keys are always JSON strings, unless the tool decoded them.
     AlwaysStrings,
     /// The tool parses keys that are valid JSON, and prints the parsed value.
     ParsedAsJson,
@@ -74,8 +105,7 @@ pub(super) enum KeyHandling {
     MaybeDecoded,
     /// The tool replaces commas with semicolons.
     CommasReplaced,
-    /// The tool may truncate long keys, and end them with an ellipsis. Only printed tables have
-    /// this handling.
+    /// The tool may truncate long keys, and end them with an ellipsis.
     MaybeTruncated,
 }
 
@@ -104,7 +134,7 @@ const PRINTED_KEY_ENCODINGS: &[KeyEncoding] = &[
 
 /// The defaults, for any table or JSON whose tool is not known.
 pub(super) const UNKNOWN: DumpTool = DumpTool {
-    name: "",
+    id: ToolId::Unknown,
     output_shape: OutputShape::Other,
     required_fields: &[],
     slot_names: &[],
@@ -120,7 +150,7 @@ const JSON: DumpTool =
     DumpTool { output_shape: OutputShape::Json, slot_names: &[(KEY_SLOT, "key")], ..UNKNOWN };
 
 pub(super) const KCAT: DumpTool = DumpTool {
-    name: "kcat -J",
+    id: ToolId::KcatJson,
     required_fields: &["topic", "offset", "ts"],
     key_encodings: &[TEXT],
     key_handling: KeyHandling::AlwaysStrings,
@@ -128,7 +158,7 @@ pub(super) const KCAT: DumpTool = DumpTool {
 };
 
 /// Stands for `kcat -f` and every other program that prints fields with fixed text between them.
-pub(super) const KCAT_FORMAT: DumpTool = DumpTool { name: "kcat -f", ..UNKNOWN };
+pub(super) const KCAT_FORMAT: DumpTool = DumpTool { id: ToolId::Named("kcat -f"), ..UNKNOWN };
 
 /// Like [`KCAT_FORMAT`], for a Python program that prints keys as `b'...'`.
 pub(super) const PYTHON_FORMAT: DumpTool = DumpTool {
@@ -137,29 +167,28 @@ pub(super) const PYTHON_FORMAT: DumpTool = DumpTool {
 };
 
 pub(super) const CONSOLE_CONSUMER: DumpTool = DumpTool {
-    name: "kafka-console-consumer",
+    id: ToolId::ConsoleConsumer,
     null_token: Some("null"),
     key_handling: KeyHandling::MaybeDecoded,
     ..UNKNOWN
 };
 
 pub(super) const DUMP_LOG: DumpTool =
-    DumpTool { name: "kafka-dump-log", key_encodings: &[TEXT], ..UNKNOWN };
+    DumpTool { id: ToolId::DumpLog, key_encodings: &[TEXT], ..UNKNOWN };
 
 /// Stands for psql, MySQL, DuckDB, Spark's `show()` and others that print a table for people.
 pub(super) const PRINTED_TABLE: DumpTool = DumpTool {
+    id: ToolId::PrintedTable,
     key_encodings: PRINTED_KEY_ENCODINGS,
     key_handling: KeyHandling::MaybeTruncated,
     ..UNKNOWN
 };
 
-pub(super) const KSQLDB_NAME: &str = "ksqlDB's PRINT";
-
 /// The tools that are recognized by their output. The first entry that matches is used.
 pub(super) static KNOWN_TOOLS: [DumpTool; 14] = [
     KCAT,
     DumpTool {
-        name: "Redpanda Console",
+        id: ToolId::Named("Redpanda Console"),
         required_fields: &["partitionID", "key.encoding"],
         slot_names: &[
             (KEY_SLOT, "key.payload"),
@@ -173,7 +202,7 @@ pub(super) static KNOWN_TOOLS: [DumpTool; 14] = [
         ..JSON
     },
     DumpTool {
-        name: "Redpanda Console",
+        id: ToolId::Named("Redpanda Console"),
         output_shape: OutputShape::UnquotedTable,
         required_fields: &["partitionID", "key", "keySize", "valueSize"],
         slot_names: &[(KEY_SLOT, "key"), (KEY_SIZE_SLOT, "keySize")],
@@ -182,7 +211,7 @@ pub(super) static KNOWN_TOOLS: [DumpTool; 14] = [
         ..UNKNOWN
     },
     DumpTool {
-        name: "Kafbat UI",
+        id: ToolId::Named("Kafbat UI"),
         output_shape: OutputShape::JsonStartingWith(&["Value", "Content", "Offset"]),
         required_fields: &["Partition", "Offset", "Timestamp"],
         slot_names: &[(KEY_SLOT, "Key")],
@@ -191,7 +220,7 @@ pub(super) static KNOWN_TOOLS: [DumpTool; 14] = [
         ..UNKNOWN
     },
     DumpTool {
-        name: "kafkactl",
+        id: ToolId::Named("kafkactl"),
         required_fields: &["Partition", "Offset", "Value"],
         slot_names: &[(KEY_SLOT, "Key")],
         key_encodings: &[Base64IfCertain, TEXT, Base64IfBinary, BASE64, HEX],
@@ -199,27 +228,27 @@ pub(super) static KNOWN_TOOLS: [DumpTool; 14] = [
         ..JSON
     },
     DumpTool {
-        name: "AKHQ",
+        id: ToolId::Named("AKHQ"),
         required_fields: &["partition", "offset", "keySchemaId", "valueSchemaId"],
         key_handling: KeyHandling::MaybeDecoded,
         ..JSON
     },
     DumpTool {
-        name: "AWS Lambda",
+        id: ToolId::Named("AWS Lambda"),
         output_shape: OutputShape::JsonWrappedIn("records"),
         required_fields: &["topic", "partition", "timestampType"],
         key_encodings: &[BASE64, TEXT],
         ..JSON
     },
     DumpTool {
-        name: "Spark",
+        id: ToolId::Named("Spark"),
         has_base64_headers: true,
         required_fields: &["topic", "partition", "offset", "timestampType"],
         key_encodings: &[BASE64, TEXT],
         ..JSON
     },
     DumpTool {
-        name: "kaf",
+        id: ToolId::Named("kaf"),
         has_base64_headers: true,
         required_fields: &["partition", "offset", "timestamp", "key", "payload"],
         null_token: Some(""),
@@ -230,12 +259,12 @@ pub(super) static KNOWN_TOOLS: [DumpTool; 14] = [
     // A record without a timestamp has no `ts`.
     DumpTool { required_fields: &["topic", "offset", "key", "payload"], ..KCAT },
     DumpTool {
-        name: "rpk",
+        id: ToolId::Named("rpk"),
         required_fields: &["topic", "partition", "offset", "timestamp"],
         ..JSON
     },
     DumpTool {
-        name: "the REST proxy",
+        id: ToolId::Named("the REST proxy"),
         required_fields: &["topic", "partition", "offset", "key", "value"],
         key_encodings: &[BASE64, TEXT, JSON_STRING],
         has_generic_field_names: true,
@@ -243,7 +272,7 @@ pub(super) static KNOWN_TOOLS: [DumpTool; 14] = [
         ..JSON
     },
     DumpTool {
-        name: "Confluent's CLI",
+        id: ToolId::Named("Confluent's CLI"),
         output_shape: OutputShape::Lines(
             &["%k\\tTimestamp:%T Partition:%p Offset:%o\\t%s", "%k\\tPartition:%p Offset:%o\\t%s"],
             " Offset:",
@@ -251,7 +280,7 @@ pub(super) static KNOWN_TOOLS: [DumpTool; 14] = [
         ..CONSOLE_CONSUMER
     },
     DumpTool {
-        name: KSQLDB_NAME,
+        id: ToolId::KsqlDb,
         output_shape: OutputShape::Lines(
             &["rowtime: %T, key: %k, value: %s, partition: %p", "rowtime: %T, key: %k, value: %s"],
             "rowtime: ",

@@ -11,7 +11,7 @@ use copartition::key::KeyFormat;
 use copartition_analysis::records::{KeyFidelity, LabelInterner, LabelSource};
 use copartition_analysis::{Error, KeyOrigin};
 
-use super::dump_tools::{self, DumpTool, KeyHandling};
+use super::dump_tools::{self, DumpTool, KeyHandling, ToolId};
 use super::field_names;
 use super::key_encoding::{self, KeyEncoding};
 use super::null_words::{DEFAULT_NULL_TOKENS, is_null_word};
@@ -126,10 +126,8 @@ impl FieldMapping {
 
         // What is known about a tool's keys does not apply if the key is read from another field.
         // Printed tables are the exception, since they may truncate any column.
-        // `is_printed` means such a table, as psql prints it. It is unrelated to
-        // `KeyFidelity::Printed`, which applies to the text of almost any dump.
-        let is_printed = tool.key_handling == KeyHandling::MaybeTruncated;
-        let tool = if key.is_tool_key || is_printed { tool } else { &dump_tools::UNKNOWN };
+        let is_printed_table = tool.id == ToolId::PrintedTable;
+        let tool = if key.is_tool_key || is_printed_table { tool } else { &dump_tools::UNKNOWN };
 
         let mut slot_names = Vec::new();
         for slot in 0..FIXED_SLOT_COUNT {
@@ -142,10 +140,13 @@ impl FieldMapping {
         mapping.is_table = row_kind == RowKind::Table;
         mapping.has_nulls_as_text |= mapping.is_table;
         // A table's cells are all text, so null must be recognized by its spelling. A known tool
-        // has its own `null_token`, if any; the name is empty for unknown tools and printed tables.
+        // has its own `null_token`, if any.
         // A column that `--key-field` names is taken literally, so `NULL` is a key there, except in
         // a printed table, where that is how a null is displayed.
-        if mapping.is_table && tool.name.is_empty() && (options.key_field.is_none() || is_printed) {
+        if mapping.is_table
+            && !tool.id.is_known()
+            && (options.key_field.is_none() || is_printed_table)
+        {
             mapping.use_default_null_tokens();
         }
         if !mapping.has_slot(TIMESTAMP_SLOT) {
@@ -158,7 +159,7 @@ impl FieldMapping {
     /// Returns an error if the input lacks what `--by` groups records by.
     fn check_group_by(&self, source: &str, row_kind: RowKind) -> Result<(), Error> {
         let format = match row_kind {
-            _ if self.tool.name == dump_tools::KCAT.name => "kcat",
+            _ if self.tool.id == ToolId::KcatJson => "kcat",
             RowKind::Table => "csv",
             RowKind::JsonObject | RowKind::JsonArray => "ndjson",
             RowKind::Parquet => "parquet",
@@ -286,14 +287,14 @@ impl FieldMapping {
     }
 
     /// Returns whether the keys are known to be the bytes that were sent. They are if an option
-    /// says how to read them, if they are in hex or base64, or if the tool is `kcat -J` (the only
-    /// one with `KeyHandling::AlwaysStrings`). Any other tool may have decoded them.
+    /// says how to read them, if they are in hex or base64, or if the tool is `kcat -J`. Any other
+    /// tool may have decoded them.
     pub(super) fn key_fidelity(&self) -> KeyFidelity {
         let is_explicit = self.options.has_key_format() || self.options.exact_bytes;
         match self.key_encoding {
             _ if is_explicit
                 || self.has_lossless_encoding()
-                || self.tool.key_handling == KeyHandling::AlwaysStrings =>
+                || self.tool.id == ToolId::KcatJson =>
             {
                 KeyFidelity::Exact
             }
@@ -388,7 +389,7 @@ impl FieldResolver<'_> {
                 (KeySource::AllColumns, None)
             }
             // JSON of no known dump tool is taken as the application's own objects.
-            Some(KeyField::AllFields) if self.tool.name.is_empty() => {
+            Some(KeyField::AllFields) if !self.tool.id.is_known() => {
                 (KeySource::AllObjectFields, None)
             }
             Some(KeyField::AllFields) => {
@@ -487,7 +488,7 @@ impl FieldResolver<'_> {
         let Some(LabelSource::Field(path)) = &self.options.group_by else { return None };
         let is_top_level = self.names.iter().any(|name| path.split('.').next() == Some(name));
         // In the output of kcat, as in a live topic, the name refers to a field of the value.
-        if key_tool.name == dump_tools::KCAT.name && !is_top_level {
+        if key_tool.id == ToolId::KcatJson && !is_top_level {
             return Some(format!("payload.{path}"));
         }
         Some(self.explicit_field(path))

@@ -4,14 +4,14 @@
 //!
 //! The [glossary](crate#glossary) defines *slot*. `KeyFormat::encode` converts text to the key's
 //! bytes, so for base64 it decodes. `KeyHandling` says what the dump tool does to keys: `AsText`
-//! changes nothing, and `AlwaysStrings` identifies `kcat -J`.
+//! changes nothing.
 
 use copartition::key::KeyFormat;
 
 use copartition_analysis::Error;
 use copartition_analysis::records::{for_each_json_field, join_key, push_event_field};
 
-use super::dump_tools::KeyHandling;
+use super::dump_tools::{KeyHandling, ToolId};
 use super::field_mapping::{FieldMapping, KeySource};
 use super::json_object::parse_json_object;
 use super::key_encoding::{KeyEncoding, compact_json};
@@ -226,7 +226,7 @@ fn check_key_text(mapping: &FieldMapping, row: &Row<'_>, text: &[u8]) -> KeyOutc
         return KeyOutcome::Lost(DECODED_REASON);
     }
     if !text.is_ascii() && memchr::memmem::find(text, "\u{fffd}".as_bytes()).is_some() {
-        let is_kcat = mapping.tool.key_handling == KeyHandling::AlwaysStrings;
+        let is_kcat = mapping.tool.id == ToolId::KcatJson;
         return KeyOutcome::Lost(if is_kcat {
             KCAT_REPLACEMENT_CHARACTER_REASON
         } else {

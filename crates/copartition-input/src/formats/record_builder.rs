@@ -17,7 +17,7 @@ use copartition_analysis::records::{
     SkippedKind, SourceInfo,
 };
 
-use super::dump_tools::{self, KeyHandling};
+use super::dump_tools::{self, ToolId};
 use super::field_mapping::{FieldMapping, KeySource};
 use super::first_records::FirstRecords;
 use super::key_encoding::KeyEncoding;
@@ -185,7 +185,7 @@ impl RecordBuilder {
         // Lost keys have their own sentence, with the cause.
         let reported = skipped.iter().filter(|lines| lines.kind != SkippedKind::LostKey);
         let reported = reported.map(|lines| {
-            let is_dump_log = self.mapping.tool.name == dump_tools::DUMP_LOG.name;
+            let is_dump_log = self.mapping.tool.id == ToolId::DumpLog;
             if lines.kind == SkippedKind::Unknown && !is_dump_log {
                 format!("{lines}; if they are records, describe them with --line-format")
             } else {
@@ -410,7 +410,7 @@ impl RecordBuilder {
         let FieldMapping { options, tool, .. } = &*self.mapping;
         options.purpose == ReadPurpose::KeysAndPartitions
             && self.mapping.has_slot(PARTITION_SLOT)
-            && tool.name != dump_tools::DUMP_LOG.name
+            && tool.id != ToolId::DumpLog
     }
 
     /// Checks a doubtful record against the first records, or adds it to them. Returns the reason
@@ -577,10 +577,9 @@ impl RecordBuilder {
         let parsed = match cell {
             Cell::Absent | Cell::Null => return Ok(None),
             Cell::Timestamp(time) => return Ok(Some(time).filter(|time| *time >= 0)),
-            // `AlwaysStrings` identifies `kcat -J`, the only tool with that key handling. Its `ts`
-            // is always in milliseconds, so the unit is not guessed from the number's size.
+            // kcat's `ts` is always in milliseconds, so its unit is not guessed from its size.
             Cell::Number(number)
-                if self.mapping.tool.key_handling == KeyHandling::AlwaysStrings
+                if self.mapping.tool.id == ToolId::KcatJson
                     && number.iter().all(u8::is_ascii_digit) =>
             {
                 return Ok(row::parse_digits(number).and_then(|time| i64::try_from(time).ok()));

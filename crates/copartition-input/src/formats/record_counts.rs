@@ -1,7 +1,7 @@
 //! The counts of suspicious keys and fields that `record_builder` keeps, and the warnings that tell
 //! the user about them.
 
-use super::dump_tools::{self, DumpTool};
+use super::dump_tools::{DumpTool, ToolId};
 use super::field_mapping::FieldMapping;
 use super::key_writer;
 use super::read_options::ReadPurpose;
@@ -104,7 +104,7 @@ impl RecordCounts {
 
 /// Describes the keys that were read as null although no option names a null token.
 fn null_token_warning(tool: &DumpTool) -> &'static str {
-    if tool.name == dump_tools::CONSOLE_CONSUMER.name {
+    if tool.id == ToolId::ConsoleConsumer {
         return "keys printed as null, read as null keys (the string \"null\" looks the same; to \
             tell them apart, dump with null.literal=X and use --null-token X)";
     }

@@ -68,7 +68,6 @@ fn no_file_gets_the_opposite_verdict() {
             ("printed", 50),
             ("padded", 50),
             ("encoded keys", 50),
-            ("two topics", 0),
             ("log lines", 40),
             ("marks", 40),
             ("cut", 20),
@@ -104,6 +103,7 @@ fn run_suite(suite: &Suite) {
     let rare_seeds: &[u64] = if has_full_seeds { &suite.rare_seeds } else { &[] };
 
     let mut failures = Vec::new();
+    let mut rejected_for_two_topics = 0;
     let mut counts = BTreeMap::<&str, TreatmentCounts>::new();
     for seed in seeds.clone().chain(rare_seeds.iter().copied()) {
         let rng = &mut Rng::with_seed(seed);
@@ -125,6 +125,7 @@ fn run_suite(suite: &Suite) {
         }
 
         let is_judged = result.is_ok_and(|verdicts| verdicts.is_placed_like_java.is_some());
+        rejected_for_two_topics += usize::from(file.has_two_topics && !is_judged);
         for treatment in file.treatments.iter().chain(&["all"]) {
             let treatment_counts = counts.entry(treatment).or_default();
             treatment_counts.files += 1;
@@ -135,6 +136,10 @@ fn run_suite(suite: &Suite) {
     eprintln!("files and verdicts of seeds {seeds:?}: {counts:?}");
     assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
     if has_full_seeds {
+        // No such file may get a verdict. This shows that the generator has made enough of them.
+        if suite.difficulty == Difficulty::Simple {
+            assert!(rejected_for_two_topics >= 10, "{rejected_for_two_topics}: {counts:?}");
+        }
         for &(treatment, min_percent) in suite.min_judged_percent {
             let TreatmentCounts { files, judged } = counts[treatment];
             assert!(files >= 10 && judged * 100 >= files * min_percent, "{treatment}: {counts:?}");

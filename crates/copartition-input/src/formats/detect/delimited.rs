@@ -351,8 +351,8 @@ impl HeaderRow {
             b'\t' => "TSV".into(),
             other => format!("a table with a {} between fields", separator_name(other)),
         };
-        if !tool.name.is_empty() {
-            description += &format!(" in the format of {}", tool.name);
+        if tool.id.is_known() {
+            description += &format!(" in the format of {}", tool.id.name());
         }
         if self.position.rows_above > 0 {
             description += &format!(", header in line {}", self.line());

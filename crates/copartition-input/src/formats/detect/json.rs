@@ -11,7 +11,7 @@ use super::candidate_format::{CandidateFormat, Candidates, Fallback};
 use super::delimited::slot_columns;
 use super::sample::{self, RecordSample};
 use super::{named_fields, unsupported_formats};
-use crate::formats::dump_tools::{self, DumpTool};
+use crate::formats::dump_tools::{self, DumpTool, ToolId};
 use crate::formats::field_mapping::{FieldMapping, RowKind};
 use crate::formats::field_names;
 use crate::formats::input_format::InputFormat;
@@ -107,12 +107,12 @@ pub(super) fn find_object_candidates(
     }
     let tool = DumpTool::from_json_fields(&names, wrapper.as_deref());
     let wrapper_suffix = wrapper.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
-    let tool_suffix = if tool.name.is_empty() {
-        String::new()
+    let tool_suffix = if tool.id.is_known() {
+        format!(" in the format of {}", tool.id.name())
     } else {
-        format!(" in the format of {}", tool.name)
+        String::new()
     };
-    let is_kcat = tool.name == dump_tools::KCAT.name;
+    let is_kcat = tool.id == ToolId::KcatJson;
     let format = if is_kcat { InputFormat::Kcat } else { InputFormat::Ndjson };
     let is_expected =
         wrapper.is_none() && (is_kcat || is_declared_json || options.key_field.is_some());

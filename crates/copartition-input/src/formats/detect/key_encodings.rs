@@ -14,7 +14,7 @@ use copartition::key::KeyFormat;
 use super::candidate_format::{CandidateBasis, CandidateFormat};
 use super::sample::{RecordSample, SampledKeys};
 use super::suggested_flags::SuggestedFlags;
-use crate::formats::dump_tools::{self, HEX_IN_BRACKETS};
+use crate::formats::dump_tools::{HEX_IN_BRACKETS, ToolId};
 use crate::formats::field_mapping::{FieldMapping, KeySource};
 use crate::formats::key_encoding::KeyEncoding;
 use crate::formats::key_notation::{DOUBLE_QUOTED, SINGLE_QUOTED};
@@ -155,9 +155,8 @@ fn list_key_encodings(candidate: &CandidateFormat, sample: &RecordSample) -> Vec
 
     // If a table quotes its column names, or is printed for people, then single quotes around its
     // keys were probably added too.
-    let may_add_quotes =
-        matches!(mapping.tool.key_handling, dump_tools::KeyHandling::MaybeTruncated)
-            || mapping.field_name(KEY_SLOT).is_some_and(|name| name.starts_with('\''));
+    let may_add_quotes = mapping.tool.id == ToolId::PrintedTable
+        || mapping.field_name(KEY_SLOT).is_some_and(|name| name.starts_with('\''));
     let has_quotes = || sample.key_texts(mapping).any(|(text, _)| text.starts_with(b"'"));
     if may_add_quotes
         && mapping.has_slot(PARTITION_SLOT)

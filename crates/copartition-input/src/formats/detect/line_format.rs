@@ -77,7 +77,7 @@ pub(super) fn candidate_from_parser(
         |source: &LabelSource| *source == LabelSource::Hour && parser.has_slot(TIMESTAMP_SLOT);
     let mapping = FieldMapping::for_fixed_format(
         &head.name,
-        tool.name,
+        tool.id.name(),
         (tool, &slots),
         options,
         supports_label,

@@ -14,7 +14,7 @@ use super::sample::RecordSample;
 use super::{columns, headerless, selection};
 use crate::formats::console_consumer::{self, ConsoleConsumerParser};
 use crate::formats::dump_log::DumpLogParser;
-use crate::formats::dump_tools::{self, KNOWN_TOOLS, OutputShape, is_tool_message};
+use crate::formats::dump_tools::{self, KNOWN_TOOLS, OutputShape, ToolId, is_tool_message};
 use crate::formats::field_mapping::FieldMapping;
 use crate::formats::input_format::InputFormat;
 use crate::formats::input_head::InputHead;
@@ -70,10 +70,10 @@ fn match_known_tool(
             continue;
         };
 
-        if tool.name == dump_tools::KSQLDB_NAME {
+        if tool.id == ToolId::KsqlDb {
             parser = parser.with_ksql_keys(!options.has_key_format() && !options.exact_bytes);
         }
-        let description = format!("the output of {}", tool.name);
+        let description = format!("the output of {}", tool.id.name());
         let parser = parser.with_marker(marker);
         return candidate_from_parser(head, options, (tool, description), parser).map(Some);
     }
