@@ -120,9 +120,9 @@ pub use inference::{
 pub use invisible::is_invisible;
 pub use key::{
     Encoding, HashedForm, KeyDecoder, KeyDecoderRef, KeyDisplay, KeyDisplayFormat,
-    KeyInterpretation, KeyInterpretations, KeyVersion, PlacementKind, Policy, SchemaKey, ShownKey,
-    delivery_note, hashed_input_note, interpret_key, key_hex, key_notes, place_record,
-    redacted_digest,
+    KeyInterpretation, KeyInterpretations, KeyVersion, PlacementKind, Policy, SchemaKey,
+    SchemaLanguage, ShownKey, delivery_note, hashed_input_note, interpret_key, key_hex, key_notes,
+    place_record, redacted_digest,
 };
 pub use observed::{KeyOccurrence, ObservedTopic, SOURCE_PARTITION_HEADERS};
 pub use questions::check_config::{
@@ -150,7 +150,7 @@ pub use questions::identify::{
 #[cfg(feature = "command")]
 pub use questions::key_forms::{
     GivenKey, KeyOptions, KeyQuery, KeyWrapping, Keys, PlacedBytes, PlacedForm, PlacedReading,
-    SerializedKey, describe_serializer, is_raw_bytes_format, serialize_in_all_forms,
+    SerializedKey, is_raw_bytes_format, serialize_in_all_forms,
 };
 pub use questions::keys_for::{KeyFor, KeysFor, KeysForOptions};
 pub use questions::plan::{

@@ -15,7 +15,7 @@ use copartition_analysis::{
     find_matching_settings, find_split_keys, list_clients, make_probe_keys,
 };
 use copartition_analysis::{
-    ReadExtent, SCHEMA_VERSION, SampledSource, ScanOptions, SchemaKey, ShownKey,
+    ReadExtent, SCHEMA_VERSION, SampledSource, ScanOptions, SchemaKey, SchemaLanguage, ShownKey,
 };
 use copartition_input::{InputFormat, KeyField, ReadOptions, open, parse_settings};
 use serde_json::{Value, to_value};
@@ -143,7 +143,8 @@ fn single_key_documents(inputs: &Inputs, key_display: &KeyDisplay) -> TestResult
         ..Default::default()
     };
     let avro_key = b"\0\0\0\0\x07\x14customer-1".to_vec();
-    let versions = [SchemaKey { schema_id: 7, version: Some(1), format: "avro", key: avro_key }];
+    let versions =
+        [SchemaKey { schema_id: 7, version: Some(1), format: SchemaLanguage::Avro, key: avro_key }];
 
     let explain = ExplainOptions { all: true, key_display: *key_display };
     let key_forms = |text: &[u8], key_format| {

@@ -9,8 +9,8 @@ use copartition::key::{
     time_windowed,
 };
 use copartition_analysis::{
-    KeyDisplayFormat, KeyWrapping, SerializedKey, describe_serializer, interpret_key,
-    is_raw_bytes_format, key_hex, key_notes, serialize_in_all_forms,
+    KeyDisplayFormat, KeyOptions, KeyWrapping, SerializedKey, interpret_key, is_raw_bytes_format,
+    key_hex, key_notes, serialize_in_all_forms,
 };
 
 /// Returns each distinct key as the names of its forms, joined by `|`, and its bytes in hex.
@@ -92,11 +92,7 @@ fn no_two_forms_have_equal_bytes_and_each_has_a_serializer() {
         for form in &forms {
             assert_eq!(form.names.len(), form.written_by.len());
             for (name, serializer) in form.names.iter().zip(&form.written_by) {
-                assert_eq!(
-                    (describe_serializer(name), serializer.is_empty()),
-                    (*serializer, false),
-                    "{name}"
-                );
+                assert!(!serializer.contains("unknown"), "{name}");
                 form_count += 1;
             }
         }
@@ -263,21 +259,24 @@ fn nesting_is_limited_so_a_long_key_has_few_interpretations() {
 }
 
 /// The keys cover every form that the core library recognizes. A form without a description would
-/// print as an empty line.
+/// print as an unknown serializer.
 #[test]
-fn every_recognized_form_has_a_serializer_description() {
+fn every_recognized_form_has_a_serializer_description() -> Result<(), copartition_analysis::Error> {
     let uuid = [7; 16];
     let keys: [&[u8]; 9] =
         [&key::uuid(uuid), &uuid, &[1], &[0, 1], &[0; 4], &[0; 8], b"\"a\"", &[0; 24], b"user-3"];
     let mut forms = std::collections::BTreeSet::new();
     for key in keys {
-        for interpretation in interpret_key(key).interpretations {
-            let form = interpretation.candidate.form();
-            assert!(!describe_serializer(form).is_empty(), "{form}");
-            forms.insert(form);
+        let hex: String = key.iter().map(|byte| format!("{byte:02x}")).collect();
+        let options = KeyOptions { key_format: key::KeyFormat::Hex, ..KeyOptions::default() };
+        let given = options.run([hex.as_bytes()])?.keys.remove(0);
+        for reading in given.readings.into_iter().flatten() {
+            assert!(!reading.serializer.contains("unknown"), "{}", reading.form);
+            forms.insert(reading.form);
         }
     }
     assert_eq!(forms.len(), 14, "{forms:?}");
+    Ok(())
 }
 
 #[test]

@@ -54,7 +54,7 @@ pub(crate) use rule_input::{
 };
 pub use rule_input::{hashed_input_note, place_record};
 pub(crate) use schema_id_prefix::PrefixDetection;
-pub use schema_key::{KeyVersion, SchemaKey};
+pub use schema_key::{KeyVersion, SchemaKey, SchemaLanguage};
 pub use shown_key::ShownKey;
 pub(crate) use uuids::{swap_guid_byte_order, uuid_version};
 pub(crate) use window::strip_window_times;

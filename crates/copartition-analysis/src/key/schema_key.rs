@@ -19,10 +19,32 @@ pub struct SchemaKey {
     pub schema_id: u32,
     /// The schema's version in its subject, if that is known.
     pub version: Option<u32>,
-    /// The schema's type: `avro`, `protobuf` or `json-schema`.
-    pub format: &'static str,
+    /// The schema's type.
+    pub format: SchemaLanguage,
     /// The serialized key.
     pub key: Vec<u8>,
+}
+
+/// The language of a key's schema.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SchemaLanguage {
+    /// Apache Avro.
+    Avro,
+    /// Protocol Buffers.
+    Protobuf,
+    /// JSON Schema.
+    JsonSchema,
+}
+
+impl SchemaLanguage {
+    /// Returns the name that results use.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Avro => "avro",
+            Self::Protobuf => "protobuf",
+            Self::JsonSchema => "json-schema",
+        }
+    }
 }
 
 /// The key and the partition that a value gets under one version of its schema.

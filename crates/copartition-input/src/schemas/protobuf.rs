@@ -170,7 +170,7 @@ impl FileResolver for InMemoryFiles {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::schemas::schema_source::SchemaLanguage;
+    use copartition_analysis::SchemaLanguage;
 
     const SCHEMA: &str = r#"
         syntax = "proto3";

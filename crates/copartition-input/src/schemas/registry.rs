@@ -8,6 +8,7 @@
 
 use std::time::Duration;
 
+use copartition_analysis::SchemaLanguage;
 use copartition_login::Properties;
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
@@ -15,7 +16,7 @@ use ureq::Agent;
 
 use super::authentication::{authentication_headers, tls_config};
 use super::retries::RetryPolicy;
-use super::schema_source::{MAX_FILE_BYTES, SchemaLanguage, SchemaSource};
+use super::schema_source::{MAX_FILE_BYTES, SchemaSource, detect_language};
 use super::url::split_credentials;
 
 /// How long the registry may take to respond to one request.
@@ -236,7 +237,7 @@ impl RegistryClient {
             Some("PROTOBUF") => SchemaLanguage::Protobuf,
             Some("JSON") => SchemaLanguage::JsonSchema,
             // Confluent omits the type for Avro, and Apicurio omits it for every subject version.
-            _ => SchemaLanguage::detect(&response.schema),
+            _ => detect_language(&response.schema),
         };
 
         let mut references = Vec::new();

@@ -2,12 +2,13 @@
 //! key bytes that Confluent's serializers write.
 
 use copartition::key::{schema_id_prefix, schema_id_prefix_protobuf};
+use copartition_analysis::SchemaLanguage;
 use serde_json::Value;
 
 use super::avro::AvroSchema;
 use super::ordered_json::OrderedJson;
 use super::protobuf::ProtobufSchema;
-use super::schema_source::{SchemaLanguage, SchemaSource};
+use super::schema_source::SchemaSource;
 
 /// The length of a key's prefix: a zero byte and a 4-byte schema id.
 const PREFIX_BYTES: usize = 5;
@@ -44,12 +45,12 @@ impl KeySchema {
         parsed.map_err(|error| format!("invalid schema ({language}): {error}"))
     }
 
-    /// Returns the name of the schema's language, as results report it.
-    pub(super) const fn language_name(&self) -> &'static str {
+    /// Returns the schema's language.
+    pub(super) const fn language(&self) -> SchemaLanguage {
         match self {
-            Self::Avro(_) => "avro",
-            Self::Protobuf(_) => "protobuf",
-            Self::Json(_) => "json-schema",
+            Self::Avro(_) => SchemaLanguage::Avro,
+            Self::Protobuf(_) => SchemaLanguage::Protobuf,
+            Self::Json(_) => SchemaLanguage::JsonSchema,
         }
     }
 

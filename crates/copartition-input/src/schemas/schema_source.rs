@@ -4,16 +4,10 @@ use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
+use copartition_analysis::SchemaLanguage;
+
 /// Maximum size of a schema file, a PEM file or a registry's response.
 pub(super) const MAX_FILE_BYTES: u64 = 8 << 20;
-
-/// The language of a schema.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum SchemaLanguage {
-    Avro,
-    Protobuf,
-    JsonSchema,
-}
 
 /// Everything that is needed to parse a schema.
 #[derive(PartialEq, Eq)]
@@ -33,7 +27,7 @@ impl SchemaSource {
         let language = match file.extension().and_then(|extension| extension.to_str()) {
             Some("avsc") => SchemaLanguage::Avro,
             Some("proto") => SchemaLanguage::Protobuf,
-            Some("json") => SchemaLanguage::detect(&text),
+            Some("json") => detect_language(&text),
             _ => return Err("a schema file must end in .avsc, .proto or .json".into()),
         };
         Ok(Self {
@@ -45,25 +39,23 @@ impl SchemaSource {
     }
 }
 
-impl SchemaLanguage {
-    /// Detects a schema's language from its text. Anything that is not JSON is read as Protobuf.
-    ///
-    /// `{"type":"string"}` is valid in both Avro and JSON Schema, and counts as Avro. It takes a
-    /// keyword such as `title`, or a type such as `object`, to count as JSON Schema.
-    pub(super) fn detect(text: &str) -> Self {
-        let Ok(schema) = serde_json::from_str::<serde_json::Value>(text) else {
-            return Self::Protobuf;
-        };
+/// Detects a schema's language from its text. Anything that is not JSON is read as Protobuf.
+///
+/// `{"type":"string"}` is valid in both Avro and JSON Schema, and counts as Avro. It takes a
+/// keyword such as `title`, or a type such as `object`, to count as JSON Schema.
+pub(super) fn detect_language(text: &str) -> SchemaLanguage {
+    let Ok(schema) = serde_json::from_str::<serde_json::Value>(text) else {
+        return SchemaLanguage::Protobuf;
+    };
 
-        let keywords = ["$schema", "$ref", "title", "properties", "oneOf", "anyOf", "allOf"];
-        let has_keyword = keywords.iter().any(|keyword| schema.get(keyword).is_some());
-        let is_json_schema = match schema.get("type").and_then(|name| name.as_str()) {
-            Some("record") => false,
-            Some("object" | "integer" | "number") => true,
-            _ => has_keyword,
-        };
-        if is_json_schema { Self::JsonSchema } else { Self::Avro }
-    }
+    let keywords = ["$schema", "$ref", "title", "properties", "oneOf", "anyOf", "allOf"];
+    let has_keyword = keywords.iter().any(|keyword| schema.get(keyword).is_some());
+    let is_json_schema = match schema.get("type").and_then(|name| name.as_str()) {
+        Some("record") => false,
+        Some("object" | "integer" | "number") => true,
+        _ => has_keyword,
+    };
+    if is_json_schema { SchemaLanguage::JsonSchema } else { SchemaLanguage::Avro }
 }
 
 /// Reads a UTF-8 file of at most [`MAX_FILE_BYTES`].

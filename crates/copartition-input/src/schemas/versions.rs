@@ -51,7 +51,7 @@ pub(super) fn encode_with_versions(
                 keys.push(SchemaKey {
                     schema_id: *id,
                     version: *number,
-                    format: schema.language_name(),
+                    format: schema.language(),
                     key,
                 });
             }

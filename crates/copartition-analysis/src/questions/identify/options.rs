@@ -2,7 +2,7 @@
 
 use copartition::PartitionCount;
 
-use super::result::Identified;
+use super::result::{Identified, ReportContext};
 use crate::analysis::Analysis;
 use crate::error::Error;
 use crate::inference::new_checked_topic;
@@ -37,24 +37,22 @@ impl IdentifyOptions {
         let key_memory = self.key_memory.unwrap_or(IDENTIFY_KEY_MEMORY);
         Ok(IdentifyAnalysis {
             observed: new_checked_topic(partitions, ObservedTopic::MAX_INFERENCE_KEYS, key_memory),
-            options: self,
-            header_names: Vec::new(),
-            time_field: None,
-            skips_older_records: false,
+            redact_labels: self.redact_labels,
+            context: ReportContext {
+                key_display: Some(self.key_display),
+                lists_all: self.all,
+                shows_offsets_first: self.by_offset,
+                ..ReportContext::default()
+            },
         })
     }
 }
 
 /// A running `identify`: reads records, and then builds an [`Identified`].
 pub struct IdentifyAnalysis {
-    options: IdentifyOptions,
     observed: ObservedTopic,
-    /// The header names of the source that was read last.
-    header_names: Vec<String>,
-    /// A field of the input that probably holds timestamps, but that was not read.
-    time_field: Option<String>,
-    /// Whether any source left out the topic's older records.
-    skips_older_records: bool,
+    redact_labels: bool,
+    context: ReportContext,
 }
 
 impl IdentifyAnalysis {
@@ -76,24 +74,18 @@ impl Analysis for IdentifyAnalysis {
         self.observed.read_source(source)?;
 
         let info = source.info();
-        self.header_names = info.header_names.to_vec();
-        self.time_field = self.time_field.take().or_else(|| info.time_field.map(String::from));
-        self.skips_older_records |= info.skips_older_records;
+        self.context.header_names = info.header_names.to_vec();
+        self.context.time_field =
+            self.context.time_field.take().or_else(|| info.time_field.map(String::from));
+        self.context.skips_older_records |= info.skips_older_records;
         Ok(())
     }
 
     fn finish(mut self) -> Result<Identified, Error> {
-        if self.options.redact_labels {
+        if self.redact_labels {
             self.observed.redact_labels();
         }
 
-        let mut result = Identified::new(&self.observed);
-        result.key_display = Some(self.options.key_display);
-        result.header_names = self.header_names;
-        result.time_field = self.time_field;
-        result.skips_older_records = self.skips_older_records;
-        result.lists_all = self.options.all;
-        result.shows_offsets_first = self.options.by_offset;
-        Ok(result)
+        Ok(Identified::with_context(&self.observed, self.context))
     }
 }

@@ -60,13 +60,13 @@ impl AnalysisResult for Identified {
         let mut report = Report::new(title, self.headline(), severity).with_subject(name);
 
         // For a healthy topic, the headline says everything, so the table goes to the details.
-        let is_table_a_detail = severity == Severity::Ok && !self.lists_all;
+        let is_table_a_detail = severity == Severity::Ok && !self.context.lists_all;
         if health.dominant_key.is_some() {
             let check = "is this key intended? It may be an unexpanded template, or a missing \
                 value that was sent as text";
             report.add_facts([("check", check.into())]);
         }
-        if (self.advice.has_steps() || !self.advice.fixes.is_empty()) && !self.lists_all {
+        if (self.advice.has_steps() || !self.advice.fixes.is_empty()) && !self.context.lists_all {
             report.add_abridged(
                 |short| self.add_short_component_table(short),
                 |full| self.add_component_table(full),
@@ -86,7 +86,7 @@ impl AnalysisResult for Identified {
         self.advice.add_to_report(health, "identify", &mut report);
         self.advice.add_optional_fixes(&mut report);
         add_distinguishing_keys(&mut report, inference);
-        if self.shows_offsets_first {
+        if self.context.shows_offsets_first {
             add_count_changes(&mut report, inference);
             add_offset_spans(&mut report, inference);
         }
@@ -97,7 +97,7 @@ impl AnalysisResult for Identified {
             self.add_component_table(&mut report);
         }
         add_client_summary(&mut report, inference);
-        if !self.shows_offsets_first {
+        if !self.context.shows_offsets_first {
             add_count_changes(&mut report, inference);
             if inference.components.len() > 1 {
                 add_offset_spans(&mut report, inference);
@@ -176,7 +176,7 @@ impl Identified {
             .map_or_else(|| self.identification.sentence.clone(), DeadLetterTopic::describe);
 
         if let Some(key) = &health.dominant_key {
-            let key_suffix = self.key_display.map(|key_display| {
+            let key_suffix = self.context.key_display.map(|key_display| {
                 format!(", {}", truncate_for_display(key_display.format_key(Some(&key.bytes))))
             });
             headline = format!(
@@ -419,7 +419,7 @@ impl Identified {
                  them."
             ));
         }
-        if self.lists_all {
+        if self.context.lists_all {
             add_all_clients(report, inference);
         }
     }
@@ -462,7 +462,7 @@ impl Identified {
             candidate.usage().is_some_and(|usage| usage <= Usage::Setting)
         };
         let current: Vec<&CandidateRule> = component.candidates.iter().filter(is_current).collect();
-        if self.lists_all || current.is_empty() {
+        if self.context.lists_all || current.is_empty() {
             component.candidates.iter().collect()
         } else {
             current
@@ -618,7 +618,7 @@ impl Identified {
     /// the first, or the last, of the records that were read.
     fn format_period(&self, since: Option<i64>, until: Option<i64>) -> String {
         match (since, until) {
-            (None, None) if self.skips_older_records => "the whole period".into(),
+            (None, None) if self.context.skips_older_records => "the whole period".into(),
             (None, None) => "from the start".into(),
             (None, until) => format!("until {}", format_time(until)),
             (since, None) => format!("since {}", format_time(since)),
@@ -636,7 +636,11 @@ impl Identified {
                 .iter()
                 .any(|word| name.contains(word))
         };
-        self.header_names.iter().find(suggests_service).or(self.header_names.first())
+        self.context
+            .header_names
+            .iter()
+            .find(suggests_service)
+            .or(self.context.header_names.first())
     }
 
     fn add_totals(&self, report: &mut Report) {

@@ -51,30 +51,31 @@ pub struct Identified {
     pub(crate) health: Health,
     #[serde(skip)]
     pub(crate) advice: Advice,
-    /// How the report shows a key that nearly all records have; `None` hides that key.
     #[serde(skip)]
-    pub(super) key_display: Option<KeyDisplay>,
-    /// The names of the records' headers, if known. The report suggests grouping by one of them.
-    #[serde(skip)]
-    pub(super) header_names: Vec<String>,
-    /// A field of the input that probably has the records' times, which were not read.
-    #[serde(skip)]
-    pub(super) time_field: Option<String>,
-    /// Whether older records were left out, so that nothing is known about the start.
-    #[serde(skip)]
-    pub(super) skips_older_records: bool,
-    /// Whether the report names every client of a rule, and every rule that fits.
-    #[serde(skip)]
-    pub(super) lists_all: bool,
-    /// Whether the report shows each component's offsets before its details.
-    #[serde(skip)]
-    pub(super) shows_offsets_first: bool,
+    pub(super) context: ReportContext,
     /// Whether the partition count is certain. If not, the report asks the user to check it.
     #[serde(skip)]
     pub(super) is_count_known: bool,
     /// How many records each partition has.
     #[serde(skip)]
     pub(super) partition_records: Vec<u64>,
+}
+
+/// What the report needs to know about the options and the input, besides the records.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ReportContext {
+    /// How the report shows a key that nearly all records have; `None` hides that key.
+    pub(super) key_display: Option<KeyDisplay>,
+    /// The names of the records' headers, if known. The report suggests grouping by one of them.
+    pub(super) header_names: Vec<String>,
+    /// A field of the input that probably has the records' times, which were not read.
+    pub(super) time_field: Option<String>,
+    /// Whether older records were left out, so that nothing is known about the start.
+    pub(super) skips_older_records: bool,
+    /// Whether the report names every client of a rule, and every rule that fits.
+    pub(super) lists_all: bool,
+    /// Whether the report shows each component's offsets before its details.
+    pub(super) shows_offsets_first: bool,
 }
 
 /// How many records were read, and of what kind.
@@ -119,6 +120,10 @@ impl Identified {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub fn new(observed: &ObservedTopic) -> Self {
+        Self::with_context(observed, ReportContext::default())
+    }
+
+    pub(super) fn with_context(observed: &ObservedTopic, context: ReportContext) -> Self {
         let Diagnosis { inference, health, advice } = Diagnosis::new(observed);
         Self {
             keys_moved_by_fixes: advice.moved_keys.count,
@@ -143,12 +148,7 @@ impl Identified {
             ),
             inference,
             advice,
-            key_display: None,
-            header_names: Vec::new(),
-            time_field: None,
-            skips_older_records: false,
-            lists_all: false,
-            shows_offsets_first: false,
+            context,
             is_count_known: observed.is_count_known(),
             partition_records: observed.partition_records().to_vec(),
         }
@@ -156,6 +156,10 @@ impl Identified {
 
     /// Returns a field that was not read, but would show when each of several partitioners wrote.
     pub fn suggested_time_field(&self) -> Option<&str> {
-        if self.identification.components.len() > 1 { self.time_field.as_deref() } else { None }
+        if self.identification.components.len() > 1 {
+            self.context.time_field.as_deref()
+        } else {
+            None
+        }
     }
 }

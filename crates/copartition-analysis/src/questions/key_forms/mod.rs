@@ -6,14 +6,16 @@
 
 mod report;
 mod result;
+mod serializer_kind;
 mod serializers;
 
 use copartition::key::KeyFormat;
 use copartition::{PartitionCount, Resolved};
 
 pub use self::result::{GivenKey, KeyQuery, Keys, PlacedBytes, PlacedForm, PlacedReading};
+use self::serializer_kind::SerializerKind;
 pub use self::serializers::{
-    KeyWrapping, SerializedKey, describe_serializer, is_raw_bytes_format, serialize_in_all_forms,
+    KeyWrapping, SerializedKey, is_raw_bytes_format, serialize_in_all_forms,
 };
 use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
@@ -153,12 +155,16 @@ impl KeyQuery {
         let forms = versions.iter().map(|SchemaKey { schema_id, version, format, key }| {
             let version = version.map(|version| format!(", version {version}")).unwrap_or_default();
             let names = vec![format!("schema id {schema_id}{version}")];
-            SerializedKey { names, written_by: vec![describe_serializer(format)], key: key.clone() }
+            SerializedKey {
+                names,
+                written_by: vec![SerializerKind::from_schema(*format).description()],
+                key: key.clone(),
+            }
         });
         let forms = wrapping.add_windowed_forms(&newest.key, forms.collect());
         Ok(GivenKey {
             text: self.visible_text(text),
-            key_format: newest.format,
+            key_format: newest.format.name(),
             bytes: self.place(&newest.key),
             forms: forms.into_iter().map(|form| self.place_form(form)).collect(),
             ambiguous: None,
@@ -184,7 +190,7 @@ impl KeyQuery {
             form,
             outer_forms: within,
             value,
-            serializer: describe_serializer(form),
+            serializer: SerializerKind::from_candidate(&interpretation.candidate).description(),
             bytes,
         }
     }

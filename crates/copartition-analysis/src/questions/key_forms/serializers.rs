@@ -8,12 +8,14 @@ use copartition::key::{
     schema_id_prefix_protobuf_deprecated, session_windowed, time_windowed,
 };
 
+use super::serializer_kind::SerializerKind;
+
 /// Key bytes, and every form that results in them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SerializedKey {
     /// The forms' names: a [`KeyFormat`]'s, or what [`KeyWrapping`] puts around a key.
     pub names: Vec<String>,
-    /// The serializers that write them, one for each form: see [`describe_serializer`].
+    /// The serializers that write them, one for each form.
     pub written_by: Vec<&'static str>,
     /// The bytes.
     pub key: Vec<u8>,
@@ -41,7 +43,7 @@ pub fn serialize_in_all_forms(text: &[u8]) -> Vec<SerializedKey> {
     for format in KeyFormat::ALL {
         let mut key = Vec::new();
         if !is_raw_bytes_format(format) && format.encode(text, &mut key).is_ok() {
-            add_form(&mut forms, format.name().into(), format.name(), key);
+            add_form(&mut forms, format.name().into(), SerializerKind::from_format(format), key);
         }
     }
     forms
@@ -94,12 +96,14 @@ impl KeyWrapping {
     pub(super) fn wrap_value(&self, text: &[u8], key: &[u8]) -> Vec<SerializedKey> {
         let mut forms = Vec::new();
         if let Some(id) = self.schema_id {
-            for (form, payload) in registry_payloads(text) {
-                add_form(&mut forms, form.into(), form, schema_id_prefix(id, &payload));
+            for (form, kind, payload) in registry_payloads(text) {
+                add_form(&mut forms, form.into(), kind, schema_id_prefix(id, &payload));
             }
         }
         for SerializedKey { names, key, .. } in self.prefixed_forms(key) {
-            names.into_iter().for_each(|name| add_form(&mut forms, name, NOT_ENCODED, key.clone()));
+            names.into_iter().for_each(|name| {
+                add_form(&mut forms, name, SerializerKind::NotEncoded, key.clone())
+            });
         }
         self.add_windowed_forms(key, forms)
     }
@@ -107,14 +111,22 @@ impl KeyWrapping {
     /// Returns `key` after each kind of schema id prefix that applies; nothing without a schema id.
     fn prefixed_forms(&self, key: &[u8]) -> Vec<SerializedKey> {
         let mut forms = Vec::new();
-        let mut add = |form: &'static str, key| add_form(&mut forms, form.into(), form, key);
+        let mut add = |form: &str, kind, key| add_form(&mut forms, form.into(), kind, key);
         if let Some(id) = self.schema_id {
-            add("schema-id-prefix", schema_id_prefix(id, key));
+            add("schema-id-prefix", SerializerKind::SchemaIdPrefix, schema_id_prefix(id, key));
             if let Some(indexes) = &self.message_indexes {
                 let form = "schema-id-prefix-protobuf";
-                add(form, schema_id_prefix_protobuf(id, indexes, key));
+                add(
+                    form,
+                    SerializerKind::SchemaIdPrefixProtobuf,
+                    schema_id_prefix_protobuf(id, indexes, key),
+                );
                 let form = "schema-id-prefix-protobuf-deprecated";
-                add(form, schema_id_prefix_protobuf_deprecated(id, indexes, key));
+                add(
+                    form,
+                    SerializerKind::SchemaIdPrefixProtobufDeprecated,
+                    schema_id_prefix_protobuf_deprecated(id, indexes, key),
+                );
             }
         }
         forms
@@ -134,34 +146,42 @@ impl KeyWrapping {
         for inner in std::iter::once(bare).chain(forms.clone()) {
             let inner_name =
                 inner.names.first().map(|form| format!("({form})")).unwrap_or_default();
-            let mut add_windowed = |form: &'static str, key| {
-                add_form(&mut forms, format!("{form}{inner_name}"), form, key);
+            let mut add_windowed = |form: &str, kind, key| {
+                add_form(&mut forms, format!("{form}{inner_name}"), kind, key);
             };
-            add_windowed("time-windowed", time_windowed(&inner.key, start));
+            add_windowed(
+                "time-windowed",
+                SerializerKind::TimeWindowed,
+                time_windowed(&inner.key, start),
+            );
             if let Some(end) = self.window_end {
-                add_windowed("session-windowed", session_windowed(&inner.key, start, end));
+                add_windowed(
+                    "session-windowed",
+                    SerializerKind::SessionWindowed,
+                    session_windowed(&inner.key, start, end),
+                );
             }
         }
         forms
     }
 }
 
-/// The form name under which [`describe_serializer`] describes plain bytes after a schema id.
-const NOT_ENCODED: &str = "as-it-is";
-
 /// Returns each form name with the bytes that Avro or JSON Schema write for a text whose schema is
 /// a plain string or integer.
-fn registry_payloads(text: &[u8]) -> Vec<(&'static str, Vec<u8>)> {
+fn registry_payloads(text: &[u8]) -> Vec<(&'static str, SerializerKind, Vec<u8>)> {
     let Ok(text) = std::str::from_utf8(text) else { return Vec::new() };
     let length = avro_long(text.len() as i64);
     let mut payloads = vec![
-        ("avro-string", [&length, text.as_bytes()].concat()),
-        ("json-schema-string", json_string(text).into_bytes()),
+        ("avro-string", SerializerKind::AvroString, [&length, text.as_bytes()].concat()),
+        ("json-schema-string", SerializerKind::JsonSchemaString, json_string(text).into_bytes()),
     ];
 
     // Only a canonical integer counts: `007` and `+7` stay strings.
     if let Some(number) = text.parse::<i64>().ok().filter(|number| number.to_string() == text) {
-        payloads.extend([("avro-long", avro_long(number)), ("json-schema-integer", text.into())]);
+        payloads.extend([
+            ("avro-long", SerializerKind::AvroLong, avro_long(number)),
+            ("json-schema-integer", SerializerKind::JsonSchemaInteger, text.into()),
+        ]);
     }
     payloads
 }
@@ -179,61 +199,16 @@ fn avro_long(number: i64) -> Vec<u8> {
     bytes
 }
 
-/// Names the serializers that write a form. `form` is the name of a [`KeyFormat`], of a
-/// [`Candidate`](copartition::key::Candidate) or of a form that [`KeyWrapping`] adds. Returns an
-/// empty string for any other name.
-pub fn describe_serializer(form: &str) -> &'static str {
-    match form {
-        "utf8" => "a string or raw bytes, from any client",
-        "json" => "a string as JSON: JSON.stringify, confluent_kafka's JSONSerializer since 2.11",
-        "kafkajs-number" => "a number, as kafkajs hashes it",
-        "int" => "IntegerSerializer of Java and confluent_kafka",
-        "long" => "Java's LongSerializer",
-        "short" => "Java's ShortSerializer",
-        "float" => "Java's FloatSerializer",
-        "double" => "DoubleSerializer of Java and confluent_kafka",
-        "boolean" => "Java's BooleanSerializer",
-        "uuid" => "Java's UUIDSerializer",
-        "uuid-bytes" => "a UUID's 16 bytes: Python's uuid.bytes, Go's uuid[:]",
-        "avro-string" => "Avro with a schema registry, for a string",
-        "avro-long" => "Avro with a schema registry, for an int or a long",
-        "json-schema-string" => "JSON Schema with a schema registry, for a string",
-        "json-schema-integer" => "JSON Schema with a schema registry, for an integer",
-        "avro" => "Avro with a schema registry",
-        "protobuf" => "Protobuf with a schema registry",
-        "json-schema" => "JSON Schema with a schema registry, without spaces",
-        NOT_ENCODED => "your own code, which puts the id before bytes that are not encoded",
-        "schema-id-prefix" => {
-            "Avro and JSON Schema with a schema registry; Protobuf of @platformatic/kafka and \
-             @kafkajs/confluent-schema-registry"
-        }
-        "schema-id-prefix-protobuf" => "Protobuf with a schema registry",
-        "schema-id-prefix-protobuf-deprecated" => {
-            "confluent_kafka's ProtobufSerializer with use.deprecated.format"
-        }
-        "time-windowed" => {
-            "Kafka Streams' TimeWindowedSerializer; Kafka Streams partitions by the inner key, as \
-             kafka-streams:windowed"
-        }
-        "session-windowed" => {
-            "Kafka Streams' SessionWindowedSerializer; Kafka Streams partitions by the inner key, \
-             as kafka-streams:session_windowed"
-        }
-        _ => "",
-    }
-}
-
-/// Adds a form under `name`, or adds that name to a known form with the same bytes. `form` selects
-/// the serializer's description.
-fn add_form(forms: &mut Vec<SerializedKey>, name: String, form: &str, key: Vec<u8>) {
+/// Adds a form under `name`, or adds that name to a known form with the same bytes.
+fn add_form(forms: &mut Vec<SerializedKey>, name: String, kind: SerializerKind, key: Vec<u8>) {
     match forms.iter_mut().find(|known| known.key == key) {
         Some(known) => {
             known.names.push(name);
-            known.written_by.push(describe_serializer(form));
+            known.written_by.push(kind.description());
         }
         None => forms.push(SerializedKey {
             names: vec![name],
-            written_by: vec![describe_serializer(form)],
+            written_by: vec![kind.description()],
             key,
         }),
     }
