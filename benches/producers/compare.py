@@ -53,15 +53,13 @@ def main(c_producer: str, node: str, stage: str, peers: str) -> None:
             print(client, 36, variant, times, sep="\t")
 
 
-def measure_pair(
-    admin: AdminClient, command: list[str], records: int, variants: tuple[str, str] = VARIANTS
-) -> dict[str, list[float]]:
+def measure_pair(admin: AdminClient, command: list[str], records: int) -> dict[str, list[float]]:
     """Returns each variant's nanoseconds per record, for each round."""
-    topics = {variant: uuid.uuid4().hex for variant in variants}
+    topics = {variant: uuid.uuid4().hex for variant in VARIANTS}
     for topic in topics.values():
         admin.create_topics([NewTopic(topic, PARTITIONS, 1)])[topic].result()
 
-    times: dict[str, list[float]] = {variant: [] for variant in variants}
+    times: dict[str, list[float]] = {variant: [] for variant in VARIANTS}
     with ExitStack() as stack:
         producers = {}
         for variant, topic in topics.items():
@@ -69,7 +67,7 @@ def measure_pair(
             process = subprocess.Popen(arguments, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
             producers[variant] = stack.enter_context(process)
         for number in range(WARMUP_ROUNDS + ROUNDS):
-            for variant in variants if number % 2 else reversed(variants):
+            for variant in VARIANTS if number % 2 else reversed(VARIANTS):
                 times[variant].append(run_round(producers[variant]) / records)
 
     # A producer must not be faster because it lost records, or filled fewer partitions.

@@ -1,8 +1,7 @@
 """A kafka-python or confluent-kafka producer that compare.py times.
 
-Usage: `producer.py CLIENT BOOTSTRAP TOPIC RECORDS built-in|drop-in|topics`. For each line on stdin,
-it sends RECORDS records and prints its CPU time in nanoseconds. The variant `topics` is the drop-in
-with 100 entries in its argument `topics`.
+Usage: `producer.py CLIENT BOOTSTRAP TOPIC RECORDS built-in|drop-in`. For each line on stdin,
+it sends RECORDS records and prints its CPU time in nanoseconds.
 """
 
 import sys
@@ -20,15 +19,11 @@ VALUE = b"v" * 100
 
 def main(client: str, bootstrap: str, topic: str, records: str, variant: str) -> None:
     keys = [b"%036d" % number for number in range(int(records))]
-    other_topics = {f"{topic}-{number}": "sarama" for number in range(99)}
     config: dict[str, Any]
     if client == "kafka-python":
         config = {"bootstrap_servers": bootstrap}
         if variant == "drop-in":
             config["partitioner"] = copartition.kafka_python.partitioner("java")
-        elif variant == "topics":
-            topics = other_topics | {topic: "java"}
-            config["partitioner"] = copartition.kafka_python.partitioner(client, topics=topics)
         producer = kafka.KafkaProducer(**config)
         run_rounds(producer.send, producer.flush, topic, keys)
         producer.close()
@@ -37,9 +32,6 @@ def main(client: str, bootstrap: str, topic: str, records: str, variant: str) ->
         if variant == "drop-in":
             # For `java`, the drop-in would only select librdkafka's own partitioner.
             producer = copartition.confluent.Producer(config, partitioner="murmur2-unsigned")
-        elif variant == "topics":
-            topics = other_topics | {topic: "murmur2-unsigned"}
-            producer = copartition.confluent.Producer(config, partitioner=client, topics=topics)
         else:
             producer = confluent_kafka.Producer(config | {"partitioner": "murmur2_random"})
         run_rounds(producer.produce, producer.flush, topic, keys)

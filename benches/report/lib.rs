@@ -12,12 +12,14 @@
 mod bars;
 pub mod chart;
 mod machine;
+mod regression;
 mod run;
 mod tables;
 mod timings;
 
 pub use bars::{Bar, Limit, load_bars};
 pub use machine::Processor;
+pub use regression::find_slowdowns;
 pub use run::{Host, NotMeasured, Row, Run};
 pub use tables::format_tables;
 

@@ -10,11 +10,14 @@ use crate::machine::{self, Machine};
 use crate::timings::Timings;
 use crate::{Bar, Limit, Map, Result};
 
+/// The unit of every workload that does not name another one.
+const TIME_UNIT: &str = "nanoseconds_a_key";
+
 /// The results of one run of a benchmark.
 #[derive(Debug, Deserialize, Serialize)]
 pub struct Run {
     format: u32,
-    machine: Machine,
+    pub(crate) machine: Machine,
     /// The load averages at the end of the run.
     load_after: String,
     versions: Map<String>,
@@ -34,6 +37,27 @@ pub struct Host {
     /// The median measurements, by unit, workload, call and input size.
     #[serde(flatten)]
     medians: Map<Map<Map<Map<f64>>>>,
+}
+
+impl Host {
+    /// Returns the row that compares two calls on a workload, and its ratios at an input size.
+    pub fn find_ratios(
+        &self,
+        keys: &str,
+        call: &str,
+        against: &str,
+        size: &str,
+    ) -> Option<(&Row, [f64; 3])> {
+        self.bars
+            .iter()
+            .filter(|row| row.keys == keys && row.call == call && row.against == against)
+            .find_map(|row| Some((row, *row.ratios.get(size)?)))
+    }
+
+    /// Returns the median time per key of a call, for a workload and an input size.
+    pub fn nanoseconds(&self, keys: &str, call: &str, size: &str) -> Option<f64> {
+        self.medians.get(TIME_UNIT)?.get(keys)?.get(call)?.get(size).copied()
+    }
 }
 
 /// The result of one bar for one workload, which is a row in the tables.
@@ -141,9 +165,10 @@ impl Run {
         self.hosts.iter().flat_map(|host| &host.bars)
     }
 
-    /// Returns whether any bar was missed.
-    pub fn has_missed_bar(&self) -> bool {
-        self.rows().any(|row| row.verdict.starts_with("missed"))
+    /// Returns whether a bar for memory was missed. Unlike a speed goal, that is a documented limit.
+    pub fn exceeds_memory_limit(&self) -> bool {
+        let mut rows = self.rows().filter(|row| row.bar.is_memory_limit);
+        rows.any(|row| row.ratios.values().any(|[median, ..]| !row.bar.is_met(*median)))
     }
 
     /// Returns whether any environment could not be measured.
@@ -260,7 +285,7 @@ fn format_verdict(limit: &Limit, ratios: &Map<[f64; 3]>) -> String {
 fn compute_medians(timings: &Timings) -> Map<Map<Map<Map<f64>>>> {
     let mut medians: Map<Map<Map<Map<f64>>>> = Map::new();
     for (keys, sizes) in &timings.cells {
-        let unit = timings.units.get(keys).map_or("nanoseconds_a_key", String::as_str);
+        let unit = timings.units.get(keys).map_or(TIME_UNIT, String::as_str);
         let calls = medians.entry(unit.into()).or_default().entry(keys.clone()).or_default();
         for (size, by_call) in sizes {
             for (call, times) in by_call {

@@ -26,7 +26,7 @@ const SECTIONS: [(&str, &[&str]); 10] = [
 /// The rows of the summary table. Each has the text of the columns "task" and "compared with", and
 /// then selects a ratio by its run, workload, call, baseline and input size.
 #[rustfmt::skip]
-const SUMMARY: [(&str, &str, [&str; 5]); 13] = [
+const SUMMARY: [(&str, &str, [&str; 5]); 18] = [
     ("one key in Python, with a `Partitioner`", "`confluent_kafka.murmur2`",
         ["single", "bytes", "Partitioner.partition", "confluent_kafka.murmur2", "36"]),
     ("one string in Node.js, with a `Partitioner`", "a murmur2 in plain JavaScript",
@@ -39,16 +39,26 @@ const SUMMARY: [(&str, &str, [&str; 5]); 13] = [
         ["embedded", "one key", "Partitioner, murmur2", "Utils.murmur2", "1"]),
     ("one key in Go", "Sarama's murmur2 partitioner",
         ["embedded", "murmur2", "copsarama", "Sarama", "1"]),
-    ("one string in Node.js, with a `Partitioner`", "kafkajs's partitioner",
-        ["single", "string", "Partitioner#partition", "kafkajs", "36"]),
-    ("the partitioner in kafka-python 3", "the client's own",
-        ["hooks", "bytes", "kafka-python 3 hook", "kafka-python 3", "36"]),
     ("a list of keys in Python", "murmurhash2 in a loop",
         ["columns", "bytes", "list[bytes] batch", "murmurhash2 comprehension", "uuid"]),
     ("packed Buffers in Node.js", "a murmur2 in plain JavaScript, in a loop",
         ["columns", "Buffer", "partitionBatch(packed)", "plain JavaScript", "36"]),
     ("a column of keys in Rust, with AVX2", "a plain loop",
         ["batches", "murmur2, in cache", "avx2", "naive", "UUID"]),
+    ("a whole producer: kafka-python 3", "its built-in partitioner",
+        ["hooks", "kafka-python 3", "drop-in", "built-in", "36"]),
+    ("a whole producer: kafkajs, 1,000 records per send", "its built-in partitioner",
+        ["hooks", "kafkajs, 1,000 records per send", "drop-in", "built-in", "36"]),
+    ("a whole producer: confluent-kafka", "its built-in partitioner",
+        ["hooks", "confluent-kafka", "drop-in", "built-in", "36"]),
+    ("a whole producer: kafkajs, 1 record per send", "its built-in partitioner",
+        ["hooks", "kafkajs, 1 record per send", "drop-in", "built-in", "36"]),
+    ("a whole producer: librdkafka", "its built-in partitioner",
+        ["hooks", "librdkafka", "drop-in", "built-in", "36"]),
+    ("one string in Node.js, with a `Partitioner`", "kafkajs's partitioner",
+        ["single", "string", "Partitioner#partition", "kafkajs", "36"]),
+    ("the partitioner in kafka-python 3", "the client's own",
+        ["hooks", "bytes", "kafka-python 3 hook", "kafka-python 3", "36"]),
     ("`kafka_partition` in DuckDB, on all cores", "DuckDB's own `hash`",
         ["columns", "text, all threads", "kafka_partition", "hash", "uuid"]),
     ("`identify` on a file that no client's rule explains", "hashing its keys with kafka-python",
@@ -56,8 +66,8 @@ const SUMMARY: [(&str, &str, [&str; 5]); 13] = [
 ];
 
 /// The number of rows of [`SUMMARY`] that the README shows. They cover a single key in each
-/// language.
-const README_ROWS: usize = 6;
+/// language, batches and whole producers.
+const README_ROWS: usize = 12;
 
 /// An SVG chart of the ratios in `run` for the workload `keys` and the baseline `against`.
 struct Chart {
@@ -103,8 +113,7 @@ fn main() {
         [("../../docs/benchmarks.md", SUMMARY.len()), ("../../README.md", README_ROWS)]
     {
         trials.push(Trial::test(file, move || {
-            let tables = format_producer_summary()? + &format_summary(rows)?;
-            assert_up_to_date(file, replace_section(file, "speed", &tables))
+            assert_up_to_date(file, replace_section(file, "speed", &format_summary(rows)?))
         }));
     }
     trials.extend(SECTIONS.map(|(section, runs)| {
@@ -141,43 +150,24 @@ fn replace_section(file: &str, section: &str, text: &str) -> Result<String> {
     Ok(format!("{before}{start}{text}{end}{after}"))
 }
 
-/// Returns the table that compares a producer's total CPU time with our partitioner and with its
-/// built-in one.
-fn format_producer_summary() -> Result<String> {
-    let run = read_recorded_run("hooks")?;
-    let producers = run.hosts.iter().find(|host| host.host == "Whole producers");
-    let mut table = String::from(
-        "\n| whole producer | CPU time per record with our partitioner, compared with the built-in one |\n\
-         |---|---|\n",
-    );
-    for row in &producers.ok_or("not recorded: whole producers")?.bars {
-        let &[median, p10, p90] = row.ratios.get("36").ok_or("not recorded: keys of 36 bytes")?;
-        // A change counts as clear if nine rounds of ten agree on its direction.
-        let change = if p90 < 1.0 {
-            format!("{:.0}% less", (1.0 - median) * 100.0)
-        } else if p10 > 1.0 {
-            format!("{:.0}% more", (median - 1.0) * 100.0)
-        } else {
-            format!("no clear change ({median:.2} times)")
-        };
-        table += &format!("| {} | {change} |\n", row.keys);
-    }
-    Ok(table)
-}
-
 /// Returns the first `rows` rows of [`SUMMARY`] as a table.
 fn format_summary(rows: usize) -> Result<String> {
     let mut table = String::from(
-        "\n| task | compared with | copartition's relative speed (above 1× is faster) |\n\
-         |---|---|---|\n",
+        "\n| task | compared with | its time | our time | our speed (above 1× is faster) |\n\
+         |---|---|---:|---:|---:|\n",
     );
     for (task, baseline, [run, keys, call, against, size]) in SUMMARY.into_iter().take(rows) {
         let run = read_recorded_run(run)?;
-        let (row, [median, ..]) = run
-            .rows()
-            .filter(|row| row.keys == keys && row.call == call && row.against == against)
-            .find_map(|row| Some((row, *row.ratios.get(size)?)))
-            .ok_or_else(|| format!("not recorded: {task}"))?;
+        let not_recorded = || format!("not recorded: {task}");
+        let (host, (row, [median, p10, p90])) = run
+            .hosts
+            .iter()
+            .find_map(|host| Some((host, host.find_ratios(keys, call, against, size)?)))
+            .ok_or_else(not_recorded)?;
+        let time =
+            |call| host.nanoseconds(keys, call, size).map(format_time).ok_or_else(not_recorded);
+        let (theirs, ours) = (time(against)?, time(call)?);
+
         // A row records either a speedup or a ratio of times. The table shows only speedups.
         let speedup = if row.bar.is_speedup { median } else { 1.0 / median };
         let decimals = match speedup {
@@ -185,9 +175,19 @@ fn format_summary(rows: usize) -> Result<String> {
             ..10.0 => 1,
             _ => 0,
         };
-        table += &format!("| {task} | {baseline} | {speedup:.decimals$}× |\n");
+        let about = if (p10..=p90).contains(&1.0) { "about " } else { "" };
+        table += &format!(
+            "| {task} | {baseline} | {theirs} | {ours} | {about}{speedup:.decimals$}× |\n"
+        );
     }
     Ok(table + "\n")
+}
+
+fn format_time(nanoseconds: f64) -> String {
+    let (time, unit) =
+        if nanoseconds < 1000.0 { (nanoseconds, "ns") } else { (nanoseconds / 1000.0, "µs") };
+    let decimals = usize::from(time < 10.0);
+    format!("{time:.decimals$} {unit}")
 }
 
 /// Returns the Markdown for one recorded run: its conditions, its charts and its tables.

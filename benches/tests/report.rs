@@ -5,7 +5,7 @@
 
 #![expect(clippy::indexing_slicing, reason = "indexing JSON gives null for a missing field")]
 
-use benches::{Bar, Map, Result, Run, format_tables, load_bars};
+use benches::{Bar, Map, Result, Run, find_slowdowns, format_tables, load_bars};
 use serde_json::Value;
 
 #[test]
@@ -23,6 +23,36 @@ fn a_bar_is_missed_at_the_sizes_where_the_median_is_past_it() -> Result {
     assert_eq!(verdict("faster", [1.0, 1.1])?, "missed at 8");
     assert_eq!(verdict("times faster, no bar", [0.1, 100.0])?, "-");
     assert!(verdict("fast", [1.0, 1.0]).is_err());
+    Ok(())
+}
+
+#[test]
+fn a_slowdown_is_measured_against_the_recorded_run_and_not_the_bar() -> Result {
+    for bar in ["<= 1x its time", "<= 9x its time", ">= 4x faster"] {
+        let run = |times: &str| {
+            evaluate_one_bar(bar, &format!("any\t4\tours\t{times}\nany\t4\ttheirs\t1,1,1\n"))
+        };
+        let recorded = run("1,1.5,2")?;
+        for (times, count) in [("0.1,0.1,0.1", 0), ("1,2.55,9", 0), ("1,2.65,9", 1)] {
+            let slowdowns = find_slowdowns(&run(times)?, &recorded);
+            assert_eq!(slowdowns.map(|found| found.len()), Some(count), "{bar}: {times}");
+        }
+
+        let mut elsewhere = serde_json::to_value(recorded).map_err(|error| error.to_string())?;
+        elsewhere["machine"]["cpu"] = "another CPU".into();
+        let elsewhere = serde_json::from_value(elsewhere).map_err(|error| error.to_string())?;
+        assert_eq!(find_slowdowns(&run("9,9,9")?, &elsewhere), None);
+    }
+    Ok(())
+}
+
+#[test]
+fn only_a_bar_for_memory_is_a_limit() -> Result {
+    let cells = "peak\t4\tours\t2\npeak\t4\ttheirs\t1\n";
+    let memory = format!("unit\tpeak\tmegabytes\n{cells}");
+    assert!(evaluate_one_bar("<= 1.9x its size", &memory)?.exceeds_memory_limit());
+    assert!(!evaluate_one_bar("<= 2x its size", &memory)?.exceeds_memory_limit());
+    assert!(!evaluate_one_bar("<= 1x its time", cells)?.exceeds_memory_limit());
     Ok(())
 }
 
@@ -102,7 +132,7 @@ fn a_host_that_was_not_measured_counts_as_neither_met_nor_missed() -> Result {
     let run = Run::new(&load_bars("single")?, "host\tNode.js\nnot measured\tmissing: Node.js\n")?;
     assert_eq!(run.summary(), "0 bars met, 0 missed, 5 not measured");
     assert!(format_tables(&run).contains("not measured: missing: Node.js"));
-    assert!(run.is_partial() && !run.has_missed_bar());
+    assert!(run.is_partial());
     Ok(())
 }
 

@@ -129,8 +129,8 @@ impl Benchmark {
     }
 }
 
-/// Runs the selected benchmark, or all of them, and prints the results. With `check`, missing a
-/// limit is an error.
+/// Runs the selected benchmark, or all of them, and prints the results. With `check`, a slowdown
+/// is an error.
 ///
 /// A section whose tools are missing is reported as "not measured", which is an error only with
 /// `check` and `CI=true`. A program that fails is always an error, after the others have run.

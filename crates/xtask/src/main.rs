@@ -137,7 +137,7 @@ enum Task {
         /// The benchmark to run. By default, all of them run.
         #[arg(value_enum)]
         name: Option<bench::Benchmark>,
-        /// Fail if a result misses its limit in `benches/bars.toml`.
+        /// Fail on a slowdown against the recorded run on this kind of CPU, or on too much memory.
         #[arg(long)]
         check: bool,
     },
