@@ -1,4 +1,4 @@
-"""A new Go module uses the library by the README's line: without Rust, cgo or a download."""
+"""A new Go module uses the library by the manual's line: without Rust, cgo or a download."""
 
 import re
 
@@ -27,7 +27,9 @@ CLIENTS = {"copsarama": "IBM/sarama", "copfranz": "twmb/franz-go", "copkafka": "
 
 @pytest.mark.go
 def test_a_new_module_places_the_keys(user, repository):
-    install = re.search(r"^go mod [^#]+", (ROOT / "README.md").read_text(), re.MULTILINE)[0].split()
+    install = re.search(r"^go mod .+", (ROOT / "docs/install.md").read_text(), re.MULTILINE)[
+        0
+    ].split()
     user.keep_only("go")
     user.env |= {"GOPROXY": "off", "GOCACHE": str(TOOLS / "go/cache")}
     (user.folder / "main.go").write_text(PROGRAM)

@@ -1,4 +1,4 @@
-"""A new Maven project uses the jar by the README's lines, without Rust."""
+"""A new Maven project uses the jar by the manual's lines, without Rust."""
 
 import fcntl
 import os
@@ -36,9 +36,9 @@ POM = """
 
 @pytest.mark.java
 def test_a_new_project_gets_one_jar_that_places_the_keys(user, repository):
-    readme = (ROOT / "README.md").read_text()
-    install = re.search(r"^mvn [^#]+", readme, re.MULTILINE)[0].split()
-    coordinates = re.search(r"(io\.github\.copartition):(\w+):([\d.]+)", readme).groups()
+    page = (ROOT / "docs/install.md").read_text()
+    install = re.search(r"^mvn [^#]+", page, re.MULTILINE)[0].split()
+    coordinates = re.search(r"(io\.github\.copartition):(\w+):([\d.]+)", page).groups()
     folders = user.env["PATH"].split(os.pathsep)
     user.env["PATH"] = os.pathsep.join(it for it in folders if not shutil.which("cargo", path=it))
     user.env["MAVEN_OPTS"] = f"-XX:TieredStopAtLevel=1 -Dmaven.repo.local={TOOLS / 'm2'}"
@@ -61,7 +61,7 @@ def test_a_new_project_gets_one_jar_that_places_the_keys(user, repository):
 
 
 def assert_is_for_java_11_and_has_the_licence_of_its_runtime(jar, repository):
-    # The tests need Java 17, so Java 11 fails if the README's command compiles them.
+    # The tests need Java 17, so Java 11 fails if the manual's command compiles them.
     assert list(repository.glob("java/target/test-classes/**/*.class")) == []
     with zipfile.ZipFile(jar) as opened:
         classes = [opened.read(name) for name in opened.namelist() if name.endswith(".class")]

@@ -14,7 +14,7 @@ const REPORT_ARGUMENTS: &str =
 const WIDTH: u32 = 820;
 
 /// The height of the screenshot in pixels, which cuts the report off above its numbered steps.
-const HEIGHT: u32 = 736;
+const HEIGHT: u32 = 905;
 
 /// Writes `docs/report-light.png` and `docs/report-dark.png`.
 pub fn take_screenshots(workspace: &Workspace) -> Result {

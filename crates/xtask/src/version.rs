@@ -9,8 +9,8 @@ use crate::workspace::Workspace;
 /// other files get it from `Cargo.toml`.
 const VERSIONED_FILES: [&str; 13] = [
     "Cargo.toml",
-    "README.md",
     "docs/c.md",
+    "docs/install.md",
     "docs/java.md",
     "examples/go/go.mod",
     "go/copfranz/go.mod",
