@@ -70,7 +70,7 @@ pub(super) fn busy_misplaced_keys_are_counted(scale: Scale) -> TestResult {
     let moved = topic.records.iter().filter(|record| {
         partition_by(JAVA, &record.key) != partition_by(("murmur2", 24), &record.key)
     });
-    assert_eq!((counts.sampled, counts.records_estimated), (scale.key_memory.is_some(), false));
+    assert_eq!((counts.sampled, counts.records_estimated), (scale.exceeds_key_memory(), false));
     assert_eq!(counts.moved_records, moved.count() as u64);
     assert_eq!(counts.misplaced_records, topic.misplaced().count() as u64);
     Ok(())
