@@ -206,7 +206,8 @@ impl<'a> KeySet<'a> {
     pub(super) fn pair_sampling_rate(keys: [(&Self, &[u8]); 2]) -> f64 {
         let [(first_set, first), (second_set, second)] = keys;
         if first_set.has_assumed_keys {
-            return 1.0;
+            // Each sampled key of the rarer form got a counterpart.
+            return first_set.form_sampling_rate(first).max(second_set.form_sampling_rate(second));
         }
 
         // Each way to get both keys needs their digests to be below two limits. The probability is

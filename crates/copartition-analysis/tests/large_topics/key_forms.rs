@@ -177,6 +177,19 @@ fn forms_that_cannot_be_compared_are_named_until_there_is_more_memory() -> TestR
 }
 
 #[test]
+fn compare_does_not_pass_if_some_ids_of_a_topic_lack_the_added_field() -> TestResult {
+    let ids = (FIRST_ID..).take(SMALL.keys);
+    let complete = write_keys(ids.clone().map(AVRO_WITH_REGION));
+    let mixed = write_keys(ids.map(|id| if id % 4 == 0 { AVRO(id) } else { AVRO_WITH_REGION(id) }));
+    let little_memory = Scale { key_memory: Some(16 << 10), ..SMALL };
+    assert_ne!(little_memory.compare([&complete, &mixed])?.status(), Status::Passed);
+
+    let default_memory = Scale { key_memory: None, ..SMALL };
+    assert_eq!(default_memory.compare([&complete, &mixed])?.status(), Status::Failed);
+    Ok(())
+}
+
+#[test]
 fn lines_of_an_order_are_not_taken_for_an_added_field() -> TestResult {
     for (orders_with_lines, lines) in [(3000, 3), (100, 4)] {
         let to_lines = |id| (1..=lines).map(move |line| [avro(8, id), vec![2 * line]].concat());

@@ -30,10 +30,15 @@ impl FormComparison {
     /// is the number of keys that have the same bytes in both.
     pub(super) fn new(topics: [&ObservedTopic; 2], shared_keys: usize) -> Self {
         let mut key_sets = KeySet::for_topics(topics);
-        let select = |found| select_same_entities(found, topics, shared_keys).into_iter();
+        let found = find_duplicate_ids(&key_sets);
+        // The second search assumes keys that may not exist, so it cannot show two types of entity.
+        let (across_topics, within_a_topic): (Vec<_>, Vec<_>) =
+            found.into_iter().partition(is_across_topics);
+        let select =
+            |found| select_same_entities(found, &within_a_topic, topics, shared_keys).into_iter();
         let is_fault = |ids: &DuplicateIds| !ids.may_be_intentional();
 
-        let mut matches = select(find_duplicate_ids(&key_sets));
+        let mut matches = select(across_topics);
         let same_values = matches.clone().find(is_fault).map(SameValues);
         let similar_values = matches.find(DuplicateIds::may_be_intentional).map(SameValues);
         let uncompared = match same_values {
@@ -44,22 +49,24 @@ impl FormComparison {
     }
 }
 
+fn is_across_topics(ids: &DuplicateIds) -> bool {
+    ids.groups[0].topic_index != ids.groups[1].topic_index
+}
+
 /// Returns the duplicate ids that are between the two topics, and are no coincidence.
 ///
 /// One UUID in two forms is enough. So are the same 60 numbers, as text and as `long`. If one topic
 /// has the `long` keys 1 to 100, and a larger one has only the texts `1` and `2` in common with it,
 /// that is a coincidence.
 fn select_same_entities(
-    found: Vec<DuplicateIds>,
+    mut found: Vec<DuplicateIds>,
+    within_a_topic: &[DuplicateIds],
     [one, other]: [&ObservedTopic; 2],
     shared_keys: usize,
 ) -> Vec<DuplicateIds> {
     let smaller_key_count = one.distinct_key_count().count.min(other.distinct_key_count().count);
-    // Each entry has two groups of keys: the same ids in two forms.
-    let (mut across_topics, within_a_topic): (Vec<_>, Vec<_>) =
-        found.into_iter().partition(|ids| ids.groups[0].topic_index != ids.groups[1].topic_index);
-
-    across_topics.retain(|ids| {
+    found.retain(is_across_topics);
+    found.retain(|ids| {
         // If one topic has duplicates in the same two forms, it shows whether the forms stand for
         // two types of entity, such as customer 1 and order 1.
         if let Some(within) = within_a_topic.iter().find(|within| within.has_same_forms(ids)) {
@@ -78,7 +85,7 @@ fn select_same_entities(
         !ids.both_topics_have_both_forms
             && ids.id_count as f64 * MAX_KEYS_PER_MATCH >= candidates as f64
     });
-    across_topics
+    found
 }
 
 impl SameValues {
@@ -91,10 +98,10 @@ impl SameValues {
     pub(super) fn describe(&self, [one, other]: [&str; 2]) -> String {
         let DuplicateIds { id_count, split_id_count, is_estimate, .. } = self.0;
         let [one_form, other_form] = self.0.describe_forms();
+        let about = if is_estimate { "about " } else { "" };
         format!(
-            "{one} has keys {one_form}, {other} {other_form}; {}{id_count} keys have the same \
-             value in both, and {} of these are on the same partition",
-            if is_estimate { "about " } else { "" },
+            "{one} has keys {one_form}, {other} {other_form}; {about}{id_count} keys have the same \
+             value in both, and {about}{} of these are on the same partition",
             id_count.saturating_sub(split_id_count)
         )
     }
