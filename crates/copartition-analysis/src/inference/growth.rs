@@ -150,7 +150,9 @@ impl Inference {
         let (Some(old_period), Some(start)) = (old.period(), self.larger_count_start(old)) else {
             return false;
         };
-        let overlap = old_period.last.saturating_sub(start);
+        // A record can be dated in the future, so only the last one on each partition counts.
+        let last_in_log = old.spans.iter().filter_map(|span| span.last.timestamp).max();
+        let overlap = old_period.last.min(last_in_log.unwrap_or(i64::MAX)).saturating_sub(start);
         overlap > MAX_METADATA_REFRESH_MILLIS && !self.precedes_next_count_by_offset(old)
     }
 

@@ -325,7 +325,7 @@ fn only_a_newest_tombstone_counts_as_ineffective_and_scan_lists_its_topic_first(
 }
 
 #[test]
-fn late_events_do_not_turn_growth_into_a_stale_producer() -> TestResult {
+fn odd_event_times_do_not_turn_growth_into_a_stale_producer() -> TestResult {
     for (seed, old_count, delay) in [(1, 12, DAY / 24), (2, 6, DAY), (3, 8, 100 * DAY)] {
         let history = History {
             partition_count: 2 * old_count,
@@ -345,6 +345,12 @@ fn late_events_do_not_turn_growth_into_a_stale_producer() -> TestResult {
             let moved = topic.records.iter_mut().filter(|record| record.partition >= old_count);
             for record in moved.step_by(50) {
                 record.timestamp -= delay;
+            }
+            let last_days = start_of(13)..start_of(14);
+            for record in topic.records.iter_mut().step_by(5) {
+                if record.partition < old_count && last_days.contains(&record.timestamp) {
+                    record.timestamp += 5 * DAY;
+                }
             }
             let identified = commands::identify(&topic)?;
             assert_eq!(identified.text_at("/findings/0/kind")?, kind, "{history}");
