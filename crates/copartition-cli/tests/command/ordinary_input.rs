@@ -236,4 +236,8 @@ fn choose_key_warns_of_ids_that_became_floats() {
             }
         }
     }
+
+    let integers: String = (0..600).map(|row| format!("{},a\n", 5000 + row % 200)).collect();
+    let with_one_float = format!("user,shop\n{integers}5000.0,a\n");
+    assert_says("choose-key -", &with_one_float, "user has ids such as 5000.0", true);
 }

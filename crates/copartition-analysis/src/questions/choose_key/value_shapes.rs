@@ -153,9 +153,10 @@ impl ValueShapes {
     }
 
     /// Returns whether the field seems to hold ids that became floats: `5000.0` does in `customer`,
-    /// but not in `price`.
+    /// even if the other ids are integers, but not in `price`.
     pub(super) fn has_float_ids(&self, field_name: &str) -> bool {
-        self.is_dominant(self.zero_fractions)
+        self.zero_fractions > 0
+            && self.is_dominant(self.zero_fractions.max(self.numbers - self.non_integers))
             && self.amount_likelihood(field_name) != AmountLikelihood::Certain
     }
 
