@@ -41,13 +41,18 @@ _MAX_ATTEMPT_SECONDS = 10
 # If no broker has answered after this many seconds, the probable cause is printed.
 _MAX_SILENT_SECONDS = 4
 _MAX_MESSAGES_PER_BATCH = 1000
+_BYTES_PER_BATCH = 4 << 20
 _CERTIFICATE_ERROR = re.compile("certificate verify failed|alert (bad )?certificate")
 # Fetches are small because librdkafka decompresses a whole response at once.
 _FETCH_BYTES = 512 << 10
 # All leaders of an uncompressed topic together send this much per round trip.
 _UNCOMPRESSED_FETCH_BYTES = 3 << 20
-# A read of fewer offsets gains less from large fetches than sampling the codecs costs.
-_MIN_OFFSETS_FOR_LARGE_FETCHES = 10_000
+# The responses of all leaders of a compressed topic together should expand to at most this size.
+_DECOMPRESSED_FETCH_BYTES = 32 << 20
+# A read of fewer offsets gains less from another fetch size than sampling costs.
+_MIN_OFFSETS_FOR_SAMPLING = 1000
+# librdkafka accepts no smaller fetch. A broker sends at least one batch anyway.
+_MIN_FETCH_BYTES = 1000
 _SAMPLE_FETCH_BYTES = 32 << 10
 _FETCH_DEFAULTS = {
     "fetch.queue.backoff.ms": 5,
@@ -222,7 +227,7 @@ class Cluster:
             "group.id": group,
             # librdkafka rejects a fetch.max.bytes that is smaller than message.max.bytes.
             "message.max.bytes": min(
-                _FETCH_BYTES, self.login.get_int("fetch.max.bytes", _FETCH_BYTES)
+                _FETCH_BYTES, self.login.get_int("fetch.max.bytes", fetch_bytes)
             ),
             "enable.auto.commit": False,
             "enable.auto.offset.store": False,
@@ -232,7 +237,7 @@ class Cluster:
         }
         return Consumer(_FETCH_DEFAULTS | sizes | self.config | required | (overrides or {}))
 
-    def sample_codecs(self, topic: str, starts: list[int], ends: list[int]) -> set[str]:
+    def sample_codecs(self, topic: str, starts: list[int], ends: list[int]) -> CodecLog:
         """Returns the codecs of some batches between these offsets, or none if they are unknown."""
         unread, log = choose_sample_offsets(starts, ends), CodecLog()
         settings = {
@@ -253,11 +258,11 @@ class Cluster:
                     messages = self._fetch(consumer, topic)
                     if not messages or any(map(_is_failure, messages)):
                         # Reading the topic will report the problem, if it lasts.
-                        return set()
+                        return CodecLog()
                     for partition in {message.partition() for message in messages} & step.keys():
                         consumer.incremental_unassign([TopicPartition(topic, partition)])
                         del step[partition]
-        return log.codecs
+        return log
 
     def has_records(self, topic: Topic, starts: list[int], *, uncommitted: bool = False) -> bool:
         """Returns whether a topic has a record between `starts` and the ends of its snapshot."""
@@ -309,19 +314,21 @@ class Cluster:
 
     def _choose_fetch_bytes(self, topic: str, starts: list[int], ends: list[int]) -> int:
         """Returns how much each leader may send at once, so that the records fit in memory."""
-        large = _UNCOMPRESSED_FETCH_BYTES // self.leaders.count(topic)
-        is_worthwhile = (
-            large > _FETCH_BYTES and sum(ends) - sum(starts) >= _MIN_OFFSETS_FOR_LARGE_FETCHES
-        )
-        if is_worthwhile and self.sample_codecs(topic, starts, ends) == {UNCOMPRESSED}:
-            return large
-        return _FETCH_BYTES
+        if sum(ends) - sum(starts) < _MIN_OFFSETS_FOR_SAMPLING:
+            return _FETCH_BYTES
+        sample, leaders = self.sample_codecs(topic, starts, ends), self.leaders.count(topic)
+        if sample.codecs == {UNCOMPRESSED}:
+            return max(_UNCOMPRESSED_FETCH_BYTES // leaders, _FETCH_BYTES)
+        expansion = sample.max_fetch_bytes / _SAMPLE_FETCH_BYTES
+        fitting = int(_DECOMPRESSED_FETCH_BYTES / leaders / expansion)
+        return min(max(fitting, _MIN_FETCH_BYTES), _FETCH_BYTES)
 
     def _fetch(self, consumer: Consumer, topic: str) -> list[Any]:
         """Returns the next messages, or none if the consumer has not advanced for the timeout."""
-        # With a timeout of 0 this takes only what is queued, so large records cannot pile up.
-        if messages := consumer.consume(_MAX_MESSAGES_PER_BATCH, 0) or consumer.consume(1, 0.5):
-            return messages
+        if first := consumer.consume(1, 0.5):
+            count = min(_BYTES_PER_BATCH // (len(first[0]) + 1) + 1, _MAX_MESSAGES_PER_BATCH)
+            # With a timeout of 0 this takes only what is queued, so large records cannot pile up.
+            return first + consumer.consume(count, 0)
         deadline, positions = time.monotonic() + self.timeout, None
         with self.leaders.watch(topic):
             while time.monotonic() < deadline:

@@ -24,7 +24,7 @@ _CODECS = {
 }
 # This matches the line that `rd_kafka_msgset_reader_run` logs for a fetch, unless that has 0 bytes
 # of keys and values. It then has only transaction markers, which are never compressed.
-_FETCH_LINE = re.compile(r"Enqueue \d+ message\(s\) \([1-9]\d* bytes.*, (\w+)\)$")
+_FETCH_LINE = re.compile(r"Enqueue \d+ message\(s\) \(([1-9]\d*) bytes.*, (\w+)\)$")
 _SAMPLE_COUNT = 8
 
 
@@ -33,10 +33,13 @@ class CodecLog:
 
     def __init__(self) -> None:
         self.codecs: set[str] = set()
+        # This is the largest size of one partition's fetched records, after decompression.
+        self.max_fetch_bytes = 1
 
     def log(self, _level: int, _format: str, *arguments: str) -> None:
         if match := _FETCH_LINE.search(arguments[-1]):
-            self.codecs.add(_CODECS.get(match[1], GZIP))
+            self.max_fetch_bytes = max(self.max_fetch_bytes, int(match[1]))
+            self.codecs.add(_CODECS.get(match[2], GZIP))
 
 
 def choose_codec(old_codecs: set[str], new: Topic) -> str:

@@ -25,6 +25,7 @@ from copartition.copy._destination import Destination, RecordTooLargeError
 from copartition.copy._hashed_input import print_hashed_input
 from copartition.copy._hints import (
     format_count_and_example,
+    format_hidden_records,
     format_under_min_isr,
     require_no_undeleted,
     restart_hint,
@@ -80,8 +81,10 @@ class _Copier:
         self._cluster, self._options = cluster, options
         self._started_at = _now()
         self._old, self._new = cluster.fetch_topic(options.old), cluster.fetch_topic(options.new)
+        if self._new.under_min_isr:
+            print_note(f"{format_under_min_isr(self._new)}. A copy has to wait for them")
         self.codec = codec or choose_codec(
-            cluster.sample_codecs(options.old, self._old.starts, self._old.ends), self._new
+            cluster.sample_codecs(options.old, self._old.starts, self._old.ends).codecs, self._new
         )
         self._writer = (
             None if options.dry_run else Writer(cluster, self._old, self._new, self.codec)
@@ -127,7 +130,7 @@ class _Copier:
             )
         latest = self._cluster.fetch_topic(old.name)
         if latest.under_min_isr:
-            print_note(format_under_min_isr(latest))
+            print_note(format_hidden_records(latest))
         if latest.ends != old.ends:
             print_note(
                 f"{old.name} has grown during this run. Stop its producers, and run this again"

@@ -36,15 +36,22 @@ def require_no_undeleted(keys: KeyList, old: Topic, new: Topic) -> None:
 def require_min_isr(topic: Topic) -> None:
     """Raises if a check cannot see all acknowledged records of a topic."""
     if topic.under_min_isr:
-        raise CannotTellError(format_under_min_isr(topic))
+        raise CannotTellError(format_hidden_records(topic))
 
 
 def format_under_min_isr(topic: Topic) -> str:
-    """Returns the warning for a topic with too few in-sync replicas on some partitions."""
+    """Names the partitions of a topic that have too few in-sync replicas."""
     noun = "partition" if len(topic.under_min_isr) == 1 else "partitions"
     return (
         f"{topic.name} has fewer in-sync replicas than min.insync.replicas on {noun} "
-        f"{', '.join(map(str, topic.under_min_isr))}. Kafka hides records that were written there "
+        f"{', '.join(map(str, topic.under_min_isr))}"
+    )
+
+
+def format_hidden_records(topic: Topic) -> str:
+    """Returns the warning for a reader of a topic with too few in-sync replicas."""
+    return (
+        f"{format_under_min_isr(topic)}. Kafka hides records that were written there "
         "with acks=1. When the replicas are in sync, copy and check again"
     )
 

@@ -61,7 +61,7 @@ def test_a_record_that_fits_only_if_compressed_is_copied_with_gzip(lab, broker, 
 
 @pytest.mark.parametrize(
     ("last_codec", "count", "is_large"),
-    [("none", 10_000, True), ("none", 9_999, False), ("gzip", 10_000, False)],
+    [("none", 1000, True), ("none", 999, False), ("gzip", 1000, False)],
 )
 def test_only_a_long_uncompressed_read_has_large_fetches(lab, last_codec, count, is_large):
     old, new = lab.topic(2, [Record(b"k", b"v")] * (count - len(RECORDS))), lab.topic(1)
@@ -71,3 +71,16 @@ def test_only_a_long_uncompressed_read_has_large_fetches(lab, last_codec, count,
         lab.run(old, new, "--check", status=1)
     largest = max(call.kwargs.get("fetch_bytes", 0) for call in spy.call_args_list)
     assert (largest > _cluster._FETCH_BYTES) == is_large
+
+
+def test_highly_compressed_records_are_read_in_small_fetches_and_batches(lab):
+    old, new = lab.topic(1), lab.topic(1)
+    lab.send(old, [Record(b"k", os.urandom(200) + bytes(50_000))] * 1000, "zstd")
+    original = Cluster.create_consumer
+    with (
+        mock.patch.object(Cluster, "create_consumer", autospec=True, side_effect=original) as spy,
+        mock.patch.object(_cluster, "_take_records", wraps=_cluster._take_records) as take,
+    ):
+        lab.run(old, new, "--check", status=1)
+    assert max(call.kwargs.get("fetch_bytes", 0) for call in spy.call_args_list) < 200_000
+    assert max(len(call.args[1]) for call in take.call_args_list) < 100
