@@ -9,7 +9,7 @@ import uuid
 import pytest
 from confluent_kafka import Producer
 from confluent_kafka.admin import NewTopic
-from copy_lab import Lab, Record, java
+from copy_lab import Lab, Record, after_first_transaction, java
 from kafka_broker import Broker, cluster_at
 from staged import CLI
 from waiting import wait_until
@@ -17,7 +17,7 @@ from waiting import wait_until
 # Kafka notices a crash later than the CLI's timeout for connecting, and than any note is due.
 PROPERTIES = """\
 broker.session.timeout.ms=25000
-offsets.topic.num.partitions=1
+offsets.topic.num.partitions=2
 offsets.topic.replication.factor=2
 transaction.state.log.num.partitions=1
 transaction.state.log.replication.factor=2
@@ -46,10 +46,33 @@ def are_all_in_sync(cluster):
     return all(len(partition.isrs) == len(partition.replicas) for partition in partitions)
 
 
+def restart_second_broker(cluster):
+    cluster.start(2)
+    wait_until(lambda: cluster_at(cluster.port, 2) and are_all_in_sync(cluster))
+
+
+# This test is first, because a restarted broker coordinates no group for five minutes.
+def test_a_copy_finds_the_new_coordinator_of_its_group(cluster):
+    lab = Lab(cluster.bootstrap_servers)
+    old = create_topic(lab, [[1]])
+    lab.send(old, [Record(b"a", b"1"), Record(b"b", b"1")])
+
+    def coordinator(group):
+        return lab.admin.describe_consumer_groups([group])[group].result().coordinator.id
+
+    topics = (create_topic(lab, [[1]]) for _ in range(40))
+    new = next(name for name in topics if coordinator(f"copy-{old}-to-{name}") == 2)
+    with after_first_transaction(lambda: cluster.stop(2)):
+        assert "copied 2 records" in lab.run(old, new, "-P", "java", "--transaction-records=1")
+    restart_second_broker(cluster)
+    lab.run(old, new, "--check")
+
+
 def test_the_check_cannot_tell_below_min_isr(cluster):
     lab, config = Lab(cluster.bootstrap_servers), {"min.insync.replicas": "2"}
     # The new topic is healthy with one replica, although that is fewer than the setting.
     old, new = create_topic(lab, [[1, 2]] * 2, config), create_topic(lab, [[1]], config)
+    unwritten, empty = create_topic(lab, [[1]]), create_topic(lab, [[1, 2]] * 2, config)
     lab.send(old, [Record(b"a", b"1", 0), Record(b"b", b"1", 1)])
     assert "in-sync" not in lab.run(old, new, "-P", "java")
     lab.run(old, new, "--check")
@@ -64,9 +87,9 @@ def test_the_check_cannot_tell_below_min_isr(cluster):
     assert "copied 0 records" in printed and problem in printed
     for flags in (["--check"], ["--check", "--dry-run"]):
         assert f"cannot tell: {old} has {problem}" in lab.run(old, new, *flags, status=3)
+    assert f"{problem} A copy has to wait" in lab.run(unwritten, empty, "--dry-run")
 
-    cluster.start(2)
-    wait_until(lambda: cluster_at(cluster.port, 2) and are_all_in_sync(cluster))
+    restart_second_broker(cluster)
     assert "copied 1 record" in lab.run(old, new)
     lab.run(old, new, "--check")
 

@@ -32,6 +32,9 @@ from copartition.copy._topic import Topic
 _DEFERRED_SIGNALS = [
     member for member in signal.Signals if member.name in ("SIGINT", "SIGTERM", "SIGHUP")
 ]
+# The producer closes a connection that is idle for one part in this many of the timeout.
+_IDLE_PARTS = 6
+_MIN_IDLE_SECONDS = 15
 
 
 def producer_config(cluster: Cluster, old: Topic, new: Topic, codec: str) -> dict[str, Any]:
@@ -50,6 +53,8 @@ def producer_config(cluster: Cluster, old: Topic, new: Topic, codec: str) -> dic
     }
     defaults: dict[str, object] = {
         "retry.backoff.ms": 20,
+        # librdkafka looks for a group's new coordinator only when a connection opens or closes.
+        "connections.max.idle.ms": max(cluster.timeout // _IDLE_PARTS, _MIN_IDLE_SECONDS) * 1000,
         **default_producer_timing(cluster.timeout),
     }
     return defaults | cluster.config | required
