@@ -65,6 +65,12 @@ def _check(source: Cluster, target: Cluster, options: Options) -> bool:
             "without the copy's progress, a record that was delayed until after a run looks out of "
             "order. To check everything else, use --allow split-order"
         )
+    has_listed_keys = comparison.delayed.count or Finding.STALE in failures
+    if comparison.last_values_only and comparison.old.rounds.boundaries and has_listed_keys:
+        print_note(
+            "version 0.1.0 let a delayed record replace a newer value or tombstone. Send the "
+            f"current one of each listed key to {old.name}, and copy again"
+        )
     if failures and new.uses_log_append_time and "times" not in options.allow:
         print_note(
             f"{new.name} has message.timestamp.type=LogAppendTime, which replaces all times. "

@@ -235,6 +235,8 @@ class Comparison:
                 position = old.old_partition, old.old_offset
                 is_merged = len(new_lasts) == 1 and not self.old.is_uncopied(*position)
                 return {Finding.SPLIT_ORDER: new} if is_merged else {Finding.STALE: old}
+            if new.time < old.time and len(new_lasts) == 1:
+                self.delayed.add(key)
 
         # A key may stay split only if each partition ends as in the old topic, or with a tombstone.
         if len(new_lasts) > 1:
