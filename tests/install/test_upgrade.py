@@ -44,6 +44,13 @@ def history(tmp_path_factory):
     return repository
 
 
+@pytest.fixture(autouse=True)
+def quick_builds(user):
+    """Skips most optimization, in a build folder that the optimized builds do not use."""
+    user.env["CARGO_TARGET_DIR"] += "-upgrade"
+    user.env |= {"CARGO_PROFILE_PUBLISHED_OPT_LEVEL": "0", "CARGO_PROFILE_PUBLISHED_LTO": "off"}
+
+
 def shown(start):
     """Returns the command of the section "Upgrade" that starts with these words."""
     return re.search(rf"`({re.escape(start)}[^`]*)`", PAGE)[1]
