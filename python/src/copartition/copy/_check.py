@@ -65,7 +65,7 @@ def _check(source: Cluster, target: Cluster, options: Options) -> bool:
             "without the copy's progress, a record that was delayed until after a run looks out of "
             "order. To check everything else, use --allow split-order"
         )
-    has_listed_keys = comparison.delayed.count or Finding.STALE in failures
+    has_listed_keys = comparison.delayed.count or failures & {Finding.STALE, Finding.SPLIT_ORDER}
     if comparison.last_values_only and comparison.old.rounds.boundaries and has_listed_keys:
         print_note(
             "version 0.1.0 let a delayed record replace a newer value or tombstone. Send the "

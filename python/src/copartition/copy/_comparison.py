@@ -229,14 +229,12 @@ class Comparison:
                 # If the right value ends another partition, copying it again would double it.
                 is_scattered = new.old_partition != ABSENT and old in new_lasts.values()
                 return {Finding.SCATTERED: new} if is_scattered else {Finding.STALE: old}
-            if new_time < old_time:
+            if new_time < old_time or (new.time < old.time and len(new_lasts) == 1):
                 # The key is split, and the new topic ends with the older partition's value. The
                 # newer value may be compacted away, but it must have been copied.
                 position = old.old_partition, old.old_offset
                 is_merged = len(new_lasts) == 1 and not self.old.is_uncopied(*position)
                 return {Finding.SPLIT_ORDER: new} if is_merged else {Finding.STALE: old}
-            if new.time < old.time and len(new_lasts) == 1:
-                self.delayed.add(key)
 
         # A key may stay split only if each partition ends as in the old topic, or with a tombstone.
         if len(new_lasts) > 1:

@@ -79,8 +79,8 @@ def test_a_compacted_copy_that_began_in_the_order_of_arrival_resumes(lab):
     assert "delayed record after a newer one: 1\n  k\n" in lab.run(old, new, "--check")
 
 
-@pytest.mark.parametrize(("partition", "status"), [(1, 1), (2, 0)])
-def test_a_value_that_0_1_0_replaced_is_listed_until_it_is_sent_again(lab, partition, status):
+@pytest.mark.parametrize("partition", [1, 2])
+def test_a_value_that_0_1_0_replaced_is_listed_until_it_is_sent_again(lab, partition):
     old, new = lab.topic(3, [NEWER], config=COMPACT), lab.topic(1, config=COMPACT)
     lab.run(old, new, "-P", "java")
     lab.send(old, [DELAYED])
@@ -88,7 +88,7 @@ def test_a_value_that_0_1_0_replaced_is_listed_until_it_is_sent_again(lab, parti
         lab.run(old, new)
     lab.send(old, [Record(b"k", b"also delayed", partition, START + 41)])
     lab.run(old, new)
-    printed = lab.run(old, new, "--check", status=status)
+    printed = lab.run(old, new, "--check", status=1)
     assert ": 1\n  k" in printed and f"current one of each listed key to {old}" in printed
 
     lab.send(old, [NEWER._replace(timestamp=START + 60)])
