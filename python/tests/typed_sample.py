@@ -206,4 +206,4 @@ async def send_with_asyncio() -> None:
         {}, partitioner="confluent-kafka", topics={"orders": "java"}
     )
     await producer.produce("orders", 42, "paid")
-    confluent.AIOProducer({})  # type: ignore[call-arg]
+    confluent.AIOProducer({})  # type: ignore[call-overload]
