@@ -96,9 +96,9 @@ fn severity_class(severity: Severity) -> &'static str {
 fn render_blocks(blocks: &[ReportBlock], input: &str) -> String {
     let leading_facts = blocks.iter().take_while(|block| matches!(block, ReportBlock::Facts(_)));
     let (facts, rest) = blocks.split_at(leading_facts.count());
-    let mut rest: Vec<&ReportBlock> = rest.iter().collect();
-    rest.sort_by_key(|block| !matches!(block, ReportBlock::Summary(_)));
-    facts.iter().chain(rest).map(|block| render_block(block, input)).collect()
+    let (summary, details): (Vec<_>, Vec<_>) =
+        rest.iter().partition(|block| matches!(block, ReportBlock::Summary(_)));
+    facts.iter().chain(summary).chain(details).map(|block| render_block(block, input)).collect()
 }
 
 /// Renders one block. `input` has the CLI arguments that complete suggested commands.
