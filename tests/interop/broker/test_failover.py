@@ -56,9 +56,13 @@ def test_a_copy_finds_the_new_coordinator_of_its_group(cluster):
     lab = Lab(cluster.bootstrap_servers)
     old = create_topic(lab, [[1]])
     lab.send(old, [Record(b"a", b"1"), Record(b"b", b"1")])
+    # The first copy makes Kafka create the topic that stores the groups.
+    lab.run(old, create_topic(lab, [[1]]), "-P", "java")
+    partitions = lab.admin.list_topics(timeout=60).topics["__consumer_offsets"].partitions
 
     def coordinator(group):
-        return lab.admin.describe_consumer_groups([group])[group].result().coordinator.id
+        # Kafka uses Java's String.hashCode, which has the parity of the sum of the characters.
+        return partitions[sum(group.encode()) % 2].leader
 
     topics = (create_topic(lab, [[1]]) for _ in range(40))
     new = next(name for name in topics if coordinator(f"copy-{old}-to-{name}") == 2)
