@@ -10,8 +10,8 @@ use copartition::{PartitionCount, Rule};
 
 use super::component::{CandidateRule, SameRule};
 use super::distinguishing_keys::{find_diverging_count, generate_similar_keys};
-use super::hypothesis::Hypothesis;
 use super::observation::Observation;
+use crate::key::Hypothesis;
 
 /// A component of a mixture before its share of the records is estimated.
 pub(super) struct ComponentFit {

@@ -10,8 +10,8 @@
 use copartition::PartitionCount;
 
 use super::custom_hash::CustomHash;
-use super::hypothesis::Hypothesis;
 use super::observation::{Observation, has_split_key, stratified_sample};
+use crate::key::Hypothesis;
 
 /// The largest fraction of the records that may stay unexplained when any client is named. Raising
 /// it names clients that wrote less of a topic, and more clients that wrote none of it.

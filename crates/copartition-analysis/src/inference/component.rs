@@ -11,12 +11,11 @@ use std::collections::BTreeMap;
 use copartition::{PartitionCount, Rule, Usage};
 use serde::Serialize;
 
-use super::hypothesis::Hypothesis;
 use super::log_spans::LogSpan;
 use crate::answer::as_json;
 use crate::clients::{rule_usage, serialize_rule_with_clients};
-use crate::key::HashedForm;
-use crate::observed::{Activity, Period, Proposal};
+use crate::key::{HashedForm, Hypothesis};
+use crate::observed::{Activity, Period};
 
 /// The records of a topic that one rule explains with one partition count. A topic has several
 /// parts if several partitioners wrote it, or if its partition count changed.
@@ -61,16 +60,20 @@ impl Part {
         self.candidates.first().map(|candidate| candidate.rule)
     }
 
-    /// Returns the component's rule in the form in which records are checked against it.
-    pub(crate) fn to_proposal(&self) -> Option<Proposal> {
+    /// Returns how this component's producers compute partitions.
+    pub(crate) fn hypothesis(&self) -> Option<Hypothesis> {
         let (form, partition_count) = (self.hashed_form, self.partition_count);
-        Some(Hypothesis { rule: self.rule()?, form, partition_count }.to_proposal())
+        Some(Hypothesis { rule: self.rule()?, form, partition_count })
+    }
+
+    /// Returns the component's rule in the form in which records are checked against it.
+    pub(crate) fn to_proposal(&self) -> Option<Hypothesis> {
+        self.hypothesis().map(Hypothesis::to_proposal)
     }
 
     /// Returns whether this component's producers send `key` to `partition`.
     pub(crate) fn explains(&self, key: &[u8], partition: u32) -> bool {
-        self.rule().and_then(|rule| self.hashed_form.partition(rule, key, self.partition_count))
-            == Some(partition)
+        self.hypothesis().is_some_and(|hypothesis| hypothesis.partition(key) == Some(partition))
     }
 
     /// Returns whether both components have the same rule and hashed form, with any partition

@@ -9,11 +9,11 @@ use std::collections::BTreeMap;
 use copartition::PartitionCount;
 use serde::Serialize;
 
-use super::hypothesis::Hypothesis;
 use super::log_spans::LogPosition;
 use super::mixture_weights::Memberships;
 use super::observation::Observation;
 use crate::answer::as_json;
+use crate::key::Hypothesis;
 
 /// An increase of the partition count: partitions were added, or the records were copied from a
 /// topic with fewer partitions.

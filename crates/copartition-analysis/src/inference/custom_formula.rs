@@ -18,13 +18,12 @@ use copartition::{PartitionCount, Rule, Usage};
 use serde::Serialize;
 
 use super::custom_hash::{CustomHash, TESTED_HASH_VARIANTS};
-use super::hypothesis::Hypothesis;
 use super::key_part::CustomKeyPart;
 use super::observation::{ByteSet, Observation, keys_with_partitions, only_partition};
 use super::p_value_limits::MAX_RARE_P_VALUE;
 use super::significance::exact_fit_p_value;
 use crate::clients::ranked_rules;
-use crate::key::HashedForm;
+use crate::key::{HashedForm, Hypothesis};
 use crate::names::named_enum;
 
 /// The text that introduces a `split-keys` command, which needs no partitioner name.

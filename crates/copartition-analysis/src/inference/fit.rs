@@ -13,14 +13,13 @@ use std::collections::HashSet;
 use copartition::{PartitionCount, Rule};
 
 use super::coincidence::is_rivaled_by_custom_hash;
-use super::hypothesis::Hypothesis;
 use super::observation::{Observation, stratified_sample, to_distinct_observations};
 use super::p_value_limits::MAX_RARE_P_VALUE;
 use super::search_space::{
     ScoredHypothesis, common_hypotheses, find_best_hypothesis, rank_hypotheses,
 };
 use super::significance::{binomial_p_value, count_distinct_predictions, partial_fit_p_value};
-use crate::key::HashedForm;
+use crate::key::{HashedForm, Hypothesis};
 
 /// The most consecutive partition counts that are tried besides the likely counts. This limits the
 /// run time.

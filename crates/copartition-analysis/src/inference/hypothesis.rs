@@ -1,4 +1,4 @@
-//! A hypothesis about how a producer partitions its keys, and how much evidence it needs.
+//! Which observations a [`Hypothesis`] explains, and how much evidence it needs.
 //!
 //! `search_space` lists the hypotheses that are tested, and `significance` computes their p-values.
 //!
@@ -11,8 +11,7 @@ use copartition::{PARTITIONER_ROWS, PartitionCount, Partitioner, Placement, Rule
 use super::observation::Observation;
 use super::p_value_limits::{MAX_COMPONENT_P_VALUE, MAX_P_VALUE, MAX_RARE_P_VALUE};
 use crate::clients::rule_usage;
-use crate::key::HashedForm;
-use crate::observed::Proposal;
+use crate::key::{HashedForm, Hypothesis};
 
 /// Name prefixes of the rules whose hashes mix poorly, such as Java's `h = 31 * h + byte`.
 const WEAK_HASH_FAMILIES: [&str; 3] = ["java-", "kafka-node", "python2"];
@@ -20,29 +19,14 @@ const WEAK_HASH_FAMILIES: [&str; 3] = ["java-", "kafka-node", "python2"];
 /// Name prefixes of the rules whose hashes count as weak only if the hashed bytes are uncertain.
 const PARTLY_WEAK_HASH_FAMILIES: [&str; 2] = ["crc32", "fnv1a"];
 
-/// A rule, the bytes of the key that it hashes, and a partition count.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Hypothesis {
-    pub(super) rule: &'static Rule,
-    /// Which bytes the rule is given, such as the whole key or the key without its window.
-    pub(super) form: HashedForm,
-    /// The count that the producer used, which may be smaller than the topic's.
-    pub(super) partition_count: PartitionCount,
-}
-
 impl Hypothesis {
-    /// Returns this hypothesis with another partition count.
-    pub(super) const fn with_count(self, partition_count: PartitionCount) -> Self {
-        Self { partition_count, ..self }
-    }
-
     /// Returns the hypothesis in the form in which a large topic's records are checked against it.
     /// A Kafka Streams rule becomes murmur2 of the inner key, so that the two count as one
     /// proposal.
-    pub(super) fn to_proposal(self) -> Proposal {
+    pub(super) fn to_proposal(self) -> Self {
         let (form, rule) =
             window_form(self.rule).zip(Rule::named("murmur2")).unwrap_or((self.form, self.rule));
-        Proposal { rule, form, partition_count: self.partition_count }
+        Self { rule, form, ..self }
     }
 
     /// Returns every combination of one of `hypotheses` with one of `counts`, ordered by count.
@@ -53,11 +37,6 @@ impl Hypothesis {
                 hypotheses.iter().map(move |hypothesis| hypothesis.with_count(count))
             })
             .collect()
-    }
-
-    /// Returns the predicted partition of a key, or `None` if the key lacks the hashed form.
-    pub(super) fn partition(&self, key: &[u8]) -> Option<u32> {
-        self.form.partition(self.rule, key, self.partition_count)
     }
 
     /// Returns whether a producer that follows this hypothesis can have written the observation.

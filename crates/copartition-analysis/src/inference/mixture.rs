@@ -15,7 +15,6 @@ use copartition::PartitionCount;
 
 use super::candidates::{ComponentFit, MixtureFit};
 use super::coincidence::is_rivaled_by_custom_hash;
-use super::hypothesis::Hypothesis;
 use super::mixture_key_part::find_key_part_component;
 use super::observation::{MAX_SAMPLE_SIZE, Observation, stratified_sample};
 use super::p_value_limits::{MAX_COMPONENT_P_VALUE, MAX_P_VALUE, MAX_RARE_P_VALUE};
@@ -24,6 +23,7 @@ use super::search_space::{
     rank_hypotheses, whole_key_hypotheses,
 };
 use super::significance::{exact_fit_p_value, partial_fit_p_value};
+use crate::key::Hypothesis;
 use crate::observed::KeyOccurrence;
 use crate::records::RecordMetadata;
 

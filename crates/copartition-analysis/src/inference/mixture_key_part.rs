@@ -12,12 +12,11 @@ use std::cmp::Reverse;
 use copartition::PartitionCount;
 
 use super::coincidence::is_rivaled_by_custom_hash;
-use super::hypothesis::Hypothesis;
 use super::observation::{Observation, has_split_key, only_partition};
 use super::p_value_limits::{MAX_COMPONENT_P_VALUE, MAX_P_VALUE};
 use super::search_space::key_part_hypotheses;
 use super::significance::{KeyGroupTest, binomial_tail, test_key_groups};
-use crate::key::as_printable_text;
+use crate::key::{Hypothesis, as_printable_text};
 
 /// The smallest fraction of the groups that a hash other than murmur2 must predict, unless the
 /// groups are large. CRC-32 and FNV partly agree with many formulas over the same digits, so a

@@ -11,8 +11,8 @@ use std::collections::BTreeMap;
 
 use copartition::PartitionCount;
 
-use super::hypothesis::Hypothesis;
 use super::observation::Observation;
+use crate::key::Hypothesis;
 use crate::observed::ObservedTopic;
 
 /// The most components that get a bit in a [`ComponentMask`]. Further components are ignored.

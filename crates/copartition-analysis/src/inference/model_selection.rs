@@ -21,7 +21,7 @@ use super::count_change::find_count_changes;
 use super::custom_formula::{ByHand, find_whole_key_formulas};
 use super::distinguishing_keys::find_distinguishing_keys;
 use super::fallback_verdict::choose_fallback_verdict;
-use super::hypothesis::{Hypothesis, window_form};
+use super::hypothesis::window_form;
 use super::log_spans::find_log_spans;
 use super::mixture::find_mixture;
 use super::mixture_weights::{Memberships, to_named_counts};
@@ -35,7 +35,7 @@ use super::significance::{count_distinct_predictions, exact_fit_p_value, test_ke
 use super::small_mixture::find_two_producers;
 use super::verdict::Verdict;
 use crate::forms::InternalKeyLayout;
-use crate::key::HashedForm;
+use crate::key::{HashedForm, Hypothesis};
 use crate::observed::ObservedTopic;
 
 /// Finds the simplest explanation of `observations`, which must not be empty, and stores it in

@@ -6,14 +6,13 @@
 
 use copartition::PartitionCount;
 
-use super::hypothesis::Hypothesis;
 use super::observation::{Observation, to_distinct_observations};
 use super::p_value_limits::MAX_COMPONENT_P_VALUE;
 use super::search_space::{
     MAX_TESTED_COUNTS, ScoredHypothesis, common_hypotheses, key_part_hypotheses, rank_hypotheses,
     smaller_counts,
 };
-use crate::observed::Proposal;
+use crate::key::Hypothesis;
 
 /// How much more evidence, as the logarithm of a likelihood ratio, a rare rule needs than a common
 /// one. Without it, a variant of the true rule could win by a single random match.
@@ -28,7 +27,7 @@ const MIN_FRACTION_FOR_WEAK_HASH: f64 = 0.8;
 const MIN_DISTINCT_HASHES: usize = 3;
 
 /// Returns the rules that explain significantly many of these keys on their partitions.
-pub(super) fn propose_rules(keys: &[(&[u8], u32)], topic_count: PartitionCount) -> Vec<Proposal> {
+pub(super) fn propose_rules(keys: &[(&[u8], u32)], topic_count: PartitionCount) -> Vec<Hypothesis> {
     let observations = to_distinct_observations(keys);
     let mut residual: Vec<&Observation<'_>> = observations.iter().collect();
     let mut proposals = Vec::new();

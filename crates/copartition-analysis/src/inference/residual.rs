@@ -12,11 +12,11 @@ use copartition::{PartitionCount, Rule};
 
 use super::component::Part;
 use super::heartbeat::are_heartbeats;
-use super::hypothesis::Hypothesis;
 use super::observation::{Observation, combined_activity, group_by_key, only_partition};
 use super::p_value_limits::MAX_P_VALUE;
 use super::search_space::{common_hypotheses, key_part_hypotheses};
 use super::significance::exact_fit_p_value;
+use crate::key::Hypothesis;
 use crate::observed::{Activity, KeyOccurrence, ObservedTopic, Period};
 
 /// The fewest distinct key parts, such as tenants, for which a key-part rule is suggested.

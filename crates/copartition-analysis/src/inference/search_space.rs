@@ -10,10 +10,10 @@ use std::cmp::Reverse;
 
 use copartition::{KeyPart, PARTITIONER_ROWS, PartitionCount, Rule, Usage};
 
-use super::hypothesis::{Hypothesis, is_in_family, window_form};
+use super::hypothesis::{is_in_family, window_form};
 use super::observation::{ByteSet, Observation};
 use crate::clients::{ranked_rules, rule_usage};
-use crate::key::{HashedForm, as_printable_text};
+use crate::key::{HashedForm, Hypothesis, as_printable_text};
 
 /// The most partition counts that are tried, from the largest down. This limits the run time.
 pub(super) const MAX_TESTED_COUNTS: usize = 1024;

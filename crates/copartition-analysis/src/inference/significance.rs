@@ -15,10 +15,9 @@ use std::collections::{BTreeMap, HashMap};
 use copartition::{PartitionCount, RULES};
 use statrs::distribution::{Binomial, DiscreteCDF};
 
-use super::hypothesis::Hypothesis;
 use super::observation::Observation;
 use super::p_value_limits::MAX_COMPONENT_P_VALUE;
-use crate::key::HashedForm;
+use crate::key::{HashedForm, Hypothesis};
 
 /// Returns how many different assignments of these keys to partitions the hypotheses predict.
 ///

@@ -11,10 +11,10 @@ use copartition::PartitionCount;
 
 use super::candidates::{ComponentFit, MixtureFit};
 use super::growth::MAX_METADATA_REFRESH_MILLIS;
-use super::hypothesis::Hypothesis;
 use super::observation::{MAX_SAMPLE_SIZE, Observation, group_by_key};
 use super::p_value_limits::{MAX_P_VALUE, MAX_RARE_P_VALUE};
 use super::search_space::{common_hypotheses, smaller_counts};
+use crate::key::Hypothesis;
 
 /// The most partition counts below the topic's that are tried.
 const MAX_SMALLER_COUNTS: usize = 64;

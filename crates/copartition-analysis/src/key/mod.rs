@@ -6,6 +6,7 @@
 //! | Does it have a variant spelling, such as trailing spaces? | `spelling` |
 //! | Which entity does it identify, whatever its serializer? | `entity` |
 //! | Which bytes may a producer have hashed? | `hashed_form`, `window` |
+//! | Where may a producer have put it? | `hypothesis` |
 //! | What does a tool hash instead of the key? | `rule_input`, `cdc_key`, `input_evidence` |
 //! | How do results name its form and its placement? | `encoding`, `placement_kind`, `policy` |
 //! | How is it shown to the user? | `display`, `shown_key`, `decoder`, `notes` |
@@ -21,6 +22,7 @@ mod encoding;
 pub(crate) mod entity;
 pub(crate) mod fields;
 mod hashed_form;
+mod hypothesis;
 mod input_evidence;
 mod interpretations;
 mod json_shape;
@@ -42,6 +44,7 @@ pub use display::{KeyDisplay, KeyDisplayFormat, key_hex, redacted_digest};
 pub use encoding::Encoding;
 pub(crate) use entity::entity_digest;
 pub use hashed_form::HashedForm;
+pub(crate) use hypothesis::Hypothesis;
 pub(crate) use input_evidence::HashedInputEvidence;
 pub use interpretations::{KeyInterpretation, KeyInterpretations, interpret_key};
 pub(crate) use key_form::{KeyBody, KeyForm, as_printable_text};

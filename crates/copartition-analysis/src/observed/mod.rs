@@ -27,7 +27,7 @@ mod topic;
 pub(crate) use activity::{Activity, ActivityBuilder, ObservationWindow};
 pub(crate) use all_keys::KeyEstimate;
 pub(crate) use census::{
-    CensusOptions, FormSamples, KeyLocation, KeyStatus, PlacementCheck, Proposal, StratumSample,
+    CensusOptions, FormSamples, KeyLocation, KeyStatus, PlacementCheck, StratumSample,
 };
 pub(crate) use metadata::DeadLetterEvidence;
 pub use metadata::SOURCE_PARTITION_HEADERS;

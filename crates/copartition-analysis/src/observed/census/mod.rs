@@ -21,7 +21,7 @@ use copartition::PartitionCount;
 
 pub(crate) use self::form_samples::{FormSamples, StratumSample};
 pub(crate) use self::key_locations::{KeyCounts, KeyLocation, KeyLocations, KeyStatus};
-pub(crate) use self::placement_check::{PlacementCheck, Proposal, ProposeRules};
+pub(crate) use self::placement_check::{PlacementCheck, ProposeRules};
 use self::read_order::OffsetRanges;
 use super::occurrence::KeyOccurrence;
 use super::occurrence_list::OccurrenceList;

@@ -7,10 +7,10 @@
 //! Proposals only sort the records into classes. The inference decides afterwards, from the
 //! representatives of all classes, so a wrong proposal cannot become a verdict.
 
-use copartition::{PartitionCount, Rule};
+use copartition::PartitionCount;
 
 use super::record_class::RecordClass;
-use crate::key::HashedForm;
+use crate::key::Hypothesis;
 use crate::limits::MAX_HASHED_KEY_BYTES;
 use crate::observed::occurrence::{KeyOccurrence, flatten_occurrences};
 use crate::observed::occurrence_list::OccurrenceList;
@@ -50,30 +50,13 @@ const MAX_CLASS_BYTES: usize = 512 << 10;
 
 /// A function that returns the rules which may explain some keys on their partitions. The inference
 /// supplies it, because this earlier stage must not import the inference.
-pub(crate) type ProposeRules = fn(&[(&[u8], u32)], PartitionCount) -> Vec<Proposal>;
+pub(crate) type ProposeRules = fn(&[(&[u8], u32)], PartitionCount) -> Vec<Hypothesis>;
 
 /// A set of proposals, in which bit `i` stands for proposal `i`.
 type ProposalSet = u8;
 
 /// The set of a record that no proposal explains.
 const UNEXPLAINED: ProposalSet = 0;
-
-/// A rule that may have placed some records, with the bytes that it hashes and a partition count.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Proposal {
-    pub(crate) rule: &'static Rule,
-    pub(crate) form: HashedForm,
-    pub(crate) partition_count: PartitionCount,
-}
-
-impl Proposal {
-    /// Returns whether both proposals give every possible key the same partition.
-    pub(crate) fn is_equivalent(&self, other: &Self) -> bool {
-        self.form == other.form
-            && self.partition_count == other.partition_count
-            && self.rule.agrees_with(other.rule, self.partition_count)
-    }
-}
 
 /// The result of checking a record, which all records of a class share.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -90,7 +73,7 @@ pub(crate) struct PlacementCheck {
     partition_count: PartitionCount,
     key_memory: usize,
     propose_rules: ProposeRules,
-    proposals: Vec<Proposal>,
+    proposals: Vec<Hypothesis>,
     classes: Vec<(Outcome, RecordClass)>,
     /// The records that no proposal explains. When the table is full, they move into a class.
     waiting: KeyTable<OccurrenceList>,
@@ -146,8 +129,8 @@ impl PlacementCheck {
     #[inline]
     fn find_explanations(&self, key: &[u8], partition: u32) -> ProposalSet {
         let mut explanations = UNEXPLAINED;
-        for (index, Proposal { rule, form, partition_count }) in self.proposals.iter().enumerate() {
-            let is_explained = form.partition(rule, key, *partition_count) == Some(partition);
+        for (index, proposal) in self.proposals.iter().enumerate() {
+            let is_explained = proposal.partition(key) == Some(partition);
             explanations |= u8::from(is_explained) << index;
         }
         explanations
@@ -259,7 +242,7 @@ impl PlacementCheck {
 
     /// Returns whether each record is itself a representative, or is known to be explained by one
     /// of `rules`. The representatives then include every record that those rules do not explain.
-    pub(crate) fn has_all_exceptions_to(&self, rules: &[Proposal]) -> bool {
+    pub(crate) fn has_all_exceptions_to(&self, rules: &[Hypothesis]) -> bool {
         let mut accepted = UNEXPLAINED;
         for (index, proposal) in self.proposals.iter().enumerate() {
             accepted |= u8::from(rules.iter().any(|rule| rule.is_equivalent(proposal))) << index;
@@ -271,7 +254,7 @@ impl PlacementCheck {
 
     /// Returns whether every record was checked against `rule`, so that the weights give the exact
     /// number of records that it explains.
-    pub(crate) fn has_checked_all_against(&self, rule: &Proposal) -> bool {
+    pub(crate) fn has_checked_all_against(&self, rule: &Hypothesis) -> bool {
         let index = self.proposals.iter().position(|proposal| proposal.is_equivalent(rule));
         self.classes.iter().all(|(outcome, class)| {
             class.is_complete() || index.is_some_and(|index| index < outcome.proposal_count)

@@ -14,8 +14,8 @@ use crate::clients::clients_using;
 use crate::forms::InternalKeyLayout;
 use crate::health::{FindingKind, Health};
 use crate::inference::{Inference, Part, Verdict, partitioner_name_for_rule};
-use crate::key::HashedForm;
-use crate::observed::{ObservedTopic, Proposal};
+use crate::key::{HashedForm, Hypothesis};
+use crate::observed::ObservedTopic;
 use crate::questions::identify::Identified;
 use crate::report::format_percent;
 
@@ -84,7 +84,7 @@ impl<'a> ComparedSide<'a> {
     }
 
     /// Returns the rule that places each compared key where all its records are, if there is one.
-    pub(super) fn sole_rule(&self) -> Option<Proposal> {
+    pub(super) fn sole_rule(&self) -> Option<Hypothesis> {
         if self.identified.inference.misplaced_records != Some(0) {
             return None;
         }

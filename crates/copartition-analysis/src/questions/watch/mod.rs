@@ -13,14 +13,12 @@
 //! and `evaluate` drops them if there are more than `MAX_INFERENCE_KEYS`.
 
 mod guidance;
-mod misplacing_producer;
 mod report;
 mod result;
 mod sample;
 
 use copartition::{HashedInput, PartitionCount, Placement, Resolved};
 
-use self::misplacing_producer::MisplacingProducer;
 pub use self::report::{WatchedTopic, watch_status_report};
 pub use self::result::{WatchFinding, WatchFindingKind, WatchTotals, WrongRecords};
 use self::sample::{MAX_INFERENCE_KEYS, MAX_REPEATED_P_VALUE, TopicSample};
@@ -28,7 +26,8 @@ use crate::arguments::PartitionCountPeriod;
 use crate::forms::HashedFormVotes;
 use crate::inference::infer;
 use crate::key::{
-    HashedForm, HashedInputEvidence, KeyDisplay, ShownKey, assigned_partition, is_broadcast_key,
+    HashedForm, HashedInputEvidence, Hypothesis, KeyDisplay, ShownKey, assigned_partition,
+    is_broadcast_key,
 };
 use crate::observed::{ObservedTopic, PartitionSpread};
 use crate::questions::identify::{describe_inference, describe_wrong_keyless_records};
@@ -93,8 +92,9 @@ pub struct TopicWatcher {
     input_evidence: HashedInputEvidence,
     /// Whether each key was on one partition or on several, to count split keys.
     keys: KeyDigestMap<PartitionSpread>,
-    /// The producers that are known to misplace records.
-    misplacing_producers: Vec<MisplacingProducer>,
+    /// The producers that are known to misplace records. Records do not name their producer, so
+    /// each entry stands for all producers that compute partitions in that way.
+    misplacing_producers: Vec<Hypothesis>,
     /// The records that look misplaced and are not counted as such yet.
     suspects: Vec<Suspect>,
     /// The time of the evaluation since which suspects have been waiting.
@@ -118,8 +118,8 @@ struct Suspect {
 }
 
 impl Suspect {
-    fn is_explained_by(&self, producer: &MisplacingProducer) -> bool {
-        self.key.as_ref().is_some_and(|key| producer.explains(key, self.partition))
+    fn is_explained_by(&self, producer: &Hypothesis) -> bool {
+        self.key.as_ref().is_some_and(|key| producer.partition(key) == Some(self.partition))
     }
 
     fn add_to(&self, observed: &mut ObservedTopic) {
@@ -401,15 +401,15 @@ impl TopicWatcher {
             .misplacing_producers
             .iter()
             .filter(|producer| producer.partition_count == old_count);
-        let updated: Vec<MisplacingProducer> =
-            current.map(|producer| producer.with_partition_count(count)).collect();
+        let updated: Vec<Hypothesis> = current.map(|producer| producer.with_count(count)).collect();
         self.misplacing_producers.extend(updated);
 
         // The expected producers keep the old count until they refresh their metadata.
         if !self.sample.is_searching()
             && let Some(rule) = self.resolved.partitioner.rule()
         {
-            self.misplacing_producers.push(MisplacingProducer::from_rule(rule, old_count));
+            let form = HashedForm::WholeKey;
+            self.misplacing_producers.push(Hypothesis { rule, form, partition_count: old_count });
         }
 
         self.sample.restart_with_count(count);
@@ -440,7 +440,11 @@ impl TopicWatcher {
         else {
             return false;
         };
-        self.running_totals.count_wrong(&producer.name(), producer.partition_count);
+        let name = match producer.form {
+            HashedForm::WholeKey => producer.rule.name().into(),
+            form => format!("{} of {}", producer.rule.name(), form.name()),
+        };
+        self.running_totals.count_wrong(&name, producer.partition_count);
         true
     }
 
@@ -457,7 +461,7 @@ impl TopicWatcher {
 
         let mut findings = Vec::new();
         for component in &inference.components {
-            let Some(producer) = MisplacingProducer::from_component(component) else { continue };
+            let Some(producer) = component.hypothesis() else { continue };
             let Some(first) = suspects.iter().find(|suspect| suspect.is_explained_by(&producer))
             else {
                 continue;
