@@ -89,8 +89,8 @@ impl KeysOfForm {
             description,
             records: group.records,
             activity: group.activity.build(),
-            first_timestamp: group.timestamps.map(|range| range.first),
-            last_timestamp: group.timestamps.map(|range| range.last),
+            first_timestamp: group.activity.period().map(|period| period.first),
+            last_timestamp: group.activity.period().map(|period| period.last),
             example: key_display.map(|key_display| ShownKey::new(Some(example), key_display)),
         }
     }

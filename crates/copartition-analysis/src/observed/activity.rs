@@ -146,7 +146,7 @@ impl ActivityBuilder {
     /// Adds an occurrence, unless it has no timestamps.
     pub(crate) fn add(&mut self, occurrence: &KeyOccurrence) {
         let Some(period) = Period::from_occurrences([occurrence]) else { return };
-        self.period = Period::spanning(self.period.into_iter().chain([period]));
+        period.add_to(&mut self.period);
 
         let is_sampled = self.occurrence_count.trailing_zeros() >= self.halvings;
         if is_sampled {
@@ -157,6 +157,11 @@ impl ActivityBuilder {
             self.sample = self.sample.iter().copied().step_by(2).collect();
             self.halvings += 1;
         }
+    }
+
+    /// Returns the period, or `None` if no occurrence had timestamps.
+    pub(crate) const fn period(&self) -> Option<Period> {
+        self.period
     }
 
     /// Returns the activity, or `None` if no occurrence had timestamps.

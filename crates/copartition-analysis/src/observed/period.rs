@@ -13,17 +13,24 @@ use super::occurrence::KeyOccurrence;
 /// wrongly.
 pub(super) const SIGNIFICANT_GAP_FACTOR: i64 = 10;
 
-/// The time span of some records, and their number.
+/// The span of some records, and their number. It is measured in milliseconds since 1970, except
+/// in a range of offsets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Period {
-    /// The earliest timestamp, in milliseconds since 1970.
+    /// The earliest timestamp or offset.
     pub(crate) first: i64,
-    /// The latest timestamp, in milliseconds since 1970.
+    /// The latest timestamp or offset.
     pub(crate) last: i64,
     pub(crate) records: u64,
 }
 
 impl Period {
+    /// Returns the period of records that have the same timestamp or offset.
+    #[inline]
+    pub(crate) const fn at(position: i64, records: u64) -> Self {
+        Self { first: position, last: position, records }
+    }
+
     /// Returns the period of the occurrences' records, or `None` if none has timestamps.
     pub(crate) fn from_occurrences<'a>(
         occurrences: impl IntoIterator<Item = &'a KeyOccurrence>,
@@ -42,6 +49,21 @@ impl Period {
             last: left.last.max(right.last),
             records: left.records.saturating_add(right.records),
         })
+    }
+
+    /// Extends `total` by this period.
+    #[inline]
+    pub(crate) fn add_to(self, total: &mut Option<Self>) {
+        *total = Self::spanning(total.iter().copied().chain([self]));
+    }
+
+    pub(crate) const fn length(self) -> i64 {
+        self.last.saturating_sub(self.first)
+    }
+
+    /// Returns the length of the intersection, or 0 if the periods are disjoint.
+    pub(crate) fn overlap(self, other: Self) -> i64 {
+        self.last.min(other.last).saturating_sub(self.first.max(other.first)).max(0)
     }
 
     /// Returns the first timestamp, if these records begin clearly later than the `topic`'s.
@@ -63,7 +85,7 @@ impl Period {
     /// leaves by chance.
     pub(super) fn longest_random_gap(self) -> i64 {
         let records = i64::try_from(self.records).unwrap_or(i64::MAX).max(1);
-        let mean_gap = self.last.saturating_sub(self.first) / records;
+        let mean_gap = self.length() / records;
         mean_gap.saturating_mul(SIGNIFICANT_GAP_FACTOR)
     }
 }

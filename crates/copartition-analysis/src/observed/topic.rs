@@ -255,8 +255,7 @@ impl ObservedTopic {
         if let Some(timestamp) = metadata.timestamp
             && key.is_none_or(<[u8]>::is_empty)
         {
-            let added = Period { first: timestamp, last: timestamp, records };
-            self.keyless_period = Period::spanning(self.keyless_period.into_iter().chain([added]));
+            Period::at(timestamp, records).add_to(&mut self.keyless_period);
         }
 
         let Some(key) = key else {

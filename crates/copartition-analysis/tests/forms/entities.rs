@@ -321,3 +321,19 @@ fn redacted_results_contain_no_example_key() -> TestResult {
     assert!(!serde_json::to_string(&both.identify()?)?.contains("user-"));
     Ok(())
 }
+
+#[test]
+fn the_times_of_a_form_are_its_earliest_and_latest_even_if_a_clock_goes_back() -> TestResult {
+    let keys = |schema_id| (1..51).chain(1..51).map(move |id| avro_int(schema_id, id));
+    let mut topic = java_topic(keys(1).chain(keys(2)))?;
+    for (offset, record) in (0..).zip(&mut topic.records) {
+        record.metadata.offset = Some(offset);
+        record.metadata.timestamp = Some(1000 - offset);
+    }
+
+    let split = topic.split_keys()?;
+    let forms = split.totals.ids_in_two_forms.iter().flat_map(|found| &found.forms);
+    let times: Vec<_> = forms.map(|form| form.first_timestamp.zip(form.last_timestamp)).collect();
+    assert_eq!(times, [Some((801, 900)), Some((901, 1000))]);
+    Ok(())
+}

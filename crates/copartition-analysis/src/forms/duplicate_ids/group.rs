@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use crate::key::key_form::KeyForm;
 use crate::key::spelling::Spelling;
-use crate::observed::{ActivityBuilder, KeyOccurrence};
+use crate::observed::{ActivityBuilder, KeyOccurrence, Period};
 
 /// The most keys that one search indexes, of all groups together. This limits its memory. Beyond
 /// it, the keys are sampled, and the reported counts are estimates.
@@ -33,13 +33,11 @@ pub(crate) struct FormGroup {
     /// The number of distinct keys. In a search by spelling, both groups get the number of spelled
     /// keys in the topic whose keys are looked up.
     pub(super) key_count: usize,
-    /// The number of records that `activity`, `timestamps` and `offsets` cover.
+    /// The number of records that `activity` and `offsets` cover.
     pub(crate) records: u64,
     pub(crate) activity: ActivityBuilder,
-    /// The timestamps of the first and the last record.
-    pub(crate) timestamps: Option<LogRange>,
     /// The first and the last offset on each partition.
-    offsets: BTreeMap<u32, LogRange>,
+    offsets: BTreeMap<u32, Option<Period>>,
 }
 
 impl FormGroup {
@@ -53,7 +51,6 @@ impl FormGroup {
             key_count,
             records: 0,
             activity: ActivityBuilder::default(),
-            timestamps: None,
             offsets: BTreeMap::new(),
         }
     }
@@ -61,15 +58,12 @@ impl FormGroup {
     /// Adds the records of one key.
     pub(super) fn add_records(&mut self, key: ObservedKey<'_>) {
         for occurrence in key.occurrences {
-            let (first, last) = (occurrence.first(), occurrence.last());
             self.records = self.records.saturating_add(occurrence.records);
             self.activity.add(occurrence);
-            if let Some(added) = LogRange::new(first.timestamp, last.timestamp) {
-                self.timestamps = Some(self.timestamps.unwrap_or(added).union(added));
-            }
-            if let Some(added) = LogRange::new(first.offset, last.offset) {
-                let offsets = self.offsets.entry(occurrence.partition).or_insert(added);
-                *offsets = offsets.union(added);
+            if let (Some(first), Some(last)) = (occurrence.first().offset, occurrence.last().offset)
+            {
+                let offsets = self.offsets.entry(occurrence.partition).or_default();
+                Period { first, last, records: occurrence.records }.add_to(offsets);
             }
         }
     }
@@ -88,13 +82,13 @@ impl FormGroup {
     /// Offsets 0 to 100 and 10 to 90 are concurrent, and 0 to 50 and 45 to 100 are not. Timestamps
     /// are used only if the groups have offsets on no common partition.
     pub(super) fn is_concurrent_with(&self, other: &Self) -> bool {
-        let mut range_pairs: Vec<(LogRange, LogRange)> = self
+        let mut range_pairs: Vec<(Period, Period)> = self
             .offsets
             .iter()
-            .filter_map(|(partition, range)| Some((*range, *other.offsets.get(partition)?)))
+            .filter_map(|(partition, range)| range.zip(*other.offsets.get(partition)?))
             .collect();
         if range_pairs.is_empty() {
-            range_pairs.extend(self.timestamps.zip(other.timestamps));
+            range_pairs.extend(self.activity.period().zip(other.activity.period()));
         }
 
         let mut total_overlap = 0.0;
@@ -107,35 +101,9 @@ impl FormGroup {
     }
 
     /// Returns a key that sorts groups by topic, and then the older group first.
-    pub(super) fn sort_key(&self) -> (usize, Option<LogRange>, Option<LogRange>, KeyForm) {
-        (self.topic_index, self.timestamps, self.offsets.values().min().copied(), self.form)
-    }
-}
-
-/// The first and the last of some records' offsets, or of their timestamps.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct LogRange {
-    pub(crate) first: i64,
-    pub(crate) last: i64,
-}
-
-impl LogRange {
-    /// Returns the range, or `None` if either end is unknown.
-    fn new(first: Option<i64>, last: Option<i64>) -> Option<Self> {
-        Some(Self { first: first?, last: last? })
-    }
-
-    /// Returns the smallest range that contains both ranges.
-    fn union(self, other: Self) -> Self {
-        Self { first: self.first.min(other.first), last: self.last.max(other.last) }
-    }
-
-    fn length(self) -> i64 {
-        self.last.saturating_sub(self.first)
-    }
-
-    /// Returns the length of the intersection, or 0 if the ranges are disjoint.
-    fn overlap(self, other: Self) -> i64 {
-        self.last.min(other.last).saturating_sub(self.first.max(other.first)).max(0)
+    pub(super) fn sort_key(&self) -> impl Ord + use<> {
+        let ends = |period: &Period| (period.first, period.last);
+        let timestamps = self.activity.period().as_ref().map(ends);
+        (self.topic_index, timestamps, self.offsets.values().flatten().map(ends).min(), self.form)
     }
 }

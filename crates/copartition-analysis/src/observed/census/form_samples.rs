@@ -117,7 +117,7 @@ impl FormSamples {
         for occurrence in occurrences {
             sample.records = sample.records.saturating_add(occurrence.records);
             if let Some(added) = Period::from_occurrences([occurrence]) {
-                sample.period = Period::spanning(sample.period.into_iter().chain([added]));
+                added.add_to(&mut sample.period);
             }
         }
         if sample.keys.sample().contains(digest) {

@@ -5,10 +5,10 @@
 
 use copartition::PartitionCount;
 
-use super::read_order::ReadOrder;
 use crate::digest::DigestSample;
 use crate::key::is_broadcast_key;
 use crate::observed::occurrence::KeyOccurrence;
+use crate::observed::offset_ranges::ReadOrder;
 use crate::records::{KeyDigestMap, RecordMetadata};
 
 /// The bits of a packed location below its partition: two for the status, two for the tombstone,

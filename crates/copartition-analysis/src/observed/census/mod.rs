@@ -14,7 +14,6 @@
 mod form_samples;
 mod key_locations;
 mod placement_check;
-mod read_order;
 mod record_class;
 
 use copartition::PartitionCount;
@@ -22,9 +21,9 @@ use copartition::PartitionCount;
 pub(crate) use self::form_samples::{FormSamples, StratumSample};
 pub(crate) use self::key_locations::{KeyCounts, KeyLocation, KeyLocations, KeyStatus};
 pub(crate) use self::placement_check::{PlacementCheck, ProposeRules};
-use self::read_order::OffsetRanges;
 use super::occurrence::KeyOccurrence;
 use super::occurrence_list::OccurrenceList;
+use super::offset_ranges::OffsetRanges;
 use crate::digest::digest;
 use crate::records::{KEYS_PER_PREFETCH, KeyTable, RecordMetadata};
 

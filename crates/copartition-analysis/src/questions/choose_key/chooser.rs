@@ -29,7 +29,8 @@ use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
 use crate::error::Error;
 use crate::key::{KeyDisplay, ShownKey};
-use crate::questions::spread::{Spread, TimeRangeTracker, TimestampDetector};
+use crate::observed::Period;
+use crate::questions::spread::{Spread, TimestampDetector};
 use crate::records::{Batch, RecordSource};
 
 /// The sample is complete once it has this many events. A larger sample picks candidates more
@@ -113,7 +114,7 @@ impl ChooseKeyOptions {
             sample: Vec::new(),
             sample_events: 0,
             sample_bytes: 0,
-            sample_times: TimeRangeTracker::default(),
+            sample_times: None,
             counters: None,
             source_name: String::new(),
         })
@@ -134,7 +135,7 @@ pub struct ChooseKeyAnalysis {
     sample: Vec<EventTable>,
     sample_events: usize,
     sample_bytes: usize,
-    sample_times: TimeRangeTracker,
+    sample_times: Option<Period>,
     /// The counters of the candidates, or `None` while the sample is still being collected.
     counters: Option<CandidateCounters>,
     /// The name of the most recent source, for error messages.
@@ -153,7 +154,9 @@ impl Analysis for ChooseKeyAnalysis {
                 Some(counters) => counters.add_events(&events, &self.source_name)?,
                 None => {
                     for record in batch.records() {
-                        self.sample_times.add(&record.metadata);
+                        if let Some(timestamp) = record.metadata.timestamp {
+                            Period::at(timestamp, record.weight).add_to(&mut self.sample_times);
+                        }
                     }
                     self.add_to_sample(events)?;
                 }
@@ -222,7 +225,7 @@ impl ChooseKeyAnalysis {
             .enumerate()
             .map(|(column, name)| {
                 let batches = sample.iter().filter_map(|events| events.column(column));
-                ValueShapes::count(batches, &TimestampDetector::new(name, &self.sample_times))
+                ValueShapes::count(batches, &TimestampDetector::new(name, self.sample_times))
             })
             .collect();
 

@@ -14,13 +14,11 @@ use super::key_health::{KeyStatistics, check_key_health};
 use super::key_sketch::{KeyHashes, KeySketch};
 use super::key_weight::KeyWeight;
 use super::load_pattern::LoadPattern;
-use super::offset_gaps::OffsetGaps;
 use super::partition_keys::{PartitionSample, estimate_partition_keys};
 use super::record_counter::RecordCounter;
 use super::record_counts::{RecordTotals, fraction};
 use super::result::{FullestPartition, HotKey, KeyTotals, KeylessLoad, PartitionLoad, Spread};
 use super::simulated_assigner::SimulatedAssigner;
-use super::time_range::TimeRangeTracker;
 use super::timestamp_key::TimestampDetector;
 use super::uniformity_test::HashChance;
 use crate::answer::SCHEMA_VERSION;
@@ -28,6 +26,7 @@ use crate::error::Error;
 use crate::forms::{InternalKeyLayout, NumberRanges};
 use crate::key::{HashedForm, KeyDisplay, NULL_LIKE_TEXTS};
 use crate::limits::DEFAULT_KEY_MEMORY;
+use crate::observed::{OffsetRanges, Period};
 use crate::records::{BatchPlacements, LineError, Record, RecordSource, for_each_batch};
 use crate::sampling::sample_one_in;
 
@@ -78,8 +77,9 @@ pub struct SpreadCounter {
     /// The sums that `record_counter` does not keep, indexed by partition.
     partition_sums: Vec<PartitionSums>,
     keys: KeySketch,
-    offset_gaps: OffsetGaps,
-    timestamps: TimeRangeTracker,
+    offsets: OffsetRanges,
+    /// The period of the placed records that have a timestamp.
+    period: Option<Period>,
     /// The name of the field that the keys were read from; empty if there is none.
     key_field: String,
     /// The record count of each of the [`NULL_LIKE_TEXTS`], which the sample of keys may lack.
@@ -126,8 +126,8 @@ impl SpreadCounter {
             record_counter,
             partition_sums: vec![PartitionSums::default(); partition_count],
             keys: KeySketch::new(Self::MAX_KEYS, DEFAULT_KEY_MEMORY),
-            offset_gaps: OffsetGaps::default(),
-            timestamps: TimeRangeTracker::default(),
+            offsets: OffsetRanges::default(),
+            period: None,
             key_field: String::new(),
             null_like_records: [0; NULL_LIKE_TEXTS.len()],
             rows_without_value_size: 0,
@@ -230,11 +230,13 @@ impl SpreadCounter {
             }
         }
         if let Some(partition) = record.partition {
-            self.offset_gaps.add(partition, &record.metadata);
+            self.offsets.add(partition, record.metadata.offset);
         }
         if placement.is_placed {
             self.rows_without_value_size += u64::from(record.metadata.value_bytes.is_none());
-            self.timestamps.add(&record.metadata);
+            if let Some(timestamp) = record.metadata.timestamp {
+                Period::at(timestamp, record.weight).add_to(&mut self.period);
+            }
         }
         Ok(())
     }
@@ -288,10 +290,16 @@ impl SpreadCounter {
         estimate_partition_keys(&samples, self.keys.sample_scale())
     }
 
+    /// Returns the records' period, unless a record has no timestamp, or all have the same one.
+    fn period_for_rates(&self, totals: &RecordTotals) -> Option<Period> {
+        self.period.filter(|period| period.records == totals.placed_records && period.length() > 0)
+    }
+
     fn partition_loads(&self, totals: &RecordTotals, partition_keys: &[f64]) -> Vec<PartitionLoad> {
         let are_sizes_known = totals.placed_records > 0 && self.rows_without_value_size == 0;
-        let time_range = self.timestamps.range();
-        let per_second = |amount: u64| time_range.map(|range| range.per_second(amount));
+        let time_range = self.period_for_rates(totals);
+        let per_second =
+            |amount: u64| time_range.map(|range| amount as f64 * 1000.0 / range.length() as f64);
 
         let mut loads = Vec::with_capacity(partition_keys.len());
         let counts = self.record_counter.partition_records.iter().zip(partition_keys);
@@ -341,7 +349,7 @@ impl SpreadCounter {
         let (sample, scale) = (self.keys.sample(), self.keys.sample_scale());
         // A partition is chosen independently once per distinct key, and once per null key record.
         let placements = distinct_keys as u64 + totals.null_key_records;
-        let time_range = self.timestamps.range();
+        let time_range = self.period_for_rates(totals);
         KeyTotals {
             keys: distinct_keys.round() as u64,
             keys_exact: self.keys.is_exact(),
@@ -443,7 +451,7 @@ impl SpreadCounter {
     /// 300 different keys at every seventh offset look compacted. The same keys at consecutive
     /// offsets do not, and neither do 90 keys that repeat.
     fn compacted_fraction(&self, rows: u64, single_record_fraction: f64) -> Option<f64> {
-        let missing_fraction = self.offset_gaps.missing_fraction()?;
+        let missing_fraction = self.offsets.missing_fraction()?;
         let looks_compacted = self.keys.rows() == rows
             && rows >= MIN_COMPACTED_ROWS
             && single_record_fraction >= MIN_COMPACTED_SINGLE_RECORD_FRACTION
@@ -483,7 +491,7 @@ impl SpreadCounter {
         };
 
         let number_ranges = NumberRanges::from_keys(hashed_keys());
-        let detector = TimestampDetector::new(&self.key_field, &self.timestamps);
+        let detector = TimestampDetector::new(&self.key_field, self.period);
         let mut forms = FormCounts::default();
         forms.is_sample = interval > 1 || !self.keys.is_exact();
         for key in hashed_keys() {
