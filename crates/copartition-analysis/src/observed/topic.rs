@@ -17,7 +17,7 @@ use super::partition_spread::PartitionSpread;
 use super::period::Period;
 use crate::digest::{DigestSample, digest};
 use crate::error::Error;
-use crate::limits::{DEFAULT_KEY_MEMORY, IDENTIFY_KEY_MEMORY, MAX_COUNTED_PARTITIONS};
+use crate::limits::{IDENTIFY_KEY_MEMORY, MAX_COUNTED_PARTITIONS};
 use crate::records::{
     Batch, Coverage, KeyTable, LabelInterner, LineError, Record, RecordMetadata, RecordSource,
     checked_add_records, for_each_batch, partition_range_error,
@@ -53,7 +53,6 @@ pub struct ObservedTopic {
     null_key_partitions: PartitionSpread,
     /// The records with an empty key, which are kept even if that key is not in the sample.
     empty_key: OccurrenceList,
-    empty_key_partitions: PartitionSpread,
     /// When the records with a null or empty key were written.
     keyless_period: Option<Period>,
     /// The number of records on each partition. Empty above [`MAX_COUNTED_PARTITIONS`] partitions.
@@ -72,17 +71,9 @@ impl ObservedTopic {
     /// The most keys that `identify` needs. This many tell all rules apart, even in a mixture.
     pub const MAX_INFERENCE_KEYS: usize = 20_000;
 
-    /// Creates an empty summary that keeps at most `max_keys` keys, but at least one.
-    ///
-    /// The keys' memory is limited to [`IDENTIFY_KEY_MEMORY`] if `max_keys` is at most
-    /// [`Self::MAX_INFERENCE_KEYS`], and otherwise to [`DEFAULT_KEY_MEMORY`].
+    /// Creates an empty summary that keeps at most `max_keys` keys in [`IDENTIFY_KEY_MEMORY`].
     pub fn new(partition_count: PartitionCount, max_keys: usize) -> Self {
-        let key_memory = if max_keys <= Self::MAX_INFERENCE_KEYS {
-            IDENTIFY_KEY_MEMORY
-        } else {
-            DEFAULT_KEY_MEMORY
-        };
-        Self::with_memory_limit(partition_count, max_keys, key_memory)
+        Self::with_memory_limit(partition_count, max_keys, IDENTIFY_KEY_MEMORY)
     }
 
     /// Creates an empty summary that keeps at most `max_keys` keys, but at least one, in at most
@@ -104,7 +95,6 @@ impl ObservedTopic {
             empty_key_records: 0,
             null_key_partitions: PartitionSpread::Empty,
             empty_key: OccurrenceList::default(),
-            empty_key_partitions: PartitionSpread::Empty,
             keyless_period: None,
             partition_records: Vec::new(),
             round_robin_records: 0,
@@ -265,7 +255,6 @@ impl ObservedTopic {
         };
         if key.is_empty() {
             self.empty_key_records = self.empty_key_records.saturating_add(records);
-            self.empty_key_partitions.add(partition);
             if self.empty_key.as_slice().len() < MAX_EMPTY_KEY_PARTITIONS {
                 self.empty_key.add(partition, records, RecordMetadata { label: None, ..metadata });
             }
@@ -471,13 +460,14 @@ impl ObservedTopic {
     /// Returns the partition of the records with an empty key, or `None` unless there is exactly
     /// one.
     pub(crate) fn only_partition_of_empty_keys(&self) -> Option<u32> {
-        self.empty_key_partitions.only_partition()
+        let [only] = self.empty_key_occurrences() else { return None };
+        Some(only.partition)
     }
 
     /// Returns whether the empty key is on several partitions, even if that key is not in the
     /// sample.
     pub(crate) fn is_empty_key_split(&self) -> bool {
-        self.empty_key_partitions == PartitionSpread::Several
+        KeyOccurrence::spans_partitions(self.empty_key_occurrences())
     }
 
     /// Returns where the records with an empty key are, even if that key is not in the sample.

@@ -27,7 +27,9 @@ use crate::forms::{InternalKeyLayout, NumberRanges};
 use crate::key::{HashedForm, KeyDisplay, NULL_LIKE_TEXTS};
 use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::{OffsetRanges, Period};
-use crate::records::{BatchPlacements, LineError, Record, RecordSource, for_each_batch};
+use crate::records::{
+    BatchPlacements, KEYS_PER_PREFETCH, LineError, Record, RecordSource, for_each_batch,
+};
 use crate::sampling::sample_one_in;
 
 /// The fraction of the keys that must have exactly one record for a topic to look compacted. It is
@@ -41,9 +43,6 @@ const MIN_COMPACTED_MISSING_FRACTION: f64 = 0.05;
 
 /// The number of input rows below which no topic is called compacted, for lack of evidence.
 const MIN_COMPACTED_ROWS: u64 = 20;
-
-/// How many keys are prefetched together. The data of this many keys fits in the L1 cache.
-const KEYS_PER_PREFETCH: usize = 64;
 
 /// Counts the records and the distinct keys of each partition, and finds the hot keys.
 ///

@@ -14,7 +14,6 @@ use crate::defaults;
 use crate::health::{CheckCommand, FindingKind, Health};
 use crate::inference::{Inference, Part, Verdict, infer};
 use crate::key::{HashedForm, missing_input_error};
-use crate::observed::ObservedTopic;
 use crate::questions::identify::{
     Identification, describe_wrong_keyless_records, describe_wrong_records,
 };
@@ -41,29 +40,28 @@ impl VerifyAnalysis {
             // The digests carry no value, and all of them count.
             self.totals.keys = keys.estimate_count(|()| true);
             self.totals.keys_estimated = !keys.sample().is_complete();
-        } else if let Some(sample) = &self.sample {
-            let keys = sample.distinct_key_count();
+        } else {
+            let keys = self.sample.distinct_key_count();
             (self.totals.keys, self.totals.keys_estimated) = (keys.count, keys.is_estimate);
         }
-        self.misplaced = self.misplaced.take().filter(|misplaced| misplaced.record_count() > 0);
 
-        let mut health = match (diagnosis, &self.sample) {
-            (Some(diagnosis), _) => diagnosis.health.clone(),
+        let mut health = match diagnosis {
+            Some(diagnosis) => diagnosis.health.clone(),
             // Without a key display, the findings have no example keys.
-            (None, Some(sample)) => Health::from_keys(sample, None),
-            (None, None) => Health::default(),
+            None => Health::from_keys(&self.sample, None),
         };
         let allowed_stale = diagnosis.and_then(|diagnosis| self.allowed_stale_component(diagnosis));
         let inconclusive_reason = self.decide(&mut health, allowed_stale);
 
-        let misplaced_inference = self.misplaced.as_ref().map(infer);
+        let misplaced = &self.misplaced;
+        let misplaced_inference = (misplaced.record_count() > 0).then(|| infer(misplaced));
         let repair = match diagnosis {
             Some(diagnosis) => self.plan_repair(diagnosis, misplaced_inference.as_ref()),
             None => Repair::default(),
         };
-        let elsewhere = misplaced_inference.zip(self.misplaced).map(|(inference, records)| {
-            let fixes = Advice::new(&records, &inference, &Health::default()).fixes;
-            Identification::new(&inference, describe_wrong_records(&inference, &records), fixes)
+        let elsewhere = misplaced_inference.map(|inference| {
+            let fixes = Advice::new(misplaced, &inference, &Health::default()).fixes;
+            Identification::new(&inference, describe_wrong_records(&inference, misplaced), fixes)
         });
 
         let top = self.options.top.unwrap_or(defaults::TOP);
@@ -231,11 +229,10 @@ impl VerifyAnalysis {
         // A topic of Kafka Streams follows its input topic, which is the one to change.
         let follows_input_topic =
             sole_partitioner.is_some() && self.totals.hashed_form != HashedForm::WholeKey;
-        let advice = match &self.sample {
-            Some(sample) if !follows_input_topic => {
-                diagnosis.advice_to_match(self.resolved.partitioner, cause, sample)
-            }
-            _ => Advice::default(),
+        let advice = if follows_input_topic {
+            Advice::default()
+        } else {
+            diagnosis.advice_to_match(self.resolved.partitioner, cause, &self.sample)
         };
 
         Repair {
@@ -253,8 +250,7 @@ impl VerifyAnalysis {
     /// just after the stated time qualifies. A record of another partitioner does not.
     fn has_inexact_change_time(&self, topic_inference: &Inference) -> bool {
         let expected_rule = self.resolved.partitioner.rule().map(|rule| rule.name());
-        let mut misplaced =
-            self.misplaced.iter().flat_map(ObservedTopic::representatives_with_empty_key);
+        let mut misplaced = self.misplaced.representatives_with_empty_key();
         self.history.iter().any(|period| period.until.is_some())
             && topic_inference.partition_counts() == self.totals.partitions
             && topic_inference.whole_key_rules().iter().map(|rule| rule.name()).eq(expected_rule)
@@ -291,9 +287,7 @@ impl VerifyAnalysis {
     /// reason.
     fn explain_optional_change(&self, diagnosis: &Diagnosis, advice: &Advice) -> Option<String> {
         let expected = self.resolved.partitioner;
-        if advice.has_steps()
-            && self.misplaced.as_ref().and_then(describe_wrong_keyless_records).is_some()
-        {
+        if advice.has_steps() && describe_wrong_keyless_records(&self.misplaced).is_some() {
             Some("follow the steps only if these records must be ordered or joined".into())
         } else if advice.has_steps() || diagnosis.would_scatter_related_keys(expected) {
             diagnosis.explain_optional_change(expected)

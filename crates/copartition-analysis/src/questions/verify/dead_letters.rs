@@ -11,7 +11,7 @@ impl VerifyAnalysis {
     /// In a dead-letter topic without headers, recounts a wrong record as right if the partitioner
     /// of one of the source topics explains it. `inference` is that of the whole topic.
     pub(super) fn allow_dead_letters(&mut self, inference: &Inference) {
-        let (Some(sample), Some(misplaced)) = (&self.sample, &mut self.misplaced) else { return };
+        let (sample, misplaced) = (&self.sample, &mut self.misplaced);
         let Some(sources) = DeadLetterSources::find(sample, inference) else { return };
         let is_explained = |key: &[u8], partition: u32| sources.explains(sample, key, partition);
 

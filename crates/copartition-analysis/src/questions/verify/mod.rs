@@ -118,7 +118,8 @@ impl VerifyOptions {
     pub fn start(self, partitions: PartitionCount) -> Result<VerifyAnalysis, Error> {
         let history =
             PartitionCountPeriod::parse_history_ending_with(self.history.as_deref(), partitions)?;
-        Ok(VerifyAnalysis::new(defaults::partitioner_or_default(self.partitioner)?, history, self))
+        let resolved = defaults::partitioner_or_default(self.partitioner)?;
+        Ok(VerifyAnalysis::new(resolved, partitions, history, self))
     }
 }
 
@@ -135,15 +136,12 @@ pub struct VerifyAnalysis {
     totals: VerifiedTotals,
     /// The first wrong records, for the result's list.
     mismatches: Vec<Mismatch>,
-    /// The wrong records, to infer which partitioner wrote them. It may be empty or `None` if no
-    /// record is wrong.
-    misplaced: Option<ObservedTopic>,
+    /// The wrong records, to infer which partitioner wrote them.
+    misplaced: ObservedTopic,
     /// The right and the wrong records, to diagnose the whole topic.
     /// The diagnosis needs the right records too: their number and times show which producer is the
     /// main one.
-    ///
-    /// It is never `None` in practice: that takes an empty `history`, which `start` never builds.
-    sample: Option<ObservedTopic>,
+    sample: ObservedTopic,
     /// Decides which bytes of the keys are hashed.
     form_votes: HashedFormVotes,
     /// For a partitioner that hashes something other than the key: whether the keys contain that.
@@ -178,12 +176,16 @@ struct BufferedRecord {
 }
 
 impl VerifyAnalysis {
-    fn new(resolved: Resolved, history: Vec<PartitionCountPeriod>, options: VerifyOptions) -> Self {
-        let current_count = history.last().map(|current| current.partition_count);
-        let has_shrunk = history.iter().any(|period| Some(period.partition_count) > current_count);
+    fn new(
+        resolved: Resolved,
+        current_count: PartitionCount,
+        history: Vec<PartitionCountPeriod>,
+        options: VerifyOptions,
+    ) -> Self {
+        let has_shrunk = history.iter().any(|period| period.partition_count > current_count);
         let key_memory = options.key_memory.unwrap_or(IDENTIFY_KEY_MEMORY);
         let new_topic = |key_memory| {
-            Some(new_checked_topic(current_count?, ObservedTopic::MAX_INFERENCE_KEYS, key_memory))
+            new_checked_topic(current_count, ObservedTopic::MAX_INFERENCE_KEYS, key_memory)
         };
         Self {
             sample: new_topic(key_memory),
@@ -227,17 +229,13 @@ impl VerifyAnalysis {
         batch: &Batch,
         placements: &mut BatchPlacements,
     ) -> Result<(), LineError> {
-        if let Some(sample) = &mut self.sample {
-            sample.count_dead_letters(batch);
-        }
+        self.sample.count_dead_letters(batch);
         if let [current] = self.history.as_slice() {
             placements.compute(batch, self.resolved.partitioner, current.partition_count);
         }
 
         for (row, record) in batch.records().enumerate() {
-            if let Some(sample) = &self.sample {
-                sample.prefetch(batch, row);
-            }
+            self.sample.prefetch(batch, row);
             self.add_record(
                 source,
                 &record,
@@ -370,10 +368,8 @@ impl VerifyAnalysis {
         {
             keys.insert(key);
         }
-        let add_record_to = |topic: &mut Option<ObservedTopic>| {
-            if let Some(topic) = topic
-                && partition < topic.partition_count().get()
-            {
+        let add_record_to = |topic: &mut ObservedTopic| {
+            if partition < topic.partition_count().get() {
                 topic.add_key(record.key, partition, record.weight, record.metadata);
             }
         };
@@ -430,7 +426,10 @@ impl VerifyAnalysis {
             matches!(RuleInput::from_key(partitioner, mismatch.key.bytes()), RuleInput::Known(_))
         });
         if self.totals.wrong_records == 0 {
-            self.misplaced = None;
+            self.misplaced = ObservedTopic::new(
+                self.misplaced.partition_count(),
+                ObservedTopic::MAX_INFERENCE_KEYS,
+            );
         }
     }
 }
@@ -442,11 +441,10 @@ impl Analysis for VerifyAnalysis {
         let (mut batch, mut placements) = (Batch::new(), BatchPlacements::default());
         while source.read(&mut batch)? {
             // The metadata is read only during the first batches, while records are still buffered.
-            if self.buffer.is_some()
-                && let Some(sample) = &mut self.sample
-            {
-                sample.read_metadata(source);
-                self.may_have_dead_letters = sample.metadata().dead_letter_evidence().is_some();
+            if self.buffer.is_some() {
+                self.sample.read_metadata(source);
+                self.may_have_dead_letters =
+                    self.sample.metadata().dead_letter_evidence().is_some();
             }
             self.add_batch(source.name(), &batch, &mut placements)
                 .map_err(|error| error.into_located_error(source))?;
@@ -462,8 +460,8 @@ impl Analysis for VerifyAnalysis {
         // Asking a broker for the cleanup policy takes time, and only the repair steps need it.
         // Buffered records are not classified yet, so any of them may still turn out to be wrong.
         let may_need_repair = self.totals.wrong_records > 0 || self.buffer.is_some();
-        if may_need_repair && let Some(sample) = &mut self.sample {
-            sample.read_cleanup_policy(source);
+        if may_need_repair {
+            self.sample.read_cleanup_policy(source);
         }
         self.coverage.merge(source.info().coverage());
         Ok(())
@@ -474,8 +472,7 @@ impl Analysis for VerifyAnalysis {
         self.discount_uncertain_records();
 
         let needs_diagnosis = self.totals.wrong_records > 0 || self.history.len() > 1;
-        let diagnosis =
-            if needs_diagnosis { self.sample.as_ref().map(Diagnosis::new) } else { None };
+        let diagnosis = needs_diagnosis.then(|| Diagnosis::new(&self.sample));
 
         // So far, `dead_letters_on_source_partition` counts only records whose dead-letter header
         // names the partition that they are on. If there are any, the headers are trusted, and the
