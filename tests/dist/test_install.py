@@ -155,7 +155,7 @@ def test_python_from_sources(tmp_path: Path) -> None:
     sources = released("copartition-*[0-9].tar.gz")
     install = [sys.executable, "-m", "pip", "install", "--no-index", "--no-build-isolation"]
     path = os.pathsep.join([str(Path(sys.executable).parent), os.environ["PATH"]])
-    quickly = os.environ | {"PATH": path, "MATURIN_PEP517_ARGS": "--profile=lean"}
+    quickly = os.environ | {"PATH": path, "MATURIN_PEP517_ARGS": "--profile=dev"}
     subprocess.run([*install, f"--target={tmp_path}", sources], env=quickly, check=True)
     here = Machine(tmp_path, [], {"python": [sys.executable]})
     assert here.run("python", "-c", ASK_PYTHON, PYTHONPATH=".") == "5\n"

@@ -88,7 +88,7 @@ fn show_client(
 
 /// Builds the CLI, and prints a run of `copartition identify` on an example file.
 fn show_cli_example(workspace: &Workspace) -> Result {
-    run_step("building the CLI", || cli::stage_minimal(&workspace.with_lean_profile()))?;
+    run_step("building the CLI", || cli::stage_minimal(workspace))?;
     let arguments = "identify examples/data/payments.ndjson -n 12";
     let mut command = workspace.command(workspace.staged_path("bin/copartition"));
     let report = capture_stdout(command.args(arguments.split(' ')))?;

@@ -61,10 +61,13 @@ pub fn check(workspace: &Workspace) -> Result {
         }
     }
 
-    // The crate `oracle` is only a test program, and is not part of any package.
-    let user_builds = "--workspace --exclude workspace-hack --exclude oracle --all-features";
-    if list_crates(workspace, user_builds)?.iter().any(|entry| entry.name == "workspace-hack") {
-        return Err("workspace-hack may only be in [dev-dependencies]".into());
+    // `oracle` and `xtask` are part of no package. Python's crate has the dependency as a feature.
+    let other_crates = "--workspace --exclude workspace-hack --exclude oracle --exclude xtask \
+                        --exclude copartition-python --all-features";
+    for build in [other_crates, "--package copartition-python"] {
+        if list_crates(workspace, build)?.iter().any(|entry| entry.name == "workspace-hack") {
+            return Err(format!("`cargo build {build}` may not use workspace-hack").into());
+        }
     }
     Ok(())
 }

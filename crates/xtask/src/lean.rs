@@ -1,7 +1,8 @@
 //! Stages and tests the *lean* builds of the bindings, which omit the topic analysis functions.
 //!
 //! They compile quickly, so the demo uses them. The `python` and `node` suites check that
-//! partitioning works in them too.
+//! partitioning works in them too. A lean build replaces the complete library in `target/debug`, so
+//! a suite must stage the complete package first.
 
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
@@ -37,9 +38,9 @@ pub fn stage(workspace: &Workspace) -> Result<StagedLibraries> {
     thread::scope(|threads| {
         // Use a thread, so that maturin is downloaded while the other libraries compile.
         let python_thread = threads.spawn(|| stage_python(workspace));
-        let lean = workspace.with_lean_profile();
-        run_step("building the C library", || StagedPackage::C.stage(&lean))?;
+        // Node.js comes first, because its dependencies can compile beside the core.
         let node_project = stage_node(workspace)?;
+        run_step("building the C library", || StagedPackage::C.stage(workspace))?;
         let python = python_thread.join().map_err(|_| "a thread panicked")??;
         Ok(StagedLibraries { python, node_project })
     })
@@ -80,8 +81,7 @@ fn install_wheel(workspace: &Workspace, python: &Path) -> Result {
     let build = || {
         let interpreter = tools::find_default_python()?;
         let directory = workspace.target_path("wheels-lean");
-        let lean = workspace.with_lean_profile();
-        python::build_wheel(&lean, &interpreter, &directory, &["--no-default-features"])?;
+        python::build_wheel(workspace, &interpreter, &directory, &["--no-default-features"])?;
         python::find_wheel(&directory)
     };
     let wheel =
@@ -96,10 +96,9 @@ fn stage_node(workspace: &Workspace) -> Result<PathBuf> {
     static PROJECT: OnceLock<Result<PathBuf>> = OnceLock::new();
     let stage = || {
         let package = node::copy_sources(workspace, "stage/node-lean/node_modules/copartition")?;
-        let lean = workspace.with_lean_profile();
-        lean.build(&["--package", "copartition-node", "--no-default-features"])?;
+        workspace.build(&["--package", "copartition-node", "--no-default-features"])?;
         let module = format!("libcopartition_node{}", std::env::consts::DLL_SUFFIX);
-        copy(&lean.artifact_path(&module), &package.join("runtime/copartition.node"))?;
+        copy(&workspace.artifact_path(&module), &package.join("runtime/copartition.node"))?;
 
         // Without its own manifest, the project would import the checkout's `copartition` package.
         let project = workspace.staged_path("node-lean");

@@ -140,8 +140,8 @@ pub fn build_wheel(
     maturin_options: &[&str],
 ) -> Result {
     remove_directory(output_directory)?;
-    run(workspace
-        .command(virtualenv::create_for_group(workspace, "maturin")?)
+    let mut maturin = workspace.command(virtualenv::create_for_group(workspace, "maturin")?);
+    maturin
         .current_dir(workspace.path("python"))
         .env("CARGO_TARGET_DIR", workspace.target_path(""))
         .args(["-m", "maturin", "build", "--quiet", "--profile", workspace.profile()])
@@ -149,7 +149,12 @@ pub fn build_wheel(
         .arg(interpreter)
         .arg("--out")
         .arg(output_directory)
-        .args(maturin_options))
+        .args(maturin_options);
+    if workspace.profile() == "dev" {
+        // With these features, the dependencies are compiled once for the wheel and `cargo test`.
+        maturin.arg("--features=workspace-hack,copartition-analysis?/schema");
+    }
+    run(&mut maturin)
 }
 
 /// Builds the two release wheels for `platform`, which must be the target of `workspace`.

@@ -43,14 +43,6 @@ impl Workspace {
         Self { full_tests: true, ..self.clone() }
     }
 
-    /// Returns a workspace with the `lean` profile, which compiles fastest.
-    ///
-    /// The profile has its own output directory, so the [lean builds](crate::lean) do not overwrite
-    /// the complete ones.
-    pub fn with_lean_profile(&self) -> Self {
-        Self { profile: "lean", ..self.clone() }
-    }
-
     /// Returns a workspace with the profile of the libraries that users install from source.
     pub fn with_published_profile(&self) -> Self {
         Self { profile: "published", ..self.clone() }
