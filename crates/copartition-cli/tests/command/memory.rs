@@ -87,12 +87,17 @@ fn spread_of_few_keys_uses_at_most_3600_kib_besides_its_code() {
         let mut stdin = child.stdin.take().unwrap();
         // The input repeats 1,000 keys 400 times, which makes 26 MB.
         let lines: String = (0..1000).map(|key| format!("{}-{key}\n", "x".repeat(60))).collect();
+        // The code of a test build takes 14 MiB. The kernel can evict its pages after they have
+        // counted towards the peak, so their own peak is needed.
+        let mut code_kib = 0;
         for _ in 0..400 {
             stdin.write_all(lines.as_bytes()).unwrap();
+            code_kib = code_kib.max(status_kib(child.id(), "RssFile:"));
         }
 
         // Measure before stdin is closed, because `/proc` has no data about a finished process.
-        let used_kib = peak_memory_without_code_kib(child.id());
+        code_kib += relocated_kib(child.id());
+        let used_kib = status_kib(child.id(), "VmHWM:").saturating_sub(code_kib);
         drop(stdin);
 
         let result: Value =
@@ -102,12 +107,9 @@ fn spread_of_few_keys_uses_at_most_3600_kib_besides_its_code() {
     }
 }
 
-/// Returns the peak resident memory of a process, minus that of its code. The code of a test build
-/// takes 14 MiB, whatever the input is.
-fn peak_memory_without_code_kib(pid: u32) -> u32 {
-    let status = std::fs::read_to_string(format!("/proc/{pid}/status")).unwrap();
-    let code_kib = parse_kib(&status, "RssFile:") + relocated_kib(pid);
-    parse_kib(&status, "VmHWM:").saturating_sub(code_kib)
+/// Returns one of the sizes in the status of a process.
+fn status_kib(pid: u32, label: &str) -> u32 {
+    parse_kib(&std::fs::read_to_string(format!("/proc/{pid}/status")).unwrap(), label)
 }
 
 /// Returns the size of the executable's address tables. The loader writes to them, so they count as
