@@ -178,6 +178,7 @@ impl<V: Copy + Default> KeyDigestMap<V> {
     pub(crate) fn prefetch<'a>(&self, keys: impl Iterator<Item = &'a [u8]>) {
         /// In a sparser sample, hashing all keys twice costs more than the few cache misses.
         const MIN_SAMPLING_RATE: f64 = 0.25;
+        const CACHE_LINE_BYTES: usize = 64;
 
         if self.slots.len() < MIN_KEYS_FOR_PREFETCH || self.sample.rate() < MIN_SAMPLING_RATE {
             return;
@@ -187,8 +188,11 @@ impl<V: Copy + Default> KeyDigestMap<V> {
         for (position, digest) in positions.iter_mut().zip(keys.map(digest)) {
             *position = self.first_position(digest) * usize::from(self.sample.contains(digest));
         }
+        // In a well-filled table, probing often continues into the next cache line.
+        let slots_per_line = CACHE_LINE_BYTES / size_of::<(u64, V)>();
+        let positions = positions.iter().flat_map(|first| [*first, first + slots_per_line]);
         // Using the slots' contents keeps the compiler from removing the loads.
-        let slots = positions.iter().filter_map(|position| self.slots.get(*position));
+        let slots = positions.filter_map(|position| self.slots.get(position));
         black_box(slots.fold(0, |checksum, (digest, _)| checksum ^ digest));
     }
 
