@@ -55,11 +55,14 @@ impl Trial<'_> {
             !self.split_keys.array_field("/two_encodings", "ids")?.is_empty(),
             !exit_codes.contains(&0),
         );
-        // With 55 digests, two forms cannot be compared, which gives "cannot tell".
+        // With 55 digests, two forms cannot be compared, which gives "cannot tell" with their names.
+        let names_forms = [&identify, &split_keys]
+            .iter()
+            .all(|output| output.report.contains("too many keys to compare those written"));
         self.record_invariant(
             "no memory for digests: a healthy topic with one rule passes",
             self.identify.exit_code == 0 && self.identify.text_at("/verdict")? == "one",
-            exit_codes == [0, 0] || (has_two_forms && exit_codes == [3, 3]),
+            exit_codes == [0, 0] || (has_two_forms && names_forms && exit_codes == [3, 3]),
         );
         Ok(())
     }
