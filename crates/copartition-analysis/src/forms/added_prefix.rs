@@ -4,7 +4,7 @@
 
 use copartition::KeyPart;
 
-use crate::observed::{ObservedTopic, Period};
+use crate::observed::{ObservedTopic, Span};
 
 /// A prefix that the keys of a topic gained at some time.
 #[derive(Clone, Copy, Debug)]
@@ -21,7 +21,7 @@ impl AddedPrefix {
     ///
     /// `123` until Monday and `shop:123` from Tuesday is an added prefix. `123` and `shop:123` side
     /// by side are not, because they may be two types of keys.
-    pub(crate) fn find(observed: &ObservedTopic, topic_period: Period) -> Option<Self> {
+    pub(crate) fn find(observed: &ObservedTopic, topic_period: Span) -> Option<Self> {
         let (oldest_key, _) = keys_with_periods(observed).min_by_key(|(_, period)| period.last)?;
         let (newest_key, _) = keys_with_periods(observed).max_by_key(|(_, period)| period.first)?;
         KeyPart::SEPARATORS.iter().find_map(|&separator| {
@@ -33,7 +33,7 @@ impl AddedPrefix {
     /// many separators as `newest_key`.
     fn find_with_separator(
         observed: &ObservedTopic,
-        topic_period: Period,
+        topic_period: Span,
         separator: u8,
         oldest_key: &[u8],
         newest_key: &[u8],
@@ -48,8 +48,8 @@ impl AddedPrefix {
         let is_prefixed = |key: &[u8]| count_separators(key) >= new_separators;
         let old_keys = keys_with_periods(observed).filter(|(key, _)| !is_prefixed(key));
         let new_keys = || keys_with_periods(observed).filter(|(key, _)| is_prefixed(key));
-        let old_period = Period::spanning(old_keys.map(|(_, period)| period))?;
-        let new_period = Period::spanning(new_keys().map(|(_, period)| period))?;
+        let old_period = Span::covering(old_keys.map(|(_, period)| period))?;
+        let new_period = Span::covering(new_keys().map(|(_, period)| period))?;
         // The old keys must have stopped, and the new keys must have started late.
         old_period.early_end_within(topic_period)?;
         let since = new_period.late_start_within(topic_period)?;
@@ -70,8 +70,8 @@ impl AddedPrefix {
 }
 
 /// Returns each non-empty key that has timestamps, and when it was written.
-fn keys_with_periods(observed: &ObservedTopic) -> impl Iterator<Item = (&[u8], Period)> {
+fn keys_with_periods(observed: &ObservedTopic) -> impl Iterator<Item = (&[u8], Span)> {
     observed
         .nonempty_keys()
-        .filter_map(|(key, occurrences)| Some((key, Period::from_occurrences(occurrences)?)))
+        .filter_map(|(key, occurrences)| Some((key, Span::from_occurrences(occurrences)?)))
 }

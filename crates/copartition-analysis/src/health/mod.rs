@@ -33,7 +33,7 @@ use crate::inference::{Inference, Verdict, count_heartbeat_keys};
 use crate::key::{HashedForm, KeyDisplay};
 use crate::observed::{
     Activity, ActivityBuilder, DeadLetterEvidence, KeyEstimate, KeyOccurrence, ObservationWindow,
-    ObservedTopic, Period,
+    ObservedTopic, Span,
 };
 use crate::status::Status;
 
@@ -396,7 +396,7 @@ impl Health {
 
         // The window covers only keyed records. Extend it, so that their silence is measured up to
         // the last keyless record.
-        let window = ObservationWindow { period: Period { last: keyless.last, ..keyed }, ..window };
+        let window = ObservationWindow { period: Span { last: keyless.last, ..keyed }, ..window };
         let keyed_activity = Activity::from_occurrences(
             observed.representatives().map(|(_, occurrence)| occurrence),
         );

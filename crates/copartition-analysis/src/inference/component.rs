@@ -15,7 +15,7 @@ use super::log_spans::LogSpan;
 use crate::answer::as_json;
 use crate::clients::{rule_usage, serialize_rule_with_clients};
 use crate::key::{HashedForm, Hypothesis};
-use crate::observed::{Activity, Period};
+use crate::observed::{Activity, Span};
 
 /// The records of a topic that one rule explains with one partition count. A topic has several
 /// parts if several partitioners wrote it, or if its partition count changed.
@@ -89,7 +89,7 @@ impl Part {
     }
 
     /// Returns when the records that only this component of a mixture explains were written.
-    pub(crate) fn period(&self) -> Option<Period> {
+    pub(crate) fn period(&self) -> Option<Span> {
         self.activity.map(|activity| activity.period)
     }
 }

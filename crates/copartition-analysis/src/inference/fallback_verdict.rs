@@ -11,7 +11,7 @@ use hashbrown::HashMap;
 use super::observation::{Observation, count_records, group_by_key, only_partition};
 use super::p_value_limits::MAX_COMPONENT_P_VALUE;
 use super::verdict::Verdict;
-use crate::observed::{ObservedTopic, Period};
+use crate::observed::{ObservedTopic, Span};
 
 /// Round robin requires that more than this fraction of the records are on the partition after the
 /// previous record's. It is below 1 because retries disturb the order: one retry in 30 records is
@@ -74,7 +74,7 @@ fn do_keys_move_in_phases(observations: &[&Observation<'_>]) -> bool {
     let mut uninterrupted = 0;
     let mut interleaved = 0;
     for group in group_by_key(observations).filter(|group| group.len() > 1) {
-        let stays: Vec<Period> =
+        let stays: Vec<Span> =
             group.iter().filter_map(|observation| observation.period()).collect();
         for stay in stays.iter().filter(|stay| stay.first < stay.last) {
             let overlaps_another = stays

@@ -11,7 +11,7 @@
 
 use super::component::Part;
 use super::result::Inference;
-use crate::observed::{KeyOccurrence, MINUTE_MILLIS, ObservedTopic, Period};
+use crate::observed::{KeyOccurrence, MINUTE_MILLIS, ObservedTopic, Span};
 
 /// How long a producer may keep using an old partition count after others use the new count.
 ///
@@ -49,8 +49,8 @@ impl Inference {
             return false;
         }
 
-        let hashed_period = Period::spanning(self.components.iter().filter_map(Part::period));
-        match (Period::from_occurrences(on_last_partitions), hashed_period) {
+        let hashed_period = Span::covering(self.components.iter().filter_map(Part::period));
+        match (Span::from_occurrences(on_last_partitions), hashed_period) {
             (Some(reserved), Some(hashed)) => reserved.first < hashed.last,
             _ => true,
         }
@@ -108,8 +108,8 @@ impl Inference {
     }
 
     /// Returns when the records with a larger partition count than `old`'s were written.
-    pub(crate) fn period_with_larger_count(&self, old: &Part) -> Option<Period> {
-        Period::spanning(self.components_with_larger_count(old).filter_map(Part::period))
+    pub(crate) fn period_with_larger_count(&self, old: &Part) -> Option<Span> {
+        Span::covering(self.components_with_larger_count(old).filter_map(Part::period))
     }
 
     fn components_with_larger_count(&self, old: &Part) -> impl Iterator<Item = &Part> {

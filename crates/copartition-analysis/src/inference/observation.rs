@@ -8,7 +8,7 @@
 use hashbrown::HashMap;
 
 use crate::limits::{MAX_HASHED_BYTES, MAX_HASHED_KEY_BYTES};
-use crate::observed::{Activity, KeyOccurrence, ObservedTopic, Period};
+use crate::observed::{Activity, KeyOccurrence, ObservedTopic, Span};
 use crate::sampling::offset_in_run;
 
 /// The most observations that are kept of one key. This many partitions already show that the
@@ -90,8 +90,8 @@ impl<'a> Observation<'a> {
     }
 
     /// Returns when the records were written, or `None` if they have no timestamps.
-    pub(super) fn period(&self) -> Option<Period> {
-        Period::from_occurrences(self.occurrences.iter().copied())
+    pub(super) fn period(&self) -> Option<Span> {
+        Span::from_occurrences(self.occurrences.iter().copied())
     }
 }
 

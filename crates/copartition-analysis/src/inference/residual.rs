@@ -17,7 +17,7 @@ use super::p_value_limits::MAX_P_VALUE;
 use super::search_space::{common_hypotheses, key_part_hypotheses};
 use super::significance::exact_fit_p_value;
 use crate::key::Hypothesis;
-use crate::observed::{Activity, KeyOccurrence, ObservedTopic, Period};
+use crate::observed::{Activity, KeyOccurrence, ObservedTopic, Span};
 
 /// The fewest distinct key parts, such as tenants, for which a key-part rule is suggested.
 const MIN_KEY_GROUPS: usize = 2;
@@ -81,7 +81,7 @@ impl Residual {
 ///
 /// If only one partition was read for a period, every producer of that period seems to write to
 /// only that partition.
-fn were_most_partitions_read(period: Period, observed: &ObservedTopic) -> bool {
+fn were_most_partitions_read(period: Span, observed: &ObservedTopic) -> bool {
     let is_in_period = |occurrence: &&KeyOccurrence| {
         [occurrence.first(), occurrence.last()]
             .into_iter()

@@ -19,7 +19,7 @@ use super::residual::Residual;
 use super::tool::Tool;
 use super::verdict::Verdict;
 use crate::key::HashedForm;
-use crate::observed::{Activity, KeyEstimate, ObservationWindow, Period};
+use crate::observed::{Activity, KeyEstimate, ObservationWindow, Span};
 
 /// Which rules explain which records of a topic. Later stages only read it.
 #[derive(Clone, Debug)]
@@ -107,7 +107,7 @@ impl Inference {
     }
 
     /// Returns when the keyed records were written.
-    pub(crate) fn period(&self) -> Option<Period> {
+    pub(crate) fn period(&self) -> Option<Span> {
         self.observation_window.map(|window| window.period)
     }
 

@@ -11,7 +11,7 @@ use super::component::Part;
 use super::observation::{Observation, combined_activity, count_records};
 use super::residual::Residual;
 use super::result::Inference;
-use crate::observed::{Activity, KeyOccurrence, ObservedTopic, Period};
+use crate::observed::{Activity, KeyOccurrence, ObservedTopic, Span};
 
 /// The gap between one producer's end and another's start is a handover if it is at most the
 /// topic's time span divided by this number. A larger divisor requires a quicker handover.
@@ -69,7 +69,7 @@ impl Inference {
         self.residual = residual;
 
         let all_activities = activities.iter().chain([&residual.activity]).flatten();
-        let Some(topic_period) = Period::spanning(all_activities.map(|activity| activity.period))
+        let Some(topic_period) = Span::covering(all_activities.map(|activity| activity.period))
         else {
             return;
         };
@@ -119,13 +119,13 @@ impl Inference {
 /// That suggests that compaction has removed its older records, so its oldest remaining record does
 /// not show when its producer began.
 fn is_thinned_by_compaction(component: &Part, observed: &ObservedTopic) -> bool {
-    let Some(Period { first, last, .. }) = component.period() else { return false };
+    let Some(Span { first, last, .. }) = component.period() else { return false };
     let key_starts: Vec<i64> = observed
         .unsorted_keys()
         .filter_map(|(key, occurrences)| {
             let is_explained =
                 |occurrence: &&KeyOccurrence| component.explains(key, occurrence.partition);
-            Period::from_occurrences(occurrences.iter().filter(is_explained))
+            Span::from_occurrences(occurrences.iter().filter(is_explained))
         })
         .map(|period| period.first)
         .filter(|start| *start >= first)
@@ -179,7 +179,7 @@ fn estimate_activity(
     };
     let records = dated_records / max_random_matches as u64;
     let ends_early =
-        Period { records, ..trimmed.period }.early_end_within(untrimmed.period).is_some();
+        Span { records, ..trimmed.period }.early_end_within(untrimmed.period).is_some();
     let silence = untrimmed.period.last.saturating_sub(trimmed.period.last);
     let has_stopped = ends_early && silence / 2 > trimmed.longest_pause;
     Some(if has_stopped { trimmed } else { untrimmed })

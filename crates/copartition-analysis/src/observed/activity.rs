@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::occurrence::{KeyOccurrence, MINUTE_MILLIS};
-use super::period::{Period, SIGNIFICANT_GAP_FACTOR};
+use super::span::{SIGNIFICANT_GAP_FACTOR, Span};
 
 /// A silence up to this long always counts as a pause, such as a restart or the time between two
 /// batches.
@@ -29,7 +29,7 @@ const MAX_SAMPLED_OCCURRENCES: usize = 1 << 12;
 /// The time that the records read from a topic cover.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ObservationWindow {
-    pub(crate) period: Period,
+    pub(crate) period: Span,
     /// Whether only some offset ranges of the topic were read.
     pub(crate) is_partial: bool,
     /// Whether the topic's newest records were not read.
@@ -39,7 +39,7 @@ pub(crate) struct ObservationWindow {
 /// When a producer wrote, and its longest pause in that time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Activity {
-    pub(crate) period: Period,
+    pub(crate) period: Span,
     /// The longest pause in milliseconds. It is an upper bound, because not every record's
     /// timestamp is kept.
     pub(crate) longest_pause: i64,
@@ -88,7 +88,7 @@ impl Activity {
             longest_pause = longest_pause.max(end.saturating_sub(start).min(max_pause));
         }
 
-        let period = Period::spanning(activities.iter().map(|activity| activity.period))?;
+        let period = Span::covering(activities.iter().map(|activity| activity.period))?;
         Some(Self { period, longest_pause })
     }
 
@@ -102,7 +102,7 @@ impl Activity {
         if window.is_missing_newest {
             return None;
         }
-        let Period { first, last, records } = self.period;
+        let Span { first, last, records } = self.period;
         let now = window.period.last;
         let silence = now.saturating_sub(last);
 
@@ -134,7 +134,7 @@ impl Activity {
 /// second entry is dropped, and the sampling rate is halved.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ActivityBuilder {
-    period: Option<Period>,
+    period: Option<Span>,
     /// The activity of one in `2^halvings` occurrences.
     sample: Vec<Activity>,
     /// The number of occurrences with timestamps that were added.
@@ -145,7 +145,7 @@ pub(crate) struct ActivityBuilder {
 impl ActivityBuilder {
     /// Adds an occurrence, unless it has no timestamps.
     pub(crate) fn add(&mut self, occurrence: &KeyOccurrence) {
-        let Some(period) = Period::from_occurrences([occurrence]) else { return };
+        let Some(period) = Span::from_occurrences([occurrence]) else { return };
         period.add_to(&mut self.period);
 
         let is_sampled = self.occurrence_count.trailing_zeros() >= self.halvings;
@@ -160,7 +160,7 @@ impl ActivityBuilder {
     }
 
     /// Returns the period, or `None` if no occurrence had timestamps.
-    pub(crate) const fn period(&self) -> Option<Period> {
+    pub(crate) const fn period(&self) -> Option<Span> {
         self.period
     }
 

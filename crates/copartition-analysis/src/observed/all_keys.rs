@@ -10,7 +10,7 @@ use hashbrown::HashSet;
 use super::activity::ObservationWindow;
 use super::census::{FormSamples, KeyCounts, KeyLocation, PlacementCheck, ProposeRules};
 use super::occurrence::{KeyOccurrence, flatten_occurrences};
-use super::period::Period;
+use super::span::Span;
 use super::topic::ObservedTopic;
 use crate::digest::{DigestSample, digest};
 use crate::key::is_broadcast_key;
@@ -237,7 +237,7 @@ impl ObservedTopic {
     pub(crate) fn observation_window(&self) -> Option<ObservationWindow> {
         let occurrences = self.representatives().map(|(_, occurrence)| occurrence);
         Some(ObservationWindow {
-            period: Period::from_occurrences(occurrences)?,
+            period: Span::from_occurrences(occurrences)?,
             is_partial: self.metadata().is_partial,
             is_missing_newest: !self.metadata().coverage.has_newest(),
         })

@@ -8,7 +8,7 @@
 //! | [`ObservedTopic`] | the summary of one topic |
 //! | [`KeyOccurrence`] | the records of one key on one partition, with one label |
 //! | `Census` | what is known about all records once the stored keys are only a sample |
-//! | [`Period`] | the earliest and the latest timestamp, or offset, of some records |
+//! | [`Span`] | the earliest and the latest timestamp, or offset, of some records |
 //! | [`Activity`] | a period, and the longest pause within it |
 //! | `TopicMetadata` | what is known besides the keys, such as the topic's name |
 //!
@@ -22,7 +22,7 @@ mod occurrence;
 mod occurrence_list;
 mod offset_ranges;
 mod partition_spread;
-mod period;
+mod span;
 mod topic;
 
 pub(crate) use activity::{Activity, ActivityBuilder, ObservationWindow};
@@ -36,5 +36,5 @@ pub use occurrence::KeyOccurrence;
 pub(crate) use occurrence::MINUTE_MILLIS;
 pub(crate) use offset_ranges::OffsetRanges;
 pub(crate) use partition_spread::PartitionSpread;
-pub(crate) use period::Period;
+pub(crate) use span::Span;
 pub use topic::ObservedTopic;

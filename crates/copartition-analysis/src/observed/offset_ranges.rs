@@ -4,7 +4,7 @@
 //! offset: nearly every input has a partition's records in ascending or descending order. It also
 //! shows the gaps that compaction leaves, because Kafka never renumbers offsets.
 
-use super::period::Period;
+use super::span::Span;
 use crate::limits::MAX_COUNTED_PARTITIONS;
 
 /// Where a record is in the log, compared with all records of its partition that were read before.
@@ -18,7 +18,7 @@ pub(crate) enum ReadOrder {
 
 /// The smallest and the largest offset that were read, indexed by partition.
 #[derive(Clone, Default)]
-pub(crate) struct OffsetRanges(Vec<Option<Period>>);
+pub(crate) struct OffsetRanges(Vec<Option<Span>>);
 
 impl OffsetRanges {
     /// Notes a record's offset, and returns its order. Returns `None` if it has no offset.
@@ -35,7 +35,7 @@ impl OffsetRanges {
             Some(range) if offset < range.last => ReadOrder::Unknown,
             _ => ReadOrder::After,
         };
-        Period::at(offset, 1).add_to(range);
+        Span::at(offset, 1).add_to(range);
         Some(order)
     }
 

@@ -14,7 +14,7 @@ use super::metadata::TopicMetadata;
 use super::occurrence::KeyOccurrence;
 use super::occurrence_list::OccurrenceList;
 use super::partition_spread::PartitionSpread;
-use super::period::Period;
+use super::span::Span;
 use crate::digest::{DigestSample, digest};
 use crate::error::Error;
 use crate::limits::{IDENTIFY_KEY_MEMORY, MAX_COUNTED_PARTITIONS};
@@ -54,7 +54,7 @@ pub struct ObservedTopic {
     /// The records with an empty key, which are kept even if that key is not in the sample.
     empty_key: OccurrenceList,
     /// When the records with a null or empty key were written.
-    keyless_period: Option<Period>,
+    keyless_period: Option<Span>,
     /// The number of records on each partition. Empty above [`MAX_COUNTED_PARTITIONS`] partitions.
     partition_records: Vec<u64>,
     /// The number of records whose partition directly follows the previous record's partition.
@@ -245,7 +245,7 @@ impl ObservedTopic {
         if let Some(timestamp) = metadata.timestamp
             && key.is_none_or(<[u8]>::is_empty)
         {
-            Period::at(timestamp, records).add_to(&mut self.keyless_period);
+            Span::at(timestamp, records).add_to(&mut self.keyless_period);
         }
 
         let Some(key) = key else {
@@ -476,7 +476,7 @@ impl ObservedTopic {
     }
 
     /// Returns when the records with a null or empty key were written.
-    pub(crate) const fn keyless_period(&self) -> Option<Period> {
+    pub(crate) const fn keyless_period(&self) -> Option<Span> {
         self.keyless_period
     }
 

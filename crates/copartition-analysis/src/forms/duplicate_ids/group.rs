@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use crate::key::key_form::KeyForm;
 use crate::key::spelling::Spelling;
-use crate::observed::{ActivityBuilder, KeyOccurrence, Period};
+use crate::observed::{ActivityBuilder, KeyOccurrence, Span};
 
 /// The most keys that one search indexes, of all groups together. This limits its memory. Beyond
 /// it, the keys are sampled, and the reported counts are estimates.
@@ -37,7 +37,7 @@ pub(crate) struct FormGroup {
     pub(crate) records: u64,
     pub(crate) activity: ActivityBuilder,
     /// The first and the last offset on each partition.
-    offsets: BTreeMap<u32, Option<Period>>,
+    offsets: BTreeMap<u32, Option<Span>>,
 }
 
 impl FormGroup {
@@ -63,7 +63,7 @@ impl FormGroup {
             if let (Some(first), Some(last)) = (occurrence.first().offset, occurrence.last().offset)
             {
                 let offsets = self.offsets.entry(occurrence.partition).or_default();
-                Period { first, last, records: occurrence.records }.add_to(offsets);
+                Span { first, last, records: occurrence.records }.add_to(offsets);
             }
         }
     }
@@ -82,7 +82,7 @@ impl FormGroup {
     /// Offsets 0 to 100 and 10 to 90 are concurrent, and 0 to 50 and 45 to 100 are not. Timestamps
     /// are used only if the groups have offsets on no common partition.
     pub(super) fn is_concurrent_with(&self, other: &Self) -> bool {
-        let mut range_pairs: Vec<(Period, Period)> = self
+        let mut range_pairs: Vec<(Span, Span)> = self
             .offsets
             .iter()
             .filter_map(|(partition, range)| range.zip(*other.offsets.get(partition)?))
@@ -102,7 +102,7 @@ impl FormGroup {
 
     /// Returns a key that sorts groups by topic, and then the older group first.
     pub(super) fn sort_key(&self) -> impl Ord + use<> {
-        let ends = |period: &Period| (period.first, period.last);
+        let ends = |span: &Span| (span.first, span.last);
         let timestamps = self.activity.period().as_ref().map(ends);
         (self.topic_index, timestamps, self.offsets.values().flatten().map(ends).min(), self.form)
     }

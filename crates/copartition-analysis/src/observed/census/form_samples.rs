@@ -6,7 +6,7 @@ use crate::key::spelling::find_spellings;
 use crate::key::{KeyBody, KeyForm, PrefixDetection};
 use crate::observed::occurrence::KeyOccurrence;
 use crate::observed::occurrence_list::OccurrenceList;
-use crate::observed::period::Period;
+use crate::observed::span::Span;
 use crate::records::{KeyTable, RecordMetadata};
 
 /// The most strata that are told apart by their schema id or JSON shape. Sequential `long`s look
@@ -65,7 +65,7 @@ pub(crate) struct StratumSample {
     stratum: Stratum,
     keys: KeyTable<OccurrenceList>,
     records: u64,
-    period: Option<Period>,
+    period: Option<Span>,
 }
 
 impl StratumSample {
@@ -116,7 +116,7 @@ impl FormSamples {
         let sample = self.samples.get_mut(index)?;
         for occurrence in occurrences {
             sample.records = sample.records.saturating_add(occurrence.records);
-            if let Some(added) = Period::from_occurrences([occurrence]) {
+            if let Some(added) = Span::from_occurrences([occurrence]) {
                 added.add_to(&mut sample.period);
             }
         }

@@ -29,7 +29,7 @@ use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
 use crate::error::Error;
 use crate::key::{KeyDisplay, ShownKey};
-use crate::observed::Period;
+use crate::observed::Span;
 use crate::questions::spread::{Spread, TimestampDetector};
 use crate::records::{Batch, RecordSource};
 
@@ -135,7 +135,7 @@ pub struct ChooseKeyAnalysis {
     sample: Vec<EventTable>,
     sample_events: usize,
     sample_bytes: usize,
-    sample_times: Option<Period>,
+    sample_times: Option<Span>,
     /// The counters of the candidates, or `None` while the sample is still being collected.
     counters: Option<CandidateCounters>,
     /// The name of the most recent source, for error messages.
@@ -155,7 +155,7 @@ impl Analysis for ChooseKeyAnalysis {
                 None => {
                     for record in batch.records() {
                         if let Some(timestamp) = record.metadata.timestamp {
-                            Period::at(timestamp, record.weight).add_to(&mut self.sample_times);
+                            Span::at(timestamp, record.weight).add_to(&mut self.sample_times);
                         }
                     }
                     self.add_to_sample(events)?;

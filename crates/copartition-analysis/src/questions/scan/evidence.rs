@@ -6,7 +6,7 @@
 use super::TopicWriter;
 use crate::health::ScanFinding;
 use crate::inference::{Inference, Verdict};
-use crate::observed::Period;
+use crate::observed::Span;
 use crate::questions::identify::Identified;
 
 /// Describes what the records show about the topic's worst finding. It starts from the headline of
@@ -110,7 +110,7 @@ pub(super) fn list_producers(identified: &Identified) -> Vec<TopicWriter> {
     producers
 }
 
-fn new_producer(name: String, share: Option<f64>, period: Option<Period>) -> TopicWriter {
+fn new_producer(name: String, share: Option<f64>, period: Option<Span>) -> TopicWriter {
     TopicWriter {
         name,
         share,

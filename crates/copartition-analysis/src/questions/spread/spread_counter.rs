@@ -26,7 +26,7 @@ use crate::error::Error;
 use crate::forms::{InternalKeyLayout, NumberRanges};
 use crate::key::{HashedForm, KeyDisplay, NULL_LIKE_TEXTS};
 use crate::limits::DEFAULT_KEY_MEMORY;
-use crate::observed::{OffsetRanges, Period};
+use crate::observed::{OffsetRanges, Span};
 use crate::records::{
     BatchPlacements, KEYS_PER_PREFETCH, LineError, Record, RecordSource, for_each_batch,
 };
@@ -78,7 +78,7 @@ pub struct SpreadCounter {
     keys: KeySketch,
     offsets: OffsetRanges,
     /// The period of the placed records that have a timestamp.
-    period: Option<Period>,
+    period: Option<Span>,
     /// The name of the field that the keys were read from; empty if there is none.
     key_field: String,
     /// The record count of each of the [`NULL_LIKE_TEXTS`], which the sample of keys may lack.
@@ -234,7 +234,7 @@ impl SpreadCounter {
         if placement.is_placed {
             self.rows_without_value_size += u64::from(record.metadata.value_bytes.is_none());
             if let Some(timestamp) = record.metadata.timestamp {
-                Period::at(timestamp, record.weight).add_to(&mut self.period);
+                Span::at(timestamp, record.weight).add_to(&mut self.period);
             }
         }
         Ok(())
@@ -290,7 +290,7 @@ impl SpreadCounter {
     }
 
     /// Returns the records' period, unless a record has no timestamp, or all have the same one.
-    fn period_for_rates(&self, totals: &RecordTotals) -> Option<Period> {
+    fn period_for_rates(&self, totals: &RecordTotals) -> Option<Span> {
         self.period.filter(|period| period.records == totals.placed_records && period.length() > 0)
     }
 

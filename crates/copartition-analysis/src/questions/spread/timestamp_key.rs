@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use crate::observed::Period;
+use crate::observed::Span;
 
 /// The Unix times that count as timestamps: from 2001-09-09, when the seconds reached ten digits,
 /// to 2039-09-18. A wider range would mistake more numeric ids for timestamps.
@@ -33,18 +33,18 @@ const TIME_WORDS: &str = "at on ts date day hour minute second seconds sec secs 
 #[derive(Clone, Copy, Default)]
 pub(crate) struct TimestampDetector {
     has_time_name: bool,
-    record_times: Option<Period>,
+    record_times: Option<Span>,
 }
 
 impl TimestampDetector {
     /// Creates the detector for the values of a field, whose name is empty if it is unknown.
-    pub(crate) fn new(field_name: &str, record_times: Option<Period>) -> Self {
+    pub(crate) fn new(field_name: &str, record_times: Option<Span>) -> Self {
         Self { has_time_name: is_time_name(field_name), record_times }
     }
 
     pub(crate) fn is_timestamp(&self, key: &[u8]) -> bool {
         let Some(seconds) = parse_unix_seconds(key) else { return starts_with_iso_date(key) };
-        let is_near = |range: Period| {
+        let is_near = |range: Span| {
             let first = range.first / 1000 - MAX_CLOCK_DIFFERENCE_SECONDS;
             let last = range.last / 1000 + MAX_CLOCK_DIFFERENCE_SECONDS;
             (first..=last).contains(&seconds.cast_signed())

@@ -1,5 +1,5 @@
-//! The time span of a set of records, and whether it starts or ends clearly inside the topic's
-//! span.
+//! The span of some records in time or in offsets, and whether a time span starts or ends clearly
+//! inside the topic's.
 //!
 //! "Clearly" depends on the records' rate. An hour without records is significant for a producer
 //! that writes every second, but not for one that writes twice a day.
@@ -16,7 +16,7 @@ pub(super) const SIGNIFICANT_GAP_FACTOR: i64 = 10;
 /// The span of some records, and their number. It is measured in milliseconds since 1970, except
 /// in a range of offsets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Period {
+pub(crate) struct Span {
     /// The earliest timestamp or offset.
     pub(crate) first: i64,
     /// The latest timestamp or offset.
@@ -24,44 +24,44 @@ pub(crate) struct Period {
     pub(crate) records: u64,
 }
 
-impl Period {
-    /// Returns the period of records that have the same timestamp or offset.
+impl Span {
+    /// Returns the span of records that have the same timestamp or offset.
     #[inline]
     pub(crate) const fn at(position: i64, records: u64) -> Self {
         Self { first: position, last: position, records }
     }
 
-    /// Returns the period of the occurrences' records, or `None` if none has timestamps.
+    /// Returns the span of the occurrences' records, or `None` if none has timestamps.
     pub(crate) fn from_occurrences<'a>(
         occurrences: impl IntoIterator<Item = &'a KeyOccurrence>,
     ) -> Option<Self> {
-        Self::spanning(occurrences.into_iter().filter_map(|occurrence| {
+        Self::covering(occurrences.into_iter().filter_map(|occurrence| {
             // Producers set the timestamps, so the first record in the log may have the later time.
             let (start, end) = (occurrence.first().timestamp?, occurrence.last().timestamp?);
             Some(Self { first: start.min(end), last: start.max(end), records: occurrence.records })
         }))
     }
 
-    /// Returns the smallest period that contains all `periods`, or `None` if there are none.
-    pub(crate) fn spanning(periods: impl IntoIterator<Item = Self>) -> Option<Self> {
-        periods.into_iter().reduce(|left, right| Self {
+    /// Returns the smallest span that contains all `spans`, or `None` if there are none.
+    pub(crate) fn covering(spans: impl IntoIterator<Item = Self>) -> Option<Self> {
+        spans.into_iter().reduce(|left, right| Self {
             first: left.first.min(right.first),
             last: left.last.max(right.last),
             records: left.records.saturating_add(right.records),
         })
     }
 
-    /// Extends `total` by this period.
+    /// Extends `total` by this span.
     #[inline]
     pub(crate) fn add_to(self, total: &mut Option<Self>) {
-        *total = Self::spanning(total.iter().copied().chain([self]));
+        *total = Self::covering(total.iter().copied().chain([self]));
     }
 
     pub(crate) const fn length(self) -> i64 {
         self.last.saturating_sub(self.first)
     }
 
-    /// Returns the length of the intersection, or 0 if the periods are disjoint.
+    /// Returns the length of the intersection, or 0 if the spans are disjoint.
     pub(crate) fn overlap(self, other: Self) -> i64 {
         self.last.min(other.last).saturating_sub(self.first.max(other.first)).max(0)
     }
