@@ -15,7 +15,8 @@
 //!   `round_robin_3_9_2`, `round_robin_4_0`, `sticky_cache`, `kafka_python_sticky` or `built_in`.
 //! - `topic`, `n`: the topic's name and partition count.
 //! - `total` (Java): the number of partitions in all topics that the producer knows.
-//! - `order` (kafkajs): the partitions in the order of the broker's metadata.
+//! - `order` (kafkajs, Java): the partitions in the order of the broker's metadata. For Java, it is
+//!   ascending by default.
 //! - `observed`: the partition of each record.
 //! - `new_batch`: for each record, whether it opened a batch.
 //! - `batch_size`, `bytes` (`built_in`): the producer's batch size, and the uncompressed bytes that
@@ -34,7 +35,7 @@ use std::io::{self, BufRead, BufWriter, Write};
 
 use copartition::PartitionCount;
 use copartition::assign::{
-    BuiltIn, Partitions, RoundRobin, RoundRobinPartitioner, StickyCache, java_partition_order,
+    BuiltIn, Partitions, RoundRobin, RoundRobinPartitioner, StickyCache, sort_in_java_order,
 };
 use serde_json::Value;
 
@@ -140,7 +141,12 @@ impl Producer {
                 partitions_field(sequence, "order").ok_or("order must be a list")?
             }
             "round_robin" | "kafka_python_sticky" => (0..n.get()).collect(),
-            _ => java_partition_order(topic, n, total)?,
+            _ => {
+                let mut order =
+                    partitions_field(sequence, "order").unwrap_or_else(|| (0..n.get()).collect());
+                sort_in_java_order(topic, &mut order, total);
+                order
+            }
         };
         let in_rack = partitions_field(sequence, "in_rack").unwrap_or_default();
         let batch_size = integer_field("batch_size").map_or(Ok(16_384), i32::try_from)?;

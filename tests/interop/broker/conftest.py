@@ -71,7 +71,7 @@ def pytest_sessionfinish(session, exitstatus):
     wanted = {
         "topics that a client sent to": 2 * len(CLIENTS),
         "checks of drop-in programs": 8 * len(DROP_INS),
-        "sequences that obeyed": 56,
+        "sequences that obeyed": 58,
     }
     if not all(map(installed, ("java", "kafka-python", "kafkajs", "platformatic"))):
         del wanted["sequences that obeyed"]

@@ -21,8 +21,12 @@ const MAX_PARTITIONS: u32 = 1 << 20;
 /// treated as `n`. Java's list of available partitions has the same order, without the partitions
 /// that have no leader. Before 2.2, the producer kept the broker's order.
 ///
+/// This assumes that the broker lists the partitions in ascending order, which a KRaft broker does
+/// not. That matters only if two partitions share a bucket of the map. If you have the broker's
+/// list, use [`sort_in_java_order`].
+///
 /// Behaviour: apache/kafka 4.4.0 `MetadataSnapshot.java` and `TopicPartition.java`, with
-/// java.util.HashMap. Two partitions in one bucket are in ascending order, as a broker lists them.
+/// java.util.HashMap.
 ///
 /// # Errors
 ///
@@ -40,18 +44,33 @@ pub fn java_partition_order(topic: &str, n: PartitionCount, total: u32) -> Resul
     if n.get() > MAX_PARTITIONS {
         return Err(Error::key_range("partitions", 1, MAX_PARTITIONS, n.get()));
     }
+    let mut order: Vec<u32> = (0..n.get()).collect();
+    sort_in_java_order(topic, &mut order, total);
+    Ok(order)
+}
+
+/// Sorts all partitions of a topic from the order of the broker's metadata into a Java producer's.
+///
+/// Partitions that share a bucket of the producer's `HashMap` keep the broker's order. See
+/// [`java_partition_order`] for the meaning of `total`.
+///
+/// ```
+/// let mut partitions = [2, 0, 1];
+/// copartition::assign::sort_in_java_order("t", &mut partitions, 3);
+/// assert_eq!(partitions, [1, 0, 2]);
+/// ```
+pub fn sort_in_java_order(topic: &str, partitions: &mut [u32], total: u32) {
     // A `HashMap` iterates over its buckets in order, so sort the partitions by bucket. The hash is
     // `TopicPartition.hashCode`, `31 * (31 + partition) + topic.hashCode()`. `HashMap` XORs its
     // high half into its low half, and keeps the low bits as the bucket.
     let topic_hash = java_string(topic);
-    let mask = hash_map_capacity(total.max(n.get())) - 1;
+    let n = u32::try_from(partitions.len()).unwrap_or(u32::MAX);
+    let mask = hash_map_capacity(total.max(n)) - 1;
     let bucket = |partition: u32| {
         let hash = partition.wrapping_add(31).wrapping_mul(31).wrapping_add(topic_hash);
         (hash ^ (hash >> 16)) & mask
     };
-    let mut order: Vec<u32> = (0..n.get()).collect();
-    order.sort_by_cached_key(|&partition| bucket(partition));
-    Ok(order)
+    partitions.sort_by_cached_key(|&partition| bucket(partition));
 }
 
 /// Returns the number of buckets in a Java `HashMap` with `entries` entries: the smallest power of

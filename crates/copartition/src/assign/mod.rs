@@ -44,7 +44,7 @@ mod sticky_cache;
 mod unassigned_topics;
 
 pub use built_in::{BuiltIn, Sticky};
-pub use java_partition_order::java_partition_order;
+pub use java_partition_order::{java_partition_order, sort_in_java_order};
 pub use partitions::Partitions;
 pub use round_robin::RoundRobin;
 pub use round_robin_partitioner::RoundRobinPartitioner;

@@ -92,6 +92,26 @@ def test_round_robin_that_takes_two_turns_leaves_out_every_other_partition_of_an
     assert len(set(sequence["observed"])) == served
 
 
+@pytest.mark.parametrize(
+    ("client", "assigner", "name"),
+    [
+        ("java@3.9.2", "round_robin_3_9_2", "buckets-7699"),
+        ("java@4", "round_robin_4_0", "buckets-7697"),
+    ],
+)
+def test_java_keeps_the_brokers_order_within_a_bucket_of_its_hash_map(
+    broker, admin, client, assigner, name
+):
+    # With these names, the partitions' hashes cross a multiple of 2^16, so many share a bucket.
+    topic = Topic(broker.bootstrap_servers, name, 96)
+    admin.create_topics([NewTopic(topic.name, topic.partitions, replication_factor=1)])
+    topic.wait_until_led()
+    sequence = sequence_of(broker, admin, topic, client, ALONE + ROUND_ROBIN, [None] * 200)
+    assert_obeys(assigner, sequence)
+    reversed_order = {**sequence, "order": sequence["order"][::-1]}
+    assert verdict(assigner, reversed_order).startswith("breaks at record ")
+
+
 def test_rack_aware_producer_keeps_to_partitions_led_in_its_rack_if_there_are_any():
     led_near = [1, 2, 4]
     leaders = {partition: [1 if partition in led_near else 2] for partition in range(6)}
