@@ -101,7 +101,8 @@ def test_the_check_cannot_tell_below_min_isr(cluster):
 # This test is last, because it leaves only one broker.
 def test_reads_wait_for_the_new_leader_and_name_the_old_one(cluster):
     lab = Lab(cluster.bootstrap_servers)
-    old, new = create_topic(lab, [[1, 2], [2, 1]]), create_topic(lab, [[1]])
+    old = create_topic(lab, [[1, 2], [2, 1]])
+    new_topics = [create_topic(lab, [[1]]) for _ in range(6)]
     producer = Producer(lab.config | {"batch.num.messages": 1, "enable.idempotence": True})
     for key in (b"user-%d" % number for number in range(RECORDS)):
         producer.produce(old, b"v", key, java(key, 2))
@@ -119,7 +120,9 @@ def test_reads_wait_for_the_new_leader_and_name_the_old_one(cluster):
     cluster._nodes[1].kill()
     reading.send_signal(signal.SIGCONT)
     opening, impatient = start(*verify), start(*verify, "--timeout=4")
-    copier = start(sys.executable, "-m", "copartition.copy", lab.bootstrap, old, new, "-P", "java")
+    # librdkafka sends admin requests to a random broker, so some copiers ask the failed one.
+    copy = [sys.executable, "-m", "copartition.copy", lab.bootstrap, old]
+    copiers = [start(*copy, new, "-P", "java") for new in new_topics]
 
     for process in (reading, opening):
         stdout, stderr = process.communicate(timeout=200)
@@ -129,6 +132,8 @@ def test_reads_wait_for_the_new_leader_and_name_the_old_one(cluster):
     _, stderr = impatient.communicate(timeout=200)
     assert impatient.returncode == 2
     assert "partition 1: " in stderr and "broker 2). To wait longer, raise --timeout" in stderr
-    stdout, stderr = copier.communicate(timeout=200)
-    assert f"copied {RECORDS:,} records" in stdout, stderr
-    assert f"waiting for partition 1 of {old} (last leader: broker 2)" in stderr
+    for copier in copiers:
+        stdout, stderr = copier.communicate(timeout=200)
+        assert f"copied {RECORDS:,} records" in stdout, stderr
+        assert f"waiting for partition 1 of {old} (last leader: broker 2)" in stderr
+        assert "Check the address" not in stderr

@@ -104,7 +104,7 @@ class Cluster:
         def fetch_config(wait: float) -> Any:
             return self._admin.describe_configs([resource], request_timeout=wait)[resource].result()
 
-        with explain_denial("DescribeConfigs", "topic", name):
+        with explain_denial("DescribeConfigs", "topic", name), self.leaders.watch(name):
             entries = self._retry(f"read the settings of {name}", fetch_config)
         config = {key: entry.value for key, entry in entries.items() if entry.value is not None}
         starts = self._list_offsets(name, len(partitions), _EARLIEST)
@@ -361,7 +361,7 @@ class Cluster:
                     raise CopyError(f"cannot log in: {refusal}")
                 if time.monotonic() > explain_at:
                     explain_at = math.inf
-                    self._explain_silence()
+                    self._explain_silence(name)
             error = pending[name].exception()
             is_missing = error and error.args[0].code() == KafkaError.UNKNOWN_TOPIC_OR_PART
             if is_missing and time.monotonic() > must_exist_by:
@@ -369,9 +369,13 @@ class Cluster:
             return pending[name].result()
 
         # The Describe permission suffices here, but Read includes it and is needed next.
-        with explain_denial("Read", "topic", name):
+        with explain_denial("Read", "topic", name), self.leaders.watch(name):
             description = self._retry(f"describe {name}", describe)
-        self.leaders.update(name, description.partitions)
+        leaders = {
+            partition.id: partition.leader.id if partition.leader else None
+            for partition in description.partitions
+        }
+        self.leaders.update(name, leaders)
         return str(description.topic_id), description.partitions
 
     def _probe_leader(self, topic: str, partition: int) -> "futures.Future[Any]":
@@ -380,13 +384,20 @@ class Cluster:
         pending = self._admin.list_offsets({wanted: _LATEST}, request_timeout=_MAX_ATTEMPT_SECONDS)
         return pending[wanted]
 
-    def _explain_silence(self) -> None:
-        """Prints why no broker may have answered. The run goes on, since one may be starting."""
-        problem = format_connection_problem(self._errors, self.login)
-        print_note(
-            f"no answer from {self._config['bootstrap.servers']} yet: {problem}. "
-            f"Trying for {self.timeout} s (--timeout)"
-        )
+    def _explain_silence(self, name: str) -> None:
+        """Prints why no broker answers. If one does, the monitor gets the leaders to ask."""
+        # librdkafka sends admin requests to the broker that is named as the controller. With KRaft
+        # that is a random one, which may have failed. Any connected broker answers this request.
+        try:
+            partitions = self._admin.list_topics(name, timeout=1).topics[name].partitions.values()
+        except KafkaException:
+            problem = format_connection_problem(self._errors, self.login)
+            print_note(
+                f"no answer from {self._config['bootstrap.servers']} yet: {problem}. "
+                f"Trying for {self.timeout} s (--timeout)"
+            )
+        else:
+            self.leaders.update(name, {partition.id: partition.leader for partition in partitions})
 
     def _list_offsets(
         self, name: str, partition_count: int, offset_spec: Any, *, may_be_absent: bool = False

@@ -26,12 +26,9 @@ class LeaderMonitor:
         self._leaders: dict[str, dict[int, int | None]] = defaultdict(dict)
         self._reported: set[str] = set()
 
-    def update(self, topic: str, partitions: list[Any]) -> None:
-        """Takes the partitions from a description of the topic."""
-        self._leaders[topic] = {
-            partition.id: partition.leader.id if partition.leader else None
-            for partition in partitions
-        }
+    def update(self, topic: str, leaders: dict[int, int | None]) -> None:
+        """Takes the broker id of each partition's leader."""
+        self._leaders[topic] = leaders
 
     def count(self, topic: str) -> int:
         """Returns how many brokers lead a partition of the topic, or 1 if that is unknown."""
