@@ -183,9 +183,22 @@ pub(super) fn count_records(observations: &[&Observation<'_>]) -> u64 {
 }
 
 /// Returns when the observations' records were written, or `None` if they have no timestamps.
+///
+/// An event can be sent long after its time, so only each partition's first record dates the start.
 pub(super) fn combined_activity(observations: &[&Observation<'_>]) -> Option<Activity> {
     let occurrences = observations.iter().flat_map(|observation| &observation.occurrences);
-    Activity::from_occurrences(occurrences.copied())
+    let mut activity = Activity::from_occurrences(occurrences.clone().copied())?;
+
+    let mut first_records = HashMap::new();
+    for occurrence in occurrences.filter(|occurrence| occurrence.first().timestamp.is_some()) {
+        let first = first_records.entry(occurrence.partition).or_insert_with(|| occurrence.first());
+        if occurrence.first().is_before(first) {
+            *first = occurrence.first();
+        }
+    }
+    let start = first_records.values().filter_map(|first| first.timestamp).min()?;
+    activity.period.first = start.min(activity.period.last);
+    Some(activity)
 }
 
 /// Returns the partition that all observations are on, or `None` unless there is exactly one.

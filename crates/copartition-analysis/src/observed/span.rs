@@ -69,9 +69,10 @@ impl Span {
     /// Returns the first timestamp, if these records begin clearly later than the `topic`'s.
     ///
     /// For hourly records, a start one day after the topic's is late, and five hours after is not.
+    /// A start in the topic's second half is always late.
     pub(crate) fn late_start_within(self, topic: Self) -> Option<i64> {
         let delay = self.first.saturating_sub(topic.first);
-        (delay > self.longest_random_gap()).then_some(self.first)
+        (delay > self.longest_random_gap().min(topic.length() / 2)).then_some(self.first)
     }
 
     /// Returns the last timestamp, if these records end clearly earlier than the `topic`'s. Their

@@ -71,6 +71,8 @@ test_at_each_scale! {
     placement::shares_count_the_records_of_busy_keys,
     placement::last_instance_of_a_fixed_producer_is_ongoing,
     placement::late_producer_is_dated,
+    placement::late_event_does_not_date_a_change,
+    placement::few_records_in_the_second_half_are_dated,
     placement::growth_is_located,
     placement::missed_tombstones_are_counted,
     placement::offsets_order_a_partition_despite_clock_skew,

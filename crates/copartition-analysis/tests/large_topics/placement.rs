@@ -152,6 +152,40 @@ pub(super) fn late_producer_is_dated(scale: Scale) -> TestResult {
     Ok(())
 }
 
+pub(super) fn late_event_does_not_date_a_change(scale: Scale) -> TestResult {
+    for old in [("murmur2", 6), LIBRDKAFKA] {
+        let old_records = (0..scale.keys).map(|number| Record::new(old, user_key(number)));
+        let new_records = scale.healthy_records().filter(|record| !record.fits(old));
+        let mut topic = Topic::new(old_records.chain(new_records));
+        let time_of = |index: usize| topic.records.get(index)?.metadata.timestamp;
+        let (event_time, since) = (time_of(1), time_of(scale.keys));
+        let late = topic.records.get_mut(scale.keys * 5 / 4).ok_or("there are too few records")?;
+        late.metadata.timestamp = event_time;
+
+        for topic in topic.in_both_orders() {
+            let identified = scale.identify(&topic)?;
+            assert_eq!(find_part(&identified, JAVA)?.since, since, "{old:?}");
+            assert_eq!(first_finding(&identified)?.since, since, "{old:?}");
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn few_records_in_the_second_half_are_dated(scale: Scale) -> TestResult {
+    for (first_percent, is_dated) in [(49, false), (51, true)] {
+        let mut records: Vec<Record> = scale.healthy_records().collect();
+        for (number, percent) in [first_percent, 75, 99].into_iter().enumerate() {
+            let mut stray = Record::new(JAVA, user_key(number));
+            stray.partition = (stray.partition + 5) % PARTITIONS.get();
+            records.insert(scale.keys * percent / 100, stray);
+        }
+        let topic = Topic::new(records);
+        let first = topic.misplaced().next().and_then(|record| record.metadata.timestamp);
+        assert_eq!(first_finding(&scale.identify(&topic)?)?.since, first.filter(|_| is_dated));
+    }
+    Ok(())
+}
+
 pub(super) fn growth_is_located(scale: Scale) -> TestResult {
     const BEFORE: Producer = ("murmur2", 6);
     let producer_for = |number| if number < scale.keys / 2 { BEFORE } else { JAVA };
