@@ -139,7 +139,7 @@ pub(super) fn last_instance_of_a_fixed_producer_is_ongoing(scale: Scale) -> Test
     Ok(())
 }
 
-pub(super) fn late_producer_is_dated(scale: Scale) -> TestResult {
+pub(super) fn late_producer_starts_late(scale: Scale) -> TestResult {
     let topic = Topic::new(scale.healthy_records().chain(misplaced_records(scale, scale.keys / 5)));
     let since = topic.misplaced().next().and_then(|record| record.metadata.timestamp);
     let (_, split) = topic.count_keys();
@@ -152,7 +152,7 @@ pub(super) fn late_producer_is_dated(scale: Scale) -> TestResult {
     Ok(())
 }
 
-pub(super) fn late_event_does_not_date_a_change(scale: Scale) -> TestResult {
+pub(super) fn late_event_does_not_change_the_start_time(scale: Scale) -> TestResult {
     for old in [("murmur2", 6), LIBRDKAFKA] {
         let old_records = (0..scale.keys).map(|number| Record::new(old, user_key(number)));
         let new_records = scale.healthy_records().filter(|record| !record.fits(old));
@@ -171,8 +171,8 @@ pub(super) fn late_event_does_not_date_a_change(scale: Scale) -> TestResult {
     Ok(())
 }
 
-pub(super) fn few_records_in_the_second_half_are_dated(scale: Scale) -> TestResult {
-    for (first_percent, is_dated) in [(49, false), (51, true)] {
+pub(super) fn few_records_in_the_second_half_have_a_start_time(scale: Scale) -> TestResult {
+    for (first_percent, starts_late) in [(49, false), (51, true)] {
         let mut records: Vec<Record> = scale.healthy_records().collect();
         for (number, percent) in [first_percent, 75, 99].into_iter().enumerate() {
             let mut stray = Record::new(JAVA, user_key(number));
@@ -181,7 +181,9 @@ pub(super) fn few_records_in_the_second_half_are_dated(scale: Scale) -> TestResu
         }
         let topic = Topic::new(records);
         let first = topic.misplaced().next().and_then(|record| record.metadata.timestamp);
-        assert_eq!(first_finding(&scale.identify(&topic)?)?.since, first.filter(|_| is_dated));
+        let expected = if starts_late { first } else { None };
+        let finding = first_finding(&scale.identify(&topic)?)?;
+        assert_eq!(finding.since, expected, "{first_percent}%");
     }
     Ok(())
 }
