@@ -139,7 +139,7 @@ pub(super) fn last_instance_of_a_fixed_producer_is_ongoing(scale: Scale) -> Test
     Ok(())
 }
 
-pub(super) fn late_producer_starts_late(scale: Scale) -> TestResult {
+pub(super) fn late_producer_is_dated(scale: Scale) -> TestResult {
     let topic = Topic::new(scale.healthy_records().chain(misplaced_records(scale, scale.keys / 5)));
     let since = topic.misplaced().next().and_then(|record| record.metadata.timestamp);
     let (_, split) = topic.count_keys();
