@@ -1,6 +1,8 @@
 """The CLI and the copier with their default timeouts, while one of two brokers fails."""
 
+import gc
 import json
+import re
 import signal
 import subprocess
 import sys
@@ -52,7 +54,7 @@ def restart_second_broker(cluster):
 
 
 # This test is first, because a restarted broker coordinates no group for five minutes.
-def test_a_copy_finds_the_new_coordinator_of_its_group(cluster):
+def test_a_copy_finds_the_new_coordinator_of_its_group(cluster, capfd):
     lab = Lab(cluster.bootstrap_servers)
     old = create_topic(lab, [[1]])
     lab.send(old, [Record(b"a", b"1"), Record(b"b", b"1")])
@@ -66,10 +68,25 @@ def test_a_copy_finds_the_new_coordinator_of_its_group(cluster):
 
     topics = (create_topic(lab, [[1]]) for _ in range(40))
     new = next(name for name in topics if coordinator(f"copy-{old}-to-{name}") == 2)
-    with after_first_transaction(lambda: cluster.stop(2)):
-        assert "copied 2 records" in lab.run(old, new, "-P", "java", "--transaction-records=1")
+
+    def stop_coordinator():
+        cluster.stop(2)
+        capfd.readouterr()
+
+    flags = ["-P", "java", "--transaction-records=1", "-Xdebug=broker,protocol"]
+    with after_first_transaction(stop_coordinator):
+        assert "copied 2 records" in lab.run(old, new, *flags)
+    # The copy's clients keep logging until they are collected.
+    gc.collect()
+    log = capfd.readouterr().err
     restart_second_broker(cluster)
     lab.run(old, new, "--check")
+
+    # librdkafka asks for the coordinator on the ordinary connection to broker 1. If that closes
+    # during the wait, random jitter decides whether the copy succeeds.
+    wait_log = re.search("Sent AddOffsetsToTxn.*?Sent TxnOffsetCommit", log, re.DOTALL)[0]
+    closed = [line for line in wait_log.splitlines() if "max idle time exceeded" in line]
+    assert [line for line in closed if "TxnCoordinator" not in line] == []
 
 
 def test_the_check_cannot_tell_below_min_isr(cluster):

@@ -12,7 +12,7 @@ import marshal
 import signal
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
-from concurrent.futures import Future
+from concurrent.futures import Future, wait
 from contextlib import closing, contextmanager, suppress
 from threading import Thread
 from time import monotonic
@@ -54,7 +54,7 @@ def producer_config(cluster: Cluster, old: Topic, new: Topic, codec: str) -> dic
     defaults: dict[str, object] = {
         "retry.backoff.ms": 20,
         # librdkafka looks for a group's new coordinator only when a connection opens or closes.
-        "connections.max.idle.ms": max(cluster.timeout // _IDLE_PARTS, _MIN_IDLE_SECONDS) * 1000,
+        "connections.max.idle.ms": _idle_seconds(cluster) * 1000,
         **default_producer_timing(cluster.timeout),
     }
     return defaults | cluster.config | required
@@ -224,11 +224,24 @@ class Writer:
         # librdkafka ignores the timeout while it waits for the group's coordinator, so the call
         # runs in a thread that can be abandoned.
         Thread(target=send, daemon=True).start()
-        try:
-            with explain_denial("Read", "group", name), explain_denial("Read", "topic", topic):
-                sent.result(timeout + 1)
-        except TimeoutError:
-            raise KafkaException(KafkaError(KafkaError._TIMED_OUT)) from None
+        deadline = monotonic() + timeout
+        while wait([sent], 1).not_done:
+            if (remaining := deadline - monotonic()) <= 0:
+                raise KafkaException(KafkaError(KafkaError._TIMED_OUT))
+            self._keep_connection_open(remaining)
+        with explain_denial("Read", "group", name), explain_denial("Read", "topic", topic):
+            sent.result()
+
+    def _keep_connection_open(self, timeout: float) -> None:
+        """Sends a metadata request, so that one connection does not become idle.
+
+        When an idle connection closes, librdkafka asks for a group's new coordinator on another
+        one. If they all close in the same second, it does not ask.
+        """
+        # The wait exceeds the idle time, so that a connection to a silent broker still closes.
+        timeout = min(timeout, _idle_seconds(self._cluster) + 1)
+        with suppress(KafkaException):
+            self._producer.list_topics(self.new.name, timeout)
 
     @contextmanager
     def _transaction(self) -> Iterator[None]:
@@ -271,6 +284,11 @@ class Writer:
                 if refusal := self._cluster.find_login_error(reversed(self._errors)):
                     raise CopyError(f"the login no longer works: {refusal}") from error
             raise
+
+
+def _idle_seconds(cluster: Cluster) -> int:
+    """Returns the default time after which the producer closes an idle connection."""
+    return max(cluster.timeout // _IDLE_PARTS, _MIN_IDLE_SECONDS)
 
 
 @contextmanager
