@@ -14,10 +14,19 @@ from as_read import (
     follow,
     serialize,
 )
-from kafka import KafkaProducer
+from kafka import KafkaProducer, __version__
 from kafka.errors import KafkaError
 
 import copartition.kafka_python
+
+
+class Producer(KafkaProducer):
+    def abort_transaction(self):
+        # With any partitioner, version 2 never returns from an abort while a batch is in flight.
+        if __version__.startswith("2."):
+            self.flush()
+        super().abort_transaction()
+
 
 given = arguments(sys.argv[1:])
 settings = {}
@@ -27,7 +36,7 @@ if given.partitioner != OWN:
     )
 while True:
     try:
-        producer = KafkaProducer(
+        producer = Producer(
             bootstrap_servers=given.bootstrap,
             acks="all",
             key_serializer=serialize,
