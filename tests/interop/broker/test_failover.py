@@ -76,11 +76,11 @@ def test_a_copy_finds_the_new_coordinator_of_its_group(cluster, capfd):
     flags = ["-P", "java", "--transaction-records=1", "-Xdebug=broker,protocol"]
     with after_first_transaction(stop_coordinator):
         assert "copied 2 records" in lab.run(old, new, *flags)
-    # The copy's clients keep logging until they are collected.
-    gc.collect()
     log = capfd.readouterr().err
     restart_second_broker(cluster)
     lab.run(old, new, "--check")
+    # The copy's clients keep logging until they are collected.
+    gc.collect()
 
     # librdkafka asks for the coordinator on the ordinary connection to broker 1. If that closes
     # during the wait, random jitter decides whether the copy succeeds.
