@@ -1,8 +1,10 @@
 """Tests when the topic copier ends a transaction, and with which status the program exits."""
 
 import os
+import socketserver
 import subprocess
 import sys
+import threading
 from types import SimpleNamespace
 from unittest import mock
 
@@ -11,6 +13,31 @@ import pytest
 from copartition.copy import __main__ as program
 from copartition.copy import _pacer
 from copartition.copy._pacer import TransactionPacer
+
+# This runs the copier with threads that end late, as on a busy machine. Exit handlers run in
+# reverse order, so the clients are counted after the copier's own handlers.
+COUNT_CLIENTS_AT_EXIT = """
+import atexit, gc, runpy, threading, time
+from confluent_kafka.admin import AdminClient
+
+def run_slowly(thread):
+    thread._target(*thread._args)
+    time.sleep(1)
+    del thread._target
+
+threading.Thread.run = run_slowly
+atexit.register(lambda: print(sum(type(value) is AdminClient for value in gc.get_objects())))
+runpy.run_module("copartition.copy", run_name="__main__")
+"""
+
+
+class RejectCertificate(socketserver.StreamRequestHandler):
+    """Answers a TLS handshake with the fatal alert `bad_certificate`."""
+
+    def handle(self) -> None:
+        header = self.rfile.read(5)
+        self.rfile.read(int.from_bytes(header[3:]))
+        self.wfile.write(bytes.fromhex("15 0303 0002 02 2a"))
 
 
 class ThrottledProducer:
@@ -117,3 +144,18 @@ def test_a_closed_terminal_does_not_change_the_exit_status() -> None:
     command = [sys.executable, "-m", "copartition.copy", "b", "old", "new", "-P", "misspelled"]
     with open(terminal, "wb") as closed:
         assert subprocess.run(command, stderr=closed, timeout=120).returncode == 2
+
+
+@pytest.mark.parametrize("flags", [[], ["--check"]])
+def test_no_client_is_left_to_crash_or_hang_after_a_refused_login(flags: list[str]) -> None:
+    with socketserver.TCPServer(("127.0.0.1", 0), RejectCertificate) as server:
+        threading.Thread(target=server.serve_forever).start()
+        address = f"127.0.0.1:{server.server_address[1]}"
+        arguments = [address, "old", "new", "-Xsecurity.protocol=ssl", *flags]
+        command = [sys.executable, "-c", COUNT_CLIENTS_AT_EXIT, *arguments]
+        try:
+            copier = subprocess.run(command, capture_output=True, text=True, timeout=120)
+        finally:
+            server.shutdown()
+    assert "cannot log in" in copier.stderr
+    assert (copier.returncode, copier.stdout) == (2, "0\n")

@@ -3,6 +3,8 @@
 Consumers are assigned their partitions directly, and join no group.
 """
 
+import atexit
+import gc
 import math
 import re
 import time
@@ -61,6 +63,10 @@ _FETCH_DEFAULTS = {
     "queued.min.messages": 10_000,
     "check.crcs": True,
 }
+
+# Collecting a client stops librdkafka's threads, which must happen before Python shuts down. Later,
+# they can hang in a callback, or crash because OpenSSL has freed its state.
+atexit.register(gc.collect)
 
 
 class Cluster:

@@ -44,11 +44,14 @@ class LeaderMonitor:
     def watch(self, topic: str) -> Iterator[None]:
         """Names the topic's unavailable leaders if the block takes long."""
         done = Event()
-        Thread(target=self._probe_until, args=(topic, done), daemon=True).start()
+        thread = Thread(target=self._probe_until, args=(topic, done), daemon=True)
+        thread.start()
         try:
             yield
         finally:
             done.set()
+            # The thread refers to the admin client, which must be collected at exit.
+            thread.join()
 
     def _probe_until(self, topic: str, done: Event) -> None:
         while not done.wait(_PROBE_SECONDS):

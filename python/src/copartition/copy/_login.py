@@ -4,8 +4,6 @@ The native module translates Java's and kcat's properties and runs the token com
 then removes what the topic copier must set itself (see `_reserved_properties.py`).
 """
 
-import atexit
-import gc
 import time
 from collections.abc import Sequence
 from typing import Any, NamedTuple
@@ -69,9 +67,6 @@ class Login:
             settings = [_Setting(*fields) for fields in self._native_login.settings()]
             if token_command is not None:
                 self.properties["oauth_cb"] = self._native_login.token
-                # A client that calls back while Python shuts down can hang, so all clients must be
-                # garbage collected before that.
-                atexit.register(gc.collect)
         else:
             plain = read_plain_properties(files, pairs, token_command)
             names = list(plain)

@@ -223,12 +223,14 @@ class Writer:
 
         # librdkafka ignores the timeout while it waits for the group's coordinator, so the call
         # runs in a thread that can be abandoned.
-        Thread(target=send, daemon=True).start()
+        thread = Thread(target=send, daemon=True)
+        thread.start()
         deadline = monotonic() + timeout
         while wait([sent], 1).not_done:
             if (remaining := deadline - monotonic()) <= 0:
                 raise KafkaException(KafkaError(KafkaError._TIMED_OUT))
             self._keep_connection_open(remaining)
+        thread.join()
         with explain_denial("Read", "group", name), explain_denial("Read", "topic", topic):
             sent.result()
 
