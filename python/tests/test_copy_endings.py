@@ -30,6 +30,23 @@ atexit.register(lambda: print(sum(type(value) is AdminClient for value in gc.get
 runpy.run_module("copartition.copy", run_name="__main__")
 """
 
+# This presses Ctrl-C while confluent-kafka's constructor waits for the first token.
+INTERRUPT_CONSTRUCTOR = """
+import _thread, signal, sys, time
+from confluent_kafka import Producer
+from copartition.copy import __main__ as program
+
+def get_token(config):
+    _thread.interrupt_main()
+    time.sleep(0.2)
+    return "token", time.time() + 600
+
+signal.signal(signal.SIGINT, signal.default_int_handler)
+login = {"security.protocol": "sasl_plaintext", "sasl.mechanism": "OAUTHBEARER"}
+program._run = lambda options: Producer(login, oauth_cb=get_token)
+sys.exit(program.main(["b", "old", "new"]))
+"""
+
 
 class RejectCertificate(socketserver.StreamRequestHandler):
     """Answers a TLS handshake with the fatal alert `bad_certificate`."""
@@ -128,7 +145,7 @@ def test_an_outdated_client_is_refused_with_the_required_version(
         assert ("2.13.0 or later" in capsys.readouterr().err) == (package == "2.10.0")
 
 
-@pytest.mark.parametrize("kind", [ImportError, MemoryError, BaseException])
+@pytest.mark.parametrize("kind", [ImportError, MemoryError, SystemError, BaseException])
 def test_an_unexpected_error_is_not_a_failed_check(
     kind: type[BaseException], capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -159,3 +176,10 @@ def test_no_client_is_left_to_crash_or_hang_after_a_refused_login(flags: list[st
             server.shutdown()
     assert "cannot log in" in copier.stderr
     assert (copier.returncode, copier.stdout) == (2, "0\n")
+
+
+def test_ctrl_c_inside_the_client_is_not_an_unexpected_error() -> None:
+    command = [sys.executable, "-c", INTERRUPT_CONSTRUCTOR]
+    copier = subprocess.run(command, capture_output=True, text=True, timeout=120)
+    assert copier.returncode == 130, copier.stderr
+    assert "Traceback" not in copier.stderr

@@ -29,15 +29,22 @@ def main(arguments: list[str]) -> int:
     except (CopyError, Error, OSError) as error:
         print_note(str(error))
         return _EXIT_ERROR
-    except KeyboardInterrupt:
-        print_note("interrupted. It is safe to run this again")
-        return _EXIT_INTERRUPTED
     # Python exits with 1 after an uncaught exception, which here means that the check failed. A
     # Rust panic derives from BaseException, not from Exception.
-    except BaseException:
+    except BaseException as error:
+        if _is_interrupt(error):
+            print_note("interrupted. It is safe to run this again")
+            return _EXIT_INTERRUPTED
         write_stderr(traceback.format_exc())
         print_note("stopped by the unexpected error above. Please report it")
         return _EXIT_ERROR
+
+
+def _is_interrupt(error: BaseException | None) -> bool:
+    """Returns whether Ctrl-C caused an error. confluent-kafka can turn it into a SystemError."""
+    while isinstance(error, SystemError):
+        error = error.__cause__
+    return isinstance(error, KeyboardInterrupt)
 
 
 def _require_client(options: Options) -> None:

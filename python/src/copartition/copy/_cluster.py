@@ -8,7 +8,7 @@ import gc
 import math
 import re
 import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent import futures
 from contextlib import closing, suppress
 from typing import Any, TypeVar
@@ -32,6 +32,7 @@ from copartition.copy._console import CopyError, ProgressMeter, print_note
 from copartition.copy._kafka_errors import explain_denial, format_connection_problem, is_denial
 from copartition.copy._leaders import LeaderMonitor
 from copartition.copy._login import Login
+from copartition.copy._signals import defer_signals
 from copartition.copy._topic import Record, Topic
 
 T = TypeVar("T")
@@ -255,14 +256,14 @@ class Cluster:
             "queued.min.messages": 1,
             "fetch.wait.max.ms": 1,
         }
-        with closing(
-            self.create_consumer(f"copy-{topic}", uncommitted=True, overrides=settings)
-        ) as consumer:
+        consumer = self.create_consumer(f"copy-{topic}", uncommitted=True, overrides=settings)
+        # If Ctrl-C raises an exception inside the logger, closing the consumer can hang.
+        with defer_signals("SIGINT") as signals, closing(consumer):
             while step := {partition: left.pop() for partition, left in unread.items() if left}:
                 consumer.assign([TopicPartition(topic, *position) for position in step.items()])
                 while step:
-                    messages = self._fetch(consumer, topic)
-                    if not messages or any(map(_is_failure, messages)):
+                    messages = self._fetch(consumer, topic, signals)
+                    if signals or not messages or any(map(_is_failure, messages)):
                         # Reading the topic will report the problem, if it lasts.
                         return CodecLog()
                     for partition in {message.partition() for message in messages} & step.keys():
@@ -329,15 +330,18 @@ class Cluster:
         fitting = int(_DECOMPRESSED_FETCH_BYTES / leaders / expansion)
         return min(max(fitting, _MIN_FETCH_BYTES), _FETCH_BYTES)
 
-    def _fetch(self, consumer: Consumer, topic: str) -> list[Any]:
-        """Returns the next messages, or none if the consumer has not advanced for the timeout."""
+    def _fetch(self, consumer: Consumer, topic: str, signals: Sequence[int] = ()) -> list[Any]:
+        """Returns the next messages, or none if the consumer has not advanced for the timeout.
+
+        The wait also ends when `defer_signals` adds to `signals`.
+        """
         if first := consumer.consume(1, 0.5):
             count = min(_BYTES_PER_BATCH // (len(first[0]) + 1) + 1, _MAX_MESSAGES_PER_BATCH)
             # With a timeout of 0 this takes only what is queued, so large records cannot pile up.
             return first + consumer.consume(count, 0)
         deadline, positions = time.monotonic() + self.timeout, None
         with self.leaders.watch(topic):
-            while time.monotonic() < deadline:
+            while not signals and time.monotonic() < deadline:
                 if (message := consumer.poll(0.5)) is not None:
                     return [message]
                 # Aborted transactions move the position without giving a record.

@@ -9,7 +9,6 @@ key, value, headers, timestamp and new partition.
 """
 
 import marshal
-import signal
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future, wait
@@ -26,12 +25,9 @@ from copartition.copy._destination import GZIP_LEVEL, max_batch_bytes
 from copartition.copy._kafka_errors import TIMEOUT_CODES, explain_denial
 from copartition.copy._progress import Progress, encode, group_id, transactional_id
 from copartition.copy._reserved_properties import default_producer_timing
+from copartition.copy._signals import defer_signals
 from copartition.copy._topic import Topic
 
-# Signals that are held back during a transaction. They are found by name, as Windows has no SIGHUP.
-_DEFERRED_SIGNALS = [
-    member for member in signal.Signals if member.name in ("SIGINT", "SIGTERM", "SIGHUP")
-]
 # The producer closes a connection that is idle for one part in this many of the timeout.
 _IDLE_PARTS = 6
 _MIN_IDLE_SECONDS = 15
@@ -124,7 +120,12 @@ class Writer:
         counts = [0] * self.new.partitions
         # A token that expires during the transaction would leave aborted records.
         self._cluster.login.wait_for_token(self.timeout)
-        with _defer_signals() as signals, self._cluster.leaders.watch(new), self._transaction():
+        with (
+            # Stopping here would leave aborted records, which consumers with read_uncommitted read.
+            defer_signals("SIGINT", "SIGTERM", "SIGHUP") as signals,
+            self._cluster.leaders.watch(new),
+            self._transaction(),
+        ):
             self._require_group_access()
             with explain_denial("Write", "topic", new), self._await_delivery():
                 for contents in chunks:
@@ -291,26 +292,3 @@ class Writer:
 def _idle_seconds(cluster: Cluster) -> int:
     """Returns the default time after which the producer closes an idle connection."""
     return max(cluster.timeout // _IDLE_PARTS, _MIN_IDLE_SECONDS)
-
-
-@contextmanager
-def _defer_signals() -> Iterator[list[int]]:
-    """Holds signals back until the block ends, and yields the list of those that came.
-
-    Stopping inside a transaction would leave aborted records, which consumers with read_uncommitted
-    would read.
-    """
-    received: list[int] = []
-    handlers = {
-        number: signal.signal(number, lambda number, _: received.append(number))
-        for number in _DEFERRED_SIGNALS
-        # nohup ignores SIGHUP.
-        if signal.getsignal(number) != signal.SIG_IGN
-    }
-    try:
-        yield received
-    finally:
-        for number, handler in handlers.items():
-            signal.signal(number, handler)
-    if received:
-        signal.raise_signal(received[0])

@@ -11,6 +11,7 @@ import signal
 import subprocess
 import sys
 import time
+from contextlib import closing
 
 import pytest
 from confluent_kafka.admin import (
@@ -21,7 +22,7 @@ from confluent_kafka.admin import (
     UserScramCredentialDeletion,
     UserScramCredentialUpsertion,
 )
-from copy_lab import START, Lab, Record, after_first_transaction, by_key
+from copy_lab import START, Lab, Record, after_first_transaction, by_key, numbered
 from kafka_broker import Broker, jars
 from waiting import wait_until
 
@@ -65,6 +66,21 @@ def advance_later(*arguments, advance=Writer._update_ends):
 fcntl.ioctl(2, termios.TIOCSCTTY, 0)
 signal.signal(signal.SIGHUP, getattr(signal, sys.argv[1]))
 Writer._update_ends = advance_later
+sys.exit(main(sys.argv[2:]))
+"""
+# This copy gets Ctrl-C when librdkafka first calls its logger with the text of the first argument.
+INTERRUPT_LOGGER = """
+import signal, sys
+from copartition.copy.__main__ import main
+from copartition.copy._codecs import CodecLog
+
+def interrupt(*arguments, log=CodecLog.log):
+    if sys.argv[1] in arguments[-1]:
+        CodecLog.log = log
+        signal.raise_signal(signal.SIGINT)
+
+signal.signal(signal.SIGINT, signal.default_int_handler)
+CodecLog.log = interrupt
 sys.exit(main(sys.argv[2:]))
 """
 
@@ -300,3 +316,18 @@ def test_a_record_that_takes_too_long_under_the_quota_needs_a_higher_timeout(lab
     old, new = lab.topic(1, noise(1, 1_500_000), large), lab.topic(1, config=large)
     assert "raise --timeout" in lab.run(old, new, "-Xclient.id=slow", "--timeout=10", status=2)
     assert "copied 1 record" in lab.run(old, new, "-Xclient.id=slow", "--timeout=200")
+
+
+@pytest.mark.parametrize("line", ["Fetch topic", "Enqueue"])
+def test_ctrl_c_inside_the_logger_stops_the_copy_and_the_next_run_finishes_it(lab, line):
+    old, new = lab.topic(2, numbered(0, 20)), lab.topic(3)
+    command = [sys.executable, "-c", INTERRUPT_LOGGER, line, lab.bootstrap, old, new]
+    copier = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False)
+    assert copier.returncode == 130, copier.stderr
+    assert "copied 20 records" in lab.run(old, new, "-P", "java")
+
+
+def test_a_deferred_ctrl_c_ends_the_wait_for_records(lab):
+    cluster = Cluster(lab.bootstrap, Login(), timeout=10_000)
+    with closing(cluster.create_consumer("unassigned")) as consumer:
+        assert cluster._fetch(consumer, "old", [signal.SIGINT]) == []
