@@ -2,7 +2,8 @@
  * Makes a producer that uses librdkafka's C++ API choose the same partitions as another client.
  * Link with rdkafka++ and rdkafka.
  *
- *     copartition::set_partitioner(*conf, "sarama");
+ *     auto orders = copartition::open_topic(*producer, "orders", "sarama"); // one topic
+ *     copartition::set_partitioner(*conf, "sarama");                        // all topics
  *
  * Call set_partitioner on the producer's configuration, and on EVERY configuration of type
  * CONF_TOPIC. A topic configuration inherits nothing from the producer. Without the call, its topic
@@ -16,6 +17,7 @@
 #define COPARTITION_RDKAFKA_HPP
 
 #include <librdkafka/rdkafkacpp.h>
+#include <memory>
 #include <string>
 
 #include "copartition.hpp"
@@ -39,6 +41,36 @@ inline void set_partitioner(RdKafka::Conf &conf, const std::string &name,
     if (status != COP_STATUS_OK) {
         throw error(status, errstr);
     }
+}
+
+/**
+ * Opens one topic with its own partitioner, as cop_rdkafka_topic_new describes. Call it right after
+ * RdKafka::Producer::create. Keep the handle while you produce, and destroy it before the producer.
+ *
+ * Throws a copartition::error if the partitioner cannot take effect. Its status is
+ * COP_STATUS_REFUSED if the cause is the producer's settings or an earlier use of the topic.
+ */
+[[nodiscard]] inline std::unique_ptr<RdKafka::Topic>
+open_topic(RdKafka::Producer &producer, const std::string &topic, const std::string &name,
+           cop_unassigned unassigned = COP_UNASSIGNED_CLIENT) {
+    char errstr[1024];
+    rd_kafka_topic_t *c_handle = nullptr;
+    const cop_status status = cop_rdkafka_open_topic_(producer.c_ptr(), topic.c_str(), name.c_str(),
+                                                      unassigned, errstr, sizeof errstr, &c_handle);
+    if (status != COP_STATUS_OK) {
+        throw error(status, errstr);
+    }
+    const std::unique_ptr<rd_kafka_topic_t, void (*)(rd_kafka_topic_t *)> owner(
+        c_handle, rd_kafka_topic_destroy);
+
+    // A C++ handle cannot adopt a C handle, but a second handle shares the first one's partitioner.
+    std::string message;
+    std::unique_ptr<RdKafka::Topic> handle(
+        RdKafka::Topic::create(&producer, topic, nullptr, message));
+    if (!handle) {
+        throw error(COP_STATUS_REFUSED, message);
+    }
+    return handle;
 }
 
 } // namespace copartition

@@ -1,7 +1,7 @@
-//! Runs `tests/c/test_rdkafka.c`, which tests the partitioner callback inside a real librdkafka.
+//! Runs the programs of `tests/c/` that test the partitioner callback inside a real librdkafka.
 //!
-//! Each test exists for the system's librdkafka, and for the recent version that
-//! `COPARTITION_LIBRDKAFKA` names.
+//! The C program runs with the system's librdkafka, and with the recent version that
+//! `COPARTITION_LIBRDKAFKA` names. Only the system's has the C++ classes.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -30,6 +30,19 @@ fn valgrind_finds_no_error_with_the_system_librdkafka() {
 #[ignore = "needs the staged C library, librdkafka's headers, valgrind and COPARTITION_LIBRDKAFKA"]
 fn valgrind_finds_no_error_with_a_current_librdkafka_on_linux() {
     run_under_valgrind("librdkafka-current-valgrind", &current_librdkafka_flags());
+}
+
+#[test]
+#[ignore = "needs the staged C library, librdkafka's headers and a C++ compiler"]
+fn one_topic_gets_its_partitioner_or_an_error_in_cpp_with_librdkafka() {
+    let mut options = vec!["-std=c++17", "-fsanitize=address"];
+    if cfg!(target_os = "linux") {
+        options.push("-Wl,--no-as-needed");
+    }
+    options.extend(["-lrdkafka++", "-lrdkafka", "-x", "c++"]);
+    let directory = scratch_directory("librdkafka-topic");
+    let program = compile("c/test_rdkafka_topic.cpp", Linkage::Static, &options, &directory);
+    run(&mut Command::new(program));
 }
 
 /// Returns the linker flags for the shared librdkafka that `COPARTITION_LIBRDKAFKA` names.

@@ -157,11 +157,11 @@ static void drop_in(rd_kafka_conf_t *conf, const char *partitioner, const char *
 /* Gives one topic a drop-in, as docs/drop-in/librdkafka.md shows. */
 static rd_kafka_topic_t *open_topic(rd_kafka_t *producer, const char *orders, const char *name) {
     char why[512];
-    rd_kafka_topic_conf_t *conf = rd_kafka_default_topic_conf_dup(producer);
-    if (cop_rdkafka_topic_conf_set_partitioner(conf, name, COP_UNASSIGNED_CLIENT, why, sizeof why)) {
+    rd_kafka_topic_t *topic =
+        cop_rdkafka_topic_new(producer, orders, name, COP_UNASSIGNED_CLIENT, why, sizeof why);
+    if (topic == NULL) {
         die(why);
     }
-    rd_kafka_topic_t *topic = rd_kafka_topic_new(producer, orders, conf);
     return topic;
 }
 
