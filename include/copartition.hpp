@@ -6,17 +6,21 @@
  *
  * A key is a std::string_view, or any value that converts to one. copartition::bytes creates a view
  * of a std::vector or of a uint8_t array. An empty view is an empty key, and std::nullopt is a null
- * key.
+ * key. For an integer, name its serializer: copartition::key_i64(42).
  */
 
 #ifndef COPARTITION_HPP
 #define COPARTITION_HPP
 
 #include <cstdint>
+#include <initializer_list>
+#include <iterator>
 #include <optional>
 #include <stdexcept>
 #include <string>
 #include <string_view>
+#include <type_traits>
+#include <vector>
 
 #include "copartition.h"
 
@@ -56,6 +60,37 @@ template <std::size_t Size> std::string_view bytes(const std::uint8_t (&array)[S
     return {reinterpret_cast<const char *>(array), Size};
 }
 
+/** Serializes an integer like Java's `ShortSerializer`: two bytes, big-endian. */
+inline std::string key_i16(std::int16_t value) {
+    std::uint8_t serialized[2];
+    check(cop_key_i16(value, serialized));
+    return std::string(bytes(serialized));
+}
+
+/** Serializes an integer like Java's `IntegerSerializer`: four bytes, big-endian. */
+inline std::string key_i32(std::int32_t value) {
+    std::uint8_t serialized[4];
+    check(cop_key_i32(value, serialized));
+    return std::string(bytes(serialized));
+}
+
+/** Serializes an integer like Java's `LongSerializer`: eight bytes, big-endian. */
+inline std::string key_i64(std::int64_t value) {
+    std::uint8_t serialized[8];
+    check(cop_key_i64(value, serialized));
+    return std::string(bytes(serialized));
+}
+
+/** Returns a view of contiguous std::int32_t values as a batch of keys, serialized by key_i32. */
+template <class Container> cop_keys keys_i32(const Container &values) {
+    return cop_keys_i32(std::data(values), std::size(values));
+}
+
+/** Returns a view of contiguous std::int64_t values as a batch of keys, serialized by key_i64. */
+template <class Container> cop_keys keys_i64(const Container &values) {
+    return cop_keys_i64(std::data(values), std::size(values));
+}
+
 /** A client's partitioner. Copies are cheap, and any number of threads may share one. */
 class partitioner {
   public:
@@ -75,14 +110,56 @@ class partitioner {
     /** Returns the partition of a key, or std::nullopt if the key does not determine one. */
     std::optional<std::int32_t> partition(std::optional<std::string_view> key,
                                           std::int32_t partitions) const {
-        std::int32_t partition;
-        check(cop_partition(handle_, data(key), key ? key->size() : 0, partitions, &partition));
-        return partition == COP_UNASSIGNED ? std::nullopt : std::optional(partition);
+        return partition(data(key), key ? key->size() : 0, partitions);
     }
 
     /** Returns the partition of a key that is a C string. A null pointer is a null key. */
     std::optional<std::int32_t> partition(const char *key, std::int32_t partitions) const {
-        return partition(key ? std::optional<std::string_view>(key) : std::nullopt, partitions);
+        return partition(to_view(key), partitions);
+    }
+
+    /**
+     * Returns the partition of the `len` bytes at `key`. As in librdkafka's `produce`, a null
+     * pointer is a null key, even if it is the data() of an empty container.
+     */
+    std::optional<std::int32_t> partition(const void *key, std::size_t len,
+                                          std::int32_t partitions) const {
+        std::int32_t partition;
+        check(cop_partition(handle_, key, len, partitions, &partition));
+        return partition == COP_UNASSIGNED ? std::nullopt : std::optional(partition);
+    }
+
+    /**
+     * Returns the partition of each key, or COP_UNASSIGNED where the key does not determine one.
+     *
+     * `keys` is a container of strings, string views or their optionals. It can also be a column
+     * from keys_i32, keys_i64 or one of the cop_keys_ functions.
+     */
+    template <class Keys = std::initializer_list<std::string_view>>
+    std::vector<std::int32_t> partition_batch(const Keys &keys, std::int32_t partitions) const {
+        if constexpr (std::is_same_v<Keys, cop_keys>) {
+            std::vector<std::int32_t> result(keys.len);
+            check(cop_partition_batch(handle_, &keys, partitions, result.data(), result.size()));
+            return result;
+        } else {
+            using Element = decltype(*std::begin(keys));
+            static_assert(std::is_convertible_v<Element, std::optional<std::string_view>>,
+                          "each key must be a string: for integers, use keys_i32 or keys_i64");
+            static_assert(std::is_lvalue_reference_v<Element>,
+                          "the keys must not be temporaries: store them in a container first");
+
+            std::vector<const void *> pointers;
+            std::vector<std::size_t> lens;
+            pointers.reserve(std::size(keys));
+            lens.reserve(std::size(keys));
+            for (const auto &element : keys) {
+                const std::optional<std::string_view> key = to_view(element);
+                pointers.push_back(data(key));
+                lens.push_back(key ? key->size() : 0);
+            }
+            return partition_batch(cop_keys_pointers(pointers.data(), lens.data(), lens.size()),
+                                   partitions);
+        }
     }
 
     /** Returns the 32-bit hash of a key. */
@@ -99,6 +176,14 @@ class partitioner {
     const cop_partitioner *get() const noexcept { return handle_; }
 
   private:
+    /** Converts a key to a view, or to std::nullopt if it is a null key or a null C string. */
+    static std::optional<std::string_view> to_view(std::optional<std::string_view> key) {
+        return key;
+    }
+    static std::optional<std::string_view> to_view(const char *key) {
+        return key ? std::optional<std::string_view>(key) : std::nullopt;
+    }
+
     /**
      * Returns the pointer that the C functions take for a key. An empty view may hold a null
      * pointer, which C would treat as a null key, so it is replaced by "".

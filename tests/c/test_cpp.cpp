@@ -56,5 +56,32 @@ int main() {
     CHECK(unknown.what() == std::string("unknown partitioner \"jaba\", did you mean java?"));
     const auto bad_count = catch_error([&] { (void)java.partition("a", 0); });
     CHECK(bad_count.status() == COP_STATUS_PARTITION_COUNT);
+
+    CHECK(java.partition("user-3 and more", 6, 6) == 5);
+    CHECK(java.partition(number, sizeof number, 12) == 4);
+    CHECK(java.partition("user-3", 0, 12) == 9);
+    CHECK(!java.partition(nullptr, 0, 12));
+
+    CHECK(copartition::key_i16(-2) == "\xff\xfe");
+    CHECK(java.partition(copartition::key_i32(42), 16) == 8);
+    CHECK(java.partition(copartition::key_i64(42), 16) == 0);
+
+    using Partitions = std::vector<std::int32_t>;
+    CHECK(java.partition_batch({"user-1", "user-3"}, 6) == Partitions({2, 5}));
+    CHECK(java.partition_batch(std::vector<std::string>(100, "user-3"), 6) == Partitions(100, 5));
+    CHECK(java.partition_batch(std::vector<std::string>(), 6).empty());
+    CHECK(java.partition_batch(std::vector<std::string_view>(1), 12) == Partitions({9}));
+    const char *const c_strings[] = {"user-3", "", nullptr};
+    const std::optional<std::string> optionals[] = {"user-3", "", std::nullopt};
+    CHECK(java.partition_batch(c_strings, 12) == Partitions({11, 9, COP_UNASSIGNED}));
+    CHECK(java.partition_batch(optionals, 12) == Partitions({11, 9, COP_UNASSIGNED}));
+    CHECK(java.partition_batch(cop_keys_fixed("user-1user-3", 12, 6, 2), 6) == Partitions({2, 5}));
+
+    const std::vector<std::int32_t> ints(100, 42);
+    const std::vector<std::int64_t> longs(100, 42);
+    CHECK(java.partition_batch(copartition::keys_i32(ints), 16) == Partitions(100, 8));
+    CHECK(java.partition_batch(copartition::keys_i64(longs), 12) == Partitions(100, 4));
+    const auto bad_batch = catch_error([&] { (void)java.partition_batch({"a"}, 0); });
+    CHECK(bad_batch.status() == COP_STATUS_PARTITION_COUNT);
     return 0;
 }
