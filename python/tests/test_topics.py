@@ -1,7 +1,9 @@
 """Tests `topics`, which gives single topics their own partitioner, against the plain clients."""
 
 import copy
+import ctypes
 import pickle
+import sys
 import time
 from collections import Counter
 from functools import partial
@@ -14,6 +16,7 @@ import pytest
 
 import copartition
 from copartition import aiokafka, confluent, kafka_python
+from copartition._confluent_conf import read_sticky_linger_ms
 
 MOCK: dict[str, Any] = {"test.mock.num.brokers": 1, "log_level": 0}
 # This is the partition count of each topic in librdkafka's mock cluster.
@@ -71,11 +74,23 @@ def test_only_the_exact_topic_changes(create: Any) -> None:
 
 
 @pytest.mark.parametrize("listed", ["java", "librdkafka:murmur2"])
-@pytest.mark.parametrize(("linger_ms", "is_sticky"), [(0, False), (1, False), ("900000", True)])
+@pytest.mark.parametrize(
+    ("settings", "is_sticky"),
+    [
+        ({"sticky.partitioning.linger.ms": 0}, False),
+        ({"sticky.partitioning.linger.ms": 1}, False),
+        ({"sticky.partitioning.linger.ms": "900000"}, True),
+        ({"sticky.partitioning.linger.ms": 900_000.0}, True),
+        ({"sticky.partitioning.linger.ms": 1, "linger.ms": 200_000}, False),
+        ({"linger.ms": 200_000}, True),
+        ({"linger.ms": 0, "queue.buffering.max.ms": 200_000}, True),
+        ({"queue.buffering.max.ms": 200_000, "linger.ms": 0}, False),
+    ],
+)
 def test_other_topics_stay_as_sticky_as_in_the_plain_client(
-    listed: str, linger_ms: Any, is_sticky: bool
+    listed: str, settings: dict[str, Any], is_sticky: bool
 ) -> None:
-    conf = MOCK | {"sticky.partitioning.linger.ms": linger_ms}
+    conf = MOCK | settings
     ours = confluent.Producer(conf, topics={"orders": listed})
     for producer in (confluent_kafka.Producer(conf), ours):
         placed = send(producer, "other", [None, b""] * 25, pause=0.002)
@@ -92,6 +107,43 @@ def test_topics_alone_keeps_the_configured_partitioner(listed: str, setting: str
     for key in (None, b"", *KEYS[:5]):
         assert set(send(ours, "other", [key] * 200)) == set(send(plain, "other", [key] * 200))
     assert send(ours, "orders", KEYS) == [confluent_kafka.murmur2(key, PARTITIONS) for key in KEYS]
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="finds librdkafka through the client's module")
+@pytest.mark.parametrize("name", ["sticky.partitioning.linger.ms", "linger.ms", "client.id"])
+@pytest.mark.parametrize(
+    "value", [0, 0.4, 0.5, 20.0, 20.9, " +20 ms", "020", "08", "0X1f", "1E3", 449_999, 450_001]
+)
+def test_the_sticky_time_is_the_one_that_librdkafka_computes(name: str, value: Any) -> None:
+    settings = {name: value, "log_level": 0, "message.timeout.ms": 0}
+    library = ctypes.CDLL(confluent_kafka.cimpl.__file__)
+
+    def call(function: str, *arguments: Any) -> ctypes.c_void_p:
+        pointer = library[f"rd_kafka_{function}"]
+        pointer.restype = ctypes.c_void_p
+        return ctypes.c_void_p(pointer(*arguments))
+
+    text, size = ctypes.create_string_buffer(512), ctypes.c_size_t(512)
+    conf = call("conf_new")
+    for setting, given in settings.items():
+        assert not library.rd_kafka_conf_set(
+            conf, setting.encode(), f"{given}".encode(), text, size
+        )
+    producer = call("new", 0, conf, text, size)
+    setting_name = b"sticky.partitioning.linger.ms"
+    call("conf_get", call("conf", producer), setting_name, text, ctypes.byref(size))
+    call("destroy", producer)
+    assert read_sticky_linger_ms(settings) == int(text.value)
+
+
+@pytest.mark.parametrize("create", [confluent.Producer, confluent.SerializingProducer])
+def test_topics_none_means_java_and_the_warning_says_how_to_change_nothing(create: Any) -> None:
+    with pytest.warns(FutureWarning, match=r"topics=None.*pass topics=\{\}"):
+        producer = create(MOCK, topics=None)
+    java = confluent_kafka.Producer(MOCK | {"partitioner": "murmur2_random"})
+    assert send(producer, "orders", KEYS) == send(java, "orders", KEYS)
+    plain = confluent_kafka.Producer(MOCK)
+    assert send(create(MOCK, topics={}), "orders", KEYS) == send(plain, "orders", KEYS)
 
 
 def test_a_batch_for_an_unlisted_topic_is_placed_as_in_the_plain_client() -> None:

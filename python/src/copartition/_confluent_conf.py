@@ -1,10 +1,22 @@
 """Reads the partitioner settings of a confluent-kafka configuration."""
 
+import re
 import warnings
 from collections.abc import Mapping
 from typing import Any
 
 from copartition._native import DropIn, Error
+
+STICKY_LINGER_SETTING = "sticky.partitioning.linger.ms"
+
+# These are librdkafka's values, from rdkafka_conf.c.
+_DEFAULT_LINGER_MS = 5.0
+_MAX_STICKY_LINGER_MS = 900_000
+
+# librdkafka reads numbers with C's `strtol` and `strtod`, which ignore any text after the number.
+# For example, the integer setting `20.0` is 20, and `020` is octal.
+_INTEGER = re.compile(r"\s*\+?(?:0x[\da-f]+|(?P<octal>0[0-7]*)|\d+)", re.ASCII)
+_FLOAT = re.compile(r"\s*\+?(?:(?P<hex>0x[\da-f]+)|(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)", re.ASCII)
 
 
 def flatten_conf(conf: Mapping[str, Any]) -> dict[str, Any]:
@@ -26,6 +38,29 @@ def read_partitioner(settings: Mapping[str, Any]) -> DropIn:
     except Error as error:
         error.args = (f"the partitioner in conf must be one of librdkafka's: {error}",)
         raise
+
+
+def read_sticky_linger_ms(settings: Mapping[str, Any]) -> int:
+    """Returns how long the plain client would keep a sticky partition, in milliseconds."""
+    if STICKY_LINGER_SETTING not in settings:
+        return int(min(2 * _read_linger_ms(settings), _MAX_STICKY_LINGER_MS))
+
+    value = settings[STICKY_LINGER_SETTING]
+    number = _INTEGER.match(str(value).lower())
+    if number is None:
+        raise ValueError(f"{STICKY_LINGER_SETTING} must be a non-negative integer, got {value!r}")
+    return int(number[0], 8 if number["octal"] else 0)
+
+
+def _read_linger_ms(settings: Mapping[str, Any]) -> float:
+    """Returns the last value of `linger.ms` or its alias. librdkafka reports an invalid one."""
+    linger_ms = _DEFAULT_LINGER_MS
+    for name, value in settings.items():
+        if name not in ("linger.ms", "queue.buffering.max.ms"):
+            continue
+        if number := _FLOAT.match(str(value).lower()):
+            linger_ms = float.fromhex(number[0]) if number["hex"] else float(number[0])
+    return linger_ms
 
 
 def remove_partitioner(settings: dict[str, Any], partitioner: str, stacklevel: int) -> None:

@@ -11,7 +11,7 @@ from __future__ import annotations
 import ctypes
 import os
 import sys
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -19,11 +19,10 @@ from typing import Any
 from confluent_kafka import cimpl
 
 from copartition import _native
+from copartition._confluent_conf import STICKY_LINGER_SETTING, read_sticky_linger_ms
 from copartition._native import DropIn, Error, LibrdkafkaPlugin
 
 _PLUGINS_SETTING = "plugin.library.paths"
-_LINGER_SETTING = "sticky.partitioning.linger.ms"
-_DEFAULT_LINGER_MS = 10
 _HINT = (
     "use confluent-kafka's own wheel and no other librdkafka, or give a confluent_kafka.Producer "
     "the partition of each serialized key from copartition.partition(...), with -1 instead of None"
@@ -64,10 +63,10 @@ class Partitioning:
         conf = conf | {_PLUGINS_SETTING: ";".join(plugin_paths)}
         # With `topics`, the callback keeps the sticky partitions, since librdkafka's setting for
         # them applies to all topics, and would not cover empty keys.
-        linger_ms = _read_linger_ms(conf) if self._topics else 0
+        linger_ms = read_sticky_linger_ms(conf) if self._topics else 0
         if self._topics or not self._default.leaves_keyless:
             # librdkafka calls the partitioner for a null key only if its own stickiness is off.
-            conf[_LINGER_SETTING] = 0
+            conf[STICKY_LINGER_SETTING] = 0
 
         failures: list[BaseException] = []
 
@@ -102,14 +101,6 @@ def _can_refuse(drop_in: DropIn) -> bool:
     except Error:
         return True
     return False
-
-
-def _read_linger_ms(conf: Mapping[str, Any]) -> int:
-    """Returns how long the plain client would keep a sticky partition, in milliseconds."""
-    value = conf.get(_LINGER_SETTING, _DEFAULT_LINGER_MS)
-    if not str(value).isdecimal():
-        raise ValueError(f"{_LINGER_SETTING} must be a non-negative integer, got {value!r}")
-    return int(value)
 
 
 def _plugin_path() -> str:

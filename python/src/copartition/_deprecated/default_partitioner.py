@@ -37,6 +37,11 @@ def warns_without_name(init: _Function) -> _Function:
         f"write {class_name}(conf, partitioner='confluent-kafka'). To change only some topics, "
         "list them in topics="
     )
+    # This comes last, because a user's warning filter matches the start of the message.
+    none_hint = (
+        ". This call has topics=None, which switches every topic to Java's partitioner. "
+        "To change no topic, pass topics={}"
+    )
 
     @wraps(init)
     def wrapper(*arguments: Any, **keywords: Any) -> None:
@@ -46,8 +51,9 @@ def warns_without_name(init: _Function) -> _Function:
         # An error about a partitioner in `conf` has better advice than the warning, so it is first.
         init(*arguments, **keywords)
         if "partitioner" not in keywords:
+            hint = none_hint if "topics" in keywords else ""
             # Python hides a `DeprecationWarning` outside `__main__`. Level 2 is the wrapper that
             # `takes_unkeyed` adds, and level 3 is the user's code.
-            warnings.warn(message, FutureWarning, stacklevel=3)
+            warnings.warn(message + hint, FutureWarning, stacklevel=3)
 
     return cast("_Function", wrapper)
