@@ -110,8 +110,8 @@ impl<'py> NumpyArray<'py> {
         // Get an array that is contiguous ("C"), aligned ("A") and in native byte order. Most
         // arrays already are, and are not copied.
         let native_dtype = dtype.call_method1(intern!(py, "newbyteorder"), ("=",))?;
-        let contiguous =
-            self.numpy.call_method1(intern!(py, "require"), (&self.array, native_dtype, "CA"))?;
+        let arguments = (&self.array, native_dtype, (intern!(py, "C"), intern!(py, "A")));
+        let contiguous = self.numpy.call_method1(intern!(py, "require"), arguments)?;
         let buffer = PyUntypedBuffer::get(&contiguous)?;
         if !buffer.is_c_contiguous() {
             let actual = format!("a buffer that is not contiguous: pass {name}.tolist()");
