@@ -17,7 +17,7 @@ export interface Producer {
  *
  * The listed topics work as in the overload with a name.
  */
-export function partitioned<P extends Producer>(producer: P, options: TopicsOptions): P
+export function partitioned<P extends Producer, T = never>(producer: P, options: TopicsOptions<T>): P
 /**
  * Wraps a producer so that it uses `partitioner`: a name such as `java`, `kafkajs` or `sarama:hash`.
  * Use the result instead of the producer, before or after it is connected. Only the partitions
@@ -44,10 +44,10 @@ export function partitioned<P extends Producer>(producer: P, options: TopicsOpti
  * await producer.connect()
  * await producer.send({ topic: 'orders', messages: [{ key: 'user-3', value: 'paid' }] })
  */
-export function partitioned<P extends Producer>(
+export function partitioned<P extends Producer, T = never>(
   producer: P,
   partitioner: string,
-  options?: RefreshingOptions,
+  options?: RefreshingOptions<T>,
 ): P
 /** @deprecated Name the partitioner. Without a name it is `java`. */
 export function partitioned<P extends Producer>(

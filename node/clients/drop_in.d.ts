@@ -8,8 +8,16 @@
  */
 export type Unassigned = 'client' | 'round_robin' | 'sticky' | 'error'
 
+/**
+ * The name of a partitioner for each topic. `T` admits a value of an `interface` type, which
+ * TypeScript does not accept as a `Record`.
+ */
+export type Topics<T> =
+  | Readonly<Record<string, string>>
+  | (T & { readonly [Topic in keyof T]: string } & object & { [Symbol.iterator]?: never })
+
 /** Options besides the partitioner's name. */
-export interface Options {
+export interface Options<T = never> {
   /**
    * The partitioners of single topics, by exact topic name, such as `{ orders: 'librdkafka' }`. All
    * other topics use the partitioner that is named before the options. So that their keys do not
@@ -17,7 +25,7 @@ export interface Options {
    *
    * A key that cannot be a topic's name, such as a pattern, throws a `RangeError` with the code `input`.
    */
-  topics?: Readonly<Record<string, string>> | undefined
+  topics?: Topics<T> | undefined
   /** Where unassigned records go, in every topic with a named partitioner. The default is `client`. */
   unassigned?: Unassigned | undefined
   /** @deprecated Use `unassigned`. */
@@ -28,7 +36,7 @@ export interface Options {
 export type Unkeyed = Unassigned
 
 /** The same for a hook that reads partition counts itself. */
-export interface RefreshingOptions extends Options {
+export interface RefreshingOptions<T = never> extends Options<T> {
   /**
    * After how many milliseconds a topic's count is read again. The default is the client's
    * `topic.metadata.refresh.interval.ms`.
@@ -37,7 +45,7 @@ export interface RefreshingOptions extends Options {
 }
 
 /** The options of a wrapper that changes only the listed topics. */
-export interface TopicsOptions extends RefreshingOptions {
+export interface TopicsOptions<T = never> extends RefreshingOptions<T> {
   /** The partitioner of each topic to change, by exact topic name, such as `{ orders: 'java' }`. */
-  topics: Readonly<Record<string, string>>
+  topics: Topics<T>
 }

@@ -32,7 +32,7 @@ export interface Counting {
  *
  * The listed topics work as in the overload with a name. Only they need `fetchPartitionCount`.
  */
-export function partitioned<P extends Producer>(producer: P, options: TopicsOptions): P & Counting
+export function partitioned<P extends Producer, T = never>(producer: P, options: TopicsOptions<T>): P & Counting
 /**
  * Wraps a `Producer` or a `HighLevelProducer` so that it uses `partitioner`: a name such as `java`,
  * `kafkajs` or `sarama:hash`. Use the result instead of the producer, also in
@@ -61,10 +61,10 @@ export function partitioned<P extends Producer>(producer: P, options: TopicsOpti
  *   producer.produce('orders', null, Buffer.from('paid'), 'user-3')
  * })
  */
-export function partitioned<P extends Producer>(
+export function partitioned<P extends Producer, T = never>(
   producer: P,
   partitioner: string,
-  options?: RefreshingOptions,
+  options?: RefreshingOptions<T>,
 ): P & Counting
 /** @deprecated Name the partitioner. Without a name it is `java`. */
 export function partitioned<P extends Producer>(

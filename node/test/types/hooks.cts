@@ -19,3 +19,25 @@ const codeOf = (error: unknown): copartition.ErrorCode => (error as copartition.
 // @ts-expect-error No error has this code.
 void (codeOf(null) === 'unknown_partitoner')
 void [placed, number, options, confluent.partitioned, rdkafka.partitioned]
+
+interface ShopTopics {
+  orders: string
+  refunds?: string
+}
+declare const topics: ShopTopics
+declare const producer: confluent.Producer & rdkafka.Producer
+kafkajs.createPartitioner('kafkajs', { topics })
+platformatic.partitioner('platformatic', { topics })
+confluent.partitioned(producer, { topics })
+confluent.partitioned(producer, 'java', { topics })
+rdkafka.partitioned(producer, { topics })
+rdkafka.partitioned(producer, 'java', { topics })
+rdkafka.partitioned<rdkafka.Producer>(producer, { topics: { orders: 'java' } })
+// @ts-expect-error A list has no partitioners.
+confluent.partitioned(producer, { topics: ['orders'] })
+// @ts-expect-error A name is not a map.
+confluent.partitioned(producer, { topics: 'orders' })
+// @ts-expect-error A Map is not a plain object.
+confluent.partitioned(producer, { topics: new Map([['orders', 'java']]) })
+// @ts-expect-error A topic's partitioner must be a name.
+confluent.partitioned(producer, { topics: { orders: 5 } })
