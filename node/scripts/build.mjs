@@ -10,7 +10,9 @@ import { fileURLToPath } from 'node:url'
 import { compile, fail } from './cargo.mjs'
 
 const NO_WASM_MESSAGE =
-  'copartition was built without WebAssembly: install it with COPARTITION_WASM=1'
+  'copartition was built without WebAssembly. If a bundler has built this program for Node.js, ' +
+  'mark the package and its subpaths as external: in Rollup, external: [/^copartition/]. ' +
+  'For a browser, Deno or a worker, install it with COPARTITION_WASM=1'
 
 // An empty variable counts as unset, as in a shell.
 const analysis = process.env.COPARTITION_ANALYSIS || 'on'

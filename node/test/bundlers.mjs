@@ -61,6 +61,17 @@ test('webpack copies the native module', async () => {
   answers(join(path, 'app.cjs'))
 })
 
+test('Rollup leaves the package and its subpaths external with the documented pattern', async () => {
+  const { rollup } = peer('rollup')
+  const { nodeResolve } = peer('@rollup/plugin-node-resolve')
+  const input = join(source, 'subpath.mjs')
+  writeFileSync(input, "import './app.mjs'\nexport { createPartitioner } from 'copartition/kafkajs'\n")
+  const bundle = await rollup({ input, plugins: [nodeResolve()], external: [/^copartition/] })
+  const file = join(source, 'rollup.cjs')
+  await bundle.write({ file, format: 'cjs' })
+  answers(file)
+})
+
 test('a traced deployment has the native module', async () => {
   const { nodeFileTrace } = await peers('@vercel/nft')
   const { fileList } = await nodeFileTrace([entry], { base: project })

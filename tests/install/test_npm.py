@@ -64,7 +64,10 @@ def test_a_packed_package_installs_without_rust(user, repository, quick_cargo):
     assert "Crate: napi " in notices.read_text()
     assert (user.folder / "node_modules/copartition/LICENSE-MIT").exists()
     browser = "node_modules/copartition/dist/runtime/wasm_browser.cjs"
-    assert "install it with COPARTITION_WASM=1" in user.fail("node", browser)
+    error = user.fail("node", browser)
+    assert "install it with COPARTITION_WASM=1" in error
+    # Rollup chooses the browser's file by default, also in a bundle for Node.js.
+    assert "bundler" in error and "external: [/^copartition/]" in error
 
 
 def test_the_packages_of_a_release_have_the_licenses():
