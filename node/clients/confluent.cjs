@@ -9,6 +9,7 @@ const { HeldRecords } = require('./held_records.cjs')
 const { CODES, clientError, requestCount } = require('./librdkafka_client.cjs')
 const { checkProducer, openPlacements } = require('./librdkafka_placement.cjs')
 const { PartitionCounts } = require('./partition_counts.cjs')
+const { bindMethods, createWrapper } = require('./producer_wrapper.cjs')
 const { Diversion, divert, produce, snapshot } = require('./serialized_records.cjs')
 
 const WANTED = 'a KafkaJS-style producer of @confluentinc/kafka-javascript'
@@ -114,11 +115,10 @@ function partitioned(producer, partitioner, options) {
     return sent
   }
 
-  // `others` are a batch's own options.
-  async function send(options, others) {
+  async function send(options) {
     if (typeof options?.messages?.length !== 'number') return producer.send(options)
     const { topic } = options
-    const copy = { ...others, ...options, topic, messages: Array.from(options.messages, copied) }
+    const copy = { ...options, topic, messages: Array.from(options.messages, copied) }
     try {
       return await (isStandIn ? sendToStandIn(copy) : sendToClient(copy))
     } catch (error) {
@@ -130,7 +130,11 @@ function partitioned(producer, partitioner, options) {
   async function sendBatch(options) {
     const { topicMessages, ...others } = options ?? {}
     if (!Array.isArray(topicMessages) || topicMessages.length === 0) return producer.sendBatch(options)
-    return (await Promise.all(topicMessages.map((each) => send(each, others)))).flat()
+    // Like the client, this calls `send` as a method, which a test may have replaced.
+    const sends = topicMessages.map((each) =>
+      wrapped.send(each && { ...others, ...each, topic: each.topic, messages: each.messages }),
+    )
+    return (await Promise.all(sends)).flat()
   }
 
   async function afterSends(name, given) {
@@ -159,22 +163,12 @@ function partitioned(producer, partitioner, options) {
     admin.setSaslCredentials(credentials)
   }
 
-  const own = {
-    __proto__: null,
-    send: (options) => send(options),
-    sendBatch,
-    setSaslCredentials,
-    ...(!isStandIn && { connect }),
+  const methods = { ...bindMethods(producer), send, sendBatch, setSaslCredentials }
+  if (!isStandIn) methods.connect = connect
+  for (const name of AFTER_SENDS) {
+    if (typeof producer[name] === 'function') methods[name] = (...given) => afterSends(name, given)
   }
-  const wrapped = new Proxy(producer, {
-    get(target, name) {
-      if (name in own) return own[name]
-      const value = target[name]
-      if (typeof value !== 'function' || name === 'constructor') return value
-      // The producer's methods need the producer itself as `this`, not its wrapper.
-      return AFTER_SENDS.includes(name) ? (...given) => afterSends(name, given) : value.bind(target)
-    },
-  })
+  const wrapped = createWrapper(producer, methods)
   return wrapped
 }
 

@@ -7,6 +7,7 @@ const native = require('#native')
 const { CODES, clientError, requestCount } = require('./librdkafka_client.cjs')
 const { checkProducer, openPlacements } = require('./librdkafka_placement.cjs')
 const { PartitionCounts } = require('./partition_counts.cjs')
+const { forwardTo, originalMethod, wrapSubclass } = require('./producer_subclass.cjs')
 
 // How long `fetchPartitionCount` tries, in milliseconds.
 const WAIT = 30_000
@@ -36,13 +37,21 @@ function partitioned(producer, partitioner, options) {
   const uncounted = new Set()
   // The setting `partition` replaces null. Only in node-rdkafka, it replaces undefined too.
   const defaultsUndefined = !isConfluent
+  // A HighLevelProducer first serializes, and then calls its `_oldProduce`.
+  const name = producer._oldProduce === undefined ? 'produce' : '_oldProduce'
+  const plain = {
+    produce: forwardTo(producer, name),
+    beginTransaction: forwardTo(producer, 'beginTransaction'),
+    commitTransaction: forwardTo(producer, 'commitTransaction'),
+    disconnect: forwardTo(producer, 'disconnect'),
+  }
 
   async function fetchPartitionCount(topic) {
     const until = performance.now() + WAIT
     const count = await counts.fetch(topic, () => performance.now() <= until)
     if (count === 0) native.countUnknown(topic, 'missing')
     // The producer may be another wrapper, for other topics.
-    await producer.fetchPartitionCount?.(topic)
+    await originalMethod(producer, 'fetchPartitionCount')?.call(producer, topic)
     return count
   }
 
@@ -62,14 +71,14 @@ function partitioned(producer, partitioner, options) {
   }
 
   function beginTransaction(done) {
-    return producer.beginTransaction((error) => {
+    return plain.beginTransaction((error) => {
       if (!error) uncounted.clear()
       done(error)
     })
   }
 
   function commitTransaction(...given) {
-    if (uncounted.size === 0) return producer.commitTransaction(...given)
+    if (uncounted.size === 0) return plain.commitTransaction(...given)
     const topics = [...uncounted].join(', ')
     const message = `a record of this transaction was not sent to ${topics}: call abortTransaction()`
     setImmediate(given.at(-1), clientError(CODES.INCONSISTENT, message, { isTxnRequiresAbort: true }))
@@ -77,12 +86,8 @@ function partitioned(producer, partitioner, options) {
 
   function disconnect(...given) {
     counts.stop()
-    return producer.disconnect(...given)
+    return plain.disconnect(...given)
   }
-
-  // A HighLevelProducer first serializes, and then calls its `_oldProduce`.
-  const name = producer._oldProduce === undefined ? 'produce' : '_oldProduce'
-  const original = producer[name]
 
   function produce(topic, partition, message, key, ...others) {
     const placed =
@@ -90,22 +95,15 @@ function partitioned(producer, partitioner, options) {
         ? partitionOf(topic, partition, key)
         : partition
     try {
-      return original.call(producer, topic, placed, message, key, ...others)
+      return plain.produce(topic, placed, message, key, ...others)
     } catch (error) {
       if (error.code === CODES.UNKNOWN_PARTITION) counts.refresh(topic)
       throw error
     }
   }
 
-  const own = {
-    __proto__: null,
-    [name]: produce,
-    fetchPartitionCount,
-    beginTransaction,
-    commitTransaction,
-    disconnect,
-  }
-  return new Proxy(producer, { get: (target, name) => (name in own ? own[name] : target[name]) })
+  const methods = { [name]: produce, fetchPartitionCount, beginTransaction, commitTransaction, disconnect }
+  return wrapSubclass(producer, methods)
 }
 
 module.exports = { partitioned }

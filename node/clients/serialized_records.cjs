@@ -35,12 +35,23 @@ class Diversion {
     this.receive = receive
   }
 
+  /** Returns what a tracer or a logger should show: the message's own partition, or -1 for none. */
+  toJSON() {
+    return Number(String(this.partition ?? -1))
+  }
+
+  toString() {
+    return String(this.toJSON())
+  }
+
   /**
-   * Returns a partition that no topic has. If a client version bypasses the patch and uses this
-   * object as a number, the record fails and does not go to a wrong partition.
+   * Converts to text like `toString`, but as a number to a partition that no topic has. If a client
+   * version bypasses the patch, the record then fails and does not go to a wrong partition.
+   *
+   * @param {string} hint
    */
-  valueOf() {
-    return 2 ** 31 - 1
+  [Symbol.toPrimitive](hint) {
+    return hint === 'number' ? 2 ** 31 - 1 : this.toString()
   }
 }
 

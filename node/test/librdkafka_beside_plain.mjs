@@ -14,6 +14,7 @@ import { partitioned as partitionedKafkaJS } from 'copartition/confluent'
 import { partitioned } from 'copartition/node-rdkafka'
 import { vectors } from './checkout.mjs'
 import { releases } from './real_clients.mjs'
+import { testKafkaJSPrograms, testProducerPrograms } from './wrapper_programs.mjs'
 
 const mockCluster = pathToFileURL(join(vectors, '../oracle/node/mock_cluster.mjs'))
 const { startMockCluster } = await import(mockCluster)
@@ -91,6 +92,24 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
     })
     await producer.disconnect()
     return outcomes
+  }
+
+  testProducerPrograms(client, rdkafka.Producer, async (t, Producer, config) => {
+    const producer = new Producer({ ...baseConfig, dr_cb: true }, config)
+    retainedProducers.push(producer)
+    producer.setPollInterval(1)
+    await once(producer.connect(), 'ready')
+    t.after(() => new Promise((resolve) => producer.disconnect(resolve)))
+    return producer
+  })
+
+  if (rdkafka.KafkaJS) {
+    testKafkaJSPrograms(client, async (t, config) => {
+      const producer = new rdkafka.KafkaJS.Kafka(baseConfig).producer(config)
+      await producer.connect()
+      t.after(() => producer.disconnect())
+      return producer
+    })
   }
 
   for (const sendAll of rdkafka.KafkaJS
