@@ -1,4 +1,4 @@
-"""Installs the last commit of 0.1.0, and upgrades it with the commands of docs/install.md.
+"""Installs the previous release, and upgrades it with the commands of docs/install.md.
 
 Both versions are really compiled, without the analysis to save time. The installers keep their
 caches, because a cache is how an upgrade can succeed and still leave the old code.
@@ -18,9 +18,10 @@ from user import ROOT, TOOLS, copy_checkout
 
 pytestmark = [pytest.mark.git, pytest.mark.slow]
 
-OLD_COMMIT, OLD_VERSION = "1bc8b972", "0.1.0"
+OLD_COMMIT, OLD_VERSION = "8a8c048c", "0.1.1"
 MANIFEST = tomllib.loads((ROOT / "Cargo.toml").read_text("utf-8"))
 NEW_VERSION = MANIFEST["workspace"]["package"]["version"]
+NEW_HINT = "the new build suggests"
 PAGE = (ROOT / "docs/install.md").read_text("utf-8").partition("\n## Upgrade\n")[2]
 C_PROGRAM = """
 #include <copartition.h>
@@ -38,6 +39,11 @@ def git(repository, *arguments):
 def history(tmp_path_factory):
     """A repository with a tag for each of the two versions."""
     repository = copy_checkout(tmp_path_factory.mktemp("history"))
+    # The native module for Node.js reports no version, so the new one gets a message of its own.
+    source = repository / "crates/copartition/src/client/suggestion.rs"
+    source.write_text(source.read_text("utf-8").replace("did you mean", NEW_HINT), "utf-8")
+    identity = ["-c", "user.name=test", "-c", "user.email=test@example.invalid"]
+    git(repository, *identity, "commit", "--all", "--no-gpg-sign", "--message=mark")
     git(repository, "tag", NEW_VERSION)
     old_commit = git(ROOT, "rev-parse", "--verify", OLD_COMMIT)
     git(repository, "fetch", "--quiet", ROOT, f"{old_commit}:refs/tags/{OLD_VERSION}")
@@ -92,10 +98,9 @@ def test_npm_and_then_npm_ci(user, history, major, start):
 
     def check(version):
         assert user.run("sh", "-c", shown("node -p")).strip() == version
-        # Only the old native module takes this name for a typing mistake.
-        error = user.fail("node", "-e", "require('copartition').partition('a', 6, 'murmur3')")
-        assert 'unknown partitioner "murmur3"' in error
-        assert ("did you mean murmur2" in error) == (version == OLD_VERSION)
+        error = user.fail("node", "-e", "require('copartition').partition('a', 6, 'jaba')")
+        assert 'unknown partitioner "jaba"' in error
+        assert (NEW_HINT in error) == (version == NEW_VERSION)
 
     for version in (OLD_VERSION, NEW_VERSION):
         install(user, history, version, shown(start))
@@ -123,5 +128,5 @@ def test_a_linked_c_program_uses_the_new_library(user, history):
         "cmake_minimum_required(VERSION 3.16)\nproject(old C)\n"
         "find_package(copartition ${WANTED} CONFIG REQUIRED)\n"
     )
-    for wanted in ("0.1", OLD_VERSION):
+    for wanted in ("0.1", "0.1.0", OLD_VERSION):
         user.run("cmake", "-B", wanted, f"-DWANTED={wanted}", f"-DCMAKE_PREFIX_PATH={prefix}")
