@@ -1,6 +1,7 @@
 """The functions that docs/recipes.md shows, for confluent-kafka."""
 
 from collections.abc import Iterator
+from contextlib import closing
 
 from confluent_kafka import (
     OFFSET_BEGINNING,
@@ -15,9 +16,17 @@ from confluent_kafka.admin import AdminClient
 import copartition
 
 
+def count_partitions(client: AdminClient | Consumer, topic: str) -> int:
+    """Returns the topic's partition count, and raises if it is missing or access is denied."""
+    metadata = client.list_topics(topic, timeout=10).topics[topic]
+    if metadata.error is not None:
+        raise ValueError(f"cannot read the topic {topic!r}: {metadata.error.str()}")
+    return len(metadata.partitions)
+
+
 def find_owner(admin: AdminClient, group: str, topic: str, key: str | bytes) -> str | None:
     """Returns the client.id of the key's consumer, or None if its partition has no consumer."""
-    count = len(admin.list_topics(topic, timeout=10).topics[topic].partitions)
+    count = count_partitions(admin, topic)
     wanted = (topic, copartition.partition(key, count, "java"))
     for member in admin.describe_consumer_groups([group])[group].result().members:
         assigned = member.assignment.topic_partitions
@@ -30,8 +39,8 @@ def read_key(servers: str, topic: str, key: str | bytes) -> Iterator[Message]:
     """Yields the key's records, oldest first. It joins no group, and commits no offset."""
     key = key.encode() if isinstance(key, str) else key
     conf = {"bootstrap.servers": servers, "group.id": "read-key", "enable.auto.commit": False}
-    with Consumer(conf | {"enable.partition.eof": True}) as consumer:
-        count = len(consumer.list_topics(topic, timeout=10).topics[topic].partitions)
+    with closing(Consumer(conf | {"enable.partition.eof": True})) as consumer:
+        count = count_partitions(consumer, topic)
         partition = copartition.partition(key, count, "java")
         if partition is None:
             raise ValueError(f"the key {key!r} can be on any partition")

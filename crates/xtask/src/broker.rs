@@ -14,16 +14,16 @@ use crate::clients::ClientList;
 use crate::error::{Failures, Result};
 use crate::files::{lock_directory, write};
 use crate::process::{run, run_tests};
+use crate::tool_versions::ToolVersions;
 use crate::virtualenv::{self, Requirements};
 use crate::workspace::Workspace;
 use crate::{go, maven, python, tools};
 
-/// Each release line of kafka-python, with the tests that run on it. Only the tests of kafka-python
-/// itself also need the older one.
-const TESTS_BY_KAFKA_PYTHON: [(&str, &str); 2] = [
-    ("kafka-python", "tests/interop/broker"),
-    ("kafka-python@2", "tests/interop/broker/plain_clients/test_kafka_python.py"),
-];
+/// The tests that also run on kafka-python 2.
+const KAFKA_PYTHON_TESTS: &str = "tests/interop/broker/plain_clients/test_kafka_python.py";
+
+/// The tests that also run on the oldest supported Python clients.
+const RECIPE_TESTS: &str = "tests/interop/broker/drop_ins/test_library_recipes.py";
 
 /// The script that downloads Kafka (`--download`), or runs a command while a broker is up
 /// (`--run`).
@@ -43,13 +43,24 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let mut failures = Failures::default();
     prepare_programs(workspace, &clients, all, &mut failures)?;
 
-    let mut passed = 0;
-    for (kafka_python, tests) in TESTS_BY_KAFKA_PYTHON {
-        let directory = format!("tools/broker-{kafka_python}");
-        let requirements = Requirements::tool_group("broker").with([
-            clients.pip_requirement(kafka_python)?,
+    let with_kafka_python = |release_line| -> Result<Requirements> {
+        Ok(Requirements::tool_group("broker").with([
+            clients.pip_requirement(release_line)?,
             clients.pip_requirement("confluent-kafka")?,
-        ]);
+            clients.pip_requirement("aiokafka")?,
+        ]))
+    };
+    let oldest_clients =
+        Requirements::tool_group("broker").with(ToolVersions::load()?.python.oldest_clients);
+    let environments = [
+        ("kafka-python", with_kafka_python("kafka-python")?, "tests/interop/broker"),
+        ("kafka-python@2", with_kafka_python("kafka-python@2")?, KAFKA_PYTHON_TESTS),
+        ("oldest-clients", oldest_clients, RECIPE_TESTS),
+    ];
+
+    let mut passed = 0;
+    for (name, requirements, tests) in environments {
+        let directory = format!("tools/broker-{name}");
         let python = virtualenv::create(workspace, &directory, &interpreter, &requirements)?;
         python::install_wheel(workspace, &python)?;
 

@@ -13,9 +13,17 @@ use crate::error::{Error, Result};
 pub struct ToolVersions {
     pub cargo_bundle_licenses: String,
     pub conda_rust: String,
+    pub python: PythonPackages,
     pub node: NodeReleases,
     pub go: GoModules,
     pub maven: MavenArtifacts,
+}
+
+/// The Python packages (`name==version`) that conflict with the locked versions.
+#[derive(Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub struct PythonPackages {
+    pub oldest_clients: Vec<String>,
 }
 
 /// The Node.js releases that are tested in addition to the one on `PATH`.

@@ -1,8 +1,16 @@
-"""Follows docs/recipes.md on topics that the unmodified kafka-python has written."""
+"""Follows docs/recipes.md on topics that the unmodified kafka-python has written.
 
+This file also runs on the oldest supported Python clients, so it includes their example producers.
+"""
+
+import re
 import runpy
-from contextlib import ExitStack
+import subprocess
+import sys
+import uuid
+from contextlib import ExitStack, closing
 
+import pytest
 from confluent_kafka import Consumer
 from confluent_kafka.admin import AdminClient
 from kafka_broker import TARGET
@@ -10,7 +18,8 @@ from waiting import wait_until
 
 import copartition
 
-RECIPES = runpy.run_path(str(TARGET.parent / "examples/python/recipes.py"))
+EXAMPLES = TARGET.parent / "examples/python"
+RECIPES = runpy.run_path(str(EXAMPLES / "recipes.py"))
 KEYS = [b"user-%d" % number for number in range(30)]
 
 
@@ -31,8 +40,9 @@ def test_the_owner_is_the_consumer_that_receives_the_key(new_topic):
 
     with ExitStack() as stack:
         names = ("a:8080", "b:8080")
-        consumers = {n: stack.enter_context(Consumer(group | {"client.id": n})) for n in names}
+        consumers = {name: Consumer(group | {"client.id": name}) for name in names}
         for consumer in consumers.values():
+            stack.enter_context(closing(consumer))
             consumer.subscribe([topic.name])
         wait_until(poll)
         topic.send(KEYS)
@@ -64,3 +74,37 @@ def test_only_hot_keys_reach_the_reserved_partitions(new_topic):
     shared.send(KEYS)
     expected = [0, 1, *(record.partition + 2 for record in shared.read())]
     assert [record.partition for record in topic.read()] == expected
+
+
+def test_a_misspelled_topic_is_named_in_the_error(broker):
+    servers, topic = broker.bootstrap_servers, f"missing-{uuid.uuid4().hex}"
+    admin = AdminClient({"bootstrap.servers": servers, "allow.auto.create.topics": False})
+    with pytest.raises(ValueError, match=f"'{topic}'.*Unknown topic"):
+        RECIPES["find_owner"](admin, "group", topic, "user-3")
+    with pytest.raises(ValueError, match=f"'{topic}'.*Unknown topic"):
+        list(RECIPES["read_key"](servers, topic, "user-3"))
+
+
+def placements(topic):
+    return {record.key: record.partition for record in topic.read()}
+
+
+@pytest.mark.parametrize("client", ["aiokafka", "confluent_kafka", "kafka_python"])
+def test_an_example_producer_writes_like_kafka_python(new_topic, client):
+    ours, plain = new_topic(6), new_topic(6)
+    program = EXAMPLES / f"{client}_producer.py"
+    printed = subprocess.check_output([sys.executable, program, ours.bootstrap_servers, ours.name])
+    reports = re.findall(rb"(user-\d) -> partition (\d)", printed)
+    plain.send(KEYS[1:7])
+    assert {key: int(partition) for key, partition in reports} == placements(plain)
+
+
+def test_a_listed_topic_is_written_like_kafka_python(new_topic):
+    ours, plain = new_topic(6), new_topic(6)
+    conf = {"bootstrap.servers": ours.bootstrap_servers}
+    producer = copartition.confluent.Producer(conf, topics={ours.name: "java"})
+    for number, key in enumerate(KEYS):
+        producer.produce(ours.name, str(number), key)
+    assert producer.flush(60) == 0
+    plain.send(KEYS)
+    assert placements(ours) == placements(plain)
