@@ -74,7 +74,7 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
       producer.produce(topic, partition, value, key)
       return (await once(producer, 'delivery-report').then(unwrapReport)).partition
     })
-    await new Promise((resolve) => producer.disconnect(resolve))
+    await disconnect(producer)
     return outcomes
   }
 
@@ -99,7 +99,7 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
     retainedProducers.push(producer)
     producer.setPollInterval(1)
     await once(producer.connect(), 'ready')
-    t.after(() => new Promise((resolve) => producer.disconnect(resolve)))
+    t.after(() => disconnect(producer))
     return producer
   })
 
@@ -165,6 +165,12 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
       await producer.disconnect()
     })
   }
+}
+
+/** Stops polling first, because the clients can crash if they poll while they disconnect. */
+function disconnect(producer) {
+  producer.setPollInterval(0)
+  return new Promise((resolve) => producer.disconnect(resolve))
 }
 
 /** Sends the records one by one, and describes the outcome of each. Most of them must succeed. */
