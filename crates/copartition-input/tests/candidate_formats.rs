@@ -608,3 +608,105 @@ fn keys_that_repeat_on_the_same_partitions_confirm_a_format() {
     .concat();
     assert_eq!(read(&render("", "$P $K", &moved)).unwrap_err().kind(), ErrorKind::CannotTell);
 }
+
+/// The first lines must exceed the sample from which the format is guessed.
+#[test]
+fn a_guessed_format_does_not_depend_on_the_first_values() {
+    let python = "ConsumerRecord(topic='t', partition=$P, offset=$O, key=b'$K', value=$V, \
+        headers=[], serialized_key_size=$L)";
+    let java = "ConsumerRecord(topic = t, partition = $P, offset = $O, serialized key size = $L, \
+        serialized value size = 9, headers = RecordHeaders(headers = [$V], isReadOnly = false), \
+        key = $K, value = v)";
+    let json = r#"{"mood": ":}", "key": 7, "time": "noon", "zone": 2}"#;
+    let long = format!(r#"b'{{"key_id": 3, "text": "{}"}}'"#, "x".repeat(2000));
+    for (pattern, first_value, later_value) in [
+        (python, r#"b'{"weight": 3, "zone": 2}'"#, "None"),
+        (python, "{'weight': 3, 'partition': 2}", "{'returned': True}"),
+        (python, "b'status: paid, zone: 2'", "None"),
+        (python, &long, "None"),
+        (java, "RecordHeader(key = trace, value = [1, 2])", ""),
+        ("INFO key=$K value=$V partition=$P", json, "null"),
+        ("INFO value=$V key=$K partition=$P", "Order(id=1, zone=2)", "null"),
+        ("INFO partition=$P key=$K value=$V", json, "null"),
+        ("INFO partition=$P key=$K body=$V", json, "null"),
+        ("INFO partition=$P key=$K $V", json, "{}"),
+        ("INFO partition=$P key=$K: $V", json, "null"),
+        ("INFO partition=$P key=$K time=2026-01-01 10:00:00 $V", json, "{}"),
+        ("INFO key=$K partition=$P $V", json, "null"),
+        (r#"INFO payload={"key": "$K", "value": $V, "partition": $P}"#, json, "null"),
+    ] {
+        let lines = |value| render("", &pattern.replace("$V", value), &orders());
+        let result = read(&(lines(first_value).repeat(30) + &lines(later_value)));
+        let result = result.map_err(|error| format!("{pattern}: {error}")).unwrap();
+        assert_eq!(result.records(), vec![orders(); 31].concat(), "{pattern}");
+    }
+}
+
+#[test]
+fn a_key_may_contain_the_separator_before_an_unlabelled_json_value() {
+    let records = place_like_java((0..40).map(|id| format!(r#"{{"id": {id}}}"#)));
+    for separator in [" ", ": ", " sent "] {
+        let pattern = format!(r#"partition=$P key=$K{separator}{{"zone": $O}}"#);
+        assert_eq!(read(&render("", &pattern, &records)).unwrap().records(), records, "{pattern}");
+    }
+}
+
+/// Reads `text` with an explicit `--line-format`.
+fn read_with_format(text: &str, format: &str) -> Result<ReadResult, Error> {
+    let options = ReadOptions {
+        line_format: Some(format.into()),
+        ..options_for(ReadPurpose::KeysAndPartitions)
+    };
+    read_from(Cursor::new(text.to_owned()), &options)
+}
+
+#[test]
+fn a_quoted_key_ends_at_its_closing_quote() {
+    for (format, line, key) in [
+        ("%p b'%k', %h", "3 b'a', b'v', []", "a"),
+        ("%p b'%k', %h", r"3 b'a\\', b'v', []", r"a\"),
+        ("%p b'%k', %h", r#"3 b"it's, a", b'v', []"#, "it's, a"),
+        ("%p b'%k', %h", "3 None, b'v', []", "no key"),
+        ("%p b'%k', %s", r#"3 b'"a\', b', b'v', []"#, "\"a', b"),
+        ("%s k=b'%k', %h p=%p", "v k=b'a', b'x', [] p=3", "a"),
+        ("%p '%k', %h", "3 'a', 'v', []", "a"),
+        (r#"%p "%k" %h"#, r#"3 "a\" b" "v" []"#, "a\" b"),
+        // `kcat -f` does not escape the quotes in a key.
+        ("%p '%k'", "3 'it's'", "it's"),
+        (r#""%k",%h,%p"#, r#""{"a":"b","c":1}",h,3"#, r#"{"a":"b","c":1}"#),
+    ] {
+        let result = read_with_format(&format!("{line}\n"), format).unwrap();
+        assert_eq!(result.records(), [(key.into(), 3)], "{line}");
+    }
+
+    let error = read_with_format("3 b'a' b'v'\n", "%p b'%k'").unwrap_err().to_string();
+    assert!(error.contains("line must have the format"), "{error}");
+}
+
+#[test]
+fn a_log_whose_records_differ_can_be_read_with_a_looser_format() {
+    let lines = |pattern| render("", pattern, &orders());
+    let text = lines("partition=$P key='$K' zone=2") + &lines("partition=$P key='$K' deleted");
+    let error = read_with_format(&text, "partition=%p key='%k' zone=%h").unwrap_err().to_string();
+    assert!(error.contains("pass a --line-format that fits all records"), "{error}");
+    assert_eq!(read_with_format(&text, "partition=%p key='%k' %h").unwrap().keys.len(), 80);
+}
+
+#[test]
+fn a_short_log_that_a_common_client_explains_has_too_few_records() {
+    let pattern = "Record(partition=$P, key=b'$K', value=b'v')";
+    let payments = parse_records(include_str!("../../../examples/data/payments.ndjson"));
+    for mut records in [orders(), payments] {
+        assert_eq!(read(&render("", pattern, &records)).unwrap().records(), records);
+
+        records.truncate(2);
+        let text = render("", pattern, &records);
+        let error = expect_cannot_tell(&text);
+        assert!(error.contains("too few records"), "{error}");
+        let format = error.split('"').nth(1).unwrap();
+        assert_eq!(read_with_format(&text, format).unwrap().records(), records);
+    }
+
+    let error = expect_cannot_tell(&render("", pattern, &randomly_placed_records()));
+    assert!(error.contains("no known partitioner matches"), "{error}");
+}

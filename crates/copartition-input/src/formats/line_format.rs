@@ -9,6 +9,7 @@ use copartition_analysis::records::SkippedKind;
 
 use super::dump_tools::is_tool_message;
 use super::json_string;
+use super::key_quoting::KeyQuoting;
 use super::ksql::KsqlKeyDecoder;
 use super::null_words::may_be_null;
 use super::parser::{
@@ -44,6 +45,8 @@ pub(super) struct LineFormatParser {
     marker: Option<&'static str>,
     /// Whether the input is a program's log, in which only lines with a key label must be records.
     is_log: bool,
+    /// The quotes that end the key, if the format has any.
+    key_quoting: Option<KeyQuoting>,
     /// The same format without the quotes around the key, which a null key does not have.
     unquoted: Option<Box<Self>>,
     /// Whether the key is inside double quotes, where a logger escapes it.
@@ -59,10 +62,15 @@ pub(super) struct LineFormatParser {
 impl LineFormatParser {
     /// Parses a line format. The error says what is wrong with it.
     pub(super) fn new(format: &str) -> Result<Self, String> {
-        let quoted =
-            ["b'%k'", "'%k'", "\"%k\""].into_iter().find(|pattern| format.contains(pattern));
-        let unquoted = quoted.and_then(|pattern| Self::parse(&format.replace(pattern, "%k")).ok());
-        Ok(Self { unquoted: unquoted.map(Box::new), ..Self::parse(format)? })
+        let mut parser = Self::parse(format)?;
+        if let Some((pattern, quoting)) = KeyQuoting::find_in(format) {
+            parser.key_quoting = Some(quoting);
+            if let Ok(mut unquoted) = Self::parse(&format.replace(pattern, "%k")) {
+                unquoted.key_quoting = Some(KeyQuoting::Other);
+                parser.unquoted = Some(Box::new(unquoted));
+            }
+        }
+        Ok(parser)
     }
 
     /// Parses a line format, without the fallback for unquoted keys.
@@ -89,6 +97,7 @@ impl LineFormatParser {
             label_sign,
             marker: None,
             is_log: false,
+            key_quoting: None,
             unquoted: None,
             has_double_quotes: format.split("%k").next().is_some_and(ends_inside_quotes),
             has_optional_quotes: format.contains("=\"%k\""),
@@ -175,31 +184,41 @@ impl LineFormatParser {
         Some(row)
     }
 
-    /// Splits a line at the format's literal texts: from the left up to the greedy field, and from
-    /// the right after it. Returns `None` if a text is missing, or the partition is not a number.
+    /// Splits a line at the format's literal texts. Returns `None` if a text is missing, or the
+    /// partition is not a number.
     fn split_exactly<'a>(&self, line: &'a [u8], line_number: u64) -> Option<Row<'a>> {
         let mut row = Row::new(line_number, 0);
-        let mut set = |slot: Option<usize>, text: &'a [u8]| {
-            if let Some(slot) = slot {
-                row.set(slot, Cell::Text(text));
+        split_fields(line.strip_prefix(&*self.prefix)?, &self.fields, self.greedy_field, &mut row)?;
+
+        // The literal text after a quoted key may also occur in the key, or in a later field.
+        if let Some(quoting) = self.key_quoting
+            && let Cell::Text(key) = row.get(KEY_SLOT)
+        {
+            let from_key = line.get(key.as_ptr().addr() - line.as_ptr().addr()..)?;
+            let length = quoting.key_length(from_key, self.text_after_key());
+            if length != Some(key.len()) {
+                let corrected = length.and_then(|length| self.end_key_at(&row, from_key, length));
+                // Python always escapes the quotes in a key, but `kcat -f` and many loggers do not.
+                if corrected.is_some() || quoting == KeyQuoting::PythonBytes {
+                    return corrected;
+                }
             }
-        };
-        let rest = line.strip_prefix(&*self.prefix)?;
-        let mut rest = rest.strip_suffix(&*self.fields.last()?.1)?;
-
-        let (left, right) = self.fields.split_at_checked(self.greedy_field)?;
-        for (slot, after) in left {
-            let (text, remaining) = rest.split_at(memmem::find(rest, after)?);
-            set(*slot, text);
-            rest = remaining.get(after.len()..)?;
         }
-        for ((_, before), (slot, _)) in right.iter().zip(right.iter().skip(1)).rev() {
-            let (remaining, text) = rest.split_at(memmem::rfind(rest, before)?);
-            set(*slot, text.get(before.len()..)?);
-            rest = remaining;
-        }
-        set(right.first()?.0, rest);
+        row.get(PARTITION_SLOT).parse_integer().is_ok().then_some(row)
+    }
 
+    /// Returns `row` with the first `length` bytes of `from_key` as its key, and the rest as the
+    /// later fields. Returns `None` if the rest does not fit the format.
+    fn end_key_at<'a>(&self, row: &Row<'a>, from_key: &'a [u8], length: usize) -> Option<Row<'a>> {
+        let (key, rest) = from_key.split_at_checked(length)?;
+        let rest = rest.strip_prefix(self.text_after_key())?;
+        let later = self.fields.rsplit(|(slot, _)| *slot == Some(KEY_SLOT)).next()?;
+        let find_last = |wanted| later.iter().rposition(|(slot, _)| *slot == wanted);
+        let greedy_field = find_last(Some(VALUE_SLOT)).or(find_last(None))?;
+
+        let mut row = row.clone();
+        row.set(KEY_SLOT, Cell::Text(key));
+        split_fields(rest, later, greedy_field, &mut row)?;
         row.get(PARTITION_SLOT).parse_integer().is_ok().then_some(row)
     }
 
@@ -265,7 +284,8 @@ impl LineFormatParser {
         } else {
             let requirement = format!("line must have the format '{}'", self.format);
             let hint = if self.is_log {
-                "; remove such lines, or read them separately with their own --line-format"
+                "; pass a --line-format that fits all records (%h skips any text), and remove only \
+                 lines that are not records"
             } else {
                 ""
             };
@@ -313,6 +333,37 @@ impl RecordParser for LineFormatParser {
         }
         Some(Box::new(self.clone()))
     }
+}
+
+/// Splits `text` into `fields`, and stores them in `row`: from the left up to the greedy field, and
+/// from the right after it. Returns `None` if a literal text is missing.
+#[inline(always)]
+fn split_fields<'a>(
+    text: &'a [u8],
+    fields: &[Field],
+    greedy_field: usize,
+    row: &mut Row<'a>,
+) -> Option<()> {
+    let mut set = |slot: Option<usize>, text: &'a [u8]| {
+        if let Some(slot) = slot {
+            row.set(slot, Cell::Text(text));
+        }
+    };
+    let mut rest = text.strip_suffix(&*fields.last()?.1)?;
+
+    let (left, right) = fields.split_at_checked(greedy_field)?;
+    for (slot, after) in left {
+        let (text, remaining) = rest.split_at(memmem::find(rest, after)?);
+        set(*slot, text);
+        rest = remaining.get(after.len()..)?;
+    }
+    for ((_, before), (slot, _)) in right.iter().zip(right.iter().skip(1)).rev() {
+        let (remaining, text) = rest.split_at(memmem::rfind(rest, before)?);
+        set(*slot, text.get(before.len()..)?);
+        rest = remaining;
+    }
+    set(right.first()?.0, rest);
+    Some(())
 }
 
 /// Splits a line format into the literal text before its first field, and its fields. The error is

@@ -39,6 +39,7 @@ mod key_encoding;
 mod key_lines;
 mod key_literals;
 mod key_notation;
+mod key_quoting;
 mod key_writer;
 mod ksql;
 mod line_format;

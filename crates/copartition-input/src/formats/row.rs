@@ -36,7 +36,7 @@ pub(super) const HEADERS_SLOT: usize = 12;
 pub(super) const FIXED_SLOT_COUNT: usize = 13;
 
 /// The cells of one record. They borrow from the input's text.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Row<'a> {
     cells: [Cell<'a>; FIXED_SLOT_COUNT],
     /// The cells in the slots from `FIXED_SLOT_COUNT` on.

@@ -66,6 +66,8 @@ pub(super) struct Candidates {
 
 /// The outcome of detection if no candidate is selected.
 pub(super) enum Fallback {
+    /// Fail with "cannot tell", because all candidates are unconfirmed guesses.
+    Unconfirmed,
     /// Fail with "cannot tell", for this reason.
     CannotTell(&'static str),
     /// Fail with this "cannot tell" error: the partitions contradict the declared candidate.
@@ -76,14 +78,6 @@ pub(super) enum Fallback {
     Error(Error),
     /// Read each line as one key, unless the lines look like records or like a document.
     KeyList,
-}
-
-impl Fallback {
-    /// The fallback for an input whose candidates are all unconfirmed guesses.
-    pub(super) const UNCONFIRMED: Self = Self::CannotTell(
-        "the input format had to be guessed, and no known partitioner matches the first records \
-         well enough to confirm the guess",
-    );
 }
 
 impl CandidateFormat {
@@ -117,6 +111,6 @@ impl CandidateFormat {
 
 impl From<CandidateFormat> for Candidates {
     fn from(candidate: CandidateFormat) -> Self {
-        Self { formats: vec![candidate], fallback: Fallback::UNCONFIRMED }
+        Self { formats: vec![candidate], fallback: Fallback::Unconfirmed }
     }
 }

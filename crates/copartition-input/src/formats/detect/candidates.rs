@@ -139,7 +139,7 @@ fn list_column_candidates(
     if !guesses.formats.is_empty() {
         let has_records =
             expects_records || key_list::disqualifying_record_evidence(head, options).is_some();
-        let fallback = if has_records { Fallback::UNCONFIRMED } else { Fallback::KeyList };
+        let fallback = if has_records { Fallback::Unconfirmed } else { Fallback::KeyList };
         return Ok(Candidates { formats: guesses.formats, fallback });
     }
 

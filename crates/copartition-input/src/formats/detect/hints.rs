@@ -11,6 +11,7 @@ use copartition_analysis::{Error, ErrorKind};
 
 use super::candidate_format::{CandidateFormat, Fallback};
 use super::key_encodings::SampledCandidate;
+use super::partitioner_fit::{fits_common_client, observations};
 use super::sample::RecordSample;
 use super::selection::{self, Selection};
 use super::suggested_flags::SuggestedFlags;
@@ -45,18 +46,19 @@ impl HintFinder<'_> {
         let needs_partitions = self.options.purpose == ReadPurpose::KeysAndPartitions;
         let hint = self.suggest_flags(guesses);
         let name = &self.head.name;
+        let cannot_tell = |reason: &str| {
+            (Error::in_source(name, format_args!("cannot tell: {reason}")), ErrorKind::CannotTell)
+        };
 
         let (error, kind) = match fallback {
             Fallback::Error(error) => return error,
             Fallback::NoKeyField(error) if hint.is_some() || !needs_partitions => {
                 (error, ErrorKind::Other)
             }
-            Fallback::CannotTell(reason) if hint.is_some() => (
-                Error::in_source(name, format_args!("cannot tell: {reason}")),
-                ErrorKind::CannotTell,
-            ),
+            Fallback::Unconfirmed if hint.is_some() => cannot_tell(explain_unconfirmed(guesses)),
+            Fallback::CannotTell(reason) if hint.is_some() => cannot_tell(reason),
             Fallback::Contradicted(error) => (error, ErrorKind::CannotTell),
-            Fallback::CannotTell(_) => {
+            Fallback::Unconfirmed | Fallback::CannotTell(_) => {
                 let error = key_list::missing_field_error(self.head, self.options)
                     .with_context("cannot tell");
                 return Error::in_source(name, error).with_kind(ErrorKind::AmbiguousDump);
@@ -190,6 +192,26 @@ impl HintFinder<'_> {
         result.is_ok()
             && batch.records().any(|record| record.key.is_some())
             && batch.records().all(|record| is_valid(record.partition))
+    }
+}
+
+/// Says why none of the guesses was confirmed.
+fn explain_unconfirmed(guesses: &[SampledCandidate]) -> &'static str {
+    // A column of equal values, taken for the keys, can fit by chance in an input of any length.
+    let is_any_plausible = guesses.iter().any(has_plausible_keys);
+    let fits = |guess: &SampledCandidate| {
+        let partition_count = guess.candidate.mapping.options.partition_count;
+        guess.candidate.flags.is_some()
+            && !guess.is_malformed
+            && (has_plausible_keys(guess) || !is_any_plausible)
+            && fits_common_client(&observations(&guess.keys), partition_count)
+    };
+    if guesses.iter().any(fits) {
+        "the input format had to be guessed, and there are too few records with different keys and \
+         partitions to confirm the guess"
+    } else {
+        "the input format had to be guessed, and no known partitioner matches the first records \
+         well enough to confirm the guess"
     }
 }
 

@@ -224,7 +224,7 @@ pub(super) fn find_array_candidates(
             && (is_declared_json
                 || options.purpose == ReadPurpose::KeysAndPartitions
                 || unsupported_formats::reject_documents(head, options).is_err());
-        candidates.fallback = if has_records { Fallback::UNCONFIRMED } else { Fallback::KeyList };
+        candidates.fallback = if has_records { Fallback::Unconfirmed } else { Fallback::KeyList };
     }
     Some(candidates)
 }

@@ -7,8 +7,9 @@
 //! and `selection` checks which of them a partitioner confirms.
 
 use std::borrow::Cow;
+use std::ops::Range;
 
-use regex_lite::{Captures, Regex};
+use regex_lite::{Captures, Match, Regex};
 
 use super::candidate_format::CandidateFormat;
 use super::{line_format, sample};
@@ -17,7 +18,7 @@ use crate::formats::input_head::InputHead;
 use crate::formats::line_format::{escape_literal, has_key_label};
 use crate::formats::read_options::ReadOptions;
 use crate::formats::row::{
-    KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, TIMESTAMP_SLOT, TOPIC_SLOT, VALUE_SLOT,
+    HEADERS_SLOT, KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, TIMESTAMP_SLOT, TOPIC_SLOT, VALUE_SLOT,
 };
 
 /// Maximum number of bytes of a line that are searched for labels.
@@ -162,8 +163,11 @@ fn list_key_endings(
     key: &LabelledField<'_>,
     is_in_most_lines: impl Fn(&str) -> bool,
 ) -> Vec<String> {
-    let (_, tail) = key.text.split_at(enclosed_length(key.text));
+    let (_, tail) = key.text.split_at(enclosed_length(key.text).unwrap_or(0));
     let mut endings = Vec::new();
+
+    // The text of an unlabelled JSON value must not become a part of the format.
+    let (tail, has_json) = tail.split_once('{').map_or((tail, false), |(before, _)| (before, true));
 
     // A bracket that the key did not open closes the entire record.
     let from_bracket = tail.trim_start_matches(|c| !")]}".contains(c));
@@ -173,11 +177,14 @@ fn list_key_endings(
 
     // Words that recur in most lines are the program's, as in `key user-1 sent to partition 3`.
     let next_label = fields.get(key_index + 1).map_or("", |field| &field.label);
+    let next_text = if has_json { "{" } else { next_label };
     let fixed_words = tail
         .match_indices(' ')
         .filter_map(|(position, _)| tail.get(position..))
-        .find(|words| is_in_most_lines(&format!("{words}{next_label}")));
-    endings.extend(fixed_words.map(escape_literal));
+        .find(|words| is_in_most_lines(&format!("{words}{next_text}")));
+    if !has_json {
+        endings.extend(fixed_words.map(escape_literal));
+    }
 
     // The key may extend up to the next label.
     endings.push(String::new());
@@ -185,11 +192,65 @@ fn list_key_endings(
     // Unlabelled text may follow the key. That is the value, unless the value has its own label.
     let rest = if fields.iter().any(|field| field.placeholder == "%s") { "%h" } else { "%s" };
     for separator in KEY_VALUE_SEPARATORS {
+        // A key may contain the separator, and the value's brace then marks its end. Tombstones
+        // have no brace, so that ending is preferred only to a mere space.
+        if has_json && separator == " " {
+            endings.extend(fixed_words.map(|words| escape_literal(words) + "{" + rest));
+        }
         if tail.contains(separator) {
             endings.push(escape_literal(separator) + rest);
         }
+        if has_json && tail.ends_with(separator) {
+            endings.push(escape_literal(separator) + "{" + rest);
+        }
     }
     endings
+}
+
+fn label_name<'a>(label: &Captures<'a>) -> Option<Match<'a>> {
+    label.get(2).or(label.get(5))
+}
+
+/// Returns the labels of a line, except those inside the record's value or headers, which the next
+/// record may not have.
+///
+/// That drops `zone` from `key=a value={"zone": 2} partition=3`. It drops nothing from
+/// `payload={"key": "a", "partition": 3}`, where the brackets enclose the record itself.
+fn find_record_labels(line: &str) -> Option<Vec<Captures<'_>>> {
+    let mut labels: Vec<_> = Regex::new(LABEL_PATTERN).ok()?.captures_iter(line).collect();
+    let contents: Vec<_> = labels.iter().filter_map(|label| find_content(line, label)).collect();
+
+    for content in contents {
+        let is_outside = |name: &Match<'_>| !content.contains(&name.start());
+        let is_only_inside = |slot| {
+            let names = labels.iter().filter_map(label_name);
+            let mut names =
+                names.filter(|name| field_names::is_conventional(name.as_str(), slot)).peekable();
+            names.peek().is_some() && !names.any(|name| is_outside(&name))
+        };
+        if !is_only_inside(KEY_SLOT) && !is_only_inside(PARTITION_SLOT) {
+            labels.retain(|label| label_name(label).as_ref().is_some_and(is_outside));
+        }
+    }
+    Some(labels)
+}
+
+/// Returns the position of the value or the headers that `label` introduces, as far as quotes or
+/// brackets enclose them. A JSON object of which `label` is the first field counts as a value too.
+fn find_content(line: &str, label: &Captures<'_>) -> Option<Range<usize>> {
+    let (matched, name) = (label.get(0)?, label_name(label)?.as_str());
+    let brace = ["{\"", "{'"].into_iter().find_map(|opening| matched.as_str().find(opening));
+    let is_content =
+        [VALUE_SLOT, HEADERS_SLOT].into_iter().any(|slot| field_names::is_conventional(name, slot));
+    let start = match brace {
+        Some(brace) => matched.start() + brace,
+        None if is_content => matched.end(),
+        None => return None,
+    };
+
+    // A value that is never closed was truncated with its line.
+    let end = enclosed_length(line.get(start..)?).map_or(line.len(), |length| start + length);
+    Some(start..end)
 }
 
 /// Splits a line at its labels. If the line starts with other text, the first field has no label.
@@ -197,11 +258,10 @@ fn split_at_labels<'a>(
     line: &'a str,
     is_in_most_lines: impl Fn(&str) -> bool,
 ) -> Option<Vec<LabelledField<'a>>> {
-    let labels: Vec<_> = Regex::new(LABEL_PATTERN).ok()?.captures_iter(line).collect();
-    let name_of = |label: &Captures<'a>| label.get(2).or(label.get(5));
+    let labels = find_record_labels(line)?;
     let separator_of = |label: &Captures<'a>| label.get(1).map_or("", |text| text.as_str());
     let is_conventional = |label: &&Captures<'a>| {
-        name_of(label).is_some_and(|name| placeholder_for_label(name.as_str()) != "%h")
+        label_name(label).is_some_and(|name| placeholder_for_label(name.as_str()) != "%h")
     };
     let known_separators: Vec<_> =
         labels.iter().filter(is_conventional).map(separator_of).collect();
@@ -210,14 +270,14 @@ fn split_at_labels<'a>(
     // The position after the last accepted label, where the current field's text starts.
     let mut field_start = 0;
     for captures in &labels {
-        let (matched, name) = (captures.get(0)?, name_of(captures)?);
+        let (matched, name) = (captures.get(0)?, label_name(captures)?);
         let placeholder = placeholder_for_label(name.as_str());
 
         // A key may contain labels of its own, as `{"id":7}` and `tenant:6:user:7` do.
         let separator = separator_of(captures);
         let is_separated = separator.contains([' ', '\t']) || known_separators.contains(&separator);
         let is_in_key = |key: &LabelledField<'_>| {
-            !is_separated || name.start() < field_start + enclosed_length(key.text)
+            !is_separated || name.start() < field_start + enclosed_length(key.text).unwrap_or(0)
         };
         if fields.last().is_some_and(|last| last.placeholder == "%k" && is_in_key(last)) {
             continue;
@@ -258,12 +318,28 @@ fn split_at_labels<'a>(
             break;
         }
     }
-    Some(fields)
+    Some(fields.into_iter().flat_map(split_off_json).collect())
+}
+
+/// Makes a value of the unlabelled JSON object that follows a field, as in `offset=7 {"zone": 2}`.
+/// [`list_key_endings`] does that for the key.
+fn split_off_json(field: LabelledField<'_>) -> Vec<LabelledField<'_>> {
+    let Some((before, json)) = field.text.split_once('{') else { return vec![field] };
+    let text = before.trim_end_matches([' ', ',', ';', ':', '|', '\t']);
+    if text.is_empty() || ["%k", "%s", "%h"].contains(&field.placeholder) {
+        return vec![field];
+    }
+
+    // A tombstone has no brace, so the label includes it only if the separator is ambiguous.
+    let (_, separator) = before.split_at(text.len());
+    let label = escape_literal(separator) + if text.contains(separator) { "{" } else { "" };
+    vec![LabelledField { text, ..field }, LabelledField { label, placeholder: "%s", text: json }]
 }
 
 /// Returns the length of a text up to the end of the quotes or brackets that its first word opens,
-/// or 0 if there are none. That is 5 for `'a b' sent`, and 0 for `user-1 (new)`.
-fn enclosed_length(text: &str) -> usize {
+/// or 0 if there are none. That is 5 for `'a b' sent`, and 0 for `user-1 (new)`. Returns `None` if
+/// they are never closed.
+fn enclosed_length(text: &str) -> Option<usize> {
     let (mut depth, mut quote, mut is_escaped) = (0_usize, None, false);
     for (index, byte) in text.bytes().enumerate() {
         let was_open = depth > 0 || quote.is_some();
@@ -272,7 +348,9 @@ fn enclosed_length(text: &str) -> usize {
             (b'\\', _) => is_escaped = true,
             (_, Some(opening_quote)) if byte == opening_quote => quote = None,
             (_, Some(_)) => {}
-            // A quote counts only at the start, or after the `b` of a Python bytes literal.
+            // A JSON string may contain brackets.
+            (b'"', None) if depth > 0 => quote = Some(byte),
+            // Other quotes count only at the start, or after the `b` of a Python bytes literal.
             (b'"' | b'\'', None) if index == usize::from(text.starts_with('b')) => {
                 quote = Some(byte)
             }
@@ -282,10 +360,10 @@ fn enclosed_length(text: &str) -> usize {
             _ => {}
         }
         if was_open && depth == 0 && quote.is_none() {
-            return index + 1;
+            return Some(index + 1);
         }
     }
-    0
+    (depth == 0 && quote.is_none()).then_some(0)
 }
 
 /// Returns the placeholder for a label's name, or `%h` if it is not a conventional field name.

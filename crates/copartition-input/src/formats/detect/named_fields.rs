@@ -31,7 +31,7 @@ pub(super) fn build_candidates(
     let (mut formats, fallback) = match make_candidate(FieldChoice::default()) {
         // Only a known dump tool has a name.
         Ok(declared) if declared.mapping.tool.id.is_known() => return declared.into(),
-        Ok(declared) => (vec![declared], Fallback::UNCONFIRMED),
+        Ok(declared) => (vec![declared], Fallback::Unconfirmed),
         // With more fields than are tried, the key might be in an untried one. Suggesting flags
         // would then mislead, so such an input gets the plain error.
         Err(error)

@@ -25,12 +25,32 @@ pub(super) fn fits_java(
     observations: &[(&[u8], u32)],
     partition_count: Option<PartitionCount>,
 ) -> bool {
+    java_rule().is_some_and(|java| fits_rule(java, observations, partition_count))
+}
+
+/// Returns whether there are observations and the default partitioner of Java, librdkafka or Sarama
+/// explains all of them, however few.
+pub(super) fn fits_common_client(
+    observations: &[(&[u8], u32)],
+    partition_count: Option<PartitionCount>,
+) -> bool {
+    ["java", "librdkafka", "sarama"]
+        .into_iter()
+        .filter_map(|client| copartition::resolve(client).ok()?.partitioner.rule())
+        .any(|rule| fits_rule(rule, observations, partition_count))
+}
+
+fn fits_rule(
+    rule: &Rule,
+    observations: &[(&[u8], u32)],
+    partition_count: Option<PartitionCount>,
+) -> bool {
     let Some(max_partition) = observations.iter().map(|(_, partition)| *partition).max() else {
         return false;
     };
     let count = partition_count.or(PartitionCount::new(max_partition.saturating_add(1)));
-    count.zip(java_rule()).is_some_and(|(count, java)| {
-        observations.iter().all(|(key, partition)| java.partition(key, count) == *partition)
+    count.is_some_and(|count| {
+        observations.iter().all(|(key, partition)| rule.partition(key, count) == *partition)
     })
 }
 

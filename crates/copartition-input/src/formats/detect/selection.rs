@@ -107,7 +107,7 @@ pub(super) fn select_candidate(head: &InputHead, candidates: Candidates) -> Sele
         (None, Some(declared)) => {
             match guesses.into_iter().find(|guess| declared.is_base64_doubted_by(guess)) {
                 Some(as_text) => {
-                    return Selection::Undecided(Fallback::UNCONFIRMED, vec![declared, as_text]);
+                    return Selection::Undecided(Fallback::Unconfirmed, vec![declared, as_text]);
                 }
                 None => declared.candidate,
             }

@@ -102,7 +102,7 @@ fn list_console_consumer_candidates(
     }
 
     let sample = RecordSample::from_candidate(&candidate, head);
-    let mut fallback = Fallback::UNCONFIRMED;
+    let mut fallback = Fallback::Unconfirmed;
     if sample.key_cells().all(|key| key.text().is_some_and(|text| looks_like_headers(&text))) {
         candidate.basis = CandidateBasis::Guessed;
         candidate.has_unambiguous_fields = true;
