@@ -481,6 +481,55 @@ fn a_plan_from_a_sample_also_cannot_tell_if_most_records_are_misplaced() -> Test
 }
 
 #[test]
+fn a_topic_that_grew_before_gets_a_plan_if_its_partitioner_wrote_most_records() -> TestResult {
+    // Each writer is a partitioner, a partition count and its number of records per key.
+    for (writers, status) in [
+        (&[("java", 3, 8), ("java", 12, 2)][..], Status::Passed),
+        (&[("java", 4, 5), ("java", 7, 4), ("java", 12, 1)], Status::Passed),
+        (&[("java", 5, 1)], Status::Passed),
+        (&[("java", 5, 11), ("librdkafka", 12, 9)], Status::Passed),
+        (&[("java", 5, 9), ("librdkafka", 12, 11)], Status::Unknown),
+        (&[("librdkafka", 2, 8), ("librdkafka", 12, 2)], Status::Unknown),
+    ] {
+        let mut rows = String::from("key,partition\n");
+        let mut keys_only = move_counter(("java", 12), ("java", 24))?;
+        for key in (0..400).map(|id| format!("user-{id}")) {
+            keys_only.add_key(Some(key.as_bytes()), 1);
+            for &(name, count, records) in writers {
+                let Partitioning { resolved, partition_count } = partitioning(name, count)?;
+                let rule = resolved.partitioner.rule().ok_or("expected a rule")?;
+                let partition = rule.partition(key.as_bytes(), partition_count);
+                rows += &format!("{key},{partition}\n").repeat(records);
+            }
+        }
+        let options = ReadOptions {
+            key_field: Some("key".into()),
+            partition_field: Some("partition".into()),
+            ..ReadOptions::default()
+        };
+
+        for (key_memory, is_sampled) in [(1 << 20, false), (30_000, true)] {
+            let change = [partitioning("java", 12)?, partitioning("java", 24)?];
+            let mut counter = MoveCounter::with_memory_limit(change, key_memory);
+            let input = Box::new(std::io::Cursor::new(rows.clone()));
+            counter.read_source(open(InputFormat::Csv, "rows.csv", input, &options)?.as_mut())?;
+            let plan = make_plan(&counter);
+            assert_eq!((plan.status(), counter.is_sampled()), (status, is_sampled), "{writers:?}");
+
+            let terminal = TerminalOptions { width: 200, has_color: false, show_details: false };
+            let text = plan.to_report("rows.csv", 1).to_text(terminal);
+            let has_warning = text.contains("are not where java puts them with 12 partitions");
+            assert_eq!(has_warning, status == Status::Passed, "{text}");
+            if !is_sampled {
+                let count_moved = |plan: Plan| plan.moved.map(|keys| keys.len());
+                assert_eq!(count_moved(plan), count_moved(make_plan(&keys_only)));
+            }
+        }
+    }
+    Ok(())
+}
+
+#[test]
 fn misplaced_records_are_counted() -> TestResult {
     // With 6 partitions, Java puts user-3 on partition 5 and user-1 on partition 2.
     let rows = "key,partition,count\nuser-3,5,2\nuser-3,0,9\nuser-1,2,1\nuser-1,,4\nNONE,1,7\n";

@@ -19,7 +19,7 @@ use crate::output::Output;
 /// the change. The command itself changes nothing.
 ///
 /// Exits with 0 even if keys move. Exits with 3 (cannot tell) if there are no keys to count, or if
-/// most records are not where the current partitioner puts them.
+/// most records are not where the current partitioner puts them, even with fewer partitions.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct PlanArgs {

@@ -15,7 +15,9 @@ use super::record_totals::RecordTotals;
 use super::result::{Flow, MovedKey, PartitionerOrigin};
 use crate::clients::clients_using;
 use crate::error::{Error, ErrorKind};
-use crate::inference::{Inference, Verdict, infer, new_checked_topic, partitioner_name_for_rule};
+use crate::inference::{
+    Inference, Part, Verdict, infer, new_checked_topic, partitioner_name_for_rule,
+};
 use crate::key::{
     HashedForm, HashedInputEvidence, KeyDisplay, ShownKey, assigned_partition, place_record,
 };
@@ -72,6 +74,8 @@ pub struct MoveCounter {
     hashed_form: HashedForm,
     /// Set if the partitioner will be inferred from the records after reading.
     pub(super) inferred_sides: Option<InferredSides>,
+    /// The inference over all records, if the current partitioner was inferred.
+    inference: Option<Inference>,
     /// Present once `keys` has become a sample.
     overflow: Option<Box<Overflow>>,
 }
@@ -170,6 +174,7 @@ impl MoveCounter {
             custom_formula: None,
             hashed_form: HashedForm::WholeKey,
             inferred_sides: None,
+            inference: None,
             overflow: None,
         }
     }
@@ -303,11 +308,41 @@ impl MoveCounter {
     /// the change is replaced too. If several partitioners wrote the records, this picks the one
     /// with the most records among those that the change affects.
     pub fn infer_current_partitioner(&mut self, keeps_partitioner: bool) {
-        let inference = match &self.overflow {
+        let inference = self.run_inference();
+        self.apply_inference(&inference, keeps_partitioner);
+        self.inference = Some(inference);
+    }
+
+    fn run_inference(&self) -> Inference {
+        match &self.overflow {
             Some(overflow) => infer(&overflow.observed),
             None => infer(&self.to_observed_topic()),
+        }
+    }
+
+    /// Estimates the fraction of the keyed records that the old or the new partitioner wrote, with
+    /// the current partition count or an earlier one.
+    pub(super) fn estimate_explained_fraction(&self) -> f64 {
+        let inference = self.inference.clone().unwrap_or_else(|| self.run_inference());
+        if !has_identified_rule(&inference) {
+            return 0.0;
+        }
+        let is_explained = |component: &&Part| {
+            component.partition_count.get() <= self.from.partition_count.get()
+                && [self.from, self.to].into_iter().any(|side| self.agrees_with(side, component))
         };
-        self.apply_inference(&inference, keeps_partitioner);
+        inference.components.iter().filter(is_explained).map(|component| component.share).sum()
+    }
+
+    /// Returns whether the partitioner of `side` places the keys like a component, given that
+    /// component's partition count. Rules with different names can agree for some counts.
+    fn agrees_with(&self, side: Partitioning, component: &Part) -> bool {
+        let side = Partitioning { partition_count: component.partition_count, ..side };
+        let keys = self.keys.iter().map(|(key, _)| key).filter(|key| !key.is_empty());
+        keys.take(ObservedTopic::MAX_INFERENCE_KEYS).all(|key| {
+            assigned_partition(self.place(side, key))
+                .is_some_and(|partition| component.explains(key, partition))
+        })
     }
 
     /// Takes the current partitioner and the hashed bytes from an inference.
@@ -500,19 +535,8 @@ impl MoveCounter {
 /// wrote the most records. Each rule is represented by its most common client. The partitioner of a
 /// tool that inference recognized comes last. The list is empty if the records identify none.
 fn find_writing_partitioners(inference: &Inference, hashed_form: HashedForm) -> Vec<Resolved> {
-    // These verdicts mean that one or several rules fit, that a rule fits with another partition
-    // count or other hashed bytes, or that different rules explain different records.
-    let has_identified_rule = matches!(
-        inference.verdict,
-        Verdict::One
-            | Verdict::Several
-            | Verdict::OtherCount
-            | Verdict::OtherBytes
-            | Verdict::Mixture
-    );
-
     let mut partitioners = Vec::new();
-    if has_identified_rule {
+    if has_identified_rule(inference) {
         let rules = inference
             .components
             .iter()
@@ -525,4 +549,17 @@ fn find_writing_partitioners(inference: &Inference, hashed_form: HashedForm) -> 
         partitioners.extend(resolve(name).ok());
     }
     partitioners
+}
+
+/// Returns whether one or several rules fit, a rule fits with another partition count or other
+/// hashed bytes, or different rules explain different records.
+fn has_identified_rule(inference: &Inference) -> bool {
+    matches!(
+        inference.verdict,
+        Verdict::One
+            | Verdict::Several
+            | Verdict::OtherCount
+            | Verdict::OtherBytes
+            | Verdict::Mixture
+    )
 }

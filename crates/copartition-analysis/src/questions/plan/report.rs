@@ -43,7 +43,7 @@ impl AnalysisResult for Plan {
     fn status(&self) -> Status {
         // Moving keys is the expected outcome of a change, so it never fails the check.
         match &self.totals.counted {
-            Some(counts) if counts.keys == 0 || counts.is_mostly_misplaced() => Status::Unknown,
+            Some(counts) if counts.keys == 0 || counts.is_mostly_unexplained => Status::Unknown,
             _ => Status::Passed,
         }
     }
@@ -148,12 +148,12 @@ impl Plan {
 
         // In the first two cases, the headline already gives the number of misplaced records.
         let is_inferred = *partitioner_origin != PartitionerOrigin::Given;
-        let fact = if counts.is_mostly_misplaced() && !is_inferred {
+        let fact = if counts.is_mostly_unexplained && !is_inferred {
             let text = format!(
                 "{REASON}, or the producers ignore the key (specify the partitioner with -P)"
             );
             ("why", text)
-        } else if counts.is_mostly_misplaced() || counts.moved_keys == 0 {
+        } else if counts.is_mostly_unexplained || counts.moved_keys == 0 {
             ("why", REASON.into())
         } else {
             let misplaced = counts.describe_misplaced(from.partitioner);
@@ -328,7 +328,7 @@ pub(super) fn format_headline(
     if keys == 0 {
         return format!("cannot tell which keys move, because the input has none; {expected}");
     }
-    if counts.is_mostly_misplaced() {
+    if counts.is_mostly_unexplained {
         return format!("{}: cannot tell which keys move", counts.describe_misplaced(partitioner));
     }
     let sample_note = if sampled { " in a sample" } else { "" };
@@ -350,12 +350,6 @@ pub(super) fn format_headline(
 }
 
 impl PlanCounts {
-    /// Returns whether more than half of the keyed records are misplaced. The assumed
-    /// partitioner then did not write this topic, so the counts of moved keys are meaningless.
-    fn is_mostly_misplaced(&self) -> bool {
-        self.misplaced_records > self.keyed_records / 2
-    }
-
     /// Says how many records are not on the partition that `partitioner` gives them.
     fn describe_misplaced(&self, partitioner: &str) -> String {
         let misplaced = self.misplaced_records;

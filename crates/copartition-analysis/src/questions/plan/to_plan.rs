@@ -34,12 +34,15 @@ impl MoveCounter {
             sampled: self.is_sampled(),
             records_estimated: false,
             keyed_records: self.record_count - self.null_key_record_count,
+            is_mostly_unexplained: false,
         };
         if let Some((totals, is_estimate)) = self.overflow_totals() {
             counts.moved_records = totals.moved;
             counts.misplaced_records = totals.misplaced;
             counts.records_estimated = is_estimate;
         }
+        counts.is_mostly_unexplained = counts.misplaced_records > counts.keyed_records / 2
+            && self.estimate_explained_fraction() < 0.5;
 
         let totals = &mut plan.totals;
         totals.sentence = format_headline(Some(&counts), totals.expected_share, self.from);
