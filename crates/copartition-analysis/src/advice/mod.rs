@@ -59,6 +59,9 @@ pub(crate) struct Diagnosis {
 pub(crate) struct Advice {
     /// The partitioner that all producers have, or should have; `None` if the records show none.
     pub(crate) target_partitioner: Option<&'static str>,
+    /// The partitioner that the target has replaced, if the target was chosen from the records.
+    /// They cannot show whether that switch was intended.
+    replaced_partitioner: Option<&'static str>,
     /// The settings that make the producers with other known partitioners match the target.
     pub(crate) fixes: Vec<Fix>,
     /// How many keys that are not split yet would move to another partition with these settings.
@@ -133,6 +136,16 @@ impl Diagnosis {
             ));
         }
 
+        if let Some(own) = own
+            && let Some(replaced) = advice.replaced_partitioner
+            && partitioner_rule_name(replaced) == expected.rule().map(Rule::name)
+        {
+            return Some(format!(
+                "the topic's own partitioner is {own}. Follow the steps only to undo the switch \
+                 from {name}, or for a join"
+            ));
+        }
+
         let is_faultless = !health.has_fault();
         let reason = match own {
             _ if is_each_key_on_one_partition && is_faultless => {
@@ -167,7 +180,16 @@ impl Advice {
     pub(crate) fn new(observed: &ObservedTopic, inference: &Inference, health: &Health) -> Self {
         let target = target::choose_partitioner(observed, inference, health);
         let failed_check = None;
-        Advisor { observed, inference, health, producers: inference, target }.advise(failed_check)
+        let advisor = Advisor { observed, inference, health, producers: inference, target };
+        let mut advice = advisor.advise(failed_check);
+        if let Some(target) = target
+            && !advice.fixes.is_empty()
+            && inference.key_part_rule().is_none()
+        {
+            advice.replaced_partitioner =
+                target::find_replaced_partitioner(target, observed, inference, health);
+        }
+        advice
     }
 
     /// Returns advice for a topic that has just grown from `old_count` to `current_count`

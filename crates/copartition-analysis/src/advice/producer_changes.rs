@@ -127,8 +127,8 @@ pub(super) fn match_unknown_producers(clue: &ProducerClue, target: Option<&str>)
             format!(" A tool seems to have written the records: {setting}.")
         }
         ProducerClue::Nothing => String::from(
-            " Look for an explicit partition, Flink's fixed partitions, another partition \
-             count, or a random or custom partitioner.",
+            " Look for another client, an explicit partition, Flink's fixed partitions, another \
+             partition count, or a random or custom partitioner.",
         ),
     };
 

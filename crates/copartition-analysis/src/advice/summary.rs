@@ -8,7 +8,7 @@ use super::Advice;
 use super::producer_changes::match_partitioner;
 use super::remedies::describe_harm;
 use crate::health::{FindingKind, Health};
-use crate::report::{Facts, Instruction, SummaryRole};
+use crate::report::{Facts, Instruction, SummaryRole, shell_quote};
 
 impl Advice {
     /// Says what is wrong and since when, what to change, whether the topic must be moved, and
@@ -20,6 +20,10 @@ impl Advice {
                 "note",
                 "no fix is needed if no consumer needs a key's records together".into(),
             ));
+        }
+        if let Some(old) = self.replaced_partitioner.map(shell_quote) {
+            let text = format!("if the switch was a mistake, run verify -P {old}");
+            facts.push(("undo", text));
         }
         facts.extend(collect_lines(steps, SummaryRole::Check, "check"));
         facts.extend(collect_lines(steps, SummaryRole::Fix, "fix"));

@@ -72,9 +72,9 @@ fn main_rule(inference: &Inference) -> Option<&'static Rule> {
 /// Chooses which rule of a mixture to keep, among those that are still in use.
 ///
 /// In order of priority, this prefers a rule that a known client has, Java's rule if it has
-/// [`MIN_JAVA_FRACTION`] of the records, a rule that was there from the start, and the rule with
-/// the largest component. Beside librdkafka, a Java producer with a third of the records is kept,
-/// and one with a sixth is changed.
+/// [`MIN_JAVA_FRACTION`] of the records, a rule that was there from the start (if the topic is
+/// known not to be compacted), and the rule with the largest component. Beside librdkafka, a Java
+/// producer with a third of the records is kept, and one with a sixth is changed.
 fn choose_among_rules(inference: &Inference, health: &Health) -> Option<&'static Rule> {
     let active_rules = find_active_rules(inference, health);
     let active_fraction: f64 = active_rules.iter().map(|rule| inference.rule_share(rule)).sum();
@@ -84,9 +84,10 @@ fn choose_among_rules(inference: &Inference, health: &Health) -> Option<&'static
         let has_no_client = clients_using(rule).is_empty();
         let is_favored_java = common_partitioner_name(rule) == defaults::PARTITIONER
             && inference.rule_share(rule) >= MIN_JAVA_FRACTION * active_fraction;
-        // Compaction removes early records, which makes any busy producer look like a newcomer.
+        // Compaction removes early records, which makes any busy producer look like a newcomer,
+        // and a dump does not say whether its topic is compacted.
         // A component has a `since` only if it began clearly later than the topic.
-        let is_newcomer = health.is_compacted != Some(true)
+        let is_newcomer = health.is_compacted == Some(false)
             && inference.components_with_rule(rule).all(|component| component.since.is_some());
         (has_no_client, !is_favored_java, is_newcomer)
     })
@@ -101,6 +102,28 @@ fn find_active_rules(inference: &Inference, health: &Health) -> Vec<&'static Rul
 pub(super) fn is_silent(rule: &Rule, inference: &Inference, health: &Health) -> bool {
     inference.rule_activity(rule).is_some()
         && find_active_rules(inference, health).iter().all(|active| active.name() != rule.name())
+}
+
+/// Returns the partitioner that `target` has replaced: one that stopped when `target` began, or
+/// else the one with the most records, if it began earlier and is silent now.
+pub(super) fn find_replaced_partitioner(
+    target: &str,
+    observed: &ObservedTopic,
+    inference: &Inference,
+    health: &Health,
+) -> Option<&'static str> {
+    let rules = inference.whole_key_rules();
+    let new_rule = rules.iter().find(|rule| partitioner_name_for_rule(rule) == target)?;
+    let old_rule = match inference.find_handover(observed) {
+        Some((old_rule, _)) => old_rule,
+        None => rules.first()?,
+    };
+
+    let start = |rule| inference.rule_activity(rule).map(|activity| activity.period.first);
+    let is_replaced = start(old_rule)? < start(new_rule)?
+        && inference.components_with_rule(new_rule).all(|component| component.since.is_some())
+        && is_silent(old_rule, inference, health);
+    is_replaced.then(|| partitioner_name_for_rule(old_rule))
 }
 
 /// Returns an earlier, silent rule that has placed nearly all values, so that keeping `active`

@@ -20,6 +20,7 @@ use crate::history::{History, Producer, TODAY, partition_by_rule, start_of};
 use crate::key_form::KeyForm::*;
 use crate::support::{JAVA, LIBRDKAFKA, SARAMA, assert_contains, assert_not_contains, identify};
 use crate::topic::{Record, Topic};
+use crate::user::User;
 
 /// Keeps only the first `count` records of one producer, and all records of the others.
 fn keep_first_records(topic: &mut Topic, producer_index: usize, count: usize) {
@@ -45,6 +46,72 @@ fn the_fix_changes_a_newcomer_even_if_it_writes_most_records() -> TestResult {
         assert_eq!(identified.text_at("/parts/0/candidates/0/rule")?, newcomer_rule);
         assert_eq!(identified.array_field("/fixes", "rule")?, [newcomer_rule]);
     }
+    Ok(())
+}
+
+#[test]
+fn a_dump_of_a_compacted_topic_keeps_the_main_producer() -> TestResult {
+    for (main, job, kept) in [(LIBRDKAFKA, JAVA, "librdkafka"), (SARAMA, LIBRDKAFKA, "sarama")] {
+        let history = History::new([main, job.weight(2).days(10..TODAY)]);
+        let topic = History { record_count: 6000, ..history }.to_topic()?;
+
+        // Before day 25, only a key's last record on each partition remains.
+        let mut seen = BTreeSet::new();
+        let newest_first = topic.records.iter().rev();
+        let remaining: Vec<_> = newest_first
+            .filter(|record| {
+                record.timestamp >= start_of(25) || seen.insert((&record.key, record.partition))
+            })
+            .collect();
+        let mut dump = ObservedTopic::new(topic.partition_count, 1000);
+        for record in remaining.into_iter().rev() {
+            let metadata =
+                RecordMetadata { timestamp: Some(record.timestamp), ..RecordMetadata::default() };
+            dump.add_key(record.key.as_deref(), record.partition, 1, metadata);
+        }
+        assert_contains(Identified::new(&dump).partitioner.ok_or("no partitioner")?, kept);
+    }
+    Ok(())
+}
+
+#[test]
+fn a_switch_of_client_can_be_undone() -> TestResult {
+    for (old, new, name) in [
+        (JAVA.days(0..29), LIBRDKAFKA, "java"),
+        (JAVA.days(0..24), LIBRDKAFKA, "java"),
+        (LIBRDKAFKA.days(0..29), JAVA, "librdkafka"),
+    ] {
+        let history = History::new([old, new.days(29..TODAY)]);
+        let history = History { record_count: 3000, ..history };
+        let topic = history.to_topic()?;
+        let screen = commands::collapse_whitespace(&commands::identify(&topic)?.screen);
+        let (_, rest) = screen.split_once("was a mistake, run ").ok_or(screen.clone())?;
+        let (command, _) = rest.split_once(" fix ").ok_or("the command has no end")?;
+
+        let undo =
+            commands::run(&format!("copartition {command} -b kafka:9092 -t orders"), &topic)?;
+        assert_contains(&undo.report, &format!("producers match {name}"));
+        assert_not_contains(&undo.report, "was a mistake");
+        let mut user = User::new(&history, &topic);
+        assert_eq!(user.follow(&undo.report)?.exit_code, 0);
+        assert_eq!(user.count_splits(), 0);
+    }
+
+    // A second producer that comes or goes is not a switch.
+    for days in [0..20, 10..20, 20..TODAY] {
+        let topic = History::new([JAVA, LIBRDKAFKA.days(days)]).to_topic()?;
+        assert_not_contains(&identify_text(&topic)?, "was a mistake");
+    }
+    Ok(())
+}
+
+#[test]
+fn records_that_are_too_few_to_identify_suggest_another_client() -> TestResult {
+    let mut topic = History::new([JAVA, LIBRDKAFKA]).to_topic()?;
+    keep_first_records(&mut topic, 1, 2);
+    let text = identify_text(&topic)?;
+    assert_contains(&text, "Look for another client");
+    assert_not_contains(&text, "no known partitioner");
     Ok(())
 }
 

@@ -100,7 +100,7 @@ fn keys_that_move_only_at_deployments_are_not_reported_as_ignored() -> TestResul
 
         let identified = commands::identify(&topic)?;
         assert_eq!(identified.text_at("/verdict")?, "none", "{entity_count} {days_per_deployment}");
-        assert_contains(&identified.report, "Look for an explicit partition");
+        assert_contains(&identified.report, "Look for another client, an explicit partition");
 
         let random =
             History { entity_count: Some(entity_count), ..History::new([Producer::new(Random)]) };

@@ -201,9 +201,9 @@ fn a_key_that_was_pinned_later_is_reported_with_its_start_time() -> TestResult {
 
     let text = commands::identify_text(&topic)?;
     assert_contains(&text, "%, 1 key)");
-    assert_contains(&text, &format!("no known partitioner {moved} "));
+    assert_contains(&text, &format!("unexplained {moved} "));
     assert_contains(&text, "% since 2026-01-1");
-    assert_contains(&text, "Look for an explicit partition");
+    assert_contains(&text, "Look for another client, an explicit partition");
     Ok(())
 }
 

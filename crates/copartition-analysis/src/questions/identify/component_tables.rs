@@ -24,7 +24,7 @@ const MAX_SHOWN_LABELS: usize = 48;
 const MAX_UNABRIDGED_LABELS: usize = 3;
 
 /// The report's name for the records that no rule explains.
-pub(super) const NO_RULE: &str = "no known partitioner";
+pub(super) const NO_RULE: &str = "unexplained";
 
 /// Names a rule. Adds which bytes the component hashed unless that is the whole key, and its
 /// partition count unless that is the topic's.

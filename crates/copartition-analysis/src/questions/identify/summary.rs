@@ -297,7 +297,7 @@ impl Inference {
                 ),
                 None => {
                     format!(
-                        "; no known partitioner explains the rest ({share}, {at_least}{})",
+                        "; the rest ({share}, {at_least}{}) is unexplained",
                         format_key_count(keys)
                     )
                 }
